@@ -14,7 +14,7 @@ import { readyRule } from "./rollout/ready-rule.ts";
 import { newHealth, type Health } from "./rollout/health.ts";
 
 const now = Date.UTC(2026, 10, 23);
-const rule = sampleRule("webhook", { on: new Set(["BundleFailed", "BundleDeployed"]) });
+const rule = sampleRule("webhook", { events: new Set(["BundleFailed", "BundleDeployed"]) });
 
 /** One bundle on many clusters; on all of them it failed long ago. */
 function failedEverywhere(clusters: number) {

@@ -5,7 +5,7 @@ import type { DeliveryEffect } from "./delivery/effect.ts";
 import { orphan } from "./delivery/orphan.ts";
 import { closeStream } from "./delivery/state.ts";
 import { streamKey } from "./delivery/stream.ts";
-import { attemptOf, seen } from "./delivery/told.ts";
+import { attemptOf, possiblePositions } from "./delivery/told.ts";
 import { takeBack } from "./delivery/take-back.ts";
 import type { GitRepoRecord } from "./fleet/record.ts";
 import { limits } from "./limits.ts";
@@ -22,8 +22,8 @@ const eventOf = { deployed: "BundleDeployed", failed: "BundleFailed", drifted: "
   EventType
 >;
 
-export function asksForBundles({ on }: Rule): boolean {
-  return bundleEvents.some((it) => on.has(it));
+export function asksForBundles({ events }: Rule): boolean {
+  return bundleEvents.some((it) => events.has(it));
 }
 
 /**
@@ -110,7 +110,7 @@ function leaveOthers(
       takeRule(state.delivery, { stream, rule }, now);
       continue;
     }
-    if (stream !== undefined && !isFull && seen(stream).length > 0) {
+    if (stream !== undefined && !isFull && possiblePositions(stream).length > 0) {
       effects.push(...takeBack(state.delivery, { stream, rule }, now));
       orphan(state.delivery, { stream, reason: "unreported" }, now);
       continue;

@@ -75,7 +75,7 @@ function tellRules(state: CoreState, { rules, namespace, clusters, open }: Asked
     const message = cluster.lastSeenMs === 0 ? null : messageOf({ rule, cluster, event }, now);
     if (!isKnown) count += 1;
     // Who asks for clusters that come back alone knows those that went.
-    const isSilent = isFirstSight || !rule.on.has(event);
+    const isSilent = isFirstSight || !rule.events.has(event);
     if (isSilent && !isKnown && message !== null) rememberNews(state.delivery, { identity, rule, message }, now);
     else effects.push(...tellNews(state.delivery, { identity, rule, message, isQuiet: !isOffline }, now).effects);
   }
@@ -160,8 +160,8 @@ export function isOfCluster({ gitRepoName }: StreamIdentity): boolean {
   return gitRepoName === "";
 }
 
-function asksForClusters({ on }: Rule): boolean {
-  return clusterEvents.some((it) => on.has(it));
+function asksForClusters({ events }: Rule): boolean {
+  return clusterEvents.some((it) => events.has(it));
 }
 
 function nameOf({ notification, destination }: Rule): string {

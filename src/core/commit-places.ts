@@ -4,7 +4,7 @@ import { groupsIn } from "./group/groups-in.ts";
 import { isGrouping } from "./group/repository-group.ts";
 import { repositoryKeyOf } from "./history/parse-repository.ts";
 import { byAge, claimedNameOf, conflictOf, nameOf, markNameOf, type Settled } from "./notification/context-conflicts.ts";
-import type { PlaceHolder, PlaceHolders } from "./notification/place-holder.ts";
+import type { ContextOwner, ContextOwners } from "./notification/place-holder.ts";
 import type { Rule } from "./notification/rule.ts";
 
 /**
@@ -12,8 +12,8 @@ import type { Rule } from "./notification/rule.ts";
  * overwrite each other. The oldest Notification has a name, in one Notification the first GitRepo by namespace and name. Of names that several want alone:
  * mostly none. O(GitRepos × rules).
  */
-export function placeHolders(state: CoreState): PlaceHolders {
-  const holders = new Map<string, PlaceHolder>();
+export function findContextOwners(state: CoreState): ContextOwners {
+  const holders = new Map<string, ContextOwner>();
   const contested = new Set<string>();
   const { resolution } = state.notifications;
   const ownerOf = owners(state);
@@ -36,14 +36,14 @@ export function placeHolders(state: CoreState): PlaceHolders {
 }
 
 /** Leaves out what another GitRepo of the repository, or another group, has the name of. */
-export function settlePlaces(
+export function withoutLostContexts(
   state: CoreState,
-  { rules, gitRepo, holders }: { rules: readonly Rule[]; gitRepo: GitRepoRecord; holders: PlaceHolders },
+  { rules, gitRepo, holders }: { rules: readonly Rule[]; gitRepo: GitRepoRecord; holders: ContextOwners },
 ): Settled {
   if (holders.size === 0) return { rules, problems: [] };
   const ownerOf = owners(state);
   const repository = repositoryKeyOf(gitRepo.repo);
-  const lost = new Map<Rule, PlaceHolder>();
+  const lost = new Map<Rule, ContextOwner>();
   for (const rule of rules) {
     const place = claimedNameOf(rule, gitRepo, state.isOwnHost);
     const holder = place === "" ? undefined : holders.get(`${repository} ${place.toLowerCase()}`);
@@ -65,7 +65,7 @@ function owners(state: CoreState): (rule: Rule, gitRepo: GitRepoRecord) => strin
     isGrouping(rule) ? JSON.stringify([groupOf(gitRepo).uid, nameOf(rule.notification), rule.destination]) : gitRepo.uid;
 }
 
-function goesBefore(one: PlaceHolder, other: PlaceHolder): boolean {
+function goesBefore(one: ContextOwner, other: ContextOwner): boolean {
   const age = byAge(one.rule, other.rule);
   const [name, otherName] = [one, other].map(({ gitRepo }) => `${gitRepo.namespace}/${gitRepo.name}`) as [string, string];
   return age < 0 || (age === 0 && name < otherName);

@@ -5,14 +5,14 @@ import { gitRepoIdentity, gitRepoSubject } from "./delivery/news-identity.ts";
 import { standingOf } from "./delivery/standing.ts";
 import { type StreamState, streamKey } from "./delivery/stream.ts";
 import { takeBack } from "./delivery/take-back.ts";
-import { seen } from "./delivery/told.ts";
+import { possiblePositions } from "./delivery/told.ts";
 import type { GitRepoRecord } from "./fleet/record.ts";
 import { limits } from "./limits.ts";
 import { composeNews } from "./message/compose-news.ts";
 import type { Rule } from "./notification/rule.ts";
 import { keyOf } from "./notification-set.ts";
 import { restoredMemory } from "./restored-memory.ts";
-import { ruleOfLost } from "./rule-of-lost.ts";
+import { ruleForDeletedGitRepo } from "./rule-of-lost.ts";
 
 /**
  * `GitRepoAdded`: a GitRepo that was made after the Notification was. It is about the GitRepo and not about some of its clusters, so the
@@ -28,7 +28,7 @@ export function tellAdded(
   const known = state.delivery.streams.get(streamKey(identity));
   // What waits there is told as the Notification has it now, whichever of the two it asks for.
   if (known !== undefined) takeRule(state.delivery, { stream: known, rule }, now);
-  if (!rule.on.has("GitRepoAdded"))
+  if (!rule.events.has("GitRepoAdded"))
     return known?.queue.at(-1)?.event === "GitRepoAdded" ? takeBack(state.delivery, { stream: known, rule }, now) : [];
   const isNews = gitRepo.creationMs > rule.creationMs && (now - gitRepo.creationMs <= limits.addedMsMax || known !== undefined);
   if (!isNews) return [];
@@ -48,20 +48,22 @@ export function tellRemoved(state: CoreState, stream: StreamState, now: number):
   if (identity.subject !== "" && identity.subject !== gitRepoSubject) return;
   const named = { namespace: identity.gitRepoNamespace, name: identity.gitRepoName };
   const rule =
-    identity.target === "" ? stream.rule : ruleOfLost(state, { ...stream, identity: { ...identity, target: "" }, rule: null });
-  if (rule === null || !rule.on.has("GitRepoRemoved")) return;
+    identity.target === ""
+      ? stream.rule
+      : ruleForDeletedGitRepo(state, { ...stream, identity: { ...identity, target: "" }, rule: null });
+  if (rule === null || !rule.events.has("GitRepoRemoved")) return;
   if (rule.suspended && !state.notifications.known.has(keyOf(rule.notification))) return;
   const own = { uid: stream.gitRepoUid, ...named, repo: stream.repo };
   const last = restoredMemory(state, own);
   const gitRepo = { ...own, branch: "", revision: "", ...last?.followed };
   const told = state.delivery.streams.get(streamKey(gitRepoIdentity(rule, gitRepo)));
   if (told?.gitRepoUid === gitRepo.uid && (told.queue.at(-1) ?? told.acknowledged)?.event === "GitRepoRemoved") return;
-  const commit = last?.key?.commit ?? seen(standingOf(stream, rule)).at(-1)?.commit ?? "";
+  const commit = last?.key?.commit ?? possiblePositions(standingOf(stream, rule)).at(-1)?.commit ?? "";
   const key = { gitRepoUid: stream.gitRepoUid, commit, generation: 0, forceSyncGeneration: 0 };
   const message = composeNews({ event: "GitRepoRemoved", target: "", gitRepo, key, startedMs: 0, failure: "" }, now);
   tellNews(state.delivery, { identity: gitRepoIdentity(rule, gitRepo), rule, message, isQuiet: false }, now);
 }
 
-export function asksForGitRepos({ on }: Rule): boolean {
-  return on.has("GitRepoAdded") || on.has("GitRepoRemoved");
+export function asksForGitRepos({ events }: Rule): boolean {
+  return events.has("GitRepoAdded") || events.has("GitRepoRemoved");
 }

@@ -38,7 +38,7 @@ export function hasMoved(handover: Handover, stream: StreamState): boolean {
 }
 
 /** True while the stream's GitRepo is there and another shard's, or is on its way back. */
-export function isAnothers(handover: Handover, stream: StreamState): boolean {
+export function isInAnotherShard(handover: Handover, stream: StreamState): boolean {
   return isElsewhere(handover, stream) || handover.arrivals.has(stream.gitRepoUid);
 }
 

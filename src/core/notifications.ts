@@ -1,6 +1,6 @@
 import { touchClusters } from "./cluster-news.ts";
 import type { CoreEffect, NotificationReport } from "./core-effect.ts";
-import { placeHolders, settlePlaces } from "./commit-places.ts";
+import { findContextOwners, withoutLostContexts } from "./commit-places.ts";
 import type { CoreState } from "./core-state.ts";
 import type { Note } from "./delivery/effect.ts";
 import { refusedWriteOf, reportedFailureOf } from "./delivery/reported-failure.ts";
@@ -36,7 +36,7 @@ export function changeNotification(state: CoreState, change: NotificationChange,
   const valid = all.flatMap((it) => it.notification ?? []);
   const invalid = all.filter((it) => it.notification === null).map((it) => it.identity);
   state.notifications.resolution = resolveRules(valid, { policy: state.repositoryPolicy, isOwnHost: state.isOwnHost }, invalid);
-  state.notifications.holders = null;
+  state.notifications.contextOwners = null;
   state.clusterClaims.forget();
   state.isStructureChanged = true;
   touchClusters(state);
@@ -62,8 +62,12 @@ function namesAccount({ spec }: Notification): boolean {
 /** The rules of one GitRepo, suspended ones included. */
 export function rulesOf(state: CoreState, gitRepo: GitRepoRecord): readonly Rule[] {
   const own = state.notifications.resolution.rulesOf(gitRepo);
-  state.notifications.holders ??= placeHolders(state);
-  const { rules, problems: lost } = settlePlaces(state, { rules: own.rules, gitRepo, holders: state.notifications.holders });
+  state.notifications.contextOwners ??= findContextOwners(state);
+  const { rules, problems: lost } = withoutLostContexts(state, {
+    rules: own.rules,
+    gitRepo,
+    holders: state.notifications.contextOwners,
+  });
   const problems = [...own.problems, ...lost];
   noteConflicts(state, gitRepo.uid, problems);
   return rules;

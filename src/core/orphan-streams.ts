@@ -3,7 +3,7 @@ import { isOfCluster } from "./cluster-news.ts";
 import type { CoreState } from "./core-state.ts";
 import type { Knowledge } from "./delivery/knowledge.ts";
 import { takeRule } from "./delivery/news.ts";
-import { leaveTo, orphan, resume } from "./delivery/orphan.ts";
+import { setFinalRule, orphan, resume } from "./delivery/orphan.ts";
 import { takeBackWaiting } from "./delivery/queue.ts";
 import { isLeftover } from "./delivery/leftover-identity.ts";
 import { gitRepoSubject, pollingSubject } from "./delivery/news-identity.ts";
@@ -19,7 +19,7 @@ import { asksForPolling } from "./polling-news.ts";
 import type { NotificationIdentity, Rule } from "./notification/rule.ts";
 import { keyOf } from "./notification-set.ts";
 import { rulesOf } from "./notifications.ts";
-import { isRuleOf, ruleOfLost } from "./rule-of-lost.ts";
+import { isRuleOf, ruleForDeletedGitRepo } from "./rule-of-lost.ts";
 
 /** Closes what streams left behind whose GitRepo or rule is gone or muted. Called after such a change; costs O(streams). */
 export function orphanStreams(state: CoreState, now: number): void {
@@ -41,16 +41,16 @@ export function orphanStreams(state: CoreState, now: number): void {
     // Nobody follows the branch any more, or the repository.
     const reason = isLeft ? "unreported" : orphanedFor(state, stream, own);
     if (reason === "removed") {
-      const isUnheard = wasUnheard(stream);
-      const isNews = stream.orphanedFor !== "removed" && !isUnheard;
-      if (isUnheard) takeBackWaiting(stream);
-      leaveTo(ruleOfLost(state, stream), stream);
+      const isUnwanted = hadNoListener(stream);
+      const isNews = stream.orphanedFor !== "removed" && !isUnwanted;
+      if (isUnwanted) takeBackWaiting(stream);
+      setFinalRule(ruleForDeletedGitRepo(state, stream), stream);
       if (isNews) tellRemoved(state, stream, now);
     }
     if (reason !== null) orphan(state.delivery, { stream, reason, knowledge: knowledgeIn(state, stream, now) }, now);
     // It is there again under its name, and not decided yet: what it left pending is not forgotten before.
     else if (stream.identity.subject === gitRepoSubject && stream.orphanedFor !== "") {
-      const rule = ruleOfLost(state, stream);
+      const rule = ruleForDeletedGitRepo(state, stream);
       if (rule !== null) takeRule(state.delivery, { stream, rule }, now);
     } else if (stream.orphanedFor === "removed") resume(state.delivery, stream, now);
   };
@@ -101,7 +101,7 @@ function orphanedFor(state: CoreState, stream: StreamState, gitRepos: readonly G
 }
 
 /** Nobody asked for the GitRepo any more, or it was muted itself: what becomes of it then is nobody's news. Where its Notification is suspended, that waits. */
-function wasUnheard(stream: StreamState): boolean {
+function hadNoListener(stream: StreamState): boolean {
   return stream.orphanedFor === "unreported" || stream.orphanedFor === "suspended";
 }
 

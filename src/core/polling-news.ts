@@ -10,8 +10,8 @@ import { pollingEvents } from "./notification/destination-events.ts";
 import type { Rule } from "./notification/rule.ts";
 import type { RolloutMemory } from "./rollout/track.ts";
 
-export function asksForPolling({ on }: Rule): boolean {
-  return pollingEvents.some((it) => on.has(it));
+export function asksForPolling({ events }: Rule): boolean {
+  return pollingEvents.some((it) => events.has(it));
 }
 
 /**
@@ -37,7 +37,7 @@ export function tellPolling(
   const event = isUnreadable ? "GitRepoUnreadable" : "GitRepoReadable";
   const saying = { event, target, gitRepo, key: memory.key, startedMs: gitRepo.gitPollingMs || now } as const;
   const message = composeNews({ ...saying, failure: isUnreadable ? (gitRepo.gitPolling?.message ?? "") : "" }, now);
-  if (isKnown || rule.on.has(event)) {
+  if (isKnown || rule.events.has(event)) {
     return {
       wakeAtMs: Infinity,
       effects: tellNews(state.delivery, { identity, rule, message, isQuiet: !isUnreadable }, now).effects,

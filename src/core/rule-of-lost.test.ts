@@ -3,7 +3,7 @@ import { notification, workspace } from "../../bench/rollout-objects.ts";
 import { newCoreState } from "./core-state.ts";
 import { openStream } from "./delivery/state.ts";
 import { anyRepository } from "./notification/repository-policy.ts";
-import { ruleOfLost, ruleWithoutLabels } from "./rule-of-lost.ts";
+import { ruleForDeletedGitRepo, ruleWithoutLabels } from "./rule-of-lost.ts";
 import { type CoreInput, step } from "./step.ts";
 
 const noticed = (url: string, { generation, suspend = false }: { generation: number; suspend?: boolean }): CoreInput => {
@@ -23,7 +23,7 @@ test("the last word about a GitRepo that is gone goes where its Notification say
   stream.repo = "https://github.com/acme/shop.git";
   stream.rule = ruleWithoutLabels(state, { ...stream.identity, repo: stream.repo });
   const last = () => {
-    const { config, suspended } = ruleOfLost(state, stream) ?? {};
+    const { config, suspended } = ruleForDeletedGitRepo(state, stream) ?? {};
     return [config?.type === "webhook" ? config.url : config?.type, suspended];
   };
   change(noticed("https://hooks.example.com/now", { generation: 2 }));
@@ -44,5 +44,5 @@ test("after a restart it is told though its Notification selects GitRepos by lab
   const identity = { notification: rule.notification, destination: "hook", gitRepoNamespace: workspace, gitRepoName: "shop" };
   const stream = openStream(state.delivery, { ...identity, target: "", subject: "" });
   expect(ruleWithoutLabels(state, { ...stream.identity, repo: stream.repo })).toBeNull();
-  expect(ruleOfLost(state, stream)).toMatchObject({ destination: "hook", suspended: false });
+  expect(ruleForDeletedGitRepo(state, stream)).toMatchObject({ destination: "hook", suspended: false });
 });

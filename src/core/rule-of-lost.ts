@@ -8,7 +8,7 @@ import { keyOf } from "./notification-set.ts";
  * By which rule a stream may still say its last word when its GitRepo is gone: as its Notification has it now (where somebody has changed an address, the former
  * one leads nowhere), else the one that it was last fed by, suspended where its Notification or its destination is suspended or gone. null where no rule is known.
  */
-export function ruleOfLost(state: CoreState, { rule, identity, repo }: StreamState): Rule | null {
+export function ruleForDeletedGitRepo(state: CoreState, { rule, identity, repo }: StreamState): Rule | null {
   // Whether a Notification selects a GitRepo cannot be asked of one that is gone.
   const current = state.notifications.resolution.clusterRulesOf(identity.gitRepoNamespace).find((it) => isRuleOf(it, identity));
   const last =

@@ -3,7 +3,7 @@ import { isOfCluster, tellClusters, touchClusters } from "./cluster-news.ts";
 import type { Note } from "./delivery/effect.ts";
 import { isRefused } from "./delivery/reported-failure.ts";
 import { commentRows } from "./delivery/comment-rows.ts";
-import { isHeld, sweepOrphans } from "./delivery/orphan.ts";
+import { closingWaits, sweepOrphans } from "./delivery/orphan.ts";
 import { unpark } from "./delivery/unpark.ts";
 import type { CommentRow } from "./message/comment-row.ts";
 import type { Message } from "./message/message.ts";
@@ -16,7 +16,7 @@ import type { CommitNode, PullRequest, Repository } from "./history/relation.ts"
 import type { GitRepoView } from "./fleet/inventory.ts";
 import type { FleetChange, RecordChange } from "./fleet/record.ts";
 import { isSameRecord } from "./fleet/same-record.ts";
-import { handoverDueMs, isAnothers } from "./handover.ts";
+import { handoverDueMs, isInAnotherShard } from "./handover.ts";
 import { type OthersDocuments, arrive, askForArrivals, forgetGitRepo, leave, takeOver } from "./take-over.ts";
 import type { CoreEffect } from "./core-effect.ts";
 import { passPoll } from "./rollout/track.ts";
@@ -70,7 +70,7 @@ export function step(state: CoreState, inputs: readonly CoreInput[], now: number
     orphanStreams(state, now);
   }
   effects.push(...tellClusters(state, now));
-  effects.push(...sweepOrphans(state.delivery, (it) => isAnothers(state.handover, it), now));
+  effects.push(...sweepOrphans(state.delivery, (it) => isInAnotherShard(state.handover, it), now));
   effects.push(...handOut(state.delivery, now));
   for (const inquiry of state.history.takeDue(now)) effects.push({ kind: "ask", inquiry });
   if (effects.some((it) => it.kind === "note" && isReported(it.note))) state.isReportDue = true;
@@ -174,7 +174,7 @@ function takeRecordChange(state: CoreState, change: RecordChange): void {
   const before = kind === "GitRepo" ? state.inventory.view(uid) : null;
   const touched = state.inventory.apply(change);
   const after = kind === "GitRepo" ? state.inventory.view(uid) : null;
-  if (isNewsless(state, before, after)) return;
+  if (isIdlePoll(state, before, after)) return;
   for (const it of touched) state.toJudge.add(it);
   if (before === null && after !== null) arrive(state, after.gitRepo);
   if (!feedsTheSame(before, after)) changeStructure(state, [before, after]);
@@ -182,7 +182,7 @@ function takeRecordChange(state: CoreState, change: RecordChange): void {
 }
 
 /** It was polled once more, and shows what is known already. */
-function isNewsless({ memories }: CoreState, before: GitRepoView | null, after: GitRepoView | null): boolean {
+function isIdlePoll({ memories }: CoreState, before: GitRepoView | null, after: GitRepoView | null): boolean {
   if (before === null || after === null) return false;
   const memory = memories.get(after.gitRepo.uid);
   const { lastPollingMs } = after.gitRepo;
@@ -194,7 +194,7 @@ function isNewsless({ memories }: CoreState, before: GitRepoView | null, after: 
 /** Others of the repository may get, or lose, what this one wrote. */
 function changeStructure(state: CoreState, views: readonly (GitRepoView | null)[]): void {
   state.isStructureChanged = true;
-  state.notifications.holders = null;
+  state.notifications.contextOwners = null;
   if (!state.isSynced) return;
   for (const view of views) {
     const repository = view === null ? null : parseRepository(view.gitRepo.repo);
@@ -229,7 +229,8 @@ function touchAfter(state: CoreState, { stream: key, outcome }: Extract<CoreInpu
 /** Of a GitRepo that is gone, what it left pending may wait for an answer about its history as well. */
 function touchRepository(state: CoreState, repository: Repository): void {
   const key = repositoryKey(repository);
-  if ([...state.delivery.orphans].some((it) => isHeld(it) && repositoryKeyOf(it.repo) === key)) state.isStructureChanged = true;
+  if ([...state.delivery.orphans].some((it) => closingWaits(it) && repositoryKeyOf(it.repo) === key))
+    state.isStructureChanged = true;
   for (const uid of state.gitReposOf.get(key) ?? []) {
     state.toJudge.add(uid);
     const group = state.repositoryGroups.groupUidOf(uid);

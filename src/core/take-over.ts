@@ -111,14 +111,14 @@ function receive(
     return it.identity.subject === "" || !isKnown || now - it.orphanedMs < limits.handoverMaxMs;
   });
   if (later.length === 0) return "new";
-  const isHeld = later.some((it) => it.orphanedFor !== "moved");
-  if (isHeld && now - arrival.sinceMs < limits.handoverMaxMs) return "awaited";
+  const isStillTheirs = later.some((it) => it.orphanedFor !== "moved");
+  if (isStillTheirs && now - arrival.sinceMs < limits.handoverMaxMs) return "awaited";
   for (const stream of later) {
     // As where one begins (queue.ts, `numbered`): what this shard has told there since, in a stream that has ended, is behind what it tells now.
     if (stream.identity.subject !== "") stream.sequence = Math.max(stream.sequence, Math.floor(now / 1_000));
     receiveStream(delivery, stream, now);
   }
-  return isHeld ? "forced" : "taken";
+  return isStillTheirs ? "forced" : "taken";
 }
 
 /** By the GitRepo's uid. A text is read only where it names one of them. */

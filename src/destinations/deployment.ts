@@ -1,6 +1,6 @@
 import { hash } from "node:crypto";
 import type { Outcome } from "../core/delivery/outcome.ts";
-import { toldBy } from "../core/delivery/told.ts";
+import { positionOf } from "../core/delivery/told.ts";
 import { limits } from "../core/limits.ts";
 import { templateContext } from "../core/message/event-document.ts";
 import { renderUrl } from "../core/message/render-url.ts";
@@ -36,7 +36,7 @@ export const deployment: Destination<DeploymentConfig> = {
     if (typeof environmentUrl !== "string") return environmentUrl;
     if (typeof logUrl !== "string") return logUrl;
     const key = hash("sha256", [instance.cluster, stream].join("\n"), "base64url");
-    const { epoch, commit, rolledBackFrom } = toldBy(message);
+    const { epoch, commit, rolledBackFrom } = positionOf(message);
     const mark = deploymentMark({
       environment,
       config,

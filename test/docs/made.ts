@@ -69,7 +69,7 @@ function statuses(): string {
   const states: CommitState[] = [
     statusDescription(sampleMessage("GitRepoDeploying", rollout({ applied: false, waitingFor: [waiting] }))),
     statusDescription(sampleMessage("GitRepoDeploying")),
-    statusDescription(sampleMessage("GitRepoDeploying", rollout({ holding: true, clusters: counts }))),
+    statusDescription(sampleMessage("GitRepoDeploying", rollout({ confirming: true, clusters: counts }))),
     fate("waiting"),
     statusDescription(sampleMessage("GitRepoReady")),
     fate("deployed"),

@@ -5,7 +5,7 @@ import { newDeliveryState } from "../../src/core/delivery/state.ts";
 import { step } from "../samples/step-delivery.ts";
 import type { DeliveryInput } from "../../src/core/delivery/step.ts";
 import type { StreamState } from "../../src/core/delivery/stream.ts";
-import type { Told } from "../../src/core/delivery/told.ts";
+import type { ReceiverPosition } from "../../src/core/delivery/told.ts";
 import type { RolloutPhase } from "../../src/core/rollout/rollout.ts";
 import { sampleRollout, sampleRule } from "../samples/rollout.ts";
 
@@ -53,6 +53,6 @@ function remembered({ acknowledged, possible, history }: StreamState): string[] 
   return [acknowledged === null ? "" : toldText(acknowledged), possible.map(toldText).join(", "), turns.join(" · ")];
 }
 
-function toldText({ epoch, commit, event }: Told): string {
+function toldText({ epoch, commit, event }: ReceiverPosition): string {
   return `${commit} ${event}${epoch > 0 ? `, epoch ${epoch}` : ""}`;
 }

@@ -21,7 +21,7 @@ const looks = fc.array(
 );
 type Look = (typeof looks extends fc.Arbitrary<infer T> ? T : never)[number];
 
-const on = new Set(["GitRepoDeploying", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded"] as const);
+const events = new Set(["GitRepoDeploying", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded"] as const);
 
 /** Every commit merged a pull request of its own. */
 function knowledgeOf(history: readonly CommitNode[]): Knowledge {
@@ -41,7 +41,7 @@ function knowledgeOf(history: readonly CommitNode[]): Knowledge {
 /** All that a webhook under `every` got in the end. */
 function told(history: readonly CommitNode[], shown: readonly Look[]): readonly Message[] {
   const { look, answer, rule } = streamPlayer("webhook", knowledgeOf(history));
-  rule(sampleRule("webhook", { order: "every", on }));
+  rule(sampleRule("webhook", { order: "every", events }));
   const got: Message[] = [];
   let sent: ReturnType<typeof look> = [];
   const listen = () => {

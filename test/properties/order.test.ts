@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { intend } from "../../src/core/delivery/intent.ts";
 import { standingAfter } from "../../src/core/delivery/standing.ts";
 import { type StreamState, newStream } from "../../src/core/delivery/stream.ts";
-import { seen } from "../../src/core/delivery/told.ts";
+import { possiblePositions } from "../../src/core/delivery/told.ts";
 import { admit } from "../../src/core/history/admit.ts";
 import { KnownCommits } from "../../src/core/history/known-commits.ts";
 import type { CommitNode } from "../../src/core/history/relation.ts";
@@ -24,7 +24,7 @@ interface Sent {
   readonly relation: string;
 }
 
-type Cursor = (stream: StreamState) => ReturnType<typeof seen>;
+type Cursor = (stream: StreamState) => ReturnType<typeof possiblePositions>;
 
 function play(history: readonly CommitNode[], shows: readonly Show[], cursor: Cursor): readonly Sent[] {
   const commits = new KnownCommits();
@@ -71,7 +71,7 @@ const shows = fc.array(show, { minLength: 2, maxLength: 25 });
 describe("the order of a stream, on random histories and outcomes", () => {
   test("what the cursor keeps is enough: nothing is told as newer than what may have arrived and is not its ancestor", () => {
     const property = fc.property(randomHistories, shows, (history, shown) => {
-      expect(lies(history, play(history, shown, seen))).toEqual([]);
+      expect(lies(history, play(history, shown, possiblePositions))).toEqual([]);
     });
     fc.assert(property, { numRuns: 500 });
   });

@@ -3,7 +3,7 @@ import { consider } from "../../src/core/delivery/consider.ts";
 import type { Send } from "../../src/core/delivery/effect.ts";
 import type { Outcome } from "../../src/core/delivery/outcome.ts";
 import type { Knowledge } from "../../src/core/delivery/knowledge.ts";
-import { leaveTo, orphan } from "../../src/core/delivery/orphan.ts";
+import { setFinalRule, orphan } from "../../src/core/delivery/orphan.ts";
 import { newDeliveryState } from "../../src/core/delivery/state.ts";
 import { step } from "./step-delivery.ts";
 import type { DeliveryInput } from "../../src/core/delivery/step.ts";
@@ -62,7 +62,7 @@ export function streamPlayer(type: DestinationConfig["type"], knowledge: Knowled
     lose: (left: Rule) => {
       now += 60_000;
       for (const stream of state.streams.values()) {
-        leaveTo(left, stream);
+        setFinalRule(left, stream);
         orphan(state, { stream, reason: "removed" }, now);
       }
       return feed(null);

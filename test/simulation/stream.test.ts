@@ -55,7 +55,7 @@ export function play(seed: number, rule: Rule, forget?: (state: DeliveryState) =
   const violations: string[] = rested ? [] : ["does not come to rest"];
   violations.push(
     ...orderViolations(world),
-    ...endViolations(world, { current, phase, tellsDegraded: rule.on.has("GitRepoDegraded") }),
+    ...endViolations(world, { current, phase, tellsDegraded: rule.events.has("GitRepoDegraded") }),
   );
   if (rule.order === "every") violations.push(...sequenceViolations(world));
   return violations.map((what) => ({ seed, what }));

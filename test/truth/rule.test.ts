@@ -25,7 +25,7 @@ describe("the rule of fleet-facts §1.3 over every recording", () => {
       let wholeSinceMs = Infinity;
       let readyMs = Infinity;
       judged(recording, { settleMs }, ({ ms, rollout }) => {
-        const isWhole = rollout.phase === "ready" || rollout.holding;
+        const isWhole = rollout.phase === "ready" || rollout.confirming;
         wholeSinceMs = isWhole ? Math.min(wholeSinceMs, ms) : Infinity;
         readyMs = rollout.phase === "ready" ? Math.min(readyMs, ms) : Infinity;
       });

@@ -8,13 +8,13 @@ import type { StreamState } from "../../src/core/delivery/stream.ts";
 const folder = join(import.meta.dirname, "stored");
 
 /** What must survive an update, or a message is lost, repeated under another id, or told as news. */
-const survives = ({ identity, sequence, queue, possible, acknowledged, deployed }: StreamState) => ({
+const survives = ({ identity, sequence, queue, possible, acknowledged, pullRequestBase }: StreamState) => ({
   identity,
   sequence,
   queue: queue.map(({ id, sequence: place, event, commit }) => [id, place, event, commit]),
   possible,
   acknowledged,
-  deployed,
+  pullRequestBase,
 });
 
 const textsOf = (file: string) => readFileSync(join(folder, file), "utf8").trimEnd().split("\n");
@@ -24,7 +24,8 @@ test.each(readdirSync(folder))("every stream that was stored by %s is read, and 
   expect(texts.length).toBeGreaterThan(30);
   for (const text of texts) {
     const restored = restoreStream(text);
-    expect(restored && survives(restored), text).toEqual(survives(JSON.parse(text) as StreamState));
+    const stored = JSON.parse(text) as StreamState & { deployed: string };
+    expect(restored && survives(restored), text).toEqual(survives({ ...stored, pullRequestBase: stored.deployed }));
   }
 });
 
@@ -44,6 +45,10 @@ describe("0.1.0 had fields in place of the history", () => {
       const { runs, readyAttempt } = stored[index] ?? {};
       expect(goneBack[index]).toMatchObject({ runs, readyAttempt });
     });
+  });
+
+  test.each(["deployed", "unheard", "queue", "unanswered"])("%s is written as it was read, under its stored names", (field) => {
+    expect(goneBack.map((it) => it[field])).toEqual(stored.map((it) => it[field]));
   });
 
   test("they are written on, in their form: without them 0.1.0, gone back to, drops the stream", () => {

@@ -64,7 +64,7 @@ async function sayingOf(
   };
   const repository = parseRepository(repo);
   if (repository === null) return { saying: first, unknown: "the repository is on no host that GitHub destinations speak to" };
-  const base = stream === null || stream.deployed === head ? "" : stream.deployed;
+  const base = stream === null || stream.pullRequestBase === head ? "" : stream.pullRequestBase;
   const accounts = rule.account === null ? [] : [rule.account];
   const [relation, found] = await Promise.all([
     first.relation === "unknownYet" ? host.relation({ repository, accounts, base: first.previousCommit, head }, signal) : null,

@@ -52,7 +52,7 @@ interface Told extends Pick<Message, "event" | "cluster" | "bundle"> {
 /** Why nothing would be sent; "" where something would. */
 export function silenceOf({ rule, message, unfit }: Trial): string {
   if (rule.suspended) return "it is suspended";
-  if (!rule.on.has(message.event)) return `it is not told of ${message.event}, but of ${[...rule.on].join(", ")}`;
+  if (!rule.events.has(message.event)) return `it is not told of ${message.event}, but of ${[...rule.events].join(", ")}`;
   if (unfit !== "") return unfit;
   const answer = rule.when?.ask(eventDocument(message)) ?? { kind: "yes" };
   if (answer.kind === "error") return `"when" cannot be answered: ${answer.error}`;

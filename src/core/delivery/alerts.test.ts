@@ -6,7 +6,7 @@ import type { EventType } from "../notification/rule.ts";
 /** What a webhook that asks for these events alone hears of a commit that is deployed, and breaks twice, and of the next one. */
 function heard(...on: readonly EventType[]): string[] {
   const { look, answer, rule } = streamPlayer("webhook");
-  rule(sampleRule("webhook", { on: new Set(on) }));
+  rule(sampleRule("webhook", { events: new Set(on) }));
   const seen = [
     "a ready",
     "a failed",

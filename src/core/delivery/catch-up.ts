@@ -1,7 +1,7 @@
 import type { Rule } from "../notification/rule.ts";
 import type { Knowledge } from "./knowledge.ts";
-import { mannerOf } from "./manners.ts";
-import { place } from "./place.ts";
+import { traitsOf } from "./manners.ts";
+import { requeueUnplaced } from "./place.ts";
 import { saysDeployed } from "./said.ts";
 import { type DeliveryState, markUnsaved } from "./state.ts";
 import type { StreamState } from "./stream.ts";
@@ -16,7 +16,7 @@ export function catchUp(
   now: number,
 ): number {
   const unplaced = stream.unplaced.length;
-  const fallenOff = place({ stream, rule }, knowledge);
+  const fallenOff = requeueUnplaced({ stream, rule }, knowledge);
   if (stream.unplaced.length < unplaced) markUnsaved(state, stream, { isUrgent: false, now });
   followBack(stream, rule, knowledge);
   return fallenOff;
@@ -27,9 +27,9 @@ export function catchUp(
  * in with the next one. Before anything else is intended, which makes it forgotten.
  */
 function followBack(stream: StreamState, rule: Rule, knowledge: Knowledge): void {
-  if (!mannerOf(rule.config.type).namesPullRequests) return;
+  if (!traitsOf(rule.config.type).namesPullRequests) return;
   const last = stream.possible.at(-1);
   if (last === undefined || last.rolledBackFrom === "" || (last.event !== "any" && !saysDeployed(last.event))) return;
-  if (stream.deployed === "" || last.commit === stream.deployed) return;
-  if (knowledge.relation(stream.deployed, last.commit) === "behind") stream.deployed = last.commit;
+  if (stream.pullRequestBase === "" || last.commit === stream.pullRequestBase) return;
+  if (knowledge.relation(stream.pullRequestBase, last.commit) === "behind") stream.pullRequestBase = last.commit;
 }

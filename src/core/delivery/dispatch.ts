@@ -3,7 +3,7 @@ import type { Rule } from "../notification/rule.ts";
 import type { DeliveryEffect } from "./effect.ts";
 import { type Address, addressOf } from "./endpoint.ts";
 import { intend, isCovered } from "./intent.ts";
-import { mannerOf } from "./manners.ts";
+import { traitsOf } from "./manners.ts";
 import { numbered } from "./queue.ts";
 import { saysUnsettled } from "./said.ts";
 import { type DeliveryState, markUnsaved } from "./state.ts";
@@ -73,10 +73,10 @@ function isToBeJudged({ toJudge }: DeliveryState, { gitRepoUid, memberUids }: St
 
 /** Another shard's, suspended, or nobody's any more: what waits is not sent. What is left pending on GitHub is closed all the same (orphan.ts). */
 function isSilenced(stream: StreamState): boolean {
-  const { marksCommits, keepsRow } = mannerOf(stream.destinationType);
+  const { marksCommits, keepsRow } = traitsOf(stream.destinationType);
   const isClosing = keepsRow && stream.orphanedFor === "vacant" && stream.queue[0]?.event === "GitRepoRemoved";
-  const isUnheard = (isMuted(stream) && !isClosing) || stream.rule?.suspended === true;
-  return stream.orphanedFor === "moved" || (isUnheard && !marksCommits);
+  const isMutedNow = (isMuted(stream) && !isClosing) || stream.rule?.suspended === true;
+  return stream.orphanedFor === "moved" || (isMutedNow && !marksCommits);
 }
 
 /** Brings the head as near to its send as it may come now. */
@@ -101,7 +101,7 @@ function advance(state: DeliveryState, { stream, rule }: { stream: StreamState; 
 /** Its template or destination has changed since it got its id: it is another body now, and must be stored under its new id first. */
 function renameChanged(stream: StreamState, rule: Rule): void {
   const [message] = stream.queue;
-  if (message === undefined || !mannerOf(rule.config.type).repeatsMessage || message.id === "") return;
+  if (message === undefined || !traitsOf(rule.config.type).repeatsMessage || message.id === "") return;
   if (webhookId({ stream: stream.key, rule, message }) === message.id) return;
   stream.queue[0] = { ...message, id: "" };
   setPhase(stream, "queued", stream.head.notBeforeMs);

@@ -15,11 +15,11 @@ const line: Knowledge = {
       sha > base && sha <= head ? [{ number, mergeCommit: sha, headSha: sha, title: "", url: "" }] : [],
     ),
 };
-const on = new Set(["GitRepoDeploying", "GitRepoReady"] as const);
+const events = new Set(["GitRepoDeploying", "GitRepoReady"] as const);
 
 test("what fell off was not told: the next message goes on from the last one that was, and no pull request is forgotten", () => {
   const { look, answer, rule } = streamPlayer("webhook", line);
-  rule(sampleRule("webhook", { order: "every", on }));
+  rule(sampleRule("webhook", { order: "every", events }));
   let sent = names.flatMap((commit) => [...look(sampleRollout(commit, "deploying")), ...look(sampleRollout(commit, "ready"))]);
   const got: Message[] = [];
   for (let [send] = sent; send !== undefined; [send] = sent) {
@@ -37,7 +37,7 @@ test("what fell off was not told: the next message goes on from the last one tha
 
 test("what was given up was not told either", () => {
   const { look, answer, rule, wait } = streamPlayer("webhook", line);
-  rule(sampleRule("webhook", { order: "every", on }));
+  rule(sampleRule("webhook", { order: "every", events }));
   for (const { stream } of look(sampleRollout("c00", "ready"))) answer(stream);
   const [first] = look(sampleRollout("c01", "ready"));
   look(sampleRollout("c02", "ready"));

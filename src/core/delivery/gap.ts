@@ -1,7 +1,7 @@
 import { limits } from "../limits.ts";
 import type { Message } from "../message/message.ts";
 import { saysDeployed } from "./said.ts";
-import { toldBy } from "./told.ts";
+import { positionOf } from "./told.ts";
 
 /**
  * A message that is dropped was not told: the first one behind it goes on from where that would have, and the pull requests that came in with it are
@@ -17,7 +17,7 @@ export function closeGap(dropped: Message, behind: readonly Message[]): readonly
 /** How the next message's commit stands to the one before the gap. Where only history could tell, nobody does. */
 function relationOver(dropped: Message, next: Message): Message["relation"] {
   if (dropped.relation === "same") return next.relation;
-  if (toldBy(next).commit === dropped.previousCommit) return "same";
+  if (positionOf(next).commit === dropped.previousCommit) return "same";
   if (next.relation === "same" || dropped.relation === "first") return dropped.relation;
   return dropped.relation === "ahead" && next.relation === "ahead" ? "ahead" : "unknownEver";
 }

@@ -15,14 +15,18 @@ export interface Knowledge {
 }
 
 /** What is known, and whether it was enough. */
-export interface Patience extends Knowledge {
+export interface KnowledgeWithDeadline extends Knowledge {
   /** True once something was asked that is not known and is not waited for any longer. */
   readonly hasGuessed: boolean;
 }
 
 /** After `maxHold` a webhook goes on with what is known: Fleet's observed order, no pull requests (docs/guarantees.md#order). */
-export function patient(knowledge: Knowledge, { stream, rule }: { stream: StreamState; rule: Rule }, now: number): Patience {
-  if (rule.config.type !== "webhook" || now - stream.holdSinceMs < rule.timing.maxHoldMs)
+export function withHistoryDeadline(
+  knowledge: Knowledge,
+  { stream, rule }: { stream: StreamState; rule: Rule },
+  now: number,
+): KnowledgeWithDeadline {
+  if (rule.config.type !== "webhook" || now - stream.awaitsHistorySinceMs < rule.timing.maxHoldMs)
     return { ...knowledge, hasGuessed: false };
   const patience = {
     ...knowledge,

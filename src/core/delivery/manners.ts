@@ -1,8 +1,8 @@
 import { gitHubTypes } from "../notification/github/git-hub-types.ts";
-import type { Manner } from "../notification/manner.ts";
+import type { DestinationTraits } from "../notification/manner.ts";
 import type { DestinationConfig } from "../notification/rule.ts";
 
-const webhook: Manner = {
+const webhook: DestinationTraits = {
   marksCommits: false,
   showsEnvironment: false,
   announcesCommits: false,
@@ -12,10 +12,10 @@ const webhook: Manner = {
   namesPullRequests: true,
 };
 /** Of a stream that was restored and has no rule yet: nothing is done about it. */
-const nobody: Manner = { ...webhook, repeatsMessage: false, namesPullRequests: false };
+const unknownType: DestinationTraits = { ...webhook, repeatsMessage: false, namesPullRequests: false };
 
 /** How streams to a type of destination behave; "" where the type is not known (yet). */
-export function mannerOf(type: DestinationConfig["type"] | ""): Manner {
-  if (type === "") return nobody;
-  return type === "webhook" ? webhook : gitHubTypes[type].manner;
+export function traitsOf(type: DestinationConfig["type"] | ""): DestinationTraits {
+  if (type === "") return unknownType;
+  return type === "webhook" ? webhook : gitHubTypes[type].traits;
 }

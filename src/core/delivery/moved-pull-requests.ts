@@ -2,7 +2,7 @@ import type { PullRequest } from "../history/relation.ts";
 import type { Departed } from "../message/message.ts";
 import type { EventType, Rule } from "../notification/rule.ts";
 import type { Knowledge } from "./knowledge.ts";
-import { mannerOf } from "./manners.ts";
+import { traitsOf } from "./manners.ts";
 
 /** As `Message` has them. */
 export interface MovedPullRequests {
@@ -12,9 +12,9 @@ export interface MovedPullRequests {
 }
 
 /** What came in and went away, since when. `deployed`, `origin`, `runs`: as `Standing` and `StreamState` have them. */
-interface Outcome {
+interface RolloutRange {
   readonly runs: string;
-  readonly deployed: string;
+  readonly pullRequestBase: string;
   readonly origin: string;
   readonly rule: Rule;
   readonly event: EventType;
@@ -24,15 +24,15 @@ interface Outcome {
 }
 
 /** Which pull requests an outcome brings, and which it takes away; a comment's pending rows and a degradation bring none. null: not known yet. */
-export function movedPullRequests(outcome: Outcome, knowledge: Knowledge): MovedPullRequests | null {
+export function movedPullRequests(outcome: RolloutRange, knowledge: Knowledge): MovedPullRequests | null {
   const { rule, event, commit, rolledBackFrom } = outcome;
   const isBack = event === "GitRepoRolledBack";
-  if (!mannerOf(rule.config.type).namesPullRequests || (!isBack && event !== "GitRepoReady" && event !== "GitRepoFailed"))
+  if (!traitsOf(rule.config.type).namesPullRequests || (!isBack && event !== "GitRepoReady" && event !== "GitRepoFailed"))
     return { pullRequests: [], arrivedPullRequests: [], departed: noneDeparted };
   const pullRequests = isBack ? knowledge.pullRequests(commit, rolledBackFrom) : arrivals(outcome, knowledge);
-  const arrivedPullRequests = isBack && !mannerOf(rule.config.type).repeatsMessage ? arrivedWith(outcome, knowledge) : [];
+  const arrivedPullRequests = isBack && !traitsOf(rule.config.type).repeatsMessage ? arrivedWith(outcome, knowledge) : [];
   const departed =
-    event === "GitRepoReady" && mannerOf(rule.config.type).keepsRow ? departedWith(outcome, knowledge) : noneDeparted;
+    event === "GitRepoReady" && traitsOf(rule.config.type).keepsRow ? departedWith(outcome, knowledge) : noneDeparted;
   if (pullRequests === null || arrivedPullRequests === null || departed === null) return null;
   return { pullRequests, arrivedPullRequests, departed };
 }
@@ -41,11 +41,11 @@ const noneDeparted: Departed = { commit: "", pullRequests: [] };
 
 /** A failure is that of what came in since the commit that runs, though nobody was told of that yet; else what came in since the last commit that was told as deployed, or, before any was, with the first one that was seen and since. */
 export function arrivals(
-  { event, runs, deployed, origin, commit }: Omit<Outcome, "rule" | "rolledBackFrom">,
+  { event, runs, pullRequestBase, origin, commit }: Omit<RolloutRange, "rule" | "rolledBackFrom">,
   knowledge: Knowledge,
 ): readonly PullRequest[] | null {
   if (event === "GitRepoFailed" && runs !== "") return knowledge.pullRequests(runs, commit);
-  if (deployed !== "") return knowledge.pullRequests(deployed, commit);
+  if (pullRequestBase !== "") return knowledge.pullRequests(pullRequestBase, commit);
   const first = knowledge.pullRequests("", origin || commit);
   if (origin === "" || origin === commit) return first;
   const relation = knowledge.relation(origin, commit);
@@ -56,20 +56,20 @@ export function arrivals(
 }
 
 /** A step back from a commit that was never deployed may end at one that is newer than what was: that brings pull requests of its own. */
-function arrivedWith(outcome: Outcome, knowledge: Knowledge): readonly PullRequest[] | null {
-  const { deployed, origin, commit } = outcome;
-  const since = deployed || origin;
-  const isFirst = since === "" || (deployed === "" && since === commit);
+function arrivedWith(outcome: RolloutRange, knowledge: Knowledge): readonly PullRequest[] | null {
+  const { pullRequestBase, origin, commit } = outcome;
+  const since = pullRequestBase || origin;
+  const isFirst = since === "" || (pullRequestBase === "" && since === commit);
   const relation = isFirst ? "ahead" : knowledge.relation(since, commit);
   if (relation === "unknownYet") return null;
   return relation === "same" || relation === "behind" ? [] : arrivals(outcome, knowledge);
 }
 
 /** A commit of another history takes the place of what was deployed: whose comment says "deployed" by that alone is to say so no more. */
-function departedWith({ deployed, commit }: Outcome, knowledge: Knowledge): Departed | null {
-  if (deployed === "") return noneDeparted;
-  const relation = knowledge.relation(deployed, commit);
+function departedWith({ pullRequestBase, commit }: RolloutRange, knowledge: Knowledge): Departed | null {
+  if (pullRequestBase === "") return noneDeparted;
+  const relation = knowledge.relation(pullRequestBase, commit);
   if (relation === "unknownYet") return null;
-  const pullRequests = relation === "diverged" ? knowledge.pullRequests(commit, deployed) : [];
-  return pullRequests === null ? null : { commit: deployed, pullRequests };
+  const pullRequests = relation === "diverged" ? knowledge.pullRequests(commit, pullRequestBase) : [];
+  return pullRequests === null ? null : { commit: pullRequestBase, pullRequests };
 }

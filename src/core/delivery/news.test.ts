@@ -10,7 +10,7 @@ import type { StreamIdentity } from "./stream.ts";
 
 const now = Date.UTC(2026, 10, 23);
 
-const ruleOf = (order: "latest" | "every") => sampleRule("webhook", { on: new Set(["ClusterOffline"]), order });
+const ruleOf = (order: "latest" | "every") => sampleRule("webhook", { events: new Set(["ClusterOffline"]), order });
 const identityOf = ({ notification, destination }: Rule): StreamIdentity => ({
   notification,
   destination,

@@ -8,7 +8,7 @@ import { enqueue } from "./queue.ts";
 import { endLast } from "./unheard.ts";
 import { type DeliveryState, closeStream, openStream, markUnsaved } from "./state.ts";
 import { type StreamIdentity, type StreamState, streamKey } from "./stream.ts";
-import { type Told, endOf, seen, toldBy } from "./told.ts";
+import { type ReceiverPosition, positionAfter, possiblePositions, positionOf } from "./told.ts";
 import { takeBack } from "./take-back.ts";
 
 /**
@@ -33,7 +33,7 @@ export function tellNews(state: DeliveryState, news: News, now: number): { isOpe
   if (message === null) return { isOpen: known !== undefined, effects: [] };
   if (known !== undefined && known.gitRepoUid !== message.gitRepo.uid) forgetFormer(known, message);
   if (known !== undefined && isSaid(known, { rule, message })) return settle(state, { stream: known, rule, isQuiet }, now);
-  const answer = rule.on.has(message.event)
+  const answer = rule.events.has(message.event)
     ? (rule.when?.ask(eventDocument(message)) ?? { kind: "yes" })
     : { kind: "no" as const };
   if (answer.kind !== "yes") {
@@ -74,7 +74,7 @@ export function rememberNews(
   now: number,
 ): void {
   const stream = begin(state, { identity, rule, message }, now);
-  stream.acknowledged = toldBy(message);
+  stream.acknowledged = positionOf(message);
   markUnsaved(state, stream, { isUrgent: false, now });
 }
 
@@ -110,12 +110,15 @@ function forgetFormer(stream: StreamState, { gitRepo }: Message): void {
  * attempted since: what is being stored or sent is only possible, and taking it out of the queue would lose it.
  */
 function isSaid(stream: StreamState, { rule, message }: { rule: Rule; message: Message }): boolean {
-  const isTold = (it: Pick<Told, "event" | "commit">) => it.event === message.event && it.commit === message.commit;
+  const isTold = (it: Pick<ReceiverPosition, "event" | "commit">) => it.event === message.event && it.commit === message.commit;
   const last = stream.queue.at(-1);
-  const isQueued = last !== undefined && last.gitRepo.uid === message.gitRepo.uid && isTold(endOf(last));
+  const isQueued = last !== undefined && last.gitRepo.uid === message.gitRepo.uid && isTold(positionAfter(last));
   // What waits under `latest` stays: what is acknowledged may be of a former GitRepo of that name.
   if (last !== undefined && (isQueued || rule.order === "every")) return isQueued && rule.order === "every";
-  return stream.acknowledged !== null && (rule.order === "every" ? seen(stream).slice(-1) : seen(stream)).every(isTold);
+  return (
+    stream.acknowledged !== null &&
+    (rule.order === "every" ? possiblePositions(stream).slice(-1) : possiblePositions(stream)).every(isTold)
+  );
 }
 
 /** Takes back what is no longer so, and closes the stream where nothing is left to tell or to remember. */

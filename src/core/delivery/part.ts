@@ -7,7 +7,7 @@ import type { DeliveryDocument } from "./delivery-document.ts";
 import { failureOf } from "./failure-of.ts";
 import { storedNow, storeStream } from "./stored-stream.ts";
 import { type StreamState, isPending } from "./stream.ts";
-import type { Told } from "./told.ts";
+import type { ReceiverPosition } from "./told.ts";
 
 /**
  * One Delivery in memory, told in prose:
@@ -146,7 +146,8 @@ export function bytesOf(texts: readonly string[]): number {
 
 /** Until it is known whether a write has taken effect, only what stands before and after it is known to be stored. */
 function inBoth(before: StreamState["stored"], after: StreamState["stored"]): StreamState["stored"] {
-  const isKept = (it: Told) => after.markName === before.markName && after.possible.some((other) => isSameValue(it, other));
+  const isKept = (it: ReceiverPosition) =>
+    after.markName === before.markName && after.possible.some((other) => isSameValue(it, other));
   const messageId = after.messageId === before.messageId ? before.messageId : "";
   return { ...before, possible: before.possible.filter(isKept), messageId };
 }

@@ -6,7 +6,7 @@ import { movedPullRequests } from "./moved-pull-requests.ts";
 import { enqueue } from "./queue.ts";
 import { standingOf } from "./standing.ts";
 import type { StreamState } from "./stream.ts";
-import { seen, toldBy } from "./told.ts";
+import { possiblePositions, positionOf } from "./told.ts";
 
 /**
  * Puts what has no place yet (`StreamState.unplaced`) behind what a former holder stored, oldest first, with the relation that it has to that and the pull
@@ -14,19 +14,19 @@ import { seen, toldBy } from "./told.ts";
  *
  * Where history cannot tell yet the rest waits. Returns how many messages fell off the queue.
  */
-export function place({ stream, rule }: { stream: StreamState; rule: Rule }, knowledge: Knowledge): number {
+export function requeueUnplaced({ stream, rule }: { stream: StreamState; rule: Rule }, knowledge: Knowledge): number {
   let fallenOff = 0;
   for (let [message] = stream.unplaced; message !== undefined; [message] = stream.unplaced) {
-    const { commit, rolledBackFrom } = toldBy(message);
+    const { commit, rolledBackFrom } = positionOf(message);
     const standing = standingOf(stream, rule);
-    const admission = admit({ seen: seen(standing), candidate: { commit, wanted: true } }, (base) =>
+    const admission = admit({ seen: possiblePositions(standing), candidate: { commit, wanted: true } }, (base) =>
       knowledge.relation(base, commit),
     );
     if (admission.kind !== "admit") break;
     const { event } = message;
-    const { deployed } = standing;
+    const { pullRequestBase } = standing;
     const moved = movedPullRequests(
-      { runs: "", deployed, origin: stream.origin, rule, event, commit, rolledBackFrom },
+      { runs: "", pullRequestBase, origin: stream.origin, rule, event, commit, rolledBackFrom },
       knowledge,
     );
     if (moved === null) break;

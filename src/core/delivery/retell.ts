@@ -1,9 +1,9 @@
 import { repositoryKeyOf } from "../history/parse-repository.ts";
 import type { Fate } from "../message/message.ts";
-import { mannerOf } from "./manners.ts";
+import { traitsOf } from "./manners.ts";
 import { type DeliveryState, markUnsaved } from "./state.ts";
 import type { StreamState } from "./stream.ts";
-import { toldBy } from "./told.ts";
+import { positionOf } from "./told.ts";
 
 /**
  * What the stream left pending was closed, and another one may have spoken in its place before, or have begun to: its word was closed too, whatever that
@@ -15,7 +15,7 @@ export function retellOthers(
   now: number,
 ): void {
   const last = closed.at(-1);
-  if (!mannerOf(destinationType).marksCommits || last === undefined) return;
+  if (!traitsOf(destinationType).marksCommits || last === undefined) return;
   for (const other of state.streams.values()) {
     const isAlike = other.markName === markName && other.destinationType === destinationType;
     const isInItsPlace = isAlike && repositoryKeyOf(other.repo) === repositoryKeyOf(repo);
@@ -24,7 +24,7 @@ export function retellOthers(
     if (isClosed(other.acknowledged?.commit)) sayAgain(state, other, now);
     if (other.acknowledged === null && other.origin === "") begin(state, { stream: other, commit: last.commit }, now);
     const [message] = other.queue;
-    if (other.head.phase === "sending" && isClosed(message && toldBy(message).commit)) other.head.isClosed = true;
+    if (other.head.phase === "sending" && isClosed(message && positionOf(message).commit)) other.head.isClosed = true;
   }
 }
 

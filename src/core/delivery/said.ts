@@ -1,18 +1,18 @@
 import type { Rollout } from "../rollout/rollout.ts";
-import type { Told } from "./told.ts";
+import type { ReceiverPosition } from "./told.ts";
 
 /** True where the receiver was told that the commit is deployed. */
-export function saysDeployed(event: Told["event"]): boolean {
+export function saysDeployed(event: ReceiverPosition["event"]): boolean {
   return event === "GitRepoReady" || event === "GitRepoRolledBack";
 }
 
 /** True where the receiver was told that the commit was deployed, whatever became of it since. */
-export function wasDeployed(event: Told["event"]): boolean {
+export function wasDeployed(event: ReceiverPosition["event"]): boolean {
   return saysDeployed(event) || event === "GitRepoDegraded";
 }
 
 /** True where what was told may still change: the commit has no outcome. */
-export function saysUnsettled(event: Told["event"]): boolean {
+export function saysUnsettled(event: ReceiverPosition["event"]): boolean {
   return event === "GitRepoDeploying" || event === "any";
 }
 
@@ -29,7 +29,7 @@ export function saysUnsettled(event: Told["event"]): boolean {
  *
  * So on a commit that was told as deployed a new attempt (forceSync, a changed spec) is silent until it fails, and on a failed one only its recovery is news.
  */
-export function isNews({ phase, key }: Rollout, told: Told): boolean {
+export function isNews({ phase, key }: Rollout, told: ReceiverPosition): boolean {
   if (told.commit !== key.commit || saysClosed(told.event)) return true;
   if (phase === "deploying") return false;
   if (phase === "ready") return !saysDeployed(told.event);
@@ -37,7 +37,7 @@ export function isNews({ phase, key }: Rollout, told: Told): boolean {
 }
 
 /** True where the commit was closed ("No longer reported"): it is reported again, so nothing of it is known to the receiver. */
-function saysClosed(event: Told["event"]): boolean {
+function saysClosed(event: ReceiverPosition["event"]): boolean {
   return event === "GitRepoRemoved";
 }
 

@@ -2,11 +2,11 @@ import { limits } from "../limits.ts";
 import type { Message } from "../message/message.ts";
 import { statusDescription } from "../message/status-description.ts";
 import type { DestinationConfig } from "../notification/rule.ts";
-import { mannerOf } from "./manners.ts";
+import { traitsOf } from "./manners.ts";
 
 /** What a receiver is shown beside the event: on GitHub a change of it alone is told; other receivers hear of events only (""). */
 export function shownText(type: DestinationConfig["type"] | "", message: Message): string {
-  if (mannerOf(type).followsText === "never") return "";
+  if (traitsOf(type).followsText === "never") return "";
   const { state, description } = statusDescription(message);
   return `${state} ${description}`;
 }
@@ -16,6 +16,6 @@ export function shownText(type: DestinationConfig["type"] | "", message: Message
  * remembered all the same, so that the commit gets what becomes of it.
  */
 export function isUnderWayShown(type: DestinationConfig["type"] | "", { rollout, createdMs }: Message): boolean {
-  const { marksCommits, announcesCommits } = mannerOf(type);
+  const { marksCommits, announcesCommits } = traitsOf(type);
   return !marksCommits || announcesCommits || createdMs - rollout.startedMs >= limits.pendingUpdateMs;
 }

@@ -2,7 +2,7 @@ import { limits } from "../limits.ts";
 import { type Address, Endpoints } from "./endpoint.ts";
 import { type Part, type PartGroup, hasSpace, markDirty, newPart, partGroup } from "./part.ts";
 import { setPhase } from "./head.ts";
-import { type StreamIdentity, type StreamState, giveTime, newStream, streamKey } from "./stream.ts";
+import { type StreamIdentity, type StreamState, postponeGivingUp, newStream, streamKey } from "./stream.ts";
 
 /** All that core/delivery owns. `step` and its parts mutate it; nobody else does. */
 export interface DeliveryState {
@@ -83,7 +83,7 @@ function aboutOf({ gitRepoNamespace, gitRepoName }: StreamIdentity): string {
 /** What was on its way when the stream was stored is settled before anything is written again. */
 export function addRestored(state: DeliveryState, { stream, part }: { stream: StreamState; part: Part }, now: number): void {
   if (stream.head.verify) setPhase(stream, "queued", now + limits.unknownOutcomeMs);
-  giveTime(stream, now);
+  postponeGivingUp(stream, now);
   addStream(state, stream, part);
 }
 

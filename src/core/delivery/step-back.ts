@@ -3,7 +3,7 @@ import type { Rollout } from "../rollout/rollout.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { wasDeployed } from "./said.ts";
 import type { Standing } from "./standing.ts";
-import { seen } from "./told.ts";
+import { possiblePositions } from "./told.ts";
 
 /** A rollout of an older commit than the receiver saw. */
 export interface StepBack {
@@ -29,7 +29,7 @@ export function stepBack(
   },
   knowledge: Knowledge,
 ): StepBack | null {
-  const told = seen(standing);
+  const told = possiblePositions(standing);
   const { acknowledged } = standing;
   const hasEnded = (from: string) => acknowledged?.rolledBackFrom === from && wasDeployed(acknowledged.event);
   if (admission.relation === "behind") {

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { type RolloutHistory, type Turn, hasRun, isOpen, saysSuccess } from "./rollout-history.ts";
-import type { Told } from "./told.ts";
+import type { ReceiverPosition } from "./told.ts";
 
 export const storedHistory = z.object({
   turns: z.array(z.object({ commit: z.string(), outcome: z.string(), shows: z.string() })),
@@ -38,7 +38,7 @@ export function formerFieldsOf({ turns, runs, attempt }: RolloutHistory): Former
 }
 
 const ran = { outcome: "ran", shows: "ended" } as const;
-const afterEvent: Partial<Record<Told["event"], Partial<Turn>>> = {
+const afterEvent: Partial<Record<ReceiverPosition["event"], Partial<Turn>>> = {
   GitRepoReady: ran,
   GitRepoRolledBack: ran,
   GitRepoFailed: { outcome: "failed", shows: "ended" },
@@ -49,8 +49,8 @@ const afterEvent: Partial<Record<Told["event"], Partial<Turn>>> = {
 /** The history in what 0.1.0 stored; that had fewer of these fields at first. */
 export function historyOf(
   former: Partial<FormerFields> & {
-    readonly acknowledged: Told | null;
-    readonly possible: readonly Told[];
+    readonly acknowledged: ReceiverPosition | null;
+    readonly possible: readonly ReceiverPosition[];
     readonly deployed: string;
   },
 ): RolloutHistory {

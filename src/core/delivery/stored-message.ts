@@ -67,7 +67,7 @@ const rollout = z.looseObject({
       waitingNames: texts,
     } satisfies Shape<GitRepoCounts>)
     .optional(),
-} satisfies Shape<MessageRollout>);
+} satisfies Shape<Omit<MessageRollout, "confirming"> & { holding: boolean }>);
 
 /** A message as it lies in a Delivery. Somebody may have edited it, or another version have written it: what the core reads is there, or it is none. */
 export const storedMessage = z.looseObject({
@@ -104,7 +104,17 @@ export const storedMessage = z.looseObject({
   unheard: text.optional(),
   mayHaveOutcome: z.literal(true).optional(),
   isRestated: z.literal(true).optional(),
-} satisfies Shape<Message>);
+} satisfies Shape<Omit<Message, "runningUnreported"> & { unheard: string }>);
+
+/** `storeMessage` and `restoreMessage` translate the two fields that the stored format, v1alpha1, names differently. */
+export function storeMessage({ runningUnreported, rollout: { confirming, ...rollout }, ...message }: Message): unknown {
+  return { ...message, rollout: { ...rollout, holding: confirming }, unheard: runningUnreported };
+}
+
+export function restoreMessage({ unheard, rollout: { holding, ...rollout }, ...stored }: z.infer<typeof storedMessage>): Message {
+  const message = { ...stored, rollout: { ...rollout, confirming: holding } } as Message;
+  return unheard === undefined ? message : { ...message, runningUnreported: unheard };
+}
 
 /** A row of a comment, as it lies there. */
 export const storedRow = z.looseObject({

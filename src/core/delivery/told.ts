@@ -7,7 +7,7 @@ import type { RolloutKey } from "../rollout/rollout.ts";
  * A position with what was said there. `event` is "any" where a stored intent covers every outcome of the commit ("coarse and early",
  * intent.ts) or where two attempts of different events merged.
  */
-export interface Told extends Position {
+export interface ReceiverPosition extends Position {
   readonly event: EventType | "any";
   /** Which attempt at the commit (`attemptOf`): a forced sync or a changed spec makes another one. */
   readonly attempt: string;
@@ -16,22 +16,22 @@ export interface Told extends Position {
 }
 
 /** Everything that the receiver has or may have seen, in the order in which it was told. */
-export function seen({
+export function possiblePositions({
   acknowledged,
   possible,
 }: {
-  readonly acknowledged: Told | null;
-  readonly possible: readonly Told[];
-}): readonly Told[] {
+  readonly acknowledged: ReceiverPosition | null;
+  readonly possible: readonly ReceiverPosition[];
+}): readonly ReceiverPosition[] {
   return acknowledged === null ? possible : [acknowledged, ...possible];
 }
 
-export function isSamePosition(a: Told, b: Told): boolean {
+export function isSamePosition(a: ReceiverPosition, b: ReceiverPosition): boolean {
   return a.epoch === b.epoch && a.commit === b.commit && a.rolledBackFrom === b.rolledBackFrom;
 }
 
 /** The position to which a message brings its receiver. */
-export function toldBy(message: Message): Told {
+export function positionOf(message: Message): ReceiverPosition {
   return {
     epoch: message.epoch,
     commit: message.event === "GitRepoRolledBack" ? message.rolledBackTo : message.commit,
@@ -42,8 +42,8 @@ export function toldBy(message: Message): Told {
 }
 
 /** Where a message leaves its receiver: what it tells may have ended since. */
-export function endOf(message: Message): Told {
-  const told = toldBy(message);
+export function positionAfter(message: Message): ReceiverPosition {
+  const told = positionOf(message);
   return { ...told, event: message.endedIn ?? told.event };
 }
 

@@ -43,7 +43,7 @@ export function combineRollouts(
     },
     phase: failed !== null ? "failed" : gitRepos.ready === gitRepos.total ? "ready" : "deploying",
     applied: there.length === sorted.length && there.every((it) => it.applied),
-    holding: false,
+    confirming: false,
     waitingFor: sorted.flatMap((it) => it.waitingFor).slice(0, limits.reasonsMax),
     failure: failed?.failure ?? null,
     clusters: countClusters(sorted.map((it) => it.clusters)),

@@ -96,7 +96,7 @@ function shownNow({ shownBy }: StreamState, judged: readonly JudgedMember[], com
 function holdGroup(state: CoreState, fed: JudgedMember & { group: RepositoryGroup }, now: number): CoreEffect[] {
   const stream = streamOf(state, fed);
   if (stream === undefined) return [];
-  stream.holdSinceMs = Math.min(stream.holdSinceMs, now);
+  stream.awaitsHistorySinceMs = Math.min(stream.awaitsHistorySinceMs, now);
   return takeBack(state.delivery, { stream, rule: fed.rule }, now);
 }
 

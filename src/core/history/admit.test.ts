@@ -25,7 +25,7 @@ describe("the order table", () => {
     ["ahead (descendant): newer, report", "ahead", { kind: "admit", relation: "ahead", base: "a", epoch: 2 }],
     ["behind, not known to be wanted: stale, drop", "behind", { kind: "unconfirmed", reason: "behind" }],
     ["diverged, not known to be wanted: wait", "diverged", { kind: "unconfirmed", reason: "diverged" }],
-    ["unknown for now: hold and retry", "unknownYet", { kind: "hold" }],
+    ["unknown for now: hold and retry", "unknownYet", { kind: "awaitHistory" }],
     ["unknown for ever: Fleet's observed order", "unknownEver", { kind: "admit", relation: "unknownEver", base: "a", epoch: 3 }],
   ] as const)("%s", (_, relation, admission) => {
     expect(admit({ seen: [at("a", 2)], candidate: { commit: "x", wanted: false } }, relations({ a: relation }))).toEqual(
@@ -80,7 +80,7 @@ const sights = fc.array(fc.record({ commit: fc.constantFrom("a", "b", "c", "d", 
 function twin(relations: ReadonlySet<string>, isWanted: boolean): string {
   const rows: readonly (readonly [boolean, string])[] = [
     [relations.size === 0, "admit first"],
-    [relations.has("unknownYet"), "hold"],
+    [relations.has("unknownYet"), "awaitHistory"],
     [relations.has("behind"), isWanted ? "admit behind" : "unconfirmed behind"],
     [relations.has("diverged"), isWanted ? "admit diverged" : "unconfirmed diverged"],
     [relations.has("unknownEver"), "admit unknownEver"],
@@ -91,7 +91,7 @@ function twin(relations: ReadonlySet<string>, isWanted: boolean): string {
 }
 
 function inWords(admission: Admission): string {
-  if (admission.kind === "hold") return "hold";
+  if (admission.kind === "awaitHistory") return "awaitHistory";
   return `${admission.kind} ${admission.kind === "admit" ? admission.relation : admission.reason}`;
 }
 

@@ -29,7 +29,7 @@ export type Admission =
       readonly base: string;
       readonly epoch: number;
     }
-  | { readonly kind: "hold" }
+  | { readonly kind: "awaitHistory" }
   | { readonly kind: "unconfirmed"; readonly reason: "behind" | "diverged" };
 
 /**
@@ -44,7 +44,7 @@ export function admit(
 ): Admission {
   if (seen.length === 0) return { kind: "admit", relation: "first", base: "", epoch: 0 };
   const compared = seen.map((position) => ({ position, relation: relationTo(position.commit) }));
-  if (compared.some(({ relation }) => relation === "unknownYet")) return { kind: "hold" };
+  if (compared.some(({ relation }) => relation === "unknownYet")) return { kind: "awaitHistory" };
 
   const epoch = Math.max(...seen.map((position) => position.epoch));
   const relations = new Set<Relation>(compared.map(({ relation }) => relation as Relation));

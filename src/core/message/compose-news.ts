@@ -69,7 +69,7 @@ export function composeNews(saying: NewsSaying, now: number): Message {
               ? "ready"
               : "deploying",
       applied: saying.bundle !== undefined,
-      holding: false,
+      confirming: false,
       changed: saying.bundle !== undefined,
       clusters: { ...noClusters, offlineNames: [], pausedNames: [], failedNames: [], updatingNames: [] },
       bundles: 0,

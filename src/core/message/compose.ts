@@ -111,7 +111,7 @@ function toldRollout(rollout: Rollout): MessageRollout {
     key: rollout.key,
     phase: rollout.phase,
     applied: rollout.applied,
-    holding: rollout.holding,
+    confirming: rollout.confirming,
     changed: rollout.changed,
     clusters: {
       ...clusters,

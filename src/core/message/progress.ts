@@ -18,7 +18,7 @@ export function progress(rollout: MessageRollout): Sentence {
   const { clusters, waitingFor } = rollout;
   const has = (code: ReasonCode) => waitingFor.some((it) => it.code === code);
   const isAllReady = clusters.total > 0 && clusters.ready === clusters.total;
-  const isConfirming = rollout.holding || waitingFor.every((it) => confirmations.has(it.code));
+  const isConfirming = rollout.confirming || waitingFor.every((it) => confirmations.has(it.code));
   if (isAllReady && isConfirming) return { head: `${countReady(rollout)}, confirming` };
   if (has("BundlesElsewhere")) return { head: "Bundles stay in another shard until the next commit or forced sync" };
   if (!rollout.applied && !(isConfirming && waitingFor.length > 0)) return { head: "Waiting for Fleet to apply this commit" };

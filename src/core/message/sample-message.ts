@@ -96,7 +96,7 @@ function sampleRollout(event: EventType): MessageRollout {
     key: { gitRepoUid: "5c6f0f4e-8f6e-4a55-9d6e-0d2f4f0b7c11", commit, generation: 3, forceSyncGeneration: 0 },
     phase: "ready",
     applied: true,
-    holding: false,
+    confirming: false,
     changed: true,
     clusters: allReady,
     bundles: 2,

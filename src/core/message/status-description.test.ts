@@ -37,7 +37,7 @@ describe("pending says what the commit waits for", () => {
   });
   test("all are ready, the hold or the later poll is left", () => {
     const clusters = { ...none, ready: 40 };
-    expect(pending({ holding: true, clusters, waitingFor: [waiting("Settling")] })).toMatchInlineSnapshot(
+    expect(pending({ confirming: true, clusters, waitingFor: [waiting("Settling")] })).toMatchInlineSnapshot(
       `"pending: 40/40 clusters ready, confirming"`,
     );
     expect(pending({ applied: false, clusters, waitingFor: [waiting("AwaitingPoll")] })).toMatchInlineSnapshot(

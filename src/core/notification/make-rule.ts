@@ -35,7 +35,7 @@ export function makeRule(frame: RuleFrame, destination: WrittenDestination): Rul
     destination: destination.name,
     target: frame.target.name,
     targets: frame.targets,
-    on: new Set(events ?? byDefault),
+    events: new Set(events ?? byDefault),
     when: destination.when === undefined ? null : frame.conditionOf(destination.when),
     order,
     timing: frame.target.timing,

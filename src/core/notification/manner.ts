@@ -2,7 +2,7 @@
  * How streams to a type of destination behave (core/delivery). It decides what is stored, asked and told; what is written where is the business of
  * `apply` in src/destinations/.
  */
-export interface Manner {
+export interface DestinationTraits {
   /** It marks each commit with a state that stands until it is closed: what is replaced, or reported no longer, is told its fate. */
   readonly marksCommits: boolean;
   /** Its last success says what is deployed, and not only what became of a commit: it ends where nothing is deployed any more. */

@@ -26,12 +26,12 @@ ${rest}`;
       notification(stages("  destinations: [{ name: chat, order: every, webhook: { url: 'https://x.example/prod' } }]")),
     ]);
     expect(moved?.order).toBe("every");
-    expect(moved?.on).toEqual(new Set(["GitRepoReady"]));
+    expect(moved?.events).toEqual(new Set(["GitRepoReady"]));
     expect(moved?.config).toMatchObject({ url: "https://x.example/prod", headers: {}, auth: { kind: "none" } });
     const [kept] = rulesOf([
       notification(stages("  destinations: [{ name: chat, events: [GitRepoFailed], webhook: { timeout: 3s } }]")),
     ]);
-    expect(kept?.on).toEqual(new Set(["GitRepoFailed"]));
+    expect(kept?.events).toEqual(new Set(["GitRepoFailed"]));
     expect(kept?.config).toMatchObject({
       url: "https://x.example/all",
       headers: { "X-Env": "all" },

@@ -28,7 +28,7 @@ describe("defaults", () => {
       destination: "status",
       target: "",
       targets: expect.objectContaining({ targets: [expect.objectContaining({ name: "", match: null })] }) as unknown,
-      on: new Set(["GitRepoDeploying", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack"]),
+      events: new Set(["GitRepoDeploying", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack"]),
       when: null,
       order: "latest",
       timing: { settleMs: 15_000, errorGraceMs: 180_000, notReadyDeadlineMs: 600_000, maxHoldMs: 600_000 },
@@ -41,7 +41,7 @@ describe("defaults", () => {
 
   test("a webhook tells Ready, Failed, RolledBack and Degraded, as event JSON, within 10 s", () => {
     const [rule] = rulesOf([notification("destinations: [{ name: chat, webhook: { url: 'https://x.example' } }]")]);
-    expect(rule?.on).toEqual(new Set(["GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded"]));
+    expect(rule?.events).toEqual(new Set(["GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded"]));
     expect(rule?.config).toEqual({
       type: "webhook",
       url: "https://x.example",
@@ -110,7 +110,7 @@ describe("levels: a Notification overrides the ClusterNotification of its name, 
     const [rule] = rulesOf([lower, clusterNotification(`${platformHook}\ntiming: { settle: 9s, maxHold: 1m }`)]);
     expect(rule?.notification).toEqual({ kind: "ClusterNotification", namespace: "", name: "deployments" });
     expect(rule).toMatchObject({
-      on: new Set(["GitRepoFailed"]),
+      events: new Set(["GitRepoFailed"]),
       order: "every",
       timing: { settleMs: 1_000, maxHoldMs: 60_000 },
     });
@@ -136,7 +136,7 @@ describe("levels: a Notification overrides the ClusterNotification of its name, 
       notification("destinations: [{ name: chat, github: { commitStatus: {} } }]"),
     ]);
     expect(rule).toMatchObject({ order: "latest", config: { type: "commitStatus" } });
-    expect(rule?.on.has("GitRepoDeploying")).toBe(true);
+    expect(rule?.events.has("GitRepoDeploying")).toBe(true);
   });
 
   test("GitRepos that it does not select keep the ClusterNotification's", () => {

@@ -61,7 +61,7 @@ export interface Rule {
   readonly target: string;
   /** How the Notification divides the clusters of a GitRepo; has `target`. */
   readonly targets: TargetSet;
-  readonly on: ReadonlySet<EventType>;
+  readonly events: ReadonlySet<EventType>;
   /** What must be true of an event so that it is sent; null where nothing. */
   readonly when: Condition | null;
   readonly order: "latest" | "every";

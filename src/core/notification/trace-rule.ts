@@ -119,9 +119,9 @@ function at(value: unknown, path: Path): unknown {
 }
 
 /** What the rule has where nobody writes it; what says nothing is left out. */
-function defaultsOf({ on, order, config }: Rule): readonly TracedField[] {
+function defaultsOf({ events, order, config }: Rule): readonly TracedField[] {
   const byDefault = (field: Path, value: unknown): TracedField => ({ field, value, from: null });
-  const both = [byDefault(["events"], [...on]), byDefault(["order"], order)];
+  const both = [byDefault(["events"], [...events]), byDefault(["order"], order)];
   if (config.type !== "webhook") {
     const said = Object.entries(config).filter(([name, value]) => name !== "type" && value !== "");
     return [...both, ...said.map(([name, value]) => byDefault(["github", config.type, name], value))];

@@ -18,5 +18,5 @@ export function stillRunning({ view, memory, timing }: Scope, alarm: Alarm): For
   const { commit, sinceMs } = former;
   for (const deployment of view.bundleDeployments.values())
     if (isDeployedOnCluster({ deployment, commit }, rule.cluster) !== null) return undefined;
-  return { commit, isHeld: alarm.passed(sinceMs + timing.settleMs) };
+  return { commit, hasSettled: alarm.passed(sinceMs + timing.settleMs) };
 }

@@ -46,7 +46,7 @@ function judgeScope(scope: Scope, tally: Tally, alarm: Alarm): Judgement {
   const phase = phaseOf({ failure: failure !== null, findings, settleMs: timing.settleMs }, alarm);
   if (memory.refused !== null) alarm.passed(memory.refused.sinceMs + limits.refusedMs);
   if (memory.job.outcome === "notSeen") alarm.passed(memory.startedMs + limits.watchLagMs);
-  const holding = phase === "deploying" && findings.reasons.length === 0;
+  const confirming = phase === "deploying" && findings.reasons.length === 0;
   const former = phase === "failed" ? stillRunning(scope, alarm) : undefined;
   const wantsBranchHeadAfterMs = wantsBranchHead(memory, view.gitRepo, alarm);
   return {
@@ -56,8 +56,8 @@ function judgeScope(scope: Scope, tally: Tally, alarm: Alarm): Judgement {
       key: memory.key ?? { gitRepoUid: view.gitRepo.uid, commit: "", generation: 0, forceSyncGeneration: 0 },
       phase,
       applied: memory.appliedMs !== Infinity,
-      holding,
-      waitingFor: holding ? [settling(findings)] : findings.reasons,
+      confirming,
+      waitingFor: confirming ? [settling(findings)] : findings.reasons,
       failure,
       clusters: tally.counts,
       bundles: view.bundles.size,

@@ -121,7 +121,7 @@ export interface Rollout {
   /** True where rule A holds: the commit's bundles are in the API. */
   readonly applied: boolean;
   /** True where the whole rule holds and only the hold is left ("40/40 clusters ready, confirming"). */
-  readonly holding: boolean;
+  readonly confirming: boolean;
   /** Ordered by importance, at most `limits.reasonsMax`; empty when ready. */
   readonly waitingFor: readonly Reason[];
   /** Set exactly when phase is "failed". */
@@ -145,7 +145,7 @@ export interface Rollout {
 export interface FormerCommit {
   readonly commit: string;
   /** For `settle`: before that it need not be deployed. */
-  readonly isHeld: boolean;
+  readonly hasSettled: boolean;
 }
 
 /** Durations of one Notification, milliseconds. */

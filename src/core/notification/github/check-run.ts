@@ -23,7 +23,7 @@ export const checkRun: GitHubType<typeof schema, CheckRunConfig> = {
   schema,
   config: ({ detailsUrl = "" }) => ({ type: "checkRun", detailsUrl }),
   onByDefault: gitHubEvents,
-  manner: {
+  traits: {
     marksCommits: true,
     showsEnvironment: false,
     announcesCommits: false,

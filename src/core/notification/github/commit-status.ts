@@ -74,7 +74,7 @@ export const commitStatus: GitHubType<typeof schema, CommitStatusConfig> = {
     return { type: "commitStatus", context, description, group, pullRequestHeads, targetUrl };
   },
   onByDefault: gitHubEvents,
-  manner: {
+  traits: {
     marksCommits: true,
     showsEnvironment: false,
     announcesCommits: true,

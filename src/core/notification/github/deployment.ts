@@ -52,7 +52,7 @@ export const deployment: GitHubType<typeof schema, DeploymentConfig> = {
     return { type: "deployment", environment, environmentUrl, logUrl, production, transient };
   },
   onByDefault: gitHubEvents,
-  manner: {
+  traits: {
     marksCommits: true,
     showsEnvironment: true,
     announcesCommits: false,

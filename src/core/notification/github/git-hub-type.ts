@@ -2,7 +2,7 @@ import type { z } from "zod";
 import { followedBranch } from "../../fleet/followed-branch.ts";
 import type { GitRepoRecord } from "../../fleet/record.ts";
 import type { EventType } from "../event-types.ts";
-import type { Manner } from "../manner.ts";
+import type { DestinationTraits } from "../manner.ts";
 
 /** One type of GitHub destination: what is written of it in a Notification, and what becomes of that. */
 export interface GitHubType<Schema extends z.ZodType, Config extends { readonly type: string }> {
@@ -12,7 +12,7 @@ export interface GitHubType<Schema extends z.ZodType, Config extends { readonly 
   readonly config: (written: z.output<Schema>) => Config;
   /** `events` where nothing is written. */
   readonly onByDefault: readonly EventType[];
-  readonly manner: Manner;
+  readonly traits: DestinationTraits;
   /** null where each has a place of its own. */
   readonly place: Place<z.output<Schema>, Config> | null;
 }

@@ -33,7 +33,7 @@ export const pullRequestComment: GitHubType<typeof schema, PullRequestCommentCon
   schema,
   config: ({ body = "" }) => ({ type: "pullRequestComment", body }),
   onByDefault: gitHubEvents,
-  manner: {
+  traits: {
     marksCommits: false,
     showsEnvironment: false,
     announcesCommits: false,

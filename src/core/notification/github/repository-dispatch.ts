@@ -26,7 +26,7 @@ export const repositoryDispatch: GitHubType<typeof schema, RepositoryDispatchCon
   schema,
   config: ({ eventType = "fleet" }) => ({ type: "repositoryDispatch", eventType }),
   onByDefault: gitHubEvents.filter((it) => it !== "GitRepoDeploying"),
-  manner: {
+  traits: {
     marksCommits: false,
     showsEnvironment: false,
     announcesCommits: false,
