@@ -1,5 +1,5 @@
 /**
- * The house's own lint rules (oxlint JS plugin). They hold the layout (docs/architecture.md#who-may-import-whom):
+ * The house's own lint rules (oxlint JS plugin). They hold the layout (docs/code-map.md#who-may-import-whom):
  *
  * - `core-is-pure`: under `src/core/` there is no await, clock, randomness, log, metric, network or file.
  * - `rooms`: a room imports only from the rooms that it may know.
@@ -9,8 +9,25 @@
 
 import { posix } from "node:path";
 
-/** Rooms of `src/core/`: each imports only from those before it. docs/architecture.md tells the order. */
-const coreRooms = ["fleet", "rollout", "history", "template", "notification", "message", "delivery", "group"];
+/** Rooms of `src/core/`: each imports only from those before it. The files directly in `src/core/` come last. */
+const coreRooms = [
+  "limits.ts",
+  "fleet",
+  "rollout",
+  "history",
+  "template",
+  "notification",
+  "message",
+  "delivery/stream",
+  "delivery/deciding",
+  "delivery/storage",
+  "delivery/sending",
+  "delivery/step.ts",
+  "group",
+  "shards",
+  "state",
+  "news",
+];
 /** The edges, rooms of `src/` beside `core`: each imports only from those before it, so that no two import each other. */
 const edgeRooms = [
   "clock",
@@ -28,7 +45,7 @@ const edgeRooms = [
 
 const purePackages = new Set(["zod", "handlebars", "@handlebars/parser", "@bufbuild/cel", "@bufbuild/re2", "ipaddr.js"]);
 const impureGlobals = new Map([
-  ["Promise", "describe the work as an effect (core/delivery/effect.ts) and let the engine perform it"],
+  ["Promise", "describe the work as an effect (core/delivery/stream/effect.ts) and let the engine perform it"],
   ["setTimeout", "return when to wake (`wakeAt`) and let the engine set the timer"],
   ["setInterval", "return when to wake (`wakeAt`) and let the engine set the timer"],
   ["setImmediate", "return when to wake (`wakeAt`) and let the engine set the timer"],
@@ -41,7 +58,7 @@ const impureGlobals = new Map([
 const impureMembers = new Map([
   ["Date.now", "take `now` (milliseconds) as a parameter"],
   ["Math.random", "take the random number as a parameter or derive it from a hash of the input"],
-  ["crypto.randomUUID", "derive the id from its content (core/delivery/webhook-id.ts)"],
+  ["crypto.randomUUID", "derive the id from its content (core/delivery/stream/webhook-id.ts)"],
 ]);
 
 /** `/x/src/core/delivery/step.ts` → `src/core/delivery/step.ts`; a test file's own path too. */
@@ -121,11 +138,23 @@ function forbidden(path, target) {
   if (room !== "core") return forbiddenEdge(room, targetRoom);
   if (targetRoom !== "core")
     return `core/ imports nothing from ${targetRoom}/; declare a type in core/ and let the edge satisfy it`;
-  const from = coreRooms.indexOf(path.split("/")[2]);
-  const to = coreRooms.indexOf(target.split("/")[2]);
-  if (from >= 0 && to > from)
-    return `core/${coreRooms[from]} may not know core/${coreRooms[to]}; pass the value in, or move the type to the left`;
-  return null;
+  return forbiddenInCore(coreRoomOf(path), coreRoomOf(target));
+}
+
+/** `src/core/delivery/sending/learn.ts` → `delivery/sending`; a file in no room is named by its path below `src/core/`. */
+function coreRoomOf(path) {
+  const inCore = path.slice("src/core/".length);
+  return coreRooms.find((room) => inCore.startsWith(`${room}/`)) ?? inCore;
+}
+
+function forbiddenInCore(room, targetRoom) {
+  const from = coreRooms.indexOf(room);
+  const to = coreRooms.indexOf(targetRoom);
+  if (from === -1)
+    return room.includes("/") ? `core/${room} is in no room of the core; add its folder to \`coreRooms\` in lint/rooms.js` : null;
+  return to === -1 || to > from
+    ? `core/${room} may not know core/${targetRoom}; pass the value in, or move the shared part to a room before both`
+    : null;
 }
 
 /** A room that has no place in the order is refused too: else it could import anything. */

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { DeliverySpec } from "../../src/core/delivery/delivery-document.ts";
+import type { DeliverySpec } from "../../src/core/delivery/stream/delivery-document.ts";
 
 const count = (what: string) => z.number().int().min(0).describe(what);
 const name = (what: string) => z.string().max(253).describe(what);

@@ -1,10 +1,10 @@
-import { type StreamIdentity, streamKey } from "../../src/core/delivery/stream.ts";
+import { type StreamIdentity, streamKey } from "../../src/core/delivery/stream/stream.ts";
 import type { Save } from "../simulation/ledger.ts";
 import type { ObservedWorld } from "./observed-world.ts";
 import { toldEvent, whoseStream } from "./told-event.ts";
 import type { Checker, Violation } from "./violation.ts";
 
-/** What is read of a stored stream (core/delivery/stored-stream.ts). */
+/** What is read of a stored stream (core/delivery/storage/stored-stream.ts). */
 interface StoredStream {
   readonly identity: StreamIdentity;
   readonly dropped: number;

@@ -31,7 +31,7 @@ function tellsOf(stored: string, { by, destination, gitRepo }: StreamOfGitRepo):
   return isIt && (acknowledged !== null || possible.length > 0);
 }
 
-/** What is read of core/delivery/stored-stream.ts. */
+/** What is read of core/delivery/storage/stored-stream.ts. */
 interface StoredStream {
   readonly identity: {
     readonly notification: { readonly name: string };

@@ -1,4 +1,4 @@
-import type { CoreState } from "../../src/core/core-state.ts";
+import type { CoreState } from "../../src/core/state/core-state.ts";
 import type { EventType } from "../../src/core/notification/rule.ts";
 import { eachTurn, type Sabotage, sabotage } from "./sabotage.ts";
 import type { Seams } from "./seams.ts";

@@ -1,6 +1,6 @@
 import type { Octokit } from "@octokit/rest";
-import type { Head } from "../../src/core/delivery/head.ts";
-import type { CoreState } from "../../src/core/core-state.ts";
+import type { Head } from "../../src/core/delivery/stream/head.ts";
+import type { CoreState } from "../../src/core/state/core-state.ts";
 import type { DestinationIo } from "../../src/destinations/destination.ts";
 import { eachTurn, type Sabotage, sabotage } from "./sabotage.ts";
 import { botLogin } from "./simulated-git-hub.ts";

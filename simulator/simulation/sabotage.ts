@@ -1,4 +1,4 @@
-import type { CoreState } from "../../src/core/core-state.ts";
+import type { CoreState } from "../../src/core/state/core-state.ts";
 import type { Clock } from "../../src/clock/clock.ts";
 import { noSeams, type Seams } from "./seams.ts";
 

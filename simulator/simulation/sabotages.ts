@@ -1,6 +1,6 @@
-import type { CoreState } from "../../src/core/core-state.ts";
+import type { CoreState } from "../../src/core/state/core-state.ts";
 import type { BundleDeploymentRecord, FleetChange, FleetRecord, GitRepoRecord } from "../../src/core/fleet/record.ts";
-import type { Send } from "../../src/core/delivery/effect.ts";
+import type { Send } from "../../src/core/delivery/stream/effect.ts";
 import { isOfGroup } from "../../src/core/group/repository-group.ts";
 import type { EventType } from "../../src/core/notification/rule.ts";
 import { isSha } from "../../src/core/rollout/is-confirmed.ts";

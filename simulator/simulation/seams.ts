@@ -1,6 +1,6 @@
-import type { CoreState } from "../../src/core/core-state.ts";
-import type { DeliveryDocument } from "../../src/core/delivery/delivery-document.ts";
-import type { Send } from "../../src/core/delivery/effect.ts";
+import type { CoreState } from "../../src/core/state/core-state.ts";
+import type { DeliveryDocument } from "../../src/core/delivery/stream/delivery-document.ts";
+import type { Send } from "../../src/core/delivery/stream/effect.ts";
 import type { FleetChange } from "../../src/core/fleet/record.ts";
 import type { DestinationIo } from "../../src/destinations/destination.ts";
 import type { LeaseClient } from "../../src/kubernetes/lease.ts";

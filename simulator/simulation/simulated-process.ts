@@ -1,8 +1,8 @@
-import { newCoreState, type CoreState } from "../../src/core/core-state.ts";
+import { newCoreState, type CoreState } from "../../src/core/state/core-state.ts";
 import { limits } from "../../src/core/limits.ts";
 import { anyRepository } from "../../src/core/notification/repository-policy.ts";
 import { accountKey } from "../../src/core/notification/git-hub-account.ts";
-import type { Send } from "../../src/core/delivery/effect.ts";
+import type { Send } from "../../src/core/delivery/stream/effect.ts";
 import { runningCommit } from "../../src/destinations/commit-marks.ts";
 import type { DestinationIo } from "../../src/destinations/destination.ts";
 import { Actor } from "../../src/engine/actor.ts";

@@ -1,5 +1,5 @@
 import { readSettings } from "../settings/settings.ts";
-import { printSettings } from "../settings/tell-settings.ts";
+import { printSettings } from "../settings/print-settings.ts";
 import { checkSource, type Finding } from "./check/check-source.ts";
 import { checkTogether } from "./check/check-together.ts";
 import { formatFindings } from "./check/format-findings.ts";

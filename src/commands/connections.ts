@@ -2,7 +2,7 @@ import { systemClock } from "../clock/system-clock.ts";
 import type { SecretReference } from "../core/notification/rule.ts";
 import type { AccountClients } from "../github/account-clients.ts";
 import type { GitHub } from "../github/start-github.ts";
-import { type GitHubWrite, observedFetch } from "../github/told-fetch.ts";
+import { type GitHubWrite, observedFetch } from "../github/observed-fetch.ts";
 import type { HttpClient } from "../http/client.ts";
 import type { KubernetesClient } from "../kubernetes/client.ts";
 import type { Credentials } from "../kubernetes/credentials.ts";

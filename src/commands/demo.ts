@@ -4,7 +4,7 @@ import { Narrator } from "../../simulator/story/narrator.ts";
 import { playStory } from "../../simulator/story/play-story.ts";
 import { Promises } from "../../simulator/story/promises.ts";
 import { readSettings, type Settings } from "../settings/settings.ts";
-import { printSettings } from "../settings/tell-settings.ts";
+import { printSettings } from "../settings/print-settings.ts";
 import { type Stage, startStage } from "./demo/start-stage.ts";
 import type { Invocation } from "./invocation.ts";
 

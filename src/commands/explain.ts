@@ -3,7 +3,7 @@ import { timingDefaults } from "../core/notification/defaults.ts";
 import { judge } from "../core/rollout/judge.ts";
 import { systemClock } from "../clock/system-clock.ts";
 import { readSettings, type Settings } from "../settings/settings.ts";
-import { printSettings } from "../settings/tell-settings.ts";
+import { printSettings } from "../settings/print-settings.ts";
 import { clusterProblem } from "./cluster-problem.ts";
 import { Connections } from "./connections.ts";
 import { explainRules } from "./explain/explain-rules.ts";

@@ -1,6 +1,6 @@
-import type { DeliveryDocument } from "../core/delivery/delivery-document.ts";
-import { restoreStream } from "../core/delivery/stored-stream.ts";
-import type { StreamState } from "../core/delivery/stream.ts";
+import type { DeliveryDocument } from "../core/delivery/stream/delivery-document.ts";
+import { restoreStream } from "../core/delivery/storage/stored-stream.ts";
+import type { StreamState } from "../core/delivery/stream/stream.ts";
 import { type GitRepoView, Inventory } from "../core/fleet/inventory.ts";
 import { project } from "../core/fleet/project.ts";
 import type { RolloutMemory } from "../core/rollout/memory.ts";

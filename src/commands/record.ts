@@ -12,7 +12,7 @@ import { Reflector } from "../kubernetes/reflector.ts";
 import { resourcePath } from "../kubernetes/resource-path.ts";
 import { kindsWithout } from "../kubernetes/watch-fleet.ts";
 import { readSettings } from "../settings/settings.ts";
-import { printSettings } from "../settings/tell-settings.ts";
+import { printSettings } from "../settings/print-settings.ts";
 import { clusterProblem } from "./cluster-problem.ts";
 import type { Invocation } from "./invocation.ts";
 import { stripObject } from "./record/strip-object.ts";

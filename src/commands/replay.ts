@@ -1,6 +1,6 @@
 import { oneLine } from "../core/template/one-line.ts";
 import { readSettings } from "../settings/settings.ts";
-import { printSettings } from "../settings/tell-settings.ts";
+import { printSettings } from "../settings/print-settings.ts";
 import { readNotifications } from "./check/read-notifications.ts";
 import type { Invocation } from "./invocation.ts";
 import { readCommits, readRecording } from "./replay/recording.ts";

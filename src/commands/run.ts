@@ -4,7 +4,7 @@ import { generatesCode } from "../settings/generates-code.ts";
 import { readSettings } from "../settings/settings.ts";
 import { createLog, type Log } from "../telemetry/log.ts";
 import { withoutSecrets } from "../secrets/without-secrets.ts";
-import { printSettings } from "../settings/tell-settings.ts";
+import { printSettings } from "../settings/print-settings.ts";
 import type { Invocation } from "./invocation.ts";
 import { folderChange } from "./run/folder-change.ts";
 import { gitHubAccess } from "./run/git-hub-access.ts";

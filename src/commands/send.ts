@@ -1,7 +1,7 @@
 import { oneLine } from "../core/template/one-line.ts";
 import { systemClock } from "../clock/system-clock.ts";
 import type { Settings } from "../settings/settings.ts";
-import { printSettings } from "../settings/tell-settings.ts";
+import { printSettings } from "../settings/print-settings.ts";
 import type { Invocation } from "./invocation.ts";
 import { isLiveEvent } from "./render/live-events.ts";
 import { codeOf } from "./render/render-trial.ts";

@@ -6,7 +6,7 @@ import { systemClock } from "../clock/system-clock.ts";
 import { ownSite } from "../core/notification/git-hub-site.ts";
 import { convertManifest, type RegisteredApp } from "../github/convert-manifest.ts";
 import { readSettings, type Settings } from "../settings/settings.ts";
-import { printSettings } from "../settings/tell-settings.ts";
+import { printSettings } from "../settings/print-settings.ts";
 import { clusterProblem } from "./cluster-problem.ts";
 import { Connections } from "./connections.ts";
 import type { Invocation } from "./invocation.ts";

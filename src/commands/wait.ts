@@ -3,7 +3,7 @@ import { systemClock } from "../clock/system-clock.ts";
 import { TokenClients } from "../github/token-clients.ts";
 import type { SettingProblem } from "../settings/setting-problem.ts";
 import { readSettings, type Settings } from "../settings/settings.ts";
-import { printSettings } from "../settings/tell-settings.ts";
+import { printSettings } from "../settings/print-settings.ts";
 import type { Invocation } from "./invocation.ts";
 import { type Followed, followStatus } from "./wait/follow-status.ts";
 import { StatusReader } from "./wait/status-reader.ts";

@@ -1,8 +1,8 @@
-import type { CoreEffect } from "./core-effect.ts";
-import type { CoreState } from "./core-state.ts";
+import type { CoreEffect } from "./state/core-effect.ts";
+import type { CoreState } from "./state/core-state.ts";
 import { decideGitRepo } from "./decide-git-repo.ts";
-import { takeBack } from "./delivery/take-back.ts";
-import { decideGroup } from "./group/decide-group.ts";
+import { takeBack } from "./delivery/deciding/take-back.ts";
+import { decideGroup } from "./decide-group.ts";
 import { isGroupUid } from "./group/repository-group.ts";
 import { limits } from "./limits.ts";
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { cluster, notification, type Rollout, shaOf } from "../../bench/rollout-objects.ts";
 import { modifiedRollout, noOthers, put } from "../../test/samples/rollout-inputs.ts";
-import { newCoreState } from "./core-state.ts";
-import type { DeliveryDocument } from "./delivery/delivery-document.ts";
+import { newCoreState } from "./state/core-state.ts";
+import type { DeliveryDocument } from "./delivery/stream/delivery-document.ts";
 import { anyRepository } from "./notification/repository-policy.ts";
 import { type CoreInput, dueMs, step } from "./step.ts";
 

@@ -1,11 +1,11 @@
-import { touchClusters } from "./cluster-news.ts";
-import type { CoreEffect, NotificationReport } from "./core-effect.ts";
-import { findContextOwners, withoutLostContexts } from "./commit-places.ts";
-import type { CoreState } from "./core-state.ts";
-import type { Note } from "./delivery/effect.ts";
-import { refusedWriteOf, reportedFailureOf } from "./delivery/reported-failure.ts";
-import { unpark } from "./delivery/unpark.ts";
-import { type StreamState, isPending } from "./delivery/stream.ts";
+import { touchClusters } from "./news/cluster-news.ts";
+import type { CoreEffect, NotificationReport } from "./state/core-effect.ts";
+import { findContextOwners, withoutLostContexts } from "./context-owners.ts";
+import type { CoreState } from "./state/core-state.ts";
+import type { Note } from "./delivery/stream/effect.ts";
+import { refusedWriteOf, reportedFailureOf } from "./delivery/storage/reported-failure.ts";
+import { unpark } from "./delivery/sending/unpark.ts";
+import { type StreamState, isPending } from "./delivery/stream/stream.ts";
 import type { GitRepoRecord } from "./fleet/record.ts";
 import { limits } from "./limits.ts";
 import { repositoryKey } from "./history/parse-repository.ts";
@@ -16,7 +16,7 @@ import type { Notification, NotificationProblem } from "./notification/notificat
 import { resolveRules } from "./notification/resolve.ts";
 import type { NotificationIdentity, Rule } from "./notification/rule.ts";
 import type { WrittenSpec } from "./notification/written-target.ts";
-import { type KnownNotification, keyOf } from "./notification-set.ts";
+import { type KnownNotification, keyOf } from "./state/notification-set.ts";
 
 /** A Notification or ClusterNotification as somebody wrote it, or that it is gone. */
 export type NotificationChange =

@@ -1,25 +1,25 @@
-import { asksForBundles } from "./bundle-news.ts";
-import { isOfCluster } from "./cluster-news.ts";
-import type { CoreState } from "./core-state.ts";
-import type { Knowledge } from "./delivery/knowledge.ts";
-import { takeRule } from "./delivery/news.ts";
-import { setFinalRule, orphan, resume } from "./delivery/orphan.ts";
-import { takeBackWaiting } from "./delivery/queue.ts";
-import { isLeftover } from "./delivery/leftover-identity.ts";
-import { gitRepoSubject, pollingSubject } from "./delivery/news-identity.ts";
-import { type Orphaned, type StreamState, streamKey } from "./delivery/stream.ts";
+import { asksForBundles } from "./news/bundle-news.ts";
+import { isOfCluster } from "./news/cluster-news.ts";
+import type { CoreState } from "./state/core-state.ts";
+import type { Knowledge } from "./delivery/deciding/knowledge.ts";
+import { takeRule } from "./news/news.ts";
+import { setFinalRule, orphan, resume } from "./delivery/deciding/orphan.ts";
+import { takeBackWaiting } from "./delivery/stream/queue.ts";
+import { isLeftover } from "./delivery/stream/leftover-identity.ts";
+import { gitRepoSubject, pollingSubject } from "./news/news-identity.ts";
+import { type Orphaned, type StreamState, streamKey } from "./delivery/stream/stream.ts";
 import { helmOpNameOf } from "./fleet/helm-op.ts";
 import type { GitRepoRecord } from "./fleet/record.ts";
-import { asksForGitRepos, tellRemoved } from "./git-repo-news.ts";
-import { groupsIn } from "./group/groups-in.ts";
+import { asksForGitRepos, tellRemoved } from "./news/git-repo-news.ts";
+import { groupsIn } from "./state/groups-in.ts";
 import { isGrouping, isOfGroup, placeOfRepository, repositoryOfGroup } from "./group/repository-group.ts";
-import { gitRepoNameOf, hasMoved } from "./handover.ts";
+import { gitRepoNameOf, hasMoved } from "./shards/handover.ts";
 import { parseRepository } from "./history/parse-repository.ts";
-import { asksForPolling } from "./polling-news.ts";
+import { asksForPolling } from "./news/polling-news.ts";
 import type { NotificationIdentity, Rule } from "./notification/rule.ts";
-import { keyOf } from "./notification-set.ts";
+import { keyOf } from "./state/notification-set.ts";
 import { rulesOf } from "./notifications.ts";
-import { isRuleOf, ruleForDeletedGitRepo } from "./rule-of-lost.ts";
+import { isRuleOf, ruleForDeletedGitRepo } from "./state/rule-for-deleted-git-repo.ts";
 
 /** Closes what streams left behind whose GitRepo or rule is gone or muted. Called after such a change; costs O(streams). */
 export function orphanStreams(state: CoreState, now: number): void {

@@ -1,10 +1,10 @@
 import { type DeliveryInput, dueMs as deliveryDueMs, handOut, take as takeDelivery } from "./delivery/step.ts";
-import { isOfCluster, tellClusters, touchClusters } from "./cluster-news.ts";
-import type { Note } from "./delivery/effect.ts";
-import { isRefused } from "./delivery/reported-failure.ts";
-import { commentRows } from "./delivery/comment-rows.ts";
-import { closingWaits, sweepOrphans } from "./delivery/orphan.ts";
-import { unpark } from "./delivery/unpark.ts";
+import { isOfCluster, tellClusters, touchClusters } from "./news/cluster-news.ts";
+import type { Note } from "./delivery/stream/effect.ts";
+import { isRefused } from "./delivery/storage/reported-failure.ts";
+import { commentRows } from "./delivery/sending/comment-rows.ts";
+import { closingWaits, sweepOrphans } from "./delivery/deciding/orphan.ts";
+import { unpark } from "./delivery/sending/unpark.ts";
 import type { CommentRow } from "./message/comment-row.ts";
 import type { Message } from "./message/message.ts";
 import type { InquiryAnswer } from "./history/history.ts";
@@ -16,12 +16,12 @@ import type { CommitNode, PullRequest, Repository } from "./history/relation.ts"
 import type { GitRepoView } from "./fleet/inventory.ts";
 import type { FleetChange, RecordChange } from "./fleet/record.ts";
 import { isSameRecord } from "./fleet/same-record.ts";
-import { handoverDueMs, isInAnotherShard } from "./handover.ts";
-import { type OthersDocuments, arrive, askForArrivals, forgetGitRepo, leave, takeOver } from "./take-over.ts";
-import type { CoreEffect } from "./core-effect.ts";
+import { handoverDueMs, isInAnotherShard } from "./shards/handover.ts";
+import { type OthersDocuments, arrive, askForArrivals, forgetGitRepo, leave, takeOver } from "./shards/take-over.ts";
+import type { CoreEffect } from "./state/core-effect.ts";
 import { passPoll } from "./rollout/track.ts";
-import type { CoreState } from "./core-state.ts";
-import { takeOpenBundles } from "./bundle-news.ts";
+import type { CoreState } from "./state/core-state.ts";
+import { takeOpenBundles } from "./news/bundle-news.ts";
 import { decideTouched } from "./decide-touched.ts";
 import {
   type NotificationChange,

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { cluster, notification, type Rollout, shaOf } from "../../bench/rollout-objects.ts";
 import { CorePlayer } from "../../test/samples/core-player.ts";
 import { modifiedRollout, put } from "../../test/samples/rollout-inputs.ts";
-import type { Outcome } from "./delivery/outcome.ts";
+import type { Outcome } from "./delivery/stream/outcome.ts";
 import { limits } from "./limits.ts";
 import { type CoreInput, dueMs } from "./step.ts";
 

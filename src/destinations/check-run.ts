@@ -1,5 +1,5 @@
 import { hash } from "node:crypto";
-import type { Outcome } from "../core/delivery/outcome.ts";
+import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import { limits } from "../core/limits.ts";
 import { templateContext } from "../core/message/event-document.ts";
 import { renderUrl } from "../core/message/render-url.ts";

@@ -1,5 +1,5 @@
 import type { Octokit } from "@octokit/rest";
-import { isWaiting, type Outcome } from "../core/delivery/outcome.ts";
+import { isWaiting, type Outcome } from "../core/delivery/stream/outcome.ts";
 import { repositoryKey } from "../core/history/parse-repository.ts";
 import type { Repository } from "../core/history/relation.ts";
 import { limits } from "../core/limits.ts";

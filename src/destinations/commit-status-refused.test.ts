@@ -2,7 +2,7 @@ import nock from "nock";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { sampleCommitStatus as config } from "../../test/samples/commit-status.ts";
 import { acmeShop, attemptOf, destinationUnderTest, neverAborted } from "../../test/github/destination-under-test.ts";
-import type { Outcome } from "../core/delivery/outcome.ts";
+import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import { limits } from "../core/limits.ts";
 import type { Message } from "../core/message/message.ts";
 import { type SampleChanges, sampleMessage } from "../core/message/sample-message.ts";

@@ -6,7 +6,7 @@ import {
   neverAborted,
   type DestinationUnderTest,
 } from "../../test/github/destination-under-test.ts";
-import type { Outcome } from "../core/delivery/outcome.ts";
+import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import type { Message } from "../core/message/message.ts";
 import { type SampleChanges, sampleMessage } from "../core/message/sample-message.ts";
 import { gitHubTypes } from "../core/notification/github/git-hub-types.ts";

@@ -1,6 +1,6 @@
 import { hash } from "node:crypto";
-import type { Outcome } from "../core/delivery/outcome.ts";
-import { positionOf } from "../core/delivery/told.ts";
+import type { Outcome } from "../core/delivery/stream/outcome.ts";
+import { positionOf } from "../core/delivery/stream/receiver-position.ts";
 import { limits } from "../core/limits.ts";
 import { templateContext } from "../core/message/event-document.ts";
 import { renderUrl } from "../core/message/render-url.ts";

@@ -1,4 +1,4 @@
-import type { Outcome } from "../core/delivery/outcome.ts";
+import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import type { PullRequest, Repository } from "../core/history/relation.ts";
 import type { CommentRow } from "../core/message/comment-row.ts";
 import type { Message } from "../core/message/message.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Outcome } from "../core/delivery/outcome.ts";
+import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import { SlotMemories } from "../engine/slot-memories.ts";
 import type { DestinationIo } from "./destination.ts";
 import { inSettledSlot } from "./in-settled-slot.ts";

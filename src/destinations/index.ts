@@ -1,4 +1,4 @@
-import type { Outcome } from "../core/delivery/outcome.ts";
+import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import type { DestinationConfig } from "../core/notification/rule.ts";
 import { checkRun } from "./check-run.ts";
 import { commitStatus } from "./commit-status.ts";

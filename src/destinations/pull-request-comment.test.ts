@@ -9,7 +9,7 @@ import {
 } from "../../test/github/destination-under-test.ts";
 import type { DestinationUnderTest } from "../../test/github/destination-under-test.ts";
 import { sampleRule } from "../../test/samples/rollout.ts";
-import type { Outcome } from "../core/delivery/outcome.ts";
+import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import type { PullRequest } from "../core/history/relation.ts";
 import { limits } from "../core/limits.ts";
 import { commentMarker } from "../core/message/comment-marker.ts";

@@ -1,6 +1,6 @@
 import type { Octokit } from "@octokit/rest";
 import { hash } from "node:crypto";
-import { isWaiting, type Outcome } from "../core/delivery/outcome.ts";
+import { isWaiting, type Outcome } from "../core/delivery/stream/outcome.ts";
 import { repositoryKey } from "../core/history/parse-repository.ts";
 import type { PullRequest, Repository } from "../core/history/relation.ts";
 import { limits } from "../core/limits.ts";

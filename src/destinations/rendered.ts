@@ -1,4 +1,4 @@
-import type { Outcome } from "../core/delivery/outcome.ts";
+import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import { TemplateError } from "../core/template/template-problem.ts";
 
 /** What `render` makes of a destination's template, or that the message waits until the template is mended. `field`: "commitStatus.targetUrl". */

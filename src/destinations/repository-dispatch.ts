@@ -1,4 +1,4 @@
-import type { Outcome } from "../core/delivery/outcome.ts";
+import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import { eventBody } from "../core/message/event-document.ts";
 import type { RepositoryDispatchConfig } from "../core/notification/github/repository-dispatch.ts";
 import { gitHubOutcome } from "../github/outcome.ts";

@@ -1,4 +1,4 @@
-import type { Outcome } from "../core/delivery/outcome.ts";
+import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import { limits } from "../core/limits.ts";
 import { type Condition, compileCondition } from "../core/notification/condition.ts";
 import type { WebhookConfig } from "../core/notification/rule.ts";

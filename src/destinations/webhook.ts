@@ -1,4 +1,4 @@
-import type { Outcome } from "../core/delivery/outcome.ts";
+import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import { limits } from "../core/limits.ts";
 import { webhookBody } from "../core/message/webhook-body.ts";
 import { headerText, webhookHeaders } from "../core/message/webhook-headers.ts";

@@ -1,11 +1,11 @@
 import { MemoryDeliveryStore } from "../commands/replay/memory-delivery-store.ts";
 import { describe, expect, test, vi } from "vitest";
 import { sampleMessage } from "../core/message/sample-message.ts";
-import type { NotificationReport } from "../core/core-effect.ts";
-import { newCoreState } from "../core/core-state.ts";
+import type { NotificationReport } from "../core/state/core-effect.ts";
+import { newCoreState } from "../core/state/core-state.ts";
 import { anyRepository } from "../core/notification/repository-policy.ts";
 import { project } from "../core/fleet/project.ts";
-import type { DeliveryDocument } from "../core/delivery/delivery-document.ts";
+import type { DeliveryDocument } from "../core/delivery/stream/delivery-document.ts";
 import type { DestinationIo } from "../destinations/destination.ts";
 import { sampleRule } from "../../test/samples/rollout.ts";
 import { Actor, type ActorPorts } from "./actor.ts";

@@ -1,8 +1,8 @@
-import type { CoreEffect } from "../core/core-effect.ts";
-import type { CoreState } from "../core/core-state.ts";
-import { reportedFailureOf } from "../core/delivery/reported-failure.ts";
-import { isUnwritten } from "../core/delivery/part.ts";
-import { isPending } from "../core/delivery/stream.ts";
+import type { CoreEffect } from "../core/state/core-effect.ts";
+import type { CoreState } from "../core/state/core-state.ts";
+import { reportedFailureOf } from "../core/delivery/storage/reported-failure.ts";
+import { isUnwritten } from "../core/delivery/stream/part.ts";
+import { isPending } from "../core/delivery/stream/stream.ts";
 import { type CoreInput, dueMs, step } from "../core/step.ts";
 import type { Actor } from "./actor.ts";
 import type { Clock } from "../clock/clock.ts";

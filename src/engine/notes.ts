@@ -1,5 +1,5 @@
-import type { CoreEffect, NotificationReport, NotificationWarning } from "../core/core-effect.ts";
-import type { Note } from "../core/delivery/effect.ts";
+import type { CoreEffect, NotificationReport, NotificationWarning } from "../core/state/core-effect.ts";
+import type { Note } from "../core/delivery/stream/effect.ts";
 import type { Log } from "../telemetry/log.ts";
 import type { Metrics } from "../telemetry/metrics.ts";
 

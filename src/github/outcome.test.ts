@@ -3,7 +3,7 @@ import nock from "nock";
 import { createServer } from "node:net";
 import type { AddressInfo } from "node:net";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import type { Outcome } from "../core/delivery/outcome.ts";
+import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import { limits } from "../core/limits.ts";
 import { NotInstalledError } from "./not-installed-error.ts";
 import { gitHubOutcome } from "./outcome.ts";

@@ -1,4 +1,4 @@
-import type { Outcome, ParkCode } from "../core/delivery/outcome.ts";
+import type { Outcome, ParkCode } from "../core/delivery/stream/outcome.ts";
 import { gitHubFailure } from "./failure.ts";
 
 /**

@@ -1,4 +1,4 @@
-import type { DeliveryDocument, DeliverySpec } from "../core/delivery/delivery-document.ts";
+import type { DeliveryDocument, DeliverySpec } from "../core/delivery/stream/delivery-document.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
 
 /** Which write made what is stored. */

@@ -1,4 +1,4 @@
-import type { DeliveryDocument } from "../core/delivery/delivery-document.ts";
+import type { DeliveryDocument } from "../core/delivery/stream/delivery-document.ts";
 import type { DeliveryStore, SaveAnswer } from "../ports/ports.ts";
 import type { KubernetesClient } from "./client.ts";
 import { deliverySelector, fromDeliveryObject, nonceOf, othersSelector, toDeliveryObject } from "./delivery-object.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { startMs, useSimulatedCluster, write } from "../../test/kubernetes/simulated-cluster.ts";
-import type { NotificationReport } from "../core/core-effect.ts";
+import type { NotificationReport } from "../core/state/core-effect.ts";
 import { NotificationStatusWriter } from "./notification-status.ts";
 
 const cluster = useSimulatedCluster();

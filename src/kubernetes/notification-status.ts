@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import type { NotificationReport } from "../core/core-effect.ts";
+import type { NotificationReport } from "../core/state/core-effect.ts";
 import { limits } from "../core/limits.ts";
 import { formatProblem } from "../core/notification/problem.ts";
 import { oneLine } from "../core/template/one-line.ts";

@@ -1,4 +1,4 @@
-import type { NotificationReport } from "../core/core-effect.ts";
+import type { NotificationReport } from "../core/state/core-effect.ts";
 
 /** The status of a Notification in one shard. */
 export interface ShardStatus {

@@ -1,4 +1,4 @@
-import type { DeliveryDocument } from "../core/delivery/delivery-document.ts";
+import type { DeliveryDocument } from "../core/delivery/stream/delivery-document.ts";
 import type { GitHubAccount } from "../core/notification/git-hub-account.ts";
 import type { InquiryAnswer } from "../core/history/history.ts";
 import type { Repository } from "../core/history/relation.ts";

@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { describe, expect, test } from "vitest";
-import type { DeliveryDocument } from "../../src/core/delivery/delivery-document.ts";
+import type { DeliveryDocument } from "../../src/core/delivery/stream/delivery-document.ts";
 import { systemClock } from "../../src/clock/system-clock.ts";
 import { KubernetesClient } from "../../src/kubernetes/client.ts";
 import { loadCredentials } from "../../src/kubernetes/credentials.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { sampleMessage } from "../../src/core/message/sample-message.ts";
-import type { Note } from "../../src/core/delivery/effect.ts";
+import type { Note } from "../../src/core/delivery/stream/effect.ts";
 import type { Engine } from "../../src/engine/engine.ts";
 import { createNotes } from "../../src/engine/notes.ts";
 import { createLog } from "../../src/telemetry/log.ts";

@@ -136,20 +136,21 @@ describe("bounds are those of src/core/limits.ts", () => {
   });
 });
 
-describe("architecture.md", () => {
-  const named = new Set(documents.get("docs/architecture.md")?.codes.map(({ text }) => text));
+describe("code-map.md", () => {
+  const named = new Set(documents.get("docs/code-map.md")?.codes.map(({ text }) => text));
 
   test("names every room of the core, and every file beside them", () => {
     const entries = readdirSync(join(root, "src/core"), { withFileTypes: true }).filter((it) => !it.name.endsWith(".test.ts"));
     const names = entries.map((it) => (it.isDirectory() ? `core/${it.name}` : it.name));
-    expect(names.filter((it) => !named.has(it))).toEqual([]);
+    expect(
+      names.filter((it) => ![...named].some((name) => name === it || name === `core/${it}` || name?.startsWith(`${it}/`))),
+    ).toEqual([]);
   });
 
   test("tells the order of the rooms as lint holds it", () => {
-    const [, list = ""] = /const coreRooms = \[(.*)\]/.exec(readFileSync(join(root, "lint/rooms.js"), "utf8")) ?? [];
-    const [, told = ""] = /from those before it: ([^.]+)\./.exec(textOf("docs/architecture.md")) ?? [];
-    expect(told.replaceAll(/\s+/g, " ").replaceAll("`", '"')).toBe(list);
-    expect(list).not.toBe("");
+    const [, list = ""] = /const coreRooms = \[([^\]]*)\]/.exec(readFileSync(join(root, "lint/rooms.js"), "utf8")) ?? [];
+    const told = [...textOf("docs/code-map.md").matchAll(/^\| `core\/([^`]+)` \|/gm)].map(([, room]) => room);
+    expect(told).toEqual(list.match(/[\w./]+/g));
   });
 });
 

@@ -1,11 +1,11 @@
-import { consider } from "../../src/core/delivery/consider.ts";
-import type { DeliveryEffect } from "../../src/core/delivery/effect.ts";
-import type { Knowledge } from "../../src/core/delivery/knowledge.ts";
-import { newDeliveryState } from "../../src/core/delivery/state.ts";
+import { consider } from "../../src/core/delivery/deciding/consider.ts";
+import type { DeliveryEffect } from "../../src/core/delivery/stream/effect.ts";
+import type { Knowledge } from "../../src/core/delivery/deciding/knowledge.ts";
+import { newDeliveryState } from "../../src/core/delivery/stream/state.ts";
 import { step } from "../samples/step-delivery.ts";
 import type { DeliveryInput } from "../../src/core/delivery/step.ts";
-import type { StreamState } from "../../src/core/delivery/stream.ts";
-import type { ReceiverPosition } from "../../src/core/delivery/told.ts";
+import type { StreamState } from "../../src/core/delivery/stream/stream.ts";
+import type { ReceiverPosition } from "../../src/core/delivery/stream/receiver-position.ts";
 import type { RolloutPhase } from "../../src/core/rollout/rollout.ts";
 import { sampleRollout, sampleRule } from "../samples/rollout.ts";
 

@@ -1,8 +1,8 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { NotificationWarning } from "../../src/core/core-effect.ts";
-import type { ParkCode } from "../../src/core/delivery/outcome.ts";
+import type { NotificationWarning } from "../../src/core/state/core-effect.ts";
+import type { ParkCode } from "../../src/core/delivery/stream/outcome.ts";
 import { problemCodes } from "../../src/core/notification/problem-codes.ts";
 import { clusterProblemCodes } from "../../src/commands/cluster-problem.ts";
 import { settingProblemCodes } from "../../src/settings/setting-problem.ts";

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { commentRows, rowOf } from "../../src/core/delivery/comment-rows.ts";
-import { type DeliveryState, newDeliveryState, openStream } from "../../src/core/delivery/state.ts";
-import type { StreamState } from "../../src/core/delivery/stream.ts";
+import { commentRows, rowOf } from "../../src/core/delivery/sending/comment-rows.ts";
+import { type DeliveryState, newDeliveryState, openStream } from "../../src/core/delivery/stream/state.ts";
+import type { StreamState } from "../../src/core/delivery/stream/stream.ts";
 import type { PullRequest } from "../../src/core/history/relation.ts";
 import type { Message } from "../../src/core/message/message.ts";
 import { sampleMessage } from "../../src/core/message/sample-message.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { commentRows, rowOf } from "../../src/core/delivery/comment-rows.ts";
-import { newDeliveryState, openStream } from "../../src/core/delivery/state.ts";
+import { commentRows, rowOf } from "../../src/core/delivery/sending/comment-rows.ts";
+import { newDeliveryState, openStream } from "../../src/core/delivery/stream/state.ts";
 import { KnownCommits } from "../../src/core/history/known-commits.ts";
 import type { CommitNode } from "../../src/core/history/relation.ts";
 import type { CommentRow } from "../../src/core/message/comment-row.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Knowledge } from "../../src/core/delivery/knowledge.ts";
+import type { Knowledge } from "../../src/core/delivery/deciding/knowledge.ts";
 import { KnownCommits } from "../../src/core/history/known-commits.ts";
 import type { CommitNode } from "../../src/core/history/relation.ts";
 import type { Message } from "../../src/core/message/message.ts";

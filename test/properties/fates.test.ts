@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { fatesToTell } from "../../src/core/delivery/fates.ts";
-import { type Turn, noHistory, observe, shown } from "../../src/core/delivery/rollout-history.ts";
+import { fatesToTell } from "../../src/core/delivery/deciding/fates.ts";
+import { type Turn, noHistory, observe, shown } from "../../src/core/delivery/stream/rollout-history.ts";
 import { KnownCommits } from "../../src/core/history/known-commits.ts";
 import type { CommitNode } from "../../src/core/history/relation.ts";
 import { type GitGraph, GitGraphs } from "./git-graph.ts";

@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { intend } from "../../src/core/delivery/intent.ts";
-import { standingAfter } from "../../src/core/delivery/standing.ts";
-import { type StreamState, newStream } from "../../src/core/delivery/stream.ts";
-import { possiblePositions } from "../../src/core/delivery/told.ts";
+import { intend } from "../../src/core/delivery/storage/intent.ts";
+import { standingAfter } from "../../src/core/delivery/stream/standing.ts";
+import { type StreamState, newStream } from "../../src/core/delivery/stream/stream.ts";
+import { possiblePositions } from "../../src/core/delivery/stream/receiver-position.ts";
 import { admit } from "../../src/core/history/admit.ts";
 import { KnownCommits } from "../../src/core/history/known-commits.ts";
 import type { CommitNode } from "../../src/core/history/relation.ts";

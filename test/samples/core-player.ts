@@ -1,8 +1,8 @@
-import { newCoreState } from "../../src/core/core-state.ts";
-import type { NotificationReport } from "../../src/core/core-effect.ts";
-import type { DeliveryDocument } from "../../src/core/delivery/delivery-document.ts";
-import type { Note } from "../../src/core/delivery/effect.ts";
-import type { Outcome } from "../../src/core/delivery/outcome.ts";
+import { newCoreState } from "../../src/core/state/core-state.ts";
+import type { NotificationReport } from "../../src/core/state/core-effect.ts";
+import type { DeliveryDocument } from "../../src/core/delivery/stream/delivery-document.ts";
+import type { Note } from "../../src/core/delivery/stream/effect.ts";
+import type { Outcome } from "../../src/core/delivery/stream/outcome.ts";
 import { anyRepository } from "../../src/core/notification/repository-policy.ts";
 import { type CoreInput, dueMs, step } from "../../src/core/step.ts";
 import { noOthers } from "./rollout-inputs.ts";

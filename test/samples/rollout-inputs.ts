@@ -1,7 +1,7 @@
 import { bundle, bundleDeployment, gitRepo, job, type Rollout } from "../../bench/rollout-objects.ts";
 import { project } from "../../src/core/fleet/project.ts";
 import type { FleetRecord } from "../../src/core/fleet/record.ts";
-import type { CoreEffect } from "../../src/core/core-effect.ts";
+import type { CoreEffect } from "../../src/core/state/core-effect.ts";
 import type { CoreInput } from "../../src/core/step.ts";
 
 /** The answer of a cluster in which no other shard has stored anything; nothing where that is not asked. */

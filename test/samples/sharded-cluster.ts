@@ -1,8 +1,8 @@
 import { bundle, bundleDeployment, cluster, gitRepo, job, notification, shaOf } from "../../bench/rollout-objects.ts";
 import { put } from "./rollout-inputs.ts";
-import type { CoreEffect } from "../../src/core/core-effect.ts";
-import { newCoreState } from "../../src/core/core-state.ts";
-import type { DeliveryDocument } from "../../src/core/delivery/delivery-document.ts";
+import type { CoreEffect } from "../../src/core/state/core-effect.ts";
+import { newCoreState } from "../../src/core/state/core-state.ts";
+import type { DeliveryDocument } from "../../src/core/delivery/stream/delivery-document.ts";
 import type { GitRepoRecord } from "../../src/core/fleet/record.ts";
 import { project } from "../../src/core/fleet/project.ts";
 import { forShard } from "../../src/core/fleet/for-shard.ts";

@@ -1,10 +1,10 @@
-import type { DeliveryDocument } from "../../src/core/delivery/delivery-document.ts";
-import { consider } from "../../src/core/delivery/consider.ts";
-import type { Send } from "../../src/core/delivery/effect.ts";
-import type { Outcome } from "../../src/core/delivery/outcome.ts";
-import type { Knowledge } from "../../src/core/delivery/knowledge.ts";
-import { setFinalRule, orphan } from "../../src/core/delivery/orphan.ts";
-import { newDeliveryState } from "../../src/core/delivery/state.ts";
+import type { DeliveryDocument } from "../../src/core/delivery/stream/delivery-document.ts";
+import { consider } from "../../src/core/delivery/deciding/consider.ts";
+import type { Send } from "../../src/core/delivery/stream/effect.ts";
+import type { Outcome } from "../../src/core/delivery/stream/outcome.ts";
+import type { Knowledge } from "../../src/core/delivery/deciding/knowledge.ts";
+import { setFinalRule, orphan } from "../../src/core/delivery/deciding/orphan.ts";
+import { newDeliveryState } from "../../src/core/delivery/stream/state.ts";
 import { step } from "./step-delivery.ts";
 import type { DeliveryInput } from "../../src/core/delivery/step.ts";
 import type { DestinationConfig, Rule } from "../../src/core/notification/rule.ts";

@@ -6,7 +6,7 @@ import { writes } from "../../simulator/checkers/writes.ts";
 import { namespace, notificationName } from "../../simulator/simulation/simulated-notification.ts";
 import { play } from "../../simulator/simulation/play.ts";
 import { type GitRepoOfWorld, startMs } from "../../simulator/simulation/simulated-world.ts";
-import { openStream } from "../../src/core/delivery/state.ts";
+import { openStream } from "../../src/core/delivery/stream/state.ts";
 import { limits } from "../../src/core/limits.ts";
 import { doctoredWorld } from "./doctored-world.ts";
 

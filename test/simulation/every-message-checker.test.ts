@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { everyMessage } from "../../simulator/checkers/every-message.ts";
 import { namespace, notificationName } from "../../simulator/simulation/simulated-notification.ts";
 import { startMs } from "../../simulator/simulation/simulated-world.ts";
-import { storeStream } from "../../src/core/delivery/stored-stream.ts";
-import { newStream } from "../../src/core/delivery/stream.ts";
+import { storeStream } from "../../src/core/delivery/storage/stored-stream.ts";
+import { newStream } from "../../src/core/delivery/stream/stream.ts";
 import type { Message } from "../../src/core/message/message.ts";
 import { doctoredWorld, tell } from "./doctored-world.ts";
 

@@ -1,8 +1,8 @@
-import { consider } from "../../src/core/delivery/consider.ts";
-import type { DeliveryDocument } from "../../src/core/delivery/delivery-document.ts";
-import type { DeliveryEffect, Send } from "../../src/core/delivery/effect.ts";
-import type { Knowledge } from "../../src/core/delivery/knowledge.ts";
-import { type DeliveryState, newDeliveryState } from "../../src/core/delivery/state.ts";
+import { consider } from "../../src/core/delivery/deciding/consider.ts";
+import type { DeliveryDocument } from "../../src/core/delivery/stream/delivery-document.ts";
+import type { DeliveryEffect, Send } from "../../src/core/delivery/stream/effect.ts";
+import type { Knowledge } from "../../src/core/delivery/deciding/knowledge.ts";
+import { type DeliveryState, newDeliveryState } from "../../src/core/delivery/stream/state.ts";
 import { step } from "../samples/step-delivery.ts";
 import { type DeliveryInput, dueMs } from "../../src/core/delivery/step.ts";
 import { KnownCommits } from "../../src/core/history/known-commits.ts";

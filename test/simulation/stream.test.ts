@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import type { DeliveryState } from "../../src/core/delivery/state.ts";
-import { storedNow } from "../../src/core/delivery/stored-stream.ts";
+import type { DeliveryState } from "../../src/core/delivery/stream/state.ts";
+import { storedNow } from "../../src/core/delivery/storage/stored-stream.ts";
 import type { Rule } from "../../src/core/notification/rule.ts";
 import type { RolloutPhase } from "../../src/core/rollout/rollout.ts";
 import { sampleRule } from "../samples/rollout.ts";

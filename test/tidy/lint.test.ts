@@ -53,6 +53,9 @@ describe("lint holds the core pure, and says the remedy", () => {
       'import { x } from "../../engine/engine.ts";\nexport const y = x;',
       "core/ imports nothing from engine/",
     ],
+    ["src/core/delivery/deciding/sample.ts", 'import "../sending/learn.ts";', "deciding may not know core/delivery/sending"],
+    ["src/core/news/sample.ts", 'import "../step.ts";', "core/news may not know core/step.ts"],
+    ["src/core/attic/sample.ts", 'import "../step.ts";', "is in no room of the core"],
     ["src/engine/sample.ts", 'import { x } from "../commands/run.ts";\nexport const y = x;', "nothing imports commands/"],
     ["src/engine/sample.ts", 'import { x } from "../../simulator/world/git.ts";\nexport const y = x;', "import simulator/"],
   ])("rooms: %s", async (path, source, reason) => {

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import type { FormerFields } from "../../src/core/delivery/stored-history.ts";
-import { restoreStream, storeStream } from "../../src/core/delivery/stored-stream.ts";
-import type { StreamState } from "../../src/core/delivery/stream.ts";
+import type { FormerFields } from "../../src/core/delivery/storage/stored-history.ts";
+import { restoreStream, storeStream } from "../../src/core/delivery/storage/stored-stream.ts";
+import type { StreamState } from "../../src/core/delivery/stream/stream.ts";
 
 const folder = join(import.meta.dirname, "stored");
 

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { play } from "../../simulator/simulation/play.ts";
-import type { StreamState } from "../../src/core/delivery/stream.ts";
+import type { StreamState } from "../../src/core/delivery/stream/stream.ts";
 
 /**
  * `node test/upgrade/write-stored.ts VERSION`, before a release: keeps what that version stores, one stream of each kind in each of its states, taken from random

@@ -1,5 +1,5 @@
-import type { StreamState } from "../../core/delivery/stream.ts";
-import { webhookId } from "../../core/delivery/webhook-id.ts";
+import type { StreamState } from "../../core/delivery/stream/stream.ts";
+import { webhookId } from "../../core/delivery/stream/webhook-id.ts";
 import { parseRepository } from "../../core/history/parse-repository.ts";
 import { composeNews } from "../../core/message/compose-news.ts";
 import { compose, type Saying } from "../../core/message/compose.ts";

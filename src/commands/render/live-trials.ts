@@ -1,4 +1,4 @@
-import { ClusterClaims } from "../../core/cluster-claims.ts";
+import { ClusterClaims } from "../../core/state/cluster-claims.ts";
 import type { Notification } from "../../core/notification/notification.ts";
 import { knownPolicy } from "../../core/notification/repository-policy.ts";
 import { resolveRules } from "../../core/notification/resolve.ts";

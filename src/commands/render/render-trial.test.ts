@@ -3,7 +3,7 @@ import { startWebhookReceiver } from "../../../simulator/faces/webhook-receiver.
 import { gitHubUnderTest, type GitHubUnderTest } from "../../../simulator/faces/github-api-under-test.ts";
 import { createReceiverWorld, type ReceiverWorld } from "../../../simulator/world/receiver.ts";
 import { sampleSettings } from "../../../test/samples/settings.ts";
-import { rowOf } from "../../core/delivery/comment-rows.ts";
+import { rowOf } from "../../core/delivery/sending/comment-rows.ts";
 import type { PullRequest } from "../../core/history/relation.ts";
 import { sampleMessage } from "../../core/message/sample-message.ts";
 import { eventTypes } from "../../core/notification/rule.ts";
@@ -12,7 +12,7 @@ import { SlotMemories } from "../../engine/slot-memories.ts";
 import { systemClock } from "../../clock/system-clock.ts";
 import { shownHeaders } from "../../github/assumed-github.ts";
 import { startGitHub } from "../../github/start-github.ts";
-import { observedFetch } from "../../github/told-fetch.ts";
+import { observedFetch } from "../../github/observed-fetch.ts";
 import { createHttpClient, type HttpClient } from "../../http/client.ts";
 import { createLog } from "../../telemetry/log.ts";
 import { createMetrics } from "../../telemetry/metrics.ts";

@@ -1,5 +1,5 @@
-import { bundleIdentity, clusterIdentity, gitRepoIdentity } from "../../core/delivery/news-identity.ts";
-import { streamKey } from "../../core/delivery/stream.ts";
+import { bundleIdentity, clusterIdentity, gitRepoIdentity } from "../../core/news/news-identity.ts";
+import { streamKey } from "../../core/delivery/stream/stream.ts";
 import { parseRepository } from "../../core/history/parse-repository.ts";
 import { eventDocument } from "../../core/message/event-document.ts";
 import type { Message } from "../../core/message/message.ts";

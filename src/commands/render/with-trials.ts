@@ -4,7 +4,7 @@ import { nearest } from "../../core/template/suggest.ts";
 import type { Instance } from "../../destinations/destination.ts";
 import { readSettings, type Settings } from "../../settings/settings.ts";
 import type { Verb } from "../../settings/setting.ts";
-import { printSettings } from "../../settings/tell-settings.ts";
+import { printSettings } from "../../settings/print-settings.ts";
 import { validOf } from "../check/check-source.ts";
 import { readNotifications } from "../check/read-notifications.ts";
 import { clusterProblem } from "../cluster-problem.ts";

@@ -1,4 +1,4 @@
-import type { DeliveryDocument } from "../../core/delivery/delivery-document.ts";
+import type { DeliveryDocument } from "../../core/delivery/stream/delivery-document.ts";
 import type { DeliveryStore, SaveAnswer } from "../../ports/ports.ts";
 
 /** Deliveries for a process that keeps nothing: `replay` writes to no cluster. */

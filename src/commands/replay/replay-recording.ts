@@ -1,6 +1,6 @@
-import { newCoreState } from "../../core/core-state.ts";
+import { newCoreState } from "../../core/state/core-state.ts";
 import { anyRepository } from "../../core/notification/repository-policy.ts";
-import type { Send } from "../../core/delivery/effect.ts";
+import type { Send } from "../../core/delivery/stream/effect.ts";
 import { project } from "../../core/fleet/project.ts";
 import { recordKindOf } from "../../core/fleet/helm-op.ts";
 import type { FleetChange, FleetObjectKind } from "../../core/fleet/record.ts";

@@ -1,4 +1,4 @@
-import type { CoreEffect } from "../../core/core-effect.ts";
+import type { CoreEffect } from "../../core/state/core-effect.ts";
 import type { Message } from "../../core/message/message.ts";
 import { listNames } from "../../core/message/names.ts";
 import { nameOf } from "../../core/notification/context-conflicts.ts";

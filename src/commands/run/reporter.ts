@@ -1,5 +1,5 @@
-import type { NotificationReport, NotificationWarning } from "../../core/core-effect.ts";
-import { backoffMs } from "../../core/delivery/backoff.ts";
+import type { NotificationReport, NotificationWarning } from "../../core/state/core-effect.ts";
+import { backoffMs } from "../../core/delivery/stream/backoff.ts";
 import { limits } from "../../core/limits.ts";
 import { formatProblem } from "../../core/notification/problem.ts";
 import type { Clock } from "../../clock/clock.ts";

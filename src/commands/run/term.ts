@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
-import { newCoreState } from "../../core/core-state.ts";
-import { backoffMs } from "../../core/delivery/backoff.ts";
+import { newCoreState } from "../../core/state/core-state.ts";
+import { backoffMs } from "../../core/delivery/stream/backoff.ts";
 import { limits } from "../../core/limits.ts";
 import { repositoryPolicy } from "../../core/notification/repository-policy.ts";
 import type { Repository } from "../../core/history/relation.ts";

@@ -1,5 +1,5 @@
-import { rowOf } from "../../core/delivery/comment-rows.ts";
-import type { Outcome } from "../../core/delivery/outcome.ts";
+import { rowOf } from "../../core/delivery/sending/comment-rows.ts";
+import type { Outcome } from "../../core/delivery/stream/outcome.ts";
 import type { DestinationIo, Instance } from "../../destinations/destination.ts";
 import { applyTo } from "../../destinations/index.ts";
 import { SlotMemories } from "../../engine/slot-memories.ts";

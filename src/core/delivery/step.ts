@@ -1,10 +1,10 @@
-import type { DeliveryDocument } from "./delivery-document.ts";
-import { dispatch, dispatchDueMs } from "./dispatch.ts";
-import type { DeliveryEffect } from "./effect.ts";
-import { learn } from "./learn.ts";
-import type { Outcome } from "./outcome.ts";
-import type { DeliveryState } from "./state.ts";
-import { type SaveInput, learnSave, load, saveDue, saveDueMs } from "./storage.ts";
+import type { DeliveryDocument } from "./stream/delivery-document.ts";
+import { dispatch, dispatchDueMs } from "./sending/dispatch.ts";
+import type { DeliveryEffect } from "./stream/effect.ts";
+import { learn } from "./sending/learn.ts";
+import type { Outcome } from "./stream/outcome.ts";
+import type { DeliveryState } from "./stream/state.ts";
+import { type SaveInput, learnSave, load, saveDue, saveDueMs } from "./storage/storage.ts";
 
 /** What came of an effect, or an order of the operator. Rollouts come by `consider`. */
 export type DeliveryInput =

@@ -65,7 +65,7 @@ interface Level {
  * 12. A GitHub destination makes no rule for a GitRepo whose namespace may not report to its repository (`settlePolicy`).
  *     None does for a HelmOp: a chart has no commit there (`canTellOf`).
  * 13. Of two commit statuses in one context, and of two check runs, that reach the GitRepo's host, the younger makes no rule (`settleContexts`; between GitRepos of one repository
- *     core/commit-places.ts).
+ *     core/context-owners.ts).
  * 14. Events of a cluster follow the rules of its namespace, whichever GitRepos a Notification selects there (`clusterRulesOf`).
  * 15. Where a namespace has an invalid Notification of a ClusterNotification's name, that one's rules are suspended there: what the override would
  *     have muted, or sent elsewhere, is not known.

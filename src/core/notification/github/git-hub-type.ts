@@ -2,7 +2,7 @@ import type { z } from "zod";
 import { followedBranch } from "../../fleet/followed-branch.ts";
 import type { GitRepoRecord } from "../../fleet/record.ts";
 import type { EventType } from "../event-types.ts";
-import type { DestinationTraits } from "../manner.ts";
+import type { DestinationTraits } from "../destination-traits.ts";
 
 /** One type of GitHub destination: what is written of it in a Notification, and what becomes of that. */
 export interface GitHubType<Schema extends z.ZodType, Config extends { readonly type: string }> {

@@ -1,0 +1,114 @@
+import type { CoreEffect } from "./state/core-effect.ts";
+import type { CoreState } from "./state/core-state.ts";
+import { consider } from "./delivery/deciding/consider.ts";
+import type { Knowledge } from "./delivery/deciding/knowledge.ts";
+import { type StreamState, streamKey } from "./delivery/stream/stream.ts";
+import { takeBack } from "./delivery/deciding/take-back.ts";
+import { parseRepository } from "./history/parse-repository.ts";
+import type { RelationOrUnknown } from "./history/relation.ts";
+import { nameOf } from "./notification/context-conflicts.ts";
+import { limits } from "./limits.ts";
+import { combineRollouts } from "./group/combine-rollouts.ts";
+import { memoriesOf } from "./group/member-memories.ts";
+import type { RepositoryGroup } from "./group/repository-group.ts";
+import type { JudgedMember, KnownGroup } from "./group/repository-groups.ts";
+
+/**
+ * Tells the streams of a group what its GitRepos were judged to be. Called after one of them changed, once for all that
+ * change in a turn. Costs O(members × rules).
+ */
+export function decideGroup(state: CoreState, uid: string, now: number): CoreEffect[] {
+  const known = state.repositoryGroups.get(uid);
+  if (known === null) {
+    state.wakes.delete(uid);
+    return [];
+  }
+  const effects: CoreEffect[] = [];
+  let wakeAtMs = Infinity;
+  for (const [, judged] of Map.groupBy([...known.members.values()].flat(), ruleKey)) {
+    const considered = considerGroup(state, { judged, known }, now);
+    effects.push(...considered.effects);
+    wakeAtMs = Math.min(wakeAtMs, considered.wakeAtMs);
+  }
+  state.wakes.set(uid, Math.max(wakeAtMs, now + 1));
+  return effects;
+}
+
+/** What an override changes for some of the GitRepos only, counts as the first of them by name has it: there is one status. */
+function considerGroup(
+  state: CoreState,
+  { judged, known: { group, members } }: { judged: readonly JudgedMember[]; known: KnownGroup },
+  now: number,
+): { wakeAtMs: number; effects: CoreEffect[] } {
+  const [first] = judged.toSorted((one, other) => (one.rollout.gitRepo.name < other.rollout.gitRepo.name ? -1 : 1));
+  if (first === undefined) return { wakeAtMs: Infinity, effects: [] };
+  const { rule } = first;
+  const { branch } = group;
+  const repository = parseRepository(first.rollout.gitRepo.repo);
+  const knowledge: Knowledge = {
+    relation: (base, head) => state.history.relation({ repository, base, head }, now),
+    pullRequests: (base, head) => state.history.pullRequests({ repository, base, head, branch }, now),
+    commitText: (commit) => state.history.commitText({ repository, commit }),
+    revision: state.history.revision,
+  };
+  const rollout = combineRollouts({ group, members: judged.map((it) => it.rollout) }, (base, head) =>
+    knowledge.relation(base, head),
+  );
+  if (rollout === null) return { wakeAtMs: Infinity, effects: holdGroup(state, { ...first, group }, now) };
+  const memory = memoriesOf(judged, now);
+  const known = streamOf(state, { ...first, group });
+  const relation = known === undefined ? "same" : relationToLeft(known, { members, commit: rollout.key.commit }, knowledge);
+  if (relation === "unknownYet") return { wakeAtMs: Infinity, effects: holdGroup(state, { ...first, group }, now) };
+  const isDeserted = relation === "behind";
+  const { effects, isReportDue, wakeAtMs } = consider(state.delivery, { rule, rollout, memory, knowledge, isDeserted }, now);
+  state.isReportDue ||= isReportDue;
+  const stream = streamOf(state, { ...first, group });
+  // What was on the wire comes to its end first.
+  if (isDeserted && stream?.head.phase === "sending") return { effects, wakeAtMs };
+  if (stream !== undefined) {
+    stream.memberUids = [...members.keys()];
+    stream.shownBy = shownNow(stream, judged, rollout.key.commit);
+  }
+  return { effects, wakeAtMs };
+}
+
+/** How the commit stands to the newest one before, where all are gone that showed that one; "same" where somebody is left. */
+function relationToLeft(
+  { shownBy }: StreamState,
+  { members, commit }: { members: KnownGroup["members"]; commit: string },
+  knowledge: Knowledge,
+): RelationOrUnknown {
+  const isDeserted = shownBy.uids.length > 0 && shownBy.uids.every((uid) => !members.has(uid));
+  return isDeserted ? knowledge.relation(shownBy.commit, commit) : "same";
+}
+
+/** Who shows the commit now, and has before. */
+function shownNow({ shownBy }: StreamState, judged: readonly JudgedMember[], commit: string): StreamState["shownBy"] {
+  const now = judged.filter(({ rollout }) => rollout.key.commit === commit).map(({ rollout }) => rollout.gitRepo.uid);
+  const before = shownBy.commit === commit ? shownBy.uids : [];
+  return { commit, uids: [...new Set([...before, ...now])].slice(0, limits.storedMembersMax) };
+}
+
+/**
+ * Which commit is the newest cannot be told yet: what waits was made before one of them showed another. The answer about history touches the GitRepos of the
+ * repository, and these the group.
+ */
+function holdGroup(state: CoreState, fed: JudgedMember & { group: RepositoryGroup }, now: number): CoreEffect[] {
+  const stream = streamOf(state, fed);
+  if (stream === undefined) return [];
+  stream.awaitsHistorySinceMs = Math.min(stream.awaitsHistorySinceMs, now);
+  return takeBack(state.delivery, { stream, rule: fed.rule }, now);
+}
+
+function streamOf(
+  { delivery }: CoreState,
+  { rule: { notification, destination, target }, rollout, group }: JudgedMember & { group: RepositoryGroup },
+): StreamState | undefined {
+  const place = { gitRepoNamespace: rollout.gitRepo.namespace, gitRepoName: group.name };
+  const identity = { notification, destination, target, ...place, subject: "" };
+  return delivery.streams.get(streamKey(identity));
+}
+
+function ruleKey({ rule: { notification, destination, target } }: JudgedMember): string {
+  return JSON.stringify([nameOf(notification), destination, target]);
+}

@@ -1,0 +1,39 @@
+import { expect, test } from "vitest";
+import { sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
+import { streamPlayer } from "../../../../test/samples/stream-player.ts";
+import type { EventType } from "../../notification/rule.ts";
+
+/** What a webhook that asks for these events alone hears of a commit that is deployed, and breaks twice, and of the next one. */
+function heard(...on: readonly EventType[]): string[] {
+  const { look, answer, rule } = streamPlayer("webhook");
+  rule(sampleRule("webhook", { events: new Set(on) }));
+  const seen = [
+    "a ready",
+    "a failed",
+    "a ready",
+    "a failed",
+    "b deploying",
+    "b ready",
+    "b failed",
+    "b ready",
+    "b failed",
+  ] as const;
+  return seen.flatMap((it) => {
+    const [commit, phase] = it.split(" ") as [string, "deploying" | "ready" | "failed"];
+    return look(sampleRollout(commit, phase)).map(({ stream, message }) => {
+      answer(stream);
+      return `${message.event} ${message.commit}`;
+    });
+  });
+}
+
+const degradations = ["GitRepoDegraded a", "GitRepoDegraded a", "GitRepoDegraded b", "GitRepoDegraded b"];
+
+test("who asks for failures alone hears of each, though never that it was mended in between", () => {
+  expect(heard("GitRepoFailed", "GitRepoDegraded")).toEqual(degradations);
+  expect(heard("GitRepoDegraded")).toEqual(degradations);
+});
+
+test("a commit that breaks after it was deployed has not failed: who asks for that alone hears nothing", () => {
+  expect(heard("GitRepoFailed")).toEqual([]);
+});

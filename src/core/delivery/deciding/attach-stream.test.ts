@@ -1,0 +1,122 @@
+import { expect, test } from "vitest";
+import { sampleCommitStatus } from "../../../../test/samples/commit-status.ts";
+import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
+import { streamPlayer } from "../../../../test/samples/stream-player.ts";
+import { markNameOf } from "../../notification/context-conflicts.ts";
+import type { GitHubAccount } from "../../notification/git-hub-account.ts";
+import type { Send } from "../stream/effect.ts";
+
+const account = (name: string, apiUrl = ""): GitHubAccount => ({
+  apiUrl,
+  credentials: { kind: "token", token: { namespace: "fleet-default", name, key: "token" } },
+});
+const written = (context: string, by: GitHubAccount) => ({
+  ...sampleRule("commitStatus", { config: { ...sampleCommitStatus, context } }),
+  account: by,
+});
+/** Where a send writes, what, and by whom. */
+const placed = ({ rule, message }: Send) => {
+  const credentials = rule.account?.credentials;
+  return [markNameOf(rule, message.gitRepo), message.event, credentials?.kind === "token" ? credentials.token.name : ""];
+};
+const refused = { kind: "park", code: "Unauthorized", reason: "401" } as const;
+
+test.each([
+  ["another token on the same GitHub closes it", "", "new"],
+  ["a token of another GitHub cannot", "https://github.acme.example.com/api/v3", null],
+])(
+  "a token that ran out and its context are changed: what is so now does not wait for what cannot be closed; %s",
+  (_, apiUrl, by) => {
+    const { look, answer, rule } = streamPlayer("commitStatus");
+    rule(written("one", account("old")));
+    for (const send of look(sampleRollout("a", "deploying"))) answer(send.stream);
+    rule(written("two", account("new", apiUrl)));
+    const [close, next] = look(sampleRollout("a", "deploying"));
+    expect([close, next].map((it) => it && placed(it))).toEqual([
+      ["one", "GitRepoRemoved", "old"],
+      ["two", "GitRepoDeploying", "new"],
+    ]);
+    expect(answer(close?.stream ?? "", refused).map(placed)).toEqual(by === null ? [] : [["one", "GitRepoRemoved", by]]);
+    // Who writes now is turned away too: it is not tried without end.
+    if (by !== null) expect(answer(close?.stream ?? "", refused)).toEqual([]);
+  },
+);
+
+test("a GitRepo is deleted after the token and the context were changed while nobody ran: who writes now closes what is pending", () => {
+  const { look, answer, rule, crash, lose } = streamPlayer("commitStatus");
+  rule(written("one", account("old")));
+  for (const send of look(sampleRollout("a", "deploying"))) answer(send.stream);
+  crash();
+  expect(lose(written("two", account("new"))).map(placed)).toEqual([["one", "GitRepoRemoved", "new"]]);
+});
+
+test("what is pending under a former context while GitHub is down is closed by whatever process comes", () => {
+  const { look, answer, rule, crash, orphan } = streamPlayer("commitStatus");
+  const away = { kind: "retry", reason: "502", notBeforeMs: 0, endpointUntilMs: 0, endpoint: "answered" } as const;
+  rule(written("one", account("old")));
+  for (const send of look(sampleRollout("a", "deploying"))) answer(send.stream);
+  // The first one is left twice before it can be closed.
+  for (const context of ["two", "one", "two"]) {
+    rule(written(context, account("old")));
+    const sends = look(sampleRollout("a", "deploying"));
+    for (const send of sends) answer(send.stream, away);
+    expect(sends.map(placed)).toContainEqual([context, "GitRepoDeploying", "old"]);
+  }
+  crash();
+  expect(orphan("unreported").map(placed)).toContainEqual(["one", "GitRepoRemoved", "old"]);
+});
+
+/** A rollout of the GitRepo with this `spec.repo`. */
+const of = (repo: string, ...[commit, phase, change]: Parameters<typeof sampleRollout>) =>
+  sampleRollout(commit, phase, { gitRepo: sampleGitRepo({ commit, repo }), ...change });
+const another = "https://github.com/acme/another";
+
+test("a GitRepo that is pointed to another repository: what is pending is closed there, and the first commit of the other one is news", () => {
+  const { look, answer } = streamPlayer("commitStatus");
+  for (const send of look(sampleRollout("a", "deploying"))) answer(send.stream);
+  const [close] = look(of(another, "", "deploying"));
+  expect([close?.message.gitRepo.repo, close?.message.fates]).toEqual([
+    sampleGitRepo().repo,
+    [{ commit: "a", fate: "unreported" }],
+  ]);
+  answer(close?.stream ?? "");
+  // Fleet has not polled the other one yet.
+  expect(look(of(another, "", "deploying"))).toEqual([]);
+  const [next] = look(of(another, "x", "ready"));
+  expect(next?.message).toMatchObject({
+    event: "GitRepoReady",
+    commit: "x",
+    relation: "first",
+    fates: [],
+    gitRepo: { repo: another },
+  });
+});
+
+test("a repository that is written otherwise is the same one", () => {
+  const { look, answer } = streamPlayer("commitStatus");
+  for (const send of look(sampleRollout("a", "deploying"))) answer(send.stream);
+  expect(look(of("git@github.com:Acme/shop.git", "a", "deploying"))).toEqual([]);
+  expect(look(of("ssh://git@github.com/acme/shop", "a", "ready")).map((it) => it.message.event)).toEqual(["GitRepoReady"]);
+});
+
+test.each(["latest", "every"] as const)(
+  "a repository that was transferred: what GitHub refuses in the former one is told in the new one at once (%s)",
+  (order) => {
+    const { look, answer, rule } = streamPlayer("commitStatus");
+    rule({ ...sampleRule("commitStatus"), order });
+    const [first] = look(sampleRollout("a", "ready", { gitRepo: sampleGitRepo({ commit: "a", creationMs: Infinity }) }));
+    answer(first?.stream ?? "", { ...refused, code: "NotFound" });
+    expect(look(of(another, "a", "ready")).map((it) => [it.message.event, it.message.gitRepo.repo])).toEqual([
+      ["GitRepoReady", another],
+    ]);
+  },
+);
+
+test("what waits for its receiver under `latest` when the repository is changed is not said any more", () => {
+  const { look, answer } = streamPlayer("webhook");
+  const gitRepo = sampleGitRepo({ commit: "a", creationMs: Infinity });
+  const [first] = look(sampleRollout("a", "ready", { gitRepo }));
+  answer(first?.stream ?? "", { kind: "retry", reason: "502", notBeforeMs: 0, endpointUntilMs: 0, endpoint: "answered" });
+  // Fleet has not polled the other one yet.
+  expect([first?.message.event, look(of(another, "", "deploying"))]).toEqual(["GitRepoReady", []]);
+});

@@ -1,0 +1,87 @@
+import { expect, test } from "vitest";
+import { sampleCommitStatus } from "../../../../test/samples/commit-status.ts";
+import { sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
+import { streamPlayer } from "../../../../test/samples/stream-player.ts";
+import { markNameOf } from "../../notification/context-conflicts.ts";
+import type { Send } from "../stream/effect.ts";
+import { writerOf } from "../stream/leftover-identity.ts";
+
+const named = (context: string) => sampleRule("commitStatus", { config: { ...sampleCommitStatus, context } });
+/** Where a send writes, and what. */
+const placed = ({ rule, message }: Send) => [markNameOf(rule, message.gitRepo), message.event, message.fates] as const;
+const away = { kind: "retry", reason: "502", notBeforeMs: 0, endpointUntilMs: 0, endpoint: "answered" } as const;
+const closed = [{ commit: "a", fate: "unreported" }];
+
+test.each(["", "after a restart "])(
+  "a changed context: what is pending is closed in the old one, and told %sanew in the new one",
+  (when) => {
+    const { look, answer, rule, crash } = streamPlayer("commitStatus");
+    rule(named("one"));
+    for (const send of look(sampleRollout("a", "deploying"))) answer(send.stream);
+    rule(named("two"));
+    if (when !== "") crash();
+    const sends = look(sampleRollout("a", "deploying"));
+    expect(sends.map(placed)).toEqual([
+      ["one", "GitRepoRemoved", closed],
+      ["two", "GitRepoDeploying", []],
+    ]);
+    for (const send of sends) answer(send.stream);
+    expect(look(sampleRollout("a", "deploying"))).toEqual([]);
+  },
+);
+
+test("a changed context on a commit that has its outcome says nothing; the next commit is told in the new one", () => {
+  const { look, answer, rule } = streamPlayer("commitStatus");
+  rule(named("one"));
+  for (const event of ["deploying", "ready"] as const) {
+    for (const send of look(sampleRollout("a", event))) answer(send.stream);
+  }
+  rule(named("two"));
+  expect(look(sampleRollout("a", "ready"))).toEqual([]);
+  expect(look(sampleRollout("b", "ready")).map(placed)).toEqual([["two", "GitRepoReady", []]]);
+});
+
+test("a status that becomes a check run: what is pending is closed, by who wrote it", () => {
+  const { look, answer, rule } = streamPlayer("commitStatus");
+  for (const send of look(sampleRollout("a", "deploying"))) answer(send.stream);
+  rule(sampleRule("checkRun", { destination: "commitStatus" }));
+  const sends = look(sampleRollout("a", "ready"));
+  expect(sends.map((it) => [it.rule.config.type, it.message.event, it.message.fates])).toEqual([
+    ["commitStatus", "GitRepoRemoved", closed],
+    ["checkRun", "GitRepoReady", []],
+  ]);
+  expect(new Set(sends.map((it) => writerOf(it.stream))).size).toBe(1);
+});
+
+const isOurs = ({ stream }: Send) => !stream.includes("left in");
+
+test("words that are closed as the former context's while they are on their way to it again are said once more", () => {
+  const { look, answer, rule } = streamPlayer("commitStatus");
+  for (const context of ["one", "two"]) {
+    rule(named(context));
+    for (const { stream } of look(sampleRollout("a", "deploying")).filter(isOurs)) answer(stream);
+  }
+  rule(named("one"));
+  const back = look(sampleRollout("a", "deploying")).find(isOurs);
+  answer(`${back?.stream}:left in commitStatus one github.com/acme/shop`);
+  answer(back?.stream ?? "");
+  expect(look(sampleRollout("a", "deploying")).map(placed)).toEqual([["one", "GitRepoDeploying", []]]);
+});
+
+test("a context that is left for the second time, after a pause: all that is pending there is closed", () => {
+  const { look, answer, rule, orphan } = streamPlayer("commitStatus");
+  /** No closing arrives. */
+  const tell = (sends: readonly Send[]) => {
+    for (const send of sends) answer(send.stream, send.message.event === "GitRepoRemoved" ? away : undefined);
+  };
+  rule(named("one"));
+  tell(look(sampleRollout("a", "deploying")));
+  rule(named("two"));
+  tell(look(sampleRollout("a", "deploying")));
+  rule(named("one"));
+  tell(look(sampleRollout("b", "deploying")));
+  tell(orphan("muted"));
+  rule(named("two"));
+  const close = look(sampleRollout("b", "deploying")).find((it) => markNameOf(it.rule, it.message.gitRepo) === "one");
+  expect(close?.message.fates.map((it) => it.commit)).toEqual(["a", "b"]);
+});

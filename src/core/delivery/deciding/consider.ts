@@ -1,0 +1,170 @@
+import { limits } from "../../limits.ts";
+import type { Rule } from "../../notification/rule.ts";
+import type { Rollout } from "../../rollout/rollout.ts";
+import { type Decision, decide } from "./decide.ts";
+import type { DeliveryEffect } from "../stream/effect.ts";
+import { catchUp } from "./catch-up.ts";
+import { attachStream } from "./attach-stream.ts";
+import { type Knowledge, withHistoryDeadline } from "./knowledge.ts";
+import { traitsOf } from "../stream/traits.ts";
+import { enqueue } from "../stream/queue.ts";
+import { observe, shown } from "../stream/rollout-history.ts";
+import { type DeliveryState, openStream, markUnsaved } from "../stream/state.ts";
+import { shownText } from "../stream/shown-text.ts";
+import type { StreamState } from "../stream/stream.ts";
+import { attemptOf } from "../stream/receiver-position.ts";
+import { takeBack } from "./take-back.ts";
+import { noteReady } from "./running-unreported.ts";
+
+interface Considered {
+  readonly rule: Rule;
+  readonly rollout: Rollout;
+  readonly memory: string;
+  readonly knowledge: Knowledge;
+  /** See `attachStream`. */
+  readonly isDeserted?: boolean;
+}
+
+/**
+ * Tells a stream what its rollout is now; what is to be said goes into its queue. Returns when to look again though nothing changes
+ * (milliseconds, Infinity where never), whether people are to see something new of it, and what was decided.
+ */
+export function consider(
+  state: DeliveryState,
+  { rule, rollout, memory, knowledge, isDeserted = false }: Considered,
+  now: number,
+): { wakeAtMs: number; isReportDue: boolean; effects: DeliveryEffect[] } {
+  const stream = streamOf(state, { rule, rollout });
+  const attachment = attachStream(state, { stream, rule, rollout, isDeserted }, now);
+  if (attachment.kind === "postponed")
+    return { wakeAtMs: attachment.untilMs, isReportDue: false, effects: takeBack(state, { stream, rule }, now) };
+  const known = withHistoryDeadline(knowledge, { stream, rule }, now);
+  const effects = noted("fellOff", stream, catchUp(state, { stream, rule, knowledge: known }, now));
+  const turnsMax = traitsOf(rule.config.type).marksCommits ? limits.turnsMax : limits.unmarkedTurnsMax;
+  const history = observe(stream.history, rollout, { turnsMax, now });
+  const decision = decide({ stream, rule, rollout, history }, known, now);
+  const { conditionError } = stream;
+  remember(state, { stream, rule, rollout, memory, decision }, now);
+  if (isWanted(decision) && history !== stream.history) {
+    stream.history = history;
+    markUnsaved(state, stream, { isUrgent: false, now });
+  }
+  // Who went on without an answer still waits for one: else the next look would wait anew, and take back what this one says.
+  if (decision.kind !== "awaitHistory" && !known.hasGuessed) stream.awaitsHistorySinceMs = Infinity;
+  effects.push(...follow(state, { stream, rule, rollout, decision }, now));
+  const isReportDue = stream.conditionError !== conditionError;
+  if (decision.kind === "undecided" && isReportDue) {
+    const { message, error: reason } = decision;
+    effects.push({ kind: "note", note: { kind: "undecided", stream: stream.key, message, rule, reason } });
+  }
+  if (stream.queue.length > 0) state.active.add(stream);
+  const wakeAtMs = decision.kind === "nothing" || decision.kind === "awaitHistory" ? decision.wakeAtMs : Infinity;
+  return { wakeAtMs, isReportDue, effects };
+}
+
+interface Decided {
+  readonly stream: StreamState;
+  readonly rule: Rule;
+  readonly rollout: Rollout;
+  readonly decision: Decision;
+}
+
+/** Does what the decision says. Where nothing is to be said now, what waits is taken back: it is not known to be so any more. */
+function follow(state: DeliveryState, { stream, rule, rollout, decision }: Decided, now: number): DeliveryEffect[] {
+  switch (decision.kind) {
+    case "say": {
+      const { kind, superseded, fallenOff } = enqueue(stream, rule, decision.message);
+      if (kind === "enqueued") markUnsaved(state, stream, { isUrgent: false, now });
+      stream.isTextOutdated = kind === "alreadyQueued" && saysOtherwise(stream, shownText(rule.config.type, decision.message));
+      return [...noted("superseded", stream, superseded), ...noted("fellOff", stream, fallenOff)];
+    }
+    case "settled":
+      // The first sight finds nothing queued.
+      setBaseline(state, { stream, rollout }, now);
+      return [];
+    case "awaitHistory":
+      stream.awaitsHistorySinceMs = Math.min(stream.awaitsHistorySinceMs, now);
+      return takeBack(state, { stream, rule }, now);
+    case "unconfirmed":
+      return [
+        ...rejectStale(stream, { commit: rollout.key.commit, reason: decision.reason }),
+        ...takeBack(state, { stream, rule }, now),
+      ];
+    case "nothing":
+    case "undecided": {
+      const effects = takeBack(state, { stream, rule }, now);
+      stream.isTextOutdated = saysOtherwise(stream, stream.shownText);
+      return effects;
+    }
+  }
+}
+
+/** True where what was queued last is told with another text than this. */
+function saysOtherwise({ queue, destinationType }: StreamState, text: string): boolean {
+  const last = queue.at(-1);
+  return last !== undefined && shownText(destinationType, last) !== text;
+}
+
+/** Keeps what this look has taught, whatever is said of it. */
+function remember(
+  state: DeliveryState,
+  { stream, rule, rollout, memory, decision }: Decided & { readonly memory: string },
+  now: number,
+): void {
+  stream.conditionError = decision.kind === "undecided" ? decision.error : "";
+  if (decision.kind !== "unconfirmed") stream.staleCommit = "";
+  if (rollout.phase === "ready" && decision.kind === "nothing" && decision.reason === "notAsked")
+    noteReady(state, { stream, rule, rollout }, now);
+  if (stream.origin === "" && !isSilentSight(decision)) {
+    stream.origin = rollout.key.commit;
+    // A process that starts without it would take the outcome for old news, and say nothing.
+    markUnsaved(state, stream, { isUrgent: true, now });
+  }
+  if (stream.rollout !== memory) {
+    stream.rollout = memory;
+    // It rides along with the next write of the part; alone it is worth one when the stream is quiet.
+    markUnsaved(state, stream, { isUrgent: false, now });
+  }
+}
+
+/** False where the commit may be a late webhook's, or nothing of it is anybody's business yet. */
+function isWanted(decision: Decision): boolean {
+  return decision.kind !== "unconfirmed" && !isSilentSight(decision);
+}
+
+/** Nothing was learnt but that the rollout may have been settled long ago. */
+function isSilentSight(decision: Decision): boolean {
+  return decision.kind === "nothing" && (decision.reason === "firstSight" || decision.reason === "suspended");
+}
+
+/** Told once for each commit, however often it is looked at. */
+function rejectStale(
+  stream: StreamState,
+  { commit, reason }: { commit: string; reason: "behind" | "diverged" },
+): DeliveryEffect[] {
+  if (stream.staleCommit === commit) return [];
+  stream.staleCommit = commit;
+  return [{ kind: "note", note: { kind: "dropped", stream: stream.key, commit, reason } }];
+}
+
+function noted(kind: "superseded" | "fellOff", stream: StreamState, count: number): DeliveryEffect[] {
+  return count === 0 ? [] : [{ kind: "note", note: { kind, stream: stream.key, count } }];
+}
+
+function streamOf(
+  state: DeliveryState,
+  { rule: { notification, destination }, rollout: { gitRepo, target } }: { rule: Rule; rollout: Rollout },
+): StreamState {
+  const { namespace: gitRepoNamespace, name: gitRepoName } = gitRepo;
+  return openStream(state, { notification, destination, gitRepoNamespace, gitRepoName, target, subject: "" });
+}
+
+/** First sight of a settled rollout: nothing is said, and everything later is compared with it. */
+function setBaseline(state: DeliveryState, { stream, rollout }: { stream: StreamState; rollout: Rollout }, now: number): void {
+  const attempt = attemptOf(rollout.key);
+  const { commit } = rollout.key;
+  stream.acknowledged = { epoch: 0, commit, event: "GitRepoReady", attempt, rolledBackFrom: "" };
+  stream.pullRequestBase = commit;
+  stream.history = { ...shown(stream.history, new Map([[commit, "ended"]])), readyMs: 0 };
+  markUnsaved(state, stream, { isUrgent: false, now });
+}

@@ -1,0 +1,237 @@
+import { admit, type Admission } from "../../history/admit.ts";
+import { limits } from "../../limits.ts";
+import { compose } from "../../message/compose.ts";
+import { eventDocument } from "../../message/event-document.ts";
+import type { Fate, Message } from "../../message/message.ts";
+import { pendingFromMs } from "../../message/pending-from.ts";
+import type { EventType, Rule } from "../../notification/rule.ts";
+import type { Rollout } from "../../rollout/rollout.ts";
+import { fatesOfMerges, fatesToTell } from "./fates.ts";
+import type { Knowledge } from "./knowledge.ts";
+import { traitsOf } from "../stream/traits.ts";
+import { movedPullRequests } from "./moved-pull-requests.ts";
+import { type RolloutHistory, deployedBefore, ranBefore } from "../stream/rollout-history.ts";
+import { isNews, looksSettled, saysUnsettled, wasDeployed } from "../stream/said.ts";
+import { shownText } from "../stream/shown-text.ts";
+import { type Standing, standingOf } from "../stream/standing.ts";
+import { type StepBack, stepBack } from "./step-back.ts";
+import type { StreamState } from "../stream/stream.ts";
+import { type ReceiverPosition, attemptOf, possiblePositions } from "../stream/receiver-position.ts";
+import { withRunningUnreported } from "./running-unreported.ts";
+
+/**
+ * What is to be done about a rollout in one stream. Every decision carries its reason; the engine turns reasons into metrics and logs.
+ *
+ * - nothing: the receiver knows, or did not ask. `wakeAtMs`: when to look again though nothing changed.
+ * - undecided: the rule's `when` could not be asked; nothing is sent.
+ * - settled: first sight of a settled rollout: the cursor is set in silence.
+ * - hold: history cannot tell yet. · unconfirmed: older or rewritten, and not known to be what Fleet wants.
+ * - say: the message.
+ */
+export type Decision =
+  | {
+      readonly kind: "nothing";
+      readonly reason: "said" | "notAsked" | "suspended" | "firstSight" | "tooSoon";
+      readonly wakeAtMs: number;
+    }
+  | { readonly kind: "undecided"; readonly message: Message; readonly error: string }
+  | { readonly kind: "settled" }
+  | { readonly kind: "awaitHistory"; readonly reason: "relation" | "pullRequests"; readonly wakeAtMs: number }
+  | { readonly kind: "unconfirmed"; readonly reason: "behind" | "diverged" }
+  | { readonly kind: "say"; readonly message: Message };
+
+const nothing = (reason: "said" | "notAsked" | "suspended" | "firstSight" | "tooSoon", wakeAtMs = Infinity): Decision => ({
+  kind: "nothing",
+  reason,
+  wakeAtMs,
+});
+
+/** Compares a rollout with what the stream's receiver knows. Changes nothing. `history`: the stream's, and this look; `knowledge`: as patient as the stream still is. */
+export function decide(
+  { stream, rule, rollout, history }: { stream: StreamState; rule: Rule; rollout: Rollout; history: RolloutHistory },
+  knowledge: Knowledge,
+  now: number,
+): Decision {
+  if (rule.suspended || rollout.gitRepo.suspended) return nothing("suspended");
+  const { commit } = rollout.key;
+  if (commit === "") return nothing("firstSight");
+  const standing = withRunningUnreported(standingOf(stream, rule), { commit, attempt: stream.history.attempt }, knowledge);
+  const told = possiblePositions(standing);
+  if (told.length === 0 && stream.origin === "" && !isNew(rollout, rule, now)) {
+    if (rollout.phase === "ready") return { kind: "settled" };
+    if (rollout.phase === "deploying" && looksSettled(rollout)) return nothing("firstSight");
+  }
+  // Only a webhook goes on without an answer; everybody else is looked at again when one comes.
+  const historyDeadlineMs =
+    rule.config.type === "webhook" ? Math.min(stream.awaitsHistorySinceMs, now) + rule.timing.maxHoldMs : Infinity;
+  const admission = admit({ seen: told, candidate: { commit, wanted: rollout.wanted } }, (base) =>
+    knowledge.relation(base, commit),
+  );
+  // What was decided before and has no place yet is told first.
+  if (admission.kind === "awaitHistory" || stream.unplaced.length > 0)
+    return { kind: "awaitHistory", reason: "relation", wakeAtMs: historyDeadlineMs };
+  if (admission.kind === "unconfirmed") return admission;
+  const back = stepBack({ standing, admission, rollout }, knowledge);
+  if (back === null) return { kind: "awaitHistory", reason: "relation", wakeAtMs: historyDeadlineMs };
+  const news = nextEvent({ stream, standing, rule, rollout, back }, now);
+  const isReady = rollout.phase === "ready";
+  const all = traitsOf(rule.config.type).marksCommits ? fatesToTell(history, { isReady }, knowledge) : [];
+  // What the clusters run may be deployed in a moment.
+  const fates = rollout.former?.hasSettled === false ? all.filter(({ fate }) => fate !== "failed") : all;
+  const event = news ?? restatedEvent(told, { rule, rollout, fates });
+  if (event === null) return nothing("said");
+  if (!rule.events.has(event)) return nothing("notAsked");
+  const draft: Draft = {
+    stream,
+    standing,
+    rule,
+    rollout,
+    admission,
+    event,
+    rolledBackFrom: back.from,
+    history,
+    fates,
+    isRestated: news === null,
+  };
+  const pendingWakeAtMs = pendingDueMs(draft, now);
+  if (pendingWakeAtMs > now) return nothing("tooSoon", pendingWakeAtMs);
+  return decideDraft(draft, { knowledge, historyDeadlineMs }, now);
+}
+
+/** All that there is to tell of a GitRepo that was just made is news: its start may have fallen between two looks. */
+function isNew({ gitRepo: { creationMs } }: Rollout, rule: Rule, now: number): boolean {
+  return creationMs > rule.creationMs && now - creationMs <= limits.newGitRepoMs;
+}
+
+interface Draft {
+  readonly stream: StreamState;
+  readonly standing: Standing;
+  readonly rule: Rule;
+  readonly rollout: Rollout;
+  readonly admission: Extract<Admission, { kind: "admit" }>;
+  readonly event: EventType;
+  readonly rolledBackFrom: string;
+  /** The stream's, and this look. */
+  readonly history: RolloutHistory;
+  /** What is to be shown of other commits. */
+  readonly fates: readonly Fate[];
+  /** The event was told already; only the text beside it changed, or what is so of another commit. */
+  readonly isRestated: boolean;
+}
+
+/** Composes the message, and asks all that depends on its text. */
+function decideDraft(
+  draft: Draft,
+  { knowledge, historyDeadlineMs }: { knowledge: Knowledge; historyDeadlineMs: number },
+  now: number,
+): Decision {
+  const { stream, standing, rule, rollout, admission, event, rolledBackFrom } = draft;
+  const { commit } = rollout.key;
+  // The step back says itself what became of the commit from which it went.
+  const fates = draft.fates.filter((it) => event !== "GitRepoRolledBack" || it.commit !== rolledBackFrom);
+  const moved = movedPullRequests(
+    { ...rangeBefore(draft, commit), origin: stream.origin, rule, event, commit, rolledBackFrom },
+    knowledge,
+  );
+  if (moved === null) return { kind: "awaitHistory", reason: "pullRequests", wakeAtMs: historyDeadlineMs };
+  const { marksCommits } = traitsOf(rule.config.type);
+  const ofMerges = marksCommits && !draft.isRestated ? fatesOfMerges(moved, { event, history: stream.history }) : [];
+  const message = compose(
+    rollout,
+    {
+      event,
+      epoch: admission.epoch,
+      relation: admission.relation,
+      previousCommit: admission.base,
+      rolledBackFrom,
+      ...moved,
+      commitText: knowledge.commitText?.(event === "GitRepoRolledBack" ? rolledBackFrom : commit) ?? null,
+      fates: [...fates, ...ofMerges],
+      mayHaveOutcome: mayBeKnown(draft),
+      isRestated: draft.isRestated,
+    },
+    now,
+  );
+  const answer = rule.when?.ask(eventDocument(message)) ?? { kind: "yes" };
+  if (answer.kind === "error") return { kind: "undecided", message, error: answer.error };
+  if (answer.kind === "no") return nothing("notAsked");
+  // Where an attempt may have arrived nobody knows which text stands there.
+  const isShown = !stream.head.verify && shownText(rule.config.type, message) === standing.shownText;
+  if (draft.isRestated && isShown && fates.length === 0) return nothing("said");
+  // Who has shown nothing of a rollout that lasts begins to as soon as a status' text changes.
+  const { pauseMs, share, ofPullRequestMs } =
+    restating[standing.shownText === "" ? "closely" : traitsOf(rule.config.type).followsText];
+  const ofPullRequestsMs = message.pullRequests.length * ofPullRequestMs;
+  const soonestMs = stream.lastSentMs + Math.max(pauseMs, (now - rollout.startedMs) * share, ofPullRequestsMs);
+  if (draft.isRestated && soonestMs > now) return nothing("tooSoon", soonestMs);
+  return { kind: "say", message };
+}
+
+/** What ran, and what was deployed, before a commit. A webhook's receiver goes on from what it was told; what GitHub shows follows from the history. */
+function rangeBefore(
+  { standing, rule, history }: Draft,
+  commit: string,
+): { readonly runs: string; readonly pullRequestBase: string } {
+  const { pullRequestBase } = standing;
+  if (traitsOf(rule.config.type).repeatsMessage) return { runs: history.runs === commit ? "" : history.runs, pullRequestBase };
+  // An outcome that is told again is that of what came in with the first one.
+  const isAgain = pullRequestBase === commit && history.readyMs > 0;
+  return { runs: ranBefore(history, commit), pullRequestBase: isAgain ? deployedBefore(history, commit) : pullRequestBase };
+}
+
+/** Something was told of the commit, or may have been, and be it by a message of which only a part has arrived: its outcome may be among it. */
+function mayBeKnown({ standing, rollout }: Draft): boolean {
+  return possiblePositions(standing).some((it) => it.commit === rollout.key.commit);
+}
+
+function nextEvent(
+  {
+    stream,
+    standing,
+    rule,
+    rollout,
+    back,
+  }: { stream: StreamState; standing: Standing; rule: Rule; rollout: Rollout; back: StepBack },
+  now: number,
+): EventType | null {
+  const told = possiblePositions(standing);
+  const { acknowledged } = standing;
+  const { phase, key } = rollout;
+  // Where nothing is acknowledged the receiver may know nothing, whatever was attempted since.
+  if (acknowledged !== null && !told.some((it) => isNews(rollout, it))) return null;
+  if (phase === "deploying") return "GitRepoDeploying";
+  if (phase === "ready") return back.isOpen ? "GitRepoRolledBack" : "GitRepoReady";
+  // Who does not ask whether a commit is ready needs not have heard of it.
+  const isReadyKnown =
+    !rule.events.has("GitRepoReady") ||
+    (acknowledged !== null && told.every((it) => it.commit === key.commit && wasDeployed(it.event)));
+  if (!isReadyKnown || attemptOf(key) !== stream.history.attempt) return "GitRepoFailed";
+  // What GitHub shows must not stay green where it was only ready for a moment (a crash loop).
+  const isMark = traitsOf(rule.config.type).followsText !== "never" && !rule.events.has("GitRepoDegraded");
+  return isMark && now - stream.history.readyMs <= limits.illAfterSuccessMs ? "GitRepoFailed" : "GitRepoDegraded";
+}
+
+/** What was told last is told again: on GitHub the text beside a state follows what happens ("31/40 clusters ready"), and so does what other commits show. */
+function restatedEvent(
+  told: readonly ReceiverPosition[],
+  { rule, rollout, fates }: Pick<Draft, "rule" | "rollout" | "fates">,
+): EventType | null {
+  const last = told.at(-1);
+  if (traitsOf(rule.config.type).followsText === "never" || last?.commit !== rollout.key.commit) return null;
+  if (rollout.phase === "deploying") return saysUnsettled(last.event) ? "GitRepoDeploying" : null;
+  if (rollout.phase === "ready") return fates.length > 0 ? "GitRepoReady" : null;
+  return last.event === "GitRepoFailed" || last.event === "GitRepoDegraded" ? last.event : null;
+}
+
+/** How soon the same event is told again with another text: after a pause, a share of the time that the rollout has lasted, and for each pull request that is told. */
+const restating = {
+  closely: { pauseMs: limits.pendingUpdateMs, share: limits.pendingUpdateShare, ofPullRequestMs: 0 },
+  loosely: { pauseMs: limits.looseUpdateMs, share: limits.looseUpdateShare, ofPullRequestMs: limits.commentUpdateMs },
+  never: { pauseMs: Infinity, share: 0, ofPullRequestMs: 0 },
+} as const;
+
+/** When a commit may be shown as pending; a step back is told at once, and what is not a pending status too. */
+function pendingDueMs({ event, rule, rollout, rolledBackFrom }: Draft, now: number): number {
+  if (event !== "GitRepoDeploying" || !traitsOf(rule.config.type).marksCommits || rolledBackFrom !== "") return now;
+  return pendingFromMs(rollout);
+}

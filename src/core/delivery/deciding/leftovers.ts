@@ -1,0 +1,52 @@
+import { repositoryKeyOf } from "../../history/parse-repository.ts";
+import { type GitHubAccount, accountKey, areOnOneGitHub } from "../../notification/git-hub-account.ts";
+import { orphan } from "./orphan.ts";
+import { takeBackWaiting } from "../stream/queue.ts";
+import { type DeliveryState, addStream, closeStream } from "../stream/state.ts";
+import { leftoverOf, writerOf } from "../stream/leftover-identity.ts";
+import { resetHead, setPhase } from "../stream/head.ts";
+import { type StreamState, streamKey } from "../stream/stream.ts";
+import { possiblePositions } from "../stream/receiver-position.ts";
+
+/**
+ * The stream marks commits elsewhere from now on. What is pending where it marked them before is closed by a stream of its own, as where nothing feeds one
+ * any more, so that what is so now does not wait for that; this one goes on as if it were done. Not while something is on the wire.
+ */
+export function leaveBehind(state: DeliveryState, stream: StreamState, now: number): void {
+  const part = state.partOf.get(stream.key);
+  if (part === undefined) throw new Error(`stream ${stream.key} lies in no part`);
+  const place = `${stream.destinationType} ${stream.markName} ${repositoryKeyOf(stream.repo)}`;
+  const identity = leftoverOf(stream.identity, place);
+  const left: StreamState = { ...stream, identity, key: streamKey(identity), head: { ...stream.head }, rollout: "" };
+  const former = state.streams.get(left.key);
+  if (former !== undefined) {
+    const own = new Set(left.history.turns.flatMap((it) => (it.shows === "" ? [] : [it.commit])));
+    const others = former.history.turns.filter((it) => !own.has(it.commit));
+    left.history = { ...left.history, turns: [...others, ...left.history.turns.filter((it) => own.has(it.commit))] };
+    // What closes its own alone (it was muted) is made anew for both.
+    takeBackWaiting(left);
+    closeStream(state, former, now);
+  }
+  // In the same part: one write says what both of them are.
+  addStream(state, left, part);
+  orphan(state, { stream: left, reason: "unreported" }, now);
+  const last = possiblePositions(stream).at(-1);
+  stream.acknowledged = last === undefined ? null : { ...last, event: "GitRepoRemoved" };
+  stream.possible = [];
+  stream.queue = [];
+  resetHead(stream);
+}
+
+/** Who wrote there is turned away, as with a token that was replaced: who writes for the destination now closes it, where that speaks to the same GitHub. */
+export function changeAccount(state: DeliveryState, left: StreamState, now: number): void {
+  const heir = state.streams.get(writerOf(left.key));
+  if (heir === undefined || isSame(heir.account, left.account) || !areOnOneGitHub([heir.account, left.account])) return;
+  left.account = heir.account;
+  left.rule = null;
+  orphan(state, { stream: left, reason: "unreported" }, now);
+  setPhase(left, "queued", now);
+}
+
+function isSame(one: GitHubAccount | null, other: GitHubAccount | null): boolean {
+  return one === null || other === null ? one === other : accountKey(one) === accountKey(other);
+}

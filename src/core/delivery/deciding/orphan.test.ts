@@ -1,0 +1,80 @@
+import { expect, test } from "vitest";
+import { sampleMessage } from "../../message/sample-message.ts";
+import { sampleRule } from "../../../../test/samples/rollout.ts";
+import { limits } from "../../limits.ts";
+import { orphan, sweepOrphans } from "./orphan.ts";
+import { type DeliveryState, newDeliveryState, openStream } from "../stream/state.ts";
+import type { Orphaned } from "../stream/stream.ts";
+
+/** A stream of which one message waits, and nothing feeds it any more. */
+function orphaned(options: {
+  readonly type: "webhook" | "commitStatus";
+  readonly order: "latest" | "every";
+  readonly reason: Orphaned;
+}): DeliveryState {
+  const { type, order, reason } = options;
+  const state = newDeliveryState("");
+  const rule = sampleRule(type, { order });
+  const { notification, destination, target } = rule;
+  const gitRepo = { gitRepoNamespace: "fleet-default", gitRepoName: "shop" };
+  const stream = openStream(state, { notification, destination, target, ...gitRepo, subject: "" });
+  Object.assign(stream, { rule, destinationType: type, lastError: "HTTP 503", queue: [sampleMessage("GitRepoReady")] });
+  stream.history = { turns: [{ commit: "a", outcome: "open", shows: "pending" }], runs: "", attempt: "", readyMs: 0 };
+  orphan(state, { stream, reason }, 1);
+  return state;
+}
+
+const lastWords = (["latest", "every"] as const).map((order) => ({ type: "webhook", order, reason: "removed" }) as const);
+test.each([...lastWords, { type: "commitStatus", order: "latest", reason: "unreported" } as const])(
+  "what is still to be told though nothing follows is tried for three days, and given up aloud: $type, $order, $reason",
+  (how) => {
+    const state = orphaned(how);
+    expect(sweepOrphans(state, () => false, limits.giveUpMs)).toEqual([]);
+    expect(state.streams.size).toBe(1);
+    expect(sweepOrphans(state, () => false, 1 + limits.giveUpMs)).toMatchObject([
+      { kind: "note", note: { kind: "abandoned", reason: "HTTP 503" } },
+    ]);
+    expect(state.streams.size).toBe(0);
+  },
+);
+
+test.each(["unreported", "moved"] as const)("what nobody is to hear from here is kept for a day: %s", (reason) => {
+  const state = orphaned({ type: "webhook", order: "every", reason });
+  sweepOrphans(state, () => false, limits.orphanKeptMs);
+  expect(state.streams.size).toBe(1);
+  expect(sweepOrphans(state, () => false, 1 + limits.orphanKeptMs)).toEqual([]);
+  expect(state.streams.size).toBe(0);
+});
+
+test.each(["vacant", "muted"] as const)(
+  "what its GitRepo and its rule may feed again is kept as long as these are there: %s",
+  (reason) => {
+    const state = orphaned({ type: "webhook", order: "every", reason });
+    expect(sweepOrphans(state, () => false, 10 * limits.giveUpMs)).toEqual([]);
+    expect(state.streams.size).toBe(1);
+  },
+);
+
+test("what another shard's GitRepo left here is kept while that is there: it may come back from a shard that never ran", () => {
+  const state = orphaned({ type: "webhook", order: "every", reason: "moved" });
+  sweepOrphans(state, () => true, 10 * limits.orphanKeptMs);
+  expect(state.streams.size).toBe(1);
+});
+
+test("what was pending when its GitRepo was deleted is closed once history tells whether it was in what ran", () => {
+  const state = newDeliveryState("");
+  const { notification, destination, target } = sampleRule("commitStatus");
+  const gitRepo = { gitRepoNamespace: "fleet-default", gitRepoName: "shop" };
+  const stream = openStream(state, { notification, destination, target, ...gitRepo, subject: "" });
+  const turns = [
+    { commit: "b", outcome: "open", shows: "waiting" },
+    { commit: "c", outcome: "ran", shows: "" },
+  ] as const;
+  Object.assign(stream, { destinationType: "commitStatus", history: { turns, runs: "c", attempt: "", readyMs: 0 } });
+  orphan(state, { stream, reason: "removed", knowledge: { relation: () => "unknownYet", pullRequests: () => [] } }, 1);
+  sweepOrphans(state, () => false, limits.giveUpMs);
+  expect(state.streams.size).toBe(1);
+  expect(stream.queue).toEqual([]);
+  orphan(state, { stream, reason: "removed", knowledge: { relation: () => "ahead", pullRequests: () => [] } }, limits.giveUpMs);
+  expect(stream.queue.map(({ fates }) => fates)).toEqual([[{ commit: "b", fate: "ran" }]]);
+});

@@ -1,0 +1,39 @@
+import { admit } from "../../history/admit.ts";
+import { toldMoves } from "../../message/compose.ts";
+import type { Rule } from "../../notification/rule.ts";
+import type { Knowledge } from "./knowledge.ts";
+import { movedPullRequests } from "./moved-pull-requests.ts";
+import { enqueue } from "../stream/queue.ts";
+import { standingOf } from "../stream/standing.ts";
+import type { StreamState } from "../stream/stream.ts";
+import { possiblePositions, positionOf } from "../stream/receiver-position.ts";
+
+/**
+ * Puts what has no place yet (`StreamState.unplaced`) behind what a former holder stored, oldest first, with the relation that it has to that and the pull
+ * requests that came in since. What turns out to be older is stale and dropped: where Fleet wants it still, it is decided anew as the step back that it is.
+ *
+ * Where history cannot tell yet the rest waits. Returns how many messages fell off the queue.
+ */
+export function requeueUnplaced({ stream, rule }: { stream: StreamState; rule: Rule }, knowledge: Knowledge): number {
+  let fallenOff = 0;
+  for (let [message] = stream.unplaced; message !== undefined; [message] = stream.unplaced) {
+    const { commit, rolledBackFrom } = positionOf(message);
+    const standing = standingOf(stream, rule);
+    const admission = admit({ seen: possiblePositions(standing), candidate: { commit, wanted: true } }, (base) =>
+      knowledge.relation(base, commit),
+    );
+    if (admission.kind !== "admit") break;
+    const { event } = message;
+    const { pullRequestBase } = standing;
+    const moved = movedPullRequests(
+      { runs: "", pullRequestBase, origin: stream.origin, rule, event, commit, rolledBackFrom },
+      knowledge,
+    );
+    if (moved === null) break;
+    stream.unplaced.shift();
+    if (admission.relation === "behind" && admission.base !== rolledBackFrom) continue;
+    const { relation, epoch, base: previousCommit } = admission;
+    fallenOff += enqueue(stream, rule, { ...message, ...toldMoves(moved), relation, epoch, previousCommit }).fallenOff;
+  }
+  return fallenOff;
+}

@@ -1,0 +1,89 @@
+import { describe, expect, test } from "vitest";
+import { sampleMessage } from "../../message/sample-message.ts";
+import type { CommentRow } from "../../message/comment-row.ts";
+import { commentRows, rowOf } from "./comment-rows.ts";
+import { newDeliveryState, openStream } from "../stream/state.ts";
+import type { StreamState } from "../stream/stream.ts";
+
+const repo = "https://github.com/acme/shop";
+const message = { ...sampleMessage("GitRepoReady"), commit: "c9" };
+
+/** Two GitRepos of one repository under one Notification; commits are named in their order, the pull request came in with c3. */
+function rows(prepare: (other: StreamState) => void): readonly CommentRow[] {
+  const state = newDeliveryState("");
+  const open = (gitRepoName: string) => {
+    const notification = { kind: "Notification", namespace: "fleet-default", name: "n" } as const;
+    const identity = { notification, destination: "pr", gitRepoNamespace: "fleet-default", gitRepoName, target: "", subject: "" };
+    return Object.assign(openStream(state, identity), { destinationType: "pullRequestComment", repo });
+  };
+  const [stream, other] = [open("one"), open("other")];
+  prepare(other);
+  const relation = (base: string, head: string) => (base === head ? "same" : base < head ? "ahead" : "behind");
+  return (commentRows(state, { stream, message, mergeCommit: "c3" }, relation) ?? []).filter((it) => it !== undefined);
+}
+
+const row = (fields: Partial<CommentRow>): CommentRow => ({ ...rowOf(message), gitRepo: "fleet-default/z-other", ...fields });
+const shown = (prepare: (other: StreamState) => void) =>
+  rows(prepare)
+    .filter((it) => it.gitRepo === "fleet-default/z-other")
+    .map(({ state, commit }) => `${state} ${commit}`);
+
+describe("another GitRepo's row in a pull request's comment", () => {
+  test("is what its last message said, where that contains the pull request", () => {
+    expect(shown((it) => (it.row = row({ state: "failed", commit: "c4" })))).toEqual(["failed c4"]);
+    expect(shown((it) => (it.row = row({ state: "failed", commit: "c2" })))).toEqual([]);
+  });
+
+  test.each([
+    ["https://github.com/acme/shop.git", ["failed c4"]],
+    ["git@github.com:Acme/Shop.git", ["failed c4"]],
+    ["https://github.com/acme/shops", []],
+  ])("is there where the GitRepo names the same repository, however that is written: %s", (written, expected) => {
+    const told = shown((it) => Object.assign(it, { repo: written, row: row({ state: "failed", commit: "c4" }) }));
+    expect(told).toEqual(expected);
+  });
+
+  test("stays deployed while a later commit is in progress or fails", () => {
+    expect(
+      shown((it) => {
+        it.row = row({ state: "inProgress", commit: "c5" });
+        it.deployedRow = row({ state: "deployed", commit: "c4" });
+      }),
+    ).toEqual(["deployed c4"]);
+  });
+
+  test.each(["inProgress", "failed"] as const)(
+    "is %s only where its end will be told there: what was there before the other GitRepo was seen is no news of it",
+    (state) => {
+      const open = (origin: string) => shown((it) => Object.assign(it, { origin, row: row({ state, commit: "c5" }) }));
+      expect(["c2", "c3", "c4"].map(open)).toEqual([[`${state} c5`], [`${state} c5`], []]);
+    },
+  );
+
+  test("is deployed with the commit that was gone back to, where that has the pull request", () => {
+    const rolledBack = (rolledBackTo: string) => row({ state: "rolledBack", commit: "c6", rolledBackTo });
+    expect(shown((it) => (it.row = rolledBack("c4")))).toEqual(["deployed c4"]);
+    expect(shown((it) => (it.row = rolledBack("c2")))).toEqual(["rolledBack c6"]);
+  });
+
+  test.each([
+    ["muted", ["deployed c4"]],
+    ["removed", ["deployed c4"]],
+    ["vacant", []],
+    ["unreported", []],
+    ["moved", []],
+  ] as const)("stands while nobody may speak of it, and goes where there is nothing to speak of: %s", (orphanedFor, expected) => {
+    expect(shown((it) => Object.assign(it, { orphanedFor, row: row({ state: "deployed", commit: "c4" }) }))).toEqual(expected);
+  });
+
+  test("is what is on the wire: two that tell at the same time do not undo each other", () => {
+    const gitRepo = { ...message.gitRepo, namespace: "fleet-default", name: "z-other" };
+    expect(
+      shown((it) => {
+        it.row = row({ state: "inProgress", commit: "c5" });
+        it.queue = [{ ...message, gitRepo, commit: "c5" }];
+        it.head.phase = "sending";
+      }),
+    ).toEqual(["deployed c5"]);
+  });
+});

@@ -1,0 +1,114 @@
+import { repositoryKeyOf } from "../../history/parse-repository.ts";
+import type { RelationOrUnknown } from "../../history/relation.ts";
+import type { CommentRow } from "../../message/comment-row.ts";
+import type { Message } from "../../message/message.ts";
+import { traitsOf } from "../stream/traits.ts";
+import type { DeliveryState } from "../stream/state.ts";
+import type { StreamState } from "../stream/stream.ts";
+
+const states: Partial<Record<Message["event"], CommentRow["state"]>> = {
+  GitRepoReady: "deployed",
+  GitRepoFailed: "failed",
+  GitRepoRolledBack: "rolledBack",
+  GitRepoRemoved: "removed",
+};
+
+/** Nothing is deployed there any more that a reader could look for, or somebody else tells of it. Where it is only muted, what was told last stands. */
+const gone: ReadonlySet<StreamState["orphanedFor"]> = new Set<StreamState["orphanedFor"]>(["moved", "unreported", "vacant"]);
+
+/** What a message says about each pull request that came in (or went away) with it. */
+export function rowOf(message: Message): CommentRow {
+  const { clusters, failure, changed } = message.rollout;
+  return {
+    gitRepo: `${message.gitRepo.namespace}/${message.gitRepo.name}`,
+    target: message.target,
+    state: states[message.event] ?? "inProgress",
+    commit: message.commit,
+    rolledBackTo: message.rolledBackTo,
+    ready: clusters.ready,
+    total: clusters.total,
+    offline: clusters.offline,
+    failed: clusters.failed,
+    failedNames: clusters.failedNames,
+    failureMessage: failure?.clusters[0]?.message ?? failure?.message ?? "",
+    changed,
+    updatedMs: message.createdMs,
+    ...(message.departed !== undefined && { replaced: message.departed.commit }),
+  };
+}
+
+/**
+ * The rows of one pull request's comment: what the message at hand says, and what the other streams of the same Notification and destination
+ * told last, where that contains the pull request. Derived from the cursors, never read from GitHub. Sorted by GitRepo and target. null where
+ * history cannot tell yet what contains it: a row that is left out would vanish from the comment until the next edit.
+ */
+export function commentRows(
+  state: DeliveryState,
+  { stream, message, mergeCommit }: { stream: StreamState; message: Message; mergeCommit: string },
+  relation: (base: string, head: string) => RelationOrUnknown,
+): readonly CommentRow[] | null {
+  let isKnown = true;
+  const isIn = (commit: string) => {
+    const to = relation(mergeCommit, commit);
+    if (to === "unknownYet") isKnown = false;
+    return to === "same" || to === "ahead";
+  };
+  /**
+   * What a row means for this pull request: one that is in the commit that was gone back to is deployed with it, and one that is only in what another
+   * history has taken the place of is deployed no more.
+   */
+  const asMeant = (row: CommentRow): CommentRow => {
+    const { rolledBackTo, replaced } = row;
+    if (replaced !== undefined && !isIn(row.commit))
+      return { ...row, state: "rewritten", commit: replaced, rolledBackTo: row.commit };
+    if (rolledBackTo === "" || !isIn(rolledBackTo)) return row;
+    return { ...row, state: "deployed", commit: rolledBackTo, rolledBackTo: "" };
+  };
+  const isAbout = ({ commit, replaced }: CommentRow) => isIn(commit) || (replaced !== undefined && isIn(replaced));
+  const asTold = (row: CommentRow | null) => (row === null || !isAbout(row) ? null : asMeant(row));
+  /** An outcome is told to the pull requests that come in with it: of another one the row would say "in progress", or "failed", for ever. */
+  const isAwaited = ({ pullRequestBase, origin }: StreamState) => {
+    const since = pullRequestBase || origin;
+    return since === "" || !isIn(since) || (pullRequestBase === "" && since === mergeCommit);
+  };
+  /** A pull request that is deployed stays so while a later commit is in progress or fails. */
+  const rowFor = (other: StreamState): CommentRow | null => {
+    const latest = asTold(shownRow(other));
+    if (latest?.state === "rolledBack" || latest?.state === "rewritten" || latest?.state === "removed") return latest;
+    const deployed = latest?.state === "deployed" ? latest : asTold(other.deployedRow);
+    const row = deployed?.state === "deployed" ? deployed : latest;
+    const isOpen = row?.state === "inProgress" || row?.state === "failed";
+    const hasRun =
+      row?.state === "failed" && other.history.runs !== "" && other.history.runs !== row.commit && isIn(other.history.runs);
+    return hasRun || (isOpen && !isAwaited(other)) ? null : row;
+  };
+  const { notification, destination } = stream.identity;
+  const repository = repositoryKeyOf(stream.repo);
+  const others: CommentRow[] = [];
+  for (const other of state.streams.values()) {
+    const isSibling =
+      other !== stream &&
+      !gone.has(other.orphanedFor) &&
+      traitsOf(other.destinationType).keepsRow &&
+      repositoryKeyOf(other.repo) === repository &&
+      other.identity.destination === destination &&
+      other.identity.notification.name === notification.name &&
+      other.identity.notification.namespace === notification.namespace &&
+      other.identity.notification.kind === notification.kind;
+    const row = isSibling ? rowFor(other) : null;
+    if (row !== null) others.push(row);
+  }
+  const own = asMeant(rowOf(message));
+  if (!isKnown) return null;
+  return [own, ...others].sort((a, b) => compareText(`${a.gitRepo} ${a.target}`, `${b.gitRepo} ${b.target}`));
+}
+
+/** What a stream's receiver is shown, or is being shown: two streams that tell at the same time must not undo each other's row. */
+function shownRow({ head, queue, row }: StreamState): CommentRow | null {
+  const [message] = queue;
+  return head.phase === "sending" && message !== undefined ? rowOf(message) : row;
+}
+
+function compareText(a: string, b: string): number {
+  return a < b ? -1 : a > b ? 1 : 0;
+}

@@ -1,0 +1,138 @@
+import { describe, expect, test } from "vitest";
+import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
+import { step } from "../../../../test/samples/step-delivery.ts";
+import { sampleWebhook } from "../../../../test/samples/webhook.ts";
+import { limits } from "../../limits.ts";
+import type { Rule } from "../../notification/rule.ts";
+import type { RolloutPhase } from "../../rollout/rollout.ts";
+import { consider } from "../deciding/consider.ts";
+import type { DeliveryEffect } from "../stream/effect.ts";
+import { orphan } from "../deciding/orphan.ts";
+import type { Outcome } from "../stream/outcome.ts";
+import { type DeliveryState, newDeliveryState } from "../stream/state.ts";
+import { type DeliveryInput, dueMs } from "../step.ts";
+
+const startMs = 1_000_000;
+
+/** Takes an input, and answers every save at once. */
+function feed(state: DeliveryState, input: DeliveryInput | null, now: number): DeliveryEffect[] {
+  const effects = step(state, input, now);
+  const saves = effects.filter((it) => it.kind === "save");
+  return [...effects, ...saves.flatMap(({ document }) => feed(state, { kind: "saved", ...document }, now))];
+}
+
+function tell(state: DeliveryState, { commit, phase, outcome }: { commit: string; phase: RolloutPhase; outcome: Outcome }): void {
+  const knowledge = { relation: () => "ahead" as const, pullRequests: () => [] };
+  consider(state, { rule: sampleRule("commitStatus"), rollout: sampleRollout(commit, phase), memory: "", knowledge }, startMs);
+  const effects = feed(state, null, startMs);
+  const sends = effects.flatMap((it) => (it.kind === "send" ? [it.send] : []));
+  for (const { stream } of sends) feed(state, { kind: "sent", stream, outcome }, startMs);
+}
+
+test("what is parked and then taken back is not due any more: the engine would turn without end", () => {
+  const state = newDeliveryState("");
+  tell(state, { commit: "a", phase: "deploying", outcome: { kind: "delivered" } });
+  tell(state, { commit: "a", phase: "ready", outcome: { kind: "delivered" } });
+  tell(state, { commit: "b", phase: "ready", outcome: { kind: "park", code: "NotInstalled", reason: "" } });
+  const [stream] = state.streams.values();
+  if (stream === undefined) throw new Error("no stream");
+  orphan(state, { stream, reason: "muted" }, startMs);
+  feed(state, null, startMs + 10_000);
+  expect(dueMs(state)).toBeGreaterThan(startMs + 10_000);
+});
+
+test("where an endpoint has no room for all, outcomes leave before pendings, and then who has waited longest", () => {
+  const state = newDeliveryState("");
+  const knowledge = { relation: () => "ahead" as const, pullRequests: () => [] };
+  const look = (name: string, phase: RolloutPhase, now: number) => {
+    const rollout = sampleRollout("a", phase, { gitRepo: sampleGitRepo({ name, uid: name, commit: "a" }) });
+    consider(state, { rule: sampleRule("commitStatus"), rollout, memory: "", knowledge }, now);
+    return feed(state, null, now).flatMap((it) => (it.kind === "send" ? [it.send] : []));
+  };
+  const busy = Array.from({ length: limits.gitHubInFlightMax }, (_, index) => look(`busy${index}`, "failed", startMs)).flat();
+  expect(busy).toHaveLength(limits.gitHubInFlightMax);
+  look("first", "deploying", startMs + 1);
+  look("second", "deploying", startMs + 2);
+  look("outcome", "failed", startMs + 3);
+  const left = busy.slice(0, 3).flatMap(({ stream }) => {
+    const effects = feed(state, { kind: "sent", stream, outcome: { kind: "delivered" } }, startMs + 4);
+    return effects.flatMap((it) => (it.kind === "send" ? [it.send.message.gitRepo.name] : []));
+  });
+  expect(left).toEqual(["outcome", "first", "second"]);
+});
+
+/** Streams about GitRepos whose rollout has failed, and what came of each try: null where no answer comes. */
+class Receivers {
+  readonly #state = newDeliveryState("");
+  readonly #outcomeOf: (gitRepo: string) => Outcome | null;
+  /** Who was tried, and when. */
+  readonly tries: { readonly gitRepo: string; readonly ms: number }[] = [];
+  now = startMs;
+
+  constructor(outcomeOf: (gitRepo: string) => Outcome | null) {
+    this.#outcomeOf = outcomeOf;
+  }
+
+  /** One is told of each GitRepo. */
+  tell(rule: Rule, gitRepos: readonly string[], repo = "https://github.com/acme/shop"): void {
+    const knowledge = { relation: () => "ahead" as const, pullRequests: () => [] };
+    for (const name of gitRepos) {
+      const rollout = sampleRollout("a", "failed", { gitRepo: sampleGitRepo({ name, uid: name, commit: "a", repo }) });
+      consider(this.#state, { rule, rollout, memory: "", knowledge }, this.now);
+    }
+    this.#feed(null);
+  }
+
+  /** Lets time pass. */
+  rest(ms: number): void {
+    const endMs = this.now + ms;
+    while (this.now < endMs) {
+      this.now = Math.max(this.now + 1, Math.min(endMs, dueMs(this.#state)));
+      this.#feed(null);
+    }
+  }
+
+  #feed(input: DeliveryInput | null): void {
+    for (const effect of feed(this.#state, input, this.now)) {
+      if (effect.kind !== "send") continue;
+      const { stream, message } = effect.send;
+      this.tries.push({ gitRepo: message.gitRepo.name, ms: this.now });
+      const outcome = this.#outcomeOf(message.gitRepo.name);
+      if (outcome !== null) this.#feed({ kind: "sent", stream, outcome });
+    }
+  }
+}
+
+const hook = (path: string) => sampleRule("webhook", { config: { ...sampleWebhook, url: `https://chat.example.com/${path}` } });
+const many = Array.from({ length: 200 }, (_, index) => `dead${index}`);
+const hourMs = 3_600_000;
+const refused: Outcome = { kind: "retry", reason: "503", notBeforeMs: 0, endpointUntilMs: 0 };
+
+describe("one slow receiver holds up only its own streams", () => {
+  test.each<readonly [string, (now: number) => Outcome | null]>([
+    ["that answers 503", () => refused],
+    ["that asks for rest", (now) => ({ ...refused, notBeforeMs: now + hourMs / 2, endpointUntilMs: now + hourMs / 2 })],
+    ["that does not answer at all", () => null],
+  ])("a webhook %s, and another one on its host", (_, answer) => {
+    const receivers = new Receivers((gitRepo) => (gitRepo === "healthy" ? { kind: "delivered" } : answer(receivers.now)));
+    receivers.tell(hook("dead"), many);
+    receivers.rest(hourMs);
+    const toldMs = receivers.now;
+    receivers.tell(hook("good"), ["healthy"]);
+    expect(receivers.tries.at(-1)).toEqual({ gitRepo: "healthy", ms: toldMs });
+  });
+
+  test.each([
+    ["twenty messages", hook("shared"), many.slice(0, 20)],
+    ["200 GitRepos of one repository", sampleRule("commitStatus"), many],
+  ])("%s that always fail do not take every probe of where others go too", (_, rule, failing) => {
+    const receivers = new Receivers((gitRepo) => (gitRepo === "healthy" ? { kind: "delivered" } : refused));
+    receivers.tell(rule, failing, "https://github.com/acme/monorepo");
+    receivers.rest(hourMs);
+    const toldMs = receivers.now;
+    receivers.tell(rule, ["healthy"]);
+    receivers.rest(hourMs);
+    const healthy = receivers.tries.find((it) => it.gitRepo === "healthy");
+    expect((healthy?.ms ?? Infinity) - toldMs).toBeLessThanOrEqual(limits.breakerPauseMaxMs);
+  });
+});

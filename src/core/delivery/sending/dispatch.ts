@@ -1,0 +1,123 @@
+import type { Message } from "../../message/message.ts";
+import type { Rule } from "../../notification/rule.ts";
+import type { DeliveryEffect } from "../stream/effect.ts";
+import { type Address, addressOf } from "../stream/endpoint.ts";
+import { intend, isCovered } from "../storage/intent.ts";
+import { traitsOf } from "../stream/traits.ts";
+import { numbered } from "../stream/queue.ts";
+import { saysUnsettled } from "../stream/said.ts";
+import { type DeliveryState, markUnsaved } from "../stream/state.ts";
+import { setPhase } from "../stream/head.ts";
+import { type StreamState, isMuted } from "../stream/stream.ts";
+import { webhookId } from "../stream/webhook-id.ts";
+
+/**
+ * Moves every stream's head as far as it may go now (its phases are told in head.ts) and hands out the sends that are due: outcomes before
+ * pendings, then those that wait longest, as many as each endpoint has room for. An endpoint that keeps
+ * failing gets one request at a time: that of the stream that has failed least, in the repository that has, for the fault may lie in one message or one repository.
+ */
+export function dispatch(state: DeliveryState, now: number): DeliveryEffect[] {
+  const { endpoints } = state;
+  const due: Due[] = [];
+  for (const stream of state.active) {
+    if (stream.queue.length === 0) {
+      state.active.delete(stream);
+      continue;
+    }
+    const rule = ruleToSendBy(state, stream);
+    if (rule === null) continue;
+    advance(state, { stream, rule }, now);
+    const [message] = stream.queue;
+    if (message === undefined || stream.head.phase !== "stored" || stream.head.notBeforeMs > now) continue;
+    const address = addressOf(rule, stream.repo);
+    if (endpoints.roomFromMs(address) > now) continue;
+    const failures = endpoints.failuresOf(address);
+    due.push({ stream, rule, message, address, failures: failures === null ? 0 : failures + stream.head.failures });
+  }
+  due.sort((a, b) => a.failures - b.failures || urgency(a) - urgency(b));
+  return due.flatMap((it) => (endpoints.roomFromMs(it.address) > now ? [] : [send(state, it, now)]));
+}
+
+/** A message that may leave now, if its endpoint still has room when it is its turn. */
+interface Due {
+  readonly stream: StreamState;
+  readonly rule: Rule;
+  readonly message: Message;
+  readonly address: Address;
+  readonly failures: number;
+}
+
+/** When `dispatch` has something to do again without an input; Infinity where only inputs can tell. */
+export function dispatchDueMs(state: DeliveryState): number {
+  let next = Infinity;
+  for (const stream of state.active) {
+    const { head } = stream;
+    const rule = ruleToSendBy(state, stream);
+    if (rule === null) continue;
+    if (head.phase === "parked") next = Math.min(next, head.notBeforeMs);
+    if (head.phase !== "stored") continue;
+    next = Math.min(next, Math.max(head.notBeforeMs, state.endpoints.roomFromMs(addressOf(rule, stream.repo))));
+  }
+  return next;
+}
+
+/** null where nothing may leave, and so nothing is to be stored in a hurry either: until a rule is known, and while something of the stream is on the wire. */
+function ruleToSendBy(state: DeliveryState, stream: StreamState): Rule | null {
+  return isSilenced(stream) || isToBeJudged(state, stream) || state.onTheWire.has(stream.key) ? null : stream.rule;
+}
+
+/** Something has happened to what it is about, and nobody has looked yet. */
+function isToBeJudged({ toJudge }: DeliveryState, { gitRepoUid, memberUids }: StreamState): boolean {
+  return toJudge.has(gitRepoUid) || memberUids.some((it) => toJudge.has(it));
+}
+
+/** Another shard's, suspended, or nobody's any more: what waits is not sent. What is left pending on GitHub is closed all the same (orphan.ts). */
+function isSilenced(stream: StreamState): boolean {
+  const { marksCommits, keepsRow } = traitsOf(stream.destinationType);
+  const isClosing = keepsRow && stream.orphanedFor === "vacant" && stream.queue[0]?.event === "GitRepoRemoved";
+  const isMutedNow = (isMuted(stream) && !isClosing) || stream.rule?.suspended === true;
+  return stream.orphanedFor === "moved" || (isMutedNow && !marksCommits);
+}
+
+/** Brings the head as near to its send as it may come now. */
+function advance(state: DeliveryState, { stream, rule }: { stream: StreamState; rule: Rule }, now: number): void {
+  const { head } = stream;
+  if (head.phase === "parked" && head.notBeforeMs <= now) setPhase(stream, "queued", now);
+  if (head.phase === "parked" || head.phase === "sending") return;
+  renameChanged(stream, rule);
+  const [message] = stream.queue;
+  if (message === undefined) return;
+  if (head.phase === "queued") {
+    const placed = numbered(stream, message);
+    stream.queue[0] = placed;
+    intend(stream, placed);
+    stream.triedSinceMs ||= now;
+    const isStored = isCovered(stream, placed);
+    setPhase(stream, isStored ? "stored" : "storing", head.notBeforeMs);
+    markUnsaved(state, stream, { isUrgent: !isStored, now });
+  } else if (head.phase === "storing" && isCovered(stream, message)) setPhase(stream, "stored", head.notBeforeMs);
+}
+
+/** Its template or destination has changed since it got its id: it is another body now, and must be stored under its new id first. */
+function renameChanged(stream: StreamState, rule: Rule): void {
+  const [message] = stream.queue;
+  if (message === undefined || !traitsOf(rule.config.type).repeatsMessage || message.id === "") return;
+  if (webhookId({ stream: stream.key, rule, message }) === message.id) return;
+  stream.queue[0] = { ...message, id: "" };
+  setPhase(stream, "queued", stream.head.notBeforeMs);
+}
+
+function send(state: DeliveryState, { stream, rule, message, address }: Due, now: number): DeliveryEffect {
+  const { head } = stream;
+  state.endpoints.begin(address);
+  state.onTheWire.set(stream.key, address);
+  head.leftMs = now;
+  stream.unanswered = null;
+  setPhase(stream, "sending", now);
+  return { kind: "send", send: { stream: stream.key, rule, message, verify: head.verify } };
+}
+
+/** Less is sooner: outcomes before pendings, then those that wait longest. */
+function urgency({ stream, message }: Due): number {
+  return (saysUnsettled(message.event) ? 1 : 0) * Number.MAX_SAFE_INTEGER + stream.triedSinceMs;
+}

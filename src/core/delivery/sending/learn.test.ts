@@ -1,0 +1,290 @@
+import { describe, expect, test } from "vitest";
+import { sampleCommitStatus } from "../../../../test/samples/commit-status.ts";
+import { step } from "../../../../test/samples/step-delivery.ts";
+import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
+import { limits } from "../../limits.ts";
+import type { Rule } from "../../notification/rule.ts";
+import type { RolloutPhase } from "../../rollout/rollout.ts";
+import { consider } from "../deciding/consider.ts";
+import type { DeliveryDocument } from "../stream/delivery-document.ts";
+import type { DeliveryEffect, Send } from "../stream/effect.ts";
+import { addressOf } from "../stream/endpoint.ts";
+import { orphan } from "../deciding/orphan.ts";
+import type { Outcome } from "../stream/outcome.ts";
+import { type DeliveryState, newDeliveryState } from "../stream/state.ts";
+import type { DeliveryInput } from "../step.ts";
+
+const rule = sampleRule("commitStatus");
+const ahead = { relation: () => "ahead" as const, pullRequests: () => [] };
+const startMs = 1_000_000;
+
+/** Takes an input, and answers every save at once. */
+function feed(state: DeliveryState, input: DeliveryInput | null, now: number): DeliveryEffect[] {
+  const effects = step(state, input, now);
+  const saves = effects.filter((it) => it.kind === "save");
+  return [...effects, ...saves.flatMap(({ document }) => feed(state, { kind: "saved", ...document }, now))];
+}
+
+/** A state whose one stream has a message on the wire since `startMs`. */
+function sending(): { state: DeliveryState; stream: string } {
+  const state = newDeliveryState("");
+  const knowledge = { relation: () => "ahead" as const, pullRequests: () => [] };
+  consider(state, { rule, rollout: sampleRollout("a", "deploying"), memory: "", knowledge }, startMs);
+  const [send] = sendsOf(feed(state, null, startMs));
+  return { state, stream: send?.stream ?? "" };
+}
+
+function sendsOf(effects: readonly DeliveryEffect[]): Send[] {
+  return effects.flatMap((it) => (it.kind === "send" ? [it.send] : []));
+}
+
+/** When the message leaves again after this outcome, which came at `now`. */
+function againMs(outcome: Outcome, now: number): number {
+  const { state, stream } = sending();
+  feed(state, { kind: "sent", stream, outcome }, now);
+  for (let ms = now; ms < now + 60_000; ms += 250) if (sendsOf(feed(state, null, ms)).length > 0) return ms;
+  return Infinity;
+}
+
+describe("what follows an outcome", () => {
+  test("after an unknown one GitHub is asked no sooner than 10 s after the attempt began", () => {
+    const soon = againMs({ kind: "unknown", reason: "reset" }, startMs + 100);
+    expect(soon).toBeGreaterThanOrEqual(startMs + limits.unknownOutcomeMs);
+  });
+
+  test("nor before the request that was lost is settled: it may have waited for its turn", () => {
+    const settledMs = startMs + 30_000;
+    expect(againMs({ kind: "unknown", reason: "reset", settledMs }, startMs + 20_000)).toBeGreaterThanOrEqual(settledMs);
+  });
+
+  test("what only had to wait has not failed: it leaves when it said, and what fails later is tried again soon", () => {
+    const { state, stream } = sending();
+    let now = startMs;
+    for (let waits = 0; waits < 10; waits += 1) {
+      const wait = { kind: "retry", reason: "asked", notBeforeMs: now + 1_000, endpointUntilMs: 0, endpoint: "unasked" } as const;
+      feed(state, { kind: "sent", stream, outcome: wait }, now);
+      now += 1_000;
+      expect(sendsOf(feed(state, null, now))).toHaveLength(1);
+    }
+    feed(state, { kind: "sent", stream, outcome: { kind: "retry", reason: "500", notBeforeMs: 0, endpointUntilMs: 0 } }, now);
+    expect(sendsOf(feed(state, null, now + limits.retryMinMs))).toHaveLength(1);
+  });
+
+  test("what could not be shown everywhere is remarked", () => {
+    const { state, stream } = sending();
+    const effects = feed(state, { kind: "sent", stream, outcome: { kind: "delivered", remark: "no comment on #2" } }, startMs);
+    expect(effects).toContainEqual({
+      kind: "note",
+      note: expect.objectContaining({ kind: "delivered", remark: "no comment on #2" }) as object,
+    });
+  });
+});
+
+test.each([
+  ["deploying", "GitRepoDeploying"],
+  ["ready", "GitRepoReady"],
+] as const)("what closes a place comes late, after another stream's word there (%s): that one says it again", (phase, event) => {
+  const state = newDeliveryState("");
+  const knowledge = { relation: () => "ahead" as const, pullRequests: () => [] };
+  const named = { ...rule, config: { ...sampleCommitStatus, context: "deploy" } };
+  const look = (name: string, now: number, seen: RolloutPhase = "deploying") => {
+    // One repository, written in two ways.
+    const repo = `https://github.com/acme/shop${name === "pay" ? "" : ".git"}`;
+    const rollout = sampleRollout("a", seen, { gitRepo: sampleGitRepo({ name, uid: name, commit: "a", repo }) });
+    consider(state, { rule: named, rollout, memory: "", knowledge }, now);
+    state.toJudge.delete(name);
+    return sendsOf(feed(state, null, now));
+  };
+  const answer = (send: Send | undefined, now: number) =>
+    feed(state, { kind: "sent", stream: send?.stream ?? "", outcome: { kind: "delivered" } }, now);
+  answer(look("shop", startMs)[0], startMs);
+  // shop loses the context to pay, whose word goes first.
+  const [loser] = [...state.streams.values()];
+  if (loser === undefined) throw new Error("a stream was opened");
+  orphan(state, { stream: loser, reason: "unreported" }, startMs + 1_000);
+  const both = look("pay", startMs + 1_000);
+  const [word, closing] = [both.find((it) => it.message.fates.length === 0), both.find((it) => it.message.fates.length > 0)];
+  answer(word, startMs + 2_000);
+  if (phase === "ready") answer(look("pay", startMs + 3_000, phase)[0], startMs + 3_000);
+  expect(look("pay", startMs + 60_000, phase)).toEqual([]);
+  answer(closing, startMs + 61_000);
+  expect([...state.toJudge]).toEqual(["pay"]);
+  expect(look("pay", startMs + 62_000, phase).map((it) => it.message.event)).toEqual([event]);
+});
+
+test("what may have been told of a commit is still to be asked for after its stream was closed, and reports again", () => {
+  const { state, stream: key } = sending();
+  feed(state, { kind: "sent", stream: key, outcome: { kind: "unknown", reason: "reset" } }, startMs);
+  const stream = state.streams.get(key);
+  if (stream === undefined) throw new Error("no stream");
+  orphan(state, { stream, reason: "muted" }, startMs);
+  const laterMs = startMs + limits.unknownOutcomeMs;
+  expect(sendsOf(feed(state, null, laterMs)).map((it) => [it.message.event, it.verify])).toEqual([["GitRepoRemoved", true]]);
+  const knowledge = { relation: () => "ahead" as const, pullRequests: () => [] };
+  consider(state, { rule, rollout: sampleRollout("a", "ready"), memory: "", knowledge }, laterMs);
+  const next = sendsOf(feed(state, { kind: "sent", stream: key, outcome: { kind: "delivered" } }, laterMs));
+  expect(next.map((it) => [it.message.event, it.verify])).toEqual([["GitRepoReady", true]]);
+});
+
+test.each([
+  { kind: "retry", reason: "502", notBeforeMs: 0, endpointUntilMs: 0, endpoint: "answered" },
+  { kind: "unknown", reason: "reset" },
+  { kind: "park", reason: "403", code: "Refused" },
+] as const)(
+  "what was on the wire when the Notification was suspended is not tried again after $kind: only what closes it",
+  (outcome) => {
+    const { state, stream: key } = sending();
+    const stream = state.streams.get(key);
+    if (stream === undefined) throw new Error("no stream");
+    orphan(state, { stream, reason: "muted" }, startMs);
+    feed(state, { kind: "sent", stream: key, outcome }, startMs);
+    expect(sendsOf(feed(state, null, startMs + limits.parkedMs)).map((it) => it.message.event)).toEqual(["GitRepoRemoved"]);
+  },
+);
+
+test("a write that takes an intent away covers nothing any more as soon as it has left, though its answer may take long", () => {
+  const { state, stream: key } = sending();
+  feed(state, { kind: "sent", stream: key, outcome: { kind: "delivered" } }, startMs);
+  const stream = state.streams.get(key);
+  if (stream === undefined) throw new Error("no stream");
+  // What was told of "a" is closed, and then it is told again.
+  orphan(state, { stream, reason: "muted" }, startMs);
+  feed(state, null, startMs);
+  feed(state, { kind: "sent", stream: key, outcome: { kind: "delivered" } }, startMs);
+  const laterMs = startMs + limits.acknowledgementFlushMs;
+  const save = step(state, null, laterMs).find((it) => it.kind === "save");
+  const knowledge = { relation: () => "same" as const, pullRequests: () => [] };
+  consider(state, { rule, rollout: sampleRollout("a", "deploying"), memory: "", knowledge }, laterMs);
+  expect(sendsOf(step(state, null, laterMs))).toEqual([]);
+  const { namespace = "", name = "" } = save?.document ?? {};
+  expect(sendsOf(feed(state, { kind: "saved", namespace, name }, laterMs))).toHaveLength(1);
+});
+
+test("an answer is its endpoint's, though the stream tells somebody else by now", () => {
+  const state = newDeliveryState("");
+  const { config, ...former } = sampleRule("webhook");
+  if (config.type !== "webhook") throw new Error("a webhook was asked for");
+  const at = (url: string): Rule => ({ ...former, config: { ...config, url } });
+  const look = (url: string) => {
+    consider(state, { rule: at(url), rollout: sampleRollout("a", "failed"), memory: "", knowledge: ahead }, startMs);
+    return sendsOf(feed(state, null, startMs));
+  };
+  const [send] = look("https://one.example.com");
+  look("https://two.example.com");
+  const restMs = startMs + 60_000;
+  const outcome: Outcome = { kind: "retry", reason: "429", notBeforeMs: 0, endpointUntilMs: restMs };
+  feed(state, { kind: "sent", stream: send?.stream ?? "", outcome }, startMs);
+  const roomFromMs = (url: string) => state.endpoints.roomFromMs(addressOf(at(url), ""));
+  expect(roomFromMs("https://one.example.com")).toBe(restMs);
+  expect(roomFromMs("https://two.example.com")).toBe(0);
+});
+
+test.each([
+  { kind: "park", code: "Refused", reason: "400" },
+  { kind: "retry", reason: "503", notBeforeMs: 0, endpointUntilMs: 0 },
+  { kind: "unknown", reason: "reset" },
+] as const)("`every` gives a message up after 72 h, however it fails ($kind) and however many processes try it", (outcome) => {
+  const every = sampleRule("webhook", { order: "every" });
+  let state = newDeliveryState("");
+  const stored = new Map<string, DeliveryDocument>();
+  const told = new Set<string>();
+  const abandoned: string[] = [];
+  /** Answers all but what is about "b". */
+  const play = (effects: readonly DeliveryEffect[], now: number): void => {
+    for (const effect of effects) {
+      if (effect.kind === "save") {
+        stored.set(effect.document.name, effect.document);
+        play(step(state, { kind: "saved", ...effect.document }, now), now);
+      }
+      if (effect.kind === "note" && effect.note.kind === "abandoned") abandoned.push(effect.note.message.commit);
+      if (effect.kind !== "send") continue;
+      const { stream, message } = effect.send;
+      told.add(message.commit);
+      play(step(state, { kind: "sent", stream, outcome: message.commit === "a" ? outcome : { kind: "delivered" } }, now), now);
+    }
+  };
+  const look = (commit: string, now: number) => {
+    consider(state, { rule: every, rollout: sampleRollout(commit, "failed"), memory: "", knowledge: ahead }, now);
+    play(step(state, null, now), now);
+  };
+  look("a", startMs);
+  look("b", startMs);
+  for (let now = startMs; now < startMs + limits.giveUpMs; now += limits.parkedMs) {
+    expect([...told]).toEqual(["a"]);
+    state = newDeliveryState("");
+    step(state, { kind: "loaded", documents: [...stored.values()] }, now);
+    look("b", now);
+    play(step(state, null, now + limits.unknownOutcomeMs), now + limits.unknownOutcomeMs);
+  }
+  for (let hour = 0; hour < 2; hour += 1)
+    play(
+      step(state, null, startMs + limits.giveUpMs + hour * limits.parkedMs),
+      startMs + limits.giveUpMs + hour * limits.parkedMs,
+    );
+  expect(abandoned).toEqual(["a"]);
+  expect([...told]).toEqual(["a", "b"]);
+});
+
+test("what arrives while the process ends is written at once", () => {
+  const { state, stream } = sending();
+  feed(state, { kind: "flush" }, startMs);
+  const effects = feed(state, { kind: "sent", stream, outcome: { kind: "delivered" } }, startMs);
+  expect(effects.filter((it) => it.kind === "save")).toHaveLength(1);
+});
+
+test("a webhook that went on without an answer about history is tried again as soon as any other", () => {
+  const state = newDeliveryState("");
+  const webhook = sampleRule("webhook");
+  const look = (commit: string, now: number) => {
+    const knowledge = { relation: () => "unknownYet" as const, pullRequests: () => [] };
+    consider(state, { rule: webhook, rollout: sampleRollout(commit, "failed"), memory: "", knowledge }, now);
+    return sendsOf(feed(state, null, now));
+  };
+  const [first] = look("a", startMs);
+  const stream = first?.stream ?? "";
+  feed(state, { kind: "sent", stream, outcome: { kind: "delivered" } }, startMs);
+  expect(look("b", startMs)).toEqual([]);
+  const overMs = startMs + webhook.timing.maxHoldMs;
+  expect(look("b", overMs).map((it) => it.message.relation)).toEqual(["unknownEver"]);
+  feed(state, { kind: "sent", stream, outcome: { kind: "retry", reason: "503", notBeforeMs: 0, endpointUntilMs: 0 } }, overMs);
+  // What failed is looked at anew before it is tried again.
+  expect(look("b", overMs + 1).length + look("b", overMs + 2 * limits.retryMinMs).length).toBe(1);
+});
+
+test("a stream that fails is seen to fail in its Delivery, from its first failure on", () => {
+  const { state, stream } = sending();
+  const failing = (outcome: Outcome, now: number) => {
+    feed(state, { kind: "sent", stream, outcome }, now);
+    const effects = feed(state, null, now + limits.acknowledgementFlushMs);
+    return effects.flatMap((it) => (it.kind === "save" ? [it.document.spec.failing] : []));
+  };
+  expect(failing({ kind: "retry", reason: "503", notBeforeMs: startMs + 60_000, endpointUntilMs: 0 }, startMs)).toEqual([1]);
+});
+
+test("what may have arrived is the very same message when it is said again, though something else was to be said meanwhile", () => {
+  const state = newDeliveryState("");
+  const look = (phase: RolloutPhase, now: number) => {
+    consider(state, { rule: sampleRule("webhook"), rollout: sampleRollout("a", phase), memory: "", knowledge: ahead }, now);
+    return sendsOf(feed(state, null, now));
+  };
+  look("deploying", startMs);
+  const [first] = look("ready", startMs);
+  feed(state, { kind: "sent", stream: first?.stream ?? "", outcome: { kind: "unknown", reason: "time-out" } }, startMs);
+  expect(look("failed", startMs + 1_000)).toEqual([]);
+  const [again] = [look("ready", startMs + 2_000), look("ready", startMs + 60_000)].flat();
+  expect(again?.message).toEqual(first?.message);
+});
+
+test("under `every` what nobody tried for days, since no process ran, is not given up at its first failure", () => {
+  const every = sampleRule("webhook", { order: "every" });
+  const [first, second] = [newDeliveryState(""), newDeliveryState("")];
+  consider(first, { rule: every, rollout: sampleRollout("a", "failed"), memory: "", knowledge: ahead }, startMs);
+  const documents = feed(first, null, startMs).flatMap((it) => (it.kind === "save" ? [it.document] : []));
+  const laterMs = startMs + 2 * limits.giveUpMs;
+  step(second, { kind: "loaded", documents }, laterMs);
+  consider(second, { rule: every, rollout: sampleRollout("a", "failed"), memory: "", knowledge: ahead }, laterMs);
+  const [send] = sendsOf(feed(second, null, laterMs + limits.unknownOutcomeMs));
+  const outcome: Outcome = { kind: "retry", reason: "503", notBeforeMs: 0, endpointUntilMs: 0 };
+  const effects = feed(second, { kind: "sent", stream: send?.stream ?? "", outcome }, laterMs + limits.unknownOutcomeMs);
+  expect(effects).toContainEqual({ kind: "note", note: expect.objectContaining({ kind: "retried" }) as object });
+});

@@ -1,0 +1,168 @@
+import { limits } from "../../limits.ts";
+import type { Message } from "../../message/message.ts";
+import { backoffMs } from "../stream/backoff.ts";
+import type { DeliveryEffect, Note } from "../stream/effect.ts";
+import { rowOf } from "./comment-rows.ts";
+import { changeAccount } from "../deciding/leftovers.ts";
+import { traitsOf } from "../stream/traits.ts";
+import { isWaiting, type Outcome } from "../stream/outcome.ts";
+import { dropHead, giveUp, shiftHead } from "../stream/queue.ts";
+import { retellOthers, sayAgain } from "./retell.ts";
+import { type Turn, deployedBefore, shown } from "../stream/rollout-history.ts";
+import { saysDeployed } from "../stream/said.ts";
+import { standingAfter } from "../stream/standing.ts";
+import { type DeliveryState, markUnsaved } from "../stream/state.ts";
+import { isLeftover } from "../stream/leftover-identity.ts";
+import { setPhase } from "../stream/head.ts";
+import type { StreamState } from "../stream/stream.ts";
+import { positionOf } from "../stream/receiver-position.ts";
+
+/**
+ * Decides what follows the outcome of a try. `key`: of the stream whose message it was. What failed is judged anew as well (`touchAfter` in core/step.ts), which
+ * takes back what is not so any more.
+ */
+export function learn(
+  state: DeliveryState,
+  { stream: key, outcome }: { stream: string; outcome: Outcome },
+  now: number,
+): DeliveryEffect[] {
+  settleEndpoint(state, { key, outcome }, now);
+  const stream = state.streams.get(key);
+  if (stream === undefined) return [];
+  const { head, rule } = stream;
+  const [message] = stream.queue;
+  if (message === undefined || rule === null || head.phase !== "sending") return [];
+  // Another shard waits until nothing is on the wire.
+  if (stream.orphanedFor === "moved") markUnsaved(state, stream, { isUrgent: true, now });
+  const said = { stream: key, message, rule };
+  // Who looks at the Deliveries sees a stream that fails from its first failure on.
+  if (outcome.kind !== "delivered" && stream.lastError === "") markUnsaved(state, stream, { isUrgent: false, now });
+  // So that one message cannot hold up all others for ever.
+  if (outcome.kind !== "delivered" && rule.order === "every" && now - stream.triedSinceMs >= limits.giveUpMs) {
+    giveUp(stream);
+    markUnsaved(state, stream, { isUrgent: false, now });
+    return [{ kind: "note", note: { kind: "abandoned", ...said, reason: outcome.reason } }];
+  }
+  switch (outcome.kind) {
+    case "delivered":
+      deliver(state, { stream, message }, now);
+      return [
+        {
+          kind: "note",
+          note: { kind: "delivered", ...said, ...(outcome.remark === undefined ? {} : { remark: outcome.remark }) },
+        },
+      ];
+    case "retry":
+      stream.lastError = outcome.reason;
+      return [
+        again(
+          {
+            stream,
+            notBeforeMs: outcome.notBeforeMs,
+            isFailure: !isWaiting(outcome),
+            note: { kind: "retried", ...said, reason: outcome.reason },
+          },
+          now,
+        ),
+      ];
+    case "unknown":
+      stream.lastError = outcome.reason;
+      head.verify = true;
+      return [
+        again(
+          {
+            stream,
+            notBeforeMs: outcome.settledMs ?? head.leftMs + limits.unknownOutcomeMs,
+            isFailure: true,
+            note: { kind: "unknown", ...said, reason: outcome.reason },
+          },
+          now,
+        ),
+      ];
+    case "park":
+      stream.lastError = outcome.reason;
+      head.parkedFor = outcome.code;
+      head.parkedCommit = positionOf(message).commit;
+      setPhase(stream, "parked", now + (outcome.code === "SecretMissing" ? limits.parkedSecretMs : limits.parkedMs));
+      markUnsaved(state, stream, { isUrgent: false, now });
+      dropLeft(stream, message);
+      if (isLeftover(stream.identity)) changeAccount(state, stream, now);
+      return [{ kind: "note", note: { kind: "parked", ...said, code: outcome.code, reason: outcome.reason } }];
+  }
+}
+
+/** What came of a request is its endpoint's, whomever the stream tells by now. */
+function settleEndpoint(state: DeliveryState, { key, outcome }: { key: string; outcome: Outcome }, now: number): void {
+  const address = state.onTheWire.get(key);
+  if (address === undefined) return;
+  state.onTheWire.delete(key);
+  state.endpoints.settle(address, outcome, now);
+}
+
+function deliver(state: DeliveryState, { stream, message }: { stream: StreamState; message: Message }, now: number): void {
+  Object.assign(stream, standingAfter(stream, message));
+  const told = positionOf(message);
+  if (takesBack(stream, message)) stream.pullRequestBase = deployedBefore(stream.history, message.commit);
+  stream.history = shown(stream.history, wordsOf(message));
+  if (traitsOf(stream.destinationType).keepsRow) {
+    stream.row = rowOf(message);
+    if (saysDeployed(told.event)) stream.deployedRow = stream.row;
+  }
+  if (stream.orphanedFor === "unreported" || stream.orphanedFor === "removed")
+    retellOthers(state, { stream, closed: message.fates.filter(({ fate }) => fate !== "gone") }, now);
+  stream.lastSentMs = now;
+  stream.lastError = "";
+  const { verify, isClosed } = stream.head;
+  if (isClosed) sayAgain(state, stream, now);
+  shiftHead(stream);
+  if (stream.isTextOutdated && stream.queue.length === 0) {
+    stream.isTextOutdated = false;
+    state.toJudge.add(stream.gitRepoUid);
+  }
+  // What only closes has not asked what was told of the commit that runs.
+  stream.head.verify = verify && message.event === "GitRepoRemoved";
+  markUnsaved(state, stream, { isUrgent: false, now });
+}
+
+/** True where pull requests that said "deployed" say now that their commit fell ill: the next success names them again. */
+function takesBack(
+  { destinationType, pullRequestBase, history }: StreamState,
+  { event, commit, pullRequests }: Message,
+): boolean {
+  const fellIll = event === "GitRepoFailed" && commit === pullRequestBase && history.readyMs > 0;
+  return fellIll && pullRequests.length > 0 && !traitsOf(destinationType).repeatsMessage;
+}
+
+/** What each commit shows after a message. */
+function wordsOf(message: Message): ReadonlyMap<string, Turn["shows"]> {
+  const words = new Map<string, Turn["shows"]>(message.fates.map(({ commit, fate }) => [commit, fate]));
+  if (message.event === "GitRepoRolledBack") words.set(message.commit, "rolledBack");
+  if (message.event !== "GitRepoRemoved")
+    words.set(positionOf(message).commit, message.event === "GitRepoDeploying" ? "pending" : "ended");
+  return words;
+}
+
+interface Again {
+  readonly stream: StreamState;
+  readonly notBeforeMs: number;
+  /** Failures make the pauses longer. */
+  readonly isFailure: boolean;
+  readonly note: Extract<Note, { reason: string; message: Message }>;
+}
+
+/** Tries again later. */
+function again({ stream, notBeforeMs, isFailure, note }: Again, now: number): DeliveryEffect {
+  const { head } = stream;
+  if (isFailure) head.failures += 1;
+  const bounds = { minMs: limits.retryMinMs, maxMs: limits.retryMaxMs };
+  const pauseMs = isFailure ? backoffMs({ failures: head.failures, seed: stream.key, ...bounds }) : 0;
+  setPhase(stream, "stored", Math.max(notBeforeMs, now + pauseMs));
+  dropLeft(stream, note.message);
+  return { kind: "note", note };
+}
+
+/** It was on its way when nobody fed the stream any more: as of what waited then (orphan.ts), only what closes the rest is tried again. */
+function dropLeft(stream: StreamState, { event }: Message): void {
+  const isLeft = stream.orphanedFor !== "" && stream.orphanedFor !== "moved";
+  if (isLeft && traitsOf(stream.destinationType).marksCommits && event !== "GitRepoRemoved") dropHead(stream);
+}

@@ -1,0 +1,45 @@
+import { repositoryKeyOf } from "../../history/parse-repository.ts";
+import type { Fate } from "../../message/message.ts";
+import { traitsOf } from "../stream/traits.ts";
+import { type DeliveryState, markUnsaved } from "../stream/state.ts";
+import type { StreamState } from "../stream/stream.ts";
+import { positionOf } from "../stream/receiver-position.ts";
+
+/**
+ * What the stream left pending was closed, and another one may have spoken in its place before, or have begun to: its word was closed too, whatever that
+ * was, so it is said again.
+ */
+export function retellOthers(
+  state: DeliveryState,
+  { stream: { key, repo, destinationType, markName }, closed }: { stream: StreamState; closed: readonly Fate[] },
+  now: number,
+): void {
+  const last = closed.at(-1);
+  if (!traitsOf(destinationType).marksCommits || last === undefined) return;
+  for (const other of state.streams.values()) {
+    const isAlike = other.markName === markName && other.destinationType === destinationType;
+    const isInItsPlace = isAlike && repositoryKeyOf(other.repo) === repositoryKeyOf(repo);
+    if (other.key === key || other.orphanedFor !== "" || !isInItsPlace) continue;
+    const isClosed = (commit: string | undefined) => closed.some((it) => it.commit === commit);
+    if (isClosed(other.acknowledged?.commit)) sayAgain(state, other, now);
+    if (other.acknowledged === null && other.origin === "") begin(state, { stream: other, commit: last.commit }, now);
+    const [message] = other.queue;
+    if (other.head.phase === "sending" && isClosed(message && positionOf(message).commit)) other.head.isClosed = true;
+  }
+}
+
+/** It has just been seen for the first time, and says nothing of what runs already: but that was closed where it speaks, so its outcome is news. */
+function begin(state: DeliveryState, { stream, commit }: { stream: StreamState; commit: string }, now: number): void {
+  stream.origin = commit;
+  markUnsaved(state, stream, { isUrgent: true, now });
+  state.toJudge.add(stream.gitRepoUid);
+}
+
+/** What the receiver was told last does not stand there any more. What is told anew in any case needs no more. */
+export function sayAgain(state: DeliveryState, stream: StreamState, now: number): void {
+  const { acknowledged } = stream;
+  if (acknowledged === null || acknowledged.event === "GitRepoRemoved") return;
+  stream.acknowledged = { ...acknowledged, event: "GitRepoRemoved" };
+  markUnsaved(state, stream, { isUrgent: false, now });
+  state.toJudge.add(stream.gitRepoUid);
+}

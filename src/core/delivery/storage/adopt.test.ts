@@ -1,0 +1,269 @@
+import { describe, expect, test } from "vitest";
+import { sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
+import { step } from "../../../../test/samples/step-delivery.ts";
+import type { PullRequest, Relation } from "../../history/relation.ts";
+import { limits } from "../../limits.ts";
+import type { Message } from "../../message/message.ts";
+import type { Rule } from "../../notification/rule.ts";
+import type { Rollout } from "../../rollout/rollout.ts";
+import { consider } from "../deciding/consider.ts";
+import type { DeliveryDocument } from "../stream/delivery-document.ts";
+import type { DeliveryEffect } from "../stream/effect.ts";
+import type { Knowledge } from "../deciding/knowledge.ts";
+import { newDeliveryState } from "../stream/state.ts";
+import { type DeliveryInput, dueMs } from "../step.ts";
+
+/** A commit is named after its ancestors: "abc" descends from "ab", "ac" is its sibling. */
+function relation(base: string, head: string): Relation {
+  if (base === head) return "same";
+  if (head.startsWith(base)) return "ahead";
+  return base.startsWith(head) ? "behind" : "diverged";
+}
+
+/** Each commit came in with one of its own. */
+const pullRequest = (title: string): PullRequest => ({ number: 1, mergeCommit: "", headSha: "", title, url: "" });
+
+/** One process. Its saves wait until they are answered: a write may reach the store late. */
+class Holder {
+  readonly sent: Message[] = [];
+  readonly sentMs: number[] = [];
+  readonly saves: DeliveryDocument[] = [];
+  readonly #state = newDeliveryState("");
+  readonly #rule: Rule;
+  #commit = "";
+  #phase: Rollout["phase"] = "failed";
+  isHistoryKnown = true;
+  now = 1_000_000;
+
+  constructor(rule: Rule, documents: readonly DeliveryDocument[]) {
+    this.#rule = rule;
+    this.feed({ kind: "loaded", documents });
+  }
+
+  look(commit: string, phase: Rollout["phase"] = "failed"): void {
+    this.#commit = commit;
+    this.#phase = phase;
+    this.#judge();
+    this.feed(null);
+  }
+
+  feed(input: DeliveryInput | null): void {
+    this.#take(step(this.#state, input, this.now));
+    if (this.#state.toJudge.size === 0) return;
+    this.#state.toJudge.clear();
+    this.#judge();
+    this.feed(null);
+  }
+
+  #judge(): void {
+    const knowledge: Knowledge = {
+      relation: (base, head) => (this.isHistoryKnown ? relation(base, head) : "unknownYet"),
+      pullRequests: (base, head) => (relation(base, head) === "ahead" ? head.slice(base.length).split("").map(pullRequest) : []),
+    };
+    const rollout = sampleRollout(this.#commit, this.#phase);
+    this.#take(consider(this.#state, { rule: this.#rule, rollout, memory: "", knowledge }, this.now).effects);
+  }
+
+  /** The store refuses what is to be saved: another process has stored something else, or somebody has deleted it (null). */
+  conflict(stored: DeliveryDocument | null): void {
+    const [last] = this.saves.splice(0);
+    if (last === undefined) throw new Error("nothing is to be saved");
+    this.feed({ kind: "saveConflicted", namespace: last.namespace, name: last.name, stored });
+  }
+
+  /** Time goes on until nothing is due; every message is delivered, and every save taken: those are returned. */
+  finish(): readonly DeliveryDocument[] {
+    const taken: DeliveryDocument[] = [];
+    for (let turn = 0; turn < 50 && (this.saves.length > 0 || dueMs(this.#state) < Infinity); turn += 1) {
+      for (const document of this.saves.splice(0)) {
+        taken.push(document);
+        this.feed({ kind: "saved", namespace: document.namespace, name: document.name });
+      }
+      const next = dueMs(this.#state);
+      if (next < Infinity) this.now = Math.max(this.now, next);
+      this.feed(null);
+    }
+    return taken;
+  }
+
+  #take(effects: readonly DeliveryEffect[]): void {
+    for (const effect of effects) {
+      if (effect.kind === "save") this.saves.push(effect.document);
+      if (effect.kind !== "send") continue;
+      this.sent.push(effect.send.message);
+      this.sentMs.push(this.now);
+      this.feed({ kind: "sent", stream: effect.send.stream, outcome: { kind: "delivered" } });
+    }
+  }
+}
+
+/** Both know that "a" was told; the former one stores `stored` after the other one has loaded what there was, and has seen `found`. */
+function handOver(
+  rule: Rule,
+  { stored, found, isHistoryKnown = true }: { stored: string; found: string; isHistoryKnown?: boolean },
+): { former: Holder; next: Holder } {
+  const former = new Holder(rule, []);
+  former.look("a");
+  const documents = former.finish();
+  const next = new Holder(rule, documents.slice(-1));
+  former.look(stored);
+  const written = former.saves.at(-1);
+  if (written === undefined) throw new Error("the former holder stores nothing");
+  next.look(found);
+  next.isHistoryKnown = isHistoryKnown;
+  next.conflict(written);
+  return { former, next };
+}
+
+describe("a former holder's last write comes after its successor has begun", () => {
+  const every = sampleRule("webhook", { order: "every" });
+  const latest = sampleRule("webhook");
+  /** The stream's first message was made in second 1000. */
+  const begunAt = 1_000;
+  const told = ({ sent }: Holder) => sent.map((it) => `${it.sequence - begunAt} ${it.event} ${it.commit} ${it.relation}`);
+
+  test("under `every` what it stored is told, in its place and under its id, and what is newer comes behind it", () => {
+    const { former, next } = handOver(every, { stored: "ab", found: "abc" });
+    next.finish();
+    expect(told(next)).toEqual(["2 GitRepoFailed ab ahead", "3 GitRepoFailed abc ahead"]);
+    expect(former.saves.at(-1)?.spec.streams.join()).toContain(next.sent[0]?.id ?? "none");
+  });
+
+  test("under `every` each names the pull requests that came in since the one before it", () => {
+    const former = new Holder(every, []);
+    former.look("a", "ready");
+    const next = new Holder(every, former.finish());
+    former.look("ab", "ready");
+    next.look("abc", "ready");
+    next.conflict(former.saves.at(-1) ?? null);
+    next.finish();
+    expect(next.sent.map((it) => [it.commit, ...it.pullRequests.map(({ title }) => title)])).toEqual([
+      ["ab", "b"],
+      ["abc", "c"],
+    ]);
+  });
+
+  test.each([every, latest])("what was decided without it stands to it as history says ($order)", (rule) => {
+    const { next } = handOver(rule, { stored: "ab", found: "ac" });
+    next.finish();
+    expect(told(next).at(-1)).toBe("3 GitRepoFailed ac diverged");
+  });
+
+  test.each([every, latest])("what turns out to be older is told as the step back that it is ($order)", (rule) => {
+    const { next } = handOver(rule, { stored: "abc", found: "ab" });
+    next.finish();
+    expect(told(next).at(-1)).toBe("3 GitRepoFailed ab behind");
+    expect(next.sent.at(-1)).toMatchObject({ rolledBackFrom: "abc" });
+  });
+
+  test("what cannot be placed yet waits, and is not lost when more is decided meanwhile", () => {
+    const { next } = handOver(every, { stored: "ab", found: "ac", isHistoryKnown: false });
+    next.look("acd");
+    next.finish();
+    expect(told(next)).toEqual(["2 GitRepoFailed ab ahead"]);
+    next.isHistoryKnown = true;
+    next.look("acd");
+    next.finish();
+    expect(told(next).slice(1)).toEqual(["3 GitRepoFailed ac diverged", "4 GitRepoFailed acd ahead"]);
+  });
+
+  test("what it has brought to its receiver meanwhile is where the next message goes on from", () => {
+    const former = new Holder(every, []);
+    former.look("a");
+    former.finish();
+    former.look("ab");
+    const [stored] = former.saves;
+    if (stored === undefined) throw new Error("the former holder stores nothing");
+    const next = new Holder(every, [stored]);
+    const written = former.finish().at(-1) ?? null;
+    next.look("abc");
+    next.conflict(written);
+    next.finish();
+    expect(told(next)).toEqual(["3 GitRepoFailed abc ahead"]);
+    expect(next.sent[0]?.previousCommit).toBe("ab");
+  });
+
+  test("under `latest` its place is not taken by another message", () => {
+    const { next } = handOver(latest, { stored: "ab", found: "abc" });
+    next.finish();
+    expect(told(next)).toEqual(["3 GitRepoFailed abc ahead"]);
+  });
+
+  test("under `latest` the same thing said again is the very same message", () => {
+    const { former, next } = handOver(latest, { stored: "ab", found: "ab" });
+    next.finish();
+    expect(told(next)).toEqual(["2 GitRepoFailed ab ahead"]);
+    expect(former.saves.at(-1)?.spec.streams.join()).toContain(next.sent[0]?.id ?? "none");
+  });
+
+  test("what the former one attempted before what has arrived by now is left behind", () => {
+    const former = new Holder(latest, []);
+    former.look("a");
+    former.finish();
+    former.look("ab");
+    const [first] = former.saves.splice(0);
+    former.look("ac");
+    former.feed({ kind: "saved", namespace: first?.namespace ?? "", name: first?.name ?? "" });
+    const [second] = former.saves;
+    if (second === undefined) throw new Error("the former holder stores nothing");
+    const next = new Holder(latest, [second]);
+    next.look("ac");
+    next.finish();
+    next.look("acd");
+    const streams = second.spec.streams.map((it) => it.replace(/"revision":\d+/, '"revision":99'));
+    next.conflict({ ...second, spec: { ...second.spec, streams } });
+    next.finish();
+    expect(told(next)).toEqual(["3 GitRepoFailed ac diverged", "4 GitRepoFailed acd ahead"]);
+  });
+
+  test("nothing leaves for what was read alone: a late write could say that the receiver has seen something else", () => {
+    const status = sampleRule("commitStatus");
+    const former = new Holder(status, []);
+    former.look("a", "deploying");
+    const documents = former.finish();
+    former.look("a", "ready");
+    expect(told(former)).toEqual(["1 GitRepoDeploying a first", "2 GitRepoReady a same"]);
+    const next = new Holder(status, documents.slice(-1));
+    next.look("a");
+    next.now += limits.unknownOutcomeMs;
+    next.feed(null);
+    expect(told(next)).toEqual([]);
+    next.finish();
+    expect(told(next)).toEqual(["2 GitRepoFailed a same"]);
+  });
+
+  test("nothing is written before what it may have had on the wire is settled", () => {
+    const { next } = handOver(every, { stored: "ab", found: "abc" });
+    const beganMs = next.now;
+    next.finish();
+    expect(next.sentMs[0]).toBeGreaterThanOrEqual(beganMs + limits.unknownOutcomeMs);
+  });
+});
+
+test("a Delivery that is deleted while the process runs is written again: nothing is forgotten, and nothing told twice", () => {
+  const holder = new Holder(sampleRule("webhook"), []);
+  holder.look("a");
+  holder.finish();
+  holder.look("ab");
+  holder.conflict(null);
+  const [written] = holder.finish();
+  expect(holder.sent.map((it) => it.commit)).toEqual(["a", "ab"]);
+  expect(written?.spec.streams.join()).toContain('"acknowledged":{"epoch":0,"commit":"a"');
+});
+
+test("what a former holder stored late is news, though a save of the next one had failed before", () => {
+  const former = new Holder(sampleRule("webhook"), []);
+  former.look("a");
+  const next = new Holder(sampleRule("webhook"), former.finish().slice(-1));
+  former.look("abc");
+  const late = former.saves.at(-1) ?? null;
+  next.look("ab");
+  const { namespace = "", name = "" } = next.saves.pop() ?? {};
+  next.feed({ kind: "saveFailed", namespace, name, reason: "503" });
+  next.look("ab", "ready");
+  next.now += 60_000;
+  next.feed(null);
+  next.conflict(late);
+  next.finish();
+  expect(next.sent[0]).toMatchObject({ event: "GitRepoRolledBack", commit: "abc" });
+});

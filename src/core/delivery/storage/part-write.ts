@@ -1,0 +1,94 @@
+import { isSameValue } from "../../fleet/same-record.ts";
+import { limits } from "../../limits.ts";
+import { backoffMs } from "../stream/backoff.ts";
+import type { DeliveryDocument } from "../stream/delivery-document.ts";
+import { failureOf } from "../stream/failure-of.ts";
+import { type Part, digest, markDirty } from "../stream/part.ts";
+import type { ReceiverPosition } from "../stream/receiver-position.ts";
+import { type StreamState, isPending } from "../stream/stream.ts";
+import { storedNow, storeStream } from "./stored-stream.ts";
+
+/** The texts of a part's streams as they are now, in their order; measures the part. */
+export function storeStreams(part: Part): readonly string[] {
+  const texts = [...part.streams.values()].map((stream) => {
+    // What has moved is written along with the others, and does not become later than what the other shard has of it.
+    if (stream.orphanedFor !== "moved") stream.revision += 1;
+    return storeStream(stream);
+  });
+  part.bytes = bytesOf(texts);
+  return texts;
+}
+
+/** UTF-8. */
+export function bytesOf(texts: readonly string[]): number {
+  return texts.reduce((sum, text) => sum + Buffer.byteLength(text), 0);
+}
+
+/** Until it is known whether a write has taken effect, only what stands before and after it is known to be stored. */
+function inBoth(before: StreamState["stored"], after: StreamState["stored"]): StreamState["stored"] {
+  const isKept = (it: ReceiverPosition) =>
+    after.markName === before.markName && after.possible.some((other) => isSameValue(it, other));
+  const messageId = after.messageId === before.messageId ? before.messageId : "";
+  return { ...before, possible: before.possible.filter(isKept), messageId };
+}
+
+/** Begins a write of what `storeStreams` made: the document, and what it says of each stream. */
+export function beginSave(part: Part, texts: readonly string[]): DeliveryDocument {
+  const saving = new Map<string, StreamState["stored"]>();
+  for (const [key, stream] of part.streams) {
+    const written = storedNow(stream);
+    saving.set(key, written);
+    stream.stored = inBoth(stream.stored, written);
+  }
+  part.saving = saving;
+  part.dirtySinceMs = Infinity;
+  part.isUrgent = false;
+  part.ours = [...part.ours.slice(1 - limits.ownWritesMax), digest(texts)];
+  const streams = [...part.streams.values()];
+  const lastSentMs = Math.max(0, ...streams.map((it) => it.lastSentMs));
+  const failures = streams.map(failureOf).filter((it) => it !== "");
+  return {
+    namespace: part.namespace,
+    name: part.name,
+    spec: {
+      notification: part.notification,
+      destination: part.destination,
+      shard: part.shard,
+      part: part.part,
+      streamCount: streams.length,
+      pending: streams.filter(isPending).length,
+      failing: failures.length,
+      abandoned: streams.reduce((sum, it) => sum + it.dropped, 0),
+      lastSentTime: lastSentMs === 0 ? "" : new Date(lastSentMs).toISOString(),
+      lastError: failures[0] ?? "",
+      streams: texts,
+    },
+  };
+}
+
+/** The write is known to be stored: what it says of the streams covers their attempts from now on. */
+export function saved(part: Part): void {
+  for (const [key, stored] of part.saving ?? []) {
+    const stream = part.streams.get(key);
+    if (stream !== undefined) stream.stored = stored;
+  }
+  part.saving = null;
+  part.failures = 0;
+  part.refusal = "";
+  part.notBeforeMs = 0;
+}
+
+/** The write is not known to be stored: again after a pause; until then nothing that depends on it is sent. */
+export function saveFailed(part: Part, reason: string, now: number): void {
+  part.saving = null;
+  part.failures += 1;
+  part.refusal = reason;
+  markDirty(part, { isUrgent: true }, now);
+  const pauseMs = backoffMs({
+    failures: part.failures,
+    seed: part.name,
+    minMs: limits.saveRetryMinMs,
+    maxMs: limits.saveRetryMaxMs,
+  });
+  part.notBeforeMs = now + pauseMs;
+}

@@ -1,0 +1,102 @@
+import { adopt } from "./adopt.ts";
+import type { DeliveryDocument } from "../stream/delivery-document.ts";
+import type { DeliveryEffect } from "../stream/effect.ts";
+import { type Part, digest, isOverfull, markDirty, newPart, saveDueMs as partDueMs, split } from "../stream/part.ts";
+import { beginSave, bytesOf, saved, saveFailed, storeStreams } from "./part-write.ts";
+import { type DeliveryState, addPart, addRestored, closeStream, putPart, removePart } from "../stream/state.ts";
+import { restoreStream } from "./stored-stream.ts";
+import { isLater } from "../stream/stream.ts";
+
+/** What came of writing or removing a Delivery. */
+export type SaveInput =
+  | { readonly kind: "saved"; readonly namespace: string; readonly name: string }
+  | {
+      readonly kind: "saveConflicted";
+      readonly namespace: string;
+      readonly name: string;
+      readonly stored: DeliveryDocument | null;
+    }
+  | { readonly kind: "saveFailed"; readonly namespace: string; readonly name: string; readonly reason: string };
+
+/** Writes every part whose time has come: one write for all that has changed in it by then. */
+export function saveDue(state: DeliveryState, now: number): DeliveryEffect[] {
+  const effects: DeliveryEffect[] = [];
+  for (const part of state.parts) if (partDueMs(part, state) <= now) effects.push(save(state, part, now));
+  return effects;
+}
+
+/** When `saveDue` has something to write (milliseconds); Infinity where nothing has changed. */
+export function saveDueMs(state: DeliveryState): number {
+  let next = Infinity;
+  for (const part of state.parts) next = Math.min(next, partDueMs(part, state));
+  return next;
+}
+
+/** What came of a write. */
+export function learnSave(state: DeliveryState, input: SaveInput, now: number): DeliveryEffect[] {
+  const part = findPart(state, input);
+  if (part === undefined) return [];
+  const delivery = `${input.namespace}/${input.name}`;
+  switch (input.kind) {
+    case "saved": {
+      const { failures } = part;
+      saved(part);
+      for (const other of state.parts) if (other.after === part) other.after = null;
+      if (part.streams.size === 0 && part.dirtySinceMs === Infinity) removePart(state, part);
+      return [{ kind: "note", note: { kind: "saved", delivery, failures } }];
+    }
+    case "saveFailed":
+      saveFailed(part, input.reason, now);
+      return [{ kind: "note", note: { kind: "saveFailed", delivery, reason: input.reason, failures: part.failures } }];
+    case "saveConflicted": {
+      const reason = input.stored === null ? "deleted" : "written by another";
+      adopt(state, { part, stored: input.stored }, now);
+      saveFailed(part, reason, now);
+      return [{ kind: "note", note: { kind: "saveConflicted", delivery, reason, failures: part.failures } }];
+    }
+  }
+}
+
+/** What does not fit goes into a new part, which is stored first and may have to be divided itself; the rest follows once that is stored. */
+function save(state: DeliveryState, part: Part, now: number): DeliveryEffect {
+  const texts = storeStreams(part);
+  if (isOverfull(part)) return save(state, moveHalf(state, part, now), now);
+  const document = beginSave(part, texts);
+  if (part.streams.size > 0) return { kind: "save", document };
+  return { kind: "remove", namespace: part.namespace, name: part.name };
+}
+
+/** Returns the new part. */
+function moveHalf(state: DeliveryState, part: Part, now: number): Part {
+  const to = addPart(state, part);
+  split(part, to, now);
+  for (const key of to.streams.keys()) state.partOf.set(key, to);
+  return to;
+}
+
+/**
+ * A crash while a part was split leaves two copies of a stream: the older one is taken out of its part, or it would come back once the later one is gone. What the
+ * former process may have had on the wire is settled before anything is written again.
+ */
+export function load(state: DeliveryState, { namespace, name, spec }: DeliveryDocument, now: number): void {
+  const { notification, destination, part: number } = spec;
+  const part = putPart(state, { ...newPart({ notification, destination, namespace, shard: state.shard }, number), name });
+  for (const stream of spec.streams.flatMap((text) => restoreStream(text) ?? [])) {
+    const known = state.streams.get(stream.key);
+    if (known !== undefined && !isLater(stream, known)) {
+      markDirty(part, { isUrgent: false }, now);
+      continue;
+    }
+    if (known !== undefined) closeStream(state, known, now);
+    addRestored(state, { stream, part }, now);
+  }
+  // Nothing in it can be read, and perhaps nobody tells anything there again.
+  if (part.streams.size === 0) markDirty(part, { isUrgent: false }, now);
+  part.bytes = bytesOf(spec.streams);
+  part.ours = [digest(spec.streams)];
+}
+
+function findPart(state: DeliveryState, identity: { namespace: string; name: string }): Part | undefined {
+  for (const part of state.parts) if (part.namespace === identity.namespace && part.name === identity.name) return part;
+  return undefined;
+}

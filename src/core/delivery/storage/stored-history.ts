@@ -1,0 +1,73 @@
+import { z } from "zod";
+import { type RolloutHistory, type Turn, hasRun, isOpen, saysSuccess } from "../stream/rollout-history.ts";
+import type { ReceiverPosition } from "../stream/receiver-position.ts";
+
+export const storedHistory = z.object({
+  turns: z.array(z.object({ commit: z.string(), outcome: z.string(), shows: z.string() })),
+  runs: z.string(),
+  attempt: z.string(),
+  readyMs: z.number(),
+});
+
+/**
+ * What 0.1.0 remembers in place of a history. It is written beside that for one release: 0.1.0 drops a stream without it, and goes on from what it says where
+ * somebody goes back to it.
+ */
+export interface FormerFields {
+  /** What was last told as deployed, and a later one of which nobody knows whether it was told. */
+  readonly ran: string;
+  readonly mayHaveRan: string;
+  readonly runs: string;
+  /** What ran before that, unheard. */
+  readonly ranBefore: readonly string[];
+  readonly readyAttempt: string;
+  /** What waits for a later one's outcome. */
+  readonly replaced: readonly { readonly commit: string; readonly shown: boolean }[];
+}
+
+export function formerFieldsOf({ turns, runs, attempt }: RolloutHistory): FormerFields {
+  const last = (is: (turn: Turn) => boolean) => turns.findLast(is)?.commit ?? "";
+  return {
+    ran: last(saysSuccess),
+    mayHaveRan: last((it) => hasRun(it) && it.shows === "unknown"),
+    runs,
+    ranBefore: turns.filter((it) => it.commit !== runs && hasRun(it) && !saysSuccess(it)).map(({ commit }) => commit),
+    readyAttempt: attempt,
+    replaced: turns.filter(isOpen).map(({ commit, shows }) => ({ commit, shown: shows === "waiting" })),
+  };
+}
+
+const ran = { outcome: "ran", shows: "ended" } as const;
+const afterEvent: Partial<Record<ReceiverPosition["event"], Partial<Turn>>> = {
+  GitRepoReady: ran,
+  GitRepoRolledBack: ran,
+  GitRepoFailed: { outcome: "failed", shows: "ended" },
+  GitRepoDegraded: { outcome: "ill", shows: "ended" },
+  GitRepoRemoved: { shows: "unreported" },
+};
+
+/** The history in what 0.1.0 stored; that had fewer of these fields at first. */
+export function historyOf(
+  former: Partial<FormerFields> & {
+    readonly acknowledged: ReceiverPosition | null;
+    readonly possible: readonly ReceiverPosition[];
+    readonly deployed: string;
+  },
+): RolloutHistory {
+  const { acknowledged, possible, runs = "", readyAttempt: attempt = "" } = former;
+  const turns = new Map<string, Turn>();
+  const put = (commit: string, fields: Partial<Turn>) => {
+    if (commit === "") return;
+    const before = turns.get(commit) ?? { commit, outcome: "open", shows: "" };
+    turns.delete(commit);
+    turns.set(commit, { ...before, ...fields });
+  };
+  for (const { commit, shown } of former.replaced ?? []) put(commit, { shows: shown ? "waiting" : "pending" });
+  put(former.ran ?? former.deployed, ran);
+  for (const commit of former.ranBefore ?? []) put(commit, { outcome: "ran" });
+  put(former.mayHaveRan ?? "", { outcome: "ran", shows: "unknown" });
+  put(runs, { outcome: "ran" });
+  if (acknowledged !== null) put(acknowledged.commit, afterEvent[acknowledged.event] ?? { shows: "pending" });
+  for (const { commit } of possible) put(commit, { shows: "unknown" });
+  return { turns: [...turns.values()], runs, attempt, readyMs: 0 };
+}

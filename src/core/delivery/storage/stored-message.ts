@@ -1,0 +1,135 @@
+import { z } from "zod";
+import type { CommitText, PullRequest } from "../../history/relation.ts";
+import type { CommentRow } from "../../message/comment-row.ts";
+import type { Departed, Message, MessageGitRepo, MessageRollout } from "../../message/message.ts";
+import { eventTypes } from "../../notification/event-types.ts";
+import type { ClusterCounts, Failure, GitRepoCounts, Reason, RolloutKey } from "../../rollout/rollout.ts";
+
+/** Every field, so that a new one is not forgotten here: it has to be optional where an earlier version has stored messages without it. */
+type Shape<Stored> = Readonly<Record<keyof Stored, z.ZodType>>;
+
+const text = z.string();
+const number = z.number();
+const texts = z.array(text);
+const named = z.looseObject({ namespace: text, name: text });
+const event = z.enum(eventTypes);
+
+const pullRequest = z.looseObject({
+  number,
+  mergeCommit: text,
+  headSha: text,
+  title: text,
+  url: text,
+  author: text.optional(),
+} satisfies Shape<PullRequest>);
+
+const rollout = z.looseObject({
+  key: z.looseObject({
+    gitRepoUid: text,
+    commit: text,
+    generation: number,
+    forceSyncGeneration: number,
+  } satisfies Shape<RolloutKey>),
+  phase: z.enum(["deploying", "ready", "failed", "removed"]),
+  applied: z.boolean(),
+  holding: z.boolean(),
+  changed: z.boolean(),
+  clusters: z.looseObject({
+    total: number,
+    ready: number,
+    failed: number,
+    offline: number,
+    paused: number,
+    updating: number,
+    offlineNames: texts,
+    pausedNames: texts,
+    failedNames: texts,
+    updatingNames: texts,
+  } satisfies Shape<ClusterCounts>),
+  bundles: number,
+  startedMs: number,
+  failure: z
+    .looseObject({
+      kind: text,
+      message: text,
+      clusters: z.array(z.looseObject({ cluster: text, bundle: text, message: text })),
+    } satisfies Shape<Failure>)
+    .nullable(),
+  waitingFor: z.array(
+    z.looseObject({ code: text, bundle: text, cluster: text, message: text, sinceMs: number } satisfies Shape<Reason>),
+  ),
+  gitRepos: z
+    .looseObject({
+      total: number,
+      ready: number,
+      failed: number,
+      failedNames: texts,
+      waitingNames: texts,
+    } satisfies Shape<GitRepoCounts>)
+    .optional(),
+} satisfies Shape<Omit<MessageRollout, "confirming"> & { holding: boolean }>);
+
+/** A message as it lies in a Delivery. Somebody may have edited it, or another version have written it: what the core reads is there, or it is none. */
+export const storedMessage = z.looseObject({
+  id: text,
+  sequence: number,
+  event,
+  epoch: number,
+  commit: text,
+  previousCommit: text,
+  relation: text,
+  rolledBackTo: text,
+  rolledBackFrom: text,
+  createdMs: number,
+  gitRepo: z.looseObject({
+    uid: text,
+    namespace: text,
+    name: text,
+    repo: text,
+    branch: text,
+    revision: text,
+    labels: z.record(text, text).optional(),
+    annotations: z.record(text, text).optional(),
+  } satisfies Shape<MessageGitRepo>),
+  target: text,
+  cluster: named.optional(),
+  bundle: named.optional(),
+  rollout,
+  pullRequests: z.array(pullRequest),
+  arrivedPullRequests: z.array(pullRequest).optional(),
+  departed: z.looseObject({ commit: text, pullRequests: z.array(pullRequest) } satisfies Shape<Departed>).optional(),
+  fates: z.array(z.looseObject({ commit: text, fate: text })),
+  commitText: z.looseObject({ author: text, firstLine: text } satisfies Shape<CommitText>).optional(),
+  endedIn: event.optional(),
+  unheard: text.optional(),
+  mayHaveOutcome: z.literal(true).optional(),
+  isRestated: z.literal(true).optional(),
+} satisfies Shape<Omit<Message, "runningUnreported"> & { unheard: string }>);
+
+/** `storeMessage` and `restoreMessage` translate the two fields that the stored format, v1alpha1, names differently. */
+export function storeMessage({ runningUnreported, rollout: { confirming, ...rollout }, ...message }: Message): unknown {
+  return { ...message, rollout: { ...rollout, holding: confirming }, unheard: runningUnreported };
+}
+
+export function restoreMessage({ unheard, rollout: { holding, ...rollout }, ...stored }: z.infer<typeof storedMessage>): Message {
+  const message = { ...stored, rollout: { ...rollout, confirming: holding } } as Message;
+  return unheard === undefined ? message : { ...message, runningUnreported: unheard };
+}
+
+/** A row of a comment, as it lies there. */
+export const storedRow = z.looseObject({
+  gitRepo: text,
+  target: text,
+  state: z.enum(["deployed", "inProgress", "failed", "rolledBack", "rewritten"]),
+  commit: text,
+  rolledBackTo: text,
+  replaced: text.optional(),
+  ready: number,
+  total: number,
+  offline: number,
+  failed: number,
+  failedNames: texts,
+  failureMessage: text,
+  changed: z.boolean(),
+  updatedMs: number,
+} satisfies Shape<CommentRow>);

@@ -1,0 +1,195 @@
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { sampleRule } from "../../../../test/samples/rollout.ts";
+import { sampleWebhook } from "../../../../test/samples/webhook.ts";
+import type { Rule, WebhookConfig } from "../../notification/rule.ts";
+import { limits } from "../../limits.ts";
+import { type Address, Endpoints, addressOf } from "./endpoint.ts";
+import type { Outcome } from "./outcome.ts";
+
+const secret = { namespace: "fleet-default", name: "hook", key: "url" };
+
+const addressOfWebhook = (fields: Partial<WebhookConfig>) =>
+  addressOf(sampleRule("webhook", { config: { ...sampleWebhook, ...fields } }), "");
+
+test.each([
+  ["https://hooks.example.com/a/b?c#d", "host https://hooks.example.com"],
+  ["https://hooks.example.com:8443/{{commit}}", "host https://hooks.example.com:8443"],
+  ["http://hooks.example.com?c={{commit}}", "host http://hooks.example.com"],
+  ["https://hooks.example.com", "host https://hooks.example.com"],
+])("a webhook answers for its URL as written, and shares its host: %s", (url, host) => {
+  expect(addressOfWebhook({ url })).toMatchObject({ endpoint: `webhook ${url}`, host });
+});
+
+test("connections with authorities or a certificate of their own fail by themselves, and hold up no others to that host", () => {
+  const ca = { ...secret, key: "ca.crt" };
+  const client = { certificate: { ...secret, key: "tls.crt" }, key: { ...secret, key: "tls.key" } };
+  const all = [null, { ca, client: null }, { ca: null, client }, { ca, client }].map((tls) => addressOfWebhook({ tls }));
+  expect(new Set(all.map((it) => it.endpoint)).size).toBe(4);
+  expect(new Set(all.map((it) => it.host)).size).toBe(1);
+  expect(addressOfWebhook({ tls: { ca, client: null } })).toEqual(all[1]);
+});
+
+test("where the URL is a secret, the Secret stands for it, and for its host", () => {
+  const name = "webhook Secret fleet-default/hook/url";
+  expect(addressOfWebhook({ url: "", urlSecret: secret })).toMatchObject({ endpoint: name, host: name });
+});
+
+test("GitHub's limits are each account's own: who is at its limit holds up no other", () => {
+  const repo = "https://github.com/Acme/shop";
+  const endpointOf = (account: Rule["account"], of = repo) => addressOf(sampleRule("commitStatus", { account }), of).endpoint;
+  const account = (name: string): Rule["account"] => ({ apiUrl: "", credentials: { kind: "token", token: { ...secret, name } } });
+  expect(endpointOf(null)).toBe("github github.com/acme");
+  expect(endpointOf(account("a"))).toBe(endpointOf(account("a"), "git@github.com:acme/web.git"));
+  expect(new Set([endpointOf(null), endpointOf(account("a")), endpointOf(account("b"))]).size).toBe(3);
+});
+
+test("who was down for a moment is tried again after a moment, however many messages were on their way", () => {
+  const endpoints = new Endpoints();
+  const address = addressOfWebhook({});
+  let sent = 0;
+  for (; endpoints.roomFromMs(address) === 0; sent += 1) endpoints.begin(address);
+  for (let left = sent; left > 0; left -= 1) endpoints.settle(address, outcomeOf("failed", 0), 0);
+  expect(sent).toBeGreaterThan(4 * limits.breakerFailures);
+  expect(endpoints.roomFromMs(address)).toBeLessThanOrEqual(2 * limits.retryMinMs);
+});
+
+test("who fails and is never asked again is forgotten in the end", () => {
+  const endpoints = new Endpoints();
+  const of = (index: number) => ({
+    endpoint: String(index),
+    host: "host",
+    hostInFlightMax: limits.hostInFlightMax,
+    repository: "",
+  });
+  for (let index = 0; index < limits.endpointsMax + 10; index += 1) {
+    endpoints.begin(of(index));
+    endpoints.settle(of(index), outcomeOf("failed", 1e12), 0);
+  }
+  expect(endpoints.size).toBe(limits.endpointsMax);
+  expect([endpoints.roomFromMs(of(0)), endpoints.roomFromMs(of(10))]).toEqual([0, 1e12]);
+});
+
+type Said = "delivered" | "answered" | "unasked" | "parked" | "neverLeft" | "failed" | "lost";
+
+function outcomeOf(said: Said, untilMs: number): Outcome {
+  const retry = { kind: "retry", reason: "", notBeforeMs: 0 } as const;
+  switch (said) {
+    case "delivered":
+      return { kind: "delivered" };
+    case "parked":
+      return { kind: "park", code: "NotFound", reason: "" };
+    case "neverLeft":
+      return { kind: "park", code: "SecretMissing", reason: "" };
+    case "lost":
+      return { kind: "unknown", reason: "" };
+    case "failed":
+      return { ...retry, endpointUntilMs: untilMs };
+    default:
+      return { ...retry, endpointUntilMs: 0, endpoint: said };
+  }
+}
+
+const unheard = new Set<Said>(["unasked", "neverLeft"]);
+const failures = new Set<Said>(["failed", "lost"]);
+
+const times = fc.constantFrom(1, 1, 10, 100);
+
+/** What may happen at one of the endpoints: requests leave while there is room, answers come, time passes. */
+const happening = fc.record({
+  at: fc.nat({ max: 2 }),
+  what: fc.oneof(
+    { weight: 5, arbitrary: fc.record({ kind: fc.constant("send" as const), times }) },
+    {
+      weight: 5,
+      arbitrary: fc.record({
+        kind: fc.constant("answer" as const),
+        times,
+        says: fc.oneof(
+          { weight: 5, arbitrary: fc.constantFrom<Said[]>("failed", "lost") },
+          { weight: 1, arbitrary: fc.constantFrom<Said[]>("delivered", "answered", "parked", "unasked", "neverLeft") },
+        ),
+        restMs: fc.constantFrom(0, 0, 5_000),
+      }),
+    },
+    { weight: 3, arbitrary: fc.record({ kind: fc.constant("wait" as const), ms: fc.integer({ min: 1, max: 70_000 }) }) },
+  ),
+});
+
+/** The dumb twin of an endpoint: what is on the wire, how often in a row it failed, and until when it was asked to rest. */
+class Twin {
+  readonly address: Address;
+  onTheWire = 0;
+  failed = 0;
+  restUntilMs = 0;
+  lastFailureMs = 0;
+
+  constructor(address: Address) {
+    this.address = address;
+  }
+
+  send(now: number): void {
+    this.onTheWire += 1;
+    expect(now).toBeGreaterThanOrEqual(this.restUntilMs);
+    if (this.failed < limits.breakerFailures) return;
+    expect(this.onTheWire).toBe(1);
+    expect(now - this.lastFailureMs).toBeGreaterThanOrEqual(limits.retryMinMs / 2);
+  }
+
+  answer(says: Said, { now, untilMs }: { now: number; untilMs: number }): void {
+    this.onTheWire -= 1;
+    if (unheard.has(says)) return;
+    // Of those that were on the wire when it began to be probed only the last one counts.
+    const isLate = this.failed >= limits.breakerFailures && this.onTheWire > 0;
+    if (!isLate || !failures.has(says)) this.failed = failures.has(says) ? this.failed + 1 : 0;
+    if (failures.has(says)) this.lastFailureMs = now;
+    if (says === "failed") this.restUntilMs = Math.max(this.restUntilMs, untilMs);
+  }
+}
+
+describe("the limits of endpoints that share a host, whatever happens", () => {
+  const hooks = [1, 2, 3].map((it) => addressOfWebhook({ url: `https://hooks.example.com/${it}` }));
+  const fourth = addressOfWebhook({ url: "https://hooks.example.com/4" });
+
+  test.each([
+    ["three webhooks", hooks, limits.hostInFlightMax],
+    ["a webhook whose URL is in a Secret", [addressOfWebhook({ url: "", urlSecret: secret })], limits.unknownHostInFlightMax],
+    ["a GitHub owner", [addressOf(sampleRule("commitStatus"), "https://github.com/acme/shop")], limits.gitHubInFlightMax],
+  ])("%s", (_, addresses, most) => {
+    const property = fc.property(fc.array(happening, { maxLength: 300 }), (happenings) => {
+      const endpoints = new Endpoints();
+      const twins = addresses.map((it) => new Twin(it));
+      let now = 0;
+      for (const { at, what } of happenings) {
+        const twin = twins[at % twins.length]!;
+        switch (what.kind) {
+          case "wait":
+            now += what.ms;
+            break;
+          case "send":
+            for (let left = what.times; left > 0 && endpoints.roomFromMs(twin.address) <= now; left -= 1) {
+              endpoints.begin(twin.address);
+              twin.send(now);
+            }
+            break;
+          case "answer":
+            for (let left = what.times; left > 0 && twin.onTheWire > 0; left -= 1) {
+              const untilMs = what.restMs === 0 ? 0 : now + what.restMs;
+              endpoints.settle(twin.address, outcomeOf(what.says, untilMs), now);
+              twin.answer(what.says, { now, untilMs });
+            }
+        }
+        expect(twins.reduce((sum, { onTheWire }) => sum + onTheWire, 0)).toBeLessThanOrEqual(most);
+        expect(endpoints.failuresOf(twin.address)).toBe(twin.failed < limits.breakerFailures ? null : twin.failed);
+        // Whatever three do, a fourth can send.
+        if (addresses === hooks) expect(endpoints.roomFromMs(fourth)).toBe(0);
+      }
+      // A dead endpoint is probed again in time, an idle one always has room.
+      for (const { address, onTheWire, restUntilMs } of twins) {
+        for (let left = onTheWire; left > 0; left -= 1) endpoints.settle(address, outcomeOf("unasked", 0), now);
+        expect(endpoints.roomFromMs(address)).toBeLessThanOrEqual(Math.max(now + limits.breakerPauseMaxMs, restUntilMs));
+      }
+    });
+    fc.assert(property, { numRuns: 300 });
+  });
+});

@@ -1,0 +1,67 @@
+import { expect, test } from "vitest";
+import { sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
+import { streamPlayer } from "../../../../test/samples/stream-player.ts";
+import { limits } from "../../limits.ts";
+import type { Message } from "../../message/message.ts";
+import type { Knowledge } from "../deciding/knowledge.ts";
+
+const names = Array.from({ length: 90 }, (_, index) => `c${String(index).padStart(2, "0")}`);
+
+/** Commits are named in their order, and each merged a pull request of its own. */
+const line: Knowledge = {
+  relation: (base, head) => (base === head ? "same" : base < head ? "ahead" : "behind"),
+  pullRequests: (base, head) =>
+    names.flatMap((sha, number) =>
+      sha > base && sha <= head ? [{ number, mergeCommit: sha, headSha: sha, title: "", url: "" }] : [],
+    ),
+};
+const events = new Set(["GitRepoDeploying", "GitRepoReady"] as const);
+
+test("what fell off was not told: the next message goes on from the last one that was, and no pull request is forgotten", () => {
+  const { look, answer, rule } = streamPlayer("webhook", line);
+  rule(sampleRule("webhook", { order: "every", events }));
+  let sent = names.flatMap((commit) => [...look(sampleRollout(commit, "deploying")), ...look(sampleRollout(commit, "ready"))]);
+  const got: Message[] = [];
+  for (let [send] = sent; send !== undefined; [send] = sent) {
+    got.push(send.message);
+    sent = answer(send.stream);
+  }
+  expect(got.length).toBeLessThan(names.length);
+  for (const [index, { commit, previousCommit, relation }] of got.entries()) {
+    expect(previousCommit).toBe(got[index - 1]?.commit ?? "");
+    if (index > 0) expect(relation).toBe(line.relation(previousCommit, commit));
+  }
+  const named = got.flatMap((it) => it.pullRequests.map(({ number }) => number));
+  expect(named).toEqual(names.map((_, number) => number));
+});
+
+test("what was given up was not told either", () => {
+  const { look, answer, rule, wait } = streamPlayer("webhook", line);
+  rule(sampleRule("webhook", { order: "every", events }));
+  for (const { stream } of look(sampleRollout("c00", "ready"))) answer(stream);
+  const [first] = look(sampleRollout("c01", "ready"));
+  look(sampleRollout("c02", "ready"));
+  wait(limits.giveUpMs);
+  const [next] = answer(first?.stream ?? "", { kind: "retry", reason: "503", notBeforeMs: 0, endpointUntilMs: 0 });
+  expect(next?.message).toMatchObject({ commit: "c02", previousCommit: "c00", relation: "ahead" });
+  expect(next?.message.pullRequests.map(({ number }) => number)).toEqual([1, 2]);
+});
+
+test("what was given up ran all the same: a failure behind it names what came in after it, the next success all", () => {
+  const { look, answer, rule, wait } = streamPlayer("webhook", line);
+  rule(sampleRule("webhook", { order: "every" }));
+  for (const { stream } of look(sampleRollout("c00", "ready"))) answer(stream);
+  const [first] = look(sampleRollout("c01", "ready"));
+  for (const [commit, phase] of [
+    ["c02", "failed"],
+    ["c03", "ready"],
+  ] as const)
+    look(sampleRollout(commit, phase));
+  wait(limits.giveUpMs);
+  const stream = first?.stream ?? "";
+  const told = [...answer(stream, { kind: "retry", reason: "503", notBeforeMs: 0, endpointUntilMs: 0 }), ...answer(stream)];
+  expect(told.map(({ message }) => [message.event, ...message.pullRequests.map(({ number }) => number)])).toEqual([
+    ["GitRepoFailed", 2],
+    ["GitRepoReady", 1, 2, 3],
+  ]);
+});

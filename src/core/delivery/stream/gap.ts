@@ -1,0 +1,34 @@
+import { limits } from "../../limits.ts";
+import type { Message } from "../../message/message.ts";
+import { saysDeployed } from "./said.ts";
+import { positionOf } from "./receiver-position.ts";
+
+/**
+ * A message that is dropped was not told: the first one behind it goes on from where that would have, and the pull requests that came in with it are
+ * named by what says "deployed" next. It ran all the same: only its own failure is theirs.
+ */
+export function closeGap(dropped: Message, behind: readonly Message[]): readonly Message[] {
+  const [next, ...others] = behind;
+  if (next === undefined) return [];
+  const continued = { ...next, previousCommit: dropped.previousCommit, relation: relationOver(dropped, next) };
+  return dropped.event === "GitRepoReady" ? withArrivals(dropped, [continued, ...others]) : [continued, ...others];
+}
+
+/** How the next message's commit stands to the one before the gap. Where only history could tell, nobody does. */
+function relationOver(dropped: Message, next: Message): Message["relation"] {
+  if (dropped.relation === "same") return next.relation;
+  if (positionOf(next).commit === dropped.previousCommit) return "same";
+  if (next.relation === "same" || dropped.relation === "first") return dropped.relation;
+  return dropped.relation === "ahead" && next.relation === "ahead" ? "ahead" : "unknownEver";
+}
+
+function withArrivals({ commit, pullRequests }: Message, behind: readonly Message[]): readonly Message[] {
+  const end = behind.findIndex(({ event }) => saysDeployed(event));
+  return behind.map((it, index) => {
+    const isTheirs = it.event === "GitRepoReady" || (it.event === "GitRepoFailed" && it.commit === commit);
+    if (!isTheirs || (end !== -1 && index > end)) return it;
+    const known = new Set(it.pullRequests.map(({ number }) => number));
+    const missed = pullRequests.filter(({ number }) => !known.has(number));
+    return { ...it, pullRequests: [...missed, ...it.pullRequests].slice(0, limits.pullRequestsMax) };
+  });
+}

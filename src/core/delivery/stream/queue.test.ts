@@ -1,0 +1,37 @@
+import { expect, test } from "vitest";
+import { sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
+import { streamPlayer } from "../../../../test/samples/stream-player.ts";
+import type { Outcome } from "./outcome.ts";
+
+const limited: Outcome = { kind: "retry", reason: "429", notBeforeMs: 0, endpointUntilMs: 0 };
+const gone: Outcome = { kind: "park", code: "Gone", reason: "410" };
+
+test.each([
+  ["webhook", limited],
+  ["webhook", gone],
+  ["commitStatus", limited],
+] as const)("a %s that has failed (%j) is not tried again before what came while it was on the wire", (type, outcome) => {
+  const { look, answer } = streamPlayer(type);
+  for (const send of look(sampleRollout("a", "deploying"))) answer(send.stream);
+  const [onTheWire] = look(sampleRollout("a", "ready"));
+  expect(look(sampleRollout("b", "failed"))).toEqual([]);
+  answer(onTheWire?.stream ?? "", outcome);
+  const sent = look(sampleRollout("b", "failed"));
+  expect(sent.map(({ message }) => `${message.event} ${message.commit}`)).toEqual(["GitRepoFailed b"]);
+});
+
+test("what waits when the order becomes `every` has its place before what comes later", () => {
+  const { look, answer, rule } = streamPlayer("webhook");
+  look(sampleRollout("a", "ready"));
+  let sent = look(sampleRollout("b", "ready"));
+  look(sampleRollout("c", "ready"));
+  rule(sampleRule("webhook", { order: "every" }));
+  look(sampleRollout("d", "ready"));
+  const told = [];
+  for (let [send] = sent; send !== undefined; [send] = sent) {
+    told.push(send.message);
+    sent = answer(send.stream);
+  }
+  const [first] = told;
+  expect(told.map(({ commit, sequence }) => `${commit} +${sequence - (first?.sequence ?? 0)}`)).toEqual(["b +0", "c +1", "d +2"]);
+});

@@ -1,0 +1,53 @@
+import type { Position } from "../../history/admit.ts";
+import type { Message } from "../../message/message.ts";
+import type { EventType } from "../../notification/rule.ts";
+import type { RolloutKey } from "../../rollout/rollout.ts";
+
+/**
+ * A position with what was said there. `event` is "any" where a stored intent covers every outcome of the commit ("coarse and early",
+ * intent.ts) or where two attempts of different events merged.
+ */
+export interface ReceiverPosition extends Position {
+  readonly event: EventType | "any";
+  /** Which attempt at the commit (`attemptOf`): a forced sync or a changed spec makes another one. */
+  readonly attempt: string;
+  /** The newer commit that the receiver saw before the step back to `commit`; "" outside a rollback. */
+  readonly rolledBackFrom: string;
+}
+
+/** Everything that the receiver has or may have seen, in the order in which it was told. */
+export function possiblePositions({
+  acknowledged,
+  possible,
+}: {
+  readonly acknowledged: ReceiverPosition | null;
+  readonly possible: readonly ReceiverPosition[];
+}): readonly ReceiverPosition[] {
+  return acknowledged === null ? possible : [acknowledged, ...possible];
+}
+
+export function isSamePosition(a: ReceiverPosition, b: ReceiverPosition): boolean {
+  return a.epoch === b.epoch && a.commit === b.commit && a.rolledBackFrom === b.rolledBackFrom;
+}
+
+/** The position to which a message brings its receiver. */
+export function positionOf(message: Message): ReceiverPosition {
+  return {
+    epoch: message.epoch,
+    commit: message.event === "GitRepoRolledBack" ? message.rolledBackTo : message.commit,
+    event: message.event,
+    attempt: attemptOf(message.rollout.key),
+    rolledBackFrom: message.event === "GitRepoRolledBack" ? message.commit : message.rolledBackFrom,
+  };
+}
+
+/** Where a message leaves its receiver: what it tells may have ended since. */
+export function positionAfter(message: Message): ReceiverPosition {
+  const told = positionOf(message);
+  return { ...told, event: message.endedIn ?? told.event };
+}
+
+/** Names one attempt to bring one commit: short, for comparing only. */
+export function attemptOf({ commit, generation, forceSyncGeneration }: RolloutKey): string {
+  return `${commit.slice(0, 12)}/${generation}/${forceSyncGeneration}`;
+}

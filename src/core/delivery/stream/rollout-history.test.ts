@@ -1,0 +1,50 @@
+import { expect, test } from "vitest";
+import type { RolloutPhase } from "../../rollout/rollout.ts";
+import { type RolloutHistory, intended, noHistory, observe, ranBefore, shown } from "./rollout-history.ts";
+
+function look(history: RolloutHistory, commit: string, phase: RolloutPhase, turnsMax = 4): RolloutHistory {
+  const key = { gitRepoUid: "u", commit, generation: 1, forceSyncGeneration: 0 };
+  return observe(history, { phase, key }, { turnsMax, now: 1 });
+}
+
+const textOf = ({ turns, runs }: RolloutHistory) =>
+  [...turns.map((it) => `${it.commit} ${it.outcome}`), `runs ${runs}`].join(", ");
+
+test("each commit has one turn, the last is what Fleet brings, and what came of it stands while it is tried again", () => {
+  let history = noHistory;
+  const said = (["a ready", "b deploying", "b ready", "b deploying", "b failed", "a deploying", "a ready"] as const).map((it) => {
+    const [commit, phase] = it.split(" ") as [string, RolloutPhase];
+    history = look(history, commit, phase);
+    return textOf(history);
+  });
+  expect(said).toEqual([
+    "a ran, runs a",
+    "a ran, b open, runs a",
+    "a ran, b ran, runs b",
+    "a ran, b ran, runs b",
+    "a ran, b ill, runs b",
+    "b ill, a open, runs b",
+    "b ill, a ran, runs a",
+  ]);
+});
+
+test("a look that shows nothing new leaves the very same history: nobody stores it, or asks anything again", () => {
+  const history = look(noHistory, "a", "ready");
+  expect(look(history, "a", "ready")).toBe(history);
+  expect(look(history, "a", "deploying")).toBe(history);
+});
+
+test("what shows an outcome is forgotten first, then the oldest that waits; never what runs", () => {
+  let history = look(noHistory, "a", "ready");
+  for (const commit of ["b", "c", "d", "e", "f"]) {
+    history = intended(look(history, commit, "deploying"), commit, { isPending: true });
+    if (commit === "c") history = shown(history, new Map([["c", "ended"]]));
+  }
+  expect(textOf(history)).toBe("a ran, d open, e open, f open, runs a");
+});
+
+test("what ran before a commit is the one right before it, though an earlier one ran that nobody was told of", () => {
+  let history = look(look(noHistory, "a", "ready"), "b", "ready");
+  history = look(shown(history, new Map([["b", "ended"]])), "c", "ready");
+  expect(ranBefore(history, "c")).toBe("b");
+});

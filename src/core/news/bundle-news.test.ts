@@ -1,0 +1,133 @@
+import { expect, test } from "vitest";
+import { asksForBundles, takeOpenBundles, tellBundles } from "./bundle-news.ts";
+import { type CoreState, newCoreState } from "../state/core-state.ts";
+import { anyRepository } from "../notification/repository-policy.ts";
+import { step } from "../../../test/samples/step-delivery.ts";
+import { sampleGitRepo, sampleRule } from "../../../test/samples/rollout.ts";
+import type { GitRepoView } from "../fleet/inventory.ts";
+import type { BundleDeploymentRecord } from "../fleet/record.ts";
+import { limits } from "../limits.ts";
+import type { Message } from "../message/message.ts";
+import { wholeClaim } from "../rollout/scope.ts";
+import { newMemory } from "../rollout/memory.ts";
+import { readyRule } from "../rollout/ready-rule.ts";
+import { newHealth, type Health } from "../rollout/health.ts";
+
+const now = Date.UTC(2026, 10, 23);
+const rule = sampleRule("webhook", { events: new Set(["BundleFailed", "BundleDeployed"]) });
+
+/** One bundle on many clusters; on all of them it failed long ago. */
+function failedEverywhere(clusters: number) {
+  const deployments = Array.from({ length: clusters }, (_, index) => {
+    const place = {
+      bundleNamespace: "fleet-default",
+      bundleName: "web",
+      clusterNamespace: "fleet-default",
+      clusterName: `c${index}`,
+    };
+    return { kind: "BundleDeployment", uid: `uid-${index}`, ...place } as BundleDeploymentRecord;
+  });
+  const memory = newMemory();
+  memory.key = { gitRepoUid: "u", commit: "a".repeat(40), generation: 1, forceSyncGeneration: 0 };
+  const broken: Partial<Health> = { code: "ErrApplied", errorMs: 0, brokenMs: 0, codeMs: 0, message: "no" };
+  for (const { uid } of deployments) memory.deployments.set(uid, { ...newHealth("", undefined), ...broken });
+  const bundleDeployments = new Map(deployments.map((it) => [it.uid, it]));
+  const view = {
+    gitRepo: sampleGitRepo(),
+    bundles: new Map(),
+    bundleDeployments,
+    clusterOf: () => null,
+  } as unknown as GitRepoView;
+  const targets = [{ target: "", timing: rule.timing, modified: rule.modified }];
+  return { view, memory, targets, claimOn: () => wholeClaim };
+}
+
+/** Stores and sends all that is due; returns what was sent. */
+function deliverAll(state: CoreState, at: number): readonly Message[] {
+  const sent: Message[] = [];
+  const feed = (input: Parameters<typeof step>[1]): void => {
+    for (const effect of step(state.delivery, input, at)) {
+      if (effect.kind === "save") feed({ kind: "saved", namespace: effect.document.namespace, name: effect.document.name });
+      if (effect.kind !== "send") continue;
+      sent.push(effect.send.message);
+      feed({ kind: "sent", stream: effect.send.stream, outcome: { kind: "delivered" } });
+    }
+  };
+  feed(null);
+  return sent;
+}
+
+test("2,500 bundles that fail at once open no more streams than the bound; those that are gone make room for others", () => {
+  expect(asksForBundles(rule)).toBe(true);
+  const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
+  const division = failedEverywhere(2_500);
+  const told = new Set<string>();
+  const pass = (at: number) => {
+    const { wakeAtMs } = tellBundles(state, { rules: [rule], division }, at);
+    for (const { cluster } of deliverAll(state, at)) told.add(cluster?.name ?? "");
+    return wakeAtMs;
+  };
+  expect(pass(now)).toBe(now + limits.newsPauseMs);
+  expect(state.delivery.streams.size).toBe(limits.newsStreamsMax);
+  expect(told.size).toBe(limits.newsStreamsMax);
+  pass(now + 1_000);
+  expect(told.size).toBe(limits.newsStreamsMax);
+  for (let index = 0; index < limits.newsStreamsMax; index += 1) {
+    (division.view.bundleDeployments as Map<string, BundleDeploymentRecord>).delete(`uid-${index}`);
+  }
+  pass(now + 2_000);
+  pass(now + 3_000);
+  expect(told.size).toBe(2 * limits.newsStreamsMax);
+  expect(state.delivery.streams.size).toBe(limits.newsStreamsMax);
+});
+
+test.each(["latest", "every"] as const)("of a bundle that is gone what waits is told under `every` alone: %s", (order) => {
+  const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
+  const division = failedEverywhere(1);
+  const ordered = { ...rule, order };
+  tellBundles(state, { rules: [ordered], division }, now);
+  (division.view.bundleDeployments as Map<string, BundleDeploymentRecord>).clear();
+  tellBundles(state, { rules: [ordered], division }, now + 1_000);
+  const waiting = [...state.delivery.streams.values()].flatMap((it) => it.queue.map(({ event }) => event));
+  expect(waiting).toEqual(order === "every" ? ["BundleFailed"] : []);
+  for (const stream of state.delivery.streams.values()) stream.queue = [];
+  tellBundles(state, { rules: [ordered], division }, now + 2_000);
+  expect(state.delivery.streams.size).toBe(0);
+});
+
+test("a bundle that was told as failed, is taken away and comes back well is told as well, though nobody saw it come back", () => {
+  const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
+  const division = failedEverywhere(1);
+  const told: string[] = [];
+  const tell = (it: typeof division, at: number) => {
+    tellBundles(state, { rules: [rule], division: it }, at);
+    told.push(...deliverAll(state, at).map(({ event }) => event));
+  };
+  tell(division, now);
+  tell({ ...division, view: { ...division.view, bundleDeployments: new Map() } }, now + 1_000);
+  // Another process knows nothing of who was told what but from the streams.
+  state.toldBundles.clear();
+  const well: Health = { ...newHealth("", undefined), code: null, okMs: 0 };
+  const settled = { appliedMs: 0, rule: { ...readyRule, applied: [], confirmed: [] } };
+  const healed = { ...division.memory, ...settled, deployments: new Map([["uid-0", well]]) };
+  tell({ ...division, memory: healed }, now + 2_000);
+  tell({ ...division, memory: healed }, now + 3_000);
+  expect(told).toEqual(["BundleFailed", "BundleDeployed"]);
+  expect(state.delivery.streams.size).toBe(0);
+});
+
+test("what a former holder stored late of a bundle is told, though all is well there by now", () => {
+  const former = newCoreState({ shard: "", repositoryPolicy: anyRepository });
+  const every = { ...rule, order: "every" } as const;
+  const division = failedEverywhere(1);
+  tellBundles(former, { rules: [every], division }, now);
+  const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
+  const healed = { ...division, memory: { ...division.memory, deployments: new Map() } };
+  tellBundles(state, { rules: [every], division: healed }, now);
+  expect(state.delivery.streams.size).toBe(0);
+  for (const [key, stream] of former.delivery.streams) state.delivery.streams.set(key, { ...stream, rule: null });
+  takeOpenBundles(state);
+  expect(state.toJudge).toEqual(new Set(["uid-shop"]));
+  tellBundles(state, { rules: [every], division: healed }, now);
+  expect([...state.delivery.streams.values()].map((it) => [it.rule, it.queue.length])).toEqual([[every, 1]]);
+});

@@ -1,0 +1,178 @@
+import type { CoreState } from "../state/core-state.ts";
+import type { DeliveryEffect } from "../delivery/stream/effect.ts";
+import { takeRule, rememberNews, tellNews } from "./news.ts";
+import { clusterIdentity, clusterSubject } from "./news-identity.ts";
+import { orphan } from "../delivery/deciding/orphan.ts";
+import { closeStream, openStream, markUnsaved } from "../delivery/stream/state.ts";
+import { type StreamIdentity, type StreamState, streamKey } from "../delivery/stream/stream.ts";
+import { silenceMaxMs } from "../fleet/checkins.ts";
+import type { ClusterRecord } from "../fleet/record.ts";
+import { limits } from "../limits.ts";
+import { composeNews } from "../message/compose-news.ts";
+import type { Message } from "../message/message.ts";
+import { clusterEvents } from "../notification/destination-events.ts";
+import type { EventType, Rule } from "../notification/rule.ts";
+import { isRuleOf } from "../state/rule-for-deleted-git-repo.ts";
+
+/** Something about clusters, or about who wants to hear of them, may have changed. */
+export function touchClusters({ clusterWatch, delivery }: CoreState): void {
+  if (delivery.shard !== "") return;
+  clusterWatch.dueMs = Math.min(clusterWatch.dueMs, clusterWatch.lookedMs + limits.clustersPauseMs);
+}
+
+/**
+ * Tells of clusters whose agent's last check-in is older than max(3 × its interval, 45 min), and of those that came back
+ * (fleet-facts §2.4). Agents cannot check in while the management cluster is down, and this process then sees it start anew: it gives each
+ * one interval before it says anything. An agent that never checked in is being installed.
+ *
+ * A Notification is about the Clusters of its namespace, a ClusterNotification about all; `gitRepos` does not matter. The empty shard alone
+ * tells, or each shard would. Costs O(clusters × rules that ask).
+ */
+export function tellClusters(state: CoreState, now: number): DeliveryEffect[] {
+  const { clusterWatch, notifications, inventory } = state;
+  if (clusterWatch.dueMs > now) return [];
+  clusterWatch.lookedMs = now;
+  clusterWatch.dueMs = Infinity;
+  const effects: DeliveryEffect[] = [];
+  const clusters = Map.groupBy(inventory.clusters(), (it) => it.namespace);
+  const open = new Set<string>();
+  for (const [namespace, list] of clusters) {
+    const rules = notifications.resolution.clusterRulesOf(namespace).filter((it) => !it.suspended && asksForClusters(it));
+    for (const [, group] of Map.groupBy(rules, nameOf))
+      effects.push(...tellRules(state, { rules: group, namespace, clusters: list, open }, now));
+  }
+  leaveOthers(state, { open, clusters }, now);
+  return effects;
+}
+
+interface Asked {
+  /** One destination of one Notification, in each target. */
+  readonly rules: readonly Rule[];
+  readonly namespace: string;
+  readonly clusters: readonly ClusterRecord[];
+  /** Keys of the streams that have a cluster and a rule. */
+  readonly open: Set<string>;
+}
+
+function tellRules(state: CoreState, { rules, namespace, clusters, open }: Asked, now: number): DeliveryEffect[] {
+  const effects: DeliveryEffect[] = [];
+  const isFirstSight = !markSeen(state, { rules, namespace, open }, now);
+  let count = 0;
+  for (const cluster of clusters) {
+    const rule = rules.find(
+      (it) => it.target === state.clusterClaims.targetOf(it.targets, { cluster, inventory: state.inventory }, now),
+    );
+    if (rule === undefined) continue;
+    const identity = clusterIdentity(rule, cluster);
+    const key = streamKey(identity);
+    const isKnown = state.delivery.streams.has(key);
+    open.add(key);
+    const isOffline = isOfflineAt(state, { cluster, isTold: isKnown || isFirstSight }, now);
+    if (isKnown) count += 1;
+    if (!isKnown && (!isOffline || count >= limits.newsStreamsMax)) continue;
+    const event = isOffline ? "ClusterOffline" : "ClusterOnline";
+    // Registered again under its name it is no sooner online than its agent has said so.
+    const message = cluster.lastSeenMs === 0 ? null : messageOf({ rule, cluster, event }, now);
+    if (!isKnown) count += 1;
+    // Who asks for clusters that come back alone knows those that went.
+    const isSilent = isFirstSight || !rule.events.has(event);
+    if (isSilent && !isKnown && message !== null) rememberNews(state.delivery, { identity, rule, message }, now);
+    else effects.push(...tellNews(state.delivery, { identity, rule, message, isQuiet: !isOffline }, now).effects);
+  }
+  return effects;
+}
+
+/** Notes when it will be, where it is not. What was told as offline, or is remembered so, needs no interval after the start. */
+function isOfflineAt(
+  { clusterWatch }: CoreState,
+  { cluster, isTold }: { cluster: ClusterRecord; isTold: boolean },
+  now: number,
+): boolean {
+  const { lastSeenMs, checkinIntervalMs } = cluster;
+  if (lastSeenMs === 0) return false;
+  const silentMs = lastSeenMs + clusterWatch.aheadMs + silenceMaxMs(cluster);
+  const atMs = isTold ? silentMs : Math.max(silentMs, clusterWatch.syncedMs + checkinIntervalMs);
+  if (atMs <= now) return true;
+  clusterWatch.dueMs = Math.min(clusterWatch.dueMs, atMs);
+  return false;
+}
+
+/** What is offline when a destination first asks was so before: it is remembered and not told. Returns whether this was noted before. */
+function markSeen(state: CoreState, { rules, namespace, open }: Omit<Asked, "clusters">, now: number): boolean {
+  const [rule] = rules;
+  if (rule === undefined) return true;
+  const identity = { ...clusterIdentity(rule, { namespace, name: "" }), subject: watchSubject };
+  open.add(streamKey(identity));
+  const isKnown = state.delivery.streams.has(streamKey(identity));
+  const stream = openStream(state.delivery, identity);
+  takeRule(state.delivery, { stream, rule }, now);
+  if (!isKnown) markUnsaved(state.delivery, stream, { isUrgent: false, now });
+  return isKnown;
+}
+
+/**
+ * Where the rule is suspended or gone, what its receiver was told is kept as for GitRepos: a cluster that came back meanwhile would be offline to it for
+ * ever. So it is for a day where the cluster is gone: it may be registered again under its name.
+ */
+function leaveOthers(
+  state: CoreState,
+  { open, clusters }: { open: ReadonlySet<string>; clusters: ReadonlyMap<string, readonly ClusterRecord[]> },
+  now: number,
+): void {
+  let gone = 0;
+  for (const stream of state.delivery.streams.values()) {
+    const { identity, key, head, queue } = stream;
+    if (!isOfCluster(identity) || open.has(key)) continue;
+    const there = clusters.get(identity.gitRepoNamespace) ?? [];
+    const isWatch = identity.subject === watchSubject;
+    const isThere = isWatch ? there.length > 0 : there.some((it) => clusterSubject(it) === identity.subject);
+    if (isThere) {
+      const isMuted = rulesFor(state, identity).some((it) => it.suspended);
+      orphan(state.delivery, { stream, reason: isMuted ? "muted" : "unreported" }, now);
+      continue;
+    }
+    if (!isWatch) gone += 1;
+    const isForgotten = isWatch || (gone > limits.newsStreamsMax && queue.length === 0);
+    if (!isForgotten) leaveGone(state, stream, now);
+    else if (head.phase !== "sending") closeStream(state.delivery, stream, now);
+  }
+}
+
+/** The cluster is gone. What is told in order is told to its end, by the rule of its target, which nobody else knows after a restart. */
+function leaveGone(state: CoreState, stream: StreamState, now: number): void {
+  const rule = rulesFor(state, stream.identity).find((it) => it.target === stream.queue[0]?.target);
+  if (rule !== undefined) stream.rule = rule;
+  const isTold = rule?.order === "every" && !rule.suspended;
+  orphan(state.delivery, { stream, reason: isTold ? "vacant" : "unreported" }, now);
+}
+
+/** The rules of the stream's destination, in each target. */
+function rulesFor({ notifications }: CoreState, identity: StreamIdentity): readonly Rule[] {
+  const rules = notifications.resolution.clusterRulesOf(identity.gitRepoNamespace);
+  return rules.filter((it) => asksForClusters(it) && isRuleOf(it, { ...identity, target: it.target }));
+}
+
+/** What is noted of a destination that asks for clusters: that it did. */
+const watchSubject = "clusters";
+
+/** True for streams of clusters: those of GitRepos know nothing of them. */
+export function isOfCluster({ gitRepoName }: StreamIdentity): boolean {
+  return gitRepoName === "";
+}
+
+function asksForClusters({ events }: Rule): boolean {
+  return clusterEvents.some((it) => events.has(it));
+}
+
+function nameOf({ notification, destination }: Rule): string {
+  return [notification.kind, notification.namespace, notification.name, destination].join("/");
+}
+
+function messageOf({ rule, cluster, event }: { rule: Rule; cluster: ClusterRecord; event: EventType }, now: number): Message {
+  const { namespace, displayName } = cluster;
+  const named = { namespace, name: displayName };
+  return composeNews(
+    { event, target: rule.target, gitRepo: null, key: null, startedMs: cluster.lastSeenMs, cluster: named, failure: "" },
+    now,
+  );
+}

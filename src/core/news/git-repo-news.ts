@@ -1,0 +1,69 @@
+import type { CoreState } from "../state/core-state.ts";
+import type { DeliveryEffect } from "../delivery/stream/effect.ts";
+import { takeRule, tellNews } from "./news.ts";
+import { gitRepoIdentity, gitRepoSubject } from "./news-identity.ts";
+import { standingOf } from "../delivery/stream/standing.ts";
+import { type StreamState, streamKey } from "../delivery/stream/stream.ts";
+import { takeBack } from "../delivery/deciding/take-back.ts";
+import { possiblePositions } from "../delivery/stream/receiver-position.ts";
+import type { GitRepoRecord } from "../fleet/record.ts";
+import { limits } from "../limits.ts";
+import { composeNews } from "../message/compose-news.ts";
+import type { Rule } from "../notification/rule.ts";
+import { keyOf } from "../state/notification-set.ts";
+import { restoredMemory } from "../state/restored-memory.ts";
+import { ruleForDeletedGitRepo } from "../state/rule-for-deleted-git-repo.ts";
+
+/**
+ * `GitRepoAdded`: a GitRepo that was made after the Notification was. It is about the GitRepo and not about some of its clusters, so the
+ * unnamed target's rule tells it. The stream stays, or each restart would tell it again.
+ */
+export function tellAdded(
+  state: CoreState,
+  { rule, gitRepo }: { rule: Rule; gitRepo: GitRepoRecord },
+  now: number,
+): DeliveryEffect[] {
+  if (rule.target !== "" || !asksForGitRepos(rule)) return [];
+  const identity = gitRepoIdentity(rule, gitRepo);
+  const known = state.delivery.streams.get(streamKey(identity));
+  // What waits there is told as the Notification has it now, whichever of the two it asks for.
+  if (known !== undefined) takeRule(state.delivery, { stream: known, rule }, now);
+  if (!rule.events.has("GitRepoAdded"))
+    return known?.queue.at(-1)?.event === "GitRepoAdded" ? takeBack(state.delivery, { stream: known, rule }, now) : [];
+  const isNews = gitRepo.creationMs > rule.creationMs && (now - gitRepo.creationMs <= limits.addedMsMax || known !== undefined);
+  if (!isNews) return [];
+  const message = composeNews(
+    { event: "GitRepoAdded", target: "", gitRepo, key: null, startedMs: gitRepo.creationMs, failure: "" },
+    now,
+  );
+  return tellNews(state.delivery, { identity, rule, message, isQuiet: false }, now).effects;
+}
+
+/**
+ * `GitRepoRemoved`, told once, by the rule of the first of its streams that has lost its GitRepo (`ruleOfLost`), or of the unnamed target's. Where its Notification
+ * is suspended it waits.
+ */
+export function tellRemoved(state: CoreState, stream: StreamState, now: number): void {
+  const { identity } = stream;
+  if (identity.subject !== "" && identity.subject !== gitRepoSubject) return;
+  const named = { namespace: identity.gitRepoNamespace, name: identity.gitRepoName };
+  const rule =
+    identity.target === ""
+      ? stream.rule
+      : ruleForDeletedGitRepo(state, { ...stream, identity: { ...identity, target: "" }, rule: null });
+  if (rule === null || !rule.events.has("GitRepoRemoved")) return;
+  if (rule.suspended && !state.notifications.known.has(keyOf(rule.notification))) return;
+  const own = { uid: stream.gitRepoUid, ...named, repo: stream.repo };
+  const last = restoredMemory(state, own);
+  const gitRepo = { ...own, branch: "", revision: "", ...last?.followed };
+  const told = state.delivery.streams.get(streamKey(gitRepoIdentity(rule, gitRepo)));
+  if (told?.gitRepoUid === gitRepo.uid && (told.queue.at(-1) ?? told.acknowledged)?.event === "GitRepoRemoved") return;
+  const commit = last?.key?.commit ?? possiblePositions(standingOf(stream, rule)).at(-1)?.commit ?? "";
+  const key = { gitRepoUid: stream.gitRepoUid, commit, generation: 0, forceSyncGeneration: 0 };
+  const message = composeNews({ event: "GitRepoRemoved", target: "", gitRepo, key, startedMs: 0, failure: "" }, now);
+  tellNews(state.delivery, { identity: gitRepoIdentity(rule, gitRepo), rule, message, isQuiet: false }, now);
+}
+
+export function asksForGitRepos({ events }: Rule): boolean {
+  return events.has("GitRepoAdded") || events.has("GitRepoRemoved");
+}

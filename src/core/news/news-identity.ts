@@ -1,0 +1,41 @@
+import type { Rule } from "../notification/rule.ts";
+import type { StreamIdentity } from "../delivery/stream/stream.ts";
+
+interface Named {
+  readonly namespace: string;
+  readonly name: string;
+}
+
+type Teller = Pick<Rule, "notification" | "destination" | "target">;
+
+/** What a stream is about that tells of GitRepos that come and go. */
+export const gitRepoSubject = "gitRepo";
+
+/** The stream in which that is told. */
+export function gitRepoIdentity({ notification, destination, target }: Teller, { namespace, name }: Named): StreamIdentity {
+  return { notification, destination, gitRepoNamespace: namespace, gitRepoName: name, target, subject: gitRepoSubject };
+}
+
+/** What a stream is about that tells whether Fleet can read the GitRepo's repository. */
+export const pollingSubject = "polling";
+
+export const bundlePrefix = "bundle/";
+
+/** The stream of one bundle on one cluster. */
+export function bundleIdentity(
+  { notification, destination, target }: Teller,
+  { gitRepo, bundleName, cluster }: { gitRepo: Named; bundleName: string; cluster: Named },
+): StreamIdentity {
+  const subject = `${bundlePrefix}${bundleName}/${cluster.namespace}/${cluster.name}`;
+  return { notification, destination, gitRepoNamespace: gitRepo.namespace, gitRepoName: gitRepo.name, target, subject };
+}
+
+export function clusterSubject({ name }: { readonly name: string }): string {
+  return `cluster/${name}`;
+}
+
+/** The stream of one cluster. Without the target: a cluster that moves between targets goes on in its stream. */
+export function clusterIdentity({ notification, destination }: Teller, cluster: Named): StreamIdentity {
+  const subject = clusterSubject(cluster);
+  return { notification, destination, gitRepoNamespace: cluster.namespace, gitRepoName: "", target: "", subject };
+}

@@ -1,0 +1,81 @@
+import { ClusterClaims } from "./cluster-claims.ts";
+import type { ClusterWatch } from "./cluster-watch.ts";
+import { type DeliveryState, newDeliveryState } from "../delivery/stream/state.ts";
+import { RepositoryGroups } from "../group/repository-groups.ts";
+import { Inventory } from "../fleet/inventory.ts";
+import { type Handover, newHandover } from "../shards/handover.ts";
+import { History } from "../history/history.ts";
+import type { IsOwnHost } from "../notification/git-hub-site.ts";
+import type { RepositoryPolicy } from "../notification/repository-policy.ts";
+import { type NotificationSet, newNotificationSet } from "./notification-set.ts";
+import type { RolloutMemory } from "../rollout/track.ts";
+import type { ToldBundles } from "./told-bundles.ts";
+import { Wakes } from "./wakes.ts";
+
+/** All that the core owns. Only `step` and its parts mutate it. */
+export interface CoreState {
+  readonly inventory: Inventory;
+  /** What is remembered of each GitRepo's current rollout, by uid. */
+  readonly memories: Map<string, RolloutMemory>;
+  /** Where each GitRepo's repository is, so that an answer about it touches the right ones: repository key → GitRepo uids. Without an entry: nobody deploys it. */
+  readonly gitReposOf: Map<string, Set<string>>;
+  readonly repositoryOf: Map<string, string>;
+  readonly notifications: NotificationSet;
+  readonly repositoryPolicy: RepositoryPolicy;
+  readonly isOwnHost: IsOwnHost;
+  readonly clusterClaims: ClusterClaims;
+  /** By GitRepo uid, then by rule. */
+  readonly toldBundles: Map<string, Map<string, ToldBundles>>;
+  readonly clusterWatch: ClusterWatch;
+  readonly history: History;
+  readonly delivery: DeliveryState;
+  readonly handover: Handover;
+  /** Uids of the GitRepos that are to be judged, in this step or the next ones: the same set as the delivery's, which lets nothing of them leave. */
+  readonly toJudge: Set<string>;
+  readonly wakes: Wakes;
+  /** What GitRepos that are told of together were judged to be. Their uids stand among those of GitRepos in `toJudge`, `wakes` and `decided`. */
+  readonly repositoryGroups: RepositoryGroups;
+  /** When a GitRepo was judged last, by uid. */
+  readonly decided: Map<string, number>;
+  isSynced: boolean;
+  /** False where they cannot be read here: then nobody knows which of them are gone. */
+  seesHelmOps: boolean;
+  /** True where a Notification or GitRepo came, went or changed: streams may have lost what feeds them. */
+  isStructureChanged: boolean;
+  /** Not before this are the Notifications reported again, and only where something happened since (`isReportDue`). */
+  reportAtMs: number;
+  isReportDue: boolean;
+}
+
+/** `repositoryPolicy` is asked of every GitRepo before anything is written for it on GitHub. */
+export function newCoreState({
+  shard,
+  repositoryPolicy,
+  isOwnHost = () => true,
+}: Pick<CoreState, "repositoryPolicy"> & Partial<Pick<CoreState, "isOwnHost">> & { readonly shard: string }): CoreState {
+  const delivery = newDeliveryState(shard);
+  return {
+    inventory: new Inventory(),
+    memories: new Map(),
+    gitReposOf: new Map(),
+    repositoryOf: new Map(),
+    notifications: newNotificationSet(),
+    repositoryPolicy,
+    isOwnHost,
+    clusterClaims: new ClusterClaims(),
+    toldBundles: new Map(),
+    clusterWatch: { dueMs: Infinity, lookedMs: -Infinity, syncedMs: 0, aheadMs: 0 },
+    history: new History(),
+    delivery,
+    handover: newHandover(),
+    toJudge: delivery.toJudge,
+    wakes: new Wakes(),
+    repositoryGroups: new RepositoryGroups(),
+    decided: new Map(),
+    isSynced: false,
+    seesHelmOps: true,
+    isStructureChanged: false,
+    reportAtMs: 0,
+    isReportDue: false,
+  };
+}

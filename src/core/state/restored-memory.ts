@@ -1,0 +1,28 @@
+import type { CoreState } from "./core-state.ts";
+import type { GitRepoRecord } from "../fleet/record.ts";
+import { memoryIn } from "../group/member-memories.ts";
+import { isOfGroup, placeOfRepository } from "../group/repository-group.ts";
+import { repositoryKeyOf } from "../history/parse-repository.ts";
+import { restoreMemory } from "../rollout/stored-memory.ts";
+import type { RolloutMemory } from "../rollout/track.ts";
+
+/** What is stored of the GitRepo's rollout, also where the GitRepo is gone. A stream that nothing feeds any more may have an older word. */
+export function restoredMemory(
+  state: CoreState,
+  gitRepo: Pick<GitRepoRecord, "uid" | "namespace" | "name" | "repo">,
+): RolloutMemory | null {
+  const { uid } = gitRepo;
+  const about = [`${gitRepo.namespace}/${gitRepo.name}`, placeOfRepository(gitRepo)];
+  const streams = about
+    .flatMap((it) => [...(state.delivery.streamsAbout.get(it) ?? [])])
+    .filter(({ rollout, gitRepoUid, identity }) => rollout !== "" && (gitRepoUid === uid || isOfGroup(identity)));
+  const found = streams.flatMap(({ gitRepoUid, rollout, repo, orphanedFor }) => {
+    const memory = gitRepoUid === uid ? restoreMemory(rollout) : memoryIn(rollout, uid);
+    return memory === null ? [] : [{ memory, repo, isFed: orphanedFor === "" }];
+  });
+  const kept = found.find((it) => it.isFed) ?? found[0];
+  if (kept === undefined) return null;
+  const { memory, repo } = kept;
+  memory.shown = { commit: memory.key?.commit ?? "", repository: repositoryKeyOf(repo) };
+  return memory;
+}

@@ -1,0 +1,48 @@
+import { expect, test } from "vitest";
+import { notification, workspace } from "../../../bench/rollout-objects.ts";
+import { newCoreState } from "./core-state.ts";
+import { openStream } from "../delivery/stream/state.ts";
+import { anyRepository } from "../notification/repository-policy.ts";
+import { ruleForDeletedGitRepo, ruleWithoutLabels } from "./rule-for-deleted-git-repo.ts";
+import { type CoreInput, step } from "../step.ts";
+
+const noticed = (url: string, { generation, suspend = false }: { generation: number; suspend?: boolean }): CoreInput => {
+  const object = notification([{ name: "hook", webhook: { url } }]);
+  const metadata = { ...object.metadata, generation };
+  return { kind: "notification", change: { kind: "put", object: { ...object, metadata, spec: { ...object.spec, suspend } } } };
+};
+
+test("the last word about a GitRepo that is gone goes where its Notification says now, and waits while that is suspended or gone", () => {
+  const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
+  const change = (input: CoreInput) => void step(state, [input], 1_000);
+  change(noticed("https://hooks.example.com/former", { generation: 1 }));
+  const [rule] = state.notifications.resolution.clusterRulesOf(workspace);
+  if (rule === undefined) throw new Error("no rule");
+  const identity = { notification: rule.notification, destination: "hook", gitRepoNamespace: workspace, gitRepoName: "shop" };
+  const stream = openStream(state.delivery, { ...identity, target: "", subject: "" });
+  stream.repo = "https://github.com/acme/shop.git";
+  stream.rule = ruleWithoutLabels(state, { ...stream.identity, repo: stream.repo });
+  const last = () => {
+    const { config, suspended } = ruleForDeletedGitRepo(state, stream) ?? {};
+    return [config?.type === "webhook" ? config.url : config?.type, suspended];
+  };
+  change(noticed("https://hooks.example.com/now", { generation: 2 }));
+  expect(last()).toEqual(["https://hooks.example.com/now", false]);
+  change(noticed("https://hooks.example.com/now", { generation: 3, suspend: true }));
+  expect(last()).toEqual(["https://hooks.example.com/now", true]);
+  change({ kind: "notification", change: { kind: "remove", notification: rule.notification } });
+  expect(last()).toEqual(["https://hooks.example.com/former", true]);
+});
+
+test("after a restart it is told though its Notification selects GitRepos by labels, which nobody knows any more", () => {
+  const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
+  const object = notification([{ name: "hook", webhook: { url: "https://hooks.example.com/now" } }]);
+  const spec = { ...object.spec, gitRepos: { selector: { matchLabels: { team: "shop" } } } };
+  step(state, [{ kind: "notification", change: { kind: "put", object: { ...object, spec } } }], 1_000);
+  const [rule] = state.notifications.resolution.clusterRulesOf(workspace);
+  if (rule === undefined) throw new Error("no rule");
+  const identity = { notification: rule.notification, destination: "hook", gitRepoNamespace: workspace, gitRepoName: "shop" };
+  const stream = openStream(state.delivery, { ...identity, target: "", subject: "" });
+  expect(ruleWithoutLabels(state, { ...stream.identity, repo: stream.repo })).toBeNull();
+  expect(ruleForDeletedGitRepo(state, stream)).toMatchObject({ destination: "hook", suspended: false });
+});
