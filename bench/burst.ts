@@ -52,7 +52,7 @@ export function measureBurst({ server, count, receivers, prepare, expected }: Bu
     if (came < expected) throw new Error(`${came} of ${expected} messages came within ${withinMs} ms`);
     // Those to a receiver that hangs are not counted.
     const times = receiver.arrivals.slice(0, expected).map(({ atMs }) => atMs - begunMs);
-    // What is acknowledged is written too.
+    // Wait until the acknowledgements are stored, so that those writes are counted too.
     await delay(1_500);
     const after = await readFigures(product);
     return {

@@ -1,6 +1,6 @@
 import type { ApiServer } from "./api-server.ts";
 
-/** What a figure is measured with. */
+/** The settings of a measurement. */
 export interface Measuring {
   /** Tiny sizes: shows that the bench runs, and says nothing about speed. */
   readonly isQuick: boolean;
@@ -15,12 +15,12 @@ export interface Measure {
   readonly unit: string;
   /** The same done by a program that does nothing else, in the same run; null where nothing can be less. */
   readonly floor: number | null;
-  /** What the design wants, where it wants something. */
+  /** The design's goal for this figure; null if it has none. */
   readonly aim: { readonly text: string; readonly isMet: boolean } | null;
 }
 
 export interface FigureResult {
-  /** What it ran on, where the reader must know: the server, the sizes. */
+  /** The conditions that the reader must know: the server and the sizes. */
   readonly setting: string;
   readonly measures: readonly Measure[];
   /** Points of a curve, for the growth figure. */

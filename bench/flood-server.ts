@@ -25,7 +25,7 @@ interface Unversioned {
 export interface FloodServer {
   readonly kubeconfigPath: string;
   readonly client: ApiClient;
-  /** What a list shows, by place. */
+  /** Sets the objects that a list request returns, by index. */
   show(count: number, objectAt: (index: number) => Unversioned): void;
   /** Tells every open watch of so many changes, then a bookmark; resolves when they are written. Throws where no watch is open. */
   flood(changes: number, objectAt: (index: number) => { readonly place: number; readonly object: Unversioned }): Promise<void>;

@@ -1,6 +1,6 @@
 import { availableParallelism, cpus, loadavg } from "node:os";
 
-/** What the figures were measured on, and what else it did. */
+/** The machine on which the figures were measured, and its load. */
 export interface Machine {
   readonly processor: string;
   readonly cores: number;

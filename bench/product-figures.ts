@@ -1,6 +1,6 @@
 import type { ProductProcess } from "../simulator/product-process.ts";
 
-/** What a process says of itself at `/metrics`. Counters are since its start. */
+/** The figures that a process reports at `/metrics`. Counters begin at its start. */
 export interface ProcessFigures {
   readonly rssMb: number;
   readonly cpuSeconds: number;

@@ -119,7 +119,7 @@ export function bundle({ gitRepo: repoName, commit, clusters }: Rollout) {
   };
 }
 
-/** What an agent reports about a bundle on its cluster. `modified`: it would be ready, had nobody changed a live resource. */
+/** An agent's report on a bundle. Stage `modified`: the bundle would be ready, but a live resource was changed. */
 export function bundleDeployment({ gitRepo: repoName, commit }: Rollout, cluster: string, stage: Stage) {
   const content = `s-${createHash("sha256").update(`${repoName} ${commit}`).digest("hex").slice(0, 61)}`;
   const id = `${content}:${createHash("sha256").update(repoName).digest("hex")}`;

@@ -51,7 +51,7 @@ async function startOnce(world: World, idleMs: number): Promise<{ readyMs: numbe
   return { readyMs, rssMb, cpuMs: cpuSeconds * 1_000 };
 }
 
-/** What a program prints, a list of numbers: of each the smallest. */
+/** Runs a program that prints a list of numbers `rounds` times, and returns the smallest number at each index. */
 function best(rounds: number, program: string): readonly number[] {
   const lists = Array.from({ length: rounds }, () => {
     const output = execFileSync(process.execPath, [...flags, "--input-type=module", "-e", program], {

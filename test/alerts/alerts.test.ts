@@ -5,7 +5,7 @@ import { promtool, type Series } from "./promtool.ts";
 
 type Definitions = typeof metricDefinitions;
 
-/** What a replica says for an hour, a value each minute; "_" is nothing, "stale" the end of a series. */
+/** One hour of a replica's metrics, one value a minute. "_" is a missing value; "stale" ends a series. */
 const standby = {
   leaseHeld: "0x60",
   streams: "_x60",

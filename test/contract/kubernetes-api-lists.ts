@@ -3,7 +3,7 @@ import type { WatchLine } from "./api-client.ts";
 import { bundle, bundlesIn, groups, useContractWorld } from "./contract-world.ts";
 import type { ContractTargetSource } from "./contract-target.ts";
 
-/** What a reflector relies on: pages of one snapshot, watches that miss nothing, and 410 where history is gone. */
+/** Tests the behaviour that a reflector needs: pages of one snapshot, watches that miss nothing, and 410 if history is gone. */
 export function kubernetesApiListContract(source: ContractTargetSource): void {
   const world = useContractWorld(source);
 

@@ -10,7 +10,7 @@ import { groups, useContractWorld } from "./contract-world.ts";
 /** Short, so that a suite on a real clock does not take long; their order is that of `limits`. */
 const durations = { durationMs: 1_000, renewDeadlineMs: 600, retryMs: 100 };
 
-/** What the election needs of an API server. */
+/** Tests the API server behaviour that the election needs. */
 export function kubernetesLeaseContract(source: ContractTargetSource): void {
   const world = useContractWorld(source);
   const read = async (namespace: string) =>

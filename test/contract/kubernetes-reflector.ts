@@ -44,7 +44,7 @@ function latest(told: readonly Told[]): ReadonlySet<string> {
   return new Set([...names.values()].toSorted());
 }
 
-/** What the reflector needs of an API server: lists in pages, watches from there, and what a watch says when it was left behind. */
+/** Tests the reflector against an API server: paged lists, watches that continue a list, and watches that fell behind. */
 export function kubernetesReflectorContract(source: ContractTargetSource): void {
   const world = useContractWorld(source);
 

@@ -15,7 +15,7 @@ const watched = [...lists, "/apis/batch/v1/jobs"];
 
 type Seen = Pick<WatchLine, "type" | "object">;
 
-/** What must be the same in a recorded and a played object. */
+/** Picks the fields that must be equal in a recorded and a played object. */
 function comparable({ type, object }: Seen): unknown {
   const { metadata, spec, status } = object;
   if (type === "DELETED") return { type };
@@ -51,8 +51,8 @@ function lastOf(lines: readonly Seen[]): Readonly<Record<string, unknown>> {
 }
 
 /**
- * What was there when the recording began, or was first seen with a status, is created without it and updated: the watch tells two
- * states where one was recorded. The first is dropped here.
+ * Drops the extra first states of a played object. If an object existed before the recording, or was first seen with a status,
+ * it is created without the status and then updated. The watch then reports two states for one recorded state.
  */
 function withoutMakingUp(seen: readonly unknown[], recorded: readonly unknown[]): readonly unknown[] {
   const extra = seen.length - recorded.length;

@@ -11,7 +11,7 @@ export interface AlertRule {
   readonly annotations: { readonly summary: string; readonly description: string };
 }
 
-/** What a rule file of Prometheus holds. */
+/** A Prometheus rule file. */
 interface RuleFile {
   readonly groups: readonly { readonly name: string; readonly rules: readonly AlertRule[] }[];
 }

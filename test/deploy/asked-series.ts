@@ -8,7 +8,7 @@ const { body } = await (await createMetrics()).scrape();
 /** Those of the process too: `process_resident_memory_bytes`. */
 const said = new Set([...body.matchAll(/^# TYPE (\w+)/gm)].map(([, name = ""]) => name));
 
-/** What a query in PromQL asks for that the program never says: metrics, and labels that they do not have. */
+/** Lists the metrics and labels that a PromQL query uses and the program does not export. */
 export function unknownIn(expression: string): readonly string[] {
   const names = new Set([...expression.matchAll(/\b(?:signalman|process|nodejs)_\w+/g)].map(([name]) => name));
   const metrics = [...names].map((it) => it.replace(/_(?:bucket|sum|count)$/, ""));

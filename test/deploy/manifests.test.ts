@@ -33,7 +33,7 @@ async function grants(...files: readonly string[]): Promise<Readonly<Record<stri
 const nameOf = ({ group, plural }: { group: string; plural: string }) => `${group}/${plural}`;
 const watched = ["get", "list", "watch"];
 
-/** What src/kubernetes does with each resource: a new resource there needs a line here and a rule in deploy/. */
+/** The verbs that src/kubernetes uses on each resource. A new resource needs a line here and a rule in deploy/. */
 const needed: Readonly<Record<keyof typeof resources, Readonly<Record<string, readonly string[]>>>> = {
   gitRepos: { [nameOf(resources.gitRepos)]: watched },
   helmOps: { [nameOf(resources.helmOps)]: watched },

@@ -58,7 +58,7 @@ describe("what commands name is there", () => {
   });
 });
 
-/** What a block calls that does not exist: npm scripts, verbs and their flags, files that it names by a path of the repository. */
+/** Lists the npm scripts, verbs, flags and repository paths that a code block names and that do not exist. */
 function wrongIn({ text }: Block): string[] {
   const commands = text.replaceAll("\\\n", " ").split(/\n|&&|\||;/);
   return commands.flatMap((command) => {
@@ -89,7 +89,7 @@ function wrongVerb(words: readonly string[]): string[] {
   return flags.filter((it) => !known.has(it)).map((it) => `${verb} has no flag --${it}`);
 }
 
-/** What is applied from a file must be there; `-` is what follows. */
+/** Reports repository paths and `kubectl apply` files that do not exist. `-` means standard input. */
 function wrongPath(words: readonly string[]): string[] {
   const [program, verb] = words;
   const isApplied = program === "kubectl" && verb === "apply";

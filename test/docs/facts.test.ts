@@ -66,7 +66,7 @@ describe("github.md", () => {
     };
     const text = textOf("docs/github.md").replaceAll("\n", " ");
     const told = [...text.matchAll(/\*\*([A-Z][a-z ]+)\*\* \((read|read and write)\)/g)].map(([, name, right]) => [name, right]);
-    // What `setup --with checks` asks for beside it.
+    // `setup --with checks` adds the `checks` permission to the defaults.
     const wanted = Object.entries({ ...app.default_permissions, checks: "write" }).map(([name, right]) => [
       words[name],
       right === "write" ? "read and write" : "read",

@@ -26,7 +26,7 @@ export interface Document {
   readonly links: readonly Link[];
   /** As GitHub makes them of headings. */
   readonly anchors: ReadonlySet<string>;
-  /** What stands in single backquotes. */
+  /** The texts in single backquotes. */
   readonly codes: readonly { readonly line: number; readonly text: string }[];
   /** The lines outside of blocks. */
   readonly prose: readonly { readonly line: number; readonly text: string }[];

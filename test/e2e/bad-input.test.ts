@@ -178,7 +178,7 @@ describe("what is wrong is a clear condition or log line, once, and nothing else
       stage.fleet.removeGitRepo("deleted");
       const closed = "error GitRepo deleted before this commit was deployed";
       await until("it is closed", () => stage.status("deleted", sha) === closed);
-      // What was closed as deleted is remembered for a day, in case its GitRepo is made anew; nothing waits.
+      // The closed stream is kept for a day, in case its GitRepo is created again. Its queue must be empty.
       const streams = () => {
         const deliveries = stage.objects.list(kinds.delivery).items as readonly { spec?: { streams?: readonly string[] } }[];
         const stored = deliveries.flatMap((it) => it.spec?.streams ?? []).map((it) => JSON.parse(it) as StoredStream);

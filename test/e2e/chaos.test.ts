@@ -15,7 +15,7 @@ import { until } from "./until.ts";
 
 const gitRepoCount = 20;
 const rolloutsOfEach = 10;
-/** What people do and who is killed when follows from it; how that meets is different each time. */
+/** The seed fixes the users' actions and which replica is killed when. Their exact timing still differs in each run. */
 const seed = Number(process.env["CHAOS_SEED"] ?? 1);
 /** Pauses of receivers that were down, and a lease that has to run out. */
 const quietMs = 90_000;
@@ -89,7 +89,7 @@ describe(`${gitRepoCount * rolloutsOfEach} rollouts of ${gitRepoCount} GitRepos 
     expect(told).toBeGreaterThan((gitRepoCount * rolloutsOfEach) / 2);
   });
 
-  // What was recorded, with one thing changed as a product that breaks its promise would have changed it.
+  // Runs the checkers on the records with one change, which imitates a product that breaks a promise.
   const found = (change: (world: ObservedWorld) => ObservedWorld) => checkVisible(change(observe(world, replicas.startsMs)));
   const doctored = (change: (world: ObservedWorld) => ObservedWorld) => new Set(found(change).map((it) => it.promise));
   const withEntries = (change: (entries: readonly Entry[]) => readonly Entry[]) => (observed: ObservedWorld) => {

@@ -263,7 +263,7 @@ describe("the CRDs on a real API server", () => {
     });
   });
 
-  /** What `kubectl get` prints of one object, by column. */
+  /** The row that `kubectl get` prints for one object, by column. */
   async function tableOf(path: string): Promise<Readonly<Record<string, unknown>>> {
     const agent = new Agent({ connect: { ca: controlPlane.certificateAuthority } });
     const { body } = await request(`${controlPlane.url}${path}`, {

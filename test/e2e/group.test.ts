@@ -44,7 +44,7 @@ test("one status for all GitRepos of a repository: deployed when each of them is
   stage.github.onRequest((request) => {
     const sha = /\/statuses\/([0-9a-f]{40})$/.exec(request.path)?.[1];
     const { state, description } = (request.body ?? {}) as { state?: string; description?: string };
-    // What was replaced is deployed with the commit that it names.
+    // Skip "Deployed with": that status is on a replaced commit, and the clusters run the commit that it names.
     if (sha === undefined || state !== "success" || description?.startsWith("Deployed with") === true) return;
     const without = present.filter(
       (name) => !["berlin", "lisbon"].every((it) => fleet.holds(it, { name, sha, repository: "mono" })),

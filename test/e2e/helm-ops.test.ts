@@ -58,7 +58,7 @@ async function notify(name: string, spec: object): Promise<void> {
   expect(await stage.client.request("POST", path, { body: object })).toMatchObject({ code: 201 });
 }
 
-/** What a Notification's webhook got, as a chat shows it. */
+/** The summaries that a Notification's webhook received, as a chat shows them. */
 const summaries = (name: string) =>
   stage.receiver
     .accepted()
@@ -130,7 +130,7 @@ test("a chart is told of where a Notification asks for it: deployed, failed, dri
       pullRequests: [],
     },
   });
-  // Who did not ask hears of the GitRepo alone, and on GitHub stands what is about its commit.
+  // A Notification that did not ask for HelmOps reports only the GitRepo, and GitHub shows only the GitRepo's status.
   expect(summaries("git").filter((it) => it.includes("helmop"))).toEqual([]);
   expect([...stage.github.latestStatuses("acme/shop", sha).keys()]).toEqual(["fleet/fleet-default/shop"]);
   expect(await explained(`${namespace}/shop`)).toContain(`fleet-default/shop  ${sha}\n  deployed`);

@@ -274,7 +274,7 @@ test("a namespace is deleted with its Notification while messages wait: nothing 
     const sha = await fleet.commit("doomed");
     await until("it waits", () => world.requests.length > 0 && shown("doomed", sha, team).startsWith("success"));
     expect(await stage.client.request("DELETE", `/api/v1/namespaces/${team}`)).toMatchObject({ code: 200 });
-    // What Kubernetes' own controllers do, which are not here: everything in it goes, in no order that anybody promises.
+    // Kubernetes' controllers do not run here, so empty the namespace as they would. They promise no order.
     for (const kind of ["deliveries", "notifications"]) {
       expect(await stage.client.request("DELETE", pathOf(kind, { in: team }))).toMatchObject({ code: 200 });
     }

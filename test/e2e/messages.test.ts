@@ -5,7 +5,7 @@ import { PlayedFleet } from "./played-fleet.ts";
 import { Stage } from "./stage.ts";
 import { until } from "./until.ts";
 
-/** What people write into a webhook, and what its receiver gets. */
+/** These tests configure webhooks as users do, and check the requests that the receiver gets. */
 
 const namespace = "fleet-default";
 const notifications = `/apis/signalman.dev/v1alpha1/namespaces/${namespace}/notifications`;

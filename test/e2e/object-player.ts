@@ -22,7 +22,7 @@ interface RecordedMetadata {
   readonly deletionTimestamp?: string;
 }
 
-/** What was last played of an object, and where the server's generation stands. */
+/** The last played state of an object, and its generation on the server. */
 interface Standing {
   readonly object: RecordedObject;
   readonly generation: number;
@@ -100,7 +100,7 @@ export class ObjectPlayer {
     const { deletionTimestamp: _deletion, ...rest } = metadata;
     const bare: RecordedObject = { apiVersion, kind, metadata: rest, ...(spec === undefined ? {} : { spec }) };
     this.#standings.set(path, { object: bare, generation: 1 });
-    // What was there when the recording began has a history: it is made up for, by a status or a higher generation.
+    // An object that existed before the recording may have a status or a higher generation. Updates add these.
     await this.#update(path, { object: bare, generation: 1 }, rewriteRecorded(recorded, this) as RecordedObject);
   }
 

@@ -36,7 +36,7 @@ describe("the world outside fails", () => {
     );
     stage.github.setOutage("503");
     await played;
-    // What came in and which commit is newer is GitHub's to say: until it can be asked, a webhook waits too (`maxHold`).
+    // Only GitHub knows the merged pull requests and the order of commits, so a webhook waits for it too (`maxHold`).
     stage.github.setOutage("up");
     await until("the receiver was tried", () => stage.receiver.requests.length > 0);
     expect(stage.told(recording).hooks).toEqual([]);

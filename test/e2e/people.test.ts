@@ -72,7 +72,7 @@ interface StoredStream {
   readonly possible: readonly unknown[];
 }
 
-/** What run keeps. */
+/** The specs of the Deliveries that `run` has stored. */
 async function specs(): Promise<readonly { readonly streams: readonly string[] }[]> {
   const { body } = await stage.client.request("GET", "/apis/signalman.dev/v1alpha1/deliveries");
   return (body as { items: readonly { spec: { streams: readonly string[] } }[] }).items.map((it) => it.spec);
@@ -149,7 +149,7 @@ describe("send --gitrepo", () => {
     expect(stdout).not.toContain(token);
     expect(await specs()).toEqual(stored);
 
-    // What is there already is not written again, and it says so.
+    // `send` does not write a status that GitHub already shows, and reports this.
     const again = await signalman("send", ...live, "--destination=status");
     expect(again).toMatchObject({ code: 0, stdout: "" });
     expect(again.stderr).toContain("what it says is there already");

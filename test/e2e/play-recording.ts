@@ -54,7 +54,7 @@ export interface PlayOptions {
 export interface Played {
   /** Recorded uid → the server's. */
   readonly uids: ReadonlyMap<string, string>;
-  /** What was added to every recorded time. */
+  /** The offset that was added to every recorded time. */
   readonly shiftMs: number;
   /** How much later than its pace the last change was written. */
   readonly lateMs: number;

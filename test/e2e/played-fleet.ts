@@ -17,7 +17,7 @@ export class PlayedFleet {
   readonly #github: GitHubWorld;
   readonly #timer: NodeJS.Timeout;
 
-  /** What Fleet writes comes into `objects`. */
+  /** Fleet writes into `objects`. */
   constructor(objects: KubernetesObjects, github: GitHubWorld) {
     const now = () => Date.now();
     this.#github = github;

@@ -49,7 +49,7 @@ export class PlayedHelmOp {
     await this.#remove("HelmOp", namespace);
   }
 
-  /** What the agents say of what they were given. */
+  /** Writes each cluster's BundleDeployment, with the agent's report in its status. */
   async #report(said: Readonly<Record<string, boolean | string>>, more: object = {}): Promise<void> {
     const deploymentID = `:${this.#version}`;
     const spec = { deploymentID, stagedDeploymentID: deploymentID, options: { helm: this.#helm() }, helmChartOptions: {} };

@@ -135,7 +135,7 @@ export class SimulatedStage {
     return shown === undefined ? "" : `${shown.state} ${shown.description}`;
   }
 
-  /** What the receiver accepted under a Notification's path. */
+  /** The requests that the receiver accepted under a Notification's path. */
   hooks(name: string): readonly ReceivedRequest[] {
     return this.receiver.accepted().filter(({ path }) => path === `/${name}`);
   }

@@ -20,7 +20,7 @@ import { type ProductOptions, startProduct } from "./product.ts";
 const root = resolve(import.meta.dirname, "../..");
 const token = "e2e-token";
 
-/** What a receiver must have got in the end: the last status of every commit, and the webhooks in their order. */
+/** The final result at the receivers: the last status of every commit, and the webhooks in order. */
 export interface Told {
   readonly statuses: Readonly<Record<string, string>>;
   readonly hooks: readonly string[];
@@ -138,7 +138,7 @@ export class Stage {
     }
   }
 
-  /** What the product has told so far about a recording's repository. */
+  /** The statuses and webhooks that the product has sent so far for a recording's repository. */
   told(recording: Recording): Told {
     const { gitrepo, git } = recording.meta;
     const statuses: Record<string, string> = {};
@@ -171,7 +171,7 @@ export class Stage {
   }
 }
 
-/** What `replay` says that GitHub and the receiver get in the end. */
+/** The final statuses and the webhooks that `replay` predicts for a recording. */
 export async function expected(recording: Recording): Promise<Told> {
   const { namespace, git } = recording.meta;
   const statuses: Record<string, string> = {};

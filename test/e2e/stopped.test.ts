@@ -15,7 +15,7 @@ let stage: Stage;
 let mirrored: MirroredObjects;
 let fleet: PlayedFleet;
 let lease: Followed;
-/** Whom the Lease named, one after the other; "" for nobody. */
+/** The holders of the Lease, in order; "" means no holder. */
 const holders: string[] = [];
 const products: ProductProcess[] = [];
 

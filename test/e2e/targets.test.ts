@@ -104,7 +104,7 @@ test("clusters join, are relabelled and leave: each target goes on by itself, an
   await both(second, [1, 2]);
   expect(shown("dev", first)).toBe("success Deployed to 1/1 clusters");
 
-  // What keeps dev waiting goes to prod, which has told of the commit already: neither is told what is not so.
+  // The cluster that blocks dev moves to prod, which has already reported the commit. Neither may get a false report.
   fleet.now.setClusterOnline("porto", false);
   const third = await fleet.commit(name);
   await until("prod has it", () => shown("prod", third) === "success Deployed to 1/1 clusters" && toldOf(third).length === 1);

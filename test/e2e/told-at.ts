@@ -1,7 +1,10 @@
 import type { ReceiverWorld } from "../../simulator/world/receiver.ts";
 import { Places } from "../scenarios/places.ts";
 
-/** What a receiver accepted at one path, in order, as "2 GitRepoReady 1d0c3e2…": the place, counted from the first one of its stream, the event and its commit. */
+/**
+ * The events that a receiver accepted at one path, in order. "2 GitRepoReady 1d0c3e2…" gives the sequence number (counted from
+ * the stream's first event), the type and the commit.
+ */
 export function toldAt(world: ReceiverWorld, path: string): readonly string[] {
   const places = new Places();
   return world

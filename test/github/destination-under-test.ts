@@ -12,7 +12,7 @@ export const acmeShop = { host: "github.com", owner: "acme", name: "shop" } as c
 export const testInstance = { name: "", cluster: "0b6a6f8e-5f5b-4a3e-9f63-1d1f2c5a7e11", shard: "" } as const;
 export const neverAborted = new AbortController().signal;
 
-/** What our own comments and statuses are by: the token's user. */
+/** The token's user, who is the author of our comments and statuses. */
 export const botLogin = "ada";
 
 /** A destination's surroundings: a simulated GitHub behind a real Octokit, and the memory of one process. */

@@ -3,7 +3,7 @@ import { beforeAll, expect, test } from "vitest";
 import { until } from "../e2e/until.ts";
 import { administrator, apply, clear, isReady, namespace, pods, rolledOut, shell } from "./cluster.ts";
 
-/** What the Secret `signalman-github-app` holds. Nobody asks for this App: GitHub is away. */
+/** The content of the Secret `signalman-github-app`. The App need not exist, because GitHub is not reachable. */
 const { privateKey } = generateKeyPairSync("rsa", { modulusLength: 2048 });
 const keys = {
   APP_ID: "1",

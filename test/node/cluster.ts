@@ -33,7 +33,7 @@ export async function shell(
   }
 }
 
-/** What `shell` fails with; throws where the command succeeds. */
+/** Returns the error message of a shell command. Throws if the command succeeds. */
 export async function refusal(line: string): Promise<string> {
   const message = await shell(line).then(
     () => "",
@@ -91,7 +91,7 @@ interface Stored {
   readonly metadata: { readonly namespace: string; readonly name: string; readonly finalizers?: unknown };
 }
 
-/** What there is in the cluster that is Signalman's: by its label, by its group, and its namespace. */
+/** Lists Signalman's objects in the cluster: those with its label, its CRDs and its namespace. */
 export async function left(): Promise<readonly string[]> {
   const names =
     await shell(`kinds=$(kubectl api-resources --verbs=list --output=name | grep -v '^events' | paste --serial --delimiters=,)

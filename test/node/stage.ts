@@ -56,7 +56,7 @@ export class Stage {
     await client.close();
   }
 
-  /** What the Secret `signalman-github-app` holds: an App's keys, and the way to this GitHub. */
+  /** The content of the Secret `signalman-github-app`: an App's keys, and the URL of this GitHub. */
   get secret(): Readonly<Record<string, string>> {
     const { app, privateKey } = this.github.installations;
     return {

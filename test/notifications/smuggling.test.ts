@@ -126,7 +126,7 @@ test.each(hostile)("no text smuggles %s", async (_, text) => {
   }
 });
 
-/** What GitHub makes of a page in Markdown: its tables, its HTML, and what it would link or notify, outside of fenced blocks. */
+/** The structure that GitHub finds in a Markdown page outside fenced blocks: tables, HTML, links and mentions. */
 function structureOf(page: string): object {
   const tokens = marked.lexer(page);
   const outside = tokens

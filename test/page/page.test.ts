@@ -60,7 +60,7 @@ function head(): string {
   return stage.world.repository.git.head("main") ?? "";
 }
 
-/** What GitHub shows on the branch's head. */
+/** The status that GitHub shows on a commit, by default on the branch's head. */
 function status(sha = head()): string {
   const said = stage.world.gitHub.latestStatuses(demoNames.repository, sha).get(statusContext);
   return `${said?.state}: ${said?.description}`;

@@ -18,7 +18,7 @@ interface Pair {
   readonly head: string;
 }
 
-/** What `git rev-list --reverse base..head` lists, with parents. */
+/** The commits that `git rev-list --reverse base..head` lists, with their parents. */
 function listed(git: GitGraph, history: readonly RandomCommit[], pair: Pair): readonly CommitNode[] {
   const commits = new Map(history.map(({ sha, parents }) => [sha, { sha, parents }]));
   return git
@@ -27,7 +27,7 @@ function listed(git: GitGraph, history: readonly RandomCommit[], pair: Pair): re
     .toReversed();
 }
 
-/** What is found where GitHub gives a list page by page; null: it says that the two have no commit in common. */
+/** Runs `commitRange` against a GitHub that returns `list` in pages. If `list` is null, GitHub finds no common ancestor. */
 async function found({ base, head }: Pair, list: readonly CommitNode[] | null): Promise<readonly CommitNode[]> {
   const octokit = octokitTo(async ({ path, query }) => {
     expect(path).toBe(`/repos/acme/shop/compare/${base}...${head}`);

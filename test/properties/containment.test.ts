@@ -13,7 +13,7 @@ let graphs: GitGraphs;
 beforeAll(() => (graphs = new GitGraphs()));
 afterAll(() => graphs.remove());
 
-/** What another GitRepo told last, by positions in the history. */
+/** The last report of another GitRepo. Commits are indexes into the history. */
 const told = fc.record({
   state: fc.constantFrom("deployed", "inProgress", "failed", "rolledBack"),
   commit: fc.nat(),

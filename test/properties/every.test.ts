@@ -9,7 +9,7 @@ import { sampleRollout, sampleRule } from "../samples/rollout.ts";
 import { streamPlayer } from "../samples/stream-player.ts";
 import { randomHistories } from "./random-history.ts";
 
-/** What Fleet shows, one after the other; `isUp`: the receiver answers by then. */
+/** A sequence of states that Fleet shows. `isUp`: the receiver answers at that step. */
 const looks = fc.array(
   fc.record({
     place: fc.nat(),

@@ -11,7 +11,7 @@ let graphs: GitGraphs;
 beforeAll(() => (graphs = new GitGraphs()));
 afterAll(() => graphs.remove());
 
-/** What Fleet brings, one after the other: which commit, by its place in the history, how far it comes, and whether its receiver can be told of that. */
+/** A sequence of rollouts: the commit's index in the history, the phase it reaches, and whether the receiver is reachable. */
 const walks = fc.array(
   fc.record({ place: fc.nat(), phase: fc.constantFrom("deploying", "ready", "failed"), isTold: fc.boolean() }),
   { minLength: 1, maxLength: 8 },
@@ -20,7 +20,7 @@ type Walk = typeof walks extends fc.Arbitrary<infer T> ? T : never;
 
 const at = (history: readonly CommitNode[], place: number) => history[place % history.length]?.sha ?? "";
 
-/** What each commit shows once the last one of the walk runs, and all was told. */
+/** The status of each commit after the walk's last commit runs and all messages are sent. */
 function shownAtLast(history: readonly CommitNode[], walk: Walk): ReadonlyMap<string, Turn> {
   const commits = new KnownCommits();
   commits.add(history);
@@ -39,7 +39,7 @@ function shownAtLast(history: readonly CommitNode[], walk: Walk): ReadonlyMap<st
   return new Map(known.turns.map((it) => [it.commit, it]));
 }
 
-/** What may be shown, on the sets of `git rev-list`: whatever happened before, it follows from what runs. */
+/** The statuses that a commit may show. They follow from its relation (by `git rev-list`) to the running commit. */
 function allowed(git: GitGraph, { commit, outcome }: Turn, runs: string): readonly string[] {
   const contains = (one: string, other: string) => git.range({ base: "", head: one }).includes(other);
   const own = outcome === "open" ? [] : ["ended"];
@@ -47,7 +47,7 @@ function allowed(git: GitGraph, { commit, outcome }: Turn, runs: string): readon
   // Nobody was ever told that it came.
   if (contains(runs, commit)) return [...own, "deployed", "ran", ""];
   if (contains(commit, runs)) return ["rolledBack", ""];
-  // What it said before another line took its place stands.
+  // The commits have diverged, so any earlier final status may stay.
   return ["ended", "ran", "deployed", "rolledBack", "rewritten", "failed", "leftBehind", ""];
 }
 

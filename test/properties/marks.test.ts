@@ -20,7 +20,7 @@ import { SlotMemories } from "../../src/engine/slot-memories.ts";
 import { VirtualClock } from "../../src/clock/virtual-clock.ts";
 import { attemptOf, neverAborted } from "../github/destination-under-test.ts";
 
-/** What a stream tells, one after the other: of which commit of a line of them, what, and which request of the try loses its answer. */
+/** A stream's messages: the commit's index in a linear history, the outcome, and which request loses its answer. */
 const walks = fc.array(
   fc.record({
     place: fc.nat({ max: 5 }),
@@ -43,8 +43,8 @@ const events = { deploying: "GitRepoDeploying", ready: "GitRepoReady", failed: "
 const fateOf = { deploying: "waiting", ready: "deployed", failed: "failed" } as const;
 
 /**
- * What the core would say along the walk: a step back once the older commit runs, and the fate of each commit that was replaced. While a step back
- * lasts nothing is told but of the commit at which it ended.
+ * The messages that the core would send along the walk: a rollback once the older commit runs, and the fate of each replaced
+ * commit. During a step back, only the commit at which it ended is reported.
  */
 function told(walk: readonly Step[]): readonly Said[] {
   const open = new Set<number>();

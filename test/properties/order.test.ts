@@ -18,7 +18,7 @@ const show = fc.record({
 });
 type Show = typeof show extends fc.Arbitrary<infer T> ? T : never;
 
-/** What a receiver may have got, all of it, in the order in which it was sent: the twin forgets nothing. */
+/** A message that the receiver may have got. The twin keeps all of them, in sending order. */
 interface Sent {
   readonly commit: string;
   readonly relation: string;

@@ -11,7 +11,7 @@ let graphs: GitGraphs;
 beforeAll(() => (graphs = new GitGraphs()));
 afterAll(() => graphs.remove());
 
-/** What Fleet shows, one after the other, until something runs: of which commit, by its place, and what. */
+/** A sequence of states that Fleet shows (a commit's index and a phase). The last state is always ready. */
 const walks = fc
   .array(fc.record({ place: fc.nat(), phase: fc.constantFrom("deploying", "ready", "ready", "failed") }), {
     minLength: 1,
@@ -20,7 +20,7 @@ const walks = fc
   .chain((walk) => fc.nat().map((place) => [...walk, { place, phase: "ready" } as const]));
 type Walk = typeof walks extends fc.Arbitrary<infer T> ? T : never;
 
-/** What `git rev-list` lists of a commit. */
+/** The commits that `git rev-list` lists for a commit. */
 type Contents = (sha: string) => ReadonlySet<string>;
 
 /** git is asked once for each commit, which takes longer than many walks. */
@@ -50,7 +50,7 @@ const says: Partial<Record<Message["event"], string>> = {
   GitRepoRolledBack: "rolledBack",
 };
 
-/** What the pull requests say in the end, each commit having come in by one of its own. */
+/** The final state of each pull request. Every commit was merged by a pull request of its own. */
 function shownStates(
   within: Contents,
   commits: readonly CommitNode[],
@@ -88,7 +88,7 @@ describe("which pull requests say what in the end, on random histories", () => {
       const first = within(steps[0]?.commit ?? "");
       const told = new Set(steps.flatMap(({ commit }) => [...within(commit)]));
       for (const sha of told) {
-        // What was there at the beginning is news only once it went away.
+        // A commit that was deployed from the start need not be reported, unless it was rolled back.
         const expected = running.has(sha) ? (first.has(sha) ? [undefined, "deployed"] : ["deployed"]) : ["rolledBack"];
         expect(expected, `${sha} after ${JSON.stringify(steps)}`).toContain(shown.get(sha));
       }

@@ -6,7 +6,7 @@ export interface RandomCommit extends CommitNode {
   readonly content: number;
 }
 
-/** What people do with three branches. A branch without a commit yet begins a root of its own. */
+/** A user's action on one of three branches. The first commit of an empty branch is a new root. */
 type Act =
   | { readonly kind: "commit" | "rewind"; readonly on: number; readonly content: number }
   | { readonly kind: "merge"; readonly on: number; readonly content: number; readonly others: readonly number[] }

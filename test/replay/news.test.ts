@@ -4,7 +4,7 @@ import { readRecording } from "../../src/commands/replay/recording.ts";
 import { replayRecording } from "../../src/commands/replay/replay-recording.ts";
 import { recordingsFolder } from "./replayed.ts";
 
-/** What a webhook is told of a recording, as `event cluster commit`; `events` are those that it asks for. */
+/** The messages that a webhook gets for a recording, as `event cluster commit`. The webhook subscribes to `events`. */
 async function told(
   scenario: string,
   events: readonly string[],

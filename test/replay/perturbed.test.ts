@@ -7,7 +7,7 @@ import { type Replayed, recordingsFolder, replayed, successes } from "./replayed
 const files = readdirSync(recordingsFolder).filter((it) => it.endsWith(".jsonl.gz"));
 const seeds = [1, 2];
 
-/** Who sees late cannot know better: a word is a lie where it was not true at any time that a watch may have been behind. */
+/** Finds false successes. Watches may lag, so a success is false only if it was never true in the `lagMsMax` before it. */
 function lies(told: Replayed, lagMsMax: number): readonly { readonly ms: number; readonly commit: string }[] {
   const stepMs = 100;
   const lags = Array.from({ length: Math.floor(lagMsMax / stepMs) + 1 }, (_, index) => index * stepMs);

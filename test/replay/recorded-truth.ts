@@ -26,7 +26,7 @@ const meta = z.object({
   ),
 });
 
-/** What was live on the clusters at one moment. */
+/** The live resources on the clusters at one moment. */
 interface Moment {
   targets: readonly string[];
   /** cluster → ConfigMap → value. */

@@ -32,7 +32,7 @@ const notification = (namespace: string, timing: object) => ({
   },
 });
 
-/** What the product says of a recording by a status and by a webhook. `as` makes another recording of it; `timing` is the Notification's. */
+/** Replays a recording to a commit status and a webhook. `as` changes the recording first; `timing` is the Notification's. */
 export async function replayed(
   file: string,
   {

@@ -13,7 +13,7 @@ export class CorePlayer {
   /** Addresses of webhooks, and whom they were about. */
   readonly sent: { readonly url: string; readonly gitRepo: string }[] = [];
   readonly notes: Note[] = [];
-  /** What is stored, by name. */
+  /** The stored Deliveries, by name. */
   readonly documents = new Map<string, DeliveryDocument>();
   /** Why nothing can be stored; "" where it can. */
   refusal = "";

@@ -10,7 +10,7 @@ export function noOthers(effect: CoreEffect): CoreInput[] {
   return [{ kind: "takenOver", gitRepoUids: effect.gitRepoUids, others: { kind: "read", documents: [] } }];
 }
 
-/** What the core is told of an object that was put under this uid, but for some fields; nothing where it is of a kind that it does not know. */
+/** The core's input for an object written under this uid, with `fields` overridden. Empty for an unknown kind. */
 export function put(
   object: { readonly kind: string; readonly metadata: object },
   uid: string,

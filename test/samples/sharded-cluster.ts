@@ -19,7 +19,7 @@ const hook: CoreInput = {
   },
 };
 
-/** What stands in the cluster, and what every shard has stored there. */
+/** The objects in a cluster, and the Deliveries that every shard has stored there. */
 export class ShardedCluster {
   readonly documents = new Map<string, DeliveryDocument>();
   readonly shards: Shard[] = [];

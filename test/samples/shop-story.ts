@@ -18,7 +18,7 @@ const pollingIntervalMs = 15_000;
 const checkinIntervalMs = 900_000;
 
 interface Setting {
-  /** What is asked for; the webhooks' standard where it is absent. */
+  /** The events to subscribe to; if absent, the default for webhooks. */
   readonly events?: readonly EventType[];
   /** More of the Notification's `spec`. */
   readonly spec?: object;
@@ -27,8 +27,8 @@ interface Setting {
 }
 
 /**
- * What one webhook is told of the GitRepo "shop", which follows its branch to two clusters. It begins with the commit "first" deployed. What changes
- * reaches the core with the next `pass`, in which Fleet polls and the agents check in.
+ * A story with one webhook and the GitRepo "shop", which deploys its branch to two clusters. At the start the commit "first" is
+ * deployed. Changes reach the core with the next `pass`, in which Fleet polls and the agents check in.
  */
 export class ShopStory {
   /** How each poll shows the GitRepo. */
@@ -37,7 +37,7 @@ export class ShopStory {
   readonly silent = new Set<ClusterName>();
   readonly #notified: CoreInput;
   readonly #player: CorePlayer;
-  /** What stands in the API, by uid. */
+  /** The objects in the API server, by uid. */
   readonly #objects = new Map<string, readonly CoreInput[]>();
   readonly #names = new Map<string, string>();
   #news: CoreInput[] = [];

@@ -11,7 +11,7 @@ import type { DestinationConfig, Rule } from "../../src/core/notification/rule.t
 import type { Rollout } from "../../src/core/rollout/rollout.ts";
 import { sampleRule } from "./rollout.ts";
 
-/** What is known of history where every commit descends from the one before. */
+/** Knowledge of a history in which every commit descends from the one before. */
 export const ahead: Knowledge = { relation: () => "ahead", pullRequests: () => [] };
 
 /** A stream of which a test plays everything around: saves succeed at once (or fail, `store(false)`), sends are handed out. */

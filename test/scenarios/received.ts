@@ -11,7 +11,7 @@ export interface Naming {
   readonly places: Places;
 }
 
-/** What one receiver got, in one line; null for what no receiver sees. */
+/** Formats a ledger entry as one line; null if no receiver sees the entry. */
 export function received(entry: Entry, { nameOf, places }: Naming): string | null {
   const text = textOf(entry, places);
   return text === null ? null : `${elapsed(entry.ms)} ${nameOf(text)}`;
@@ -39,7 +39,7 @@ function textOf(entry: Entry, places: Places): string | null {
   }
 }
 
-/** What marks the commit. */
+/** The kind of mark: status, check or deployment. */
 function markOf({ context }: Status): string {
   const [, kind = "status"] = /^(check|deployment) /.exec(context) ?? [];
   return kind.padEnd(7);
@@ -60,7 +60,7 @@ function rows(body: string): string {
     .join("; ");
 }
 
-/** What is folded away, each in brackets. */
+/** The titles of the body's folded sections, each in parentheses. */
 function folds(body: string): string {
   return [...body.matchAll(/<summary>(.*)<\/summary>/g)].map(([, summary]) => ` (${summary})`).join("");
 }

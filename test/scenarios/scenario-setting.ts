@@ -6,10 +6,10 @@ import type { ScriptedFaults } from "./scripted-faults.ts";
 
 const events = ["GitRepoDeploying", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded"];
 
-/** What a scenario may name as a destination; `log` is `order: every` and hears of everything. */
+/** The destinations that a scenario may name. `log` has `order: every` and gets all events. */
 const destinations: Readonly<Record<string, object>> = {
   status: { name: "status", github: { commitStatus: {} } },
-  /** What a change of the context of `status` can meet. */
+  /** Holds a context that `status` can collide with when its own context changes. */
   holder: { name: "holder", github: { commitStatus: { context: "deploy/shop/held" } } },
   /** One status for all GitRepos of a repository. */
   group: { name: "group", github: { commitStatus: { group: "repository" } } },

@@ -6,7 +6,7 @@ export interface Act {
   readonly words: readonly string[];
 }
 
-/** What is there at the beginning: the lines that begin with `clusters`, `gitrepo`, `destinations`, `targets`, `timing` or `shards`. */
+/** The initial setup, from the lines that begin with `clusters`, `gitrepo`, `destinations`, `targets`, `timing` or `shards`. */
 export interface ScenarioSetting {
   readonly clusters: readonly string[];
   readonly gitRepos: readonly { readonly name: string; readonly repository: string }[];
@@ -25,7 +25,7 @@ export interface Scenario {
   readonly acts: readonly Act[];
 }
 
-/** What receivers got stands below the act, behind this. */
+/** The prefix of the lines below an act that show the received messages. */
 export const receivedMark = "  > ";
 
 const settingWords: ReadonlySet<string> = new Set(["clusters", "gitrepo", "destinations", "targets", "timing", "shards"]);

@@ -2,7 +2,7 @@ interface Written {
   readonly spec: { readonly destinations: readonly { readonly name: string }[] };
 }
 
-/** What a scenario has written anew in its Notification. */
+/** The changes that a scenario has made to its Notification. */
 export class WrittenAnew {
   /** Fields that take the place of a destination's former ones, by its name. */
   readonly destinations = new Map<string, object>();

@@ -14,8 +14,8 @@ const commitsBefore = 2 * busyMax;
 const commitsCounted = 60;
 
 /**
- * What GitHub is written by all four destinations that show something there, by kind of write: in an hour in which one of 200 GitRepos gets a commit every
- * minute, and each merges a pull request. A day is 24 such hours: nothing of one is left for the next.
+ * Counts the writes to GitHub in a busy hour, by kind, for all four destinations that show something there. Every minute one of
+ * 200 GitRepos gets a commit that merges a pull request. No work is left for the next hour, so a day costs 24 times as much.
  */
 export async function writesOfBusyHour(): Promise<Readonly<Record<string, number>>> {
   const names = Array.from({ length: gitReposMax }, (_, index) => `shop${index}`);

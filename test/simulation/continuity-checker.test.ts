@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { continuity } from "../../simulator/checkers/continuity.ts";
 import { doctoredWorld, tell } from "./doctored-world.ts";
 
-/** What the checker says where a was told, and then this. */
+/** The checker's findings if commit a is reported first, and then a message with `fields`. */
 function said(fields: Omit<Parameters<typeof tell>[1], "sequence">, destination: "chat" | "log" = "log"): readonly string[] {
   const world = doctoredWorld();
   tell(world, { commit: "a", sequence: 1 }, destination);

@@ -7,7 +7,7 @@ import { newStream } from "../../src/core/delivery/stream/stream.ts";
 import type { Message } from "../../src/core/message/message.ts";
 import { doctoredWorld, tell } from "./doctored-world.ts";
 
-/** What is said of a world in which two messages were stored for `log`, or for another one, and the receiver got the first one. */
+/** The checker's findings if two messages were stored for the destination and the receiver got the first. */
 function said({
   destination = "log",
   dropped = 0,

@@ -11,7 +11,7 @@ interface Asked {
   readonly begunAt?: number;
 }
 
-/** What is said of `log` or `chat` so many seconds after the beginning; one process saw all since `begunAt`. */
+/** The checker's findings for `log` or `chat`, `seconds` after the start. One process has watched since `begunAt`. */
 function said(world: SimulatedWorld, { destination, seconds, begunAt = -1 }: Asked): readonly string[] {
   world.shards[0]?.terms.push({ fromMs: startMs + begunAt * 1_000, toMs: Infinity });
   world.clock.moveTo(startMs + seconds * 1_000);

@@ -41,13 +41,14 @@ interface Status {
   readonly partitions?: readonly { readonly unavailable?: number }[];
 }
 
-/** What one object went through, one short text a step; what is not told of a step has not changed what matters. */
+/** The history of each object, one short text per step. Changes that do not matter are left out. */
 export type Histories = ReadonlyMap<string, readonly string[]>;
 
 /**
- * What each of Fleet's objects went through, normalised: commits by their number in git, contents by their order of appearance, no times, no
- * uids, no error texts, nothing of the polls that saw nothing new, and nothing of what GitRepos claim in sum (that trails by up to 3 s, so
- * which states it catches is chance). Jobs are one history, whatever their names.
+ * Builds the normalised history of each Fleet object. Commits are numbered in git's order, contents in order of appearance. All
+ * Jobs share one history, whatever their names.
+ * Left out are times, uids, error texts, polls that saw nothing new, and the summaries of GitRepos (they lag by up to 3 s, so
+ * the states that they catch are random).
  */
 export function historiesOf(changes: readonly ObjectChange[], commits: readonly string[]): Histories {
   const naming = new Naming(commits);

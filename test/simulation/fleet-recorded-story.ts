@@ -36,7 +36,7 @@ export interface TimedChange extends ObjectChange {
   readonly ms: number;
 }
 
-/** What came of a story. */
+/** The result of a story. */
 export interface Played {
   readonly changes: readonly TimedChange[];
   /** Commit → when every target held it for the first time; none where that was never so. */
@@ -74,7 +74,7 @@ export function recordedStory(id: string): RecordedStory {
   };
 }
 
-/** What becomes of the commits that cannot be deployed, by the words of their messages. */
+/** The outcomes of the commits that cannot be deployed, matched by commit message. */
 const outcomes: readonly (readonly [RegExp, (path: string) => BundleOutcome])[] = [
   [/bad fleet\.yaml/, () => ({ kind: "jobFails", message: "error converting YAML to JSON" })],
   [/bad resource yaml/, () => ({ kind: "applyFails", message: "error while running post render on files" })],

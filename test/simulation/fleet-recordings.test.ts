@@ -25,8 +25,9 @@ const stories = [
 ];
 const seedsMax = 60;
 /**
- * What a controller wrote from a cache that was behind, for a moment; not simulated. s20: a status that it had read before a condition was there, so
- * that the condition went away. s29: a BundleDeployment that it had just made, and did not count as unavailable yet.
+ * Objects that a controller briefly wrote from a stale cache, which is not simulated.
+ * s20: it wrote back a status read before a condition was added, so the condition disappeared.
+ * s29: it did not yet count a BundleDeployment that it had just created as unavailable.
  */
 const overwritten = new Set(["GitRepo fleet-default/s20", "Bundle fleet-default/s29-a"]);
 

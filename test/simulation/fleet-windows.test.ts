@@ -39,7 +39,7 @@ function lengthsOf(window: Window, play: (story: RecordedStory) => readonly Play
 const median = (sorted: readonly number[]) => sorted[Math.floor(sorted.length / 2)] ?? Number.NaN;
 const simulated = (story: RecordedStory) => seeds.map((seed) => playInSimulator(story, seed));
 
-/** What is beyond the tolerance, in one line each. */
+/** Lists the differences that exceed the tolerance, one per line. */
 function differences(window: Window, { real, ours }: { real: readonly number[]; ours: readonly number[] }): string[] {
   const { seenMin, ...factors } = tolerances[window];
   const compared = [

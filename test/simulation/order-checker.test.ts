@@ -6,7 +6,7 @@ import { Life } from "../../simulator/simulation/life.ts";
 import { startMs } from "../../simulator/simulation/simulated-world.ts";
 import { doctoredWorld, tell } from "./doctored-world.ts";
 
-/** What the two checkers say after c was told, and then this. */
+/** The findings of both checkers if commit c is reported first, and then a message with `fields`. */
 function said(fields: Omit<Parameters<typeof tell>[1], "sequence">): readonly string[] {
   const world = doctoredWorld();
   tell(world, { commit: "c", sequence: 1, at: 130 });
@@ -46,7 +46,7 @@ describe("that nobody can tell how two commits stand", () => {
   const life = new Life(new VirtualClock(startMs), () => {});
   const question = { life, repository: "repo0", text: "relation c a" };
 
-  /** What the checker says where that is told 200 s after the beginning, and the question was asked `forMs` before that. */
+  /** The checker's findings if an unknown relation is reported at 200 s, and GitHub was asked `forMs` earlier. */
   function unknown(forMs: number, answer: "known" | "notYet" | "refused"): readonly string[] {
     const world = doctoredWorld();
     const toldMs = startMs + 200_000;

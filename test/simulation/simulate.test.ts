@@ -5,7 +5,7 @@ import { simulateOptions } from "../../scripts/simulate/simulate-options.ts";
 
 const script = new URL("../../scripts/simulate.ts", import.meta.url).pathname;
 
-/** What `npm run simulate` says at last, without the pace. */
+/** The last line that `npm run simulate` prints, without the speed. */
 async function summary(...options: readonly string[]): Promise<string> {
   const { stdout } = await promisify(execFile)(process.execPath, [script, "--runs", "6", "--seed", "1", ...options]);
   return (stdout.trim().split("\n").at(-1) ?? "").replace(/, [\d.]+ worlds\/s$/, "");

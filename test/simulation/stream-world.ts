@@ -11,7 +11,7 @@ import type { Rule } from "../../src/core/notification/rule.ts";
 import type { RolloutPhase } from "../../src/core/rollout/rollout.ts";
 import { sampleRollout } from "../samples/rollout.ts";
 
-/** What may go wrong with one effect. `lost`: it took effect and its answer did not arrive. */
+/** A fault of one effect. `lost`: it took effect, but its answer did not arrive. */
 export type Fault = "none" | "refused" | "lost" | "crashBefore" | "crashAfter";
 
 export interface Received {

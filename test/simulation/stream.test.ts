@@ -85,7 +85,7 @@ function endViolations(
   if (last === undefined) return [];
   const at = last.event === "GitRepoRolledBack" ? last.rolledBackTo : last.commit;
   const isReady = last.event === "GitRepoReady" || last.event === "GitRepoRolledBack";
-  // What happens to a commit after it was deployed is not rewritten on the commit.
+  // Without `tellsDegraded`, a commit keeps its success even if it fails later.
   const isTrue = isReady === (phase === "ready") || (isReady && !tellsDegraded);
   const violations = at === current && isTrue ? [] : [`ends with ${last.event} of ${at}, Fleet shows ${current} ${phase}`];
   const [stream] = world.state.streams.values();

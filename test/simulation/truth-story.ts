@@ -4,7 +4,7 @@ import type { Random } from "../../simulator/world/seeded-random.ts";
 
 export const gitRepoName = "shop";
 
-/** What happens in one random story, and the history that comes of it. */
+/** The actions of one random story, and the git history that they produce. */
 export class TruthStory {
   readonly parents = new Map<string, string>();
   readonly #offline = new Set<string>();

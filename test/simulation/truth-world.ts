@@ -24,14 +24,14 @@ export interface TruthWorldOptions {
   readonly hasGitHub?: boolean;
 }
 
-/** What a story showed. */
+/** The result of a story. */
 export interface TruthReport {
   /** Moments at which a success was said that the clusters denied. */
   readonly lies: readonly string[];
-  /** What was said of the last commit when the world had been quiet for long. */
+  /** The verdict on the last commit, after a long quiet time. */
   readonly last: { readonly commit: string; readonly phase: string; readonly waitingFor: readonly string[] };
   readonly head: string;
-  /** What the clusters hold at the end is the head. */
+  /** True if the clusters run the head at the end. */
   readonly isTrue: boolean;
   readonly successes: number;
 }

@@ -7,7 +7,7 @@ import type { StreamState } from "../../src/core/delivery/stream/stream.ts";
 
 const folder = join(import.meta.dirname, "stored");
 
-/** What must survive an update, or a message is lost, repeated under another id, or told as news. */
+/** The fields that must survive an update. Otherwise a message is lost, repeated under another id, or sent again as news. */
 const survives = ({ identity, sequence, queue, possible, acknowledged, pullRequestBase }: StreamState) => ({
   identity,
   sequence,

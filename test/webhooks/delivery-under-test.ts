@@ -36,7 +36,7 @@ type MessageNote = Extract<Note, { readonly message: unknown }>;
 /** The engine with the real way out, under a virtual clock: one failed rollout, to be told to the webhooks of one Notification. */
 export class DeliveryUnderTest {
   readonly clock = new VirtualClock(startMs);
-  /** What came of each attempt, in order. */
+  /** The outcome of each attempt, in order. */
   readonly notes: { readonly kind: MessageNote["kind"]; readonly destination: string; readonly reason: string }[] = [];
   readonly reports: NotificationReport[] = [];
   readonly warnings: NotificationWarning[] = [];

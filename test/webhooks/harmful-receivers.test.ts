@@ -127,7 +127,7 @@ describe("what a receiver does, and what follows (docs/webhooks.md)", () => {
     expect(receiver.requests).toHaveLength(told.requests);
     const said = receiver.requests.map(({ headers, body }) => [headers["webhook-id"], headers["signalman-sequence"], body]);
     expect(new Set(said.map((it) => JSON.stringify(it))).size).toBe(1);
-    // What is parked stays so for long enough to be reported: the condition has the reason.
+    // A message stays parked long enough to be reported, so the condition contains the reason.
     if (told.outcome === "parked") expect(JSON.stringify(delivery.reports)).toContain(told.reason.replace("HOST", host()));
     expect(delivery.log.filter((line) => line.includes("secret-path"))).toEqual([]);
   });

@@ -16,7 +16,7 @@ function keyOf({ kind, metadata }: Manifest, home: string): string {
   return `${kind} ${isElsewhere ? `${metadata.namespace}/` : ""}${metadata.name}`;
 }
 
-/** What Helm says where it refuses; throws where it does not. */
+/** Returns Helm's error message. Throws if Helm accepts the options. */
 export function refusal(options: RenderOptions): string {
   let rendered: string;
   try {

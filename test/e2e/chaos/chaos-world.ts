@@ -30,7 +30,7 @@ const clusters = ["berlin", "lisbon", "oslo"];
 /** Two GitRepos of each of these repositories, one of each of the others. */
 const sharedRepositories = 2;
 
-/** What people do to a GitRepo, and how often. */
+/** The users' actions on a GitRepo, with their relative frequency. */
 const actWeights = { push: 5, quickPushes: 2, merge: 3, pushBad: 1, forcePush: 1, pin: 1 };
 
 /**
@@ -42,9 +42,9 @@ export class ChaosWorld {
   readonly truth = new TruthTimeline();
   readonly wanted = new WantedTimeline();
   readonly pollingIntervalMs = 1_000;
-  /** What people did. */
+  /** The log of the users' actions. */
   readonly acts = new Ledger();
-  /** What the product stored. */
+  /** The product's writes of Deliveries. */
   readonly saves: Save[] = [];
   /** GitHub's requests that came to an end, if only by a connection that was cut. */
   readonly ended = new Set<GitHubRequest>();
@@ -231,7 +231,7 @@ export class ChaosWorld {
     return commit;
   }
 
-  /** What the commit's status says; "" where it has none. */
+  /** The state of the commit's status; "" if it has none. */
   #shown({ name, repository }: GitRepoOfWorld, sha: string): string {
     return this.stage.github.latestStatuses(`acme/${repository.name}`, sha).get(contexts.status(name))?.state ?? "";
   }

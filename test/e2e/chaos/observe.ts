@@ -8,8 +8,9 @@ import { limits } from "../../../src/core/limits.ts";
 import type { ChaosWorld } from "./chaos-world.ts";
 
 /**
- * What API server, watch and a request take on a busy machine: so old may be what the product knew of the clusters when something arrives. Measured with
- * eight busy processes to a core: of 360 successes and 220 webhooks the clusters still held all when they arrived.
+ * The total delay of API server, watch and request on a busy machine. When a message arrives, the product's view of the
+ * clusters may be this old. Measured with eight busy processes per core: all of 360 successes and 220 webhooks were still true
+ * of the clusters on arrival.
  */
 const lateMs = 2_000;
 
@@ -64,7 +65,7 @@ export function observe(world: ChaosWorld, startsMs: readonly number[]): Observe
   };
 }
 
-/** What happened to a GitRepo, a line each, for whom something failed. */
+/** The events of a GitRepo, one per line, for debugging a failed test. */
 export function storyOf(world: ObservedWorld, gitRepo: string): string {
   const { ledger } = world;
   const { repository } = world.find(gitRepo);
@@ -81,7 +82,7 @@ export function storyOf(world: ObservedWorld, gitRepo: string): string {
 function hookOf({ atMs, headers, body, status }: ReceivedRequest, receiver: string): Hook {
   return {
     kind: "hook",
-    // Who sent what is told by relays, see oneSender.
+    // The sender is unknown here. The relays record it, and `oneSender` checks it.
     process: 0,
     isLate: false,
     ms: atMs,

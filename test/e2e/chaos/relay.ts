@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 
-/** What went in at one moment. */
+/** One chunk of data that a client sent through the relay. */
 export interface Passed {
   readonly ms: number;
   /** Its first line. */
