@@ -29,7 +29,7 @@ interface Share {
   readonly step: number;
 }
 
-/** What came of some worlds. */
+/** The totals of several simulated worlds. */
 interface Sum {
   worlds: number;
   messages: number;
@@ -126,7 +126,7 @@ async function findSabotage(name: string): Promise<boolean> {
   return false;
 }
 
-/** What was broken, the seed, and the shortest story in which it still is. */
+/** Prints the seed, the violations, and the shortest story that still breaks the promise. */
 async function explain(failure: {
   seed: number;
   seams: Seams;

@@ -18,7 +18,7 @@ type Json = null | boolean | number | string | Json[] | { [key: string]: Json };
 type JsonObject = { [key: string]: Json };
 
 const target = new URL("../simulator/faces/github-openapi.json", import.meta.url);
-/** What a validator has no use for. */
+/** Keys that a validator does not need. */
 const proseKeys = new Set([
   "description",
   "summary",

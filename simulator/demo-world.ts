@@ -126,7 +126,7 @@ export class DemoWorld {
     return tree === null ? 0 : demoNames.clusters.filter((name) => this.fleet.holds(name, demoNames.gitRepo, tree)).length;
   }
 
-  /** What was pushed to the default branch, oldest first, whether or not it is still on it. */
+  /** The commits pushed to the default branch, oldest first, including those no longer on it. */
   commits(): readonly string[] {
     return this.#git.shas();
   }

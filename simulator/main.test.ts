@@ -24,7 +24,7 @@ let program: ChildProcess;
 let directory: string;
 let kubernetes: ApiClient | undefined;
 
-/** What the program has printed, by a pattern with one group. */
+/** Finds a pattern in the program's output, and returns its only group. */
 const printed = (pattern: RegExp) =>
   pattern.exec(lines.join("\n"))?.[1] ?? expect.fail(`${pattern} is not in:\n${lines.join("\n")}`);
 

@@ -36,12 +36,13 @@ const commands: Readonly<Record<Verb, () => Promise<Command>>> = {
 };
 
 const signal = stopOnSignals();
-// Who reads the output has had enough: `signalman check . | head`.
+// EPIPE is no failure: the reader closed the pipe, as in `signalman check . | head`.
 process.stdout.on("error", (error: NodeJS.ErrnoException) => process.exit(error.code === "EPIPE" ? 0 : 1));
 
 const { env, stdin, stdout, stderr } = process;
 const exitCode = await main(process.argv.slice(2), { env, stdin, stdout, stderr, signal });
-// What V8 compiles in the background may need the main thread for a collection, and a process that ends meanwhile joins that thread for ever
-// (nodejs/node#54918). With our heap flags 56 of 900 processes that ended while busy hung; after a moment without JavaScript, 0 of 750.
+// Wait before the exit. V8's background compiler may need the main thread for a garbage collection, while an exiting main
+// thread waits for the compiler: a deadlock (nodejs/node#54918). With our heap flags, 56 of 900 processes that exited while
+// busy hung; after a moment without JavaScript, 0 of 750.
 const lastCompilationsMs = 50;
 stdout.write("", () => setTimeout(() => process.exit(exitCode), lastCompilationsMs));

@@ -25,7 +25,7 @@ interface Wanted {
   readonly title: string;
   readonly description: string;
   readonly expression: string;
-  /** What a line is called, with labels in it; "" where there is one. */
+  /** The name of a line, which may contain labels; "" if there is only one line. */
   readonly legend?: string;
   readonly unit?: string;
 }

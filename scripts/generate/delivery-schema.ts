@@ -4,7 +4,7 @@ import type { DeliverySpec } from "../../src/core/delivery/stream/delivery-docum
 const count = (what: string) => z.number().int().min(0).describe(what);
 const name = (what: string) => z.string().max(253).describe(what);
 
-/** What Signalman stores. Nobody else writes it; the bounds are far above those of the program (core/limits.ts). */
+/** The spec of a Delivery. Only Signalman writes it. The bounds are far above those of the program (core/limits.ts). */
 export const deliverySpecSchema = z
   .strictObject({
     notification: z

@@ -34,7 +34,7 @@ export interface RenderOptions {
   readonly flags?: readonly string[];
 }
 
-/** What `helm template` makes of the chart. Throws with Helm's words where it refuses. */
+/** Renders the chart with `helm template`. Throws with Helm's message if that fails. */
 export function renderChart(helm: string, options: RenderOptions = {}): string {
   const { set = [], valuesFile, only = [], release = "signalman", namespace = "signalman", flags = [] } = options;
   const args = [

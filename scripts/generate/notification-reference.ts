@@ -76,7 +76,7 @@ function rowsOf(schema: StructuralSchema, path: string): readonly string[] {
 
 const sameFields = "The same fields as in `spec`.";
 
-/** What a target may say in its own way has the fields of the whole: they are listed once. */
+/** A target's `destinations` and `timing` have the same fields as those of the spec, so they are listed only once. */
 function isDescribedAbove(path: string): boolean {
   return path === "spec.targets[].destinations" || path === "spec.targets[].timing";
 }

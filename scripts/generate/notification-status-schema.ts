@@ -28,7 +28,7 @@ const shard = z.strictObject({
   message: z.string().max(32_768).describe("The same as a sentence."),
 });
 
-/** What Signalman writes into a Notification. */
+/** The status that Signalman writes into a Notification. */
 export const notificationStatusSchema = z.strictObject({
   observedGeneration: z.number().int().optional().describe("The generation of the spec that the rest is about."),
   conditions: z

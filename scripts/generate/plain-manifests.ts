@@ -30,7 +30,7 @@ metadata:
 const plainManifests: Readonly<Record<string, PlainManifest>> = {
   "deploy/signalman.yaml": {
     templates: ["rights.yaml", "deployment.yaml", "disruption-budget.yaml", "service.yaml"],
-    // Who puts an Ingress in front brings it along.
+    // Users who want an Ingress add their own.
     set: ["publicUrl=https://signalman.example.com", "ingress.enabled=false"],
     head: signalmanHead,
   },

@@ -30,7 +30,10 @@ const kept = [
   "x-kubernetes-list-map-keys",
   "x-kubernetes-validations",
 ];
-/** What zod says and Kubernetes does otherwise: unknown fields are pruned or refused by `fieldValidation`, keys of maps are not checked. */
+/**
+ * Keys of zod's schema that Kubernetes handles differently. It prunes unknown fields or refuses them by `fieldValidation`, and
+ * it does not check the keys of maps.
+ */
 const dropped = new Set(["$schema", "additionalProperties", "propertyNames", "const", "properties", "items", "id"]);
 
 /**

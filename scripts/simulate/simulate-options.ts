@@ -31,7 +31,7 @@ Plays random worlds and says whether a promise was broken in one.
   --help            says this
 `;
 
-/** What the arguments of `npm run simulate` ask for. `freshSeed`: where none is named. */
+/** Parses the arguments of `npm run simulate`. `freshSeed` is used if they name no seed. */
 export function simulateOptions(args: readonly string[], freshSeed: number): SimulateCall {
   try {
     const { values } = parseArgs({

@@ -6,7 +6,7 @@ import type { Checker, Violation } from "./violation.ts";
 /** A Job clones the branch's head: so long after Fleet is to bring a commit its name can stand for the next one. */
 const clonedMs = 90_000;
 
-/** What a refused commit has left on a cluster differs from the one that Fleet goes back to: no error, and so. */
+/** Matches reports of drift. They are true: a refused commit can leave resources that differ from the commit Fleet returns to. */
 const differs = / differs| is missing| is not in the commit/;
 
 /**

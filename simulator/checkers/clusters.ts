@@ -15,8 +15,9 @@ interface Told {
 }
 
 /**
- * What is told of a cluster is so: its agent was silent for that long, or was heard of. Nobody is told the same twice unless it was otherwise between,
- * and at first all are online. Where it is so for long enough after the faults have ended, the last word says so.
+ * Checks that each report on a cluster is true: its agent was silent for that long, or checked in. All clusters start online,
+ * and a state is reported again only if it changed in between. If a state lasts long enough after the faults end, the last
+ * message must report it.
  */
 export const clusters: Checker<SimulatedWorld> = (world) => {
   const told = world.ledger.of("hook").flatMap((hook) => (hook.receiver === receivers.clusters ? [toldCluster(hook)] : []));
@@ -68,7 +69,7 @@ function repetitions(world: SimulatedWorld, taken: readonly Told[]): Violation[]
   });
 }
 
-/** What comes late is dropped where its place is not greater, and what comes twice is one (docs/guarantees.md). */
+/** Sorts messages by sequence and removes duplicates, because receivers drop late and repeated messages (docs/guarantees.md). */
 function inPlace(taken: readonly Told[]): readonly Told[] {
   const byId = new Map(taken.map((it) => [it.hook.id, it]));
   return [...byId.values()].toSorted((one, other) => one.hook.sequence - other.hook.sequence);
@@ -93,12 +94,14 @@ function losses(world: SimulatedWorld, taken: ReadonlyMap<string, readonly Told[
   });
 }
 
-/** What is silent when the destination first asks is remembered and not told (docs/guarantees.md, clusters). */
+/**
+ * A cluster that is already silent when the destination first asks is stored, but not reported (docs/guarantees.md, clusters).
+ */
 function mustBeTold(world: SimulatedWorld, { fromMs, toMs }: { fromMs: number; toMs: number }): boolean {
   const startsMs = world.ledger.of("look").flatMap((it) => (it.why === "start" && it.ms < toMs ? [it.ms] : []));
   const hasAsked = world.ledger.of("save").some((it) => it.ms < fromMs - world.skewMs && it.streams.some(isOfClusters));
   const tellsFromMs = Math.max(fromMs, Math.max(...startsMs) + limits.checkinIntervalDefaultMs) + world.skewMs;
-  // What waited while there were faults is tried again after this at the latest.
+  // A message that waited during the faults is retried within this time.
   const retriedMs = world.access.hasParked ? limits.parkedMs : limits.retryMaxMs;
   return hasAsked && Math.min(toMs, world.nowMs) > Math.max(tellsFromMs, world.calmSinceMs + retriedMs) + soonMs;
 }

@@ -8,14 +8,18 @@ import type { ObservedWorld } from "./observed-world.ts";
 import type { Checker, Violation } from "./violation.ts";
 
 /**
- * What a status says of its commit and another one is so in git. And once the commit that Fleet shows runs, each pull request that was told of says what follows:
- * "deployed" where that commit contains it, "rolled back" where it is older than that; and no other commit says what that one denies. Of what was left for another line
- * nothing is asked, nor of repositories with a commit that the host hid for long.
+ * Checks that the relation which a status claims between two commits is true in git.
+ *
+ * Once Fleet's commit runs, each reported pull request must show "deployed" if that commit contains it, and "rolled back" if
+ * that commit is older. No other commit's status may contradict the running commit.
+ *
+ * Not checked: commits that were left for a diverged line, and repositories in which the host hid a commit for a long time.
  */
 export const containment: Checker = (world) => {
   const statuses = world.ledger.of("status");
   const related = statuses.flatMap((it) => unrelated(world, it));
-  // What each target runs depends on who was in it; and while the App is uninstalled nobody can be asked how commits stand (docs/guarantees.md).
+  // A target's commit depends on the clusters that were in it. And while the App is uninstalled, GitHub cannot compare commits
+  // (docs/guarantees.md).
   if (world.isDivided || world.isDisturbed) return related;
   const notifications = world.team === null ? [world.notification] : [world.notification, world.team];
   const marked = notifications.flatMap((by) => {
@@ -42,7 +46,7 @@ interface Pair {
 const isContained = ({ own, named }: Pair) => named.contains.has(own.sha);
 const contains = ({ own, named }: Pair) => own.contains.has(named.sha);
 
-/** What the words about another commit say of the two. */
+/** Descriptions that name another commit, each with the relation that it claims between the two commits. */
 const words: readonly { readonly pattern: RegExp; readonly isSo: (pair: Pair) => boolean }[] = [
   { pattern: /^Deployed with (\w+) /, isSo: isContained },
   { pattern: /^(\w+), which contains this commit, failed/, isSo: isContained },
@@ -71,7 +75,7 @@ function wrongMarks(
 ): string[] {
   const { name, repository } = gitRepo;
   const names = marks.namesOf(name);
-  // What was told under a former name stays as it is.
+  // A status under a former context stays unchanged.
   if (names.length > 1) return [];
   const ours = statuses.filter((it) => it.repository === repository.name && names.includes(it.context));
   const shown = new Map(ours.map((it) => [it.sha, it]));
@@ -82,7 +86,7 @@ function wrongMarks(
   );
   const heads = merged(world, gitRepo).flatMap(({ sha, pullRequest: { headSha } }) => {
     const status = shown.get(headSha);
-    // What ran by itself, or was to (a tag, a pin), says what became of that, whatever merged it.
+    // A pull request's head that was itself deployed or wanted (by a tag or a pin) shows its own outcome, not the merge's.
     if (status === undefined || headSha === commit || world.wanted.ever(name).includes(headSha)) return [];
     const isRolledBack = status.description.startsWith("Rolled back to ");
     const says = status.state === "success" ? "deployed" : isRolledBack ? "rolledBack" : "other";
@@ -133,7 +137,7 @@ function wasLeft(
   return wanted.ever(name).some((it) => repository.commits.has(it) && repository.relation(sha, it) === "diverged");
 }
 
-/** What merged a pull request, but for what the GitRepo may have left for another line since. */
+/** The commits that merged a pull request, except those that the GitRepo may have left for a diverged line. */
 function merged(world: ObservedWorld, { name, repository }: GitRepoOfWorld) {
   const all = [...repository.commits.values()];
   const heads = new Set(all.map((it) => it.pullRequest?.headSha));

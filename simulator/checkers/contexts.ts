@@ -14,7 +14,9 @@ export function teamContext(gitRepo: string): string {
   return `${teamName}/${namespace}/${gitRepo}`;
 }
 
-/** What a mark is called while its destination has that place (DestinationForm): both Notifications' statuses alike, so that they get in each other's way. */
+/**
+ * A mark's name for a destination's `place` (DestinationForm). Both Notifications get the same name, so their statuses collide.
+ */
 export function inPlace(context: string, place: MarkPlace): string {
   return place === "" ? context : context.replace(/^\w+/, `fleet/${place}`);
 }
@@ -31,7 +33,7 @@ export interface Writer {
   readonly destination: string;
 }
 
-/** Who may make a mark of that name. */
+/** The destinations that may write a mark with this name. */
 export function writersOf(context: string): readonly Writer[] {
   const ofTeam = { by: teamName, destination: "mark" };
   if (context.startsWith(`${teamName}/`)) return [ofTeam];
@@ -52,12 +54,12 @@ export function groupContext(branch: string): string {
   return `fleet/${namespace}@${branch}`;
 }
 
-/** Whose mark it is. */
+/** The name of the GitRepo that a mark belongs to. */
 export function gitRepoOf(context: string): string {
   return context.split("/").at(-1)?.split(" ")[0] ?? "";
 }
 
-/** What it is called where there are no targets. */
+/** The name that a mark has if there are no targets. */
 export function withoutTarget(context: string): string {
   return context.replace(/ \(\w+\)/, "");
 }

@@ -5,8 +5,9 @@ import type { Checker, Violation } from "./violation.ts";
 const knownLateMs = 30_000;
 
 /**
- * Who is told that a GitRepo went back, or to another line, is told of a commit that it was to run: no late webhook's, and no late poll's. Where nobody could
- * tell how two commits stand (order.ts), what Fleet shows is told.
+ * Checks that a reported rollback or divergence names a commit that the GitRepo was meant to run, and not one from a late
+ * webhook or poll. If the relation of two commits could not be known (order.ts), the product reports the commit that Fleet
+ * shows.
  */
 export const desired: Checker = (world) => {
   const told = [...toldStreams(world.ledger.of("hook")).values()].flat();

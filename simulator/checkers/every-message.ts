@@ -4,13 +4,13 @@ import type { ObservedWorld } from "./observed-world.ts";
 import { toldEvent, whoseStream } from "./told-event.ts";
 import type { Checker, Violation } from "./violation.ts";
 
-/** What is read of a stored stream (core/delivery/storage/stored-stream.ts). */
+/** The fields that this checker reads of a stored stream (core/delivery/storage/stored-stream.ts). */
 interface StoredStream {
   readonly identity: StreamIdentity;
   readonly dropped: number;
 }
 
-/** What is read of a message that waits in one. */
+/** The fields that this checker reads of a queued message. */
 interface StoredMessage {
   readonly id: string;
   readonly sequence: number;
@@ -20,7 +20,7 @@ interface StoredMessage {
 
 /** A message that no receiver took under the id with which it was stored. */
 interface Missing {
-  /** What stored it first. */
+  /** The first write that stored the message. */
   readonly save: Save;
   readonly stream: string;
   readonly message: StoredMessage;
@@ -68,7 +68,7 @@ function queueIn(stored: string): string {
 
 function isOwed(world: ObservedWorld, { stream, save }: Missing): boolean {
   const { nowMs, isDivided, truth, ledger } = world;
-  // Who follows a dead process reads what that wrote late with its own next write, if there is one (docs/guarantees.md).
+  // A successor finds a dead process's late write only with its own next write, if it makes one (docs/guarantees.md).
   if (save.isLate && ledger.of("save").findLast((it) => it.name === save.name) === save) return false;
   const { by, destination, gitRepo } = whoseStream(stream);
   // Deleted on its way between shards that were both down it is nobody's (docs/guarantees.md).
@@ -81,7 +81,7 @@ function isOwed(world: ObservedWorld, { stream, save }: Missing): boolean {
   if (isDivided && truth.targetSinceMs({ gitRepo, target }) === Infinity) return false;
   const notification = [world.notification, world.team].find((it) => it?.name === by) ?? null;
   if (notification === null) return false;
-  // What waits while nobody is to hear it is not told any more once its GitRepo is deleted.
+  // A queued message is dropped if its GitRepo is deleted while the Notification is silent about that GitRepo.
   const absences = world.gitRepos.find((it) => it.name === gitRepo)?.absences ?? [];
   const isLeft = ({ fromMs, toMs }: { fromMs: number; toMs: number }) =>
     toMs === Infinity || (toMs > save.ms && absences.some((it) => it.fromMs >= fromMs && it.fromMs <= toMs));

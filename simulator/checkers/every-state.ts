@@ -43,7 +43,7 @@ interface Listener {
   readonly told: readonly Pick<ToldEvent, "timestampMs" | "at" | "type">[];
 }
 
-/** What was so of a commit in a span, and for how long it must have been so until it is told. */
+/** The true state of a commit in a time span. It must be reported if it lasts for `graceMs`. */
 interface State extends Span {
   readonly commit: string;
   readonly what: "begins" | "runs" | "fails";
@@ -56,7 +56,7 @@ interface State extends Span {
  * while a process saw it, whatever came after it. Under `latest` only where the receiver was there all the time: else it may be superseded.
  */
 export const everyState: Checker<SimulatedWorld> = (world) => {
-  // What counts there the checkers of targets and of shards tell.
+  // Worlds with targets or shards have their own checkers.
   if (world.isDivided || world.shards.length > 1) return [];
   return listenersOf(world).flatMap((listener) =>
     statesOf(world, listener)
@@ -67,7 +67,10 @@ export const everyState: Checker<SimulatedWorld> = (world) => {
   );
 };
 
-/** Who is there at the end. What was to be told before it was written anew last, or its GitRepo made anew, other checkers ask for. */
+/**
+ * The listeners that exist at the end. Other checkers cover the messages that were due before a destination was last changed,
+ * or before its GitRepo was created again.
+ */
 function listenersOf(world: SimulatedWorld): readonly Listener[] {
   const { notifications, notification, gitRepos, ledger, faults, access } = world;
   const told = toldStreams(ledger.of("hook"));
@@ -81,7 +84,7 @@ function listenersOf(world: SimulatedWorld): readonly Listener[] {
   const heard = all.flatMap(({ by, destination }) =>
     gitRepos.flatMap((gitRepo): Listener[] => {
       const isHeard = gitRepo.isThere && by.isThere && by.selects(gitRepo.name) && by.forms.now(destination).isThere;
-      // What waits when its repository is changed is told first; of the other one what is so then (docs/guarantees.md).
+      // After a change of repository, the queued messages go first, then only the new one's current state (docs/guarantees.md).
       if (!isHeard || (mayBeSuperseded && gitRepo.formerly !== undefined)) return [];
       const stream = `Notification/${namespace}/${by.name}/${destination}:${namespace}/${gitRepo.name}:`;
       const hearsBeginnings = destination !== "chat" && !by.forms.now(destination).isBrief;
@@ -103,7 +106,7 @@ function hasHeldUpGitHub({ faults, gitHub, hasClusterNews }: SimulatedWorld): bo
   );
 }
 
-/** What a status says of the commits themselves is told as a webhook is: also that one fell ill after it was deployed. */
+/** Treats commit statuses as listeners, like webhooks. They too must report a commit that became unhealthy after deployment. */
 function markedIn({ notification: by, gitRepos, ledger }: SimulatedWorld): readonly Listener[] {
   const { isThere, place } = by.forms.now("status");
   if (!isThere || by.forms.ever("status").some((it) => it.place !== place || !it.isThere)) return [];
@@ -133,7 +136,7 @@ function statesOf(world: SimulatedWorld, listener: Listener): readonly State[] {
         toMs: Math.min(wanted.toMs, span.toMs),
       };
       if (during.fromMs >= during.toMs) return [];
-      // What was there when it was seen first need not be told.
+      // The start of a rollout need not be reported if it happened before first sight.
       const isBeginning = listener.hearsBeginnings && wanted.fromMs > Math.max(span.fromMs, by.changedMs, addedMs);
       return [...(isBeginning ? [beginning(world, listener, during)] : []), ...outcomes(world, listener, during)];
     }),
@@ -164,12 +167,12 @@ function isForward(world: SimulatedWorld, gitRepo: GitRepoOfWorld, { sha: commit
   return world.wanted.of(gitRepo.name).every((it) => it.fromMs > fromMs || contains.has(it.sha));
 }
 
-/** Who waits for a confirmation, or for GitHub, until the commit has an outcome is told of the outcome alone. */
+/** A rollout's start. If the stream waits for a confirmation or for GitHub until the outcome, it reports only the outcome. */
 function beginning(world: SimulatedWorld, { gitRepo, by }: Listener, wanted: Wanted): State {
   const { sha: commit, fromMs, toMs } = wanted;
   const { isGood, tree } = repositoryWith(gitRepo, commit).commit(commit);
   const seenMs = pollMaxMs(world) + rolloutMs;
-  // What was changed by hand fails what comes next, and be that good.
+  // A resource that was changed by hand makes the next commit fail, even a good commit.
   const isDrifted = world.truth
     .standings({ gitRepo: gitRepo.name, tree })
     .some((it) => it.kind === "drifted" && it.fromMs < toMs && it.toMs > fromMs);
@@ -193,14 +196,14 @@ function outcomes(world: SimulatedWorld, listener: Listener, { sha: commit, ...w
     const span = { fromMs: Math.max(standing.fromMs, wanted.fromMs), toMs: Math.min(standing.toMs, wanted.toMs) };
     if (span.fromMs >= span.toMs || standing.kind === "unknown") return [];
     const seenMs = pollMaxMs(world) + rolloutMs + confirmedMs + world.questions.waitedMs(commit, [span.fromMs, span.toMs]);
-    // What Fleet keeps from its clusters neither runs nor fails, whatever they hold.
+    // While the GitRepo is paused, a commit neither runs nor fails, whatever the clusters hold.
     if (gitRepo.pauses?.some((it) => it.fromMs < span.toMs && it.toMs > span.fromMs) === true) return [];
     if (standing.kind !== "held") {
       if (
         fellIllUntold(listener, { commit, ranBefore: standings.some((it) => it.kind === "held" && it.toMs <= standing.fromMs) })
       )
         return [];
-      // What stood there before counts once the agent has checked in.
+      // A problem that was there before counts only after the agent has checked in.
       const graceMs = seenMs + checkinMs + timeOf(by, standing.kind === "drifted" ? "errorGrace" : "notReadyDeadline");
       return [{ ...span, commit, what: "fails", saidBy: failed, graceMs }];
     }
@@ -212,8 +215,8 @@ function outcomes(world: SimulatedWorld, listener: Listener, { sha: commit, ...w
 }
 
 /**
- * What runs already when it is seen first is not told; a GitRepo that was made anew is seen anew. So it is with what a former process made and its successor
- * did not find: its write arrived after that had read what is stored (docs/guarantees.md#first-sight).
+ * A commit that already runs at first sight is not reported. First sight happens again if a GitRepo is created again, or if a
+ * former process's write of the stream arrived after its successor had read the store (docs/guarantees.md#first-sight).
  */
 function isKnown(world: SimulatedWorld, { stream, gitRepo, told }: Listener, { fromMs, begunMs }: SeenSpan): boolean {
   const { addedMs = -Infinity } = gitRepo;

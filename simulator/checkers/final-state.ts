@@ -2,7 +2,7 @@ import type { GitRepoOfWorld, SimulatedWorld } from "../simulation/simulated-wor
 import type { FleetTree } from "../world/fleet-content.ts";
 import type { ObservedNotification, ObservedWorld } from "./observed-world.ts";
 
-/** What is so of a GitRepo at a world's quiet end. */
+/** The true state of a GitRepo at the quiet end of a world. */
 export interface FinalState {
   readonly gitRepo: GitRepoOfWorld;
   readonly uid: string;

@@ -15,7 +15,7 @@ export interface StreamOfGitRepo {
  */
 export function isFirstSight(world: ObservedWorld, { gitRepo, commit, mayBeOld }: FinalState, stream: StreamOfGitRepo): boolean {
   const { tree } = gitRepo.repository.commit(commit);
-  // What was stored of one target says nothing of another one, which may have come into being since; and of a GitRepo that was deleted all is forgotten.
+  // Stored streams prove nothing here: a target may be newer than the stored ones, and a deleted GitRepo is forgotten.
   if (world.isDivided || gitRepo.absences.length > 0) return mayBeOld;
   return mayBeOld && wasThere(world, { ...stream, tree, knownMs: storedFromMs(world, stream) });
 }
@@ -31,7 +31,7 @@ function tellsOf(stored: string, { by, destination, gitRepo }: StreamOfGitRepo):
   return isIt && (acknowledged !== null || possible.length > 0);
 }
 
-/** What is read of core/delivery/storage/stored-stream.ts. */
+/** The fields that this checker reads of core/delivery/storage/stored-stream.ts. */
 interface StoredStream {
   readonly identity: {
     readonly notification: { readonly name: string };

@@ -25,7 +25,7 @@ function lies(world: ObservedWorld, status: Status): Violation[] {
   if (state !== "success" || !isOfGroup(context)) return [];
   const all = world.gitRepos.filter((it) => it.repository.name === name);
   const isOneBranch = new Set(all.map((it) => it.branch)).size === 1 && all.every((it) => isSteady(it, sinceMs));
-  // What was deployed before was so for who belonged to it then.
+  // "Deployed before" is about the GitRepos that were in the group at that earlier time.
   const fromMs = description.startsWith("Deployed before ") ? -Infinity : sinceMs - unknownMs;
   const isSilenced = ({ name: gitRepo }: GitRepoOfWorld) =>
     world.notification.silencesOf(gitRepo).some((it) => it.fromMs <= ms && it.toMs > fromMs);

@@ -28,7 +28,7 @@ import type { Violation } from "./violation.ts";
 import { webhookIdentity } from "./webhook-identity.ts";
 import { writes } from "./writes.ts";
 
-/** What receivers can see, and what is stored. */
+/** Checkers that need only the receivers' records and the stored Deliveries. */
 const visible = [
   truth,
   order,
@@ -44,7 +44,7 @@ const visible = [
   everyMessage,
   bounds,
 ];
-/** What only a simulated world shows. */
+/** Checkers that need the internals of a simulated world. */
 const inside = [
   blame,
   targets,

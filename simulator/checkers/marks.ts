@@ -5,9 +5,9 @@ import { teamName } from "../simulation/simulated-team.ts";
 /** A destination that marks commits. */
 export interface Marks {
   readonly destination: string;
-  /** What its marks are called now. */
+  /** The current name of the destination's marks. */
   readonly nameOf: (gitRepo: string) => string;
-  /** What they were ever called; the first name is the one at the beginning. */
+  /** All names that the marks ever had, beginning with the original name. */
   readonly namesOf: (gitRepo: string) => readonly string[];
 }
 

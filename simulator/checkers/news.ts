@@ -9,7 +9,7 @@ import type { Checker, Violation } from "./violation.ts";
 /** As in truth.ts: so old may be what a message was made from. */
 const knownLateMs = 26_500;
 
-/** What is told of a GitRepo itself, or of one bundle on one cluster. */
+/** A message about a GitRepo itself, or about one bundle on one cluster. */
 interface ToldNews {
   readonly hook: Hook;
   readonly type: string;
@@ -23,13 +23,13 @@ interface ToldNews {
 }
 
 /**
- * What is told of a bundle on a cluster was so, and at the end the last word about each is so; every GitRepo that is there was announced, once,
- * and none of them was told to be gone.
+ * Checks that each message about a bundle on a cluster was true, and that the last one is still true at the end. Every existing
+ * GitRepo must have been announced once, and not reported as removed.
  */
 export const news: Checker<SimulatedWorld> = (world) => {
   const told = world.ledger.of("hook").flatMap((hook) => (hook.receiver === receivers.news ? [toldNews(hook)] : []));
   if (told.length === 0 && !world.hasNews) return [];
-  // Who is gone at the end has no last word.
+  // If the destination is gone at the end, its last messages may be out of date.
   const isThere = world.notification.forms.now("news").isThere;
   return [...lies(world, told), ...(isThere ? [...announcements(world, told), ...lastWords(world, told)] : [])];
 };
@@ -74,11 +74,12 @@ function wasSo(world: SimulatedWorld, { hook, type, timestampMs, gitRepo, commit
   const span = [Math.min(fromMs, (absence?.fromMs ?? Infinity) - knownLateMs), hook.ms] as const;
   const content = repository.commit(commit).tree.get(path);
   const wanted = `${path}=${content?.manifest}`;
-  // What falls ill at once is well to its agent for some seconds (fleet-facts §1.2, W8): with a watch that is cut meanwhile the hold passes over that.
+  // A bundle that fails at once looks healthy to its agent for some seconds (fleet-facts §1.2, W8). If the watch is cut in that
+  // time, the hold can end before the failure is seen.
   const seemsWell = content?.outcome.kind === "unhealthyLate" ? [wanted, `${wanted} ill`] : [wanted];
   return world.truth.heldOn({ gitRepo, cluster: targeted(world).indexOf(cluster), span }, (bundles) => {
     if (type === "BundleDeployed") return bundles.some((it) => seemsWell.includes(it));
-    // What an agent that is offline has not reported nobody knows.
+    // The product cannot know changes that an offline agent has not reported.
     if (bundles[0] === "offline") return true;
     if (type === "BundleDrifted") return bundles.some((it) => it.startsWith(`${path}=`) && it.endsWith(" changed"));
     return !bundles.includes(wanted) || laterFails(repository, { commit, path });
@@ -118,7 +119,7 @@ function lastWords(world: SimulatedWorld, told: readonly ToldNews[]): Violation[
         const where = { gitRepo: name, cluster: index, span: [world.nowMs, world.nowMs] as const };
         const isWell = world.truth.heldOn(where, (bundles) => bundles.includes(`${path}=${manifest}`));
         const ours = told.filter((it) => it.uid === uid && it.path === path && it.cluster === cluster && it.hook.isTaken);
-        // What comes late is dropped where its place is not greater (docs/guarantees.md).
+        // A receiver drops a late message unless its sequence is greater than the last one (docs/guarantees.md).
         const [last] = ours.toSorted((one, other) => other.hook.sequence - one.hook.sequence);
         const isRight = isWell
           ? last === undefined || last.type === "BundleDeployed"

@@ -25,7 +25,7 @@ export const nothingLost: Checker = (world) => {
 
 const ofMoreMarks: ReadonlySet<string> = new Set(["check", "environment"]);
 
-/** What is so at the end, and the last word of that stream is not. */
+/** Reports a violation if the stream's last message does not match the final state. */
 export function streamLoss(
   world: ObservedWorld,
   state: FinalState,

@@ -12,7 +12,10 @@ export type ObservedNotification = Pick<
   "name" | "isThere" | "isChanged" | "selects" | "forms" | "webhooks" | "maxHoldMs" | "silencesOf" | "orderAtFirst"
 >;
 
-/** What the checkers look at: what receivers got, what GitHub shows, what was stored, and what was so. A simulated world, or one of real processes (test/e2e/chaos). */
+/**
+ * The checkers' input: received messages, GitHub's state, stored Deliveries and the true state of the clusters. It comes from a
+ * simulated world or from real processes (test/e2e/chaos).
+ */
 export interface ObservedWorld {
   readonly nowMs: number;
   readonly ledger: Pick<Ledger, "of">;
@@ -44,6 +47,6 @@ export interface ObservedWorld {
   readonly skewMs: number;
   /** How old may be what a message was made from. */
   readonly staleMaxMs: number;
-  /** What falls ill or is changed by hand is seen by Fleet's agent this much later. */
+  /** The time until Fleet's agent notices that a resource is unhealthy or was changed by hand. */
   readonly unseenMs: number;
 }

@@ -8,7 +8,7 @@ export interface Sending {
   readonly what: string;
 }
 
-/** Whom the shard's Lease named as its holder from then on. */
+/** The holder of the shard's Lease, from `fromMs` on. */
 export interface Holding {
   readonly fromMs: number;
   readonly process: string;

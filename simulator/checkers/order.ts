@@ -33,7 +33,10 @@ function saysSo({ type, relation, rolledBackFrom }: ToldEvent): boolean {
   return type === "GitRepoRolledBack" || rolledBackFrom !== "" || relation === "diverged" || relation === "unknown";
 }
 
-/** What is called newer than the commit that runs is; what diverged did so from a commit that there was: which one its receiver may have seen the ledger does not tell. */
+/**
+ * Checks the relation that an event claims. A rolled-back commit must be newer than the running one. "diverged" may refer to
+ * any commit pushed by then, because the ledger does not show which commit the receiver may have seen.
+ */
 function isSo(world: ObservedWorld, event: ToldEvent): boolean {
   const repository = repositoryWith(world.find(event.gitRepo), event.at);
   const { at, type, rolledBackFrom, hook } = event;

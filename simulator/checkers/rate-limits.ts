@@ -4,7 +4,7 @@ import type { Checker } from "./violation.ts";
 /** While a limit lasts of which GitHub has told a process, none of its requests leaves for that owner. What was on the wire is excused. */
 export const rateLimits: Checker<SimulatedWorld> = ({ gitHub, skewMs }) =>
   gitHub.rateLimit.overruns
-    // Who knows the time by a clock that is fast comes too early.
+    // A process with a fast clock may ask up to `skewMs` too early.
     .filter(({ ms, untilMs }) => ms + skewMs < untilMs)
     .map(({ ms, process, untilMs }) => {
       const text = `process ${process} asked GitHub ${untilMs - ms} ms before the end of a rate limit that it was told of`;

@@ -1,7 +1,10 @@
 import type { SimulatedWorld } from "../simulation/simulated-world.ts";
 import type { Checker } from "./violation.ts";
 
-/** What GitHub refuses for good is not asked again before its interval is over, unless a Notification or the App's installation has changed. */
+/**
+ * Checks that a request which GitHub refused permanently is not repeated before its interval is over, unless a Notification or
+ * the App's installation has changed.
+ */
 export const refusals: Checker<SimulatedWorld> = ({ gitHub }) =>
   gitHub.refusals.repetitions.map(({ ms, earlyMs, text }) => ({
     promise: "refusals",

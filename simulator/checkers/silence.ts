@@ -9,7 +9,7 @@ import type { Checker, Violation } from "./violation.ts";
 interface Told {
   readonly ms: number;
   readonly sinceMs: number;
-  /** Who may have told it. */
+  /** The destinations that may have sent the message. */
   readonly writers: readonly Writer[];
   readonly gitRepo: string;
   readonly what: string;
@@ -17,7 +17,7 @@ interface Told {
   readonly isWritten: (form: DestinationForm) => boolean;
 }
 
-/** What closes a commit that ran when its GitRepo was deleted, and that nobody could be told of before. */
+/** The closing status of a commit that ran when its GitRepo was deleted, but could not be reported earlier. */
 const ranUntilDeleted = "Deployed before the GitRepo was deleted";
 
 /**
@@ -55,7 +55,7 @@ export const silence: Checker<SimulatedWorld> = ({ notifications, ledger, gitRep
       // Of a GitRepo's annotation the product hears by its watch.
       .filter(({ why, fromMs, toMs }) => fromMs + (why === "muted" ? staleMaxMs : 0) < sinceMs && ms < toMs)
       .some(({ why, fromMs }) => why === "off" || (why === "muted" ? goneMs === Infinity : goneMs > fromMs));
-    // What is written anew once a GitRepo is being deleted is not looked at for it.
+    // Once a GitRepo is being deleted, changes to the destination no longer apply to it.
     const forms = notification.forms.during(destination, [Math.min(sinceMs, goneMs), ms]);
     return !isSilent && forms.some((it) => it.isThere && isWritten(it));
   };

@@ -3,7 +3,7 @@ import type { Hook } from "../simulation/ledger.ts";
 import { receivers } from "../simulation/simulated-notification.ts";
 import type { ObservedWorld } from "./observed-world.ts";
 
-/** What a webhook's `event` body says, as a receiver reads it. */
+/** A webhook's `event` body, as a receiver reads it. */
 export interface ToldEvent {
   readonly hook: Hook;
   readonly type: string;
@@ -102,8 +102,8 @@ export function whoseStream(stream: string): { by: string; destination: string; 
 }
 
 /**
- * What each stream's receiver took, in the order of arrival; repetitions included. What arrives after its sender had given it up is dropped
- * where its sequence is not greater than the last one, as receivers are told to do (docs/guarantees.md).
+ * The events that each stream's receiver accepted, in order of arrival, including repetitions. An event that arrives after its
+ * sender gave up is dropped unless its sequence is greater than the last one, as docs/guarantees.md asks of receivers.
  */
 export function toldStreams(hooks: readonly Hook[]): ReadonlyMap<string, readonly ToldEvent[]> {
   const streams = new Map<string, ToldEvent[]>();

@@ -45,7 +45,7 @@ interface Claim {
   readonly span: readonly [fromMs: number, toMs: number];
 }
 
-/** What a success is about, and when that was so: what was deployed before another commit failed need not be so any more. */
+/** The commits and the time span that a success is about. A "Deployed before" status may refer to any earlier time. */
 export function claimOf(world: ObservedWorld, repository: RepositoryTruth, status: Status): Claim {
   const { sha, description, sinceMs, ms } = status;
   if (description.startsWith("Deployed before "))

@@ -31,7 +31,7 @@ function saves(world: SimulatedWorld): Violation[] {
   });
 }
 
-/** Whose messages a Delivery keeps; "" where they are GitHub's. */
+/** The receiver whose messages a Delivery stores; "" for marks and comments on GitHub. */
 function receiverOf(delivery: string): string {
   const of = {
     [`${notificationName}-news`]: receivers.news,

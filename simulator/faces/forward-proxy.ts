@@ -8,15 +8,15 @@ export interface ForwardProxy {
   readonly url: string;
   /** "hooks.example:443": where it was asked to go. */
   readonly asked: readonly string[];
-  /** What it was told with each question. */
+  /** The headers of each request. */
   readonly headers: readonly IncomingMessage["headers"][];
   close(): Promise<void>;
 }
 
 export interface ForwardProxyOptions {
-  /** What it answers, 200 by default; it opens no tunnel with another one. */
+  /** The status of the proxy's answer, 200 by default. With any other status it opens no tunnel. */
   readonly status?: number;
-  /** What it says by itself, before whom it was asked for says anything. */
+  /** Data that the proxy sends right after its answer, before any data from the target. */
   readonly head?: string;
 }
 

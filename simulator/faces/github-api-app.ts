@@ -22,7 +22,7 @@ export function getApp(request: OperationRequest): OperationAnswer {
   return ok(appShape(app, request.urls, request.world.installations.list().length));
 }
 
-/** What the App is told once, its key included, for the code that its registration led to. */
+/** Exchanges a registration's code for the App's settings and private key. The code works only once. */
 export function convertManifest(request: OperationRequest): OperationAnswer {
   const registered = request.world.manifests.convert(parameter(request, "code"));
   if (registered === null) throw notFound();

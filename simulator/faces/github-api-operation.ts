@@ -4,7 +4,7 @@ import type { GitHubWorld } from "../world/github.ts";
 import { GitHubError, notFound } from "../world/github-error.ts";
 import type { GitHubUrls } from "./github-api-urls.ts";
 
-/** What one operation gets: the world, who asks, and the request's parts as its path template names them. */
+/** The input of an operation: the world, the caller, and the request's parts as the path template names them. */
 export interface OperationRequest {
   readonly world: GitHubWorld;
   readonly principal: Principal;

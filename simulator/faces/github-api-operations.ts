@@ -1,4 +1,4 @@
-/** What an operation needs of a token: a permission of the App's, in the words of its settings. null: the App's own JWT or nothing. */
+/** The App permission that an operation needs, named as in the App's settings. null: it needs the App's JWT, or nothing. */
 export interface NeededPermission {
   readonly permission: string;
   readonly level: "read" | "write";

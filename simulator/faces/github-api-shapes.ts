@@ -35,7 +35,7 @@ export function minimalRepositoryShape(repository: GitHubRepository, urls: GitHu
   return repositoryCore(repository, urls);
 }
 
-/** What every form of a repository has. */
+/** The fields that all representations of a repository share. */
 function repositoryCore(repository: GitHubRepository, urls: GitHubUrls) {
   return {
     id: repository.id,

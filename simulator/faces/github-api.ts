@@ -119,7 +119,7 @@ function cut(incoming: IncomingMessage, answered: (status: number) => void): voi
   answered(0);
 }
 
-/** What a fault answers instead of GitHub; null where it answers nothing of its own. */
+/** The answer that a fault gives in place of the normal one; null if the fault has no answer of its own. */
 function refusalOf(
   fault: FaultKind | null,
   { request, principal, world }: { readonly request: ApiRequest; readonly principal: Principal; readonly world: GitHubWorld },
@@ -154,7 +154,7 @@ function refusalOf(
   }
 }
 
-/** What is in front of GitHub answers with a page, not with JSON. */
+/** GitHub's front proxy answers with an HTML page, not with JSON. */
 function unicorn(status: number): ApiAnswer {
   const body = `<!DOCTYPE html><html><head><title>Unicorn! &middot; GitHub</title></head><body>${status}</body></html>\n`;
   return { status, headers: { "content-type": "text/html; charset=utf-8" }, body };

@@ -30,7 +30,7 @@ export interface GraphqlRequest {
 }
 
 export interface GraphqlAnswer {
-  /** What of `data` GitHub's schema does not know, in one line each. */
+  /** The parts of `data` that do not match GitHub's schema, one per line. */
   readonly problems: readonly string[];
   readonly data?: unknown;
   readonly errors?: readonly (GraphqlError | { readonly message: string })[];

@@ -37,7 +37,7 @@ const known = new Set([
 /** GitHub: at most 34 characters. */
 const nameMax = 34;
 
-/** What is wrong with it, where it is none. */
+/** Parses a manifest. Returns the problem as text if it is invalid. */
 function manifestOf(text: string): AppManifest | string {
   const fields = asObject(text);
   if (fields === null) return "the manifest is no JSON object";

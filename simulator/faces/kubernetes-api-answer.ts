@@ -24,7 +24,7 @@ export function selectorOf(query: URLSearchParams): ((object: KubernetesObject) 
   return ({ metadata }) => matchesLabels(metadata.labels) && wanted.every(({ name, value }) => metadata[name] === value);
 }
 
-/** What the API server says of a resourceVersion in a query that is none. */
+/** The API server's error message for a query's resourceVersion that is not a number. */
 export function notANumber(version: string): string {
   const quoted = JSON.stringify(version);
   return `resourceVersion: Invalid value: ${quoted}: strconv.ParseUint: parsing ${quoted}: invalid syntax`;

@@ -5,7 +5,7 @@ import { apiVersionOf } from "../world/kubernetes-kind.ts";
 import type { KubernetesKind } from "../world/kubernetes-kind.ts";
 import type { KubernetesObjects } from "../world/kubernetes-objects.ts";
 
-/** What the simulated server calls itself. */
+/** The version that the simulated server reports. */
 const version = { major: "1", minor: "36", gitVersion: "v1.36.3+simulated", platform: "linux/amd64" };
 
 function groupsOf(world: KubernetesObjects): readonly string[] {

@@ -1,6 +1,6 @@
 import type { KubernetesApiRequest } from "./kubernetes-api-request.ts";
 
-/** What may go wrong with one request. */
+/** A fault of one request. */
 export type KubernetesApiFault =
   /** Answered with this Status; nothing takes effect. */
   | { readonly kind: "status"; readonly code: number; readonly reason: string; readonly message: string }
@@ -23,7 +23,7 @@ export type KubernetesApiFault =
   /** A watch that is never told where it stands. */
   | { readonly kind: "noBookmarks" };
 
-/** What a fault makes of a watch that opens. */
+/** The faults that apply to a watch when it opens. */
 export type WatchFault = Extract<KubernetesApiFault, { kind: "gone" | "silence" | "slowEvents" | "noBookmarks" }>;
 
 export function isWatchFault(fault: KubernetesApiFault | null): fault is WatchFault {
@@ -45,7 +45,7 @@ export interface OpenWatch {
   expire(): void;
 }
 
-/** What a test makes go wrong. Rules are asked in the order in which they were added; the first that fits is used. */
+/** The faults that a test injects. Rules are tried in the order in which they were added, and the first match is used. */
 export class KubernetesApiFaults {
   readonly #rules: { rule: FaultRule; left: number }[] = [];
   readonly #watches = new Set<OpenWatch>();

@@ -9,8 +9,8 @@ export function openapiIndex(world: KubernetesObjects): unknown {
 }
 
 /**
- * What kubectl looks for before it applies something: that the server checks fields by itself (`fieldValidation`), so that kubectl need not.
- * Nothing is said of the objects' fields. Null where there is no such group.
+ * A minimal OpenAPI document without field schemas; null if there is no such group. Before it applies an object, kubectl learns
+ * from it that the server checks fields (`fieldValidation`), and skips its own check.
  */
 export function openapiOf(world: KubernetesObjects, root: string): unknown {
   const own = world.kinds.filter((kind) => rootOf(kind) === root);

@@ -101,7 +101,7 @@ class Watch {
     this.#fail(expired("The resourceVersion for the provided watch is too old."));
   }
 
-  /** What happened since the asked resourceVersion; without one, everything that is there. */
+  /** Sends the changes since the requested resourceVersion, or all existing objects if none was requested. */
   #tellWhatWas(): void {
     const { world, request } = this.#input;
     const from = request.query.get("resourceVersion") ?? "";

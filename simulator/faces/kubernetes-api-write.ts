@@ -78,7 +78,7 @@ interface DeleteOptions {
   readonly propagationPolicy?: string;
 }
 
-/** What holds a deleted object until what depends on it is gone. Jobs orphan their Pods where nobody says otherwise. */
+/** The finalizer that keeps a deleted object until its dependents are handled. By default, Jobs orphan their Pods. */
 function propagationFinalizer({ request }: AddressedInput, { propagationPolicy }: DeleteOptions): { finalizer?: string } {
   const policy =
     request.query.get("propagationPolicy") ?? propagationPolicy ?? (request.kind === kinds.job ? "Orphan" : "Background");

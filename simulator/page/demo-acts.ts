@@ -3,7 +3,7 @@ import type { ProductProcess } from "../product-process.ts";
 import { shownByFleet } from "../story/expectation.ts";
 import { headOf, pinnedTo } from "./observed.ts";
 
-/** What a button does. Resolves when it is done; throws where it cannot be done now, with words for people. */
+/** A button's action. Resolves when done; throws with a message for the user if the action is not possible now. */
 export type DemoAct = () => Promise<void>;
 
 export interface ActsOn {

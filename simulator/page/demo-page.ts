@@ -10,7 +10,7 @@ export interface DemoPageOptions {
   readonly product: ProductProcess;
   /** 0: one that is free. */
   readonly port: number;
-  /** What `signalman explain` prints now. */
+  /** Returns the current output of `signalman explain`. */
   readonly explain: () => Promise<string>;
   /** Somebody has pressed a button. */
   readonly onAct: () => void;

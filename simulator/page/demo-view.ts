@@ -1,6 +1,6 @@
 /**
- * What the demo's page shows, whole, as one JSON text: made by `observe-demo.ts`, sent as server-sent events, drawn by `browser/`. All times
- * are milliseconds since the demo began; all lists are bounded where they are made.
+ * The whole content of the demo's page, as one JSON text: made by `observe-demo.ts`, sent as server-sent events, drawn by
+ * `browser/`. Times are milliseconds since the demo began. Each list is bounded by the code that makes it.
  */
 export interface DemoView {
   readonly atMs: number;
@@ -42,7 +42,7 @@ export interface StatusView {
 }
 
 export interface FleetView {
-  /** What the GitRepo's status names; "" before it names one. */
+  /** The commit in the GitRepo's status; "" until there is one. */
   readonly commit: string;
   readonly isReady: boolean;
   /** Set by a rollback; "" where Fleet follows the branch. */
@@ -108,7 +108,7 @@ export interface WebhookView {
   readonly body: string;
 }
 
-/** What a naive reader of `Ready` announced, and what Signalman said of the same commit. */
+/** Two reports on the same commit: that of a naive reader of `Ready`, and Signalman's. */
 export interface WordView {
   readonly commit: string;
   readonly subject: string;
@@ -140,7 +140,7 @@ export interface HeldBackView {
   readonly commit: string;
   readonly subject: string;
   readonly description: string;
-  /** What the naive reader said of it meanwhile. */
+  /** The naive reader's report on the commit in the meantime. */
   readonly naive: SaidView | null;
 }
 
@@ -150,7 +150,7 @@ export interface CrashView {
   readonly upMs: number | null;
   /** Messages that were owed at that moment. */
   readonly owed: number;
-  /** What was owed and has come since. */
+  /** The owed messages that have arrived since. */
   readonly survivors: readonly { readonly text: string; readonly atMs: number }[];
 }
 

@@ -4,7 +4,7 @@ import { kinds } from "../world/kubernetes-kind.ts";
 import type { Chronicle } from "./chronicle.ts";
 import type { StatusView } from "./demo-view.ts";
 
-/** What is looked at. */
+/** The sources from which the page's view is made. */
 export interface Observed {
   readonly world: DemoWorld;
   readonly chronicle: Chronicle;
@@ -24,7 +24,7 @@ export function subjectOf({ repository }: DemoWorld, sha: string): string {
   return repository.git.lookup(sha)?.message.split("\n")[0] ?? "";
 }
 
-/** What GitHub shows on a commit, newest of each context. */
+/** The newest status of each context on a commit. */
 export function statusesOf({ gitHub }: DemoWorld, sha: string): readonly StatusView[] {
   const latest = [...gitHub.latestStatuses(demoNames.repository, sha).values()];
   return latest.map(({ context, state, description }) => ({ context, state, description: description ?? "" }));

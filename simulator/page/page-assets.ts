@@ -8,7 +8,7 @@ export interface Asset {
   readonly text: string;
 }
 
-/** What is served, and nothing else. */
+/** The only files that are served, by URL path. */
 const files: ReadonlyMap<string, string> = new Map([
   ["/", "page.html"],
   ["/page.css", "page.css"],

@@ -17,7 +17,7 @@ export interface PageServerOptions {
 
 export interface PageServer {
   readonly url: string;
-  /** Whoever looks is told what has changed, soon. */
+  /** Schedules an update for all open pages. */
   changed(): void;
   /** How many look. */
   readonly viewers: number;

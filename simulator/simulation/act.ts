@@ -1,6 +1,6 @@
 import type { Dice } from "./dice.ts";
 
-/** What people and the world may do, and how often. */
+/** The acts of users and of the world, with their relative frequency. */
 const weights = {
   push: 22,
   pushTwice: 8,
@@ -45,7 +45,7 @@ const weights = {
   openReceiver: 2,
 } as const;
 
-/** What people do to clusters, where the Notification has targets. */
+/** Acts on clusters, if the Notification has targets. */
 const clusterWeights = { joinCluster: 6, leaveCluster: 4, moveCluster: 10 } as const;
 
 /**
@@ -62,13 +62,13 @@ const offlineWeights = {
 } as const;
 const silenceMs: readonly [leastMs: number, mostMs: number] = [2_600_000, 4_500_000];
 
-/** What people do to the Lease, where there is one. */
+/** Acts on the Lease, if there is one. */
 const leaseWeights = { deleteLease: 8, stealLease: 4 } as const;
 
-/** What becomes of a second Notification, where there is one. */
+/** Acts on the second Notification, if there is one. */
 const teamWeights = { changeTeam: 8, suspendTeam: 4, resumeTeam: 5, removeTeam: 3, addTeam: 5 } as const;
 
-/** What becomes of single destinations, where people change them. */
+/** Acts on single destinations, in stories that change them. */
 const destinationWeights = {
   changeContext: 30,
   removeDestination: 20,
@@ -101,7 +101,7 @@ export interface Act {
   readonly seed: number;
 }
 
-/** What a story's acts depend on beside its dice. */
+/** The settings that decide a story's acts, together with its dice. */
 export interface StoryKind {
   readonly startMs: number;
   readonly count: number;

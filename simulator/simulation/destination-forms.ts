@@ -1,11 +1,11 @@
-/** What the names of a destination's marks on commits may have in them; "" as at the beginning. */
+/** The words that a story can put into the names of a destination's marks; "" keeps the original name. */
 export const markPlaces = ["", "blue", "green"] as const;
 export type MarkPlace = (typeof markPlaces)[number];
 
-/** What is written of a destination, as far as stories change it. */
+/** The settings of a destination that stories change. */
 export interface DestinationForm {
   readonly isThere: boolean;
-  /** What the names of its marks on commits have in them. */
+  /** The word in the names of its marks. */
   readonly place: MarkPlace;
   /** Which token it speaks to GitHub with; 0: Signalman's own App. Those that it had before are revoked. */
   readonly token: number;

@@ -3,7 +3,7 @@ import type { EventType } from "../../src/core/notification/rule.ts";
 import { eachTurn, type Sabotage, sabotage } from "./sabotage.ts";
 import type { Seams } from "./seams.ts";
 
-/** What is broken of what `order: every` promises. */
+/** Sabotages of the promises of `order: every`. */
 export const everySabotages: Readonly<Record<string, Sabotage>> = {
   "waiting-skipped": sabotage("of what waits under `every` the first and the last are told, in places without a gap", {
     clock: (clock, state) => eachTurn(clock, state, skipWaiting),

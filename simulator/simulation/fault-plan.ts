@@ -12,7 +12,7 @@ export const faults = {
   lease: ["unavailable", "lost", "slow", "cut"],
 } as const satisfies Readonly<Record<string, readonly string[]>>;
 
-/** What lasts wherever it happens: no request meets it alone. */
+/** Faults that always last for a while, and never hit just one request. */
 type Lasting = { read: "forbidden" | "missing"; write: "forbidden" | "missing" };
 
 export type FaultPlace = keyof typeof faults;
@@ -41,7 +41,7 @@ export class FaultPlan {
   readonly #limitDice: Dice;
   readonly #lateDice: Dice;
   readonly #rates: Readonly<Record<FaultPlace, number>>;
-  /** What goes wrong at each place of this world. */
+  /** The faults that can happen at each place in this world. */
   readonly #kinds: { readonly [Place in FaultPlace]: readonly (typeof faults)[Place][number][] };
   readonly #outages = new Set<Outage>();
   #isOver = false;

@@ -19,7 +19,7 @@ interface Pushed {
   /** null: nothing that Fleet deploys changes. */
   readonly outcome: BundleOutcome | null;
   readonly from?: readonly string[];
-  /** Whose tree it begins with, where that is not its first parent's. */
+  /** The commit whose tree is the starting point, if that is not the first parent. */
   readonly treeOf?: string;
   /** Another branch than `main`. */
   readonly branch?: string;
@@ -45,7 +45,7 @@ export function push(
     parents,
     tree: treeAfter({ before, outcome, sha }, dice),
     pushedMs: world.nowMs,
-    // Who knows a commit knows all that it descends from.
+    // The host knows a commit only once it knows all its ancestors.
     knownMs: Math.max(world.nowMs + lagMs(dice), ...parents.map((parent) => repository.commit(parent).knownMs)),
     pullRequest: pullRequest === undefined ? null : asPullRequest(repository, { ...pullRequest, sha }),
   });
@@ -135,7 +135,10 @@ export function changeRepository({ world, dice, gitRepo }: Scene): void {
   world.fleet.changeGitRepo(gitRepo.name, { repo: repository.url, branch: "main", revision: "" });
 }
 
-/** What goes back before everybody has polled and cloned it nobody can know, as with a branch: also to what a GitRepo ran until it was pinned to the tag. */
+/**
+ * Moves the tag, unless the product could not notice the move. As with a branch, it cannot notice a move back before every
+ * GitRepo has polled and cloned. That includes a move to the commit that a GitRepo ran until it was pinned to the tag.
+ */
 export function moveTag(scene: Scene): void {
   const { world, repository } = scene;
   if (world.nowMs - repository.tagMovedMs < clonedMs) return;

@@ -9,7 +9,7 @@ import { newOctokit } from "./simulated-octokit.ts";
 const rolledBack = /Rolled back to/;
 const replaced = /^(Deployed with|.* contains this)/;
 
-/** What is broken between a destination and GitHub. */
+/** Sabotages between a destination and GitHub. */
 export const gitHubSabotages: Readonly<Record<string, Sabotage>> = {
   "status-not-asked": sabotage("GitHub is not asked which status it shows before one is written again", {
     io: (io) => ({ ...io, github: listing(io.github, /\/status$/, () => []) }),
@@ -23,7 +23,7 @@ export const gitHubSabotages: Readonly<Record<string, Sabotage>> = {
       // Else there is no turn in which it could ask.
       wakeAt: (atMs, wake) => clock.wakeAt(unsettled(state).length > 0 ? Math.min(atMs, clock.now() + 1_000) : atMs, wake),
     }),
-    // What is known of a slot holds it back as well.
+    // The slot's memory also delays the request, so switch that off too.
     io: (io) => ({
       ...io,
       inSlot: async (slot, work) => await io.inSlot(slot, async (memory) => await work({ ...memory, settledMs: () => 0 })),
@@ -112,7 +112,7 @@ function listing(github: GitHub, path: RegExp, change: (entries: unknown[], page
   );
 }
 
-/** What is written there is written twice. */
+/** Sends every write to `path` twice. */
 function repeating(github: GitHub, path: RegExp): GitHub {
   return changed(github, ({ hook }) =>
     hook.wrap("request", async (request, options) => {
@@ -122,7 +122,7 @@ function repeating(github: GitHub, path: RegExp): GitHub {
   );
 }
 
-/** What is asked for is said to be done, and is not. */
+/** Answers matching writes with success, but does not perform them. */
 function swallowing(github: GitHub, isMeant: (request: Readonly<Record<string, unknown>>) => boolean): GitHub {
   return changed(github, ({ hook }) =>
     hook.wrap("request", async (request, options) => {
@@ -132,7 +132,7 @@ function swallowing(github: GitHub, isMeant: (request: Readonly<Record<string, u
   );
 }
 
-/** Who is let in gets a client of his own: the one that all messages share stays as it is. */
+/** After the access check, gives the caller its own changed client, so that the shared client stays unchanged. */
 function changed(github: GitHub, change: (octokit: Octokit) => void): GitHub {
   return async (...where) => {
     await github(...where);

@@ -1,7 +1,7 @@
 import type { RepositoryHost } from "../../src/ports/ports.ts";
 import { type Sabotage, sabotage, withTiming } from "./sabotage.ts";
 
-/** What is broken in what the product learns of repositories' histories, and makes of it. */
+/** Sabotages of how the product learns and uses git history. */
 export const historySabotages: Readonly<Record<string, Sabotage>> = {
   "no-ancestry": sabotage("every commit is taken for newer than every other", {
     host: (host) => ancestry(host, async () => ({ kind: "relation", relation: "ahead", commits: [] })),

@@ -3,7 +3,7 @@ import { Dice } from "./dice.ts";
 
 /** In so many worlds something falls ill that was well for long, and stays so until it must have been told. */
 const share = 0.04;
-/** What was pushed before is deployed, mostly. */
+/** Usually long enough for the earlier pushes to be deployed. */
 const wellMs: readonly [leastMs: number, mostMs: number] = [60_000, 150_000];
 /** Longer than every grace of a world's Notifications. */
 const illMs: readonly [leastMs: number, mostMs: number] = [150_000, 200_000];

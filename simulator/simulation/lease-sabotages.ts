@@ -3,7 +3,7 @@ import { KubernetesError } from "../../src/kubernetes/kubernetes-error.ts";
 import type { LeaseClient } from "../../src/kubernetes/lease.ts";
 import { type Sabotage, sabotage } from "./sabotage.ts";
 
-/** What is broken in the election. */
+/** Sabotages of the election. */
 export const leaseSabotages: Readonly<Record<string, Sabotage>> = {
   "lease-taken-at-once": sabotage("a Lease that another one holds is taken for one that was given back", { lease: givenBack }),
   "deleted-lease-kept": sabotage("who finds the Lease gone that it holds goes on as if it held it", {

@@ -1,4 +1,4 @@
-/** What happened, as the receivers saw it; the checkers read nothing else of the product. */
+/** An event as the receivers saw it. The checkers read nothing else of the product. */
 export type Entry = Hook | Status | Comment | Save | Look | Told;
 
 interface Happened {
@@ -61,11 +61,11 @@ export interface Save extends Happened {
   readonly kind: "save";
   /** It arrived after its process had ended. */
   readonly isLate: boolean;
-  /** Whose process wrote it. */
+  /** The shard of the process that wrote the Delivery. */
   readonly shard: string;
   readonly name: string;
   readonly bytes: number;
-  /** What it says of each stream, as it is stored. */
+  /** The Delivery's streams, in their stored form. */
   readonly streams: readonly string[];
 }
 

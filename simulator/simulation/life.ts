@@ -3,7 +3,7 @@ import type { Clock } from "../../src/clock/clock.ts";
 /** One process of the product, from its start until it is killed. What a dead one was doing never goes on. */
 export class Life {
   readonly abort = new AbortController();
-  /** What waits for this one is forgotten with its process: one for all would keep every world. */
+  /** One promise per process, so its waiters are freed with the process. A shared promise would keep every world in memory. */
   readonly #never = new Promise<never>(() => {});
   /** Later processes have higher numbers. */
   readonly number: number;

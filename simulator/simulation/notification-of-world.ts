@@ -8,7 +8,7 @@ export type NotificationMaker = (change: {
   readonly names: readonly string[];
 }) => unknown;
 
-/** What is changed of a Notification that is there and goes on. */
+/** A change to an existing Notification that stays active. */
 export type Rewriting = DestinationChange | { readonly isPatient: boolean };
 
 interface Silence {
@@ -43,7 +43,7 @@ export class NotificationOfWorld {
   names: readonly string[];
   /** It came, went or changed after the beginning. */
   isChanged = false;
-  /** What has changed of its destinations. */
+  /** The history of changes to its destinations. */
   readonly forms: DestinationForms;
   /** Its `timing` is longer than at the beginning. */
   isPatient = false;

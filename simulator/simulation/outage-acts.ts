@@ -4,7 +4,7 @@ import type { Fault, FaultPlace } from "./fault-plan.ts";
 import type { Scene } from "./git-acts.ts";
 import { receivers } from "./simulated-notification.ts";
 
-/** What can be down, and how each place fails then: all the time in the same way. */
+/** The services that can be down, and the possible faults at each place. A place fails the same way for the whole outage. */
 export const outages: Readonly<Record<string, Readonly<Partial<Record<FaultPlace, readonly [Fault, ...Fault[]]>>>>> = {
   github: {
     ask: ["unavailable"],
@@ -21,7 +21,7 @@ export const outages: Readonly<Record<string, Readonly<Partial<Record<FaultPlace
 const share = 0.04;
 const leastMs = 60_000;
 const mostMs = 1_800_000;
-/** What people do meanwhile. */
+/** The acts during an outage, with their relative frequency. */
 const meanwhile = { push: 10, pushBad: 3, merge: 3, revert: 1, forcePush: 1, pin: 2, unpin: 2, kill: 2 } as const;
 
 /** An outage that begins in the midst of a story, and what is done until it is over; mostly none. */

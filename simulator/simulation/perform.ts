@@ -26,7 +26,7 @@ import type { RepositoryTruth } from "./repository-truth.ts";
 import { namespace } from "./simulated-notification.ts";
 import type { GitRepoOfWorld, SimulatedWorld } from "./simulated-world.ts";
 
-/** What an agent has brought to its cluster it has reported within this time (fleet-timings.ts, agentReport), milliseconds. */
+/** An agent reports a change that it applied within this time (`agentReport` in fleet-timings.ts). */
 const reportedMs = 500;
 
 /** Does one act of a story. What makes no sense at its time (a GitRepo that is gone, say) is not done. */
@@ -214,7 +214,7 @@ function isGoing(world: SimulatedWorld, { name }: GitRepoOfWorld): boolean {
 function setInstalled(world: SimulatedWorld, { isInstalled, isTold }: { isInstalled: boolean; isTold: boolean }): void {
   if (world.access.isInstalled === isInstalled) return;
   world.access.isInstalled = isInstalled;
-  // What came in meanwhile nobody could be asked about.
+  // While the App is uninstalled, GitHub cannot be asked about new commits.
   world.isDisturbed = true;
   world.tell(isInstalled ? "the App is installed again" : "the App is uninstalled");
   if (isTold) world.feed({ kind: "installed" });
@@ -238,7 +238,7 @@ export function setOnline(world: SimulatedWorld, dice: Dice, isOnline: boolean):
     goOnline(world, cluster);
     return;
   }
-  // What an agent has not seen, or has done and not reported, before it goes offline nobody can know (docs/guarantees.md).
+  // The product cannot know a change that an agent has not seen or reported before it goes offline (docs/guarantees.md).
   if (world.nowMs - world.truth.lastMs < reportedMs) return;
   if (world.nowMs - world.hurtMs < 10_000 || world.repositories.some((it) => showsLate(it))) return;
   world.tell(`${cluster} is offline`);
@@ -275,7 +275,7 @@ function setLive({ world, dice, gitRepo }: Scene, { isHealthy }: { isHealthy: bo
   }
 }
 
-/** What fell ill or was changed by hand is as its commit says again; what a commit itself breaks stays so. */
+/** Repairs bundles that became unhealthy or were changed by hand. A bundle that its own commit breaks stays broken. */
 function heal(world: SimulatedWorld, gitRepo: GitRepoOfWorld): void {
   if (!gitRepo.isThere) return;
   for (const cluster of world.fleet.clusterNames) {

@@ -1,6 +1,6 @@
 import type { Life } from "./life.ts";
 
-/** What one process wants to know of a repository's history. */
+/** One process's question about a repository's history. */
 export interface Question {
   readonly life: Life;
   readonly repository: string;

@@ -1,7 +1,7 @@
 import { type Sabotage, sabotage } from "./sabotage.ts";
 import type { Seams } from "./seams.ts";
 
-/** What is broken in how receivers' answers are understood. */
+/** Sabotages of how the product reads receivers' answers. */
 export const receiverSabotages: Readonly<Record<string, Sabotage>> = {
   "receivers-error-believed": sabotage("an error of a receiver is taken for delivered", { io: answered(() => 200) }),
   "receivers-error-parked": sabotage("a receiver that has an error for now is taken for one that refuses for good", {

@@ -58,7 +58,7 @@ export class RepositoryTruth {
     return sha === undefined || sha === "" ? null : sha;
   }
 
-  /** What who follows this branch, or is pinned to this commit or tag, is to run. */
+  /** The commit that a GitRepo should run if it follows this branch, or is pinned to this commit or tag. */
   wanted({ branch, revision }: { readonly branch: string; readonly revision: string }): string {
     const sha = revision === "" ? this.headOf(branch) : (this.tags.get(revision) ?? revision);
     if (sha === null) throw new Error(`no branch "${branch}" in ${this.name}`);
@@ -83,14 +83,16 @@ export class RepositoryTruth {
     return this.commit(base).contains.has(head) ? "behind" : "diverged";
   }
 
-  /** What the product learns from a comparison, each commit with its parents: the base, where the two lines part, and the second of what lies between. */
+  /**
+   * The commits that the product learns from a comparison, with parents: the base, the merge base and the second of the range.
+   */
   compared(base: string, head: string): readonly CommitNode[] {
     const [before, after] = [this.commit(base).contains, this.commit(head).contains];
     const mergeBase = [...this.commits.keys()].findLast((it) => before.has(it) && after.has(it)) ?? base;
     return [...[...new Set([base, mergeBase])].map((it) => nodeOf(this.commit(it))), ...this.between(base, head).slice(1, 2)];
   }
 
-  /** What came in with base..head, each commit with its parents, oldest first. */
+  /** The commits in base..head with their parents, oldest first. */
   between(base: string, head: string): readonly CommitNode[] {
     const [before, after] = [this.commit(base).contains, this.commit(head).contains];
     return [...this.commits.values()].filter(({ sha }) => after.has(sha) && !before.has(sha)).map(nodeOf);
@@ -108,7 +110,7 @@ function nodeOf({ sha, parents }: TrueCommit): CommitNode {
   return { sha, parents };
 }
 
-/** What Fleet's git server knows: every repository of the world, always up to date. */
+/** Fleet's git server. It has every repository of the world and is always up to date. */
 export function gitOf(repositories: readonly RepositoryTruth[]): FleetGit {
   const find = (repo: string) => repositories.find((it) => it.url === repo);
   return {

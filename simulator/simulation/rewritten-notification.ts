@@ -12,7 +12,7 @@ interface WrittenDestination {
 /** As `plainContext` of the product, which is what a status is called where no context is written. */
 const plainContext = "fleet/{{gitRepo.namespace}}/{{gitRepo.name}}{{#if target.name}} ({{target.name}}){{/if}}";
 
-/** What `format: event` sends, as far as anybody here reads it, and a word more. */
+/** The fields of `format: event` that the checkers read. The template sends them and adds `isTemplate`. */
 const data = ["gitRepo", "target", "commit", "previousCommit", "relation", "rolledBackFrom", "rolledBackTo"].map(
   (it) => `"${it}": {{json ${it}}}`,
 );

@@ -164,7 +164,7 @@ function forgetPossible(state: CoreState): void {
 function forgetWaiting({ delivery }: CoreState): void {
   for (const { acknowledged, queue } of delivery.streams.values()) {
     const previousCommit = acknowledged?.commit ?? "";
-    // Who has not left yet is another message, and no other one a turn later.
+    // Replace only messages behind the head, which have not left yet. Do not replace them again in the next turn.
     for (const [index, it] of queue.entries())
       if (index > 0 && it.previousCommit !== previousCommit) queue[index] = { ...it, previousCommit };
   }
@@ -241,7 +241,7 @@ function onType(type: EventType, http: Http, change: (body: string) => string | 
   };
 }
 
-/** What failed, by the rule that it was sent for (a rule is of one process), and by its stream. */
+/** The failed requests, by rule (a rule belongs to one process) and by stream. */
 const failed = new WeakMap<object, Map<string, Parameters<Http>[0]>>();
 
 function keepingStale(http: Http, { rule, stream }: Send): Http {

@@ -19,15 +19,15 @@ export interface Seams {
   /** The engine reads the clock once a turn, before the core steps: whoever damages the state does it here. */
   readonly clock: (clock: Clock, state: CoreState) => Clock;
   readonly notification: (object: unknown) => unknown;
-  /** What the product is told of Fleet's objects. */
+  /** The changes of Fleet's objects that reach the product. */
   readonly fleet: (change: FleetChange) => FleetChange;
-  /** What a process remembers of GitHub's rate limits. */
+  /** A process's memory of GitHub's rate limits. */
   readonly rates: (rates: RememberedRates) => RememberedRates;
   /** A replica's way to its Lease. */
   readonly lease: (client: LeaseClient) => LeaseClient;
   /** How a process learns that its lease is gone. */
   readonly held: (held: AbortSignal) => AbortSignal;
-  /** What a process finds stored when it starts. */
+  /** The Deliveries that a process loads at its start. */
   readonly loaded: (documents: readonly DeliveryDocument[]) => readonly DeliveryDocument[];
 }
 

@@ -18,7 +18,7 @@ export function moveGitRepo({ world, dice, gitRepo }: Scene): void {
   const to = dice.pick(world.shards).name;
   world.isDisturbed = true;
   world.given.set(name, { shard: to, ms: world.nowMs });
-  // Who takes it over asks for itself.
+  // The new shard does not know of earlier refusals, so it may repeat those requests.
   world.gitHub.refusals.forget();
   world.tell(`${name} is given to shard "${to}"`);
   world.fleet.changeGitRepo(name, { labels: shardLabels(to) });

@@ -1,6 +1,6 @@
 import { type Sabotage, sabotage } from "./sabotage.ts";
 
-/** What is broken where a GitRepo moves to another shard. */
+/** Sabotages of a GitRepo's move to another shard. */
 export const shardSabotages: Readonly<Record<string, Sabotage>> = {
   "other-shard-forgotten": sabotage("a GitRepo that comes from another shard is taken for a new one", {
     store: (store) => ({ ...store, loadOthers: async () => [] }),

@@ -8,14 +8,17 @@ export function tokenName(destination: string, token: number): string {
   return `${destination}-token-${token}`;
 }
 
-/** What lets the product in: its App's installation, the receivers, and the Secret with the token that one of them asks for. All of it outlives every process. */
+/**
+ * The product's access: its App's installation, the receivers, and the Secret with the token that one receiver requires. This
+ * state outlives every process.
+ */
 export class SimulatedAccess {
   isInstalled = true;
   /** "" where the Secret is gone. */
   secret = "token-1";
   readonly #revoked = new Set<string>();
   #rotations = 1;
-  /** What the receiver takes: it was told of a new token with the Secret. */
+  /** The token that the receiver accepts. It is rotated together with the Secret. */
   #token = "token-1";
   /** Nobody is behind the receivers' addresses any more. */
   isReceiverGone = false;
@@ -58,7 +61,7 @@ export class SimulatedAccess {
     throw new NotInstalledError("the App is not installed");
   }
 
-  /** What a receiver answers to a request with these credentials; one that sends none is not asked for any. */
+  /** A receiver's status code for these credentials. A request without credentials needs none. */
   answerTo(authorization: string | undefined): 204 | 401 | 410 {
     const isLetIn = authorization === undefined || authorization === `Bearer ${this.#token}`;
     if (isLetIn && !this.isReceiverGone) return 204;

@@ -25,7 +25,7 @@ const listPath = /^\/repos\/acme\/([^/]+)\/commits\/(\w+)\/check-runs$/;
 const newPath = /^\/repos\/acme\/([^/]+)\/check-runs$/;
 const runPath = /^\/repos\/acme\/[^/]+\/check-runs\/(\d+)$/;
 
-/** What a conclusion says, in the words of commit statuses. */
+/** The commit status state that matches each conclusion. */
 const states: Readonly<Record<string, string>> = { success: "success", failure: "failure", cancelled: "error" };
 
 /** Check runs of all repositories: made once, changed in place, and never in progress again. Each change is a status in the ledger, whose context begins with "check". */
@@ -43,7 +43,7 @@ export class SimulatedCheckRuns {
     });
   }
 
-  /** What GitHub shows: the newest of each name. */
+  /** The check runs that GitHub shows: the newest of each name. */
   shown(): ReturnType<SimulatedCheckRuns["all"]> {
     return [...new Map(this.all().map((it) => [`${it.repository} ${it.sha} ${it.context}`, it])).values()];
   }

@@ -28,7 +28,7 @@ export interface GitHubOptions {
   /** See Happened in ledger.ts. */
   readonly sinceMs: number;
   readonly stream: string;
-  /** What it tells of which commit. */
+  /** The message's event and commit. */
   readonly about: string;
 }
 
@@ -62,7 +62,7 @@ export class SimulatedGitHub {
     this.#add(`comments ${repository} ${number}`, { user: { login }, body });
   }
 
-  /** What each commit shows: the newest status of each context that it ever had, its check runs, and its deployments, the newest first. */
+  /** The marks on each commit: the newest status of every context, the check runs, and the deployments (newest first). */
   latestStatuses(): readonly { repository: string; sha: string; context: string; state: string; description: string }[] {
     const statuses = [...this.#lists].flatMap(([key, entries]) => {
       const [list, repository = "", sha = ""] = key.split(" ");
@@ -229,7 +229,7 @@ export class SimulatedGitHub {
   }
 }
 
-/** What a workflow gets is what a webhook gets: five of the payload's properties are an event's body, the sixth is its id. */
+/** Records a repository dispatch as a webhook. Five properties of the payload are the event's body; the sixth is its id. */
 function dispatched({ client_payload: payload }: Call["body"]): Omit<Hook, keyof Happening> {
   const { id, ...event } = payload as { id: string; stream: string; sequence: number };
   const { stream, sequence } = event;
@@ -246,13 +246,13 @@ function dispatched({ client_payload: payload }: Call["body"]): Omit<Hook, keyof
   };
 }
 
-/** What GitHub answers to who may not do it, or may not even see it. */
+/** GitHub's answer to a caller that lacks the permission (403) or may not see the repository (404). */
 function denialOf(fault: Fault | null): Answer | null {
   if (fault === "forbidden") return answer(403, { message: "Resource not accessible by integration" });
   return fault === "missing" ? answer(404, { message: "Not Found" }) : null;
 }
 
-/** What Octokit makes of a connection that breaks. */
+/** The error that Octokit throws for a broken connection. */
 function reset(): Error {
   return Object.assign(new Error("read ECONNRESET"), { status: 500 });
 }

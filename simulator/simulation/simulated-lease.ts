@@ -28,7 +28,7 @@ export class SimulatedLease {
       if (now() < cutUntilMs) return await life.hang(signal);
       if (fault === "unavailable") throw new KubernetesError({ status: 503, reason: "ServiceUnavailable", message: "503" });
       if (fault === "slow") await life.sleep(faults.slownessMs());
-      // Who has given up meanwhile does not hear of it; what was asked for is done all the same.
+      // The request takes effect even if the caller has given up. That caller gets no answer.
       const answer = work();
       if (fault === "lost" || signal.aborted) return await life.hang(signal);
       return answer;

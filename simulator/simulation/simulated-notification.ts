@@ -14,7 +14,7 @@ export const receivers = {
 
 const newsEvents = ["GitRepoAdded", "GitRepoRemoved", "BundleDeployed", "BundleFailed", "BundleDrifted"];
 
-/** What the label `stage` of a cluster may say: with it the cluster is in the target of that name. */
+/** The values of a cluster's label `stage`. Each puts the cluster into the target of that name. */
 export const stages = ["prod", "dev"] as const;
 const targets = stages.map((name) => ({ name, match: { clusterSelector: { matchLabels: { stage: name } } } }));
 

@@ -25,7 +25,7 @@ export function octokitTo(ask: Ask): Octokit {
   return octokit;
 }
 
-/** What is no parameter of GitHub's. */
+/** Octokit's own options, which are not parameters of GitHub's API. */
 const ownOptions = new Set(["method", "url", "baseUrl", "headers", "mediaType", "request"]);
 
 function callOf(options: { readonly method: string; readonly url: string; readonly [parameter: string]: unknown }): Call {

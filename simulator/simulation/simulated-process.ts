@@ -24,7 +24,7 @@ import { askOfMessage, newOctokit } from "./simulated-octokit.ts";
 import { receive } from "./simulated-receiver.ts";
 import type { StoredDeliveries } from "./stored-deliveries.ts";
 
-/** What outlives a process, and what it runs in. */
+/** The environment in which a process runs. It outlives the process. */
 export interface Surroundings {
   readonly clock: Clock;
   readonly faults: FaultPlan;
@@ -106,7 +106,7 @@ function throwing(reason: string): () => never {
 
 type Io = Omit<DestinationIo, "rows" | "now">;
 
-/** What one message's destination may touch. It is made when the message begins: from then on `sinceMs` counts. */
+/** Makes the `Io` for one message's destination. `sinceMs` is fixed now, when the sending begins. */
 function ioOf(
   {
     clock,
@@ -122,7 +122,7 @@ function ioOf(
   { stream, rule, message }: Send,
 ): Io {
   const options = { life, faults, ledger, access, now: () => clock.now(), sinceMs: staleSinceMs() };
-  // What one account is refused another one may be granted.
+  // Refusals are kept per account, because GitHub may refuse one account and allow another.
   const as = rule.account === null ? "" : ` as ${accountKey(rule.account)}`;
   const ask = gitHub.askOf({ ...options, stream, about: `${message.event} ${runningCommit(message)}${as}` });
   askOfMessage.enterWith(async (call) => await askConsiderately(asker, { isQuestion: false, send: async () => await ask(call) }));

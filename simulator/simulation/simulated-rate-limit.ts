@@ -26,7 +26,7 @@ export class SimulatedRateLimit {
       this.overruns.push({ ms, process: life.number, untilMs: told.untilMs });
   }
 
-  /** What it is answered; null where it is served. */
+  /** The rate limit's answer to a process's request; null if the request is served. */
   refusal(life: Life, ms: number): Answer | null {
     const { untilMs } = this;
     if (ms >= untilMs) return null;

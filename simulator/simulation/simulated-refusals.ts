@@ -1,20 +1,20 @@
 import { limits } from "../../src/core/limits.ts";
 import type { Answer } from "./simulated-git-hub-call.ts";
 
-/** Who asked for what. */
+/** A request to GitHub, and the process and stream that made it. */
 export interface Asked {
   readonly ms: number;
   /** How many changes there had been when it left. */
   readonly changes: number;
   readonly process: number;
   readonly stream: string;
-  /** What the stream tells of which commit. */
+  /** The event and commit that the stream reports. */
   readonly about: string;
   /** Method and path. */
   readonly request: string;
 }
 
-/** What GitHub has refused for good, and what was asked again all the same before that can have helped. */
+/** Records the requests that GitHub refused permanently, and those that were repeated before a retry could help. */
 export class SimulatedRefusals {
   /** Until when each request must not be repeated, for what each stream tells: something else may be told at once. */
   readonly #streams = new Map<string, { readonly about: string; readonly untilMs: Map<string, number> }>();

@@ -20,7 +20,7 @@ type OfWorld =
   | "seams"
   | "schedule";
 
-/** What the shards of a world share, and what one is made of. */
+/** The parts of one shard, and those that all shards of a world share. */
 export interface ShardOptions extends Pick<Surroundings, OfWorld> {
   readonly objects: WatchedObjects;
   /** Nobody's where the product is alone. */
@@ -48,7 +48,7 @@ export class SimulatedShard {
   readonly watch: SimulatedWatch;
   readonly #options: ShardOptions;
   readonly #replicas: readonly SimulatedReplica[];
-  /** Whose process it is; null where the product is alone. */
+  /** The replica that runs the current process; null if there is no election. */
   #holder: SimulatedReplica | null = null;
 
   constructor(name: string, options: ShardOptions) {
@@ -84,7 +84,7 @@ export class SimulatedShard {
     });
   }
 
-  /** What is stored is loaded, what is there is listed, and then the process begins to decide. */
+  /** Starts a process: it loads the Deliveries, lists the objects, and then begins to decide. */
   #begin(replica: SimulatedReplica | null): SimulatedProcess {
     const { objects, clock, deliveries, seams, notifications, numberOfNext, onBegun } = this.#options;
     const process: SimulatedProcess = new SimulatedProcess({

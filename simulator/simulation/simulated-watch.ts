@@ -14,7 +14,7 @@ export interface WatchOptions {
   readonly dice: Dice;
   readonly cuts: WatchCuts;
   readonly nowMs: () => number;
-  /** Whose objects are seen: the others' GitRepos are elsewhere, and what else they have is not there. */
+  /** The watched shard. GitRepos of other shards appear as `elsewhere`, and their other objects do not appear. */
   readonly shard: string;
 }
 
@@ -32,7 +32,7 @@ export class SimulatedWatch {
   readonly #options: WatchOptions;
   /** Where changes arrive; replaced with each process. */
   deliver: (changes: readonly FleetChange[]) => void = () => {};
-  /** What went wrong on the way. */
+  /** The number of faults that this watch has had. */
   disturbances = 0;
   /** When it was cut, and when it was back. */
   readonly breaks: number[] = [];
@@ -44,7 +44,7 @@ export class SimulatedWatch {
     this.#repeatDice = options.dice.fork("repeat");
   }
 
-  /** What a list shows to a process that begins; what was on its way to the one before is forgotten. */
+  /** Returns the initial list for a new process, and drops the changes that were on their way to the former process. */
   begin(listed: readonly RecordChange[]): readonly FleetChange[] {
     this.#pending.clear();
     this.#told.clear();

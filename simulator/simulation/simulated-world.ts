@@ -35,7 +35,7 @@ const turnsAtOnceMax = 1_000;
  */
 export class SimulatedWorld {
   readonly clock = new VirtualClock(startMs);
-  /** What the engines have to do before time may pass. */
+  /** The engines' turns that must run before time may pass. */
   #turns: (() => void)[] = [];
   readonly ledger = new Ledger();
   readonly gitHub = new SimulatedGitHub((name, sha) =>
@@ -198,7 +198,7 @@ export class SimulatedWorld {
   /** Writes a part of a Notification anew. */
   rewriteNotification(notification: NotificationOfWorld, rewriting: Rewriting): void {
     notification.rewrite(rewriting, this.nowMs);
-    // What was told of nothing yet is seen for the first time.
+    // A destination that is added has reported nothing yet, so this is its first sight.
     if ("change" in rewriting && rewriting.change.isThere === true) this.#look("destination", notification.name);
     this.#feed(notification);
   }

@@ -1,7 +1,7 @@
 import type { DeliveryStore } from "../../src/ports/ports.ts";
 import { type Sabotage, sabotage } from "./sabotage.ts";
 
-/** What is broken in how Deliveries are written and read. */
+/** Sabotages of how Deliveries are written and read. */
 export const storeSabotages: Readonly<Record<string, Sabotage>> = {
   "intent-not-stored": sabotage("what is about to be sent is said to be stored, and is not", {
     store: (store) => ({ ...store, save: async () => ({ kind: "saved" }) }),
@@ -37,7 +37,7 @@ function givingUpDeleted(store: DeliveryStore): DeliveryStore {
   };
 }
 
-/** What another process stored is taken for nothing. */
+/** Hides the other process's Delivery after a conflict, so that it is overwritten. */
 function overwriting(store: DeliveryStore): DeliveryStore {
   return {
     ...store,

@@ -13,7 +13,7 @@ export interface StoreOptions {
   readonly shard: string;
 }
 
-/** What one process knows of each Delivery's version: a write says which one it replaces. */
+/** The version of each Delivery, as one process knows it. A write names the version that it replaces. */
 type Versions = Map<string, number>;
 
 interface Write {
@@ -29,9 +29,9 @@ export class StoredDeliveries {
   readonly #versions: Versions = new Map();
   /** By their shards: what arrives only after the next process there has read what is stored. */
   readonly #belated = new Map<string, (() => void)[]>();
-  /** Who wrote each last. */
+  /** The process that last wrote each Delivery. */
   readonly #writers = new Map<string, Life>();
-  /** What was deleted and comes back, unless a process writes it anew. */
+  /** Deleted Deliveries that are restored for the next process, unless they are written again before it starts. */
   readonly #kept = new Map<string, DeliveryDocument>();
 
   /**
@@ -46,7 +46,7 @@ export class StoredDeliveries {
     this.#versions.set(name, (this.#versions.get(name) ?? 0) + 1);
   }
 
-  /** What one shard has stored, for a process that begins. */
+  /** The Deliveries of one shard, for a process that starts. */
   read(shard: string): readonly DeliveryDocument[] {
     for (const [name, document] of this.#kept) if (document.spec.shard === shard) this.documents.set(name, document);
     this.#kept.clear();
@@ -108,7 +108,7 @@ export class StoredDeliveries {
     }
     const answer = this.#put(options, known, write);
     if (fault === "killAfter") return await life.dieHere("after a save");
-    // Who gets no answer reads what is there (kubernetes/delivery-store.ts).
+    // After a lost answer, the real store recognises its own write when it reads it back (kubernetes/delivery-store.ts).
     return fault === "lost" && answer.kind === "saved" ? { kind: "failed", reason: "no answer" } : answer;
   }
 

@@ -3,13 +3,13 @@ import type { Fleet } from "../world/fleet.ts";
 
 interface Held {
   readonly fromMs: number;
-  /** What each targeted cluster holds, as text; null where the GitRepo is not there. */
+  /** The content of each targeted cluster, as text; null if the GitRepo does not exist. */
   readonly signature: string | null;
   /** In which target of the Notification each of them is, in the same order; "" where in none. */
   readonly targets: readonly string[];
 }
 
-/** What the clusters of a GitRepo made of a tree, from then until then. */
+/** The state of a tree on a GitRepo's clusters, during one time span. */
 export interface Standing {
   readonly fromMs: number;
   /** Infinity where it is still so. */
@@ -25,7 +25,7 @@ interface Looked {
   readonly stages?: ReadonlyMap<string, string>;
 }
 
-/** What the clusters really held of each GitRepo, and when. */
+/** The true content of the clusters over time, for each GitRepo. */
 export class TruthTimeline {
   readonly #held = new Map<string, Held[]>();
   /** When it last became another. */

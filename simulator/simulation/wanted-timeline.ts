@@ -32,7 +32,7 @@ export class WantedTimeline {
     return (this.#wanted.get(gitRepo) ?? []).map(({ sha }) => sha);
   }
 
-  /** What it was to run, one after the other. */
+  /** The commits that the GitRepo was meant to run, in order. */
   of(gitRepo: string): readonly Wanted[] {
     const wanted = this.#wanted.get(gitRepo) ?? [];
     return wanted.map((it, index) => ({ ...it, toMs: wanted[index + 1]?.fromMs ?? Infinity }));

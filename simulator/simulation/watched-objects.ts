@@ -31,7 +31,7 @@ export class WatchedObjects implements FleetObjects {
     this.#watches.push(watch);
   }
 
-  /** What a list of everything that is watched shows now. */
+  /** Lists all watched objects in their current state. */
   list(): readonly RecordChange[] {
     return [...this.#objects.values()].flatMap((object): RecordChange[] => {
       const record = project(object);
@@ -87,7 +87,7 @@ export class WatchedObjects implements FleetObjects {
     };
   }
 
-  /** What is deleting and has no finalizer left goes. */
+  /** Stores the object, or removes it if it is being deleted and has no finalizer left. */
   #write(key: string, object: KubernetesObject): KubernetesObject {
     const { metadata } = object;
     if (metadata.deletionTimestamp !== undefined && (metadata.finalizers ?? []).length === 0) {

@@ -31,7 +31,7 @@ const patient = { repositories: [1, 1], gitRepos: [1, 1], clusters: [1, 3], acts
   "weight"
 >;
 
-/** What there is in the world of that seed, and how many acts its story has. */
+/** The size of this seed's world, and the number of acts in its story. */
 export function worldScale(seed: number): { repositories: number; gitRepos: number; clusters: number; acts: number } {
   const dice = new Dice(seed).fork("scale");
   const weights = Object.fromEntries(Object.entries(scales).map(([name, { weight }]) => [name, weight]));

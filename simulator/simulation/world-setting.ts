@@ -39,7 +39,7 @@ export interface WatchCuts {
   readonly mostMs: number;
 }
 
-/** What there is in a world before anything happens. */
+/** The initial state of a world. */
 export interface WorldSetting {
   readonly faults: FaultPlan;
   readonly cuts: WatchCuts;

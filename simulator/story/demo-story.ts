@@ -16,7 +16,7 @@ export interface StoryStep {
   readonly act: (world: DemoWorld) => Promise<readonly Expectation[]>;
 }
 
-/** What later steps need to know of earlier ones. */
+/** The results of earlier steps that later steps need. */
 interface Known {
   /** The commit that the repository begins with. */
   first: string;
@@ -30,9 +30,9 @@ const prices = (text: string) => ({ "web/prices.yaml": `kind: ConfigMap\ndata: {
 const everywhere = /^Deployed to 3\/3 clusters$/;
 
 /**
- * What `demo` plays: a first deployment, a pull request, a commit that Fleet cannot apply and its fix, two commits in quick succession
- * while a cluster is offline, a rollback and the way back, and a force-push while the webhook's receiver is down, during which Signalman is
- * killed. `crash` kills it and resolves once its successor runs; null leaves that out.
+ * The story that `demo` plays: a first deployment, a pull request, a commit that Fleet cannot apply and its fix, two quick
+ * commits while a cluster is offline, a rollback and the way back, and a force-push while the webhook's receiver is down.
+ * During that outage, `crash` kills Signalman and resolves once its successor runs; null skips the crash.
  */
 export function demoStory({ crash }: { readonly crash: (() => Promise<void>) | null }): readonly StoryStep[] {
   const known: Known = { first: "", pullRequest: { number: 0, sha: "", headSha: "" }, slow: "", newest: "" };

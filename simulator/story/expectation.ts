@@ -3,7 +3,7 @@ import { kinds as demoKinds } from "../world/kubernetes-kind.ts";
 
 /** Something that must be visible in the worlds before a story goes on. */
 export interface Expectation {
-  /** What is expected, for the one who waits in vain. */
+  /** Describes the expectation, for the error after a timeout. */
   readonly text: string;
   holds(world: DemoWorld): boolean;
 }
@@ -68,7 +68,7 @@ export function expectClusters(sha: string, count: number): Expectation {
   };
 }
 
-/** What the GitRepo in the cluster claims at present; null before it is there. */
+/** The commit and readiness in the GitRepo's current status; null until it has a status. */
 export function shownByFleet({ objects }: DemoWorld): { commit: string; isReady: boolean } | null {
   const object = objects.find(demoKinds.gitRepo, { namespace: demoNames.namespace, name: demoNames.gitRepo });
   const status = object?.status as GitRepoClaims | undefined;

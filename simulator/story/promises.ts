@@ -21,7 +21,7 @@ export class Promises {
     });
   }
 
-  /** What was promised and is not so; empty where all is well. Ends the watching. */
+  /** Stops watching and returns the broken promises; empty if all were kept. */
   broken(): readonly string[] {
     this.#stop();
     return [...this.#lies, ...this.#repeated(), ...this.#outOfOrder(), ...this.#pending()];

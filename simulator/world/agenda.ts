@@ -6,7 +6,7 @@ export type Duration = number | readonly [number, number];
 /** Something that happens in steps: it yields how long it waits before the next one. */
 export type Process = Generator<Duration, void, void>;
 
-/** What is left to happen of a process can be called off. */
+/** A running process, whose remaining steps can be cancelled. */
 export interface Running {
   isDone(): boolean;
   stop(): void;
@@ -18,8 +18,8 @@ interface Entry {
 }
 
 /**
- * What is to happen, and when: virtual time that moves only when it is told to. What is due at the same millisecond happens in the order
- * in which it was planned, so that a story follows from its seed alone.
+ * A schedule in virtual time, which moves only on request. Entries that are due in the same millisecond run in the order in
+ * which they were planned, so that a story depends only on its seed.
  */
 export class Agenda {
   readonly #random: Random;

@@ -74,7 +74,7 @@ function isHealthy(outcome: string): boolean {
   return outcome !== "neverReady" && outcome !== "unhealthyLate";
 }
 
-/** What Helm has done is reported; some ill health is seen only later (fleet-facts §1.2, W8). */
+/** Reports the result of Helm's work. Some health problems are seen only later (fleet-facts §1.2, W8). */
 function report(
   context: FleetContext,
   deployment: BundleDeploymentState,
@@ -137,7 +137,7 @@ function failed({ status }: BundleDeploymentState, nowMs: number, message: strin
   return { conditions: conditions(status, nowMs, [{ type: "Deployed", status: "False", reason: "Error", message }]) };
 }
 
-/** What the agent sees of the resources that live on its cluster. */
+/** The agent's report on the live resources of its cluster. */
 function monitored(deployment: BundleDeploymentState, nowMs: number, live: LiveContent | undefined): Report {
   const { bundle, spec, status } = deployment;
   const namespace = bundle.gitRepo.name;

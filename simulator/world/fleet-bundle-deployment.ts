@@ -51,7 +51,7 @@ export function writeDeployment(
   bundle.deployments.set(cluster.name, deployment);
   put(context, deployment);
   context.agenda.after(context.timings.reconcile, () => {
-    // What the agent has reported meanwhile, the controller has not read yet.
+    // Use an empty status: the controller has not yet read any report that the agent made in the meantime.
     if (deployment.status.display === undefined) writeDisplay(context, deployment, {});
   });
   context.wake.agent(deployment);
@@ -70,7 +70,7 @@ export function removeDeployment(context: FleetContext, deployment: BundleDeploy
   context.wake.cluster(deployment.cluster);
 }
 
-/** What the agent reports. The Bundle and the display follow. A report that says nothing new is not written. */
+/** Writes the agent's report, unless it changes nothing. The Bundle and the display are updated later. */
 export function reportStatus(
   context: FleetContext,
   deployment: BundleDeploymentState,

@@ -26,7 +26,7 @@ import { wantedId } from "./fleet-wanted-id.ts";
 
 const finalizer = "fleet.cattle.io/bundle-finalizer";
 
-/** What a Job writes of one bundle. */
+/** The data that a Job writes for one bundle. */
 export interface BundleWrite {
   readonly path: string;
   readonly content: BundleContent;

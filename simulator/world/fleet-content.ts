@@ -1,6 +1,6 @@
 import { hash } from "node:crypto";
 
-/** What becomes of a bundle on a cluster. */
+/** The result of deploying a bundle to a cluster. */
 export type BundleOutcome =
   | { readonly kind: "ok" }
   /** `fleet apply` cannot read it: the Job fails, and nothing of the commit is written. */
@@ -14,7 +14,7 @@ export type BundleOutcome =
   /** It becomes healthy, and its containers fail for good some time after that. */
   | { readonly kind: "crashesSoon"; readonly message: string };
 
-/** What one commit holds of one bundle. */
+/** The content of one bundle in one commit. */
 export interface BundleContent {
   /** Names the content: the same text, the same content. */
   readonly manifest: string;
@@ -36,14 +36,14 @@ export interface RolloutStrategy {
   }[];
 }
 
-/** What one commit holds: bundle (the path in the repository) → content. */
+/** The bundles of one commit: path in the repository → content. */
 export type FleetTree = ReadonlyMap<string, BundleContent>;
 
-/** What Fleet asks the git server. */
+/** The git server, as Fleet uses it. */
 export interface FleetGit {
   /** The branch's head; null where there is no such branch. Throws an Error with Fleet's words where the server does not answer. */
   head(repo: string, branch: string): string | null;
-  /** What a commit holds; null where there is no such commit. */
+  /** The bundles of a commit; null if there is no such commit. */
   tree(repo: string, sha: string): FleetTree | null;
   /** The commit of a tag; null where there is none. Absent: a server without tags. */
   tag?(repo: string, name: string): string | null;

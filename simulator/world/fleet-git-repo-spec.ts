@@ -1,7 +1,7 @@
 import type { FleetTarget, GitRepoSpec } from "./fleet-model.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
 
-/** What is written where nobody says otherwise: Fleet polls every 15 s. */
+/** By default, Fleet polls every 15 s. */
 export const pollingIntervalMsDefault = 15_000;
 
 interface WrittenTarget {

@@ -5,14 +5,14 @@ import type { FleetTree } from "./fleet-content.ts";
 import { shardLabel } from "./shard-label.ts";
 import { timestamp, type FleetContext, type GitRepoState, type JobState } from "./fleet-model.ts";
 
-/** What a Job is made for. */
+/** The commit and the GitRepo generations for which a Job is made. */
 export interface Attempt {
   readonly commit: string;
   readonly generation: number;
   readonly forceSyncGeneration: number;
 }
 
-/** What a Job tells its GitRepo about itself; the GitRepo's status is written by its own controller. */
+/** A Job's reports to its GitRepo. The GitRepo's own controller writes the status. */
 export interface JobReport {
   /** The Job was seen between "a pod is wanted" and "it has started" (fleet-facts §1.2): true, then false. */
   starting(isStarting: boolean): void;
@@ -98,7 +98,7 @@ interface Cloned {
   readonly tree: FleetTree;
 }
 
-/** What is there to apply now, or why there is nothing: a server that is down, a commit that is not there, a bundle that cannot be read. */
+/** Returns the commit and tree to apply, or the problem: the server is down, the commit is missing, or a bundle is unreadable. */
 function clone({ git }: FleetContext, { spec }: GitRepoState): Cloned | { readonly problem: string } {
   try {
     const sha = wantedCommit(git, spec);

@@ -34,13 +34,13 @@ export interface GitRepoState {
   object: KubernetesObject;
   status: GitRepoStatus;
   job: JobState | null;
-  /** What Fleet last saw as the head of the branch, by a poll or after a webhook; "" before that. */
+  /** The head of the branch as Fleet last saw it, by a poll or after a webhook; "" before that. */
   head: string;
   isDeleting: boolean;
   polling: Running | null;
   /** A new look at the Bundles is planned. */
   statusDue: boolean;
-  /** What the sums in `status` were made from. */
+  /** The inputs from which the sums in `status` were computed. */
   summed: readonly unknown[];
   /** How often in a row it was refused (`FleetContext.allowedRepo`). */
   refusals: number;
@@ -106,7 +106,7 @@ export interface BundleDeploymentState {
   readonly namespace: string;
   readonly name: string;
   spec: BundleDeploymentSpec;
-  /** What was last written of spec and labels, to know whether there is anything to write. */
+  /** The spec and labels as last written, to skip writes that change nothing. */
   written: string;
   status: BundleDeploymentStatus;
   isGone: boolean;
@@ -117,7 +117,7 @@ export interface BundleDeploymentSpec {
   readonly stagedDeploymentID: string;
   readonly paused: boolean;
   readonly forceSyncGeneration: number;
-  /** What the deploymentIDs stand for, for the agent and for the truth. */
+  /** The content behind the deploymentIDs, for the agent and for the record of the cluster's true state. */
   readonly content: { readonly manifest: string; readonly sha: string; readonly outcome: BundleOutcome };
 }
 
@@ -145,7 +145,7 @@ export interface ClusterState {
   readonly live: LiveContents;
 }
 
-/** What must look again, since something that it watches has changed. */
+/** Wakes a controller or an agent, because an object that it watches has changed. */
 export interface Wake {
   gitRepo(gitRepo: GitRepoState): void;
   /** now: the GitRepo itself has changed; later: one of its Bundles has. */
@@ -156,13 +156,13 @@ export interface Wake {
   cluster(cluster: ClusterState): void;
 }
 
-/** What all of Fleet's controllers share. */
+/** The state that all of Fleet's controllers share. */
 export interface FleetContext {
   readonly agenda: Agenda;
   readonly objects: FleetObjects;
   readonly git: FleetGit;
   readonly timings: FleetTimings;
-  /** What a GitRepoRestriction demands of `spec.repo`, as a regular expression; null: there is none. */
+  /** The regular expression that a GitRepoRestriction requires `spec.repo` to match; null if there is no restriction. */
   allowedRepo: string | null;
   readonly gitRepos: Map<string, GitRepoState>;
   readonly bundles: Map<string, BundleState>;

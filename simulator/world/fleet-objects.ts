@@ -15,7 +15,7 @@ export const fleetKinds = {
 
 export type FleetObjectKind = keyof typeof fleetKinds;
 
-/** What Fleet's model writes of an object; the rest (uid, generation, times) is the API server's. */
+/** The fields of an object that Fleet's model writes. The API server sets the rest (uid, generation, times). */
 export interface WrittenObject extends ObjectIdentity {
   readonly labels?: Readonly<Record<string, string>>;
   readonly annotations?: Readonly<Record<string, string>>;

@@ -18,7 +18,7 @@ export interface Partition {
   readonly targets: readonly TargetView[];
 }
 
-/** What a pass does with each cluster, by name, and with how many partitions it has to wait for. */
+/** The plan of one pass: the move for each cluster, by name, and the number of partitions that it must wait for. */
 export interface RolloutPlan {
   readonly moves: ReadonlyMap<string, Move>;
   readonly unavailablePartitions: number;

@@ -83,7 +83,7 @@ export function errorOf(status: BundleDeploymentStatus | null): string {
   return deployed?.status === "False" ? (deployed.message ?? "") : "";
 }
 
-/** What is wrong with resources that are there; "" where nothing is. */
+/** The problem of the deployed resources, from the Ready condition; "" if there is none. */
 function resourceProblem(status: BundleDeploymentStatus | null): string {
   const ready = conditionOf(status?.conditions, "Ready");
   return ready?.status === "False" ? (ready.message ?? "") : "";

@@ -24,13 +24,13 @@ export interface FleetTimings {
   readonly agentApply: Duration;
   /** It is there → the agent's report is. */
   readonly agentReport: Duration;
-  /** What a bundle depends on is not ready → the agent looks again. */
+  /** A bundle's dependency is not ready → the agent looks again. */
   readonly dependencyRetry: Duration;
   /** A BundleDeployment is gone → its content is off the cluster. */
   readonly agentUninstall: Duration;
   /** Ill health or drift → the agent sees it. */
   readonly agentNotices: Duration;
-  /** What crashes soon became healthy → it fails. */
+  /** A `crashesSoon` bundle became healthy → it fails. */
   readonly crash: Duration;
   /** The GitRepo's status follows its Bundles by this much (fleet-facts §1.1, step 8). */
   readonly gitRepoStatus: Duration;

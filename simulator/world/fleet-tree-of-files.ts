@@ -3,8 +3,8 @@ import { sha256, type BundleContent, type BundleOutcome, type FleetTree } from "
 const ok: BundleOutcome = { kind: "ok" };
 
 /**
- * What Fleet makes of a repository's files: every folder with a `fleet.yaml` is a bundle, and its files are the content. A small reader, for
- * stories that use a real git repository; these are the mistakes that it understands:
+ * Reads a repository's files as Fleet does: every folder with a `fleet.yaml` is a bundle, and its files are the content. This
+ * small reader is for stories that use a real git repository. It understands these mistakes:
  *
  * - a `fleet.yaml` with an opened and never closed bracket: the Job fails;
  * - `kind: Nothing`, which no cluster knows: every cluster's apply fails;

@@ -196,7 +196,7 @@ export class Fleet {
 
   // -- the truth
 
-  /** What the cluster really holds of the GitRepo: bundle path → content. */
+  /** The GitRepo's bundles that really run on the cluster: bundle path → content. */
   runs(cluster: string, gitRepo: string): ReadonlyMap<string, LiveContent> {
     const prefix = liveKey(this.#gitRepo(gitRepo), "");
     const live = [...this.#cluster(cluster).live].filter(([key]) => key.startsWith(prefix));
@@ -270,7 +270,7 @@ export class Fleet {
   }
 }
 
-/** Who looks when something has changed, each in its own time, and one at a time for each object. */
+/** Schedules the controllers and agents after a change, each with its own delay, and one run at a time for each object. */
 function makeWake(context: () => FleetContext): Wake {
   const bundles = new WorkQueue(context);
   const agents = new WorkQueue(context);

@@ -20,8 +20,8 @@ export interface GitComparison {
 }
 
 /**
- * What a GitHub repository asks of a history. Two kinds exist: a real git repository (`git-repository.ts`), and a recorded one, where
- * only the graph is known (`git-recorded-history.ts`) and the SHAs are the recording's.
+ * The git history behind a GitHub repository. It is either a real git repository (`git-repository.ts`) or a recorded one
+ * (`git-recorded-history.ts`), which has only the graph and the recording's SHAs.
  */
 export interface GitHistory {
   /** The commit, null where the history does not have it (whether or not a branch still leads to it). */
@@ -48,7 +48,7 @@ export function branchName(reference: string): string {
   return reference.replace(/^(refs\/)?heads\//, "");
 }
 
-/** What `GitHistory.resolve` promises, for any list of branches and commits. */
+/** Implements `GitHistory.resolve` for any list of branches and commits. */
 export function resolveReference(
   reference: string,
   branches: ReadonlyMap<string, string>,

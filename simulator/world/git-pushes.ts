@@ -12,7 +12,7 @@ export interface GitPushes {
 const format = ["%H", "%P", "%T", "%an", "%ae", "%ct", "%B"].map((field) => `${field}%x00`).join("");
 const fieldsCount = 7;
 
-/** What others have pushed into a bare repository since somebody looked who knows these branches. */
+/** Reads the commits and branches pushed to a bare repository since its branches were at `known`. */
 export async function readPushes(directory: string, known: ReadonlyMap<string, string>): Promise<GitPushes> {
   const references = await runGit(directory, ["for-each-ref", "--format=%(objectname) %(refname:lstrip=2)", "refs/heads"]);
   const branches = new Map(

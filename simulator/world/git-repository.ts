@@ -256,7 +256,7 @@ class TemporaryGitRepository implements GitRepository {
     return this.#difference(mergeBase, tip);
   }
 
-  /** What turns the files of `from` (null: none at all) into those of `to`. */
+  /** The changes that turn the files of `from` (null: no files) into those of `to`. */
   async #difference(from: string | null, to: string): Promise<readonly FileChange[]> {
     const trees = from === null ? ["--root", to] : [from, to];
     const output = await runGit(this.directory, ["diff-tree", "-r", "-z", "--no-renames", "--no-commit-id", ...trees]);

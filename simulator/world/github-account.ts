@@ -1,4 +1,4 @@
-/** Who does things on GitHub: a person, the bot of an App, or the owner of repositories. */
+/** An account on GitHub: a person, the bot of an App, or the owner of repositories. */
 export interface GitHubAccount {
   readonly id: number;
   readonly login: string;

@@ -18,7 +18,7 @@ export interface CheckRun {
   readonly completedMs: number | null;
 }
 
-/** What a client may write of one; what is absent stays. */
+/** The fields of a check run that a client may write. Absent fields keep their values. */
 export type CheckRunDraft = Partial<
   Pick<CheckRun, "name" | "externalId" | "detailsUrl" | "status" | "conclusion" | "title" | "summary">
 >;

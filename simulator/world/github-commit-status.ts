@@ -14,7 +14,7 @@ export interface CommitStatus {
   readonly createdMs: number;
 }
 
-/** What is posted; `context` is "default" where absent. */
+/** A status as a client posts it; `context` is "default" if absent. */
 export interface CommitStatusDraft {
   readonly state: CommitStatusState;
   readonly context?: string;
@@ -70,7 +70,7 @@ export class CommitStatuses {
   }
 }
 
-/** What GitHub makes of the newest status of each context (its "combined status"). */
+/** Computes GitHub's "combined status" from the newest status of each context. */
 export function combinedState(latest: readonly CommitStatus[]): "failure" | "pending" | "success" {
   if (latest.some((status) => status.state === "error" || status.state === "failure")) return "failure";
   return latest.length === 0 || latest.some((status) => status.state === "pending") ? "pending" : "success";

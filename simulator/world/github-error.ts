@@ -7,8 +7,8 @@ export interface GitHubErrorDetail {
 }
 
 /**
- * What GitHub refuses, in the words and with the status that it answers. The in-process world throws it, and the HTTP face turns it
- * into the answer, so that both refuse the same things.
+ * A refusal, with GitHub's message and status code. The in-process world throws it and the HTTP face turns it into the answer,
+ * so both refuse the same requests.
  */
 export class GitHubError extends Error {
   readonly status: number;

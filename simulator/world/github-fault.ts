@@ -6,9 +6,11 @@ export interface FaultMatch {
 }
 
 /**
- * What goes wrong with a request. `resetAfter` lets the request take effect and then cuts the connection before the answer: the
- * client cannot know. `latency` takes effect at once and answers late; other faults may hit the same request. `hang` has no effect and
- * never answers. On `/graphql` a primary limit is answered as GitHub does there: with 200 and an error in the body.
+ * A fault of one request.
+ * - `resetAfter`: the request takes effect, but the connection is cut before the answer, so the client cannot know.
+ * - `latency`: the request takes effect at once and is answered late. Other faults may hit it too.
+ * - `hang`: the request has no effect and is never answered.
+ * - `primaryLimit`: on `/graphql` the answer is 200 with an error in the body, as on GitHub.
  */
 export type FaultKind =
   | { readonly kind: "latency"; readonly latencyMs: number }
@@ -53,7 +55,7 @@ export class Faults {
     this.#active.clear();
   }
 
-  /** What hits this request. Counts: a fault with `times: 1` is over after it. */
+  /** Returns the faults that hit this request, and counts the hit: a fault with `times: 1` is then over. */
   take(request: { readonly method: string; readonly path: string }): {
     readonly latencyMs: number;
     readonly fault: FaultKind | null;

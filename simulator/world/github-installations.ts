@@ -36,7 +36,7 @@ export interface InstallationToken {
   readonly permissions: Permissions;
 }
 
-/** Who a request is from, by its Authorization header. `mayWrite` etc. are asked through `checkAccess`. */
+/** The sender of a request, by its Authorization header. `checkAccess` checks its permissions. */
 export type Principal =
   | { readonly kind: "anonymous" }
   | { readonly kind: "app" }
@@ -46,7 +46,7 @@ export type Principal =
 /** GitHub's installation tokens live for one hour. */
 export const installationTokenMs = 3_600_000;
 
-/** What Signalman's `app.yml` asks for. */
+/** The permissions that Signalman uses: those in `app.yml`, and the optional `checks`. */
 const defaultPermissions: Permissions = {
   metadata: "read",
   contents: "read",
@@ -163,7 +163,7 @@ export class GitHubInstallations {
     for (const [key, token] of this.#tokens) this.#tokens.set(key, { ...token, expiresMs: this.#now() });
   }
 
-  /** Who an Authorization header names. Throws 401 for a token or JWT that GitHub would not take. */
+  /** Finds the caller that an Authorization header names. Throws 401 for a token or JWT that GitHub would refuse. */
   authenticate(authorization: string | undefined): Principal {
     if (authorization === undefined || authorization === "") return { kind: "anonymous" };
     const credential = authorization.replace(/^(bearer|token) /i, "");

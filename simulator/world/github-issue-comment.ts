@@ -13,7 +13,7 @@ export interface IssueComment {
   readonly updatedMs: number;
 }
 
-/** What may be written to a conversation. `gone`: the pull request or issue was removed. */
+/** Decides whether a conversation accepts comments. `gone`: the pull request or issue was removed. */
 export type ConversationState = "open" | "locked" | "gone";
 
 /** GitHub's limit of a comment's body, in UTF-16 units (github-facts §1.4). */

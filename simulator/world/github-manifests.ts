@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import type { Permissions } from "./github-installations.ts";
 
-/** What an App's registration may say; GitHub refuses what it does not know. */
+/** The fields of an App's registration. GitHub refuses unknown fields. */
 export interface AppManifest {
   readonly name: string;
   readonly url: string;

@@ -8,7 +8,7 @@ import { GitHubError, notFound } from "./github-error.ts";
 import { checkConversation, IssueComments, type ConversationState, type IssueComment } from "./github-issue-comment.ts";
 import type { MergeMethod, PullRequest, PullRequestDraft } from "./github-pull-request.ts";
 
-/** What a repository needs of the world around it. */
+/** The functions that a repository needs from its world. */
 export interface GitHubSurroundings {
   readonly now: () => number;
   readonly nextId: () => number;
@@ -25,7 +25,7 @@ export interface GitHubRepositoryOptions {
   readonly git: GitRepository | null;
 }
 
-/** Who writes through the API: the App's bot or a token's owner. */
+/** The author of a write through the API: the App's bot or a token's owner. */
 export interface Writer {
   readonly account: GitHubAccount;
   readonly appId: number | null;

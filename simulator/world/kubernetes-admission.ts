@@ -97,7 +97,7 @@ function admitEvent(object: KubernetesObject): void {
   checkMicroTime(kinds.kubernetesEvent, object["eventTime"]);
   const regarding = isObject(object["regarding"]) ? object["regarding"] : {};
   const home = object.metadata.namespace ?? "";
-  // What is cluster-scoped is told of in `default` or `kube-system`.
+  // An Event about a cluster-scoped object must be in `default` or `kube-system`.
   const homes =
     regarding["namespace"] === undefined || regarding["namespace"] === "" ? ["default", "kube-system"] : [regarding["namespace"]];
   if (!homes.includes(home)) {
@@ -140,7 +140,7 @@ function withNamespaceDefaults(object: KubernetesObject): KubernetesObject {
   };
 }
 
-/** What the API server adds to an object of a built-in kind, or refuses in it. Custom resources pass as they are. */
+/** Validates an object of a built-in kind and adds its defaults, as the API server does. Custom resources pass unchanged. */
 export function admit(kind: KubernetesKind, object: KubernetesObject): KubernetesObject {
   switch (kind) {
     case kinds.lease:

@@ -91,7 +91,7 @@ export class KubernetesCollection {
     return this.#changes.slice(this.#indexAfter(resourceVersion));
   }
 
-  /** What the collection held at `resourceVersion`; null where that has been forgotten. */
+  /** The collection's content at `resourceVersion`; null if that version is no longer kept. */
   snapshotAt(resourceVersion: number): Snapshot | null {
     const keys = this.#keys();
     const last = this.#changes.at(-1);

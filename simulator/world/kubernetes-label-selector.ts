@@ -19,7 +19,7 @@ const forms = {
 
 const operators = "in, notin, =, ==, !=, gt, lt";
 
-/** What stands where an operator should. */
+/** The word in the operator's position, which may not be a valid operator. */
 function operatorOf(term: string): string {
   return term.split(/\s+/)[1] ?? term;
 }

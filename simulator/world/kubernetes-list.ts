@@ -18,7 +18,7 @@ export interface ListPage {
   readonly resourceVersion: number;
   /** "" on the last page. */
   readonly continueToken: string;
-  /** What follows this page; null where a selector makes it unknown, or where nothing follows. */
+  /** The number of items after this page; null on the last page, or if a selector makes it unknown. */
   readonly remainingItemCount: number | null;
 }
 

@@ -35,7 +35,7 @@ export interface OwnerReference {
   readonly blockOwnerDeletion?: boolean;
 }
 
-/** What somebody sends: anything, until a world has looked at it. */
+/** An object as a client sends it, not yet validated. */
 export interface ObjectInput {
   readonly apiVersion?: string;
   readonly kind?: string;

@@ -110,7 +110,7 @@ export function badRequest(message: string): KubernetesProblem {
 export interface FieldProblem {
   readonly field: string;
   readonly reason: "FieldValueRequired" | "FieldValueInvalid" | "FieldValueForbidden";
-  /** What is wrong with the field, as in `Required value`. */
+  /** The problem with the field, such as `Required value`. */
   readonly message: string;
 }
 

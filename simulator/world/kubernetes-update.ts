@@ -105,7 +105,7 @@ export function withoutVersion(input: ObjectInput): ObjectInput {
   return { ...input, metadata };
 }
 
-/** What `current` becomes when `desired` is put in its place; the resourceVersion stays for whoever stores it. */
+/** The result of updating `current` with `desired`. The code that stores it sets the new resourceVersion. */
 export function updatedObject(
   kind: KubernetesKind,
   { current, desired }: { current: KubernetesObject; desired: ObjectInput },

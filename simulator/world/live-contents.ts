@@ -1,4 +1,4 @@
-/** What one cluster really runs of one bundle. */
+/** The content of one bundle that really runs on one cluster. */
 export interface LiveContent {
   readonly manifest: string;
   /** The commit that it was cloned from. */

@@ -6,7 +6,7 @@ export interface ReceivedRequest {
   readonly path: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
-  /** What was answered; 0 while there is no answer, and for ever where the connection was cut without one. */
+  /** The answer's status code; 0 until there is an answer. It stays 0 if the connection was cut first. */
   readonly status: number;
 }
 

@@ -52,7 +52,7 @@ async function change(edit: (config: Kubeconfig) => void): Promise<void> {
   await writeFile(join(folder, "kubeconfig"), stringify(config));
 }
 
-/** What every verb that asks the cluster says, each line once. */
+/** The output of each command that asks the cluster, without duplicates. */
 async function said(gitRepo = "fleet-default/shop"): Promise<string> {
   const kubeconfig = `--kubeconfig=${join(folder, "kubeconfig")}`;
   const calls = [

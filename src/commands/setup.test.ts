@@ -31,7 +31,7 @@ afterEach(async () => {
   expect(github.world.violations).toEqual([]);
 });
 
-/** What a running `setup` has printed; tells when it names its page. */
+/** Collects the output of a running `setup`, and signals when it prints the URL of its page. */
 class Terminal extends Writable {
   text = "";
   readonly #page = Promise.withResolvers<string>();
@@ -68,7 +68,7 @@ function secretData(): Readonly<Record<string, string>> {
   return Object.fromEntries(data.map(([key, value]) => [key, Buffer.from(value, "base64").toString()]));
 }
 
-/** What is not the same twice. */
+/** Removes the port and the random path, which differ in each run. */
 function stable(text: string): string {
   return text.replaceAll(/http:\/\/127\.0\.0\.1:\d+(\/[\w-]{22})?/g, "http://127.0.0.1");
 }

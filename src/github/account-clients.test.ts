@@ -74,7 +74,7 @@ async function write(
   return data.creator?.login ?? "";
 }
 
-/** What comes of a message whose request fails. */
+/** The outcome of a message whose request fails. */
 async function parkOf(known: AccountClients, account: GitHubAccount, on: typeof repository | typeof onGhes = onGhes) {
   const error: unknown = await write(known, account, on).then(
     () => null,

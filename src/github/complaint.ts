@@ -20,7 +20,7 @@ export async function complaintOf(response: Response, resource: Resource): Promi
   const { status } = response;
   const isGraphql = resource === "graphql" && status === 200;
   if (status !== 403 && status !== 422 && !isGraphql) return { status, reason: "" };
-  // Whoever reads the answer itself learns why it cannot be read.
+  // Ignore an unreadable body here. The caller gets that error when it reads the response itself.
   const body: unknown = await response
     .clone()
     .json()

@@ -10,7 +10,7 @@ afterEach(async () => {
   for (const close of closers.splice(0).reverse()) await close();
 });
 
-/** What a guarded fetch gets of a server. */
+/** Starts a local server and returns its response to a guarded fetch. */
 async function fetched(listener: RequestListener, allow: readonly string[] = ["127.0.0.1/32"]): Promise<Response> {
   const server = createServer(listener);
   const { promise, resolve } = Promise.withResolvers<void>();

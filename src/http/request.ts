@@ -3,7 +3,7 @@ import type { TlsIdentity } from "../secrets/tls-identity.ts";
 export interface HttpRequest {
   readonly method: string;
   readonly url: string;
-  /** What texts call the receiver: its host, unless that is a secret. */
+  /** The receiver's name in messages: its host, unless that is a secret. */
   readonly receiver: string;
   readonly headers: Readonly<Record<string, string>>;
   /** "": none. */

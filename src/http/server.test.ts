@@ -30,7 +30,7 @@ async function start(fields: Partial<ServerOptions> = {}): Promise<RunningServer
   return { ...server, lines, health };
 }
 
-/** What the hook handler was given: the body as text. */
+/** A hook handler that records each body as text. */
 function handler(): { bodies: string[]; hooks: NonNullable<ServerOptions["hooks"]> } {
   const bodies: string[] = [];
   return {

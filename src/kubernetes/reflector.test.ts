@@ -47,7 +47,7 @@ describe("a watch that ends", () => {
     await reflecting(cluster(), async ({ reflector, told }) => {
       await reflector.synced;
       await watchIsOpen();
-      // What it was told last is when its silence begins.
+      // The silence is measured from the last event that the reflector received.
       writeBundle(objects, "heard");
       await until(() => told.length === 1);
       api.faults.silenceWatches();

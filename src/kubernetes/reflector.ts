@@ -250,7 +250,7 @@ export class Reflector<Record> {
     this.#guard(() => this.#options.onProblem({ code, path: this.#options.path, message }));
   }
 
-  /** Whoever is told of trouble may not make it worse. */
+  /** Calls `onProblem` or `onRecovered`. An error in the callback must not stop the reflector. */
   #guard(tell: () => void): void {
     if (this.#stopping.signal.aborted) return;
     try {

@@ -51,7 +51,10 @@ interface FollowedKind {
   readonly isOptional?: true;
 }
 
-/** What is followed of Fleet, and whether its shard label says who follows it. GitRepos and HelmOps are seen by all, and told of by one (`forShard`). */
+/**
+ * The watched Fleet kinds. `isSharded`: the shard label selects the objects to watch. All shards watch all GitRepos and
+ * HelmOps, but only one shard reports on each (`forShard`).
+ */
 export const fleetKinds: Readonly<Record<FleetObjectKind, FollowedKind>> = {
   Cluster: { resource: resources.clusters, isSharded: false },
   ClusterGroup: { resource: resources.clusterGroups, isSharded: false },

@@ -10,7 +10,7 @@ export interface TlsIdentity {
   readonly client: { readonly certificate: string; readonly key: string } | null;
 }
 
-/** Whom to trust and whom to say to be, read and checked. @throws UnusableSecretError, and what `io.secret` throws. */
+/** Reads and checks the trusted CA and the client's identity. @throws UnusableSecretError, and any error of `io.secret`. */
 export async function tlsIdentity({ ca, client }: WebhookTls, secrets: UsableSecrets): Promise<TlsIdentity> {
   return {
     ca: ca === null ? null : await secrets.read(ca, certificates),

@@ -39,7 +39,7 @@ function signalmanCell({ atMs, held, state, description }: SaidView & StatusView
   );
 }
 
-/** What the webhook's receiver got, newest first; the body unfolds. */
+/** Draws the received webhooks, newest first. Each body can be unfolded. */
 export function webhooks({ webhooks }: DemoView): readonly HTMLElement[] {
   if (webhooks.length === 0) return [element("p", { class: "empty" }, "Nothing has arrived yet.")];
   return [element("ol", { class: "webhooks" }, ...webhooks.map(webhook))];

@@ -200,7 +200,7 @@ afterEach(async () => {
   await rm(folder, { recursive: true });
 });
 
-/** What is read of the folder and of files in it: a text's length, or why there is none. */
+/** Reads the folder or the named files. Returns each text's length, or the reason why it was not read. */
 async function read(...names: readonly string[]): Promise<readonly string[]> {
   const operands = names.length === 0 ? [folder] : names.map((it) => (it.startsWith("/") || it === "-" ? it : join(folder, it)));
   const sources = await readSources(operands, { stdin: Readable.from([good]) });

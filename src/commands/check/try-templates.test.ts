@@ -5,7 +5,7 @@ import { tryTemplates } from "./try-templates.ts";
 const failedNames = (separator: string) =>
   `{"failed": [{{#each rollout.clusters.failedNames}}{{json this}}${separator}{{/each}}]}`;
 
-/** What `check` says of a destination with this body. */
+/** The problem that `check` reports for a destination with this body; "" if there is none. */
 function problemOf(body: string, events?: readonly string[], when?: string): string {
   const webhook = { url: "https://hooks.example.com", format: "template", body };
   const parsed = parseNotification({

@@ -90,7 +90,7 @@ function settingsFor({ rule }: Trial): Settings {
   return sampleSettings({ appId: app.id, privateKey, webhookSecret: "hush", app: true, gitHubApiUrl });
 }
 
-/** What `run` brings onto the wire for a trial: real clients, a simulated GitHub, a receiver. */
+/** The requests that `run` sends for a trial, with real clients, a simulated GitHub and a receiver. */
 async function sent(trial: Trial): Promise<ShownRequest[]> {
   const requests: ShownRequest[] = [];
   const { clients } = await startGitHub({
@@ -120,7 +120,9 @@ async function sent(trial: Trial): Promise<ShownRequest[]> {
   return [...requests, ...hooks];
 }
 
-/** What HTTP itself adds, what secrets make, which library an App speaks through, and which number GitHub gives a deployment, is not shown. */
+/**
+ * Hides the parts that are not compared: transport headers, values made from secrets, the library's name, the deployment's id.
+ */
 function withoutTransport({ headers, url, ...request }: ShownRequest): ShownRequest {
   const { host: _host, connection: _connection, "content-length": _length, ...told } = headers;
   const secret = ["authorization", "webhook-signature"].filter((it) => it in told).map((it) => [it, "***"]);
