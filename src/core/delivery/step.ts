@@ -6,15 +6,15 @@ import type { Outcome } from "./stream/outcome.ts";
 import type { DeliveryState } from "./stream/state.ts";
 import { type SaveInput, learnSave, load, saveDue, saveDueMs } from "./storage/storage.ts";
 
-/** What came of an effect, or an order of the operator. Rollouts come by `consider`. */
+/** The result of an effect, or a command. Rollouts come in through `consider`. */
 export type DeliveryInput =
   | { readonly kind: "loaded"; readonly documents: readonly DeliveryDocument[] }
   | SaveInput
   | { readonly kind: "sent"; readonly stream: string; readonly outcome: Outcome }
-  /** Shutdown: from now on every cursor is written at once. */
+  /** Shutdown: from now on every change is written at once. */
   | { readonly kind: "flush" };
 
-/** Takes one input, and returns what is to be done at once. Mutates the state that it owns, as all of core/delivery does. `handOut` must follow. */
+/** Applies one input to the state, and returns the immediate effects. `handOut` must follow. */
 export function take(state: DeliveryState, input: DeliveryInput, now: number): DeliveryEffect[] {
   switch (input.kind) {
     case "loaded":
@@ -31,16 +31,16 @@ export function take(state: DeliveryState, input: DeliveryInput, now: number): D
 }
 
 /**
- * Hands out what is due: sends and writes (the contract on their order is on `DeliveryEffect`). Call it once all that came in was taken and considered, and when
- * `dueMs` has come: it looks at every stream that has something to say.
+ * Returns the sends and writes that are due (see `DeliveryEffect` for their order). It visits every stream with a queued message,
+ * so call it once after all inputs were taken and considered, and at `dueMs`.
  */
 export function handOut(state: DeliveryState, now: number): DeliveryEffect[] {
-  // Dispatch first: it makes parts dirty in a hurry; saves are batches of all that is dirty by then.
+  // Dispatch first: it records intents, and the saves then write them in the same batch.
   const sends = dispatch(state, now);
   return [...sends, ...saveDue(state, now)];
 }
 
-/** When `handOut` has something to do again though nothing comes in (milliseconds); Infinity where only inputs can tell. */
+/** The next time when `handOut` has work without a new input; Infinity if never. */
 export function dueMs(state: DeliveryState): number {
   return Math.min(dispatchDueMs(state), saveDueMs(state));
 }

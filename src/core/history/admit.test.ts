@@ -71,7 +71,7 @@ describe("the order table", () => {
 });
 
 const relation = fc.constantFrom("same", "ahead", "behind", "diverged", "unknownEver", "unknownYet");
-/** What was seen, each with how the candidate stands to it. */
+/** Positions that the receiver saw, each with the candidate's relation to it. */
 const sights = fc.array(fc.record({ commit: fc.constantFrom("a", "b", "c", "d", "x"), epoch: fc.nat(3), relation }), {
   maxLength: 5,
 });

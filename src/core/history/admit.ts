@@ -1,8 +1,8 @@
 import type { Relation, RelationOrUnknown } from "./relation.ts";
 
 /**
- * A commit that a stream's receiver has seen or may have seen. Within an epoch each is known to descend from the one before: with every rollback, with
- * every rewritten history, and where nobody can tell, a new one begins.
+ * A commit that a stream's receiver has seen or may have seen. Within an epoch, each commit descends from the one before. A
+ * rollback, a rewritten history or an unknown relation begins a new epoch.
  */
 export interface Position {
   readonly epoch: number;
@@ -11,16 +11,16 @@ export interface Position {
 
 export interface Candidate {
   readonly commit: string;
-  /** True where Fleet is known to want this commit (Rollout.wanted): the only way for an older one to be told. */
+  /** True if Fleet is known to want this commit (`Rollout.wanted`). Only then can an older commit be reported. */
   readonly wanted: boolean;
 }
 
 /**
- * What the order table (docs/guarantees.md#order) says of a candidate.
+ * The verdict of the order table (docs/guarantees.md#order) on a candidate.
  *
- * - admit: tell it. `base`: to which commit it has this relation; "" where nothing was told.
- * - hold: it cannot be told yet: a relation is missing.
- * - unconfirmed: behind or diverged, and not known to be what Fleet wants: stale until the branch's head or later polls confirm it.
+ * - admit: report it. `relation` is its relation to the commit `base`, which is "" if nothing was reported before.
+ * - awaitHistory: a relation is not known yet.
+ * - unconfirmed: behind or diverged, and Fleet is not known to want it. Stale until the branch's head or later polls confirm it.
  */
 export type Admission =
   | {
@@ -33,10 +33,10 @@ export type Admission =
   | { readonly kind: "unconfirmed"; readonly reason: "behind" | "diverged" };
 
 /**
- * Compares a candidate with everything that the receiver may have seen: the acknowledged position and every attempt since then. Comparing
- * with the acknowledged one alone breaks the order after a crash or a lost answer (docs/decisions/0002-possible-is-stored-before-the-send.md).
+ * Compares a candidate with every position that the receiver may have seen. Using only the acknowledged position would break the
+ * order after a crash or a lost answer (docs/decisions/0002-possible-is-stored-before-the-send.md).
  *
- * `seen` is in the order in which it was told, `relationTo(base)` says how the candidate stands to `base`.
+ * `seen` is in the order of sending. `relationTo(base)` returns the candidate's relation to `base`.
  */
 export function admit(
   { seen, candidate }: { seen: readonly Position[]; candidate: Candidate },
@@ -48,12 +48,12 @@ export function admit(
 
   const epoch = Math.max(...seen.map((position) => position.epoch));
   const relations = new Set<Relation>(compared.map(({ relation }) => relation as Relation));
-  // The first of them: what is acknowledged stands there, and is known to have been told.
+  // Take the first match: the acknowledged position comes first, and the receiver is known to have seen it.
   const baseOf = (relation: Relation) => compared.find((it) => it.relation === relation)?.position.commit ?? "";
   const away = compared.findLastIndex(({ relation }) => relation !== "same" && relation !== "ahead");
   const forwards = relations.has("ahead") ? "ahead" : "same";
   if (away === -1) return { kind: "admit", relation: forwards, base: baseOf(forwards), epoch };
-  // An attempt to tell this very step, made after what it steps away from, has opened its epoch already.
+  // An earlier try to report this same step may have opened the new epoch already.
   const isOpened = seen.slice(away + 1).some((position) => position.epoch === epoch && position.commit === candidate.commit);
   const opened = isOpened ? epoch : epoch + 1;
   const newer = compared.findLast(({ relation }) => relation === "behind");

@@ -61,7 +61,7 @@ describe("History", () => {
     { kind: "unavailable", retryAtMs: 0, reason: "down for days" },
   ])("what has no answer is asked for as long as somebody wants to know, and no more an hour later: $kind", (answer) => {
     const history = new History();
-    /** What is asked until then, where somebody looks at the pair when he is to, as a GitRepo that waits for it does. */
+    /** Counts the questions until `endMs`. With `isWanted`, the pair is read at each wake-up, as a waiting GitRepo does. */
     const askedUntil = (endMs: number, isWanted: boolean) => {
       let asked = 0;
       for (let now = history.nextDueMs(); now <= endMs; now = history.nextDueMs()) {

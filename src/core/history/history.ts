@@ -5,7 +5,7 @@ import { KnownCommits } from "./known-commits.ts";
 import { ownerKey, repositoryKey } from "./parse-repository.ts";
 import type { CommitNode, CommitText, PullRequest, RelationOrUnknown, Repository } from "./relation.ts";
 
-/** What the host of a repository says to an `Inquiry`, or why it says nothing. `retryAtMs` is 0 where it did not say when to ask again. */
+/** The host's answer to an `Inquiry`, or the reason for no answer. `retryAtMs` is 0 if the host gave no time for a retry. */
 export type InquiryAnswer =
   | {
       readonly kind: "relation";
@@ -17,7 +17,7 @@ export type InquiryAnswer =
       readonly kind: "pullRequests";
       readonly pullRequests: readonly PullRequest[];
       readonly commits: readonly CommitNode[];
-      /** Of the range's newest commit. */
+      /** The text of the range's newest commit. */
       readonly headText?: CommitText | null;
     }
   | { readonly kind: "commitNotKnown" }
@@ -25,28 +25,28 @@ export type InquiryAnswer =
   | { readonly kind: "unavailable"; readonly retryAtMs: number; readonly reason: string };
 
 /**
- * Everything that is known of all repositories' histories, and what has yet to be asked.
+ * The known git history of all repositories, and the open questions about it.
  *
- * Reading is asking: a reader that needs what is not known gets "unknownYet" (or null) and the question is noted; `takeDue` hands the notes
- * out as effects, `answer` takes what came of them. One question for each distinct pair, however many streams wait for it.
+ * Reading an unknown fact returns "unknownYet" (or null) and records a question. `takeDue` returns the questions to ask, and
+ * `answer` takes the results. Each distinct pair has one question, however many streams wait for it.
  */
 export class History {
   readonly #commits = new Map<string, KnownCommits>();
   readonly #ranges = new Map<string, readonly PullRequest[]>();
-  /** Of commits that were the newest of a range. */
+  /** The text of each range's newest commit. */
   readonly #texts = new Map<string, CommitText>();
   readonly #heads = new Map<string, BranchHead>();
   readonly #open = new Map<string, OpenInquiry>();
-  /** Owner → questions about his repositories that are out; at most `limits.gitHubQuestionsMax` each. Without an entry: none. */
+  /** The number of questions in flight, by owner; at most `limits.gitHubQuestionsMax` each. */
   readonly #asking = new Map<string, number>();
   #revision = 0;
 
-  /** Grows where somebody who asked how commits stand may get another answer now. */
+  /** Grows whenever `relation` may return a different answer. */
   get revision(): number {
     return this.#revision;
   }
 
-  /** How `head` stands to `base`. Without a repository (no host that can be asked) only equality can be told. */
+  /** The relation of `head` to `base`. Without a repository there is no host to ask, so only equality is known. */
   relation(
     { repository, base, head }: { repository: Repository | null; base: string; head: string },
     now: number,
@@ -58,7 +58,7 @@ export class History {
     return this.#ask({ kind: "relation", repository, base, head }, now).hopeless ? "unknownEver" : "unknownYet";
   }
 
-  /** The pull requests that came in with base..head (base "": with head alone); null: asked for, not known yet. [] where none can be known. */
+  /** The pull requests merged in base..head (base "": by head alone). null: asked for, not known yet. [] if none can be known. */
   pullRequests(
     range: { repository: Repository | null; base: string; head: string; branch: string },
     now: number,
@@ -71,12 +71,12 @@ export class History {
     return this.#ask(inquiry, now).hopeless ? [] : null;
   }
 
-  /** What came with the pull requests of a range that ends with the commit; null where none was asked for. Asks nothing by itself. */
+  /** The commit's text, if it came with the pull requests of a range that ends at this commit; else null. Records no question. */
   commitText({ repository, commit }: { repository: Repository | null; commit: string }): CommitText | null {
     return repository === null ? null : (this.#texts.get(`${repositoryKey(repository)} ${commit}`) ?? null);
   }
 
-  /** The branch's head; asked anew where the answer is older than `notBeforeMs`. null: no answer that new yet. */
+  /** The branch's head. If there is no answer from `notBeforeMs` or later, asks again and returns null. */
   branchHead(
     branch: { repository: Repository | null; branch: string },
     { now, notBeforeMs }: { now: number; notBeforeMs: number },
@@ -91,18 +91,18 @@ export class History {
     return null;
   }
 
-  /** Facts that came by themselves: a push event, a recording's history. */
+  /** Adds commits from an answer, a push event or a recording. */
   learn(repository: Repository, commits: readonly CommitNode[]): void {
     this.#revision += 1;
     this.#commitsOf(repository).add(commits);
   }
 
-  /** An installation came or a repository became reachable: what was hopeless is asked again now. */
+  /** Makes the hopeless questions due now, because an installation was added or a repository became reachable. */
   retryHopeless(now: number): void {
     for (const open of this.#open.values()) if (open.hopeless) open.notBeforeMs = now;
   }
 
-  /** The questions to be asked now, the oldest first, as many as each owner has room for; each is out until `answer`. */
+  /** Returns the due questions, oldest first, as many as each owner has room for. Each is in flight until `answer`. */
   takeDue(now: number): Inquiry[] {
     const due: Inquiry[] = [];
     for (const [key, open] of this.#open) {
@@ -119,7 +119,7 @@ export class History {
     return due;
   }
 
-  /** When the next question falls due; Infinity where none does before an answer comes. */
+  /** The time when the next question is due; Infinity if none is due before an answer comes. */
   nextDueMs(): number {
     let next = Infinity;
     for (const open of this.#open.values())
@@ -138,7 +138,7 @@ export class History {
     else this.#asking.delete(owner);
   }
 
-  /** Takes what came of a question. `askedMs`: when it left. True where who wants to know has to look again. */
+  /** Takes the result of a question that was sent at `askedMs`. Returns true if the waiting readers must read again. */
   answer({ inquiry, answer, askedMs }: { inquiry: Inquiry; answer: InquiryAnswer; askedMs: number }, now: number): boolean {
     const key = keyOf(inquiry);
     const open = this.#open.get(key);

@@ -14,33 +14,36 @@ export type Inquiry =
     };
 
 /**
- * One question's life: `due` (to be asked at `notBeforeMs`) → `asking` (an effect is out) → answered for good (forgotten here; the
- * knowledge lies in KnownCommits or the ranges), or `due` again later: soon after a failure, hourly where the host does not know, and no more once nobody wants to know (`isForgotten`).
+ * An unanswered question. It is `due` (to be asked at `notBeforeMs`), then `asking` (in flight). A final answer removes it, and
+ * is kept in `History`. Otherwise it is `due` again: soon after a failure, or hourly if it is `hopeless`. It is dropped once no
+ * reader needs it (`isForgotten`).
  */
 export interface OpenInquiry {
   readonly inquiry: Inquiry;
   status: "due" | "asking";
   notBeforeMs: number;
-  /** When somebody last wanted to know, and when all who may were last told to look; 0 where they never were. */
+  /** `wantedMs`: when a reader last needed the answer. `calledMs`: when the readers were last woken; 0 if never. */
   wantedMs: number;
   calledMs: number;
   failures: number;
-  /** Since when the host says that it does not know; Infinity where it never said so. */
+  /** The time when the host first said that it does not know the commit; Infinity if it never did. */
   unknownSinceMs: number;
-  /** True once the host knows nothing of it for good (not on GitHub, or unknown for over 5 min): told as "unknown ever", asked hourly. */
+  /** True if the repository is not on GitHub, or the commit was unknown for 5 min. Reads as "unknownEver"; asked again hourly. */
   hopeless: boolean;
 }
 
 /**
- * True where nobody wants to know any more: all were told to look, and nobody has asked. The hour is for a message that is tried again, which asks when its turn comes.
+ * True if no reader needs the answer any more: the readers were woken, and none asked again. The extra hour is for a message that
+ * waits for a retry, because it asks only when its turn comes.
  */
 export function isForgotten({ wantedMs, calledMs }: OpenInquiry, now: number): boolean {
   return wantedMs < calledMs && now - wantedMs >= limits.askAgainMs;
 }
 
 /**
- * After an answer that tells nothing: true where all who may want to know are to look. That is so where it is not asked again for long, which may say something
- * after all ("for good"), and now and then, to find out whether anybody still wants to know; not each time, for a repository may have a thousand GitRepos.
+ * Decides whether to wake the readers after a question got no useful answer. They are woken before a long pause, because the
+ * result may now be "unknownEver", and from time to time, to see whether they still need the answer. They are not woken every
+ * time, because a repository may have a thousand GitRepos.
  */
 export function callsForLook(open: OpenInquiry, now: number): boolean {
   if (open.notBeforeMs - open.wantedMs < limits.askAgainMs / 2) return false;
@@ -48,7 +51,7 @@ export function callsForLook(open: OpenInquiry, now: number): boolean {
   return true;
 }
 
-/** The question could not be answered: again after a pause that doubles, or when the host said. */
+/** Schedules a failed question again: after a doubling pause, and not before the time that the host gave. */
 export function failed(open: OpenInquiry, now: number, retryAtMs: number): void {
   open.status = "due";
   open.failures += 1;
@@ -56,7 +59,7 @@ export function failed(open: OpenInquiry, now: number, retryAtMs: number): void 
   open.notBeforeMs = Math.max(now + pauseMs, retryAtMs);
 }
 
-/** The host answered that it does not know the commit: for now, and after 5 min for good. */
+/** Records that the host does not know the commit. After 5 min of this, the question is hopeless. */
 export function notKnown(open: OpenInquiry, now: number): void {
   open.status = "due";
   open.failures = 0;
@@ -65,7 +68,7 @@ export function notKnown(open: OpenInquiry, now: number): void {
   open.notBeforeMs = now + (open.hopeless ? limits.askAgainMs : limits.askUnknownCommitMs);
 }
 
-/** The host does not have the repository (or is none that can be asked): for good, asked again hourly. */
+/** Records that the host lacks the repository, or cannot be asked. The question is hopeless, and is repeated hourly. */
 export function noRepository(open: OpenInquiry, now: number): void {
   open.status = "due";
   open.failures = 0;

@@ -2,10 +2,10 @@ import { limits } from "../limits.ts";
 import type { CommitNode, Relation } from "./relation.ts";
 
 /**
- * What is known of one repository's commit graph, from compare answers, push events and recordings.
+ * The known part of one repository's commit graph, from compare answers, push events and recordings.
  *
- * Two kinds of knowledge: the parents of commits (at most `limits.knownCommitsMax`, oldest forgotten first), and relations of pairs that
- * GitHub told. Both are immutable facts of git, so neither ever expires; forgetting only costs a question.
+ * It keeps the parents of commits (at most `limits.knownCommitsMax`, oldest forgotten first), and the relations that GitHub
+ * returned. Both are immutable facts of git, so they never expire. Forgetting one only costs a question.
  */
 export class KnownCommits {
   readonly #parents = new Map<string, readonly string[]>();
@@ -19,14 +19,14 @@ export class KnownCommits {
     forgetOldest(this.#parents, limits.knownCommitsMax);
   }
 
-  /** `relation` is how `head` stands to `base`. */
+  /** Records the relation of `head` to `base`, and its reverse. */
   tell(pair: { base: string; head: string }, relation: Relation): void {
     this.#told.set(`${pair.base} ${pair.head}`, relation);
     this.#told.set(`${pair.head} ${pair.base}`, mirrored(relation));
     forgetOldest(this.#told, limits.knownCommitsMax);
   }
 
-  /** How `head` stands to `base`, or null where what is known does not tell. */
+  /** The relation of `head` to `base`; null if the known facts are not enough. */
   relation({ base, head }: { base: string; head: string }): Relation | null {
     if (base === head) return "same";
     const told = this.#told.get(`${base} ${head}`);
@@ -38,7 +38,7 @@ export class KnownCommits {
     return forward === "no" && backward === "no" ? "diverged" : null;
   }
 
-  /** Walks parents from `from`. "no" only where every ancestor is known down to the roots. Bounded by `limits.knownCommitsMax`. */
+  /** Walks parents from `from`. "no" only if every ancestor is known down to the roots. Bounded by `limits.knownCommitsMax`. */
   #reaches({ from, to }: { from: string; to: string }): "yes" | "no" | "unknown" {
     const seen = new Set([from]);
     const open = [from];

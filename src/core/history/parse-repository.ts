@@ -4,13 +4,13 @@ import type { Repository } from "./relation.ts";
 /** `user@host:path`: git's scp-like form; a colon followed by `//` is a URL instead. */
 const scpLike = /^(?:[^@/\s]+@)?([A-Za-z0-9.-]+):(?!\/\/)(.+)$/;
 const schemes = new Set(["http:", "https:", "ssh:", "git:", "git+ssh:", "git+https:"]);
-/** What a GitHub owner, and what a repository's name, may consist of: anything else cannot go into a URL. */
+/** The characters allowed in a GitHub owner or repository name. No others may go into a URL. */
 const pathPart = /^[A-Za-z0-9_.-]{1,100}$/;
 
 /**
  * The repository that a GitRepo's `spec.repo` names: https, ssh and scp-like forms, with and without `.git`, port and user.
  *
- * Returns null where the text names no `owner/name` on a host; never throws. A port is dropped: it belongs to the transport, not to the
+ * Returns null if the text names no `owner/name` on a host; never throws. A port is dropped: it is not part of the
  * repository. `ssh.github.com` (ssh over 443) and `www.github.com` are github.com.
  */
 export function parseRepository(repo: string): Repository | null {
@@ -23,7 +23,7 @@ export function parseRepository(repo: string): Repository | null {
   return repository;
 }
 
-/** Asked for every stream at every turn, and a URL is dear to parse. */
+/** A cache: every step needs the repository of every stream, and parsing a URL is expensive. */
 const known = new Map<string, Repository | null>();
 
 function parse(repo: string): Repository | null {
@@ -63,19 +63,19 @@ export function repositoryKey(repository: Repository): string {
 }
 
 /**
- * Equal for two texts exactly where they name one repository, however each is written: the `repositoryKey`, or the text itself where that names none.
- * Texts of `spec.repo` are compared by this alone.
+ * A key that is equal for all spellings of one repository: its `repositoryKey`, or the text itself if it cannot be parsed. Always
+ * compare `spec.repo` values by this key.
  */
 export function repositoryKeyOf(repo: string): string {
   const repository = parseRepository(repo);
   return repository === null ? repo : repositoryKey(repository);
 }
 
-/** "host/owner", lower case: whose limits a request to a repository's host is counted against. */
+/** "host/owner", lower case: the owner whose rate limits a request counts against. */
 export function ownerKey(repository: Repository): string {
   const key = repositoryKey(repository);
   return key.slice(0, key.lastIndexOf("/"));
 }
 
-/** Asked for at every look at history. */
+/** A cache: every read of the history needs the key. */
 const keys = new WeakMap<Repository, string>();

@@ -1,6 +1,7 @@
 /**
- * How a candidate stands to a base in git history (docs/guarantees.md#order). `unknownYet`: cannot be told yet (API down, or GitHub does not know the
- * commit for now): hold and ask again. `unknownEver`: not in the repository or not on GitHub: Fleet's observed order is all there is.
+ * The relation of a candidate to a base in git history (docs/guarantees.md#order).
+ * `unknownYet`: the API is down, or GitHub does not know the commit yet. Wait and ask again.
+ * `unknownEver`: the commit is not in the repository, or not on GitHub. Only the order observed in Fleet is known.
  */
 export type Relation = "same" | "ahead" | "behind" | "diverged" | "unknownEver";
 export type RelationOrUnknown = Relation | "unknownYet";
@@ -19,22 +20,22 @@ export interface CommitNode {
   readonly parents: readonly string[];
 }
 
-/** What a person needs to know a commit by. */
+/** The details by which a person recognizes a commit. */
 export interface CommitText {
-  /** As git has the name; "" where it is not known. */
+  /** The author's name in git; "" if unknown. */
   readonly author: string;
-  /** Of its message. */
+  /** The first line of the commit message. */
   readonly firstLine: string;
 }
 
 /** A pull request that came in with a range of commits. */
 export interface PullRequest {
   readonly number: number;
-  /** The commit by which it came in: what containment is asked of. */
+  /** A commit contains the pull request if it contains this commit. */
   readonly mergeCommit: string;
   readonly headSha: string;
   readonly title: string;
   readonly url: string;
-  /** Who opened it: a login. Absent where that account is gone, and in what an earlier version stored. */
+  /** The login that opened it. Absent if that account is gone, and in data stored by an earlier version. */
   readonly author?: string | undefined;
 }

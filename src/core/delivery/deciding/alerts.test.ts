@@ -3,7 +3,7 @@ import { sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
 import { streamPlayer } from "../../../../test/samples/stream-player.ts";
 import type { EventType } from "../../notification/rule.ts";
 
-/** What a webhook that asks for these events alone hears of a commit that is deployed, and breaks twice, and of the next one. */
+/** The messages to a webhook that asks only for these events, as a commit is deployed, breaks twice, and is replaced. */
 function heard(...on: readonly EventType[]): string[] {
   const { look, answer, rule } = streamPlayer("webhook");
   rule(sampleRule("webhook", { events: new Set(on) }));

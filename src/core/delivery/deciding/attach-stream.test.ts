@@ -37,7 +37,7 @@ test.each([
       ["two", "GitRepoDeploying", "new"],
     ]);
     expect(answer(close?.stream ?? "", refused).map(placed)).toEqual(by === null ? [] : [["one", "GitRepoRemoved", by]]);
-    // Who writes now is turned away too: it is not tried without end.
+    // The current account is refused too, and the tries must end.
     if (by !== null) expect(answer(close?.stream ?? "", refused)).toEqual([]);
   },
 );

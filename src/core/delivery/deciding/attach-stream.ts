@@ -27,7 +27,7 @@ export function attachStream(
   const { gitRepo, key } = rollout;
   const isOfAnother = isDeserted || (stream.repo !== "" && repositoryKeyOf(stream.repo) !== repositoryKeyOf(gitRepo.repo));
   if (isOfAnother || marksElsewhere(stream, rule)) {
-    // Its answer must not be taken for what is told next.
+    // Wait for the request in flight, or its answer would be taken for the next message's answer.
     if (stream.head.phase === "sending") return { kind: "postponed", untilMs: now + limits.retryMinMs };
     if (traitsOf(stream.destinationType).marksCommits && mayBePending(stream.history).length > 0) leaveBehind(state, stream, now);
     stream.history = shownNothing(stream.history);
@@ -38,9 +38,9 @@ export function attachStream(
   stream.markName = markNameOf(rule, gitRepo);
   stream.account = rule.account;
   if (isOfAnother) {
-    // What GitHub refuses there it may take here.
+    // GitHub refused a write to the former repository, but may accept one to the new repository.
     if (rule.config.type !== "webhook" && stream.head.phase === "parked") dropQueue(stream);
-    // What still has to be told of the former repository cannot be compared with what is to be told of this one.
+    // Finish the former repository's queue first: commits of two repositories cannot be compared.
     if (rule.order === "every" && stream.queue.length > 0) return { kind: "postponed", untilMs: now + limits.retryMinMs };
     if (key.commit === "") return { kind: "postponed", untilMs: Infinity };
     beginAnew(stream, key.commit);
@@ -55,12 +55,12 @@ function dropQueue(stream: StreamState): void {
   resetHead(stream);
 }
 
-/** Nothing that was told of another repository means anything here; its first commit is news. */
+/** Forgets all that was reported about the former repository. The first commit of the new one is news. */
 function beginAnew(stream: StreamState, commit: string): void {
   stream.origin = commit;
   stream.acknowledged = null;
   stream.possible = [];
-  // What waited for its place among commits of the former one has none here, and was never stored.
+  // Unplaced messages are about the former repository's commits, and were never stored.
   stream.unplaced = [];
   stream.stored = { ...stream.stored, possible: [] };
   stream.pullRequestBase = "";
@@ -72,8 +72,8 @@ function beginAnew(stream: StreamState, commit: string): void {
 }
 
 /**
- * The GitRepo was deleted and made anew under its name, for the same repository: the stream goes on in a new epoch, so that what Fleet shows now is
- * believed, and what was only attempted stays that. Nothing of the former one runs any more.
+ * Handles a GitRepo that was recreated with the same name and repository. The stream continues in a new epoch, so that Fleet's
+ * current state is trusted. Possible positions stay unacknowledged. No commit counts as running any more.
  */
 function recreate(stream: StreamState): void {
   const epochs = possiblePositions(stream).map((it) => it.epoch);

@@ -7,8 +7,8 @@ import { type DeliveryState, markUnsaved } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
 
 /**
- * What a former holder of the Lease, or an answer that never came, has left open in a stream is settled before anything new is compared with it. Mostly there
- * is nothing. Returns how many messages fell off the queue.
+ * Resolves the state that a former Lease holder or a lost answer left open, before a rollout is compared with it. Usually there
+ * is nothing to do. Returns the number of messages that fell off the queue.
  */
 export function catchUp(
   state: DeliveryState,
@@ -23,8 +23,8 @@ export function catchUp(
 }
 
 /**
- * A step back that may have been told to its end, whatever its answer was, took pull requests away: those that come after the commit at which it ended come
- * in with the next one. Before anything else is intended, which makes it forgotten.
+ * Moves `pullRequestBase` back if the end of a rollback may have been reported, so that the next commit names the removed pull
+ * requests again. Must run before the next intent, which may overwrite the rollback's position.
  */
 function followBack(stream: StreamState, rule: Rule, knowledge: Knowledge): void {
   if (!traitsOf(rule.config.type).namesPullRequests) return;

@@ -26,8 +26,8 @@ interface Considered {
 }
 
 /**
- * Tells a stream what its rollout is now; what is to be said goes into its queue. Returns when to look again though nothing changes
- * (milliseconds, Infinity where never), whether people are to see something new of it, and what was decided.
+ * Shows the current rollout to its stream, and queues a message if it is news. `wakeAtMs`: when to call again even without a
+ * change (Infinity: never). `isReportDue`: the `when` error that users see has changed.
  */
 export function consider(
   state: DeliveryState,
@@ -49,7 +49,7 @@ export function consider(
     stream.history = history;
     markUnsaved(state, stream, { isUrgent: false, now });
   }
-  // Who went on without an answer still waits for one: else the next look would wait anew, and take back what this one says.
+  // Keep `awaitsHistorySinceMs` after `maxHold`, or the next pass waits again and withdraws this message.
   if (decision.kind !== "awaitHistory" && !known.hasGuessed) stream.awaitsHistorySinceMs = Infinity;
   effects.push(...follow(state, { stream, rule, rollout, decision }, now));
   const isReportDue = stream.conditionError !== conditionError;
@@ -69,7 +69,7 @@ interface Decided {
   readonly decision: Decision;
 }
 
-/** Does what the decision says. Where nothing is to be said now, what waits is taken back: it is not known to be so any more. */
+/** Carries out the decision. If there is nothing to send, waiting messages are withdrawn: they may no longer be true. */
 function follow(state: DeliveryState, { stream, rule, rollout, decision }: Decided, now: number): DeliveryEffect[] {
   switch (decision.kind) {
     case "say": {
@@ -79,7 +79,7 @@ function follow(state: DeliveryState, { stream, rule, rollout, decision }: Decid
       return [...noted("superseded", stream, superseded), ...noted("fellOff", stream, fallenOff)];
     }
     case "settled":
-      // The first sight finds nothing queued.
+      // At first sight the queue is empty, so there is nothing to withdraw.
       setBaseline(state, { stream, rollout }, now);
       return [];
     case "awaitHistory":
@@ -99,13 +99,13 @@ function follow(state: DeliveryState, { stream, rule, rollout, decision }: Decid
   }
 }
 
-/** True where what was queued last is told with another text than this. */
+/** True if the last queued message shows a text other than `text`. */
 function saysOtherwise({ queue, destinationType }: StreamState, text: string): boolean {
   const last = queue.at(-1);
   return last !== undefined && shownText(destinationType, last) !== text;
 }
 
-/** Keeps what this look has taught, whatever is said of it. */
+/** Records the facts from this pass, whether or not a message is sent. */
 function remember(
   state: DeliveryState,
   { stream, rule, rollout, memory, decision }: Decided & { readonly memory: string },
@@ -117,27 +117,27 @@ function remember(
     noteReady(state, { stream, rule, rollout }, now);
   if (stream.origin === "" && !isSilentSight(decision)) {
     stream.origin = rollout.key.commit;
-    // A process that starts without it would take the outcome for old news, and say nothing.
+    // Urgent: after a restart without `origin`, the outcome would look old and would not be reported.
     markUnsaved(state, stream, { isUrgent: true, now });
   }
   if (stream.rollout !== memory) {
     stream.rollout = memory;
-    // It rides along with the next write of the part; alone it is worth one when the stream is quiet.
+    // Not urgent: the memory is saved with the part's next write, or after a delay.
     markUnsaved(state, stream, { isUrgent: false, now });
   }
 }
 
-/** False where the commit may be a late webhook's, or nothing of it is anybody's business yet. */
+/** False if the commit may come from a late git webhook, or if the stream does not report it yet. */
 function isWanted(decision: Decision): boolean {
   return decision.kind !== "unconfirmed" && !isSilentSight(decision);
 }
 
-/** Nothing was learnt but that the rollout may have been settled long ago. */
+/** True if the rollout is suspended, or is seen for the first time and may have settled long ago. */
 function isSilentSight(decision: Decision): boolean {
   return decision.kind === "nothing" && (decision.reason === "firstSight" || decision.reason === "suspended");
 }
 
-/** Told once for each commit, however often it is looked at. */
+/** Returns the "dropped" note only once for each commit. */
 function rejectStale(
   stream: StreamState,
   { commit, reason }: { commit: string; reason: "behind" | "diverged" },
@@ -159,7 +159,7 @@ function streamOf(
   return openStream(state, { notification, destination, gitRepoNamespace, gitRepoName, target, subject: "" });
 }
 
-/** First sight of a settled rollout: nothing is said, and everything later is compared with it. */
+/** Handles the first sight of a settled rollout: nothing is sent, and later rollouts are compared with it. */
 function setBaseline(state: DeliveryState, { stream, rollout }: { stream: StreamState; rollout: Rollout }, now: number): void {
   const attempt = attemptOf(rollout.key);
   const { commit } = rollout.key;

@@ -20,13 +20,14 @@ import { type ReceiverPosition, attemptOf, possiblePositions } from "../stream/r
 import { withRunningUnreported } from "./running-unreported.ts";
 
 /**
- * What is to be done about a rollout in one stream. Every decision carries its reason; the engine turns reasons into metrics and logs.
+ * The decision about a rollout in one stream. The engine turns its reason into metrics and logs.
  *
- * - nothing: the receiver knows, or did not ask. `wakeAtMs`: when to look again though nothing changed.
- * - undecided: the rule's `when` could not be asked; nothing is sent.
- * - settled: first sight of a settled rollout: the cursor is set in silence.
- * - hold: history cannot tell yet. · unconfirmed: older or rewritten, and not known to be what Fleet wants.
- * - say: the message.
+ * - nothing: the receiver knows, or did not ask. `wakeAtMs`: when to decide again even without a change.
+ * - undecided: the rule's `when` could not be evaluated; nothing is sent.
+ * - settled: first sight of a settled rollout. It becomes the baseline; nothing is sent.
+ * - awaitHistory: an answer about git history is missing.
+ * - unconfirmed: the commit is older or rewritten, and Fleet is not known to want it.
+ * - say: send the message.
  */
 export type Decision =
   | {
@@ -46,7 +47,10 @@ const nothing = (reason: "said" | "notAsked" | "suspended" | "firstSight" | "too
   wakeAtMs,
 });
 
-/** Compares a rollout with what the stream's receiver knows. Changes nothing. `history`: the stream's, and this look; `knowledge`: as patient as the stream still is. */
+/**
+ * Compares a rollout with the receiver's standing, and does not change the stream. `history` already includes this rollout.
+ * `knowledge` comes from `withHistoryDeadline`.
+ */
 export function decide(
   { stream, rule, rollout, history }: { stream: StreamState; rule: Rule; rollout: Rollout; history: RolloutHistory },
   knowledge: Knowledge,
@@ -61,13 +65,13 @@ export function decide(
     if (rollout.phase === "ready") return { kind: "settled" };
     if (rollout.phase === "deploying" && looksSettled(rollout)) return nothing("firstSight");
   }
-  // Only a webhook goes on without an answer; everybody else is looked at again when one comes.
+  // Only a webhook continues without an answer. Other streams are decided again when the answer comes.
   const historyDeadlineMs =
     rule.config.type === "webhook" ? Math.min(stream.awaitsHistorySinceMs, now) + rule.timing.maxHoldMs : Infinity;
   const admission = admit({ seen: told, candidate: { commit, wanted: rollout.wanted } }, (base) =>
     knowledge.relation(base, commit),
   );
-  // What was decided before and has no place yet is told first.
+  // Unplaced messages were decided earlier, so they must be queued first.
   if (admission.kind === "awaitHistory" || stream.unplaced.length > 0)
     return { kind: "awaitHistory", reason: "relation", wakeAtMs: historyDeadlineMs };
   if (admission.kind === "unconfirmed") return admission;
@@ -76,7 +80,7 @@ export function decide(
   const news = nextEvent({ stream, standing, rule, rollout, back }, now);
   const isReady = rollout.phase === "ready";
   const all = traitsOf(rule.config.type).marksCommits ? fatesToTell(history, { isReady }, knowledge) : [];
-  // What the clusters run may be deployed in a moment.
+  // Mark no other commit as failed yet: the commit that the clusters run may count as deployed in a moment.
   const fates = rollout.former?.hasSettled === false ? all.filter(({ fate }) => fate !== "failed") : all;
   const event = news ?? restatedEvent(told, { rule, rollout, fates });
   if (event === null) return nothing("said");
@@ -98,7 +102,7 @@ export function decide(
   return decideDraft(draft, { knowledge, historyDeadlineMs }, now);
 }
 
-/** All that there is to tell of a GitRepo that was just made is news: its start may have fallen between two looks. */
+/** Every state of a newly created GitRepo is news: its rollout may have started between two passes. */
 function isNew({ gitRepo: { creationMs } }: Rollout, rule: Rule, now: number): boolean {
   return creationMs > rule.creationMs && now - creationMs <= limits.newGitRepoMs;
 }
@@ -111,15 +115,15 @@ interface Draft {
   readonly admission: Extract<Admission, { kind: "admit" }>;
   readonly event: EventType;
   readonly rolledBackFrom: string;
-  /** The stream's, and this look. */
+  /** The stream's history, including this rollout. */
   readonly history: RolloutHistory;
-  /** What is to be shown of other commits. */
+  /** The new states of other commits. */
   readonly fates: readonly Fate[];
-  /** The event was told already; only the text beside it changed, or what is so of another commit. */
+  /** True if the event was already reported, and only its text or another commit's fate may have changed. */
   readonly isRestated: boolean;
 }
 
-/** Composes the message, and asks all that depends on its text. */
+/** Composes the message, and runs the checks that need its content. */
 function decideDraft(
   draft: Draft,
   { knowledge, historyDeadlineMs }: { knowledge: Knowledge; historyDeadlineMs: number },
@@ -127,7 +131,7 @@ function decideDraft(
 ): Decision {
   const { stream, standing, rule, rollout, admission, event, rolledBackFrom } = draft;
   const { commit } = rollout.key;
-  // The step back says itself what became of the commit from which it went.
+  // GitRepoRolledBack itself reports the fate of the commit that was rolled back.
   const fates = draft.fates.filter((it) => event !== "GitRepoRolledBack" || it.commit !== rolledBackFrom);
   const moved = movedPullRequests(
     { ...rangeBefore(draft, commit), origin: stream.origin, rule, event, commit, rolledBackFrom },
@@ -155,10 +159,10 @@ function decideDraft(
   const answer = rule.when?.ask(eventDocument(message)) ?? { kind: "yes" };
   if (answer.kind === "error") return { kind: "undecided", message, error: answer.error };
   if (answer.kind === "no") return nothing("notAsked");
-  // Where an attempt may have arrived nobody knows which text stands there.
+  // After a try with an unknown outcome, the text at the receiver is unknown.
   const isShown = !stream.head.verify && shownText(rule.config.type, message) === standing.shownText;
   if (draft.isRestated && isShown && fates.length === 0) return nothing("said");
-  // Who has shown nothing of a rollout that lasts begins to as soon as a status' text changes.
+  // A destination that has shown nothing of this rollout yet uses the shorter pauses of a status.
   const { pauseMs, share, ofPullRequestMs } =
     restating[standing.shownText === "" ? "closely" : traitsOf(rule.config.type).followsText];
   const ofPullRequestsMs = message.pullRequests.length * ofPullRequestMs;
@@ -167,19 +171,19 @@ function decideDraft(
   return { kind: "say", message };
 }
 
-/** What ran, and what was deployed, before a commit. A webhook's receiver goes on from what it was told; what GitHub shows follows from the history. */
+/** The commits that ran and were deployed before `commit`. A webhook continues from its last message, GitHub from the history. */
 function rangeBefore(
   { standing, rule, history }: Draft,
   commit: string,
 ): { readonly runs: string; readonly pullRequestBase: string } {
   const { pullRequestBase } = standing;
   if (traitsOf(rule.config.type).repeatsMessage) return { runs: history.runs === commit ? "" : history.runs, pullRequestBase };
-  // An outcome that is told again is that of what came in with the first one.
+  // A repeated outcome names the same pull requests as the first outcome.
   const isAgain = pullRequestBase === commit && history.readyMs > 0;
   return { runs: ranBefore(history, commit), pullRequestBase: isAgain ? deployedBefore(history, commit) : pullRequestBase };
 }
 
-/** Something was told of the commit, or may have been, and be it by a message of which only a part has arrived: its outcome may be among it. */
+/** True if the receiver may know the commit, and so perhaps its outcome, even from a message that arrived only in part. */
 function mayBeKnown({ standing, rollout }: Draft): boolean {
   return possiblePositions(standing).some((it) => it.commit === rollout.key.commit);
 }
@@ -197,21 +201,21 @@ function nextEvent(
   const told = possiblePositions(standing);
   const { acknowledged } = standing;
   const { phase, key } = rollout;
-  // Where nothing is acknowledged the receiver may know nothing, whatever was attempted since.
+  // Without an acknowledged position the receiver may know nothing, so every phase is news.
   if (acknowledged !== null && !told.some((it) => isNews(rollout, it))) return null;
   if (phase === "deploying") return "GitRepoDeploying";
   if (phase === "ready") return back.isOpen ? "GitRepoRolledBack" : "GitRepoReady";
-  // Who does not ask whether a commit is ready needs not have heard of it.
+  // A receiver that does not ask for GitRepoReady can get GitRepoDegraded without an earlier success.
   const isReadyKnown =
     !rule.events.has("GitRepoReady") ||
     (acknowledged !== null && told.every((it) => it.commit === key.commit && wasDeployed(it.event)));
   if (!isReadyKnown || attemptOf(key) !== stream.history.attempt) return "GitRepoFailed";
-  // What GitHub shows must not stay green where it was only ready for a moment (a crash loop).
+  // A mark on GitHub must not stay green if the commit was ready only for a moment (a crash loop).
   const isMark = traitsOf(rule.config.type).followsText !== "never" && !rule.events.has("GitRepoDegraded");
   return isMark && now - stream.history.readyMs <= limits.illAfterSuccessMs ? "GitRepoFailed" : "GitRepoDegraded";
 }
 
-/** What was told last is told again: on GitHub the text beside a state follows what happens ("31/40 clusters ready"), and so does what other commits show. */
+/** The event to send again, so that GitHub shows the current text ("31/40 clusters ready") and the fates of other commits. */
 function restatedEvent(
   told: readonly ReceiverPosition[],
   { rule, rollout, fates }: Pick<Draft, "rule" | "rollout" | "fates">,
@@ -223,14 +227,14 @@ function restatedEvent(
   return last.event === "GitRepoFailed" || last.event === "GitRepoDegraded" ? last.event : null;
 }
 
-/** How soon the same event is told again with another text: after a pause, a share of the time that the rollout has lasted, and for each pull request that is told. */
+/** The pause before a text update is the longest of: `pauseMs`, a share of the rollout's age, and a time per pull request. */
 const restating = {
   closely: { pauseMs: limits.pendingUpdateMs, share: limits.pendingUpdateShare, ofPullRequestMs: 0 },
   loosely: { pauseMs: limits.looseUpdateMs, share: limits.looseUpdateShare, ofPullRequestMs: limits.commentUpdateMs },
   never: { pauseMs: Infinity, share: 0, ofPullRequestMs: 0 },
 } as const;
 
-/** When a commit may be shown as pending; a step back is told at once, and what is not a pending status too. */
+/** The earliest time to show a commit as pending. A rollback, and any message that is not a pending mark, is due at once. */
 function pendingDueMs({ event, rule, rollout, rolledBackFrom }: Draft, now: number): number {
   if (event !== "GitRepoDeploying" || !traitsOf(rule.config.type).marksCommits || rolledBackFrom !== "") return now;
   return pendingFromMs(rollout);

@@ -12,12 +12,12 @@ interface Found {
   readonly fates: readonly Fate[];
 }
 
-/** A rollout is looked at whenever one of its objects changes: what was found stays so until its history changes, or more is known of git. */
+/** A cache, because every change of an object judges its rollout again. Valid until the history or the git knowledge changes. */
 const found = new WeakMap<RolloutHistory, Found>();
 
 /**
- * What is to be shown anew of the commits that Fleet does not bring now. `isReady`: while what runs is tried again, or is ill for a
- * moment, nobody is told that it is deployed.
+ * Returns the changed fates of all commits except Fleet's current one. Without `isReady` (the running commit is tried again, or
+ * fails for a moment), "deployed" and "rolledBack" are held back.
  */
 export function fatesToTell(
   history: RolloutHistory,
@@ -32,13 +32,13 @@ export function fatesToTell(
     if (turn.shows === "" && !hasRun(turn)) return [];
     const so = fateOf(turn, history, relation);
     const fate = so === "waiting" && crowded.has(turn) ? "crowdedOut" : so;
-    // Told once it is known: what is so of one commit holds up no other.
+    // An unknown fate is reported later, and does not delay the fates of other commits.
     if (fate === null || fate === "unknownYet" || fate === turn.shows) return [];
     const isSuccess = fate === "deployed" || fate === "ran";
     if (!isReady && (fate === "deployed" || fate === "rolledBack")) return [];
-    // A commit that never showed anything begins to with what takes it away.
+    // A commit without a mark gets one only if it is rolled back. A success is not repeated.
     if (turn.shows === "" ? fate !== "rolledBack" : isSuccess && saysSuccess(turn)) return [];
-    // Another one's failure may stand there, and the process have died before it could store that; a failure of its own stays.
+    // The mark may show another commit's failure, if the process died before storing that. A commit's own failure stays.
     const mayShowFailure = isSuccess && turn.outcome !== "failed";
     const isRevised = fate !== "rolledBack" && turn.shows !== "ended" && (mayShowFailure || !isOpen(turn));
     return [{ commit: turn.commit, fate, ...(isRevised && { isRevised }) }];
@@ -48,17 +48,17 @@ export function fatesToTell(
 }
 
 /**
- * What is so of a commit that had its turn. Two others decide it: the one that runs, and the one that Fleet brings now. null: what it shows stands.
+ * The fate of a replaced commit. It depends on the running commit and on Fleet's current commit. null: the mark stays as it is.
  *
- * | the commit                                                  | is                                       |
- * |-------------------------------------------------------------|------------------------------------------|
- * | shows its own failure, and is in what runs                  | as it was                                |
- * | is in what runs, and that is what Fleet brings              | deployed with it                         |
- * | came in with what runs, which has fallen ill                | failed with it                           |
- * | is in what runs, or ran itself and shows no outcome         | deployed before what Fleet brings        |
- * | is newer than what runs, and that came after it             | rolled back                              |
- * | shows an outcome                                            | as it was                                |
- * | waits                                                       | what becomes of what Fleet brings        |
+ * | the commit                                                    | its fate                           |
+ * |---------------------------------------------------------------|------------------------------------|
+ * | shows its own failure, and is in the running commit           | unchanged                          |
+ * | is in the running commit, which is also the current one       | deployed with it                   |
+ * | came in with the running commit, which has failed since       | failed with it                     |
+ * | is in the running commit, or ran itself and shows no outcome  | deployed before the current commit |
+ * | is newer than the running commit, which was deployed after it | rolled back                        |
+ * | shows an outcome                                              | unchanged                          |
+ * | waits                                                         | follows the current commit         |
  */
 export function fateOf(
   turn: Turn,
@@ -67,7 +67,7 @@ export function fateOf(
 ): Fate["fate"] | null | "unknownYet" {
   const now = turns.at(-1);
   if (now === undefined) return null;
-  // Both are asked at once: an answer may take minutes.
+  // Ask for both relations at once, because an answer may take minutes.
   const toNow = relation(turn.commit, now.commit);
   const toRuns = runs === "" ? "diverged" : relation(turn.commit, runs);
   if (toNow === "unknownYet" || toRuns === "unknownYet") return "unknownYet";
@@ -75,7 +75,7 @@ export function fateOf(
   if (toRuns === "same" || toRuns === "ahead") {
     if (turn.outcome === "failed" && turn.shows === "ended") return null;
     if (isRunning) return "deployed";
-    // What came in with it is as ill as it is.
+    // Commits that came in with the running commit share its failure.
     const ranBefore = turns.findLastIndex((it) => it !== now && hasRun(it));
     return now.commit !== runs || turns.indexOf(turn) <= ranBefore ? "ran" : "failed";
   }
@@ -88,7 +88,7 @@ export function fateOf(
   return toNow === "behind" ? "leftBehind" : "failed";
 }
 
-/** What merged the pull requests that an outcome moves, where Fleet never brought it by itself: it came in between two of its polls. */
+/** The fates of merge commits that Fleet never deployed on their own, because they came between two of its polls. */
 export function fatesOfMerges(
   { pullRequests, arrivedPullRequests }: Pick<MovedPullRequests, "pullRequests" | "arrivedPullRequests">,
   { event, history }: { readonly event: EventType; readonly history: RolloutHistory },

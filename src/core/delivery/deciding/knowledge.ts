@@ -2,25 +2,24 @@ import type { CommitText, PullRequest, RelationOrUnknown } from "../../history/r
 import type { Rule } from "../../notification/rule.ts";
 import type { StreamState } from "../stream/stream.ts";
 
-/** What is known of the repository's history; asking for what is not known notes a question (core/history/history.ts). */
+/** The known git history of the repository. Reading an unknown fact records a question (core/history/history.ts). */
 export interface Knowledge {
-  /** How `head` stands to `base`. */
+  /** The relation of `head` to `base`. */
   relation(base: string, head: string): RelationOrUnknown;
   /** null: asked for, not known yet. */
   pullRequests(base: string, head: string): readonly PullRequest[] | null;
-  /** null where nobody has told; asks nothing. */
+  /** null if the text is not known. Records no question. */
   readonly commitText?: (commit: string) => CommitText | null;
-  /** Grows with each answer about how commits stand: until then all that is asked has the answer that it had. Absent where nobody counts. */
+  /** Grows with each answer about relations. While it is unchanged, so are the results of `relation`. Absent if not tracked. */
   readonly revision?: number;
 }
 
-/** What is known, and whether it was enough. */
 export interface KnowledgeWithDeadline extends Knowledge {
-  /** True once something was asked that is not known and is not waited for any longer. */
+  /** True once a missing answer was replaced by a guess, because the deadline had passed. */
   readonly hasGuessed: boolean;
 }
 
-/** After `maxHold` a webhook goes on with what is known: Fleet's observed order, no pull requests (docs/guarantees.md#order). */
+/** After `maxHold`, a webhook stops waiting: it uses Fleet's observed order and no pull requests (docs/guarantees.md#order). */
 export function withHistoryDeadline(
   knowledge: Knowledge,
   { stream, rule }: { stream: StreamState; rule: Rule },

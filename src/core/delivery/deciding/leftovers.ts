@@ -9,8 +9,8 @@ import { type StreamState, streamKey } from "../stream/stream.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 
 /**
- * The stream marks commits elsewhere from now on. What is pending where it marked them before is closed by a stream of its own, as where nothing feeds one
- * any more, so that what is so now does not wait for that; this one goes on as if it were done. Not while something is on the wire.
+ * Hands the pending marks to a leftover, because the stream writes to another place from now on. The leftover closes them like
+ * any orphan, so new messages need not wait: the stream treats them as closed. Do not call while a message is in flight.
  */
 export function leaveBehind(state: DeliveryState, stream: StreamState, now: number): void {
   const part = state.partOf.get(stream.key);
@@ -23,11 +23,11 @@ export function leaveBehind(state: DeliveryState, stream: StreamState, now: numb
     const own = new Set(left.history.turns.flatMap((it) => (it.shows === "" ? [] : [it.commit])));
     const others = former.history.turns.filter((it) => !own.has(it.commit));
     left.history = { ...left.history, turns: [...others, ...left.history.turns.filter((it) => own.has(it.commit))] };
-    // What closes its own alone (it was muted) is made anew for both.
+    // A muted stream may have queued a message that closes only its own marks. `orphan` makes a new one for both streams.
     takeBackWaiting(left);
     closeStream(state, former, now);
   }
-  // In the same part: one write says what both of them are.
+  // Use the same part, so that one write stores both streams.
   addStream(state, left, part);
   orphan(state, { stream: left, reason: "unreported" }, now);
   const last = possiblePositions(stream).at(-1);
@@ -37,7 +37,7 @@ export function leaveBehind(state: DeliveryState, stream: StreamState, now: numb
   resetHead(stream);
 }
 
-/** Who wrote there is turned away, as with a token that was replaced: who writes for the destination now closes it, where that speaks to the same GitHub. */
+/** Retries a refused leftover (its token may be replaced) with the destination's current account, if on the same GitHub. */
 export function changeAccount(state: DeliveryState, left: StreamState, now: number): void {
   const heir = state.streams.get(writerOf(left.key));
   if (heir === undefined || isSame(heir.account, left.account) || !areOnOneGitHub([heir.account, left.account])) return;

@@ -4,14 +4,14 @@ import type { EventType, Rule } from "../../notification/rule.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { traitsOf } from "../stream/traits.ts";
 
-/** As `Message` has them. */
+/** See the same fields of `Message`. */
 export interface MovedPullRequests {
   readonly pullRequests: readonly PullRequest[];
   readonly arrivedPullRequests: readonly PullRequest[];
   readonly departed: Departed;
 }
 
-/** What came in and went away, since when. `deployed`, `origin`, `runs`: as `Standing` and `StreamState` have them. */
+/** The ends of a range of pull requests. See `RolloutHistory.runs`, `Standing.pullRequestBase` and `StreamState.origin`. */
 interface RolloutRange {
   readonly runs: string;
   readonly pullRequestBase: string;
@@ -23,7 +23,7 @@ interface RolloutRange {
   readonly rolledBackFrom: string;
 }
 
-/** Which pull requests an outcome brings, and which it takes away; a comment's pending rows and a degradation bring none. null: not known yet. */
+/** The pull requests that an outcome adds or removes. Progress and degradation move none. null: not known yet. */
 export function movedPullRequests(outcome: RolloutRange, knowledge: Knowledge): MovedPullRequests | null {
   const { rule, event, commit, rolledBackFrom } = outcome;
   const isBack = event === "GitRepoRolledBack";
@@ -39,7 +39,10 @@ export function movedPullRequests(outcome: RolloutRange, knowledge: Knowledge): 
 
 const noneDeparted: Departed = { commit: "", pullRequests: [] };
 
-/** A failure is that of what came in since the commit that runs, though nobody was told of that yet; else what came in since the last commit that was told as deployed, or, before any was, with the first one that was seen and since. */
+/**
+ * The pull requests that came in with `commit`. A failure counts from the running commit, even if that is not reported yet.
+ * Otherwise the range starts after the last commit reported as deployed or, if there is none, with `origin` itself.
+ */
 export function arrivals(
   { event, runs, pullRequestBase, origin, commit }: Omit<RolloutRange, "rule" | "rolledBackFrom">,
   knowledge: Knowledge,
@@ -55,7 +58,7 @@ export function arrivals(
   return [...first, ...later.filter(({ number }) => first.every((it) => it.number !== number))];
 }
 
-/** A step back from a commit that was never deployed may end at one that is newer than what was: that brings pull requests of its own. */
+/** A rollback from a commit that never ran may end at a commit newer than the deployed one, and so add pull requests. */
 function arrivedWith(outcome: RolloutRange, knowledge: Knowledge): readonly PullRequest[] | null {
   const { pullRequestBase, origin, commit } = outcome;
   const since = pullRequestBase || origin;
@@ -65,7 +68,7 @@ function arrivedWith(outcome: RolloutRange, knowledge: Knowledge): readonly Pull
   return relation === "same" || relation === "behind" ? [] : arrivals(outcome, knowledge);
 }
 
-/** A commit of another history takes the place of what was deployed: whose comment says "deployed" by that alone is to say so no more. */
+/** The pull requests lost when a diverged commit replaces the deployed one. Their comments must stop saying "deployed". */
 function departedWith({ pullRequestBase, commit }: RolloutRange, knowledge: Knowledge): Departed | null {
   if (pullRequestBase === "") return noneDeparted;
   const relation = knowledge.relation(pullRequestBase, commit);

@@ -20,18 +20,19 @@ import { type Orphaned, type StreamState, postponeGivingUp } from "../stream/str
 import { possiblePositions } from "../stream/receiver-position.ts";
 
 /**
- * Nothing feeds the stream any more. Where its GitRepo has moved to another shard, that one goes on with it. Else what it left pending on GitHub is closed ("No longer reported", "GitRepo deleted before this
- * commit was deployed"): a commit that nobody reports on must not wait for ever. Telling it again is harmless, and needed while that waits for history (`isHeld`).
+ * Makes the stream an orphan, and closes its pending marks on GitHub ("No longer reported", "GitRepo deleted before this commit
+ * was deployed"), so that no commit stays pending for ever. A moved stream closes nothing: another shard continues it. Calling
+ * this again is harmless, and is needed while `closingWaits` is true.
  */
 export function orphan(state: DeliveryState, { stream, reason, knowledge = nothingKnown }: Left, now: number): void {
-  // Whoever feeds it again waits anew for what history does not tell yet.
+  // If the stream resumes, its wait for git history starts again.
   stream.awaitsHistorySinceMs = Infinity;
   if (stream.orphanedFor !== reason) {
     stream.orphanedFor = reason;
     state.orphans.add(stream);
     stream.orphanedMs = now;
     stream.conditionError = "";
-    // The shard that has the GitRepo now waits for this word.
+    // The GitRepo's new shard waits for this write.
     markUnsaved(state, stream, { isUrgent: reason === "moved", now });
   }
   const { marksCommits, keepsRow } = traitsOf(stream.destinationType);
@@ -54,18 +55,18 @@ export function orphan(state: DeliveryState, { stream, reason, knowledge = nothi
 interface Left {
   readonly stream: StreamState;
   readonly reason: Orphaned;
-  /** Asked of what ends because its GitRepo, or its last cluster, is gone. */
+  /** Used only if the GitRepo, or its last cluster, is gone. */
   readonly knowledge?: Knowledge;
 }
 
 const nothingKnown: Knowledge = { relation: () => "unknownEver", pullRequests: () => [] };
 
-/** Nothing of the GitRepo is deployed there any more. */
+/** True if the GitRepo no longer deploys anything to the target. */
 function isGone(reason: Orphaned): boolean {
   return reason === "removed" || reason === "vacant";
 }
 
-/** What ran, itself or in a newer commit, and nobody could be told of that before its GitRepo was deleted, ran all the same. null: not known yet. */
+/** The fates that close the marks; null: not known yet. A deleted GitRepo's commit that ran, even in a newer one, says so. */
 function closingFates({ stream, reason, knowledge }: Required<Left>): readonly Fate[] | null {
   const { history, destinationType } = stream;
   const open = mayBePending(history);
@@ -82,7 +83,7 @@ function closingFates({ stream, reason, knowledge }: Required<Left>): readonly F
   return known.length < fates.length ? null : [...active.map(({ commit }): Fate => ({ commit, fate: "gone" })), ...known];
 }
 
-/** Whose comments say that it is deployed, or on its way: those that came in with what was told last. null: not known yet. */
+/** The pull requests of the last reported commit, whose comments still say deployed or in progress. null: not known yet. */
 function leftPullRequests({ stream, reason, knowledge }: Required<Left>): readonly PullRequest[] | null {
   const { acknowledged, row, rule, pullRequestBase, origin, history } = stream;
   if (!isGone(reason) || acknowledged === null || row === null || row.state === "removed" || rule === null) return [];
@@ -90,12 +91,12 @@ function leftPullRequests({ stream, reason, knowledge }: Required<Left>): readon
   return arrivals({ ...since, event: "GitRepoReady", commit: acknowledged.commit }, knowledge);
 }
 
-/** What the stream left pending is closed once history tells whether that ran. */
+/** True while an orphan needs an answer about git history before it can close its marks or comment rows. */
 export function closingWaits({ orphanedFor, awaitsHistorySinceMs }: StreamState): boolean {
   return orphanedFor !== "" && awaitsHistorySinceMs !== Infinity;
 }
 
-/** Something feeds the stream again, or is about to. */
+/** Ends the stream's time as an orphan. */
 export function resume(state: DeliveryState, stream: StreamState, now: number): void {
   if (stream.orphanedFor === "") return;
   stream.orphanedFor = "";
@@ -105,15 +106,15 @@ export function resume(state: DeliveryState, stream: StreamState, now: number): 
   markUnsaved(state, stream, { isUrgent: false, now });
 }
 
-/** True where a rule marks commits by another type, or under another name, than the stream did last. */
+/** True if the rule's destination type or mark name differs from the one that the stream used last. */
 export function marksElsewhere({ identity, destinationType, markName }: StreamState, rule: Rule): boolean {
   const gitRepo = { namespace: identity.gitRepoNamespace, name: identity.gitRepoName, branch: "", revision: "" };
   return destinationType !== rule.config.type || (markName !== "" && markName !== markNameOf(rule, gitRepo));
 }
 
 /**
- * The stream's GitRepo is gone: what it still says, it says by this rule. What was decided before anybody knew of that may still be said; but
- * where nobody fed the stream at the end (it was muted, or no process ran), what waits under `latest` need not be how it ended.
+ * Sets the rule for the last messages about a deleted GitRepo. Messages decided before the deletion may still be sent. But under
+ * `latest` they are withdrawn if the stream missed the end (it was muted, or no process ran): they may be outdated.
  */
 export function setFinalRule(rule: Rule | null, stream: StreamState): void {
   const isLastWord = stream.orphanedFor === "removed" || (stream.orphanedFor === "" && stream.rule !== null);
@@ -122,9 +123,9 @@ export function setFinalRule(rule: Rule | null, stream: StreamState): void {
 }
 
 /**
- * Forgets orphans whose time has come: a removed GitRepo's, and leftovers, once nothing is pending, others after a day. What cannot be told for
- * three days is given up, and that is told. `isAnothers`: its GitRepo is another shard's, and may come back. A commit that was
- * closed as deleted is remembered for a day: where its GitRepo is made anew and deploys it, its status says so.
+ * Forgets leftovers and the streams of removed GitRepos once nothing is pending, and other orphans after a day. Messages that
+ * cannot be delivered for three days are given up, with a note. A stream stays while `isInAnotherShard`: its GitRepo may return.
+ * A commit closed as deleted is remembered for a day, so that its status is updated if a recreated GitRepo deploys it.
  */
 export function sweepOrphans(
   state: DeliveryState,
@@ -138,7 +139,7 @@ export function sweepOrphans(
     const isDone = isLeftover(stream.identity) ? isClosed(stream) : stream.orphanedFor === "removed" && isSaid(stream);
     const isTold = isStillTold(stream);
     if (!isDone && now - stream.orphanedMs < (isTold ? limits.giveUpMs : limits.orphanKeptMs)) continue;
-    // One that begins anew under its name begins at the clock's second (queue.ts, `nextSequence`), and must not give the same places again.
+    // A recreated stream starts numbering at the current second (`nextSequence`), and must not reuse a number.
     if (stream.sequence >= Math.floor(now / 1_000)) continue;
     if (isTold) effects.push(...abandon(stream));
     closeStream(state, stream, now);
@@ -146,17 +147,17 @@ export function sweepOrphans(
   return effects;
 }
 
-/** Its GitRepo and its rule are there, and may feed it again: such streams are bounded by these, and what waits is given up as ever (learn.ts). */
+/** True if the GitRepo and the rule still exist, which bounds such streams. They may resume; learn.ts gives up old messages. */
 function isKept({ orphanedFor, identity }: StreamState): boolean {
   return orphanedFor === "muted" || orphanedFor === "suspended" || (orphanedFor === "vacant" && identity.subject === "");
 }
 
-/** After a restart what is pending is known before the message that closes it is made. */
+/** An empty queue is not enough: after a restart, pending marks are known before their closing message is queued. */
 function isClosed(stream: StreamState): boolean {
   return stream.queue.length === 0 && mayBePending(stream.history).length === 0;
 }
 
-/** It is a last word, or closes what is pending: that is tried, though nothing follows it. What nobody is to hear any more is only kept. */
+/** True if the orphan still tries to send its last messages or to close marks. Other orphans only keep their queue. */
 function isStillTold(stream: StreamState): boolean {
   const { queue, orphanedFor, destinationType } = stream;
   const isLastWord = orphanedFor === "removed" || orphanedFor === "vacant";
@@ -167,7 +168,7 @@ function isStillTold(stream: StreamState): boolean {
 }
 
 function abandon({ key, rule, queue, destinationType, lastError: reason }: StreamState): DeliveryEffect[] {
-  // Nobody tried to tell what was suspended.
+  // The messages of a suspended rule were not tried, so they do not count as abandoned.
   if (rule === null || (rule.suspended && !traitsOf(destinationType).marksCommits)) return [];
   return queue.map((message) => ({ kind: "note", note: { kind: "abandoned", stream: key, message, rule, reason } }));
 }
@@ -179,13 +180,13 @@ function isSaid(stream: StreamState): boolean {
   return queue.length === 0 && !hasClosed && !closingWaits(stream);
 }
 
-/** Who writes for the destination now, where that speaks to the same GitHub: a token that was replaced is turned away. */
+/** Prefers the destination's current account, if it is on the same GitHub: a replaced token would be refused. */
 function accountFor({ rule, account }: StreamState): GitHubAccount | null {
   const isReplaced = rule !== null && rule.config.type !== "webhook" && areOnOneGitHub([rule.account, account]);
   return isReplaced ? rule.account : account;
 }
 
-/** After a restart the rule is gone with its Notification, or says another place: closing needs no more than the type of what is to be closed. */
+/** A minimal rule for closing marks. The real rule may be gone after a restart, or may write to another place now. */
 function closingRule(
   { identity: { notification, destination, target }, destinationType, markName }: StreamState,
   account: GitHubAccount | null,
@@ -218,6 +219,6 @@ function closingMessage(stream: StreamState, moved: Pick<Message, "fates" | "pul
   const gitRepo = { uid: stream.gitRepoUid, namespace, name, repo: stream.repo, branch: "", revision: "" };
   const key = { gitRepoUid: gitRepo.uid, commit, generation: 0, forceSyncGeneration: 0 };
   const message = composeNews({ event: "GitRepoRemoved", target, gitRepo, key, startedMs: 0, failure: "" }, now);
-  // A step back that has not ended is still to be told of, where the GitRepo is reported on again.
+  // Keep `rolledBackFrom`: an unfinished rollback must still be reported if the stream resumes.
   return { ...message, epoch, previousCommit: commit, rolledBackFrom, ...moved };
 }

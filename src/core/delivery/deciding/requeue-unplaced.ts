@@ -9,10 +9,9 @@ import type { StreamState } from "../stream/stream.ts";
 import { possiblePositions, positionOf } from "../stream/receiver-position.ts";
 
 /**
- * Puts what has no place yet (`StreamState.unplaced`) behind what a former holder stored, oldest first, with the relation that it has to that and the pull
- * requests that came in since. What turns out to be older is stale and dropped: where Fleet wants it still, it is decided anew as the step back that it is.
- *
- * Where history cannot tell yet the rest waits. Returns how many messages fell off the queue.
+ * Queues `StreamState.unplaced` behind the former holder's messages, oldest first, with updated relations and pull requests. A
+ * message about an older commit is stale and dropped. If Fleet still wants that commit, it is decided again as a rollback. Stops
+ * at the first message whose git history is not known yet. Returns the number of messages that fell off the queue.
  */
 export function requeueUnplaced({ stream, rule }: { stream: StreamState; rule: Rule }, knowledge: Knowledge): number {
   let fallenOff = 0;

@@ -9,11 +9,11 @@ import { type DeliveryState, markUnsaved } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { type ReceiverPosition, attemptOf, positionAfter } from "../stream/receiver-position.ts";
 
-// What has happened, and a receiver did not ask to hear of: it stands there all the same, and what is told next is compared with that.
+// Events that a receiver did not ask for still change its standing, and the next message is compared with that standing.
 
 /**
- * The rollout is ready, and the receiver did not ask to hear of that: it counts as told, so that the next failure is news again. The commit at which the receiver
- * stands is another one where it heard nothing of this one.
+ * Counts a success that the receiver did not ask for as reported, so that the next failure is news again. If the receiver got no
+ * message about this commit, its position stays, and the commit becomes `runningUnreported`.
  */
 export function noteReady(
   state: DeliveryState,
@@ -30,8 +30,8 @@ export function noteReady(
 }
 
 /**
- * What runs unheard by the receiver counts as if it had been told, where another commit steps away from it; else what is told goes on from what was heard.
- * `attempt`: the one that was seen ready last.
+ * Treats the unreported running commit as acknowledged, unless `commit` is the same or is known to descend from it. `attempt` is
+ * the attempt that was last seen ready.
  */
 export function withRunningUnreported(
   standing: Standing,
@@ -48,24 +48,24 @@ export function withRunningUnreported(
     attempt,
     rolledBackFrom: "",
   } as const;
-  // What was attempted before is forgotten with that.
+  // The possible positions are from before that commit ran, so they are dropped.
   return { ...standing, acknowledged: told, possible: [] };
 }
 
-/** The message behind which nothing is told that is known by now; undefined where that was told already. Under `latest` what waits is taken back. */
+/** The last queued message that will not be withdrawn, if any. Under `latest`, waiting messages are withdrawn. */
 function lastToTell({ queue, head }: StreamState, rule: Rule): Message | undefined {
   return rule.order === "every" || head.phase === "sending" ? queue.at(-1) : undefined;
 }
 
-/** Where the receiver stands once that is told. */
+/** The receiver's position after `lastToTell` is delivered. */
 function lastTold(stream: StreamState, rule: Rule): ReceiverPosition | null {
   const last = lastToTell(stream, rule);
   return last === undefined ? stream.acknowledged : positionAfter(last);
 }
 
 /**
- * What was told last, or will be once all is told, has ended in a state that nobody asks to hear of: that is where its receiver stands, and what begins anew is news.
- * Returns whether that was not known.
+ * Records that the last reported or queued state has ended in `event`, which the receiver did not ask for. If that state begins
+ * again, it is news. Returns true if this changed the stream.
  */
 export function endLast(stream: StreamState, rule: Rule, event: EventType): boolean {
   const told = lastTold(stream, rule);
@@ -76,7 +76,7 @@ export function endLast(stream: StreamState, rule: Rule, event: EventType): bool
   return true;
 }
 
-/** Notes a commit that runs and is not told of ("": none), also behind what is still to be told. */
+/** Records the unreported running commit ("": none) on the last message to be sent, or else on the stream. */
 function noteRunningUnreported(stream: StreamState, rule: Rule, commit: string): void {
   const last = lastToTell(stream, rule);
   if (last === undefined) stream.runningUnreported = commit;

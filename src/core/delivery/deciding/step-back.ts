@@ -7,15 +7,15 @@ import { possiblePositions } from "../stream/receiver-position.ts";
 
 /** A rollout of an older commit than the receiver saw. */
 export interface StepBack {
-  /** The newer commit; "" where the rollout is no step back. */
+  /** The newer commit; "" if the rollout is not a step back. */
   readonly from: string;
-  /** Its end, that the older commit runs, was not told. */
+  /** True until the older commit was reported as running. */
   readonly isOpen: boolean;
 }
 
 /**
- * The newer commit that the receiver saw before a step back: of this very candidate, or of an earlier one until a commit that is not behind
- * it is reported (docs/guarantees.md#order). null: not known yet.
+ * Finds the newer commit that the receiver saw before a step back. The step back may have begun with an earlier rollout: it
+ * applies until a commit is reported that is not behind the newer one (docs/guarantees.md#order). null: not known yet.
  */
 export function stepBack(
   {
@@ -33,7 +33,7 @@ export function stepBack(
   const { acknowledged } = standing;
   const hasEnded = (from: string) => acknowledged?.rolledBackFrom === from && wasDeployed(acknowledged.event);
   if (admission.relation === "behind") {
-    // A step back that goes on before it has ended takes away all that is newer than where it ends: it is told from where it began.
+    // If an unfinished step back goes further back, report it from its first start, so that it covers all removed commits.
     const began = told.findLast((it) => it.commit === admission.base)?.rolledBackFrom ?? "";
     const isNew = began === "" || hasEnded(began);
     return { from: isNew ? admission.base : began, isOpen: true };

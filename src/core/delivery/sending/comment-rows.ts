@@ -13,10 +13,10 @@ const states: Partial<Record<Message["event"], CommentRow["state"]>> = {
   GitRepoRemoved: "removed",
 };
 
-/** Nothing is deployed there any more that a reader could look for, or somebody else tells of it. Where it is only muted, what was told last stands. */
+/** These orphans get no row: they have no deployment to show, or another shard reports it. A muted stream keeps its row. */
 const gone: ReadonlySet<StreamState["orphanedFor"]> = new Set<StreamState["orphanedFor"]>(["moved", "unreported", "vacant"]);
 
-/** What a message says about each pull request that came in (or went away) with it. */
+/** The comment row for each pull request that the message adds or removes. */
 export function rowOf(message: Message): CommentRow {
   const { clusters, failure, changed } = message.rollout;
   return {
@@ -38,9 +38,9 @@ export function rowOf(message: Message): CommentRow {
 }
 
 /**
- * The rows of one pull request's comment: what the message at hand says, and what the other streams of the same Notification and destination
- * told last, where that contains the pull request. Derived from the cursors, never read from GitHub. Sorted by GitRepo and target. null where
- * history cannot tell yet what contains it: a row that is left out would vanish from the comment until the next edit.
+ * The rows of one pull request's comment, sorted by GitRepo and target: this message's row, and the last row of each sibling
+ * stream whose commit contains the pull request. Rows come from the streams, and are never read from GitHub.
+ * null if a git relation is not known yet: an omitted row would vanish from the comment until the next edit.
  */
 export function commentRows(
   state: DeliveryState,
@@ -53,10 +53,7 @@ export function commentRows(
     if (to === "unknownYet") isKnown = false;
     return to === "same" || to === "ahead";
   };
-  /**
-   * What a row means for this pull request: one that is in the commit that was gone back to is deployed with it, and one that is only in what another
-   * history has taken the place of is deployed no more.
-   */
+  /** Adapts a row to this pull request: "deployed" if a rollback kept it, "rewritten" if a rewritten history lost it. */
   const asMeant = (row: CommentRow): CommentRow => {
     const { rolledBackTo, replaced } = row;
     if (replaced !== undefined && !isIn(row.commit))
@@ -66,7 +63,7 @@ export function commentRows(
   };
   const isAbout = ({ commit, replaced }: CommentRow) => isIn(commit) || (replaced !== undefined && isIn(replaced));
   const asTold = (row: CommentRow | null) => (row === null || !isAbout(row) ? null : asMeant(row));
-  /** An outcome is told to the pull requests that come in with it: of another one the row would say "in progress", or "failed", for ever. */
+  /** True if the stream's next outcome names this pull request. If not, its row would stay "in progress" or "failed" for ever. */
   const isAwaited = ({ pullRequestBase, origin }: StreamState) => {
     const since = pullRequestBase || origin;
     return since === "" || !isIn(since) || (pullRequestBase === "" && since === mergeCommit);
@@ -103,7 +100,7 @@ export function commentRows(
   return [own, ...others].sort((a, b) => compareText(`${a.gitRepo} ${a.target}`, `${b.gitRepo} ${b.target}`));
 }
 
-/** What a stream's receiver is shown, or is being shown: two streams that tell at the same time must not undo each other's row. */
+/** Prefers the row in flight: two streams that send at the same time must not undo each other's row. */
 function shownRow({ head, queue, row }: StreamState): CommentRow | null {
   const [message] = queue;
   return head.phase === "sending" && message !== undefined ? rowOf(message) : row;

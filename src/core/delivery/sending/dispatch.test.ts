@@ -65,7 +65,7 @@ test("where an endpoint has no room for all, outcomes leave before pendings, and
 class Receivers {
   readonly #state = newDeliveryState("");
   readonly #outcomeOf: (gitRepo: string) => Outcome | null;
-  /** Who was tried, and when. */
+  /** The GitRepo and the time of each try. */
   readonly tries: { readonly gitRepo: string; readonly ms: number }[] = [];
   now = startMs;
 

@@ -12,9 +12,9 @@ import { type StreamState, isMuted } from "../stream/stream.ts";
 import { webhookId } from "../stream/webhook-id.ts";
 
 /**
- * Moves every stream's head as far as it may go now (its phases are told in head.ts) and hands out the sends that are due: outcomes before
- * pendings, then those that wait longest, as many as each endpoint has room for. An endpoint that keeps
- * failing gets one request at a time: that of the stream that has failed least, in the repository that has, for the fault may lie in one message or one repository.
+ * Advances the head of every stream (see `HeadPhase`), and returns the due sends by `urgency`, as many as each endpoint has room
+ * for. An endpoint that keeps failing gets one request at a time. The stream and repository with the fewest failures go first
+ * then, because the fault may be in one message or one repository.
  */
 export function dispatch(state: DeliveryState, now: number): DeliveryEffect[] {
   const { endpoints } = state;
@@ -47,7 +47,7 @@ interface Due {
   readonly failures: number;
 }
 
-/** When `dispatch` has something to do again without an input; Infinity where only inputs can tell. */
+/** The next time when `dispatch` has work without a new input; Infinity if never. */
 export function dispatchDueMs(state: DeliveryState): number {
   let next = Infinity;
   for (const stream of state.active) {
@@ -61,17 +61,17 @@ export function dispatchDueMs(state: DeliveryState): number {
   return next;
 }
 
-/** null where nothing may leave, and so nothing is to be stored in a hurry either: until a rule is known, and while something of the stream is on the wire. */
+/** null if the stream has no rule yet or may not send now. It then needs no urgent write of an intent either. */
 function ruleToSendBy(state: DeliveryState, stream: StreamState): Rule | null {
   return isSilenced(stream) || isToBeJudged(state, stream) || state.onTheWire.has(stream.key) ? null : stream.rule;
 }
 
-/** Something has happened to what it is about, and nobody has looked yet. */
+/** True if one of the stream's GitRepos has changed and was not judged since. */
 function isToBeJudged({ toJudge }: DeliveryState, { gitRepoUid, memberUids }: StreamState): boolean {
   return toJudge.has(gitRepoUid) || memberUids.some((it) => toJudge.has(it));
 }
 
-/** Another shard's, suspended, or nobody's any more: what waits is not sent. What is left pending on GitHub is closed all the same (orphan.ts). */
+/** True if the stream is moved, muted or suspended. The last two still close their pending marks on GitHub (orphan.ts). */
 function isSilenced(stream: StreamState): boolean {
   const { marksCommits, keepsRow } = traitsOf(stream.destinationType);
   const isClosing = keepsRow && stream.orphanedFor === "vacant" && stream.queue[0]?.event === "GitRepoRemoved";
@@ -79,7 +79,7 @@ function isSilenced(stream: StreamState): boolean {
   return stream.orphanedFor === "moved" || (isMutedNow && !marksCommits);
 }
 
-/** Brings the head as near to its send as it may come now. */
+/** Moves the head towards the phase "stored", as far as possible now. */
 function advance(state: DeliveryState, { stream, rule }: { stream: StreamState; rule: Rule }, now: number): void {
   const { head } = stream;
   if (head.phase === "parked" && head.notBeforeMs <= now) setPhase(stream, "queued", now);
@@ -98,7 +98,7 @@ function advance(state: DeliveryState, { stream, rule }: { stream: StreamState; 
   } else if (head.phase === "storing" && isCovered(stream, message)) setPhase(stream, "stored", head.notBeforeMs);
 }
 
-/** Its template or destination has changed since it got its id: it is another body now, and must be stored under its new id first. */
+/** A changed template or destination changes the head's body. The head must be stored under a new id before it is sent. */
 function renameChanged(stream: StreamState, rule: Rule): void {
   const [message] = stream.queue;
   if (message === undefined || !traitsOf(rule.config.type).repeatsMessage || message.id === "") return;
@@ -117,7 +117,7 @@ function send(state: DeliveryState, { stream, rule, message, address }: Due, now
   return { kind: "send", send: { stream: stream.key, rule, message, verify: head.verify } };
 }
 
-/** Less is sooner: outcomes before pendings, then those that wait longest. */
+/** A lower value is sent first: outcomes before progress, then the message that has waited longest. */
 function urgency({ stream, message }: Due): number {
   return (saysUnsettled(message.event) ? 1 : 0) * Number.MAX_SAFE_INTEGER + stream.triedSinceMs;
 }

@@ -147,7 +147,7 @@ test("a write that takes an intent away covers nothing any more as soon as it ha
   feed(state, { kind: "sent", stream: key, outcome: { kind: "delivered" } }, startMs);
   const stream = state.streams.get(key);
   if (stream === undefined) throw new Error("no stream");
-  // What was told of "a" is closed, and then it is told again.
+  // The mark of "a" is closed, and then "a" is reported again.
   orphan(state, { stream, reason: "muted" }, startMs);
   feed(state, null, startMs);
   feed(state, { kind: "sent", stream: key, outcome: { kind: "delivered" } }, startMs);
@@ -247,7 +247,7 @@ test("a webhook that went on without an answer about history is tried again as s
   const overMs = startMs + webhook.timing.maxHoldMs;
   expect(look("b", overMs).map((it) => it.message.relation)).toEqual(["unknownEver"]);
   feed(state, { kind: "sent", stream, outcome: { kind: "retry", reason: "503", notBeforeMs: 0, endpointUntilMs: 0 } }, overMs);
-  // What failed is looked at anew before it is tried again.
+  // After a failure the rollout is judged again before the retry.
   expect(look("b", overMs + 1).length + look("b", overMs + 2 * limits.retryMinMs).length).toBe(1);
 });
 

@@ -18,8 +18,8 @@ import type { StreamState } from "../stream/stream.ts";
 import { positionOf } from "../stream/receiver-position.ts";
 
 /**
- * Decides what follows the outcome of a try. `key`: of the stream whose message it was. What failed is judged anew as well (`touchAfter` in core/step.ts), which
- * takes back what is not so any more.
+ * Applies the outcome of a try to its stream. After a failure the GitRepo is also judged again (`touchAfter` in core/step.ts),
+ * which withdraws a message that is no longer true.
  */
 export function learn(
   state: DeliveryState,
@@ -32,12 +32,12 @@ export function learn(
   const { head, rule } = stream;
   const [message] = stream.queue;
   if (message === undefined || rule === null || head.phase !== "sending") return [];
-  // Another shard waits until nothing is on the wire.
+  // The GitRepo's new shard waits until no message is in flight.
   if (stream.orphanedFor === "moved") markUnsaved(state, stream, { isUrgent: true, now });
   const said = { stream: key, message, rule };
-  // Who looks at the Deliveries sees a stream that fails from its first failure on.
+  // Save the first failure, so that users see it in the Delivery.
   if (outcome.kind !== "delivered" && stream.lastError === "") markUnsaved(state, stream, { isUrgent: false, now });
-  // So that one message cannot hold up all others for ever.
+  // Give up at last, so that one message cannot block the queue for ever.
   if (outcome.kind !== "delivered" && rule.order === "every" && now - stream.triedSinceMs >= limits.giveUpMs) {
     giveUp(stream);
     markUnsaved(state, stream, { isUrgent: false, now });
@@ -91,7 +91,7 @@ export function learn(
   }
 }
 
-/** What came of a request is its endpoint's, whomever the stream tells by now. */
+/** Counts the outcome for the endpoint that got the request, even if the stream has another address by now. */
 function settleEndpoint(state: DeliveryState, { key, outcome }: { key: string; outcome: Outcome }, now: number): void {
   const address = state.onTheWire.get(key);
   if (address === undefined) return;
@@ -119,12 +119,12 @@ function deliver(state: DeliveryState, { stream, message }: { stream: StreamStat
     stream.isTextOutdated = false;
     state.toJudge.add(stream.gitRepoUid);
   }
-  // What only closes has not asked what was told of the commit that runs.
+  // A closing message does not read the mark of the running commit, so the next message must still verify.
   stream.head.verify = verify && message.event === "GitRepoRemoved";
   markUnsaved(state, stream, { isUrgent: false, now });
 }
 
-/** True where pull requests that said "deployed" say now that their commit fell ill: the next success names them again. */
+/** True if the message changes pull requests from "deployed" to failed. The next success must then name them again. */
 function takesBack(
   { destinationType, pullRequestBase, history }: StreamState,
   { event, commit, pullRequests }: Message,
@@ -133,7 +133,7 @@ function takesBack(
   return fellIll && pullRequests.length > 0 && !traitsOf(destinationType).repeatsMessage;
 }
 
-/** What each commit shows after a message. */
+/** The state that each commit shows after the message. */
 function wordsOf(message: Message): ReadonlyMap<string, Turn["shows"]> {
   const words = new Map<string, Turn["shows"]>(message.fates.map(({ commit, fate }) => [commit, fate]));
   if (message.event === "GitRepoRolledBack") words.set(message.commit, "rolledBack");
@@ -150,7 +150,6 @@ interface Again {
   readonly note: Extract<Note, { reason: string; message: Message }>;
 }
 
-/** Tries again later. */
 function again({ stream, notBeforeMs, isFailure, note }: Again, now: number): DeliveryEffect {
   const { head } = stream;
   if (isFailure) head.failures += 1;
@@ -161,7 +160,7 @@ function again({ stream, notBeforeMs, isFailure, note }: Again, now: number): De
   return { kind: "note", note };
 }
 
-/** It was on its way when nobody fed the stream any more: as of what waited then (orphan.ts), only what closes the rest is tried again. */
+/** Drops a failed message that was in flight when the stream became an orphan. Only closing messages are retried (orphan.ts). */
 function dropLeft(stream: StreamState, { event }: Message): void {
   const isLeft = stream.orphanedFor !== "" && stream.orphanedFor !== "moved";
   if (isLeft && traitsOf(stream.destinationType).marksCommits && event !== "GitRepoRemoved") dropHead(stream);

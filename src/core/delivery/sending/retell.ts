@@ -5,10 +5,7 @@ import { type DeliveryState, markUnsaved } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { positionOf } from "../stream/receiver-position.ts";
 
-/**
- * What the stream left pending was closed, and another one may have spoken in its place before, or have begun to: its word was closed too, whatever that
- * was, so it is said again.
- */
+/** Closing marks may overwrite those that another stream wrote, or is writing, to the same slot. That stream reports again. */
 export function retellOthers(
   state: DeliveryState,
   { stream: { key, repo, destinationType, markName }, closed }: { stream: StreamState; closed: readonly Fate[] },
@@ -28,14 +25,14 @@ export function retellOthers(
   }
 }
 
-/** It has just been seen for the first time, and says nothing of what runs already: but that was closed where it speaks, so its outcome is news. */
+/** Ends the silence of a stream at first sight: the commit's mark in its slot was closed, so the outcome is news. */
 function begin(state: DeliveryState, { stream, commit }: { stream: StreamState; commit: string }, now: number): void {
   stream.origin = commit;
   markUnsaved(state, stream, { isUrgent: true, now });
   state.toJudge.add(stream.gitRepoUid);
 }
 
-/** What the receiver was told last does not stand there any more. What is told anew in any case needs no more. */
+/** Records that the last reported mark was overwritten, so that it is sent again. Does nothing if every phase is news already. */
 export function sayAgain(state: DeliveryState, stream: StreamState, now: number): void {
   const { acknowledged } = stream;
   if (acknowledged === null || acknowledged.event === "GitRepoRemoved") return;

@@ -11,9 +11,8 @@ import type { StreamState } from "../stream/stream.ts";
 import { type ReceiverPosition, possiblePositions } from "../stream/receiver-position.ts";
 
 /**
- * Another process wrote the Delivery since: a former holder whose last write was late. What it may have told is something that receivers may have
- * seen, and what it stored and did not tell is told. Where only labels were changed, or our own write had taken effect after all, there is nothing
- * to take over.
+ * Merges a former Lease holder's late write of the Delivery. Receivers may have seen its positions, and its unsent messages must
+ * be sent. There is nothing to merge if only labels changed, or if the conflict is with this process's own write.
  */
 export function adopt(
   state: DeliveryState,
@@ -37,7 +36,7 @@ function adoptStream(state: DeliveryState, { stream, other }: { stream: StreamSt
     other.sequence > 0 &&
     other.sequence <= Math.min(toldUpTo(stream), stream.stored.sequence);
   stream.revision = Math.max(stream.revision, other.revision);
-  // Somebody has put back what we stored once: all of it was told since.
+  // An old copy of our own state was restored. All its messages were sent since.
   if (isOlder) return;
   const isSending = stream.head.phase === "sending";
   const isElsewhere = repositoryKeyOf(stream.repo) !== repositoryKeyOf(other.repo);
@@ -46,40 +45,40 @@ function adoptStream(state: DeliveryState, { stream, other }: { stream: StreamSt
   const unknown = laterThan(stream.acknowledged, other).filter((it) => !known.has(`${it.epoch} ${it.commit}`));
   const isQueueOther = other.queue.some((it) => !stream.queue.some(({ id }) => id === it.id));
   if (!isFurther && !isQueueOther && unknown.length === 0) return;
-  // What we have decided is about the former one.
+  // Our queued messages are about the former repository.
   if (isElsewhere && !isSending) stream.queue = [];
   if (isFurther) Object.assign(stream, standAs(other));
   else stream.possible = [...unknown, ...stream.possible];
   adoptQueue(stream, other);
-  // What was decided in ignorance of that is decided again, and what waits to be placed is placed.
+  // Decide again with the adopted state. That also queues the unplaced messages.
   if (followsHistory(stream)) state.toJudge.add(stream.gitRepoUid);
   if (isSending) return;
-  // What the other one may have had on the wire is settled before anything is written again.
+  // The former holder may have a request in flight. Wait for it to end, and verify before the next write.
   resetHead(stream, { verify: true, leftMs: now, notBeforeMs: now + limits.unknownOutcomeMs });
 }
 
-/** The place of the last message that came to its end; 0 where none was stored, or none left. */
+/** The sequence number of the last finished message; 0 if none was stored or sent. */
 function toldUpTo({ queue, sequence, stored }: StreamState): number {
   if (stored.sequence === 0) return 0;
   const waiting = queue.find((it) => it.sequence > 0);
   return waiting === undefined ? sequence : waiting.sequence - 1;
 }
 
-/** The other one has brought its receiver further than we know, or has begun anew for another repository: that is where the receiver stands. */
+/** The fields to copy if the former holder has sent more than we know, or has started on another repository. */
 function standAs({ repo, origin, history, row, deployedRow, ...standing }: StreamState): Partial<StreamState> {
   const { acknowledged, possible, pullRequestBase, runningUnreported, shownText } = standing;
   return { repo, origin, history, row, deployedRow, acknowledged, possible, pullRequestBase, runningUnreported, shownText };
 }
 
-/** What the other one attempted after what has arrived by now: what it attempted before that the receiver has left behind. All, where it does not know of that. */
+/** The former holder's positions after `acknowledged`; the receiver is past the earlier ones. All, if it lacks that position. */
 function laterThan(acknowledged: ReceiverPosition | null, other: StreamState): readonly ReceiverPosition[] {
   const told = possiblePositions(other);
   return told.slice(told.findLastIndex((it) => it.epoch === acknowledged?.epoch && it.commit === acknowledged.commit) + 1);
 }
 
 /**
- * The other one's messages keep their places and ids: it may have sent the first of them. What only we know nobody has seen, since it is not stored
- * yet: it comes behind them. What we both knew and the other one no longer has, it has delivered.
+ * Merges the queues. The former holder's messages keep their numbers and ids, because it may have sent the first. Our unstored
+ * messages were never sent, so they go behind. A stored message that the former holder no longer has was delivered.
  */
 function adoptQueue(stream: StreamState, other: StreamState): void {
   const [head] = stream.queue;
@@ -87,13 +86,13 @@ function adoptQueue(stream: StreamState, other: StreamState): void {
   const isOwn = (it: Message) => !onTheWire.includes(it) && (it.sequence === 0 || it.sequence > stream.stored.sequence);
   const own = stream.queue.filter(isOwn).map((it): Message => ({ ...it, id: "", sequence: 0 }));
   const theirs = other.queue.filter((it) => !onTheWire.some(({ id }) => id === it.id));
-  // What it took back, and may have had on the wire, is the very same message when it is said again.
+  // The former holder may have sent a message that it withdrew. A repeat must use the same id.
   stream.unanswered = other.unanswered ?? stream.unanswered;
   stream.sequence = Math.max(stream.stored.sequence, other.sequence);
-  // Up to there it is what the Delivery says: should that conflict again, none of it is taken for ours.
+  // The Delivery has the messages up to this number. After another conflict, they must not count as our own.
   stream.stored = { ...stream.stored, sequence: stream.sequence };
   if (stream.rule?.order === "latest" && own.length > 0) {
-    // Said again it is the same message, whatever else is said comes in its place.
+    // Our message replaces the former holder's, but reuses it and its id if both report the same event.
     stream.unanswered = theirs[0] ?? stream.unanswered;
     stream.queue = followsHistory(stream) ? onTheWire : [...onTheWire, ...own];
     return;
@@ -103,13 +102,13 @@ function adoptQueue(stream: StreamState, other: StreamState): void {
   else for (const it of own) appendNews(stream, it);
 }
 
-/** Both saw that a GitRepo was added, or a bundle failed: it is told once. */
+/** Both processes may have seen the same event, such as an added GitRepo or a failed bundle. It is queued once. */
 function appendNews(stream: StreamState, message: Message): void {
   const last = stream.queue.at(-1);
   if (last === undefined || !isSameEvent(last, message)) append(stream, message);
 }
 
-/** Its messages are about commits, and it is still decided what they are. */
+/** True if the stream reports rollouts and is not an orphan. */
 function followsHistory({ identity, orphanedFor }: StreamState): boolean {
   return identity.subject === "" && orphanedFor === "";
 }

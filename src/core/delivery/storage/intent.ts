@@ -6,12 +6,12 @@ import type { StreamState } from "../stream/stream.ts";
 import { isSamePosition, positionOf } from "../stream/receiver-position.ts";
 
 /**
- * Notes that the receiver may be about to see a message. What is told along one epoch descends from what was told before, so the later
- * attempt dominates: one entry an epoch is enough to answer "is it stale?" and "is it a rollback?". What the receiver heard last is not known
- * where an earlier attempt said something else: then the entry's event is "any", and nothing is taken for told.
+ * Records that the receiver may soon see the message. Within an epoch each commit descends from the one before, so the latest
+ * entry per epoch is enough to detect a stale commit or a rollback. If that entry replaces a different one, the receiver may have
+ * either. Its event is then "any", and no outcome counts as reported.
  *
- * Where the receiver can be asked what it has, the intent is coarse and early: with "deploying X" it says "X, with any outcome", so that the outcome
- * leaves without a write.
+ * If the receiver's state can be read back, the intent is coarse: "deploying X" is stored as "X, with any outcome". The outcome
+ * can then be sent without another write.
  */
 export function intend(stream: StreamState, message: Message): void {
   const told = positionOf(message);
@@ -24,10 +24,10 @@ export function intend(stream: StreamState, message: Message): void {
   stream.possible = [...stream.possible.filter((it) => it.epoch !== told.epoch), { ...told, event }].slice(-limits.possibleMax);
 }
 
-/** True where what is stored says that the receiver may see this message: only then may it leave (docs/decisions/0002-possible-is-stored-before-the-send.md). */
+/** A message may be sent only if a stored intent covers it (docs/decisions/0002-possible-is-stored-before-the-send.md). */
 export function isCovered(stream: StreamState, message: Message): boolean {
   if (traitsOf(stream.destinationType).repeatsMessage) return stream.stored.messageId === message.id;
-  // Who is killed after it has marked a commit under a new name must know where to close that.
+  // Store a new mark name before using it, so that its marks can be closed after a crash.
   if (stream.stored.markName !== stream.markName) return false;
   const told = positionOf(message);
   return stream.stored.possible.some((it) => isSamePosition(it, told) && (it.event === "any" || it.event === told.event));

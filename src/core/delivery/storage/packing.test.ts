@@ -34,7 +34,7 @@ type Happening = typeof happening extends fc.Arbitrary<infer T> ? T : never;
 /** core/delivery on a store that answers when it is told to, and receivers that never answer: everything piles up. */
 class PiledUp {
   state: DeliveryState = newDeliveryState("");
-  /** What the store holds, by name. */
+  /** The stored Deliveries, by name. */
   readonly stored = new Map<string, DeliveryDocument>();
   /** How often each stream is known to have been stored: by its last write that was answered. */
   readonly known = new Map<string, number>();

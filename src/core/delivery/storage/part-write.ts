@@ -8,10 +8,10 @@ import type { ReceiverPosition } from "../stream/receiver-position.ts";
 import { type StreamState, isPending } from "../stream/stream.ts";
 import { storedNow, storeStream } from "./stored-stream.ts";
 
-/** The texts of a part's streams as they are now, in their order; measures the part. */
+/** Serializes the part's streams in order, and updates their revisions and `part.bytes`. */
 export function storeStreams(part: Part): readonly string[] {
   const texts = [...part.streams.values()].map((stream) => {
-    // What has moved is written along with the others, and does not become later than what the other shard has of it.
+    // A moved stream keeps its revision, so that this copy never looks later than the other shard's copy.
     if (stream.orphanedFor !== "moved") stream.revision += 1;
     return storeStream(stream);
   });
@@ -24,7 +24,7 @@ export function bytesOf(texts: readonly string[]): number {
   return texts.reduce((sum, text) => sum + Buffer.byteLength(text), 0);
 }
 
-/** Until it is known whether a write has taken effect, only what stands before and after it is known to be stored. */
+/** While the result of a write is unknown, only intents in both the old and the new content count as stored. */
 function inBoth(before: StreamState["stored"], after: StreamState["stored"]): StreamState["stored"] {
   const isKept = (it: ReceiverPosition) =>
     after.markName === before.markName && after.possible.some((other) => isSameValue(it, other));
@@ -32,7 +32,7 @@ function inBoth(before: StreamState["stored"], after: StreamState["stored"]): St
   return { ...before, possible: before.possible.filter(isKept), messageId };
 }
 
-/** Begins a write of what `storeStreams` made: the document, and what it says of each stream. */
+/** Begins a write of the texts from `storeStreams`. Returns the document, and keeps its intents in `part.saving`. */
 export function beginSave(part: Part, texts: readonly string[]): DeliveryDocument {
   const saving = new Map<string, StreamState["stored"]>();
   for (const [key, stream] of part.streams) {
@@ -66,7 +66,7 @@ export function beginSave(part: Part, texts: readonly string[]): DeliveryDocumen
   };
 }
 
-/** The write is known to be stored: what it says of the streams covers their attempts from now on. */
+/** Records a successful write. Its intents cover the streams' messages from now on. */
 export function saved(part: Part): void {
   for (const [key, stored] of part.saving ?? []) {
     const stream = part.streams.get(key);
@@ -78,7 +78,7 @@ export function saved(part: Part): void {
   part.notBeforeMs = 0;
 }
 
-/** The write is not known to be stored: again after a pause; until then nothing that depends on it is sent. */
+/** Schedules a retry of a write that is not known to be stored. Messages that depend on it keep waiting. */
 export function saveFailed(part: Part, reason: string, now: number): void {
   part.saving = null;
   part.failures += 1;

@@ -3,15 +3,12 @@ import { failureOf } from "../stream/failure-of.ts";
 import type { DeliveryState } from "../stream/state.ts";
 import { type StreamState, isPending } from "../stream/stream.ts";
 
-/**
- * Why the stream fails, as people are told: what waits for a write that keeps failing fails too. The Delivery itself does not say that: it would be
- * untrue once it is written.
- */
+/** The failure shown to users, including refused writes. The Delivery omits those: once it is written, they are over. */
 export function reportedFailureOf(state: DeliveryState, stream: StreamState): string {
   return refusedWriteOf(state, stream) || failureOf(stream);
 }
 
-/** Why the stream's message cannot be stored, and so does not leave; "" where it can, or where that failed a few times only. */
+/** The reason why the head cannot be stored, and so is not sent; "" if the write has failed only a few times, or never. */
 export function refusedWriteOf({ partOf }: DeliveryState, stream: StreamState): string {
   if (!isPending(stream) || stream.head.phase !== "storing") return "";
   let part = partOf.get(stream.key);
@@ -20,7 +17,7 @@ export function refusedWriteOf({ partOf }: DeliveryState, stream: StreamState): 
   return `Delivery ${part.namespace}/${part.name} cannot be written: ${part.refusal}`;
 }
 
-/** True where a Delivery could not be written so often that people are to know. */
+/** True if writing a Delivery has failed often enough to report it to users. */
 export function isRefused({ failures }: { readonly failures: number }): boolean {
   return failures >= limits.saveFailuresMax;
 }

@@ -7,7 +7,7 @@ import { type DeliveryState, addPart, addRestored, closeStream, putPart, removeP
 import { restoreStream } from "./stored-stream.ts";
 import { isLater } from "../stream/stream.ts";
 
-/** What came of writing or removing a Delivery. */
+/** The result of writing or removing a Delivery. */
 export type SaveInput =
   | { readonly kind: "saved"; readonly namespace: string; readonly name: string }
   | {
@@ -25,14 +25,13 @@ export function saveDue(state: DeliveryState, now: number): DeliveryEffect[] {
   return effects;
 }
 
-/** When `saveDue` has something to write (milliseconds); Infinity where nothing has changed. */
+/** The next time when `saveDue` has a part to write; Infinity if there is none. */
 export function saveDueMs(state: DeliveryState): number {
   let next = Infinity;
   for (const part of state.parts) next = Math.min(next, partDueMs(part, state));
   return next;
 }
 
-/** What came of a write. */
 export function learnSave(state: DeliveryState, input: SaveInput, now: number): DeliveryEffect[] {
   const part = findPart(state, input);
   if (part === undefined) return [];
@@ -57,7 +56,7 @@ export function learnSave(state: DeliveryState, input: SaveInput, now: number): 
   }
 }
 
-/** What does not fit goes into a new part, which is stored first and may have to be divided itself; the rest follows once that is stored. */
+/** An overfull part is split. The new part is written first, and may be split again. The old part follows once that is stored. */
 function save(state: DeliveryState, part: Part, now: number): DeliveryEffect {
   const texts = storeStreams(part);
   if (isOverfull(part)) return save(state, moveHalf(state, part, now), now);
@@ -75,8 +74,8 @@ function moveHalf(state: DeliveryState, part: Part, now: number): Part {
 }
 
 /**
- * A crash while a part was split leaves two copies of a stream: the older one is taken out of its part, or it would come back once the later one is gone. What the
- * former process may have had on the wire is settled before anything is written again.
+ * Restores the streams of a Delivery (see `addRestored`). A crash during a split leaves two copies of a stream. The older copy is
+ * removed from its part, or it would come back once the later copy is gone.
  */
 export function load(state: DeliveryState, { namespace, name, spec }: DeliveryDocument, now: number): void {
   const { notification, destination, part: number } = spec;
@@ -90,7 +89,7 @@ export function load(state: DeliveryState, { namespace, name, spec }: DeliveryDo
     if (known !== undefined) closeStream(state, known, now);
     addRestored(state, { stream, part }, now);
   }
-  // Nothing in it can be read, and perhaps nobody tells anything there again.
+  // The Delivery has no usable stream, and may never get one. Marking it dirty leads to its removal.
   if (part.streams.size === 0) markDirty(part, { isUrgent: false }, now);
   part.bytes = bytesOf(spec.streams);
   part.ours = [digest(spec.streams)];

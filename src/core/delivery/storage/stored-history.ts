@@ -10,18 +10,18 @@ export const storedHistory = z.object({
 });
 
 /**
- * What 0.1.0 remembers in place of a history. It is written beside that for one release: 0.1.0 drops a stream without it, and goes on from what it says where
- * somebody goes back to it.
+ * The fields that 0.1.0 stores instead of a history. They are still written for one release, to allow a downgrade: 0.1.0
+ * continues from them, and drops a stream that lacks them.
  */
 export interface FormerFields {
-  /** What was last told as deployed, and a later one of which nobody knows whether it was told. */
+  /** `ran`: the last commit reported as deployed. `mayHaveRan`: a later commit that may have been reported so. */
   readonly ran: string;
   readonly mayHaveRan: string;
   readonly runs: string;
-  /** What ran before that, unheard. */
+  /** Commits that ran before `runs` and were not reported as deployed. */
   readonly ranBefore: readonly string[];
   readonly readyAttempt: string;
-  /** What waits for a later one's outcome. */
+  /** Commits that wait for a later commit's outcome. */
   readonly replaced: readonly { readonly commit: string; readonly shown: boolean }[];
 }
 
@@ -46,7 +46,7 @@ const afterEvent: Partial<Record<ReceiverPosition["event"], Partial<Turn>>> = {
   GitRepoRemoved: { shows: "unreported" },
 };
 
-/** The history in what 0.1.0 stored; that had fewer of these fields at first. */
+/** Builds a history from the fields that 0.1.0 stored. Its early builds lack some of them. */
 export function historyOf(
   former: Partial<FormerFields> & {
     readonly acknowledged: ReceiverPosition | null;

@@ -5,7 +5,7 @@ import type { Departed, Message, MessageGitRepo, MessageRollout } from "../../me
 import { eventTypes } from "../../notification/event-types.ts";
 import type { ClusterCounts, Failure, GitRepoCounts, Reason, RolloutKey } from "../../rollout/rollout.ts";
 
-/** Every field, so that a new one is not forgotten here: it has to be optional where an earlier version has stored messages without it. */
+/** Requires a schema for every field, so none is forgotten. A field that an earlier version did not store must be optional. */
 type Shape<Stored> = Readonly<Record<keyof Stored, z.ZodType>>;
 
 const text = z.string();
@@ -69,7 +69,7 @@ const rollout = z.looseObject({
     .optional(),
 } satisfies Shape<Omit<MessageRollout, "confirming"> & { holding: boolean }>);
 
-/** A message as it lies in a Delivery. Somebody may have edited it, or another version have written it: what the core reads is there, or it is none. */
+/** A message in a Delivery. A user or another version may have written it, so it is invalid without the fields the core reads. */
 export const storedMessage = z.looseObject({
   id: text,
   sequence: number,
@@ -116,7 +116,6 @@ export function restoreMessage({ unheard, rollout: { holding, ...rollout }, ...s
   return unheard === undefined ? message : { ...message, runningUnreported: unheard };
 }
 
-/** A row of a comment, as it lies there. */
 export const storedRow = z.looseObject({
   gitRepo: text,
   target: text,

@@ -16,7 +16,7 @@ const told = z.object({
   rolledBackFrom: z.string(),
 });
 
-/** One stream as it lies in a Delivery: all that a restart needs, nothing that can be derived. A field with a default may be absent. */
+/** A stream in a Delivery: all that a restart needs, nothing that can be derived. A field with a default may be absent. */
 const storedStream = z.object({
   identity: z.object({
     notification: z.object({ kind: z.enum(["Notification", "ClusterNotification"]), namespace: z.string(), name: z.string() }),
@@ -33,14 +33,14 @@ const storedStream = z.object({
   markName: z.string().default(""),
   account: storedAccount.nullable().default(null),
   orphanedMs: z.number(),
-  // A later version, gone back from, may have had another reason: why nothing feeds the stream is found anew.
+  // After a downgrade the stored reason may be unknown to this version. It is then determined again.
   orphanedFor: z.enum(["removed", "vacant", "moved", "unreported", "muted", "suspended", ""]).catch(""),
   origin: z.string(),
   acknowledged: told.nullable(),
   possible: z.array(told),
   deployed: z.string(),
   unheard: z.string().default(""),
-  // Absent in what an earlier version stored: made of what that remembered.
+  // Absent in an earlier version's data; `historyOf` then builds it.
   history: storedHistory.optional(),
   sequence: z.number(),
   queue: z.array(storedMessage),
@@ -57,11 +57,11 @@ const storedStream = z.object({
 });
 
 /**
- * The text of one stream in `DeliverySpec.streams`. What is read is checked; what is written is ours, and every save writes each stream: field by field this takes less
- * than half the time of a loop.
+ * Serializes a stream for `DeliverySpec.streams`. Only reading validates. Every save serializes each stream, and listing the
+ * fields takes less than half the time of a loop.
  */
 export function storeStream(stream: StreamState): string {
-  // Another shard may go on with it once nothing of it is on the wire.
+  // Another shard may take over the stream only when no message is in flight.
   const isStillOurs = stream.orphanedFor === "moved" && stream.head.phase === "sending";
   const stored: Readonly<Record<keyof z.infer<typeof storedStream> | keyof FormerFields, unknown>> = {
     identity: stream.identity,
@@ -85,7 +85,7 @@ export function storeStream(stream: StreamState): string {
     unanswered: stream.unanswered && storeMessage(stream.unanswered),
     triedSinceMs: stream.triedSinceMs,
     shownText: stream.shownText,
-    // 0.1.0 would drop the stream for a state that it does not know; and nothing is left to say of it.
+    // 0.1.0 does not know the state "removed" and would drop the stream. The row is no longer needed anyway.
     row: stream.row?.state === "removed" ? null : stream.row,
     deployedRow: stream.deployedRow,
     dropped: stream.dropped,
@@ -97,14 +97,14 @@ export function storeStream(stream: StreamState): string {
   return JSON.stringify(stored);
 }
 
-/** What a write of the stream as it is now says of it. */
+/** The value that `stream.stored` gets if a write of the current state succeeds. */
 export function storedNow({ possible, markName, queue, sequence }: StreamState): StreamState["stored"] {
   return { possible: possible.map((it) => ({ ...it })), markName, messageId: queue[0]?.id ?? "", sequence };
 }
 
 /**
- * Reads a stream back; null where the text is none (edited by hand, or of a version that this one does not know): its baseline is then
- * reset, as if it had been deleted. What may have been on the wire is asked for before anything is written again (`verify`).
+ * Parses a stored stream. Returns null if the text is invalid (edited by hand, or from an unknown version): the stream then
+ * starts as if it had been deleted. Sets `verify` if a message may have been in flight.
  */
 export function restoreStream(text: string): StreamState | null {
   const parsed = parseStored(text);
@@ -118,17 +118,17 @@ export function restoreStream(text: string): StreamState | null {
     queue: queue.map(restoreMessage),
     unanswered: unanswered && restoreMessage(unanswered),
   };
-  // What covers an attempt is what this process has stored: until its first write a former holder's can still arrive, and say less.
+  // Loaded intents cover no message: until our first write, a former holder's late write can still remove them.
   stream.stored.sequence = stored.sequence;
   stream.head.verify = stream.possible.length > 0;
-  // The former process may have sent it.
+  // The former process may have sent the head.
   stream.head.leftMs = stream.queue[0]?.createdMs ?? 0;
   return stream;
 }
 
 /**
- * An earlier version stored `spec.repo` with its credentials, here and in messages that still wait; those may be from before it was written without. No other text is touched: a
- * message that is repeated is the very same.
+ * Removes the credentials that an earlier version stored with `spec.repo`. Waiting messages may have them even if the stream's
+ * `repo` does not. A stream without such credentials is not changed, because a repeated message must be identical.
  */
 function parseStored(text: string): z.infer<typeof storedStream> | null {
   const { data } = storedStream.safeParse(parseJson(text));
@@ -141,8 +141,9 @@ function parseStored(text: string): z.infer<typeof storedStream> | null {
 }
 
 /**
- * Under `latest` those that repeat their messages keep the message that may be on the wire, so that it repeats its id and body; GitHub's slots are derived anew. Where the
- * rule is not known (after a restart while it is suspended), what was stored is kept as it was. So is the last word about a GitRepo that is gone: nobody can make it anew.
+ * The messages to store: all under `every`, or if the rule is unknown (after a restart while it is suspended). Under `latest`,
+ * GitHub's slots are derived again, so only `repeatsMessage` destinations store any: the head that may be in flight, to repeat
+ * its id and body, and GitRepoRemoved, which cannot be composed again.
  */
 function keptQueue(stream: StreamState): readonly Message[] {
   if (stream.rule === null || stream.rule.order === "every") return stream.queue;

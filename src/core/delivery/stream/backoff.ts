@@ -3,7 +3,7 @@ import { hash } from "node:crypto";
 /**
  * Exponential backoff with jitter, in milliseconds: between half of and the whole of `minMs · 2^(failures-1)`, at most `maxMs`.
  *
- * The core has no randomness: the jitter is a hash of `seed` (who waits) and the count, which spreads different waiters as well.
+ * The core has no randomness: the jitter is a hash of `seed` and `failures`, so different seeds get different pauses.
  */
 export function backoffMs({
   failures,

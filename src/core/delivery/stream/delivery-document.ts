@@ -1,8 +1,8 @@
 import type { NotificationIdentity } from "../../notification/rule.ts";
 
 /**
- * A `Delivery` as it is stored: the streams of one Notification × destination × GitRepo namespace × shard, in parts of
- * ≤ `limits.deliveryBytesMax`. The columns of `kubectl get deliveries` are fields of their own; `streams` is core/delivery's alone.
+ * A stored `Delivery`: streams of one Notification × destination × GitRepo namespace × shard, up to `limits.deliveryBytesMax`.
+ * The columns of `kubectl get deliveries` are separate fields. Only core/delivery reads `streams`.
  */
 export interface DeliveryDocument {
   readonly namespace: string;
@@ -21,9 +21,9 @@ export interface DeliverySpec {
   /** Messages that were given up: tried for too long, or fallen off a full queue. */
   readonly abandoned: number;
   readonly streamCount: number;
-  /** ISO 8601, "" where nothing was sent. */
+  /** ISO 8601; "" if nothing was sent. */
   readonly lastSentTime: string;
   readonly lastError: string;
-  /** One JSON text a stream: the store and the schema need not know what is in it (core/delivery/storage/stored-stream.ts does). */
+  /** One JSON text per stream, opaque to the store and the schema. See storage/stored-stream.ts. */
   readonly streams: readonly string[];
 }

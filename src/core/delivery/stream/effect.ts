@@ -4,14 +4,14 @@ import type { DeliveryDocument } from "./delivery-document.ts";
 import type { ParkCode } from "./outcome.ts";
 
 /**
- * What the engine is to do. The contract on the order in which effects may be carried out:
+ * An action for the engine. The contract on the order of effects:
  *
- * 1. A `send` is handed out only after the `saved` input that covers it: whoever performs a send may do so at once.
- * 2. Effects of one call of `step` are independent of each other: they may be carried out in any order, at the same time.
- * 3. Every `save`, `remove` and `send` is answered by exactly one input (`saved`/`saveConflicted`/`saveFailed`, `sent`). Until then the
- *    step hands out no second one for the same Delivery or the same stream.
- * 4. Nothing is carried out after the lease's deadline: the engine aborts what is on the wire, and forgets the state. A new holder starts from
- *    what was last stored.
+ * 1. A `send` is returned only after the `saved` input that covers it, so the engine may send at once.
+ * 2. Effects of one call of `step` are independent: they may run in any order, or at the same time.
+ * 3. Every `save`, `remove` and `send` is answered by exactly one input (`saved`/`saveConflicted`/`saveFailed`, `sent`). Until
+ *    then, `step` returns no second effect for the same Delivery or stream.
+ * 4. No effect runs after the Lease's deadline: the engine aborts its requests and forgets the state. A new holder starts from
+ *    the stored state.
  */
 export type DeliveryEffect =
   | { readonly kind: "save"; readonly document: DeliveryDocument }
@@ -23,14 +23,14 @@ export interface Send {
   readonly stream: string;
   readonly rule: Rule;
   readonly message: Message;
-  /** True where an earlier attempt may have arrived. */
+  /** True if an earlier try may have arrived. */
   readonly verify: boolean;
 }
 
-/** A decision with its reason, for metrics, logs and Kubernetes events: made into those in one place, engine/notes.ts. */
+/** A decision with its reason. engine/notes.ts turns it into metrics, logs and Kubernetes events. */
 export type Note =
   | { readonly kind: "dropped"; readonly stream: string; readonly commit: string; readonly reason: "behind" | "diverged" }
-  /** The rule's `when` cannot be told for the message: it is not sent. */
+  /** The rule's `when` could not be evaluated, so the message is not sent. */
   | {
       readonly kind: "undecided";
       readonly stream: string;
@@ -44,7 +44,7 @@ export type Note =
       readonly stream: string;
       readonly message: Message;
       readonly rule: Rule;
-      /** Where it could not be shown and never will be. */
+      /** Set if the message can never be shown, see `Outcome`. */
       readonly remark?: string;
     }
   | {
@@ -70,8 +70,8 @@ export type Note =
       readonly reason: string;
     }
   /**
-   * What became of a GitRepo that came from another shard. taken: it goes on here · awaited: the other one has not given it up · forced: nor will it, its
-   * process is gone · unread: what it stored could not be read.
+   * A GitRepo came from another shard. taken: it continues here · awaited: the other shard has not released it yet · forced: that
+   * shard's process is gone and will never release it · unread: that shard's stored streams could not be read.
    */
   | {
       readonly kind: "handover";
@@ -79,9 +79,9 @@ export type Note =
       readonly outcome: "taken" | "awaited" | "forced" | "unread";
       readonly reason: string;
     }
-  /** A GitRepo could not be judged because something threw: nothing new is told of it. `reason` is the stack. */
+  /** Judging a GitRepo threw an error, so nothing new is reported about it. `reason` is the stack. */
   | { readonly kind: "defect"; readonly gitRepo: string; readonly reason: string }
-  /** `failures`: how many writes of it failed in a row, up to this one. */
+  /** `failures`: the number of writes of this Delivery that failed in a row, up to this write. */
   | { readonly kind: "saved"; readonly delivery: string; readonly failures: number }
   | {
       readonly kind: "saveFailed" | "saveConflicted";

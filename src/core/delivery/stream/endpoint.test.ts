@@ -95,7 +95,7 @@ const failures = new Set<Said>(["failed", "lost"]);
 
 const times = fc.constantFrom(1, 1, 10, 100);
 
-/** What may happen at one of the endpoints: requests leave while there is room, answers come, time passes. */
+/** An event at one of the endpoints: requests leave while there is room, answers come, or time passes. */
 const happening = fc.record({
   at: fc.nat({ max: 2 }),
   what: fc.oneof(
@@ -181,7 +181,7 @@ describe("the limits of endpoints that share a host, whatever happens", () => {
         }
         expect(twins.reduce((sum, { onTheWire }) => sum + onTheWire, 0)).toBeLessThanOrEqual(most);
         expect(endpoints.failuresOf(twin.address)).toBe(twin.failed < limits.breakerFailures ? null : twin.failed);
-        // Whatever three do, a fourth can send.
+        // Three endpoints can never block a fourth.
         if (addresses === hooks) expect(endpoints.roomFromMs(fourth)).toBe(0);
       }
       // A dead endpoint is probed again in time, an idle one always has room.

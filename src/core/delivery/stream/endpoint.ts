@@ -6,24 +6,23 @@ import { backoffMs } from "./backoff.ts";
 import { type Outcome, unaskedCodes } from "./outcome.ts";
 
 /**
- * Where messages go, in two levels: the **endpoint** answers them, or does not; the **host** bears them.
+ * The address of a message. Failures are counted per **endpoint**, concurrent requests per **host**.
  *
- * A webhook's endpoint is its URL as written, and many may have one host. GitHub is an endpoint with a host of its own for each owner and who speaks to it:
- * its limits are each installation's and each token's own.
+ * A webhook's endpoint is its URL as written, and many endpoints may share a host. On GitHub, each pair of owner and account is a
+ * separate endpoint and host, because each installation and each token has its own rate limits.
  */
 export interface Address {
   readonly endpoint: string;
   readonly host: string;
   /** Requests that the host gets at a time, from all of its endpoints together. */
   readonly hostInFlightMax: number;
-  /** GitHub may fail for one repository alone: its key. "" for a webhook. */
+  /** The repository's key, because GitHub may fail for a single repository. "" for a webhook. */
   readonly repository: string;
 }
 
-/** Asked for every stream that waits, at every turn, and a URL is dear to parse: kept with its configuration. */
+/** A cache: every step needs the address of every waiting stream, and parsing a URL is expensive. */
 const addresses = new WeakMap<WebhookConfig, Address>();
 
-/** Where a rule's messages about a GitRepo of that repository go. */
 export function addressOf({ config, account }: Rule, repo: string): Address {
   if (config.type === "webhook") {
     const known = addresses.get(config);
@@ -39,8 +38,8 @@ export function addressOf({ config, account }: Rule, repo: string): Address {
 }
 
 /**
- * A template's host is written out in its URL. What is in a Secret is not known here: the Secret stands for both. Who trusts other authorities, or shows
- * another certificate, has connections of his own, which fail by themselves.
+ * A URL template has a literal host. A URL in a Secret is unknown here, so the Secret's name stands for endpoint and host.
+ * Another CA or client certificate makes another endpoint: it has its own connections, which fail separately.
  */
 function addressOfWebhook({ url, urlSecret, tls }: WebhookConfig): Address {
   const written = urlSecret === null ? url : `Secret ${nameOf(urlSecret)}`;
@@ -58,32 +57,33 @@ function nameOf({ namespace, name, key }: SecretReference): string {
 }
 
 /**
- * It is **open** while requests succeed; after `limits.breakerFailures` failures in a row it is **probing**: one request at a time, with a pause that
- * doubles, until one is answered. `restUntilMs` is the end of that pause, or what the endpoint itself asked for (Retry-After, a rate limit).
+ * An endpoint is **open** while requests succeed. After `limits.breakerFailures` failures in a row it is **probing**: it gets one
+ * request at a time, with a doubling pause, until it answers. `restUntilMs` is the end of that pause, or the time that the
+ * endpoint asked for (Retry-After, a rate limit).
  */
 interface Endpoint {
   inFlight: number;
   failures: number;
-  /** The same by repository. */
+  /** `failures` by repository. */
   readonly failuresOf: Map<string, number>;
   restUntilMs: number;
 }
 
 /**
- * Who can take a message now. Failures and pauses are an endpoint's own, so that it holds up only its own streams. The endpoints of a host share what that
- * takes at a time, and none may take it all: one that is slow would hold up the others.
+ * Tracks which endpoints can take a message now. A failing endpoint delays only its own streams. The endpoints of a host share
+ * its limit of concurrent requests. No endpoint may use the whole limit, or a slow one would block the others.
  */
 export class Endpoints {
-  /** By name, the one that was tried last at the end. Without an entry: nothing is on the wire, and nothing is known against it. */
+  /** By name, the most recently tried last. No entry means no request in flight, no failure and no pause. */
   readonly #known = new Map<string, Endpoint>();
-  /** Requests on the wire, by host. Without an entry: none. */
+  /** The number of requests in flight, by host. */
   readonly #inFlight = new Map<string, number>();
 
   get size(): number {
     return this.#known.size;
   }
 
-  /** From when on one more request may leave; Infinity where an answer has to come first. Asked for every stream that waits, at every turn. */
+  /** The earliest time for another request; Infinity if an answer must come first. Runs per waiting stream in every step. */
   roomFromMs({ endpoint, host, hostInFlightMax }: Address): number {
     const left = hostInFlightMax - (this.#inFlight.get(host) ?? 0);
     if (left <= 0) return Infinity;
@@ -94,7 +94,7 @@ export class Endpoints {
     return hasRoom ? known.restUntilMs : Infinity;
   }
 
-  /** null where it is open; else how often in a row it has failed for that repository: who is tried next should be somebody else. */
+  /** The repository's failures in a row, so that the next probe can prefer another repository. null if the endpoint is open. */
   failuresOf({ endpoint, repository }: Address): number | null {
     const known = this.#known.get(endpoint);
     return known !== undefined && isProbing(known) ? (known.failuresOf.get(repository) ?? 0) : null;
@@ -108,7 +108,7 @@ export class Endpoints {
     this.#inFlight.set(host, (this.#inFlight.get(host) ?? 0) + 1);
   }
 
-  /** Takes over what a try says of its endpoint. */
+  /** Ends a request, and updates the endpoint's failures and pause from the outcome. */
   settle(address: Address, outcome: Outcome, now: number): void {
     const { endpoint, host } = address;
     const inFlight = (this.#inFlight.get(host) ?? 0) - 1;
@@ -123,7 +123,7 @@ export class Endpoints {
     this.#forgetOldest();
   }
 
-  /** Who fails may be gone with its Notification. Bounded by `limits.endpointsMax`, beside those that have something on the wire. */
+  /** A failing endpoint may be deleted with its Notification, so idle entries beyond `limits.endpointsMax` are dropped. */
   #forgetOldest(): void {
     for (const [endpoint, { inFlight }] of this.#known) {
       if (this.#known.size <= limits.endpointsMax) return;
@@ -144,7 +144,7 @@ function judge(known: Endpoint, { address, outcome }: { address: Address; outcom
     known.failures = 0;
     known.failuresOf.clear();
   } else if (!isProbing(known) || known.inFlight === 0) {
-    // What was on the wire together fails together: beyond the first few the pause grows with each probe, and not with each message.
+    // Concurrent requests fail together. So while probing, the pause grows with each probe, not with each message.
     known.failures += 1;
     known.failuresOf.set(repository, (known.failuresOf.get(repository) ?? 0) + 1);
   }

@@ -4,8 +4,8 @@ import { saysDeployed } from "./said.ts";
 import { positionOf } from "./receiver-position.ts";
 
 /**
- * A message that is dropped was not told: the first one behind it goes on from where that would have, and the pull requests that came in with it are
- * named by what says "deployed" next. It ran all the same: only its own failure is theirs.
+ * Repairs the queue behind a dropped message. The next message takes over its `previousCommit`. If it was a success, the next
+ * success names its pull requests. Its commit did run, so a failure names them only if that same commit fails.
  */
 export function closeGap(dropped: Message, behind: readonly Message[]): readonly Message[] {
   const [next, ...others] = behind;
@@ -14,7 +14,7 @@ export function closeGap(dropped: Message, behind: readonly Message[]): readonly
   return dropped.event === "GitRepoReady" ? withArrivals(dropped, [continued, ...others]) : [continued, ...others];
 }
 
-/** How the next message's commit stands to the one before the gap. Where only history could tell, nobody does. */
+/** The relation of the next message's commit to the commit before the gap; "unknownEver" if that would need git history. */
 function relationOver(dropped: Message, next: Message): Message["relation"] {
   if (dropped.relation === "same") return next.relation;
   if (positionOf(next).commit === dropped.previousCommit) return "same";

@@ -1,29 +1,29 @@
 /**
- * The head of the queue goes through these, told in prose:
+ * The phase of a queue's first message. Only `setPhase` and `resetHead` set it.
  *
- * A message is **queued** until it is its stream's turn. Then its intent (that the receiver may have seen this position from now on) must be
- * stored: it is **storing** until a save that covers it is known to have succeeded, or at once **stored** where an earlier, coarser intent
- * covers it. Then it is **sending** as soon as its time has come and its endpoint has room. What comes of it: delivered (the
- * message is done, the next one is queued), retry or unknown (stored as before, to be sent later; after unknown GitHub is asked before anything is written, and
- * a webhook gets the very same message), park (**parked** until something changes, a slow interval has passed or another commit is to be told; then queued again).
- * `setPhase` and `resetHead` are the only setters.
+ * - queued: waits for its turn.
+ * - storing: waits until its intent ("the receiver may see this position") is saved. Skipped if an earlier intent covers it.
+ * - stored: waits until its pause is over and its endpoint has room.
+ * - sending: is in flight. `delivered` ends it; `retry` and `unknown` return it to stored. After `unknown`, GitHub is read before
+ *   the next write, and a webhook gets the identical message.
+ * - parked: is queued again after a change, after a long pause, or when another commit must be reported.
  */
 export type HeadPhase = "queued" | "storing" | "stored" | "sending" | "parked";
 
 export interface Head {
   phase: HeadPhase;
-  /** Not before this does anything leave; of what is parked: when it is tried again. */
+  /** The earliest time to send, or to try a parked message again. */
   notBeforeMs: number;
   /** Tries that failed in a row. */
   failures: number;
-  /** When the message left last; 0 where it has not yet. */
+  /** The time when the message was last sent; 0 if never. */
   leftMs: number;
-  /** True where an attempt may have arrived: the destination must ask before it writes. */
+  /** True if a try may have arrived: the destination must read before it writes. */
   verify: boolean;
   parkedFor: string;
-  /** Whose message was parked: one about another commit gets a try of its own. */
+  /** The commit of the parked message. A message about another commit gets its own try. */
   parkedCommit: string;
-  /** True where another stream has closed, while the message was on its way, what that says: it may have come before, and is said again. */
+  /** True if another stream closed this mark while the message was in flight. It may be overwritten, so it is sent again. */
   isClosed: boolean;
 }
 
@@ -46,7 +46,7 @@ export function setPhase(stream: { readonly head: Head }, phase: HeadPhase, notB
   stream.head.notBeforeMs = notBeforeMs;
 }
 
-/** The head is another message, or begins anew. `kept`: what stays of the one before. */
+/** Resets the head for another message or a fresh start, except for the fields in `kept`. */
 export function resetHead(stream: { readonly head: Head; triedSinceMs: number }, kept: Partial<Head> = {}): void {
   Object.assign(stream.head, newHead(), kept);
   stream.triedSinceMs = 0;

@@ -2,7 +2,7 @@ import type { StreamIdentity } from "./stream.ts";
 
 const leftIn = "left in ";
 
-/** The identity of a stream that does nothing but close what this one left pending in a place. */
+/** The identity of the leftover that closes the marks that this stream left pending in `place`. */
 export function leftoverOf(identity: StreamIdentity, place: string): StreamIdentity {
   return { ...identity, subject: `${leftIn}${place}` };
 }
@@ -11,7 +11,7 @@ export function isLeftover({ subject }: StreamIdentity): boolean {
   return subject.startsWith(leftIn);
 }
 
-/** By which key GitHub knows what a stream wrote: a leftover closes what another one wrote. */
+/** The stream key used on GitHub. A leftover uses the key of the stream whose marks it closes. */
 export function writerOf(key: string): string {
   return key.split(`:${leftIn}`, 1)[0] ?? key;
 }

@@ -1,14 +1,13 @@
 /**
- * What came of one try to bring a message to its destination. One switch (learn.ts) decides what follows each.
+ * The result of one try to send a message. sending/learn.ts decides the next step.
  *
- * - delivered: the receiver has it. `remark` says where it could not be shown and never will be: a locked conversation, a commit that is gone.
- * - retry: it does not have it; try again not before `notBeforeMs` (0: by the stream's own backoff). `endpointUntilMs` > now: the whole
- *   endpoint (an installation at its rate limit, a receiver that said Retry-After) must rest until then. `endpoint` where that did not fail: it
- *   answered, and the reason is this message's own, or it was not asked at all.
- * - park: it cannot heal by trying (400, 401, 404, 410, 422, a missing Secret): wait for a change, or for a slow interval
- *   (`limits.parkedMs`).
- * - unknown: it may have it (lost answer, time-out, cut connection): ask before writing again, no sooner than 10 s after the attempt began, or
- *   than `settledMs` where that is known better (the request may have waited for its turn, or been one of several).
+ * - delivered: the receiver has it. `remark` is set if it can never be shown: a locked conversation, a commit that is gone.
+ * - retry: it did not arrive. Retry from `notBeforeMs` (0: use the stream's backoff). The whole endpoint pauses until
+ *   `endpointUntilMs` (a rate limit, Retry-After). `endpoint` is set if the endpoint is not at fault: it answered and only this
+ *   message failed, or it was not called.
+ * - park: a retry cannot help (400, 401, 404, 410, 422, a missing Secret). Wait for a change, or for `limits.parkedMs`.
+ * - unknown: it may have arrived (lost answer, time-out, cut connection). Read before writing again, at the earliest 10 s after
+ *   the try began, or at `settledMs` if given (the request may have waited for its turn, or been one of several).
  */
 export type Outcome =
   | { readonly kind: "delivered"; readonly remark?: string }
@@ -22,12 +21,12 @@ export type Outcome =
   | { readonly kind: "park"; readonly code: ParkCode; readonly reason: string }
   | { readonly kind: "unknown"; readonly reason: string; readonly settledMs?: number };
 
-/** Nothing was tried, and it is known when to look again: no failure of anybody's. */
+/** True if no request was made and the time of the next try is known. This does not count as a failure. */
 export function isWaiting(outcome: Outcome): boolean {
   return outcome.kind === "retry" && outcome.endpoint === "unasked" && outcome.notBeforeMs > 0;
 }
 
-/** What is parked for these never left: it says nothing of the endpoint. */
+/** With these codes no request was made, so they say nothing about the endpoint's health. */
 export const unaskedCodes: ReadonlySet<ParkCode> = new Set<ParkCode>([
   "SecretMissing",
   "TemplateFailed",

@@ -4,11 +4,11 @@ import type { NotificationIdentity } from "../../notification/rule.ts";
 import type { StreamState } from "./stream.ts";
 
 /**
- * One Delivery in memory, told in prose:
+ * One Delivery in memory.
  *
- * A part is **clean**, or **dirty** since some moment. It is dirty in a hurry where a stream waits for its intent to be stored, else an
- * acknowledgement waits for a quiet moment. One write is out at a time (`saving`); what changes meanwhile makes the part dirty again. A failed
- * write is tried again with backoff, and nothing that depends on it is sent meanwhile.
+ * A part is **clean** or **dirty**. Its write is urgent if a stream waits for its intent to be stored; an acknowledgement can
+ * wait. Only one write is in flight (`saving`), and a change during it makes the part dirty again. A failed write is retried with
+ * backoff, and the messages that depend on it wait.
  */
 export interface Part {
   readonly namespace: string;
@@ -20,29 +20,27 @@ export interface Part {
   readonly streams: Map<string, StreamState>;
   dirtySinceMs: number;
   isUrgent: boolean;
-  /** What the write that is out says of each stream, null where none is out. */
+  /** Each stream's `stored` value in the write in flight; null if no write is in flight. */
   saving: ReadonlyMap<string, StreamState["stored"]> | null;
   notBeforeMs: number;
   /** Writes that failed in a row, and why the last one did; 0 and "" after one that succeeded. */
   failures: number;
   refusal: string;
-  /** Bytes of its streams' texts when they were last made: a full part takes no new streams. */
+  /** The size of its streams when they were last serialized. A full part takes no new streams. */
   bytes: number;
-  /** Digests of what we know or may have stored ourselves: a conflict with that is no other process's word. */
+  /** Digests of content that this process loaded or may have written. A conflict with such content has nothing to adopt. */
   ours: readonly string[];
   /** The part that took streams from this one: it must be stored before this one is written without them. */
   after: Part | null;
 }
 
-/** A part takes new streams up to here; what its streams grow by later has the rest of `limits.deliveryBytesMax`. */
+/** A part takes new streams up to this size. The rest of `limits.deliveryBytesMax` is room for them to grow. */
 const fillBytes = limits.deliveryBytesMax / 2;
 
-/** Names the content of a document's streams. */
 export function digest(streams: readonly string[]): string {
   return hash("sha256", streams.join("\n"), "base64url");
 }
 
-/** What the streams of one group of parts have in common. */
 export interface PartGroup {
   readonly notification: NotificationIdentity;
   readonly destination: string;
@@ -50,7 +48,7 @@ export interface PartGroup {
   readonly shard: string;
 }
 
-/** Streams of one Notification × destination × GitRepo namespace × shard lie together. */
+/** The key of a group of parts: one Notification × destination × GitRepo namespace × shard. */
 export function partGroup({ notification, destination, namespace, shard }: PartGroup): string {
   return [notification.kind, notification.namespace, notification.name, destination, namespace, shard].join("/");
 }
@@ -83,7 +81,7 @@ export function newPart(group: PartGroup, part: number): Part {
   };
 }
 
-/** Moves the younger half of an overfull part's streams to a new part, which is stored first: a crash in between leaves two copies, never none. */
+/** Moves the newer half of the streams to a new part, which is stored first: a crash in between leaves two copies, never none. */
 export function split(part: Part, to: Part, now: number): void {
   const keys = [...part.streams.keys()];
   for (const key of keys.slice(Math.ceil(keys.length / 2))) {
@@ -96,7 +94,7 @@ export function split(part: Part, to: Part, now: number): void {
   markDirty(part, { isUrgent: true }, now);
 }
 
-/** True where a part does not fit into one Delivery. A stream alone always does (`limits.queuedBytesMax`). */
+/** True if a part does not fit into one Delivery. A single stream always fits (`limits.queuedBytesMax`). */
 export function isOverfull(part: Part): boolean {
   return part.bytes > limits.deliveryBytesMax && part.streams.size > 1;
 }
@@ -110,14 +108,14 @@ export function markDirty(part: Part, { isUrgent }: { isUrgent: boolean }, now: 
   part.isUrgent ||= isUrgent;
 }
 
-/** When the part may be written; Infinity where it is clean or a write is out. `isEnding`: at once. */
+/** The time to write the part; Infinity if it is clean or must wait for a write. `isEnding` makes every write urgent. */
 export function saveDueMs(part: Part, { isEnding }: { isEnding: boolean }): number {
   if (part.saving !== null || part.dirtySinceMs === Infinity || part.after !== null) return Infinity;
   const quietMs = part.isUrgent || isEnding ? 0 : limits.acknowledgementFlushMs;
   return Math.max(part.dirtySinceMs + quietMs, part.notBeforeMs);
 }
 
-/** True where something that was decided or learnt is not known to be stored. */
+/** True if the part has changes that are not known to be stored. */
 export function isUnwritten(part: Part): boolean {
   return part.dirtySinceMs !== Infinity || part.saving !== null;
 }

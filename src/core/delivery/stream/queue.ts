@@ -11,21 +11,21 @@ import { webhookId } from "./webhook-id.ts";
 
 export interface Enqueued {
   readonly kind: "enqueued" | "alreadyQueued";
-  /** Messages that will not be told any more: superseded under `latest`, fallen off under `every`. */
+  /** Counts of messages that will never be sent: superseded under `latest`, fallen off under `every`. */
   readonly superseded: number;
   readonly fallenOff: number;
 }
 
 /**
- * Empties a queue but for what is on the wire, and returns how many messages went. The next message inherits the pause, the failures and `verify` of
- * the head that it replaces.
+ * Withdraws all messages that are not in flight, and returns their number. The next message inherits the pause, the failures and
+ * `verify` of the head that it replaces.
  */
 export function takeBackWaiting(stream: StreamState): number {
   if (stream.queue.length === 0) return 0;
   const keep = stream.head.phase === "sending" ? 1 : 0;
   const superseded = stream.queue.length - keep;
   const [head] = stream.queue;
-  // What has not left yet does not make what was lost before it forgotten.
+  // A head that was never sent must not overwrite an earlier `unanswered` message.
   const mayHaveLeft = head !== undefined && head.id !== "" && stream.head.leftMs > 0;
   if (keep === 0 && traitsOf(stream.destinationType).repeatsMessage && mayHaveLeft) stream.unanswered = head;
   stream.queue.length = keep;
@@ -41,14 +41,14 @@ export function enqueue(stream: StreamState, rule: Rule, message: Message): Enqu
   return isEvery ? enqueueBehind(stream, message) : enqueueInstead(stream, rule, message);
 }
 
-/** Under `every` all wait, in order. */
+/** Under `every`, all messages wait in order. */
 function enqueueBehind(stream: StreamState, message: Message): Enqueued {
   append(stream, message);
   unparkFor(stream, message);
   return { kind: "enqueued", superseded: 0, fallenOff: fallOff(stream) };
 }
 
-/** Under `latest` it takes the place of what waits, unless what is on the wire says it. */
+/** Under `latest`, the message replaces the waiting one. It is not queued if the message in flight says the same. */
 function enqueueInstead(stream: StreamState, rule: Rule, message: Message): Enqueued {
   const superseded = takeBackWaiting(stream);
   if (isSaidLast(stream, rule, message)) return { kind: "alreadyQueued", superseded, fallenOff: 0 };
@@ -63,14 +63,14 @@ function isSaidLast({ queue }: StreamState, rule: Rule, message: Message): boole
 }
 
 /**
- * Puts a message at the end, and gives it its place now: what falls off later leaves a gap that the receiver can see. What waited when the order was still
- * `latest` gets its own before.
+ * Appends a message and numbers it now, so that a message that falls off later leaves a gap that the receiver can see. Messages
+ * that were queued while the order was still `latest` are numbered first.
  */
 export function append(stream: StreamState, message: Message): void {
   stream.queue = [...stream.queue, message].map((it) => numbered(stream, it));
 }
 
-/** The last one came while another was on the wire. That has failed since: it is not tried again before what is so now. Returns how many messages went. */
+/** Withdraws a failed head if a newer message was queued while it was in flight. Returns the number of withdrawn messages. */
 function takeBackOutdated(stream: StreamState): number {
   const last = stream.queue.at(-1);
   if (last === undefined || stream.queue.length === 1 || stream.head.phase === "sending") return 0;
@@ -80,17 +80,14 @@ function takeBackOutdated(stream: StreamState): number {
   return superseded;
 }
 
-/** What one commit is parked for does not hold up another one. */
+/** A stream that was parked for one commit must not delay another commit. */
 function unparkFor(stream: StreamState, message: Message): void {
   const { phase, parkedCommit } = stream.head;
   if (phase === "parked" && stream.queue.length === 1 && parkedCommit !== positionOf(message).commit)
     setPhase(stream, "queued", 0);
 }
 
-/**
- * Gives a message its place in the stream, and with it its id; what is said again after an attempt that may have arrived keeps both, unless its body is
- * made otherwise by now.
- */
+/** Gives a message its sequence number and id. A repeat of `unanswered` keeps the number, and the id if the body is the same. */
 export function numbered(stream: StreamState, message: Message): Message {
   if (message.id !== "") return message;
   const { unanswered } = stream;
@@ -103,25 +100,25 @@ export function numbered(stream: StreamState, message: Message): Message {
   return { ...placed, id: webhookId({ stream: stream.key, rule: stream.rule, message: placed }) };
 }
 
-/** A stream that begins anew under its name must go on with greater numbers, or its receivers would drop what it tells: it begins at the seconds since 1970. */
+/** Starts at Unix time in seconds: a recreated stream must use greater numbers, or receivers would drop its messages. */
 function nextSequence(stream: StreamState, { createdMs }: Message): number {
   stream.sequence = (stream.sequence || Math.floor(createdMs / 1_000)) + 1;
   return stream.sequence;
 }
 
-/** The head is done, whatever came of it: the next message starts afresh. */
+/** Removes the finished head. The next message starts with no pause and no failures. */
 export function shiftHead(stream: StreamState): void {
   stream.queue.shift();
   resetHead(stream);
 }
 
-/** The head is not told any more; what it may have left behind is asked for, and not before its time. */
+/** Removes a head that will not be retried. It may have arrived, so the next message inherits its `verify` and its pause. */
 export function dropHead(stream: StreamState): void {
   stream.queue.shift();
   resetHeadKeepingPause(stream);
 }
 
-/** A parked stream stays parked: other words about the same commit heal nothing, and whoever unparks must find it. */
+/** A parked stream stays parked: another message about the same commit fixes nothing, and `unpark` must find the stream. */
 function resetHeadKeepingPause(stream: StreamState): void {
   const { phase, verify, notBeforeMs, failures, parkedFor, parkedCommit } = stream.head;
   const parked = phase === "parked" ? { phase, parkedFor, parkedCommit } : {};
@@ -129,8 +126,8 @@ function resetHeadKeepingPause(stream: StreamState): void {
 }
 
 /**
- * A status that waits follows the counts beside its state; elsewhere an event is queued once, however the counts move meanwhile, and so it is where each message is told: new
- * counts would crowd out outcomes.
+ * New cluster counts make a new message only if the destination follows text closely, as a status does. They never do under
+ * `every`, because such updates would push outcomes out of the queue.
  */
 function saysTheSame(a: Message, b: Message, rule: Rule): boolean {
   if (!isSameEvent(a, b)) return false;
@@ -139,13 +136,13 @@ function saysTheSame(a: Message, b: Message, rule: Rule): boolean {
   return isSameText && isSameValue(a.fates, b.fates);
 }
 
-/** Another attempt at a commit (forceSync, a changed spec) is nothing to tell where the same was said of it. */
+/** Ignores the attempt: the same event after a forceSync or a changed spec is not news. */
 export function isSameEvent(a: Message, b: Message): boolean {
   if (a.gitRepo.uid !== b.gitRepo.uid || a.event !== b.event || a.commit !== b.commit) return false;
   return isSamePosition(positionOf(a), positionOf(b));
 }
 
-/** Nobody can bring the head to its receiver: it is not tried any more, so that the others can go on. */
+/** Drops a head that cannot be delivered, so that the messages behind it can be sent. */
 export function giveUp(stream: StreamState): void {
   drop(stream, 0);
   resetHead(stream);

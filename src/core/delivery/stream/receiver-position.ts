@@ -4,8 +4,8 @@ import type { EventType } from "../../notification/rule.ts";
 import type { RolloutKey } from "../../rollout/rollout.ts";
 
 /**
- * A position with what was said there. `event` is "any" where a stored intent covers every outcome of the commit ("coarse and early",
- * intent.ts) or where two attempts of different events merged.
+ * A position with the event reported for it. `event` is "any" if a coarse intent covers every outcome of the commit
+ * (storage/intent.ts), or if the intents of two different messages were merged.
  */
 export interface ReceiverPosition extends Position {
   readonly event: EventType | "any";
@@ -15,7 +15,7 @@ export interface ReceiverPosition extends Position {
   readonly rolledBackFrom: string;
 }
 
-/** Everything that the receiver has or may have seen, in the order in which it was told. */
+/** All positions that the receiver has seen or may have seen, in the order of sending. */
 export function possiblePositions({
   acknowledged,
   possible,
@@ -41,7 +41,7 @@ export function positionOf(message: Message): ReceiverPosition {
   };
 }
 
-/** Where a message leaves its receiver: what it tells may have ended since. */
+/** Like `positionOf`, but uses `endedIn` if the reported state has ended since. */
 export function positionAfter(message: Message): ReceiverPosition {
   const told = positionOf(message);
   return { ...told, event: message.endedIn ?? told.event };

@@ -2,26 +2,23 @@ import type { Fate } from "../../message/message.ts";
 import type { Rollout } from "../../rollout/rollout.ts";
 import { attemptOf } from "./receiver-position.ts";
 
-/**
- * The commits that Fleet was seen to bring, and what a stream's receiver was shown of each. What is to be shown of a commit that another one took the place of
- * follows from this (fates.ts).
- */
+/** The commits that Fleet was seen to deploy, and the state that each shows. deciding/fates.ts derives fates from this. */
 export interface RolloutHistory {
-  /** Oldest first, each commit once: one that comes back moves to the end. The last one is what Fleet brings now. */
+  /** Oldest first, each commit once: a commit that returns moves to the end. The last is Fleet's current commit. */
   readonly turns: readonly Turn[];
-  /** The commit that was seen ready last; "" where none was since the GitRepo was made. */
+  /** The commit that was last seen ready; "" if none was since the GitRepo was created. */
   readonly runs: string;
-  /** The attempt at it (`attemptOf`): to who knows the commit as ready, a failure of that one is a degradation. */
+  /** The attempt (`attemptOf`) that was ready. If it fails later, a receiver that knows it as ready sees a degradation. */
   readonly attempt: string;
-  /** When that was seen ready first; 0 where it was so before anybody looked. */
+  /** The time when that attempt was first seen ready; 0 if it was already ready at first sight. */
   readonly readyMs: number;
 }
 
 export interface Turn {
   readonly commit: string;
-  /** What was seen of it. ill: it ran, and has failed since. */
+  /** The observed result. ill: the commit ran, and has failed since. */
   readonly outcome: "open" | "ran" | "ill" | "failed";
-  /** What it shows. "": nothing was ever about to be shown · unknown: something may have been · ended: its own outcome. */
+  /** The state at the receiver. "": no message was ever intended · unknown: one may have arrived · ended: its own outcome. */
   readonly shows: "" | "unknown" | "pending" | "ended" | Fate["fate"];
 }
 
@@ -29,7 +26,7 @@ export const noHistory: RolloutHistory = { turns: [], runs: "", attempt: "", rea
 
 const outcomes = { deploying: "open", ready: "ran", failed: "failed" } as const;
 
-/** What a look at a rollout adds. Asks nobody how commits stand: what was seen is known, whoever can be asked. */
+/** Adds the rollout's current state to the history. Needs no git relations, so it works while GitHub is unavailable. */
 export function observe(
   history: RolloutHistory,
   { phase, key, former }: Pick<Rollout, "phase" | "key" | "former">,
@@ -47,7 +44,7 @@ export function observe(
   return { ...runs, turns: newest([...turns.filter((it) => it !== before), turn], { runs: runs.runs, turnsMax }) };
 }
 
-/** Every cluster runs it, though another commit took its place before that was called ready. */
+/** Records that every cluster runs `commit`, although another commit replaced it before it was judged ready. */
 function stillRunning(history: RolloutHistory, commit: string, now: number): RolloutHistory {
   const { turns, runs } = history;
   const isNews = runs !== commit && turns.some((it) => it.commit === commit);
@@ -56,13 +53,13 @@ function stillRunning(history: RolloutHistory, commit: string, now: number): Rol
   return { turns: seen, runs: commit, attempt: "", readyMs: now };
 }
 
-/** What came of a commit stands while it is tried again. */
+/** A commit keeps its outcome while Fleet tries it again. */
 function outcomeAfter(before: Turn["outcome"], seen: "open" | "ran" | "failed"): Turn["outcome"] {
   if (seen === "open") return before;
   return seen === "failed" && (before === "ran" || before === "ill") ? "ill" : seen;
 }
 
-/** Forgets the oldest that show an outcome, then the oldest that wait; never what runs, nor what Fleet brings. */
+/** Trims to `turnsMax`: the oldest closed turns go first, then open ones. The running and the current commit always stay. */
 function newest(turns: readonly Turn[], { runs, turnsMax }: { runs: string; turnsMax: number }): readonly Turn[] {
   if (turns.length <= turnsMax) return turns;
   const others = turns.slice(0, -1).filter((it) => it.commit !== runs);
@@ -71,7 +68,7 @@ function newest(turns: readonly Turn[], { runs, turnsMax }: { runs: string; turn
   return turns.filter((it) => !forgotten.has(it));
 }
 
-/** Something of the commit is about to be shown: stored before it is. `isPending`: it takes the place of an outcome too. */
+/** Sets `shows` to "unknown" before a message about the commit is sent. Only a pending message (`isPending`) resets "ended". */
 export function intended(
   history: RolloutHistory,
   commit: string,
@@ -81,23 +78,22 @@ export function intended(
   return isNews ? shown(history, new Map([[commit, "unknown"]])) : history;
 }
 
-/** The receiver has it. */
+/** Records the state that the receiver now shows for each commit in `words`. */
 export function shown(history: RolloutHistory, words: ReadonlyMap<string, Turn["shows"]>): RolloutHistory {
   return { ...history, turns: history.turns.map((it) => ({ ...it, shows: words.get(it.commit) ?? it.shows })) };
 }
 
-/** Nothing is shown any more, or somebody else closes it. */
+/** Forgets the shown states: the marks no longer apply, or a leftover closes them. */
 export function shownNothing(history: RolloutHistory): RolloutHistory {
   return { ...history, turns: history.turns.map((it) => ({ ...it, shows: "" })) };
 }
 
-/** Its GitRepo was made anew: what ran for the former one, and the new one brings again, has yet to run. */
+/** For a recreated GitRepo: no commit runs, and the last commit must be deployed again. */
 export function runningNothing({ turns }: RolloutHistory): RolloutHistory {
   const last = turns.slice(-1).map((it) => ({ ...it, outcome: "open" }) as const);
   return { ...noHistory, turns: [...turns.slice(0, -1), ...last] };
 }
 
-/** Commits that may show something that is no outcome. */
 export function mayBePending({ turns }: RolloutHistory): readonly Turn[] {
   return turns.filter(isOpen);
 }
@@ -114,13 +110,13 @@ export function saysSuccess(turn: Turn): boolean {
   return turn.shows === "deployed" || turn.shows === "ran" || (turn.shows === "ended" && hasRun(turn));
 }
 
-/** What ran before a commit came: what runs, or, where that is the commit itself, the one before it; "" where there is none. */
+/** The running commit, or, if that is `commit` itself, the commit that ran before it; "" if there is none. */
 export function ranBefore({ turns, runs }: RolloutHistory, commit: string): string {
   if (runs !== commit) return runs;
   return turns.findLast((it) => it.commit !== commit && hasRun(it))?.commit ?? "";
 }
 
-/** The last commit before that one that was told as deployed: what came in with a commit came in since, however often its outcome is told. */
+/** The last other commit reported as deployed. The pull requests of `commit` count from there, also in a repeated outcome. */
 export function deployedBefore({ turns }: RolloutHistory, commit: string): string {
   return turns.findLast((it) => it.commit !== commit && it.shows === "ended" && hasRun(it))?.commit ?? "";
 }

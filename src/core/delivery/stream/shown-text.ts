@@ -4,7 +4,7 @@ import { statusDescription } from "../../message/status-description.ts";
 import type { DestinationConfig } from "../../notification/rule.ts";
 import { traitsOf } from "./traits.ts";
 
-/** What a receiver is shown beside the event: on GitHub a change of it alone is told; other receivers hear of events only (""). */
+/** The text shown beside the event. On GitHub, a change of this text alone is reported. "" if the receiver gets events only. */
 export function shownText(type: DestinationConfig["type"] | "", message: Message): string {
   if (traitsOf(type).followsText === "never") return "";
   const { state, description } = statusDescription(message);
@@ -12,8 +12,8 @@ export function shownText(type: DestinationConfig["type"] | "", message: Message
 }
 
 /**
- * False for the first word about a rollout where that does not leave at once: nothing is written until it has lasted for a while, and the message is
- * remembered all the same, so that the commit gets what becomes of it.
+ * False while a rollout is too young to be shown by a destination that marks commits but does not announce them. Nothing is
+ * written then, but the message is remembered, so that the commit gets its outcome later.
  */
 export function isUnderWayShown(type: DestinationConfig["type"] | "", { rollout, createdMs }: Message): boolean {
   const { marksCommits, announcesCommits } = traitsOf(type);

@@ -4,30 +4,29 @@ import { saysDeployed } from "./said.ts";
 import { isUnderWayShown, shownText } from "./shown-text.ts";
 import { type ReceiverPosition, positionAfter, isSamePosition, positionOf } from "./receiver-position.ts";
 
-/** Where a receiver stands: what it was told, and may have been told since. What is said next is compared with that, and goes on from it. */
+/** The receiver's acknowledged and possible positions. The next message is compared with them and continues from them. */
 export interface Standing {
-  /** What the destination is, for closing what is pending where its rule is gone. */
+  /** Kept so that pending marks can be closed after the rule is gone. */
   destinationType: DestinationConfig["type"] | "";
-  /** What the receiver is known to have seen last; null before the first sight. */
+  /** The last position that the receiver is known to have seen; null before the first sight. */
   acknowledged: ReceiverPosition | null;
-  /** Every later attempt that it may have seen, in the order in which they were made; never two of one epoch (the later one dominates). */
+  /** Later positions that the receiver may have seen, oldest first. Only the latest of each epoch is kept. */
   possible: readonly ReceiverPosition[];
   /**
-   * The last commit that was acknowledged as deployed, or an older one to which a step back may have been told: base of the next range of pull
-   * requests; "" where none.
+   * The base of the next range of pull requests: the last commit acknowledged as deployed, or an older commit if a rollback to it
+   * may have been reported. "" if there is none.
    */
   pullRequestBase: string;
-  /** A commit that runs, and that the receiver has not heard of since it asks for other events alone: what goes back from it is a step back all the same. "" where none. */
+  /** A running commit that the rule did not ask to report, or "". Going back from it is still a rollback. */
   runningUnreported: string;
-  /** What the receiver was last told beside the event (a status's text): where it changes, the same event is told again. */
+  /** The last text sent beside the event, such as a status description. If it changes, the event is sent again. */
   shownText: string;
 }
 
-/** Where a message leaves its receiver. */
 export function standingAfter({ destinationType, possible, pullRequestBase }: Standing, message: Message): Standing {
   const told = positionOf(message);
   const isDeployed = saysDeployed(told.event);
-  // A coarse intent for a commit without an outcome covers the outcome to come, and what is stored still says so.
+  // Keep the coarse intent of a deploying commit: it is still stored, and covers the coming outcome.
   const isOpen = message.event === "GitRepoDeploying";
   return {
     destinationType,
@@ -40,8 +39,8 @@ export function standingAfter({ destinationType, possible, pullRequestBase }: St
 }
 
 /**
- * Where the receiver will stand when the next message reaches it. Under `every` all that waits is told before, so it is as if that had arrived; what fell
- * off the queue or was given up waits no longer, and was not told.
+ * The standing that the receiver will have when the next message arrives. Under `every`, all queued messages are sent first, so
+ * they count as arrived. Messages that fell off the queue or were given up do not count.
  */
 export function standingOf(stream: Standing & { readonly queue: readonly Message[] }, rule: Rule): Standing {
   return rule.order === "every" ? stream.queue.reduce<Standing>(standingAfter, stream) : stream;

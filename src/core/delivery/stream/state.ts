@@ -4,37 +4,36 @@ import { type Part, type PartGroup, hasSpace, markDirty, newPart, partGroup } fr
 import { setPhase } from "./head.ts";
 import { type StreamIdentity, type StreamState, postponeGivingUp, newStream, streamKey } from "./stream.ts";
 
-/** All that core/delivery owns. `step` and its parts mutate it; nobody else does. */
+/** The whole state of core/delivery. Only `step` and the functions that it calls mutate it. */
 export interface DeliveryState {
   readonly shard: string;
   readonly streams: Map<string, StreamState>;
-  /** The same by what they are about: "namespace/name" of a GitRepo, or the repository of its groups (`aboutOf`). */
+  /** The streams by their GitRepo's "namespace/name", or by the repository of their group (`aboutOf`). */
   readonly streamsAbout: Map<string, Set<StreamState>>;
-  /** Those that nothing feeds: each turn asks whether one can be forgotten. */
+  /** The streams with `orphanedFor` set. `sweepOrphans` checks which of them can be forgotten. */
   readonly orphans: Set<StreamState>;
   /** The part in which a stream lies, by the stream's key. */
   readonly partOf: Map<string, Part>;
   /** The parts of a group, in the order of their numbers. */
   readonly groups: Map<string, Part[]>;
-  /** All parts, the oldest first: every turn asks each whether it is to be written. Bounded by streams / what fits into `limits.deliveryBytesMax`. */
+  /** All parts, oldest first. Every step checks each for a due write. Bounded by streams / streams per Delivery. */
   readonly parts: Set<Part>;
   readonly endpoints: Endpoints;
-  /** Where the message that is on the wire went, by its stream's key: the stream may be gone or tell somebody else by the time the answer comes. */
+  /** The address of each message in flight, by stream key. The stream may be gone or have a new address when the answer comes. */
   readonly onTheWire: Map<string, Address>;
-  /** Streams that got something into their queue: `dispatch` looks at them, and takes those out that have told it. */
+  /** Streams that may have queued messages. `dispatch` visits them, and removes those with an empty queue. */
   readonly active: Set<StreamState>;
   /**
-   * Uids of the GitRepos that something has happened to and that were not decided since: what their streams hold may be of yesterday (a message
-   * that is no longer so, a rule that was changed), so nothing of them leaves. One that was judged a moment ago may have to wait for its next turn
-   * (`limits.judgePauseMs`) and is not among them.
+   * Uids of the GitRepos that changed and were not judged since. Their streams send nothing, because a message or a rule may be
+   * outdated. A GitRepo that was just judged and waits for `limits.judgePauseMs` is not in this set.
    */
   readonly toJudge: Set<string>;
   /**
-   * The first of a destination's news in a namespace for which `when` could not be told, since a Notification was changed last. It need not have a stream, and
-   * may never be asked about again.
+   * The first `when` error of core/news per destination and namespace, since the last change of a Notification. It is kept here
+   * because the event may have no stream, and may never be evaluated again.
    */
   readonly undecided: Map<string, { readonly identity: StreamIdentity; readonly conditionError: string }>;
-  /** True once the process is about to end: acknowledgements wait for no quiet moment any more. */
+  /** True during shutdown: acknowledgements are then written without delay. */
   isEnding: boolean;
 }
 
@@ -56,7 +55,7 @@ export function newDeliveryState(shard: string): DeliveryState {
   };
 }
 
-/** The stream of that identity, made where there is none yet. */
+/** Returns the stream with this identity, and creates it if needed. */
 export function openStream(state: DeliveryState, identity: StreamIdentity): StreamState {
   const known = state.streams.get(streamKey(identity));
   if (known !== undefined) return known;
@@ -80,14 +79,14 @@ function aboutOf({ gitRepoNamespace, gitRepoName }: StreamIdentity): string {
   return `${gitRepoNamespace}/${gitRepoName.split("@", 1)[0]}`;
 }
 
-/** What was on its way when the stream was stored is settled before anything is written again. */
+/** Adds a stored stream. If a request may have been in flight, the stream waits for it to end before it sends again. */
 export function addRestored(state: DeliveryState, { stream, part }: { stream: StreamState; part: Part }, now: number): void {
   if (stream.head.verify) setPhase(stream, "queued", now + limits.unknownOutcomeMs);
   postponeGivingUp(stream, now);
   addStream(state, stream, part);
 }
 
-/** Takes a stream that another shard has stored, in place of what this one knew of it. */
+/** Takes over a stream that another shard stored. It replaces this shard's copy. */
 export function receiveStream(state: DeliveryState, stream: StreamState, now: number): void {
   const own = state.streams.get(stream.key);
   if (own !== undefined) closeStream(state, own, now);
@@ -110,7 +109,7 @@ export function closeStream(state: DeliveryState, stream: StreamState, now: numb
   if (part !== undefined) markDirty(part, { isUrgent: false }, now);
 }
 
-/** Notes that a stream changed: `isUrgent` where something waits for the write. */
+/** Notes that a stream changed. `isUrgent`: write its part without delay. */
 export function markUnsaved(
   state: DeliveryState,
   stream: StreamState,

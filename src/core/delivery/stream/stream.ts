@@ -8,7 +8,7 @@ import { noHistory, type RolloutHistory } from "./rollout-history.ts";
 import type { Standing } from "./standing.ts";
 import type { ReceiverPosition } from "./receiver-position.ts";
 
-/** Names a stream: the ordered sequence of messages for one (Notification, destination, GitRepo, target), or for one subject in it. */
+/** Names a stream: the ordered messages for one (Notification, destination, GitRepo, target, subject). */
 export interface StreamIdentity {
   readonly notification: NotificationIdentity;
   readonly destination: string;
@@ -16,77 +16,79 @@ export interface StreamIdentity {
   readonly gitRepoName: string;
   /** "" for the unnamed target. */
   readonly target: string;
-  /** What of it the stream is about, see `news.ts`: "" for its rollouts, else the GitRepo itself, one bundle on one cluster, or one cluster; or what another one left pending (`leftovers.ts`). */
+  /** "" for rollouts. Else the GitRepo itself, a bundle on a cluster or a cluster (core/news/news.ts), or a leftover's place. */
   readonly subject: string;
 }
 
 /**
- * removed: the GitRepo is gone · vacant: it has no cluster in the target any more · moved: it is another shard's · unreported: nobody asks for it: the
- * Notification, its destination or its target is gone · muted: that is suspended, or invalid · suspended: the GitRepo itself is.
+ * removed: the GitRepo is gone · vacant: it has no cluster in the target · moved: another shard has it · suspended: it is
+ * suspended · unreported: the Notification, destination or target is gone · muted: the rule is suspended or invalid.
  */
 export type Orphaned = "removed" | "vacant" | "moved" | "unreported" | "muted" | "suspended";
 
-/** What is remembered of a stream: its standing, its queue, and what rare cases need. */
 export interface StreamState extends Standing {
   readonly key: string;
   readonly identity: StreamIdentity;
   /** The GitRepo's uid and repository: another uid with the same repository goes on in a new epoch. */
   gitRepoUid: string;
   repo: string;
-  /** The GitRepos that it is about, where it is about a group of them. Known once one of them was judged. */
+  /** The GitRepos of the group, if the stream is about a group. Known once one of them was judged. */
   memberUids: readonly string[];
-  /** The newest commit of the group, and those of its GitRepos that have shown it, at most `limits.storedMembersMax`: where all of these are gone, what the others show is no step back. */
+  /**
+   * The group's newest commit, and the GitRepos that had it (at most `limits.storedMembersMax`). If all of these are gone, the
+   * commit of the other GitRepos is not a rollback.
+   */
   shownBy: { readonly commit: string; readonly uids: readonly string[] };
   /** null until a Notification that has this destination is seen; afterwards the last rule that was in force. */
   rule: Rule | null;
-  /** Under which name its marks stand on commits (`markNameOf`); what is pending there is closed before they get another one. "" where nothing was told, or there is no such place. */
+  /** The name of the stream's marks (`markNameOf`), or "" if it has none. After a rename, the old pending marks are closed. */
   markName: string;
-  /** Who wrote there, for closing it (`Rule.account`). */
+  /** The account that wrote the marks (`Rule.account`), kept for closing them. */
   account: GitHubAccount | null;
-  /** Since when nothing feeds the stream, and why: its GitRepo or its rule is gone, it is muted, or it has to close what it left elsewhere. 0 and "" where something feeds it. */
+  /** The time when the stream became an orphan, and the reason. 0 and "" if it is not an orphan. */
   orphanedMs: number;
   orphanedFor: Orphaned | "";
 
   /**
-   * The first commit that was seen in progress; "" where nothing was. From then on outcomes are news, though nothing was told yet
-   * (docs/guarantees.md#first-sight), and until something is deployed the ranges of pull requests begin here.
+   * The first commit seen in progress, or "". Once it is set, outcomes are news even if nothing was reported yet
+   * (docs/guarantees.md#first-sight). Ranges of pull requests begin here until a commit is deployed.
    */
   origin: string;
-  /**
-   * What the last successful save says of `possible`, of where marks stand, and the id of the message that it keeps: an attempt must be covered by this.
-   * `sequence`: later places are known to this process alone.
-   */
+  /** The last successful save, which must cover a message before it is sent. Numbers above `sequence` are in memory only. */
   stored: { possible: readonly ReceiverPosition[]; markName: string; messageId: string; sequence: number };
   history: RolloutHistory;
 
-  /** The place of the last message that has one; 0 before the first, which does not begin with 1 (`numbered`). */
+  /** The last sequence number given to a message; 0 before the first. Numbers do not start at 1 (`nextSequence`). */
   sequence: number;
   /** `latest`: the one being sent and at most one that waits. `every`: all, oldest first, bounded by count and bytes. */
   queue: Message[];
-  /** Since when the first of the queue is about to leave or tried, by whatever process; 0 where it is not yet. */
+  /** The time when any process first prepared to send the head; 0 if none has yet. */
   triedSinceMs: number;
   /**
-   * A webhook's message that was on its way and is no longer said: what came of it is not known. Said again before anything else is, it is the
-   * very same message, or its receiver could not tell the repetition. null where there is none.
+   * A withdrawn webhook message that may have arrived, or null. If the next message reports the same event, this message is sent
+   * in its place, so that the receiver can recognize the repetition.
    */
   unanswered: Message | null;
   /**
-   * `every`: what was decided before a former holder's late write was taken over (adopt.ts), oldest first. Nobody has seen it, and it is not stored:
-   * it gets its place, and its relation to what is told before it, as soon as history tells (requeue-unplaced.ts). As many as the queue had.
+   * Under `every`: the unsent, unstored messages that were queued when a former holder's late write was adopted (adopt.ts),
+   * oldest first. requeue-unplaced.ts queues them again once their git relations are known. Bounded like the queue.
    */
   unplaced: Message[];
   readonly head: Head;
-  /** What was queued last stays though the text beside its event has changed (it is on the wire, or see queue.ts, `saysTheSame`): once it is told the rollout is looked at anew, or nobody would tell the newer text. */
+  /**
+   * True if the last queued message has an old text (it is in flight, or see `saysTheSame`). After its delivery the rollout is
+   * judged again, or the newer text would never be sent.
+   */
   isTextOutdated: boolean;
-  /** What the last acknowledged message says in a pull request's comment; null where nothing was told. */
+  /** The row of the last acknowledged message in a pull request's comment; null if there is none. */
   row: CommentRow | null;
-  /** The same of the last acknowledged message that said what is deployed. */
+  /** The row of the last acknowledged message that reported a commit as deployed. */
   deployedRow: CommentRow | null;
-  /** Why the rule's `when` could not be asked at the last look; "" where it could. */
+  /** The error from the last evaluation of the rule's `when`, or "". */
   conditionError: string;
-  /** The commit that is held back as older than what was told; "" where none is. */
+  /** The commit that is held back because it is behind a reported commit or diverged from it, or "". */
   staleCommit: string;
-  /** Since when the next message waits for an answer about history; Infinity where none waits. Bounds webhooks by `maxHold`. */
+  /** The time when the stream began to wait for git history; Infinity if it does not wait. A webhook waits at most `maxHold`. */
   awaitsHistorySinceMs: number;
   /** Messages that fell off a full `every` queue or were given up. */
   dropped: number;
@@ -98,12 +100,12 @@ export interface StreamState extends Standing {
   revision: number;
 }
 
-/** True where it has something to tell; what has moved tells another shard. */
+/** True if the stream has messages to send. The messages of a moved stream are sent by another shard. */
 export function isPending({ queue, orphanedFor }: StreamState): boolean {
   return queue.length > 0 && orphanedFor !== "moved";
 }
 
-/** True where nobody is to hear what waits. Where the last cluster is gone, what is told in order is told to its end. */
+/** True if the queued messages must not be sent. A vacant stream with `order: every` still sends its whole queue. */
 export function isMuted({ orphanedFor, rule }: Pick<StreamState, "orphanedFor" | "rule">): boolean {
   return (
     orphanedFor === "muted" ||
@@ -162,13 +164,13 @@ export function newStream(identity: StreamIdentity): StreamState {
   };
 }
 
-/** What nobody tried for long (no process ran, or it was suspended) is not given up before it was tried for a while. */
+/** After a long break (no process ran, or a suspension), the head is tried for `limits.triedAgainMs` before it is given up. */
 export function postponeGivingUp(stream: StreamState, now: number): void {
   if (stream.triedSinceMs === 0) return;
   stream.triedSinceMs = Math.max(stream.triedSinceMs, now - limits.giveUpMs + limits.triedAgainMs);
 }
 
-/** Of two copies of a stream. One that ended and began anew has a later place, though it was saved less often. */
+/** Compares two copies of a stream. `sequence` goes first: a recreated stream is later, although it was saved less often. */
 export function isLater(one: StreamState, other: StreamState): boolean {
   return one.sequence === other.sequence ? one.revision > other.revision : one.sequence > other.sequence;
 }

@@ -11,10 +11,10 @@ const webhook: DestinationTraits = {
   keepsRow: false,
   namesPullRequests: true,
 };
-/** Of a stream that was restored and has no rule yet: nothing is done about it. */
+/** For a restored stream that has no rule yet: every trait is off. */
 const unknownType: DestinationTraits = { ...webhook, repeatsMessage: false, namesPullRequests: false };
 
-/** How streams to a type of destination behave; "" where the type is not known (yet). */
+/** Returns the behaviour of a type of destination. `type` is "" if it is not known yet. */
 export function traitsOf(type: DestinationConfig["type"] | ""): DestinationTraits {
   if (type === "") return unknownType;
   return type === "webhook" ? webhook : gitHubTypes[type].traits;

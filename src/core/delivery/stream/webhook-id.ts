@@ -3,14 +3,13 @@ import type { Message } from "../../message/message.ts";
 import type { Rule } from "../../notification/rule.ts";
 import { traitsOf } from "./traits.ts";
 
-/** Asked again at every turn in which the message waits, and a hash is dear: kept with the message, for the rule that it was made under. */
+/** A cache: every step needs the id of a waiting message, and hashing is expensive. An entry is valid for one rule. */
 const made = new WeakMap<Message, { readonly stream: string; readonly rule: Rule | null; readonly id: string }>();
 
 /**
- * The `webhook-id` of a message: a hash of its place in its stream, of when it was made (a GitRepo that is recreated, or a Delivery that is
- * deleted, begins its sequence anew), and of what its body is made by, so that a retry or a restart sends the same
- * id with the same body (Standard Webhooks 1.0: the id is the receiver's key for recognising a repetition), and a changed template or
- * destination, which makes another body, gets another id.
+ * The `webhook-id`, by which a receiver recognizes a repetition (Standard Webhooks 1.0). A retry or a restart sends the same id
+ * with the same body. A changed template or destination makes another body, and so another id. The hash includes `createdMs`,
+ * because a recreated GitRepo or a deleted Delivery restarts the sequence.
  */
 export function webhookId({ stream, rule, message }: { stream: string; rule: Rule | null; message: Message }): string {
   const known = made.get(message);
