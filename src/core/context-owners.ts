@@ -8,9 +8,9 @@ import type { ContextOwner, ContextOwners } from "./notification/context-owner.t
 import type { Rule } from "./notification/rule.ts";
 
 /**
- * Who writes where, over all GitRepos: in a repository of several a written context may come out alike for two of them, and their streams would
- * overwrite each other. The oldest Notification has a name, in one Notification the first GitRepo by namespace and name. Of names that several want alone:
- * mostly none. O(GitRepos × rules).
+ * Finds the owner of each context that several GitRepos of one repository claim: their streams would overwrite each other. The
+ * oldest Notification wins, and within it the first GitRepo by namespace and name. Returns only contested contexts, usually none.
+ * O(GitRepos × rules).
  */
 export function findContextOwners(state: CoreState): ContextOwners {
   const holders = new Map<string, ContextOwner>();
@@ -35,7 +35,7 @@ export function findContextOwners(state: CoreState): ContextOwners {
   return new Map([...holders].filter(([key]) => contested.has(key)));
 }
 
-/** Leaves out what another GitRepo of the repository, or another group, has the name of. */
+/** Drops the rules whose context is owned by another GitRepo or group of the repository. */
 export function withoutLostContexts(
   state: CoreState,
   { rules, gitRepo, holders }: { rules: readonly Rule[]; gitRepo: GitRepoRecord; holders: ContextOwners },

@@ -25,8 +25,8 @@ import { storeMemory } from "./rollout/stored-memory.ts";
 import { type RolloutMemory, answerBranchHead, newMemory, track } from "./rollout/track.ts";
 
 /**
- * Judges one GitRepo anew and tells every stream that it feeds. Called for each GitRepo that was touched since the last step; costs
- * O(its objects + its rules), and so that a burst over 25,000 clusters is not judged at each of its changes, rests in proportion to that.
+ * Judges one touched GitRepo and passes the result to its streams. Costs O(its objects + its rules). The pause between two
+ * judgements grows with its BundleDeployments, so that a burst over 25,000 clusters is not judged at every change.
  */
 export function decideGitRepo(state: CoreState, uid: string, now: number): CoreEffect[] {
   const view = state.inventory.view(uid);
@@ -36,13 +36,13 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
   }
   const { gitRepo } = view;
   if (gitRepo.deleting) {
-    // Fleet takes its bundles away first: that is no rollout, and no part of its repository's any more.
+    // Fleet deletes the bundles first. That is not a rollout, and the GitRepo no longer counts in its group.
     state.wakes.delete(uid);
     takeMember(state, gitRepo, []);
     return [];
   }
   if (state.handover.arrivals.has(uid)) {
-    // Another shard may still be telling of it: taking it over touches it.
+    // Another shard may still report on this GitRepo. `takeOver` has it judged again.
     state.wakes.delete(uid);
     return [];
   }
@@ -57,7 +57,7 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
   const rules = rulesOf(state, gitRepo).filter((rule) => !rule.suspended && !gitRepo.suspended);
   const memory = remember(state, gitRepo);
   track(memory, view, now);
-  // One of its streams keeps it: in each it would be a write of every Delivery at each of the rollout's steps.
+  // Only one stream stores the memory. Otherwise each step of the rollout would write every Delivery.
   const stored = storeMemory(memory);
   let kept = stored.text;
   const knowledge = knowledgeOf(state, { repository, gitRepo }, now);
@@ -98,12 +98,12 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
   const ofBundles = tellOfBundles(state, { view, memory, rules: rules.filter(asksForBundles) }, now);
   effects.push(...ofBundles.effects);
   wakeAtMs = Math.min(wakeAtMs, ofBundles.wakeAtMs);
-  // A verdict whose time has come was made just now: looking again is for later, or the loop would never rest.
+  // Everything due was just judged. Wake strictly later, or the loop would never rest.
   state.wakes.set(uid, Math.max(wakeAtMs, now + 1));
   return effects;
 }
 
-/** `rules`: those that ask for bundles. Returns when to look again though nothing changes. */
+/** Reports bundle events to `rules`, which all ask for them. Returns when to look again even if nothing changes. */
 function tellOfBundles(
   state: CoreState,
   { view, memory, rules }: { view: GitRepoView; memory: RolloutMemory; rules: readonly Rule[] },
@@ -118,7 +118,7 @@ function tellOfBundles(
   return { wakeAtMs: Math.min(Infinity, ...told.map((it) => it.wakeAtMs)), effects: told.flatMap((it) => it.effects) };
 }
 
-/** What the GitRepo was judged to be is told by its group. */
+/** Passes the GitRepo's verdicts to its group, which reports them. */
 function takeMember(state: CoreState, gitRepo: GitRepoRecord, judged: readonly JudgedMember[]): void {
   const { repositoryGroups, toJudge } = state;
   const changed =
@@ -128,7 +128,10 @@ function takeMember(state: CoreState, gitRepo: GitRepoRecord, judged: readonly J
   for (const uid of changed) toJudge.add(uid);
 }
 
-/** The branch's head at GitHub settles what Fleet's objects cannot (fleet-facts §1.3): asked once A holds, and where a commit went back. */
+/**
+ * Judges with the branch's head from GitHub, which decides cases that Fleet's objects cannot (fleet-facts §1.3). The head is
+ * requested once the commit is applied (rule A), or if polls cannot confirm a rollback.
+ */
 function judgeWithHead(
   state: CoreState,
   {
@@ -142,7 +145,7 @@ function judgeWithHead(
   const division = divisionOf(state, { view, memory, targets }, now);
   const judgements = judgeTargets(division, now);
   const [first] = judgements.values();
-  // What there is to ask about is the GitRepo's, whatever the target.
+  // The question is the same for all targets of the GitRepo.
   const wantsBranchHeadAfterMs = first?.wantsBranchHeadAfterMs ?? null;
   if (wantsBranchHeadAfterMs === null) return judgements;
   const { branch } = view.gitRepo;

@@ -14,8 +14,8 @@ import type { RepositoryGroup } from "./group/repository-group.ts";
 import type { JudgedMember, KnownGroup } from "./group/repository-groups.ts";
 
 /**
- * Tells the streams of a group what its GitRepos were judged to be. Called after one of them changed, once for all that
- * change in a turn. Costs O(members × rules).
+ * Passes the verdicts on a group's GitRepos to the group's streams. Called once for all members that changed in a turn. Costs
+ * O(members × rules).
  */
 export function decideGroup(state: CoreState, uid: string, now: number): CoreEffect[] {
   const known = state.repositoryGroups.get(uid);
@@ -34,7 +34,7 @@ export function decideGroup(state: CoreState, uid: string, now: number): CoreEff
   return effects;
 }
 
-/** What an override changes for some of the GitRepos only, counts as the first of them by name has it: there is one status. */
+/** A group has one status. If an override gives its members different rules, the first member by name supplies the rule. */
 function considerGroup(
   state: CoreState,
   { judged, known: { group, members } }: { judged: readonly JudgedMember[]; known: KnownGroup },
@@ -63,7 +63,7 @@ function considerGroup(
   const { effects, isReportDue, wakeAtMs } = consider(state.delivery, { rule, rollout, memory, knowledge, isDeserted }, now);
   state.isReportDue ||= isReportDue;
   const stream = streamOf(state, { ...first, group });
-  // What was on the wire comes to its end first.
+  // Keep the former members until the request in flight has ended.
   if (isDeserted && stream?.head.phase === "sending") return { effects, wakeAtMs };
   if (stream !== undefined) {
     stream.memberUids = [...members.keys()];
@@ -72,7 +72,7 @@ function considerGroup(
   return { effects, wakeAtMs };
 }
 
-/** How the commit stands to the newest one before, where all are gone that showed that one; "same" where somebody is left. */
+/** The relation of `commit` to the group's previous commit, if all members that showed the previous one are gone; else "same". */
 function relationToLeft(
   { shownBy }: StreamState,
   { members, commit }: { members: KnownGroup["members"]; commit: string },
@@ -82,7 +82,7 @@ function relationToLeft(
   return isDeserted ? knowledge.relation(shownBy.commit, commit) : "same";
 }
 
-/** Who shows the commit now, and has before. */
+/** The members that show the commit now or showed it before. */
 function shownNow({ shownBy }: StreamState, judged: readonly JudgedMember[], commit: string): StreamState["shownBy"] {
   const now = judged.filter(({ rollout }) => rollout.key.commit === commit).map(({ rollout }) => rollout.gitRepo.uid);
   const before = shownBy.commit === commit ? shownBy.uids : [];
@@ -90,8 +90,8 @@ function shownNow({ shownBy }: StreamState, judged: readonly JudgedMember[], com
 }
 
 /**
- * Which commit is the newest cannot be told yet: what waits was made before one of them showed another. The answer about history touches the GitRepos of the
- * repository, and these the group.
+ * Withdraws the waiting messages while the newest commit is unknown: they were made before a member showed another commit.
+ * GitHub's answer about history has the group judged again.
  */
 function holdGroup(state: CoreState, fed: JudgedMember & { group: RepositoryGroup }, now: number): CoreEffect[] {
   const stream = streamOf(state, fed);

@@ -7,8 +7,8 @@ import { isGroupUid } from "./group/repository-group.ts";
 import { limits } from "./limits.ts";
 
 /**
- * Judges what was touched, in the order in which it was, as much as one turn may take: a changed Notification touches every GitRepo, and while
- * all of them are judged no lease is renewed.
+ * Judges the touched GitRepos in order, up to the budget of one turn. A changed Notification touches every GitRepo, and the Lease
+ * cannot be renewed while they are judged.
  */
 export function decideTouched(state: CoreState, now: number): CoreEffect[] {
   const effects: CoreEffect[] = [];
@@ -27,8 +27,8 @@ export function decideTouched(state: CoreState, now: number): CoreEffect[] {
 }
 
 /**
- * One GitRepo that we cannot judge, by a defect of ours, silences nobody else: a process that ended here would find the same object when it starts again. What
- * waits to be told of it may not be so any more.
+ * Skips a GitRepo that a bug of ours keeps from being judged, so that the others are still reported. A crash would not help: the
+ * next process would find the same object. Withdraws the GitRepo's waiting messages, which may no longer be true.
  */
 function giveUp(state: CoreState, { uid, error }: { uid: string; error: unknown }, now: number): CoreEffect[] {
   state.wakes.set(uid, now + limits.defectPauseMs);

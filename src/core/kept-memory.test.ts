@@ -23,7 +23,7 @@ const notified = (suspended: readonly string[]): CoreInput => {
   return { kind: "notification", change: { kind: "put", object: notification(hooks, "failure") } };
 };
 
-/** What lies in the Deliveries once the core has come to rest around a rollout that is going on. */
+/** The stored Deliveries once the core is idle during an unfinished rollout. */
 function storedAfter(inputs: readonly CoreInput[], until: number): Map<string, DeliveryDocument> {
   const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
   const documents = new Map<string, DeliveryDocument>();

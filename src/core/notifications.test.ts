@@ -16,7 +16,7 @@ import { type CoreInput, step } from "./step.ts";
 const rule = sampleRule("webhook", { order: "every" });
 const { notification, destination } = rule;
 
-/** What is warned of while the rule's Notification is there, or is not. */
+/** The warnings, with or without the rule's Notification. */
 function warnings({ isThere }: { isThere: boolean }) {
   const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
   const { kind, ...metadata } = notification;

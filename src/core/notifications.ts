@@ -18,14 +18,14 @@ import type { NotificationIdentity, Rule } from "./notification/rule.ts";
 import type { WrittenSpec } from "./notification/written-target.ts";
 import { type KnownNotification, keyOf } from "./state/notification-set.ts";
 
-/** A Notification or ClusterNotification as somebody wrote it, or that it is gone. */
+/** A Notification or ClusterNotification as the user wrote it, or its removal. */
 export type NotificationChange =
   | { readonly kind: "put"; readonly object: unknown }
   | { readonly kind: "remove"; readonly notification: NotificationIdentity };
 
 /**
- * Takes a change of a Notification: its rules, and what was parked and may heal now. Nothing leaves before its GitRepos were decided anew: until
- * then the streams have the rules from before.
+ * Applies a change of a Notification: resolves the rules again and unparks its streams. No message is sent until its GitRepo is
+ * judged again, because the stream has the old rule until then.
  */
 export function changeNotification(state: CoreState, change: NotificationChange, now: number): void {
   const { known } = state.notifications;
@@ -42,13 +42,13 @@ export function changeNotification(state: CoreState, change: NotificationChange,
   touchClusters(state);
   for (const { uid } of state.inventory.gitRepos()) state.toJudge.add(uid);
   const changed = known.get(keyOf(identity))?.notification ?? null;
-  // An account may have access to what nobody had.
+  // The account may be able to read a repository that no other account could.
   if (changed !== null && namesAccount(changed)) state.history.retryHopeless(now);
   state.delivery.undecided.clear();
   unpark(state.delivery, (stream) => isToldBy(stream, identity), now);
 }
 
-/** Where a Notification changes what the ClusterNotification of its name says, the streams are the ClusterNotification's. */
+/** Also true if `by` overrides the ClusterNotification of the same name: the streams then belong to the ClusterNotification. */
 function isToldBy({ identity: { notification, gitRepoNamespace } }: StreamState, by: NotificationIdentity): boolean {
   const isOverridden = notification.kind === "ClusterNotification" && gitRepoNamespace === by.namespace;
   return keyOf(notification) === keyOf(by) || (isOverridden && notification.name === by.name);
@@ -73,7 +73,7 @@ export function rulesOf(state: CoreState, gitRepo: GitRepoRecord): readonly Rule
   return rules;
 }
 
-/** What is wrong between the rules of a GitRepo, for the Notifications' conditions; nothing once it is gone. */
+/** Records the conflicts between a GitRepo's rules, for the Notifications' conditions. An empty list clears them. */
 export function noteConflicts(state: CoreState, uid: string, problems: readonly NotificationProblem[]): void {
   const { conflicts } = state.notifications;
   const before = conflicts.get(uid) ?? [];
@@ -83,7 +83,7 @@ export function noteConflicts(state: CoreState, uid: string, problems: readonly 
   else conflicts.delete(uid);
 }
 
-/** Who reports the repository for its GitRepos, in place of Signalman itself; each once, at most `limits.accountsAskedMax`. */
+/** The distinct accounts that the repository's rules use instead of Signalman's own; at most `limits.accountsAskedMax`. */
 export function accountsFor(state: CoreState, repository: Repository): readonly GitHubAccount[] {
   const accounts = new Map<string, GitHubAccount>();
   for (const uid of state.gitReposOf.get(repositoryKey(repository)) ?? []) {
@@ -97,7 +97,7 @@ export function accountsFor(state: CoreState, repository: Repository): readonly 
   return [...accounts.values()];
 }
 
-/** What has changed about the Notifications since they were reported last; looked at every `limits.reportMs` at most, or soon after one was changed. */
+/** Reports the Notifications whose status changed. Runs every `limits.reportMs` at most, or soon after one was edited. */
 export function reportNotifications(state: CoreState, now: number): CoreEffect[] {
   if (!state.isReportDue || now < state.reportAtMs) return [];
   state.isReportDue = false;
@@ -115,7 +115,7 @@ export function reportNotifications(state: CoreState, now: number): CoreEffect[]
   return effects;
 }
 
-/** What was given up, as `effects` tell: a Warning about its Notification, since no report shows it later. */
+/** Makes a Warning event about the Notification for messages that were given up, because no later status shows them. */
 export function warnOfAbandoned(state: CoreState, effects: readonly CoreEffect[]): CoreEffect[] {
   return effects.flatMap((effect) => {
     const lost = effect.kind === "note" ? lostBy(state, effect.note) : null;
@@ -126,7 +126,7 @@ export function warnOfAbandoned(state: CoreState, effects: readonly CoreEffect[]
   });
 }
 
-/** The message is the same for all GitRepos: a receiver that is gone is one event, and not one for each of them. */
+/** The text names no GitRepo, so that a dead receiver causes one event and not one for each GitRepo. */
 function lostBy({ delivery }: CoreState, note: Note): { notification: NotificationIdentity; message: string } | null {
   if (note.kind === "abandoned") {
     const { notification, destination } = note.rule;
@@ -142,7 +142,7 @@ function lostBy({ delivery }: CoreState, note: Note): { notification: Notificati
   };
 }
 
-/** When the Notifications are to be looked at again: only something that happens can change what is reported of them. */
+/** The time of the next report; Infinity if nothing has happened, because time alone changes no status. */
 export function reportDueMs(state: CoreState): number {
   return state.isReportDue ? state.reportAtMs : Infinity;
 }
@@ -187,7 +187,7 @@ function reportOf(
   };
 }
 
-/** What is worst of what keeps messages back: what only a person can mend comes first. */
+/** The worst reason why messages are not sent. Reasons that only a person can fix come first. */
 function failingOf(
   { delivery }: CoreState,
   { failing, news }: { failing: readonly StreamState[]; news: readonly Pick<StreamState, "identity" | "conditionError">[] },

@@ -1,12 +1,13 @@
 import type { Rollout } from "./rollout/rollout.ts";
 
 /**
- * Whether there is anything to tell of a GitRepo in one target, where a Notification divides its clusters.
+ * Whether a GitRepo has anything to report in one target, if a Notification divides its clusters.
  *
- * - occupied: it has clusters there. So has the unnamed target of a GitRepo without any cluster, once that has failed or is known to have
- *   none: somebody must hear of it.
- * - vacant: it has none there, and that is not about to change: its stream has ended. It goes on when a cluster comes.
- * - unsettled: none is seen, and Fleet is still at work (bundles come and go with a commit): nothing is said or taken back meanwhile.
+ * - occupied: it has clusters there. A GitRepo without any cluster occupies the unnamed target once it has failed or is known to
+ *   have none, because that must be reported somewhere.
+ * - vacant: it has no cluster there, and none is about to come. Its stream ends, and resumes when a cluster comes.
+ * - unsettled: no cluster is seen, but Fleet is still working (bundles come and go with a commit). No message is queued or
+ *   withdrawn meanwhile.
  */
 export type Occupancy = "occupied" | "vacant" | "unsettled";
 
@@ -18,5 +19,5 @@ export function occupancyOf({ rollout, deployments }: { rollout: Rollout; deploy
   return target === "" && deployments === 0 ? "occupied" : "vacant";
 }
 
-/** What is waited for once everything is in its place. */
+/** Reasons that can remain after all bundles and clusters are in place. */
 const passing: ReadonlySet<string> = new Set(["AwaitingPoll", "AwaitingBranchHead", "JobNotSeen"]);

@@ -5,7 +5,7 @@ import { newMemory } from "./rollout/memory.ts";
 import type { Rollout } from "./rollout/rollout.ts";
 
 const [old, other] = ["https://github.com/acme/old", "https://github.com/acme/other"];
-/** What Fleet shows of a GitRepo with this `spec.repo`; `isObserved`: it has looked at the spec. */
+/** The rollout of a GitRepo with this `spec.repo`; `isObserved`: Fleet has observed the spec. */
 const shows = (repo: string, commit: string, { phase = "deploying", wanted = false, isObserved = true }: Seen = {}) =>
   sampleRollout(commit, phase, {
     gitRepo: sampleGitRepo({ repo, commit, generation: 2, observedGeneration: isObserved ? 2 : 1 }),

@@ -3,8 +3,8 @@ import type { Rollout } from "./rollout/rollout.ts";
 import type { RolloutMemory, ShownCommit } from "./rollout/memory.ts";
 
 /**
- * A GitRepo that was pointed to another repository shows the commit of the former one until Fleet has polled the other one, and may even get a Job for it first
- * (fleet-facts §1.5): until a commit is known to be of the repository that it names now, it is as if it showed none.
+ * Hides the rollout's commit until it is known to belong to the GitRepo's current repository. After `spec.repo` changes, Fleet
+ * shows the former repository's commit until the next poll, and may even make a Job for it (fleet-facts §1.5).
  */
 export function ofItsRepository(memory: RolloutMemory, rollout: Rollout): Rollout {
   const { gitRepo, key } = rollout;
@@ -18,7 +18,10 @@ export function ofItsRepository(memory: RolloutMemory, rollout: Rollout): Rollou
   return rollout;
 }
 
-/** What is deployed was confirmed, and what Fleet refuses it has polled. Else the spec has to be observed, and a commit that both may have has to be wanted. */
+/**
+ * True if the commit may belong to another repository. A deployed commit was confirmed, and a refused commit was polled.
+ * Otherwise Fleet must have observed the spec. A commit that both repositories may have must also be wanted.
+ */
 function mayBeOfAnother({ gitRepo, key, phase, wanted }: Rollout, shown: ShownCommit | null): boolean {
   if (phase === "ready") return false;
   const isObserved = phase === "failed" || gitRepo.observedGeneration === gitRepo.generation;

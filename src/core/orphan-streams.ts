@@ -21,7 +21,7 @@ import { keyOf } from "./state/notification-set.ts";
 import { rulesOf } from "./notifications.ts";
 import { isRuleOf, ruleForDeletedGitRepo } from "./state/rule-for-deleted-git-repo.ts";
 
-/** Closes what streams left behind whose GitRepo or rule is gone or muted. Called after such a change; costs O(streams). */
+/** Orphans the streams whose GitRepo or rule is gone or muted, and closes their pending marks. Costs O(streams). */
 export function orphanStreams(state: CoreState, now: number): void {
   const all = [...state.inventory.gitRepos()];
   const gitRepos = new Map(all.map((it) => [`${it.namespace}/${it.name}`, [it]]));
@@ -38,7 +38,7 @@ export function orphanStreams(state: CoreState, now: number): void {
       repositories.has(repositoryOfGroup(name)) || stream.memberUids.some((uid) => state.inventory.view(uid) !== null);
     const isLeft = isOfGroup(stream.identity) && !groups.has(name) && isThere;
     const own = (isOfGroup(stream.identity) ? groups : gitRepos).get(name) ?? [];
-    // Nobody follows the branch any more, or the repository.
+    // `isLeft`: no GitRepo follows the group's branch or repository any more.
     const reason = isLeft ? "unreported" : orphanedFor(state, stream, own);
     if (reason === "removed") {
       const isUnwanted = hadNoListener(stream);
@@ -48,33 +48,33 @@ export function orphanStreams(state: CoreState, now: number): void {
       if (isNews) tellRemoved(state, stream, now);
     }
     if (reason !== null) orphan(state.delivery, { stream, reason, knowledge: knowledgeIn(state, stream, now) }, now);
-    // It is there again under its name, and not decided yet: what it left pending is not forgotten before.
+    // A GitRepo of this name exists again but is not judged yet. Keep the stream's pending marks and messages until then.
     else if (stream.identity.subject === gitRepoSubject && stream.orphanedFor !== "") {
       const rule = ruleForDeletedGitRepo(state, stream);
       if (rule !== null) takeRule(state.delivery, { stream, rule }, now);
     } else if (stream.orphanedFor === "removed") resume(state.delivery, stream, now);
   };
-  // That a GitRepo is gone is told where its rollouts end, in a stream that ends with that.
+  // Rollout streams go first: `tellRemoved` may open a stream for `GitRepoRemoved`, which the second loop must orphan too.
   const { streams } = state.delivery;
   for (const stream of streams.values()) if (stream.identity.subject === "") look(stream);
   for (const stream of streams.values()) if (stream.identity.subject !== "") look(stream);
 }
 
 /**
- * The GitRepo's last cluster left the target: nothing feeds the stream until one comes back, however late. What is told in order is told to its end; of
- * others nothing more is said, as of muted ones.
+ * Orphans the stream of a target that the GitRepo's last cluster has left, until a cluster comes back, however late. With `order:
+ * every` the queue is still sent. Other streams go silent, like muted ones.
  */
 export function vacate(state: CoreState, { rule, gitRepo }: { rule: Rule; gitRepo: GitRepoRecord }, now: number): void {
   const { notification, destination, target } = rule;
   const named = { gitRepoNamespace: gitRepo.namespace, gitRepoName: gitRepo.name };
   const stream = state.delivery.streams.get(streamKey({ notification, destination, target, ...named, subject: "" }));
   if (stream === undefined) return;
-  // After a restart nobody else says by which rule the rest is told.
+  // After a restart only this line gives the stream a rule for the rest of its queue.
   if (rule.order === "every") stream.rule = rule;
   orphan(state.delivery, { stream, reason: "vacant", knowledge: knowledgeIn(state, stream, now) }, now);
 }
 
-/** Asks the history of the repository that the stream told of last. */
+/** Asks the history of the repository that the stream last reported on. */
 function knowledgeIn({ history }: CoreState, { repo }: StreamState, now: number): Knowledge {
   const repository = parseRepository(repo);
   return {
@@ -83,7 +83,7 @@ function knowledgeIn({ history }: CoreState, { repo }: StreamState, now: number)
   };
 }
 
-/** `gitRepos`: what the stream is about: the GitRepo, or those of the group. */
+/** `gitRepos`: the stream's GitRepo, or the members of its group. */
 function orphanedFor(state: CoreState, stream: StreamState, gitRepos: readonly GitRepoRecord[]): Orphaned | null {
   const { identity } = stream;
   if (gitRepos.length === 0 && hasMoved(state.handover, stream)) return "moved";
@@ -100,7 +100,10 @@ function orphanedFor(state: CoreState, stream: StreamState, gitRepos: readonly G
   return fed.every(({ rule, gitRepo }) => rule.suspended || gitRepo.suspended) ? "muted" : null;
 }
 
-/** Nobody asked for the GitRepo any more, or it was muted itself: what becomes of it then is nobody's news. Where its Notification is suspended, that waits. */
+/**
+ * True if no rule selected the GitRepo any more, or the GitRepo itself was suspended: its removal is then not reported. If only
+ * the Notification is suspended, the message waits instead.
+ */
 function hadNoListener(stream: StreamState): boolean {
   return stream.orphanedFor === "unreported" || stream.orphanedFor === "suspended";
 }
@@ -111,7 +114,7 @@ function asksAbout(rule: Rule, subject: string): boolean {
   return subject === gitRepoSubject ? asksForGitRepos(rule) : asksForBundles(rule);
 }
 
-/** Somebody is about to mend it: what it told and has to tell is kept until then. */
+/** An invalid Notification will probably be fixed soon, so its streams are kept until then. */
 function isInvalid({ notifications }: CoreState, notification: NotificationIdentity): boolean {
   return notifications.known.get(keyOf(notification))?.notification === null;
 }

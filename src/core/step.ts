@@ -32,26 +32,25 @@ import {
 } from "./notifications.ts";
 import { orphanStreams } from "./orphan-streams.ts";
 
-/** Everything that the core can be told. */
 export type CoreInput =
   | DeliveryInput
   | { readonly kind: "fleet"; readonly change: FleetChange }
   | { readonly kind: "notification"; readonly change: NotificationChange }
-  /** All lists were read once, and the Deliveries are loaded: from now on what is not there is gone. `seesHelmOps`: false where they cannot be read here. */
+  /** All lists and Deliveries were read: from now on a missing object is deleted. `seesHelmOps`: HelmOps can be read here. */
   | { readonly kind: "synced"; readonly seesHelmOps?: boolean }
   | { readonly kind: "answered"; readonly inquiry: Inquiry; readonly answer: InquiryAnswer; readonly askedMs: number }
   | { readonly kind: "pushed"; readonly repository: Repository; readonly commits: readonly CommitNode[] }
   | { readonly kind: "installed" }
-  /** `now` is so far ahead of the date, which was set back. */
+  /** The system clock was set back, and `now` is this far ahead of it. */
   | { readonly kind: "clock"; readonly aheadMs: number }
   | { readonly kind: "takenOver"; readonly gitRepoUids: readonly string[]; readonly others: OthersDocuments };
 
-/** What can change a Notification's status: a poll's change of a GitRepo cannot. */
+/** Inputs that can change a Notification's status. A poll of a GitRepo cannot. */
 const reportedInputs: ReadonlySet<CoreInput["kind"]> = new Set<CoreInput["kind"]>(["synced", "notification", "sent"]);
 
 /**
- * Takes a batch of inputs and returns what is to be done now (the contract is on the effects' types). Observe → decide → act → learn: the
- * inputs move the inventory, touched GitRepos are judged, their streams considered, and what is due is handed out.
+ * Takes a batch of inputs and returns the effects to perform now (their types state the contract). Observe → decide → act →
+ * learn: inputs update the inventory, touched GitRepos are judged, their streams are considered, and due effects are returned.
  *
  * Mutates the state that it owns. Nothing is decided before "synced": a half-read world looks like a deleted one.
  */
@@ -78,7 +77,7 @@ export function step(state: CoreState, inputs: readonly CoreInput[], now: number
   return effects;
 }
 
-/** When `step` has something to do though nothing happens (milliseconds): 0 where it left something for the next one, Infinity where never. */
+/** The time (milliseconds) at which `step` must run even without input: 0 if work is left over, Infinity if never. */
 export function dueMs(state: CoreState): number {
   if (!state.isSynced) return Infinity;
   if (state.toJudge.size > 0) return 0;
@@ -92,7 +91,7 @@ export function dueMs(state: CoreState): number {
   );
 }
 
-/** The rows of a pull request's comment, for the destination that is about to write it; null: history does not tell yet, and is asked. */
+/** The rows of a pull request's comment, for the destination that writes it; null while GitHub is asked for the history. */
 export function rowsFor(
   state: CoreState,
   { stream, message, pullRequest }: { stream: string; message: Message; pullRequest: PullRequest },
@@ -140,7 +139,7 @@ function take(state: CoreState, input: CoreInput, now: number): CoreEffect[] {
       unpark(state.delivery, (stream) => stream.destinationType !== "webhook", now);
       return [];
     case "clock":
-      // It was set back just now: who was offline by the false date may not be.
+      // The clock was just set back: a cluster that seemed offline by the wrong date may be online.
       if (input.aheadMs > state.clusterWatch.aheadMs) touchClusters(state);
       state.clusterWatch.aheadMs = input.aheadMs;
       return [];
@@ -151,7 +150,7 @@ function take(state: CoreState, input: CoreInput, now: number): CoreEffect[] {
   }
 }
 
-/** What another process has stored may be of a GitRepo or a rule that is gone since, or of a bundle or cluster that nobody here has told of. */
+/** Another process may have stored streams whose GitRepo or rule is gone, or whose bundle or cluster was never reported here. */
 function takeConflict(state: CoreState, input: Extract<CoreInput, { kind: "saveConflicted" }>, now: number): CoreEffect[] {
   state.isStructureChanged = true;
   const effects = takeDelivery(state.delivery, input, now);
@@ -181,7 +180,7 @@ function takeRecordChange(state: CoreState, change: RecordChange): void {
   if (kind === "Cluster" || kind === "ClusterGroup") touchClusters(state);
 }
 
-/** It was polled once more, and shows what is known already. */
+/** True if the GitRepo was only polled again and shows nothing new. */
 function isIdlePoll({ memories }: CoreState, before: GitRepoView | null, after: GitRepoView | null): boolean {
   if (before === null || after === null) return false;
   const memory = memories.get(after.gitRepo.uid);
@@ -191,7 +190,7 @@ function isIdlePoll({ memories }: CoreState, before: GitRepoView | null, after: 
   );
 }
 
-/** Others of the repository may get, or lose, what this one wrote. */
+/** Touches all GitRepos of the repository: they may gain or lose a context that the changed GitRepo claims. */
 function changeStructure(state: CoreState, views: readonly (GitRepoView | null)[]): void {
   state.isStructureChanged = true;
   state.notifications.contextOwners = null;
@@ -203,8 +202,8 @@ function changeStructure(state: CoreState, views: readonly (GitRepoView | null)[
 }
 
 /**
- * True where no stream gains or loses what feeds it: rules depend on a GitRepo's name, labels and repository, groups on what it follows there, and
- * nothing on what a poll changes.
+ * True if no stream gains or loses its rule or GitRepo. Rules depend on a GitRepo's name, labels and repository, and groups on
+ * its branch or revision. A poll changes none of these.
  */
 function feedsTheSame(before: GitRepoView | null, after: GitRepoView | null): boolean {
   if (before === null || after === null) return before === after;
@@ -212,13 +211,16 @@ function feedsTheSame(before: GitRepoView | null, after: GitRepoView | null): bo
   return one.suspended === other.suspended && isSelectedAlike(one, other);
 }
 
-/** What is taken back waits no longer, and fails no longer; what waits for a write fails with it; and a condition that cannot be told has no other sign. */
+/**
+ * True for notes that change a Notification's status. A withdrawn message no longer waits or fails. A message that waits for a
+ * refused write counts as failing. A `when` that cannot be evaluated shows nowhere else.
+ */
 function isReported(note: Note): boolean {
   if (note.kind === "saved" || note.kind === "saveFailed" || note.kind === "saveConflicted") return isRefused(note);
   return note.kind === "superseded" || note.kind === "undecided";
 }
 
-/** What failed is looked at anew before it is tried again: it may no longer be so. */
+/** Has the subject of a failed message judged again before the retry: the message may no longer be true. */
 function touchAfter(state: CoreState, { stream: key, outcome }: Extract<CoreInput, { kind: "sent" }>): void {
   const stream = state.delivery.streams.get(key);
   if (stream === undefined || outcome.kind === "delivered") return;
@@ -226,7 +228,7 @@ function touchAfter(state: CoreState, { stream: key, outcome }: Extract<CoreInpu
   else state.toJudge.add(stream.gitRepoUid);
 }
 
-/** Of a GitRepo that is gone, what it left pending may wait for an answer about its history as well. */
+/** Touches the repository's GitRepos and groups. Its orphans may also wait for history, to close their pending marks. */
 function touchRepository(state: CoreState, repository: Repository): void {
   const key = repositoryKey(repository);
   if ([...state.delivery.orphans].some((it) => closingWaits(it) && repositoryKeyOf(it.repo) === key))

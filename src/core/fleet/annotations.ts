@@ -3,7 +3,7 @@ import type { Metadata } from "./metadata.ts";
 import { textsOf } from "./raw-value.ts";
 import { withoutCredentials } from "./without-credentials.ts";
 
-/** What tools write for themselves; kubectl's holds the whole object as it was applied. */
+/** Annotations that tools write for themselves; kubectl's holds the whole object as it was applied. */
 const toolsOwn = /(?:^|\.)(?:kubernetes\.io|k8s\.io|cattle\.io|helm\.sh|argoproj\.io|signalman\.dev)\//;
 
 /** The annotations that people wrote, for templates and conditions: short ones, without a password in any URL. */

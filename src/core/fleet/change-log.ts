@@ -1,15 +1,15 @@
 import { limits } from "../limits.ts";
 
 /**
- * Which objects changed since a version, for readers that look at what changed alone. Bounded: a reader that is further behind gets null and
- * looks at everything. Any number of readers; each remembers the version that it has seen.
+ * A log of changed objects, so that readers can skip the others. Bounded: a reader that is too far behind gets null and reads
+ * everything. Any number of readers; each remembers the version that it has seen.
  */
 export class ChangeLog {
   #uids: string[] = [];
   /** The version before the first uid that is kept. */
   #base: number;
 
-  /** `firstVersion` keeps the versions of a log apart from those of another one that it takes the place of. */
+  /** `firstVersion` keeps this log's versions apart from those of the log that it replaces. */
   constructor(firstVersion: number) {
     this.#base = firstVersion;
   }
@@ -26,7 +26,7 @@ export class ChangeLog {
     this.#base += dropped;
   }
 
-  /** The uids of what changed after `version`, each once; null where that is too long ago to tell. */
+  /** The uids of the objects that changed after `version`; null if the log does not cover that version. */
   since(version: number): ReadonlySet<string> | null {
     if (version < this.#base || version > this.version) return null;
     return new Set(this.#uids.slice(version - this.#base));

@@ -6,7 +6,7 @@ export function silenceMaxMs({ checkinIntervalMs }: ClusterRecord): number {
   return Math.max(3 * checkinIntervalMs, limits.offlineMinMs);
 }
 
-/** `backMs` of a cluster's new record; `before`: the one that it follows. */
+/** `backMs` of a cluster's new record; `before` is its previous record. */
 export function backMsOf({ lastSeenMs }: ClusterRecord, before: ClusterRecord | undefined): number {
   if (before === undefined || before.lastSeenMs === 0) return 0;
   return lastSeenMs - before.lastSeenMs >= silenceMaxMs(before) ? lastSeenMs : before.backMs;

@@ -8,7 +8,7 @@ const bare: Readonly<Record<string, ConditionRecord>> = {
   Unknown: { status: "Unknown", reason: "", message: "" },
 };
 
-/** The entry of `status.conditions` with that type; null where there is none. */
+/** The entry of `status.conditions` with that type; null if there is none. */
 export function conditionOf(status: RawObject, type: string): ConditionRecord | null {
   for (const entry of listOf(status["conditions"])) {
     const condition = objectOf(entry);
@@ -17,7 +17,7 @@ export function conditionOf(status: RawObject, type: string): ConditionRecord | 
   return null;
 }
 
-/** Its `lastUpdateTime`, milliseconds; 0 where there is none. */
+/** The condition's `lastUpdateTime`, milliseconds; 0 if there is none. */
 export function conditionMs(status: RawObject, type: string): number {
   const found = listOf(status["conditions"])
     .map(objectOf)

@@ -1,6 +1,6 @@
 import type { GitRepoRecord } from "./record.ts";
 
-/** The branch that a GitRepo follows, Fleet's default where it names none (fleet-facts §1.1), or the revision at which it is held. */
+/** The revision that a GitRepo is pinned to, else its branch, else Fleet's default branch (fleet-facts §1.1). */
 export function followedBranch({ branch, revision }: Pick<GitRepoRecord, "branch" | "revision">): string {
   return revision || branch || "master";
 }

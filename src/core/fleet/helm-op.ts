@@ -6,10 +6,10 @@ import type { FleetKind, FleetObjectKind } from "./record.ts";
  * commit (fleet-facts §3). Only its name tells the two apart, as kubectl writes it: `helmop/shop`. No GitRepo has a "/" in its own.
  */
 const prefix = "helmop/";
-/** What is longer is no version that anybody shows. */
+/** No real version is longer. */
 const versionMax = 64;
 
-/** A sentence of ours about a GitRepo, in a HelmOp's words where it is about one. */
+/** Rewords a sentence about a GitRepo ("commit" becomes "version") if the record is a HelmOp. */
 export function inItsWords(recordName: string, sentence: string): string {
   if (helmOpNameOf(recordName) === null) return sentence;
   return sentence
@@ -21,7 +21,9 @@ export function inItsWords(recordName: string, sentence: string): string {
     .replace(/\b(the|this) GitRepo\b/g, "$1 HelmOp");
 }
 
-/** `fleet-default/shop`, or `fleet-default/helmop/shop` with the kind in any spelling that kubectl takes; null where it is neither. */
+/**
+ * `fleet-default/shop`, or `fleet-default/helmop/shop` with the kind in any spelling that kubectl takes; null if it is neither.
+ */
 export function parseSourceName(text: string): { readonly namespace: string; readonly name: string } | null {
   const [, namespace, helmOp, name] = /^([^/\s]+)\/([hH]elm[oO]ps?\/)?([^/\s]+)$/.exec(text) ?? [];
   if (namespace === undefined || name === undefined) return null;
@@ -37,7 +39,7 @@ export function helmOpRecordName(name: string): string {
   return `${prefix}${name}`;
 }
 
-/** `metadata.name` of the HelmOp that a record's name stands for; null where that is a GitRepo's. */
+/** `metadata.name` of the HelmOp that a record's name stands for; null if that is a GitRepo's. */
 export function helmOpNameOf(recordName: string): string | null {
   return recordName.startsWith(prefix) ? recordName.slice(prefix.length) : null;
 }
@@ -47,7 +49,7 @@ export function sourceKindOf(recordName: string): "GitRepo" | "HelmOp" {
   return helmOpNameOf(recordName) === null ? "GitRepo" : "HelmOp";
 }
 
-/** The record's name of whoever a Bundle or BundleDeployment belongs to; "" where that is neither a GitRepo nor a HelmOp. */
+/** The record name of the GitRepo or HelmOp that owns a Bundle or BundleDeployment; "" if neither does. */
 export function sourceNameOf(labels: RawObject): string {
   const gitRepo = nameOf(labels["fleet.cattle.io/repo-name"]);
   const helmOp = nameOf(labels["fleet.cattle.io/fleet-helm-name"]);
@@ -55,15 +57,15 @@ export function sourceNameOf(labels: RawObject): string {
 }
 
 export interface Chart {
-  /** `oci://registry.example.com/charts/shop`; elsewhere the repository's address and the chart's name, `https://charts.example.com shop`: never a git repository's. */
+  /** `oci://registry.example.com/charts/shop`, or address and chart: `https://charts.example.com shop`. Never a git address. */
   readonly name: string;
   /** As written: "1.2.3", "1.x" or "" for the newest one. */
   readonly version: string;
-  /** False where it is left to Fleet to find the version. */
+  /** False if it is left to Fleet to find the version. */
   readonly isExact: boolean;
 }
 
-/** Which chart `spec.helm` names. A tarball has no version but in its file's name, and another address with each: there the chart's name stands alone. */
+/** The chart of `spec.helm`. A tarball's version is only in its file name, so its address changes and is left out of `name`. */
 export function chartOf(helm: RawObject): Chart {
   const [repo, chart] = [urlOf(helm["repo"]).replace(/\/+$/, ""), urlOf(helm["chart"])];
   const [, name, version] = /([^/]+?)(?:-(v?\d+\.\d[^/]*))?\.tgz$/i.exec(chart) ?? [];

@@ -32,11 +32,11 @@ export interface GitRepoView {
   readonly bundleDeployments: ReadonlyMap<string, BundleDeploymentRecord>;
   /** Notes the uid of each Bundle and BundleDeployment that came, changed or went. */
   readonly changes: Pick<ChangeLog, "version" | "since">;
-  /** The cluster of a BundleDeployment; null where it is not known (yet). */
+  /** The cluster of a BundleDeployment; null if it is not known (yet). */
   clusterOf(deployment: BundleDeploymentRecord): ClusterRecord | null;
 }
 
-/** What belongs to a GitRepo's name: Fleet ties Bundles and BundleDeployments to it by namespace and name, not by uid. */
+/** The objects under a GitRepo's name: Fleet ties Bundles and BundleDeployments to it by namespace and name, not by uid. */
 interface Scope {
   gitRepo: GitRepoRecord | null;
   readonly bundles: Map<string, BundleRecord>;
@@ -52,10 +52,10 @@ interface Jobs {
 const noJobs: Jobs = { present: new Map(), ended: { count: 0, recent: [] } };
 
 /**
- * The records of all of Fleet's objects, found from a GitRepo in O(its own objects). One change costs O(1), a Cluster's O(GitRepos on it).
+ * All of Fleet's records, found from a GitRepo in O(its own objects). One change costs O(1), a Cluster's O(GitRepos on it).
  *
- * A GitRepo that was deleted and made anew under its name has another uid: Jobs stay with the uid that owns them, Bundles and
- * BundleDeployments belong to whoever has the name now.
+ * A GitRepo that was deleted and created again has another uid. Jobs stay with the uid that owns them. Bundles and
+ * BundleDeployments belong to the GitRepo that has the name now.
  */
 export class Inventory {
   readonly #records = new Map<string, FleetRecord>();
@@ -85,7 +85,7 @@ export class Inventory {
     return touched;
   }
 
-  /** null where no GitRepo has that uid (any more). */
+  /** null if no GitRepo has that uid (any more). */
   view(gitRepoUid: string): GitRepoView | null {
     const gitRepo = this.#records.get(gitRepoUid);
     if (gitRepo?.kind !== "GitRepo") return null;
@@ -107,7 +107,7 @@ export class Inventory {
     for (const { gitRepo } of this.#scopes.values()) if (gitRepo !== null) yield gitRepo;
   }
 
-  /** null where it is not known (yet, or any more). */
+  /** null if it is not known (yet, or any more). */
   cluster(namespace: string, name: string): ClusterRecord | null {
     return this.#clusters.get(keyOf(namespace, name)) ?? null;
   }
@@ -116,7 +116,7 @@ export class Inventory {
     return this.#clusters.values();
   }
 
-  /** Changes with every ClusterGroup that comes, goes or selects otherwise. */
+  /** Changes whenever a ClusterGroup is added, is removed or gets another selector. */
   get clusterGroupsVersion(): number {
     return this.#clusterGroupsVersion;
   }
@@ -190,7 +190,7 @@ export class Inventory {
       }
       case "Cluster": {
         const key = keyOf(record.namespace, record.name);
-        // After a gap the new one of the same name may have come first.
+        // After a gap in the watch, a new Cluster of the same name may have arrived first.
         if (this.#clusters.get(key)?.uid === record.uid) this.#clusters.delete(key);
         return this.#touchCluster(record, touched);
       }
@@ -204,7 +204,7 @@ export class Inventory {
     const scope = this.#scope(keyOf(record.namespace, record.name));
     const holder = scope.gitRepo;
     touched.add(record.uid);
-    // After a gap the old one's last state may come after the new one of the same name.
+    // After a gap in the watch, the old GitRepo's last state may arrive after a new GitRepo of the same name.
     if (holder !== null && holder.uid !== record.uid && holder.creationMs > record.creationMs) return;
     if (holder !== null) touched.add(holder.uid);
     scope.gitRepo = record;
@@ -278,7 +278,7 @@ function noteChange(scope: Scope, uid: string, touched: Set<string>): void {
   if (scope.gitRepo !== null) touched.add(scope.gitRepo.uid);
 }
 
-/** Where a record is indexed: while this stays the same, a new state just takes the old one's place. */
+/** The record's key in the indexes. While it stays the same, an update just replaces the old record. */
 function placeOf(record: FleetRecord): string {
   switch (record.kind) {
     case "GitRepo":

@@ -1,4 +1,4 @@
-/** As in Kubernetes; absent parts hold. */
+/** As in Kubernetes; an absent part matches everything. */
 export interface LabelSelector {
   readonly matchLabels?: Readonly<Record<string, string>> | undefined;
   readonly matchExpressions?: readonly LabelExpression[] | undefined;
@@ -10,7 +10,7 @@ export interface LabelExpression {
   readonly values?: readonly string[] | undefined;
 }
 
-/** True where all of the selector holds. As Kubernetes has it, NotIn holds where the label is absent, and an empty selector for everything. */
+/** True if every term matches. As in Kubernetes, NotIn matches an absent label, and an empty selector matches everything. */
 export function matchesLabels(selector: LabelSelector, labels: Readonly<Record<string, string>>): boolean {
   const { matchLabels = {}, matchExpressions = [] } = selector;
   return (

@@ -15,7 +15,7 @@ export interface Metadata {
   readonly shard: string;
 }
 
-/** null where the object cannot be told from others: no uid, name or namespace. */
+/** null if the object has no identity: its uid, name or namespace is missing. */
 export function readMetadata(object: RawObject): Metadata | null {
   const metadata = objectOf(object["metadata"]);
   const uid = nameOf(metadata["uid"]);

@@ -1,9 +1,9 @@
 import { limits } from "../limits.ts";
 
-/** Nobody reads more of them in one line. */
+/** More fields are hard to read in one line. */
 const fieldsMax = 3;
 
-/** `spec.replicas, data.color and 2 more`: the fields that a JSON merge patch sets, without their values; "" where it is none. */
+/** `spec.replicas, data.color and 2 more`: the fields that a JSON merge patch sets, without values; "" for an invalid patch. */
 export function patchedFields(patch: unknown): string {
   if (typeof patch !== "string" || patch.length > limits.patchLengthMax) return "";
   const fields = leaves(parsed(patch), "");

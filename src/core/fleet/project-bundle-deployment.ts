@@ -54,7 +54,7 @@ export function projectBundleDeployment(object: RawObject): BundleDeploymentReco
   };
 }
 
-/** `Deployment shop/web: Replicas: 0/1`: what has failed before what is on its way. */
+/** `Deployment shop/web: Replicas: 0/1`. Prefers a failed resource to one that is still progressing. */
 function nonReadyMessage(entries: readonly RawObject[]): string {
   const entry = entries.find(hasFailed) ?? entries[0];
   if (entry === undefined) return "";

@@ -4,7 +4,7 @@ import { readMetadata } from "./metadata.ts";
 import { type RawObject, listOf, nameOf, objectOf, textsOf } from "./raw-value.ts";
 import type { ClusterGroupRecord } from "./record.ts";
 
-/** A ClusterGroup of `fleet.cattle.io/v1alpha1`; null where it has no identity. */
+/** A ClusterGroup of `fleet.cattle.io/v1alpha1`; null if it has no identity. */
 export function projectClusterGroup(object: RawObject): ClusterGroupRecord | null {
   const metadata = readMetadata(object);
   if (metadata === null) return null;

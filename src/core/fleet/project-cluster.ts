@@ -4,10 +4,10 @@ import { type RawObject, flagOf, nameOf, objectOf, timeMsOf } from "./raw-value.
 import type { ClusterRecord } from "./record.ts";
 
 /**
- * A Cluster of `fleet.cattle.io/v1alpha1`; null where it has no identity.
+ * A Cluster of `fleet.cattle.io/v1alpha1`; null if it has no identity.
  *
- * The agent's check-in interval is no part of the object (fleet-facts §2.4: it is `agentCheckinInterval` in Fleet's own configuration): who runs
- * Signalman says it.
+ * The agent's check-in interval comes from Signalman's settings. It is not in the object, but in Fleet's own configuration
+ * (`agentCheckinInterval`, fleet-facts §2.4).
  */
 export function projectCluster(
   object: RawObject,

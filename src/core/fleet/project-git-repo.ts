@@ -5,7 +5,7 @@ import { labelsOf, readMetadata } from "./metadata.ts";
 import { type RawObject, durationMsOf, flagOf, nameOf, numberOf, objectOf, timeMsOf, urlOf } from "./raw-value.ts";
 import type { GitRepoRecord } from "./record.ts";
 
-/** A GitRepo of `fleet.cattle.io/v1alpha1`; null where it has no identity. */
+/** A GitRepo of `fleet.cattle.io/v1alpha1`; null if it has no identity. */
 export function projectGitRepo(object: RawObject): GitRepoRecord | null {
   const metadata = readMetadata(object);
   if (metadata === null) return null;

@@ -5,8 +5,8 @@ import { type RawObject, nameOf, objectOf } from "./raw-value.ts";
 import type { ConditionRecord, GitRepoRecord } from "./record.ts";
 
 /**
- * A HelmOp of `fleet.cattle.io/v1alpha1` as the GitRepo that it is to the core; null where it has no identity. It has no Job, no branch, no commit on GitHub
- * and no poll that could confirm anything: what it deploys is said by its Bundle's version and by the clusters (fleet-facts §3).
+ * A HelmOp of `fleet.cattle.io/v1alpha1` as a GitRepo record; null if it has no identity. It has no Job, branch, commit on GitHub
+ * or confirming poll. Only its Bundle's version and the clusters show the deployed version (fleet-facts §3).
  */
 export function projectHelmOp(object: RawObject): GitRepoRecord | null {
   const record = projectGitRepo(object);
@@ -23,7 +23,7 @@ export function projectHelmOp(object: RawObject): GitRepoRecord | null {
     pollingDisabled: true,
     lastPollingMs: 0,
     commit,
-    // What Fleet refuses is only here, as with a GitRepo.
+    // A version that Fleet refuses appears only in this field, like a GitRepo's refused commit.
     pollingCommit: chart.version || commit,
     webhookCommit: "",
     lastWebhookMs: 0,

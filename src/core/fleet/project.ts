@@ -19,15 +19,15 @@ const projections: Readonly<Record<FleetObjectKind, (object: RawObject, known: P
 };
 
 export interface ProjectOptions {
-  /** Needed for the items of a list, which do not name theirs; else the object's own is taken. */
+  /** Needed for the items of a list, which have no `kind`. Default: the object's own `kind`. */
   readonly kind?: FleetObjectKind | undefined;
-  /** Fleet's `agentCheckinInterval`, which no object tells; absent: Fleet's default. */
+  /** Fleet's `agentCheckinInterval`, which is in no watched object; absent: Fleet's default. */
   readonly checkinIntervalMs?: number | undefined;
 }
 
 /**
- * Reduces an object of the Kubernetes API to what Signalman keeps of it; null where it is of no kind that is watched, has no identity, or is
- * none of Fleet's. Whatever it holds, it never throws and the result is bounded.
+ * Reduces a Kubernetes object to a record; null if its kind is not watched, it has no identity, or it is not Fleet's. For any
+ * content, the function never throws and the result is bounded.
  */
 export function project(object: unknown, options: ProjectOptions = {}): FleetRecord | null {
   const raw = objectOf(object);

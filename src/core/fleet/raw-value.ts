@@ -32,7 +32,10 @@ export function nameOf(value: unknown): string {
   return typeof value === "string" ? clean(value, limits.identifierMax) : "";
 }
 
-/** What people are told: cut by code points, without control characters but line feed and tab, and without credentials: git names the URL that failed. */
+/**
+ * A text for people, cut by code points. Removes control characters except line feed and tab. Removes credentials too, because
+ * git's errors name the URL that failed.
+ */
 export function messageOf(value: unknown): string {
   return typeof value === "string" ? withoutCredentials(clean(value, limits.conditionMessageMax)) : "";
 }
@@ -42,7 +45,7 @@ export function urlOf(value: unknown): string {
   return typeof value === "string" ? nameOf(addressWithoutCredentials(value)) : "";
 }
 
-/** Milliseconds since the epoch of an RFC 3339 time; 0 where it is none. */
+/** Milliseconds since the epoch of an RFC 3339 time; 0 if the value is not a time. */
 export function timeMsOf(value: unknown): number {
   const timeMs = typeof value === "string" ? Date.parse(value) : Number.NaN;
   return Number.isNaN(timeMs) ? 0 : timeMs;
@@ -50,7 +53,7 @@ export function timeMsOf(value: unknown): number {
 
 const unitMs: Readonly<Record<string, number>> = { ns: 1e-6, us: 1e-3, µs: 1e-3, ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };
 
-/** Milliseconds of a Go duration ("1h0m0s", "2s"), as metav1.Duration writes it; 0 where it is none. */
+/** Milliseconds of a Go duration ("1h0m0s", "2s"), as metav1.Duration writes it; 0 if the value is not a duration. */
 export function durationMsOf(value: unknown): number {
   if (typeof value !== "string" || value.length > 64 || !/^(?:\d+(?:\.\d+)?(?:ns|us|µs|ms|s|m|h))+$/.test(value)) return 0;
   let sumMs = 0;

@@ -1,9 +1,8 @@
 import type { LabelSelector } from "./label-selector.ts";
 
 /**
- * What Fleet's objects say, reduced to what Signalman needs: a raw object is projected to one of these records at decoding and is
- * never kept whole. `fleet-facts.md` §1.3: false booleans and zero counts are omitted from the objects, so absent means false or 0;
- * the records hold the explicit value.
+ * Fleet's objects, reduced to the fields that Signalman needs. A raw object is projected to a record at decoding and is never
+ * kept whole. Fleet omits false booleans and zero counts (`fleet-facts.md` §1.3); the records hold the explicit value.
  */
 
 /** One entry of `status.conditions`; `status` is "True", "False" or "Unknown" (an absent condition has no entry). */
@@ -20,7 +19,7 @@ export interface GitRepoRecord {
   readonly namespace: string;
   readonly name: string;
   readonly labels: Readonly<Record<string, string>>;
-  /** Those that people wrote (`annotationsOf`). Untrusted. */
+  /** Only annotations that people wrote (`annotationsOf`). Untrusted. */
   readonly annotations: Readonly<Record<string, string>>;
   /** The annotation `signalman.dev/suspend: "true"`. */
   readonly suspended: boolean;
@@ -29,17 +28,17 @@ export interface GitRepoRecord {
   readonly generation: number;
   /** `spec.repo` as written, but without a user and a password: it goes to every receiver. Untrusted. */
   readonly repo: string;
-  /** "" where unset (Fleet then uses "master"). */
+  /** "" if unset (Fleet then uses "master"). */
   readonly branch: string;
   readonly revision: string;
   readonly paused: boolean;
   readonly pollingDisabled: boolean;
-  /** `spec.pollingInterval`, Fleet's default 15 s where unset. */
+  /** `spec.pollingInterval`, Fleet's default 15 s if unset. */
   readonly pollingIntervalMs: number;
   readonly forceSyncGeneration: number;
-  /** Label `fleet.cattle.io/shard-ref`, "" where absent. */
+  /** Label `fleet.cattle.io/shard-ref`, "" if absent. */
   readonly shard: string;
-  /** True where Fleet counts BundleDeployments of it, whatever shard they belong to (`status.summary.desiredReady`). */
+  /** True if Fleet counts BundleDeployments of it, whatever shard they belong to (`status.summary.desiredReady`). */
   readonly hasDeployments: boolean;
   /** `status.commit`, "" before the first poll. */
   readonly commit: string;
@@ -48,14 +47,14 @@ export interface GitRepoRecord {
   readonly gitJobStatus: string;
   readonly pollingCommit: string;
   readonly webhookCommit: string;
-  /** `status.lastPollingTriggered`, seconds precision in Fleet; 0 where absent. */
+  /** `status.lastPollingTriggered`, seconds precision in Fleet; 0 if absent. */
   readonly lastPollingMs: number;
-  /** `status.lastWebhookTime` (Fleet ≥ 0.15); 0 where absent. */
+  /** `status.lastWebhookTime` (Fleet ≥ 0.15); 0 if absent. */
   readonly lastWebhookMs: number;
   readonly accepted: ConditionRecord | null;
   readonly stalled: ConditionRecord | null;
   readonly gitPolling: ConditionRecord | null;
-  /** When Fleet began to say what `gitPolling` says; 0 where absent. */
+  /** `lastUpdateTime` of `gitPolling`; 0 if absent. */
   readonly gitPollingMs: number;
   readonly ready: ConditionRecord | null;
 }
@@ -75,7 +74,7 @@ export interface JobRecord {
   readonly forceSyncGeneration: number;
   readonly outcome: "unfinished" | "complete" | "failed";
   readonly message: string;
-  /** `status.completionTime`, whole seconds as `lastPollingTriggered`; 0 where it has not completed. */
+  /** `status.completionTime`, whole seconds as `lastPollingTriggered`; 0 if it has not completed. */
   readonly completedMs: number;
   readonly shard: string;
 }
@@ -85,9 +84,9 @@ export interface BundleRecord {
   readonly uid: string;
   readonly namespace: string;
   readonly name: string;
-  /** Label `fleet.cattle.io/repo-name`: the GitRepo of the same namespace. Of a HelmOp's see `helm-op.ts`. */
+  /** Label `fleet.cattle.io/repo-name`: the GitRepo of the same namespace. For a HelmOp see `helm-op.ts`. */
   readonly gitRepoName: string;
-  /** Label `fleet.cattle.io/commit`; null: none is named, and it is of whichever its HelmOp shows. */
+  /** Label `fleet.cattle.io/commit`, or the chart's version. null: it names no version, and matches any that its HelmOp shows. */
   readonly commit: string | null;
   readonly deleting: boolean;
   readonly generation: number;
@@ -117,7 +116,7 @@ export interface BundleDeploymentRecord {
   readonly bundleName: string;
   readonly clusterNamespace: string;
   readonly clusterName: string;
-  /** As a Bundle's. */
+  /** See `BundleRecord.commit`. */
   readonly commit: string | null;
   /** Label `fleet.cattle.io/content-name`; "" on Fleet 0.13. */
   readonly contentName: string;
@@ -136,11 +135,11 @@ export interface BundleDeploymentRecord {
   readonly installed: ConditionRecord | null;
   readonly monitored: ConditionRecord | null;
   readonly ready: ConditionRecord | null;
-  /** When its agent last said something else of it, by the agent's clock: the newest `lastUpdateTime` of its conditions; 0 where it has said nothing. */
+  /** The time of the agent's last change, by its clock: the newest `lastUpdateTime` of the conditions; 0 if there is none. */
   readonly reportedMs: number;
-  /** First text of `status.nonReadyStatus` or `modifiedStatus`: names a resource and what it lacks; "" where none. */
+  /** First text of `status.nonReadyStatus` or `modifiedStatus`: names a resource and what it lacks; "" if none. */
   readonly resourceMessage: string;
-  /** True where a `nonReadyStatus[].summary.error` is set: failed, not progressing. */
+  /** True if a `nonReadyStatus[].summary.error` is set: failed, not progressing. */
   readonly resourceError: boolean;
   readonly shard: string;
 }
@@ -150,15 +149,15 @@ export interface ClusterRecord {
   readonly uid: string;
   readonly namespace: string;
   readonly name: string;
-  /** Label `management.cattle.io/cluster-display-name`, else the name: what people are shown. */
+  /** The name shown to people: label `management.cattle.io/cluster-display-name`, else `name`. */
   readonly displayName: string;
   readonly labels: Readonly<Record<string, string>>;
   readonly paused: boolean;
-  /** `status.agent.lastSeen`; 0 where the agent never checked in. */
+  /** `status.agent.lastSeen`; 0 if the agent never checked in. */
   readonly lastSeenMs: number;
-  /** When it checked in again after it had been silent for so long that it counted as offline (inventory.ts); 0 where that was not seen. */
+  /** The time of the agent's first check-in after it counted as offline (checkins.ts); 0 if that was not seen. */
   readonly backMs: number;
-  /** `spec.agentCheckinInterval`-like interval, Fleet's default 15 min where unset. */
+  /** `spec.agentCheckinInterval`-like interval, Fleet's default 15 min if unset. */
   readonly checkinIntervalMs: number;
 }
 
@@ -167,7 +166,7 @@ export interface ClusterGroupRecord {
   readonly uid: string;
   readonly namespace: string;
   readonly name: string;
-  /** `spec.selector` over the labels of the Clusters of its namespace; null: it has no clusters, as Fleet takes an absent or wrong one. */
+  /** `spec.selector` for the Clusters of its namespace; null if absent or invalid, which to Fleet means no clusters. */
   readonly selector: LabelSelector | null;
 }
 
@@ -175,13 +174,13 @@ export interface ClusterGroupRecord {
 export type FleetRecord = GitRepoRecord | JobRecord | BundleRecord | BundleDeploymentRecord | ClusterRecord | ClusterGroupRecord;
 export type FleetKind = FleetRecord["kind"];
 
-/** What is read of Fleet: a HelmOp makes the record of a GitRepo (`helm-op.ts`). */
+/** The kinds of object that are read. A HelmOp becomes a GitRepo record (`helm-op.ts`). */
 export type FleetObjectKind = FleetKind | "HelmOp";
 
-/** One change as the reflector or a recording tells it. A relist after a gap arrives as single changes too. */
+/** One change from the reflector or a recording. A relist after a gap arrives as single changes too. */
 export type RecordChange =
   | { readonly kind: "put"; readonly record: FleetRecord }
   | { readonly kind: "remove"; readonly recordKind: FleetKind; readonly uid: string };
 
-/** elsewhere: the GitRepo is there, and another shard's. */
+/** elsewhere: the GitRepo exists, but belongs to another shard. */
 export type FleetChange = RecordChange | { readonly kind: "elsewhere"; readonly gitRepo: GitRepoRecord };

@@ -1,14 +1,14 @@
 import type { FleetRecord } from "./record.ts";
 
 /**
- * True where two projections of one object say the same: most updates of Fleet's objects (resource lists, summaries, timestamps) change
- * nothing that is kept, and then nobody needs to look.
+ * True if two projections of one object are equal. Most updates of Fleet's objects (resource lists, summaries, timestamps) change
+ * no field of the record, and need no new verdict.
  */
 export function isSameRecord(one: FleetRecord, other: FleetRecord): boolean {
   return isSameValue(one, other);
 }
 
-/** For what records hold: texts, numbers, flags, null, and flat objects of those (conditions, labels). */
+/** Compares the values in records: texts, numbers, flags, null, and flat objects of those (conditions, labels). */
 export function isSameValue(one: unknown, other: unknown): boolean {
   if (Object.is(one, other)) return true;
   if (typeof one !== "object" || typeof other !== "object" || one === null || other === null) return false;

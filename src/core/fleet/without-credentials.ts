@@ -1,7 +1,10 @@
 /**
- * What stands before the "@" of a URL's host. Over http a user alone may be a token, over ssh it is "git" and stays. A password that was not encoded ends
- * the host too early for a parser ("#", "/"): it begins after a ":" that no port follows. Quotes and backslashes end a URL, so that a JSON
- * text can be given as a whole; so does the "…" of a text that was cut. A password may have an "@" itself. Where a digest follows, it is an image with its tag.
+ * Matches the credentials before the "@" of a URL's host.
+ * - Over http a user alone may be a token. Over ssh the user is "git" and stays.
+ * - A password begins after a ":" that no port follows. If not encoded, it may contain "@", or "#" and "/", which mislead a
+ *   parser.
+ * - Quotes and backslashes end a URL, so that a whole JSON text can be passed. So does the "…" of a cut text.
+ * - An "@" before a digest belongs to an image with its tag, and does not match.
  */
 const userInfo =
   /(\bhttps?:\/\/)[^\s"\\/?#]*(?:@|(?=…$))|(:\/\/)(?!\[)[^\s"\\/?#:@]*:(?!\d*(?:[\s"/?#]|$))(?:(?!:\/\/)[^\s"\\@])*(?:@(?!sha\d+:)(?:[^\s"\\/?#@]*@)*|(?=…$))/gi;
@@ -11,7 +14,7 @@ export function withoutCredentials(text: string): string {
   return text.includes("://") && mayHaveCredentials(text) ? text.replace(userInfo, "$1$2") : text;
 }
 
-/** The same of one address: a parser knows better than a pattern where its credentials end. Over ssh the user stays. */
+/** The same for one address: a parser finds the end of its credentials better than a pattern. Over ssh the user stays. */
 export function addressWithoutCredentials(address: string): string {
   if (!mayHaveCredentials(address)) return address;
   const url = URL.parse(address);
@@ -21,7 +24,7 @@ export function addressWithoutCredentials(address: string): string {
   return String(url);
 }
 
-/** Every object's texts and addresses pass here, and hardly any has some. */
+/** A cheap first check: every object's texts and addresses pass here, and few have credentials. */
 function mayHaveCredentials(text: string): boolean {
   return text.includes("@") || text.endsWith("…");
 }

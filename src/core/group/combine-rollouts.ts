@@ -3,14 +3,14 @@ import { limits } from "../limits.ts";
 import type { ClusterCounts, GitRepoCounts, Rollout } from "../rollout/rollout.ts";
 import type { RepositoryGroup } from "./repository-group.ts";
 
-/** How `head` stands to `base`. */
+/** The relation of `head` to `base` in git's history. */
 export type RelationOf = (base: string, head: string) => RelationOrUnknown;
 
 /**
- * The rollout of a group: that of the newest commit that any of its GitRepos shows. It is deployed when all of them have deployed exactly that commit, and
- * failed as soon as it has failed for one of them; who still shows another commit is waited for.
+ * The rollout of a group, for the newest commit that any member shows. It is ready when all members have deployed exactly that
+ * commit, and failed as soon as the commit fails for one. It waits for members that still show another commit.
  *
- * `members`: at least one, of one group and one target. null where history does not tell yet which commit is the newest. O(members + commits²).
+ * `members`: at least one, of one group and one target. null while the newest commit is unknown. O(members + commits²).
  */
 export function combineRollouts(
   { group, members }: { group: RepositoryGroup; members: readonly Rollout[] },
@@ -37,7 +37,7 @@ export function combineRollouts(
     key: {
       gitRepoUid: group.uid,
       commit,
-      // Another attempt of one of them is another attempt.
+      // A new attempt of any member is a new attempt of the group.
       generation: sum(sorted, (it) => it.key.generation),
       forceSyncGeneration: sum(sorted, (it) => it.key.forceSyncGeneration),
     },
@@ -55,7 +55,7 @@ export function combineRollouts(
   };
 }
 
-/** Of commits that do not descend from each other the one whose rollout began last. "" where no GitRepo shows any. */
+/** Among unrelated commits, the one whose rollout began last is the newest. "" if no GitRepo shows a commit. */
 function newestCommit(members: readonly Rollout[], relation: RelationOf): string | null {
   const startedMs = new Map<string, number>();
   for (const { key, startedMs: began } of members) {

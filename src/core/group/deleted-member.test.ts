@@ -27,7 +27,7 @@ interface Change {
   readonly lastsMs: number;
 }
 
-/** What is said of the repository as changes come, in order. */
+/** The events reported for the repository as the changes arrive, in order. */
 function said(changes: readonly Change[]): readonly string[] {
   const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
   const texts: string[] = [];
@@ -45,7 +45,7 @@ function said(changes: readonly Change[]): readonly string[] {
         const { message, stream } = effect.send;
         const isFirst = !texts.includes(message.event);
         texts.push(message.event);
-        // What fails is decided anew before it is tried again.
+        // A failed message is decided again before its retry.
         const failed = { kind: "retry", reason: "502", notBeforeMs: 0, endpointUntilMs: 0 } as const;
         const isLost = message.event === "GitRepoRemoved" && isFirst;
         return [{ kind: "sent", stream, outcome: isLost ? failed : { kind: "delivered" } }];

@@ -4,8 +4,8 @@ import { restoreMemory } from "../rollout/stored-memory.ts";
 import type { JudgedMember } from "./repository-groups.ts";
 
 /**
- * What a group's stream keeps of its GitRepos' rollouts, one a line: of those that have not ended for a while, the oldest, so that a restart postpones
- * no deadline. One that fails is enough for the group to fail.
+ * The rollout memories that a group's stream stores, one a line, so that a restart postpones no deadline. Keeps only the oldest
+ * rollouts that have not been ready for a while: one failed member is enough for the group to fail.
  */
 export function memoriesOf(judged: readonly JudgedMember[], now: number): string {
   return judged
@@ -20,7 +20,7 @@ export function memoriesOf(judged: readonly JudgedMember[], now: number): string
     .join("\n");
 }
 
-/** What `memoriesOf` has kept of one GitRepo; null where nothing. */
+/** Finds one GitRepo's memory in the text of `memoriesOf`; null if it is not there. */
 export function memoryIn(text: string, uid: string): RolloutMemory | null {
   for (const line of text.split("\n")) {
     const memory = line.includes(uid) ? restoreMemory(line) : null;

@@ -5,9 +5,9 @@ import { limits } from "../limits.ts";
 import type { Rule } from "../notification/rule.ts";
 import { cut } from "../template/cut.ts";
 
-/** All GitRepos of a namespace that follow one branch of one repository, told of as if they were one (`group: repository`). */
+/** All GitRepos of a namespace that follow one branch of one repository, reported as one (`group: repository`). */
 export interface RepositoryGroup {
-  /** In place of a GitRepo's: no uid of Kubernetes has a space. */
+  /** Used in place of a GitRepo's uid. It contains a space, which no Kubernetes uid does. */
   readonly uid: string;
   /** "github.com/acme/shop@main", and the shard in brackets: no GitRepo has an "@" in its name. */
   readonly name: string;
@@ -17,8 +17,8 @@ export interface RepositoryGroup {
 type GroupedGitRepo = Pick<GitRepoRecord, "namespace" | "repo" | "branch" | "revision" | "shard">;
 
 /**
- * The group that a GitRepo belongs to. One that is held at a `revision` names no branch (Fleet refuses both): it belongs to the branch on which its
- * repository is followed otherwise, as `branches` tells, where that is one; else it is by itself, under its revision.
+ * The group that a GitRepo belongs to. A GitRepo that is pinned to a `revision` names no branch (Fleet refuses both together). If
+ * `branches` returns exactly one branch of its repository, it joins that group. Otherwise its group is named after the revision.
  */
 export function groupOf(gitRepo: GroupedGitRepo, branches: (repository: string) => readonly string[]): RepositoryGroup {
   const { namespace, revision, shard } = gitRepo;
@@ -29,7 +29,7 @@ export function groupOf(gitRepo: GroupedGitRepo, branches: (repository: string) 
   return { uid: `${uidStart}${namespace}/${name}`, name, branch };
 }
 
-/** "fleet-default/github.com/acme/shop": all of its groups begin so. */
+/** "fleet-default/github.com/acme/shop": the prefix of `namespace/name` of all groups of that repository. */
 export function placeOfRepository({ namespace, repo }: Pick<GitRepoRecord, "namespace" | "repo">): string {
   const repository = parseRepository(repo);
   return `${namespace}/${repository === null ? cut(repo, limits.globLengthMax) : repositoryKey(repository)}`;
@@ -47,7 +47,7 @@ export function isGroupUid(uid: string): boolean {
   return uid.startsWith(uidStart);
 }
 
-/** True for what is told of a group. */
+/** True for the identity of a group's stream. */
 export function isOfGroup({ gitRepoName }: { readonly gitRepoName: string }): boolean {
   return gitRepoName.includes("@");
 }
@@ -57,7 +57,7 @@ export function repositoryOfGroup(name: string): string {
   return name.slice(0, name.indexOf("@"));
 }
 
-/** True for a rule that tells of all GitRepos of a repository at once. */
+/** True for a rule that reports on all GitRepos of a repository together. */
 export function isGrouping({ config }: Rule): boolean {
   return config.type === "commitStatus" && config.group === "repository";
 }

@@ -3,11 +3,11 @@ import type { Rollout } from "../rollout/rollout.ts";
 import { isSameValue } from "../fleet/same-record.ts";
 import type { RepositoryGroup } from "./repository-group.ts";
 
-/** What a rule that tells of a group was judged of one of its GitRepos. */
+/** The verdict on one GitRepo of a group, under one grouping rule. */
 export interface JudgedMember {
   readonly rule: Rule;
   readonly rollout: Rollout;
-  /** What a restart needs of the GitRepo's rollout, where no other stream keeps it; else "". */
+  /** The GitRepo's rollout memory for a restart; "" if another stream stores it. */
   readonly memory: string;
 }
 
@@ -24,7 +24,7 @@ export interface KnownGroup {
 }
 
 /**
- * The newest verdict on each GitRepo that is told of in a group. A GitRepo is in one group at most; without a rule that asks for it, in none. Bounded by
+ * The newest verdict on each grouped GitRepo. A GitRepo is in at most one group, and in none without a grouping rule. Bounded by
  * the GitRepos and their rules.
  */
 export class RepositoryGroups {
@@ -33,7 +33,7 @@ export class RepositoryGroups {
   /** GitRepo's uid → its group's. */
   readonly #groupOf = new Map<string, string>();
 
-  /** Takes over what was judged of a GitRepo; returns the uids of the groups that have changed: a poll that shows nothing new changes none. */
+  /** Records a GitRepo's verdicts and returns the uids of the changed groups. A poll that shows nothing new changes none. */
   put(gitRepoUid: string, { group, judged }: Membership): readonly string[] {
     const left = this.#groupOf.get(gitRepoUid) === group.uid ? [] : this.remove(gitRepoUid);
     const known = this.#groups.get(group.uid) ?? { group, members: new Map<string, readonly JudgedMember[]>() };
@@ -44,7 +44,7 @@ export class RepositoryGroups {
     return isSame ? left : [...left, group.uid];
   }
 
-  /** The uid of its group; null where it is in none. */
+  /** The uid of its group; null if it is in none. */
   groupUidOf(gitRepoUid: string): string | null {
     return this.#groupOf.get(gitRepoUid) ?? null;
   }
@@ -60,13 +60,13 @@ export class RepositoryGroups {
     return [uid];
   }
 
-  /** null where no GitRepo is in it. */
+  /** null if no GitRepo is in it. */
   get(uid: string): KnownGroup | null {
     return this.#groups.get(uid) ?? null;
   }
 }
 
-/** What a group is told of: not when Fleet has polled. */
+/** Compares verdicts without the GitRepo's record, which changes at every poll. */
 function isSameJudgement(one: readonly JudgedMember[], other: readonly JudgedMember[]): boolean {
   if (one.length !== other.length) return false;
   return one.every(({ rule, memory, rollout: { gitRepo: _before, ...before } }, index) => {

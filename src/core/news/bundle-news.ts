@@ -27,8 +27,8 @@ export function asksForBundles({ events }: Rule): boolean {
 }
 
 /**
- * Tells what there is of single bundles on single clusters to the rules that ask for it (all of one `TargetSet`). Returns when to look again
- * though nothing changes. Costs O(BundleDeployments + those of the rules' targets for each rule).
+ * Reports the state of each bundle on each cluster to the rules that ask for it (all of one `TargetSet`). Returns when to look
+ * again even if nothing changes. Costs O(BundleDeployments + those of the rules' targets for each rule).
  */
 export function tellBundles(
   state: CoreState,
@@ -68,7 +68,7 @@ function tellBundle(state: CoreState, { rule, division, told, bundle, present }:
   if (bundle.state === "open" && bundle.isNew && !told.deployed.has(uid)) told.awaited.add(uid);
   const isNew = told.awaited.has(uid) || (bundle.isNew && !told.deployed.has(uid));
   const isNews = bundle.state === "deployed" ? isNew : bundle.state !== "open";
-  // What ran when it was seen first is told no later: not after a short illness either.
+  // A bundle that already ran at first sight is not reported later, not even after it was briefly unhealthy.
   if (bundle.state === "deployed" && !isNew) told.deployed.add(uid);
   if (!isNews && told.open.size === 0) return [];
   const { bundleName, clusterNamespace, clusterName } = deployment;
@@ -92,8 +92,9 @@ function tellBundle(state: CoreState, { rule, division, told, bundle, present }:
 }
 
 /**
- * Bundles that are gone, or went to another target with their cluster. What waits under `every` is still told. What was told is kept for a day, as of clusters:
- * a bundle that failed and comes back well would be broken to its receiver for ever. Where others need the room (`isFull`) it is forgotten.
+ * Handles the streams of bundles that are gone, or moved to another target with their cluster. Under `every` the queue is still
+ * sent. The receiver's position is kept for a day, as for clusters: otherwise a failed bundle that comes back healthy would stay
+ * failed for the receiver. It is dropped if other bundles need the room (`isFull`).
  */
 function leaveOthers(
   state: CoreState,
@@ -106,7 +107,7 @@ function leaveOthers(
     const stream = state.delivery.streams.get(key);
     if (stream?.head.phase === "sending") continue;
     if (stream !== undefined && rule.order === "every" && stream.queue.length > 0) {
-      // After a restart it does not know its rule yet.
+      // After a restart the stream has no rule yet.
       takeRule(state.delivery, { stream, rule }, now);
       continue;
     }
@@ -121,7 +122,7 @@ function leaveOthers(
   return effects;
 }
 
-/** Who asks no more has told nothing: should he ask again, what is deployed by then is nothing new. */
+/** Forgets the rules that no longer ask for bundles. If a rule asks again, bundles that are deployed by then are not news. */
 export function forgetBundles(
   { toldBundles }: CoreState,
   { gitRepo, rules }: { gitRepo: GitRepoRecord; rules: readonly Rule[] },
@@ -132,7 +133,7 @@ export function forgetBundles(
   for (const name of known.keys()) if (!names.has(name)) known.delete(name);
 }
 
-/** What was deployed when the rule first asked is nothing new to it (docs/guarantees.md#first-sight). */
+/** Bundles that were already deployed when the rule first asked are not news (docs/guarantees.md#first-sight). */
 function toldBundles(
   state: CoreState,
   { rule, division, states }: { rule: Rule; division: Division; states: readonly BundleState[] },
@@ -157,12 +158,12 @@ function toldBundles(
   return told;
 }
 
-/** Clusters come and go while a commit stays. */
+/** Drops the uids of deleted BundleDeployments: clusters come and go while a commit stays. */
 function keepPresent(uids: Set<string>, present: { readonly size: number; has(uid: string): boolean }): void {
   if (uids.size > present.size) for (const it of uids) if (!present.has(it)) uids.delete(it);
 }
 
-/** What a former holder stored late has come into the Delivery: its streams of bundles go on here, as those that were there at the start. Costs O(streams). */
+/** Continues the bundle streams that the former Lease holder stored late, like those loaded at the start. Costs O(streams). */
 export function takeOpenBundles({ delivery, toldBundles, toJudge }: CoreState): void {
   for (const { identity, key, gitRepoUid } of delivery.streams.values()) {
     if (!identity.subject.startsWith(bundlePrefix)) continue;
@@ -171,7 +172,7 @@ export function takeOpenBundles({ delivery, toldBundles, toJudge }: CoreState): 
   }
 }
 
-/** Of who tells. */
+/** The rule's key in `CoreState.toldBundles`. */
 function nameOf({
   notification: { kind, namespace, name },
   destination,
@@ -180,7 +181,7 @@ function nameOf({
   return [kind, namespace, name, destination, target].join("/");
 }
 
-/** What an earlier process left open. */
+/** Keys of the bundle streams that an earlier process left open. */
 function openStreams(state: CoreState, { rule, division }: { rule: Rule; division: Division }): string[] {
   const { namespace, name } = division.view.gitRepo;
   const named = { gitRepoNamespace: namespace, gitRepoName: name, target: rule.target };

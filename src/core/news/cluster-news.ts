@@ -14,19 +14,19 @@ import { clusterEvents } from "../notification/destination-events.ts";
 import type { EventType, Rule } from "../notification/rule.ts";
 import { isRuleOf } from "../state/rule-for-deleted-git-repo.ts";
 
-/** Something about clusters, or about who wants to hear of them, may have changed. */
+/** Schedules `tellClusters`, because a cluster or a rule about clusters may have changed. */
 export function touchClusters({ clusterWatch, delivery }: CoreState): void {
   if (delivery.shard !== "") return;
   clusterWatch.dueMs = Math.min(clusterWatch.dueMs, clusterWatch.lookedMs + limits.clustersPauseMs);
 }
 
 /**
- * Tells of clusters whose agent's last check-in is older than max(3 × its interval, 45 min), and of those that came back
- * (fleet-facts §2.4). Agents cannot check in while the management cluster is down, and this process then sees it start anew: it gives each
- * one interval before it says anything. An agent that never checked in is being installed.
+ * Reports clusters whose agent's last check-in is older than max(3 × its interval, 45 min), and clusters that came back
+ * (fleet-facts §2.4). Agents cannot check in while the management cluster is down, so each gets one interval after this process
+ * starts. An agent that never checked in is being installed.
  *
- * A Notification is about the Clusters of its namespace, a ClusterNotification about all; `gitRepos` does not matter. The empty shard alone
- * tells, or each shard would. Costs O(clusters × rules that ask).
+ * A Notification covers the Clusters of its namespace, a ClusterNotification all; `gitRepos` does not matter. Only the empty
+ * shard reports, to avoid duplicates. Costs O(clusters × rules that ask).
  */
 export function tellClusters(state: CoreState, now: number): DeliveryEffect[] {
   const { clusterWatch, notifications, inventory } = state;
@@ -71,10 +71,10 @@ function tellRules(state: CoreState, { rules, namespace, clusters, open }: Asked
     if (isKnown) count += 1;
     if (!isKnown && (!isOffline || count >= limits.newsStreamsMax)) continue;
     const event = isOffline ? "ClusterOffline" : "ClusterOnline";
-    // Registered again under its name it is no sooner online than its agent has said so.
+    // A cluster that was registered again under its name is online only after its agent has checked in.
     const message = cluster.lastSeenMs === 0 ? null : messageOf({ rule, cluster, event }, now);
     if (!isKnown) count += 1;
-    // Who asks for clusters that come back alone knows those that went.
+    // A rule that asks only for `ClusterOnline` must still remember which clusters went offline.
     const isSilent = isFirstSight || !rule.events.has(event);
     if (isSilent && !isKnown && message !== null) rememberNews(state.delivery, { identity, rule, message }, now);
     else effects.push(...tellNews(state.delivery, { identity, rule, message, isQuiet: !isOffline }, now).effects);
@@ -82,7 +82,7 @@ function tellRules(state: CoreState, { rules, namespace, clusters, open }: Asked
   return effects;
 }
 
-/** Notes when it will be, where it is not. What was told as offline, or is remembered so, needs no interval after the start. */
+/** Also schedules a check for when an online cluster would be offline. `isTold` skips the extra interval after the start. */
 function isOfflineAt(
   { clusterWatch }: CoreState,
   { cluster, isTold }: { cluster: ClusterRecord; isTold: boolean },
@@ -97,7 +97,10 @@ function isOfflineAt(
   return false;
 }
 
-/** What is offline when a destination first asks was so before: it is remembered and not told. Returns whether this was noted before. */
+/**
+ * Records that the destination watches this namespace's clusters, and returns whether it did before. Clusters that are offline at
+ * first sight are remembered but not reported.
+ */
 function markSeen(state: CoreState, { rules, namespace, open }: Omit<Asked, "clusters">, now: number): boolean {
   const [rule] = rules;
   if (rule === undefined) return true;
@@ -111,8 +114,9 @@ function markSeen(state: CoreState, { rules, namespace, open }: Omit<Asked, "clu
 }
 
 /**
- * Where the rule is suspended or gone, what its receiver was told is kept as for GitRepos: a cluster that came back meanwhile would be offline to it for
- * ever. So it is for a day where the cluster is gone: it may be registered again under its name.
+ * Handles the streams that lost their rule or cluster. If the rule is suspended or gone, the receiver's position is kept as for
+ * GitRepos: otherwise a cluster that came back meanwhile would stay offline for the receiver. If the cluster is gone, the
+ * position is kept for a day, because the cluster may be registered again under its name.
  */
 function leaveOthers(
   state: CoreState,
@@ -138,7 +142,7 @@ function leaveOthers(
   }
 }
 
-/** The cluster is gone. What is told in order is told to its end, by the rule of its target, which nobody else knows after a restart. */
+/** Orphans a deleted cluster's stream. Under `every` its queue is still sent; after a restart the rule is set only here. */
 function leaveGone(state: CoreState, stream: StreamState, now: number): void {
   const rule = rulesFor(state, stream.identity).find((it) => it.target === stream.queue[0]?.target);
   if (rule !== undefined) stream.rule = rule;
@@ -152,10 +156,10 @@ function rulesFor({ notifications }: CoreState, identity: StreamIdentity): reado
   return rules.filter((it) => asksForClusters(it) && isRuleOf(it, { ...identity, target: it.target }));
 }
 
-/** What is noted of a destination that asks for clusters: that it did. */
+/** The subject of a stream that only records that its destination has asked for clusters. */
 const watchSubject = "clusters";
 
-/** True for streams of clusters: those of GitRepos know nothing of them. */
+/** True for streams about clusters, which belong to no GitRepo. */
 export function isOfCluster({ gitRepoName }: StreamIdentity): boolean {
   return gitRepoName === "";
 }

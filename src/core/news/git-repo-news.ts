@@ -15,8 +15,8 @@ import { restoredMemory } from "../state/restored-memory.ts";
 import { ruleForDeletedGitRepo } from "../state/rule-for-deleted-git-repo.ts";
 
 /**
- * `GitRepoAdded`: a GitRepo that was made after the Notification was. It is about the GitRepo and not about some of its clusters, so the
- * unnamed target's rule tells it. The stream stays, or each restart would tell it again.
+ * Reports `GitRepoAdded` for a GitRepo that was created after the Notification. This concerns the whole GitRepo, so only the
+ * unnamed target's rule reports it. The stream stays open, or each restart would report it again.
  */
 export function tellAdded(
   state: CoreState,
@@ -26,7 +26,7 @@ export function tellAdded(
   if (rule.target !== "" || !asksForGitRepos(rule)) return [];
   const identity = gitRepoIdentity(rule, gitRepo);
   const known = state.delivery.streams.get(streamKey(identity));
-  // What waits there is told as the Notification has it now, whichever of the two it asks for.
+  // A waiting message is sent by the current rule, whether that asks for `GitRepoAdded` or `GitRepoRemoved`.
   if (known !== undefined) takeRule(state.delivery, { stream: known, rule }, now);
   if (!rule.events.has("GitRepoAdded"))
     return known?.queue.at(-1)?.event === "GitRepoAdded" ? takeBack(state.delivery, { stream: known, rule }, now) : [];
@@ -40,8 +40,8 @@ export function tellAdded(
 }
 
 /**
- * `GitRepoRemoved`, told once, by the rule of the first of its streams that has lost its GitRepo (`ruleOfLost`), or of the unnamed target's. Where its Notification
- * is suspended it waits.
+ * Reports `GitRepoRemoved` once, when the first stream loses its GitRepo, by the unnamed target's rule (`ruleForDeletedGitRepo`).
+ * The message waits while the Notification is suspended.
  */
 export function tellRemoved(state: CoreState, stream: StreamState, now: number): void {
   const { identity } = stream;

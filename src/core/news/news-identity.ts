@@ -8,15 +8,15 @@ interface Named {
 
 type Teller = Pick<Rule, "notification" | "destination" | "target">;
 
-/** What a stream is about that tells of GitRepos that come and go. */
+/** The subject of streams that report `GitRepoAdded` and `GitRepoRemoved`. */
 export const gitRepoSubject = "gitRepo";
 
-/** The stream in which that is told. */
+/** The stream that reports that one GitRepo was added or removed. */
 export function gitRepoIdentity({ notification, destination, target }: Teller, { namespace, name }: Named): StreamIdentity {
   return { notification, destination, gitRepoNamespace: namespace, gitRepoName: name, target, subject: gitRepoSubject };
 }
 
-/** What a stream is about that tells whether Fleet can read the GitRepo's repository. */
+/** The subject of streams that report whether Fleet can read the GitRepo's repository. */
 export const pollingSubject = "polling";
 
 export const bundlePrefix = "bundle/";

@@ -20,7 +20,7 @@ const identityOf = ({ notification, destination }: Rule): StreamIdentity => ({
   subject: "cluster/c7",
 });
 
-/** What is sent when the same is told again at each point on the way of the first message: queued, being stored, stored, sent. */
+/** The messages sent if the same news is repeated in each state of the first message: queued, storing, stored, sent. */
 function sentWhenRepeated(order: "latest" | "every"): readonly string[] {
   const state = newDeliveryState("");
   const rule = ruleOf(order);

@@ -12,20 +12,21 @@ import { type ReceiverPosition, positionAfter, possiblePositions, positionOf } f
 import { takeBack } from "../delivery/deciding/take-back.ts";
 
 /**
- * News are what is told of something that is no rollout: a GitRepo that came or went, one bundle on one cluster, one cluster. There may be 50,000
- * such subjects, so a stream is there only while its receiver has to know something: it is **opened** by the first word, **kept** while what was
- * told last is not the quiet state (`isQuiet`: deployed, online), and **closed** when the quiet state was told, or is so and nobody asked for it.
+ * A report about a subject other than a rollout: a GitRepo that came or went, one bundle on one cluster, or one cluster. There
+ * may be 50,000 subjects, so a stream exists only while needed. It is **opened** by the first message, and **kept** while the
+ * last reported state is not quiet (`isQuiet`: deployed, online). It is **closed** once the quiet state is reported, or is
+ * reached and the rule does not ask for it.
  */
 export interface News {
   readonly identity: StreamIdentity;
   readonly rule: Rule;
-  /** What is so now; null: nothing is certain, and nothing changes. */
+  /** The current state; null if it is uncertain, and then nothing changes. */
   readonly message: Message | null;
-  /** True where it is as when nothing was ever told. */
+  /** True for the normal state, which a receiver assumes without any message. */
   readonly isQuiet: boolean;
 }
 
-/** Tells a subject's stream what is so; returns whether something is (still) to be told, or must be remembered. */
+/** Passes a subject's current state to its stream. `isOpen`: the stream still has a message to send or a state to remember. */
 export function tellNews(state: DeliveryState, news: News, now: number): { isOpen: boolean; effects: DeliveryEffect[] } {
   const { identity, rule, message, isQuiet } = news;
   const known = state.streams.get(streamKey(identity));
@@ -56,7 +57,7 @@ export function tellNews(state: DeliveryState, news: News, now: number): { isOpe
       };
 }
 
-/** One for each destination and namespace is enough for people to see what is to be mended. */
+/** Records an error of `when`. One for each destination and namespace is enough to show the user the problem. */
 function noteUndecided(
   state: DeliveryState,
   { identity, rule, message, error }: { identity: StreamIdentity; rule: Rule; message: Message; error: string },
@@ -67,7 +68,7 @@ function noteUndecided(
   return [{ kind: "note", note: { kind: "undecided", stream: streamKey(identity), message, rule, reason: error } }];
 }
 
-/** First sight of something that is not quiet and is old news: from now on its end is news. */
+/** Records a state that is not quiet without sending it, so that its end is news. */
 export function rememberNews(
   state: DeliveryState,
   { identity, rule, message }: { identity: StreamIdentity; rule: Rule; message: Message },
@@ -90,14 +91,14 @@ function begin(
   return stream;
 }
 
-/** By this rule the stream is told from now on. */
+/** Gives the stream its current rule, and resumes it if it was an orphan. */
 export function takeRule(state: DeliveryState, { stream, rule }: { stream: StreamState; rule: Rule }, now: number): void {
   stream.rule = rule;
   stream.destinationType = rule.config.type;
   resume(state, stream, now);
 }
 
-/** The GitRepo was made anew under its name, and nobody saw it go: what was told is of the former one. */
+/** Forgets the receiver's positions: they concern a former GitRepo of this name, whose deletion was missed. */
 function forgetFormer(stream: StreamState, { gitRepo }: Message): void {
   stream.gitRepoUid = gitRepo.uid;
   stream.repo = gitRepo.repo;
@@ -106,14 +107,14 @@ function forgetFormer(stream: StreamState, { gitRepo }: Message): void {
 }
 
 /**
- * What the receiver knows, or will once all is told that cannot be taken back. Where nothing is acknowledged it may know nothing, whatever was
- * attempted since: what is being stored or sent is only possible, and taking it out of the queue would lose it.
+ * True if the receiver has this news, or will get it from messages that cannot be withdrawn. Without an acknowledgement it may
+ * have nothing: a message that is being stored or sent is only possible, and would be lost if it left the queue.
  */
 function isSaid(stream: StreamState, { rule, message }: { rule: Rule; message: Message }): boolean {
   const isTold = (it: Pick<ReceiverPosition, "event" | "commit">) => it.event === message.event && it.commit === message.commit;
   const last = stream.queue.at(-1);
   const isQueued = last !== undefined && last.gitRepo.uid === message.gitRepo.uid && isTold(positionAfter(last));
-  // What waits under `latest` stays: what is acknowledged may be of a former GitRepo of that name.
+  // Under `latest` an equal waiting message stays: the acknowledged position may be of a former GitRepo of that name.
   if (last !== undefined && (isQueued || rule.order === "every")) return isQueued && rule.order === "every";
   return (
     stream.acknowledged !== null &&
@@ -121,7 +122,7 @@ function isSaid(stream: StreamState, { rule, message }: { rule: Rule; message: M
   );
 }
 
-/** Takes back what is no longer so, and closes the stream where nothing is left to tell or to remember. */
+/** Withdraws messages that are no longer true, and closes the stream if nothing is left to send or to remember. */
 function settle(
   state: DeliveryState,
   { stream, rule, isQuiet }: { stream: StreamState; rule: Rule; isQuiet: boolean },

@@ -15,9 +15,9 @@ export function asksForPolling({ events }: Rule): boolean {
 }
 
 /**
- * `GitRepoUnreadable`: Fleet's polls have failed for `errorGrace` (an expired token, a wrong branch, a host that is away), so that no new commit is seen, and
- * `GitRepoReadable` once one succeeds. It is about the GitRepo and not about some of its clusters, so the unnamed target's rule tells it. Returns when to look again
- * though nothing changes.
+ * Reports `GitRepoUnreadable` once Fleet's polls have failed for `errorGrace` (an expired token, a wrong branch, a host that is
+ * down), and `GitRepoReadable` once a poll succeeds. These concern the whole GitRepo, so only the unnamed target's rule reports
+ * them. Returns when to look again even if nothing changes.
  */
 export function tellPolling(
   state: CoreState,
@@ -43,12 +43,15 @@ export function tellPolling(
       effects: tellNews(state.delivery, { identity, rule, message, isQuiet: !isUnreadable }, now).effects,
     };
   }
-  // Who asks for the end alone knows of the beginning.
+  // The rule asks only for `GitRepoReadable`. Remember the failure, so that its end is news.
   rememberNews(state.delivery, { identity, rule, message }, now);
   return silent;
 }
 
-/** Fleet's own time outlives a restart of Signalman; for a moment it can show an old failure again, with the time of that (fleet-facts §1.6). */
+/**
+ * Counts from Fleet's timestamp, which survives a restart of Signalman. A minimum grace still applies, because Fleet can briefly
+ * show an old failure again with its old timestamp (fleet-facts §1.6).
+ */
 function unreadableAtMs({ timing }: Rule, { gitRepo, memory }: { gitRepo: GitRepoRecord; memory: RolloutMemory }): number {
   const { failingMs } = memory.polls;
   const sinceMs = gitRepo.gitPollingMs === 0 ? failingMs : Math.min(gitRepo.gitPollingMs, failingMs);

@@ -7,7 +7,7 @@ export class Alarm {
     this.now = now;
   }
 
-  /** The next moment that was asked about and has not passed; Infinity where none. */
+  /** The next moment that was asked about and has not passed; Infinity if none. */
   get nextMs(): number {
     return this.#nextMs;
   }

@@ -10,22 +10,22 @@ import { verdictOf } from "./verdict-of.ts";
 import { wordsOf } from "./words-of.ts";
 
 /**
- * One bundle on one cluster, as far as it is told of.
+ * The state of one bundle on one cluster, for bundle events.
  *
- * - deployed: the commit's content runs there, and has for `settle`; `isNew` where the rollout brought it something.
+ * - deployed: the commit's content has run there for `settle`; `isNew` if the rollout gave the agent work.
  * - failed: it failed by the rules of a rollout (`verdictOf`).
- * - drifted: live resources differ, nobody corrects that, and it has lasted.
- * - open: none of these is certain: on its way, paused, offline.
+ * - drifted: live resources have differed for a while, and Fleet does not correct drift.
+ * - open: none of these is certain: deploying, paused, offline.
  */
 export interface BundleState {
   readonly deployment: BundleDeploymentRecord;
   readonly state: "deployed" | "failed" | "drifted" | "open";
   readonly isNew: boolean;
-  /** What Fleet said; "" where nothing. Untrusted. */
+  /** Fleet's message, or "". Untrusted. */
   readonly message: string;
 }
 
-/** The states of all BundleDeployments by the target that has their cluster, and when they may change by time alone. Costs O(them). */
+/** The states of all BundleDeployments by target, and when they may change by time alone. Costs O(BundleDeployments). */
 export function bundleStates(
   division: Division,
   now: number,

@@ -5,24 +5,24 @@ import type { ReasonCode } from "./rollout.ts";
  * and show what goes wrong then.
  */
 export interface Clause<Subject> {
-  /** As the facts call it: "job", "nonModified", … Unique in its list. */
+  /** The name in fleet-facts: "job", "nonModified", … Unique in its list. */
   readonly name: string;
-  /** null where it holds; else why not. */
+  /** null if the clause holds; else why not. */
   broken(subject: Subject): Broken | null;
 }
 
 export interface Broken {
   readonly code: ReasonCode;
-  /** What Fleet said; "" where nothing. Untrusted. */
+  /** Fleet's message, or "". Untrusted. */
   readonly message: string;
 }
 
-/** Shared, as most clauses that are broken have nothing to say beside their code. */
+/** Most broken clauses have only a code and no message. */
 export function broken(code: ReasonCode, message = ""): Broken {
   return { code, message };
 }
 
-/** The first clause that does not hold; null where all do. */
+/** The first clause that does not hold; null if all do. */
 export function firstBroken<Subject>(clauses: readonly Clause<Subject>[], subject: Subject): Broken | null {
   for (const clause of clauses) {
     const found = clause.broken(subject);

@@ -9,12 +9,12 @@ import type { Failure, Reason, ReasonCode } from "./rollout.ts";
 import type { Tally } from "./tally-clusters.ts";
 
 /**
- * What Fleet will not mend by itself, or has not within its grace (fleet-facts §2.3); null where nothing has failed. In this order:
- * the Job, a refusal, a bundle, clusters; then what Fleet never finishes without saying so.
+ * Finds a problem that Fleet will not fix by itself, or has not fixed within its grace (fleet-facts §2.3); null if there is none.
+ * The order is: the Job, a refusal, a bundle, clusters, and last any work that is overdue without an error.
  */
 export function findFailure(scope: Scope, found: { tally: Tally; findings: Findings }, alarm: Alarm): Failure | null {
   const { tally, findings } = found;
-  // All are asked, so that the alarm knows every moment at which another one may come to be.
+  // Compute both before returning, so that the alarm knows when another failure may become due.
   const ofGitRepo = jobFailure(findings, alarm) ?? refusal(scope, findings, alarm) ?? bundleFailure(scope, findings, alarm);
   const late = overdue(scope, found, alarm);
   if (ofGitRepo !== null) return ofGitRepo;
@@ -41,14 +41,14 @@ function refusal({ timing }: Scope, { ofRollout }: Findings, alarm: Alarm): Fail
   return alarm.passed(refused.sinceMs + graceMs) ? { kind: "accepted", message: refused.message, clusters: [] } : null;
 }
 
-/** A text that was there before the commit can stand for a while (the controller is down): it gets the grace as well. */
+/** A bundle's error gets the grace too: an error from before the commit can stay for a while if the controller is down. */
 function bundleFailure({ timing }: Scope, { ofRollout }: Findings, alarm: Alarm): Failure | null {
   const graceMs = Math.max(timing.errorGraceMs, limits.errorGraceMinMs);
   const first = ofRollout.find((it) => it.code === "BundleError" && alarm.passed(it.sinceMs + graceMs));
   return first === undefined ? null : { kind: "bundle", message: `${first.bundle}: ${first.message}`, clusters: [] };
 }
 
-/** Waits that may last: for a person, for another commit, for a poll. They are told, and are no failure. */
+/** Waits that may last: for a person, for another commit, for a poll. They are reported, but are not failures. */
 const mayLast: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
   "NoCommit",
   "BranchAndRevision",
@@ -57,11 +57,11 @@ const mayLast: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
   "AwaitingPoll",
   "AwaitingBranchHead",
 ]);
-/** What has a grace of its own. */
+/** Reasons that have a grace of their own. */
 const hasGrace: ReadonlySet<ReasonCode> = new Set<ReasonCode>(["JobFailed", "NotAccepted", "BundleError"]);
-/** What comes when other clusters have made room: no failure while one of those waits for something that is none. */
+/** Reasons that end when other clusters make room. They are not failures while some cluster's wait is excused. */
 const waitsForOthers: ReadonlySet<ReasonCode> = new Set<ReasonCode>(["OutOfSync", "ContentNotCurrent", "BundlePartitions"]);
-/** What Fleet's controllers have yet to hand out to a cluster; the rest of C is the agent's and was judged there. */
+/** Reasons that wait for Fleet's controllers. The rest of C is the agent's work, which `verdictOf` judges. */
 const controllersMatter: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
   "OutOfSync",
   "ContentNotCurrent",
@@ -69,7 +69,7 @@ const controllersMatter: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
   "BundleDeleting",
 ]);
 
-/** What Fleet's controllers should have done long since; counted from when the rollout last came nearer to its end. */
+/** Finds work that Fleet's controllers should have finished long ago, counted from the rollout's last progress. */
 function overdue(
   { memory, timing }: Scope,
   { tally, findings }: { tally: Tally; findings: Findings },
@@ -81,7 +81,7 @@ function overdue(
   for (const candidate of candidates) {
     const { code, sinceMs } = candidate;
     if (mayLast.has(code) || hasGrace.has(code) || (tally.isExcused && waitsForOthers.has(code))) continue;
-    // Everything is labelled and only a Job was missed: that is a wait for a poll. Nothing to deploy at all: told, and no failure.
+    // Not failures: a missed Job with all bundles labelled (a poll will confirm it), and a commit with nothing to deploy.
     if (code === "JobNotSeen" && isLabelled) continue;
     if (code === "NoBundles" && memory.appliedMs !== Infinity) continue;
     // It may be another target's cluster that is not available.

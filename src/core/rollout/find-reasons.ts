@@ -11,11 +11,11 @@ import type { Tally } from "./tally-clusters.ts";
 
 /** Why a scope is not deployed yet. */
 export interface Findings {
-  /** Ordered by importance, at most `limits.reasonsMax`; empty where the whole rule holds. */
+  /** Ordered by importance, at most `limits.reasonsMax`; empty if the whole rule holds. */
   readonly reasons: readonly Reason[];
   /** All of A and B that does not hold, in this order. */
   readonly ofRollout: readonly Reason[];
-  /** Since when the whole rule holds; Infinity where it does not. */
+  /** Since when the whole rule holds; Infinity if it does not. */
   readonly heldSinceMs: number;
 }
 
@@ -32,7 +32,7 @@ export function findReasons(scope: Scope, tally: Tally, now: number): Findings {
   if (view.bundles.size === 0) ofRollout.push(reason(whereBundlesAre(scope, now), memory.startedMs));
   else if (tally.counts.total === 0 && memory.countsMs !== Infinity) ofRollout.push(reason("NoTargets", memory.startedMs));
   const reasons = [...ofRollout, ...tally.reasons].sort((one, other) => rankOf(one.code) - rankOf(other.code));
-  // What is cloned by its SHA needs no poll: one that comes all the same begins no new hold.
+  // A commit that is cloned by its SHA needs no poll, so a poll does not restart the hold.
   const isConfirmedByPoll = memory.confirmedMs !== Infinity && !isSha(view.gitRepo.revision);
   const confirmedMs = isConfirmedByPoll ? memory.confirmedMs : memory.firstAppliedMs;
   const heldSinceMs = Math.max(memory.appliedMs, confirmedMs, memory.countsMs, bundles.okMs, tally.okMs);
@@ -60,7 +60,7 @@ function bundlesOf(scope: Scope, tally: Tally): { reasons: Reason[]; okMs: numbe
   for (const bundle of view.bundles.values()) {
     const health = memory.bundles.get(bundle.uid);
     if (health === undefined) continue;
-    // Its partitions' counts can stay behind for ever (fleet-facts §1.6): they are asked only where nothing else tells which content a cluster has (W4).
+    // Partition counts can stay stale for ever (fleet-facts §1.6). Use them only if nothing else shows a cluster's content (W4).
     const sinceMs = tally.needsPartitions.has(bundle.name) ? health.okMs : health.soundMs;
     okMs = Math.max(okMs, sinceMs);
     if (sinceMs === Infinity && health.code !== null) reasons.push(ofBundle(bundle, health.code, health));

@@ -3,55 +3,58 @@ import type { Broken } from "./clause.ts";
 import type { ReasonCode } from "./rollout.ts";
 
 /**
- * How one Bundle or one BundleDeployment stands to the rollout's commit, and since when. Told in prose:
+ * The state of one Bundle or BundleDeployment for the rollout's commit: **ok** (`code` null) or **broken** for a reason. `follow`
+ * makes the transitions.
  *
- * It is **ok** (`code` null) or **broken** for a reason. `okMs` is since when it has been ok without a break; the hold is counted from
- * there. `brokenMs` is since when it has been broken; a recovery of seconds does not end that, but new work (a deploymentID that moved) and the end of a wait
- * that is no failure begin it anew; deadlines are counted from there. Where resources were ready and then fall ill again and again, for longer than they are well in
- * between (a crash loop), it has **relapsed**: `illMs` adds up. `errorMs` is since when applying fails: the agent's retries in between, which
- * show no error for a moment, do not end that; success, a dependency's wait or new work does. `follow` is the only setter.
+ * - `okMs`: since when it is ok without a break. The hold counts from here.
+ * - `brokenMs`: since when it is broken. Deadlines count from here. A recovery of seconds does not reset it; new work (a changed
+ *   deploymentID) and the end of an excused wait do.
+ * - `illMs` adds up if it has **relapsed**: resources that were ready fail again and again, for longer than they are healthy in
+ *   between (a crash loop).
+ * - `errorMs`: since when applying fails. The agent's retries hide the error briefly and do not reset it; success, a wait for a
+ *   dependency and new work do.
  */
 export interface Health {
   code: ReasonCode | null;
   message: string;
-  /** Since when `code` is what it is. */
+  /** The time at which `code` last changed. */
   codeMs: number;
   /** Infinity while broken. */
   okMs: number;
   /**
-   * Since when it is ok but for what not every scope cares about: for a BundleDeployment live resources that differ (`modified: ignore`),
-   * for a Bundle its clusters outside of the target. Infinity while it is not.
+   * Like `okMs`, but ignores problems that only some scopes count: modified resources of a BundleDeployment (`modified: ignore`),
+   * and a Bundle's clusters outside of the target.
    */
   soundMs: number;
   /** Infinity before it was broken. */
   brokenMs: number;
-  /** For how long its resources were not ready in all, up to the last recovery, since they had been well for as long as they were ill. */
+  /** The total time that resources were not ready, up to the last recovery. Reset once they were healthy for as long. */
   illMs: number;
-  /** The last recovery was too short to be one. */
+  /** The last recovery was too short to count. */
   hasRelapsed: boolean;
   /** Infinity while nothing fails. */
   errorMs: number;
   errorMessage: string;
   /** A resource has failed and is not on its way (`nonReadyStatus[].summary.error`). */
   isResourceError: boolean;
-  /** Of a BundleDeployment: the last one seen, "" before. */
+  /** BundleDeployments only: the last deploymentID seen, "" before. */
   deploymentId: string;
-  /** Of a BundleDeployment: its `reportedMs` when it was looked at last. */
+  /** BundleDeployments only: the last `reportedMs` seen. */
   reportedMs: number;
-  /** Which of the first times (deploymentID moved, ok) have been: progress that cannot repeat for ever. */
+  /** Only the first change of the deploymentID and the first ok count as progress, so that progress cannot repeat for ever. */
   hasMoved: boolean;
   hasBeenOk: boolean;
   /** Of a BundleDeployment: the agent had something to do, or failed at it, since the rollout began or this process looked. */
   hasWorked: boolean;
 }
 
-/** What an earlier process knew of something that was broken when it ended. */
+/** The stored times of a Bundle or BundleDeployment that was broken when an earlier process ended. */
 export interface Trouble {
   readonly brokenMs: number;
   readonly errorMs: number;
-  /** Of what had relapsed; 0 else. */
+  /** 0 unless the BundleDeployment had relapsed. */
   readonly illMs: number;
-  /** See `RolloutMemory.unanswered`; null where the agent was heard. */
+  /** See `RolloutMemory.unanswered`; null if the agent was heard. */
   readonly givenMs: number | null;
 }
 
@@ -96,7 +99,7 @@ const isWork: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
 ]);
 const isError: ReadonlySet<ReasonCode> = new Set<ReasonCode>(["ErrApplied", "BundleError"]);
 
-/** Takes what was found now. `isNewWork`: what was to be done changed, so that what was wrong before does not count. */
+/** Updates the health with the current finding. `isNewWork`: the content to deploy changed, so earlier problems do not count. */
 export function follow(
   health: Health,
   { found, isSound, isNewWork }: { found: Broken | null; isSound: boolean; isNewWork: boolean },
@@ -130,10 +133,10 @@ export function follow(
   else if (health.soundMs === Infinity) health.soundMs = now;
 }
 
-/** Something else is found than before. */
+/** Ends the period of the current code, before another code replaces it. */
 function endCode(health: Health, now: number): void {
   const { code, codeMs, hasBeenOk } = health;
-  // How long it had to wait is nobody's fault.
+  // An excused wait does not count towards the deadline.
   if (code !== null && isExcused.has(code)) health.brokenMs = Infinity;
   if (code === "NotReady" && hasBeenOk) health.illMs += now - codeMs;
 }
@@ -144,12 +147,15 @@ function followRelapse(health: Health, now: number): void {
   if (!health.hasRelapsed) health.illMs = 0;
 }
 
-/** Since when it is well for good. What relapsed for so long has to be well for as long: else it would be told as well at each turn of a crash loop. */
+/**
+ * The time from which the health counts as stable. After relapses that reached the deadline it must first stay ok for as long, or
+ * each round of a crash loop would be reported as a recovery.
+ */
 export function steadySinceMs({ okMs, illMs, hasRelapsed }: Health, deadlineMs: number): number {
   return hasRelapsed && illMs >= deadlineMs ? okMs + Math.min(deadlineMs, limits.steadyMaxMs) : okMs;
 }
 
-/** When what has relapsed is ill for too long in all; a hiccup is not, however long it was ill before. Infinity where it has not. */
+/** The time at which relapses add up to the deadline; Infinity without a relapse. A short dip is never enough. */
 export function relapseDueMs({ codeMs, illMs, hasRelapsed }: Health, deadlineMs: number): number {
   return hasRelapsed ? codeMs + Math.max(limits.relapseMinMs, deadlineMs - illMs) : Infinity;
 }

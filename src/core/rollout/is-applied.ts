@@ -1,7 +1,7 @@
 import type { GitRepoRecord } from "../fleet/record.ts";
 import { type Broken, type Clause, allBroken, broken } from "./clause.ts";
 
-/** What has become of the Job that writes the commit's bundles, as far as it was seen. */
+/** The last seen state of the Job that writes the commit's bundles. */
 export type JobOutcome = "notSeen" | "unfinished" | "complete" | "failed";
 
 export interface AppliedSubject {
@@ -9,16 +9,17 @@ export interface AppliedSubject {
   /** The rollout's commit. */
   readonly commit: string;
   readonly jobOutcome: JobOutcome;
-  /** What is known of a failed Job. */
+  /** The error message of a failed Job. */
   readonly jobMessage: string;
-  /** True where there are bundles, all have the commit as label, and a poll came after the rollout began: stands for a Job that was missed. */
+  /** Replaces a missed Job: bundles exist, all are labelled with the commit, and a poll came after the rollout began. */
   readonly isAppliedWithoutJob: boolean;
 }
 
 /**
- * A: the commit's bundles are in the API (fleet-facts §1.3). The GitRepo alone does not tell (fleet-facts §1.2, W1: `Ready` and `gitJobStatus` say nothing
- * while the Job runs), so the Job must have been seen to complete. A Job that was missed (a restart, a gap in the watch) is made up for by
- * a later poll and the bundles' labels; never one that was seen to fail, since on Fleet 0.13 a deleted failed Job leaves no trace.
+ * A: the commit's bundles are in the API (fleet-facts §1.3). The Job must have been seen to complete, because the GitRepo's
+ * `Ready` and `gitJobStatus` prove nothing while it runs (fleet-facts §1.2, W1). A later poll and the bundles' labels can replace
+ * a missed Job (a restart, a gap in the watch). They never replace a Job that was seen to fail: on Fleet 0.13 a deleted failed
+ * Job leaves no trace.
  */
 export const appliedClauses: readonly Clause<AppliedSubject>[] = [
   {
@@ -49,14 +50,15 @@ export const appliedClauses: readonly Clause<AppliedSubject>[] = [
     },
   },
   {
-    // `Stalled` says the same of a Job; of a poll that failed once it says so until Fleet's next reconcile, long after polls are well again (fleet-facts §2.2).
+    // Do not test `Stalled`: one failed poll sets it too, until Fleet's next reconcile, which can be much later
+    // (fleet-facts §2.2).
     name: "gitJobStatus",
     broken: ({ gitRepo, jobMessage }) =>
       gitRepo.gitJobStatus === "Failed" ? broken("JobFailed", gitRepo.stalled?.message || jobMessage) : null,
   },
 ];
 
-/** What of A does not hold; empty where the commit's bundles are in the API. */
+/** The broken clauses of A; empty if the commit's bundles are in the API. */
 export function isApplied(subject: AppliedSubject, clauses = appliedClauses): readonly Broken[] {
   return allBroken(clauses, subject);
 }

@@ -20,7 +20,7 @@ export const bundleClauses: readonly Clause<BundleSubject>[] = [
     broken: ({ bundle, commit }) => ((bundle.commit ?? commit) === commit ? null : broken("BundleCommit")),
   },
   {
-    // Rendering and targeting errors are told with reason "Error" and leave the generation unobserved (fleet-facts §2.2).
+    // Rendering and targeting errors have the reason "Error" and leave the generation unobserved (fleet-facts §2.2).
     name: "observedGeneration",
     broken: ({ bundle }) => {
       if (bundle.observedGeneration === bundle.generation) return null;
@@ -57,7 +57,7 @@ function readyMessage(bundle: BundleRecord): string {
   return bundle.ready?.status === "False" ? bundle.ready.message : "";
 }
 
-/** The first thing that keeps a bundle from being current with the commit; null where nothing does. */
+/** The first thing that keeps a bundle from being current with the commit; null if nothing does. */
 export function isBundleCurrent(subject: BundleSubject, clauses = bundleClauses): Broken | null {
   return firstBroken(clauses, subject);
 }

@@ -5,7 +5,7 @@ import { type Broken, type Clause, allBroken, broken } from "./clause.ts";
 export interface ConfirmedSubject {
   readonly gitRepo: GitRepoRecord;
   readonly commit: string;
-  /** Since when it is known that the branch's head was still the commit after A first held; Infinity where it is not known. */
+  /** Since when it is known that the branch's head was still the commit after A first held; Infinity if it is not known. */
   readonly confirmedMs: number;
   /** GitHub said after A first held that another commit is the branch's head, and Fleet may be about to follow. */
   readonly isHeadMoved: boolean;
@@ -17,7 +17,7 @@ export interface ConfirmedSubject {
  */
 export const confirmedClauses: readonly Clause<ConfirmedSubject>[] = [
   {
-    // What is cloned by its SHA needs no confirmation.
+    // A commit that is cloned by its SHA needs no confirmation.
     name: "poll",
     broken: ({ gitRepo, confirmedMs }) =>
       confirmedMs !== Infinity || isPollTooLate(gitRepo) || isSha(gitRepo.revision) ? null : broken("AwaitingPoll"),
@@ -27,7 +27,7 @@ export const confirmedClauses: readonly Clause<ConfirmedSubject>[] = [
     broken: ({ confirmedMs, isHeadMoved }) => (confirmedMs === Infinity && isHeadMoved ? broken("AwaitingBranchHead") : null),
   },
   {
-    // The label is the revision, the content the branch's head, for ever.
+    // With both set, Fleet always labels with the revision but deploys the branch's head.
     name: "branchAndRevision",
     broken: ({ gitRepo }) => (gitRepo.branch !== "" && gitRepo.revision !== "" ? broken("BranchAndRevision") : null),
   },
@@ -38,12 +38,12 @@ export const confirmedClauses: readonly Clause<ConfirmedSubject>[] = [
   },
 ];
 
-/** What keeps an applied commit from being confirmed; empty where nothing does. */
+/** The clauses that keep an applied commit from being confirmed; empty if it is confirmed. */
 export function isConfirmed(subject: ConfirmedSubject, clauses = confirmedClauses): readonly Broken[] {
   return allBroken(clauses, subject);
 }
 
-/** With polling off, or every hour as a webhook sets it, a confirming poll would never come in time: there only the hold helps. */
+/** True if polling is off or slow (hourly with a webhook). No confirming poll would come in time, so only the hold protects. */
 export function isPollTooLate({ pollingDisabled, pollingIntervalMs }: GitRepoRecord): boolean {
   return pollingDisabled || pollingIntervalMs > limits.confirmingPollMaxMs;
 }

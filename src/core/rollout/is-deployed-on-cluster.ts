@@ -7,8 +7,9 @@ export interface ClusterSubject {
 }
 
 /**
- * C: one bundle runs on one cluster with the commit's content (fleet-facts §1.3). `status.display.state` and `GetDeploymentState` are no
- * help: one update behind, or Ready while all three ids are old (W4). In this order the first clause that does not hold is what to tell.
+ * C: one bundle runs on one cluster with the commit's content (fleet-facts §1.3). `status.display.state` and `GetDeploymentState`
+ * do not help: they are one update behind, or Ready while all three ids are old (W4). The order matters, because the first broken
+ * clause is reported.
  */
 export const clusterClauses: readonly Clause<ClusterSubject>[] = [
   {
@@ -73,7 +74,7 @@ export const clusterClauses: readonly Clause<ClusterSubject>[] = [
     broken: ({ deployment }) => (deployment.deployed?.status === "True" ? null : notApplied(deployment)),
   },
   {
-    // W7: the agent could not look at the resources, and what it says of them is old.
+    // W7: the agent could not read the resources, so its report on them is stale.
     name: "monitoredCondition",
     broken: ({ deployment }) =>
       deployment.monitored?.status === "True" ? null : broken("NotMonitored", deployment.monitored?.message ?? ""),
@@ -83,12 +84,12 @@ export const clusterClauses: readonly Clause<ClusterSubject>[] = [
 /** Live resources differ and nothing else is wrong: Fleet then also says Ready=False. */
 const modifiedClauseNames: ReadonlySet<string> = new Set(["nonModified", "readyCondition"]);
 
-/** The first thing that keeps the content from running there; null where nothing does. */
+/** The first thing that keeps the content from running there; null if nothing does. */
 export function isDeployedOnCluster(subject: ClusterSubject, clauses = clusterClauses): Broken | null {
   return firstBroken(clauses, subject);
 }
 
-/** True where the whole of C holds but for live resources that differ from the commit. */
+/** True if the whole of C holds but for live resources that differ from the commit. */
 export function isOnlyModified(subject: ClusterSubject, clauses = clusterClauses): boolean {
   return (
     !subject.deployment.nonModified &&
@@ -96,12 +97,15 @@ export function isOnlyModified(subject: ClusterSubject, clauses = clusterClauses
   );
 }
 
-/** True where the label `content-name` can tell which content the cluster has: Fleet ≥ 0.14, not OCI, not HelmOps. */
+/** True if the label `content-name` shows which content the cluster has: Fleet ≥ 0.14, not OCI, not HelmOps. */
 export function namesContent({ contentIsManifest, contentName }: BundleDeploymentRecord): boolean {
   return contentIsManifest && contentName !== "";
 }
 
-/** Both come as Deployed=False and are tried again every 15 s (fleet-facts §2.1); newer versions have a state of their own. */
+/**
+ * Recognizes a wait for a dependency. Like an error, it comes as Deployed=False and is retried every 15 s (fleet-facts §2.1).
+ * Newer versions of Fleet have a separate state for it.
+ */
 const dependency = /dependent bundle\(s\) are not ready|no bundles matching labels|waiting for dependenc/i;
 
 function notApplied({ deployed }: BundleDeploymentRecord): Broken {
@@ -110,7 +114,7 @@ function notApplied({ deployed }: BundleDeploymentRecord): Broken {
   return broken(isDependency ? "DependencyWait" : "ErrApplied", deployed.message);
 }
 
-/** The condition's text sums up the same in words of a program. */
+/** Prefers the resource's message: the condition's text says the same, but is harder to read. */
 function resourceText({ resourceMessage, ready }: BundleDeploymentRecord): string {
   return resourceMessage || (ready?.status === "False" ? ready.message : "");
 }

@@ -5,8 +5,9 @@ import { isPollTooLate, isSha } from "./is-confirmed.ts";
 import type { RolloutMemory } from "./memory.ts";
 
 /**
- * True where Fleet is known to want this commit, should it be older than the one before: `spec.revision` pins it, GitHub says that it is the
- * branch's head, or two later polls still show it and it is not what a late webhook set (Fleet ≤ 0.14, fleet-facts §1.3, §1.6).
+ * True if Fleet is known to want this commit, even if it is older than the previous one. That is: `spec.revision` pins it, GitHub
+ * says that it is the branch's head, or two later polls still show it and no late webhook can have set it (Fleet ≤ 0.14,
+ * fleet-facts §1.3, §1.6).
  */
 export function isWanted(memory: RolloutMemory, gitRepo: GitRepoRecord): boolean {
   const commit = memory.key?.commit ?? "";
@@ -18,8 +19,8 @@ export function isWanted(memory: RolloutMemory, gitRepo: GitRepoRecord): boolean
 }
 
 /**
- * After which time GitHub must have been asked for the branch's head so that its answer settles something; null where there is nothing to
- * settle. Once A holds, the answer confirms sooner than the next poll; where polls cannot tell whether a commit is wanted, it does.
+ * The earliest time of a useful request to GitHub for the branch's head; null if none is needed. Once A holds, the answer
+ * confirms the commit sooner than the next poll. It also shows whether a commit is wanted if polls cannot.
  */
 export function wantsBranchHead(memory: RolloutMemory, gitRepo: GitRepoRecord, alarm: Alarm): number | null {
   if (gitRepo.revision !== "" || memory.key === null || memory.key.commit === "") return null;

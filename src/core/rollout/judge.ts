@@ -10,9 +10,9 @@ import { type Division, type Scope, type Standards, type Subject, type TargetSta
 
 export interface Judgement {
   readonly rollout: Rollout;
-  /** When the verdict may change though no object does; Infinity where never. */
+  /** When the verdict may change though no object does; Infinity if never. */
   readonly wakeAtMs: number;
-  /** GitHub's word on the branch's head, asked at or after this time, would settle something (`answerBranchHead`); null: nothing to ask. */
+  /** The verdict needs the branch's head, requested at or after this time (`answerBranchHead`); null if it does not. */
   readonly wantsBranchHeadAfterMs: number | null;
 }
 
@@ -25,13 +25,14 @@ export function judge({ view, memory, timing, modified }: Subject & Standards, n
 }
 
 /**
- * Says how far the rollout is in each target, by the target's name. Reads only: two calls with the same arguments give the same.
- * Costs O(the GitRepo's BundleDeployments), however many targets share them.
+ * Judges the rollout in each target; the result is by target name. Pure: the same arguments give the same result. Costs O(the
+ * GitRepo's BundleDeployments), however many targets share them.
  *
- * A rollout is **deploying** while anything of the rule (A, A confirmed, B, C) does not hold, and while the hold of `settle` runs, which starts
- * when the last part came to hold and starts anew whenever one is lost. It is **ready** when the hold is over. It is **failed** where something that
- * is broken will not mend by itself or has been broken past its grace (`find-failure`), and is ready as soon as it has mended and
- * been held. `phaseOf` alone says which.
+ * `phaseOf` alone decides the phase:
+ * - **deploying** while a part of the rule (A, A confirmed, B, C) is broken, and during the hold (`settle`). The hold starts when
+ *   the last part is met, and starts again after any part breaks.
+ * - **ready** when the hold is over, also after a failure.
+ * - **failed** if a problem will not fix itself or has outlasted its grace (find-failure.ts).
  */
 export function judgeTargets({ view, memory, targets, claimOn }: Division, now: number): ReadonlyMap<string, Judgement> {
   const scopes = targets.map((target) => ({ scope: { view, memory, ...target }, alarm: new Alarm(now) }));

@@ -3,7 +3,7 @@ import { type ReadyRule, readyRule } from "./ready-rule.ts";
 import type { ReasonCode, RolloutKey } from "./rollout.ts";
 import type { Health, Trouble } from "./health.ts";
 
-/** A branch's head as its host told it. `askedMs`: when the question left, so that a later fact can be told from an earlier one. */
+/** A branch's head as its host reported it. `askedMs`: when the request was sent, to order the answer among other facts. */
 export interface BranchHead {
   readonly sha: string;
   readonly askedMs: number;
@@ -11,29 +11,33 @@ export interface BranchHead {
 
 export interface ShownCommit {
   readonly commit: string;
-  /** null once the GitRepo was pointed to another one. */
+  /** null once the GitRepo was pointed to another repository. */
   readonly repository: string | null;
 }
 
 /**
- * What is remembered of a GitRepo's current rollout, whatever a Notification's settings are: times and things that were seen and cannot be
- * seen again. Only `track` and `answerBranchHead` change it. Times are milliseconds since the epoch; Infinity is "not so".
+ * The memory of a GitRepo's current rollout: times and observations that cannot be read again. It is independent of any
+ * Notification's settings. Only track.ts and `ofItsRepository` update it. Times are milliseconds since the epoch; Infinity means
+ * that the condition is not true.
  */
 export interface RolloutMemory {
   readonly rule: ReadyRule;
   key: RolloutKey | null;
-  /** The last one that every cluster had and was well with when the next rollout began, and since when; null where none was. */
+  /** The last commit that was healthy on every cluster when the next rollout began, and since when; null if none was. */
   former: { readonly commit: string; readonly sinceMs: number } | null;
-  /** The last commit of which it was known of which repository it is; null where nobody has looked (core/of-its-repository.ts). */
+  /** The last commit whose repository was known; null before the first check (core/of-its-repository.ts). */
   shown: ShownCommit | null;
-  /** What the GitRepo follows. Once it is deleted nothing else tells. */
+  /** The GitRepo's branch and revision, which are known from nowhere else once it is deleted. */
   followed: { readonly branch: string; readonly revision: string };
   startedMs: number;
-  /** True where a deploymentID moved since the last rollout for which the rule held, or that is not known (the GitRepo's first, a restart). */
+  /**
+   * True if a deploymentID moved since the last rollout for which the rule held, or that is not known (the GitRepo's first, a
+   * restart).
+   */
   isChanged: boolean;
-  /** True once the whole rule held: what changes from then on is not the rollout's. */
+  /** True once the whole rule held. Later changes do not belong to the rollout. */
   hasHeld: boolean;
-  /** When something last came nearer to its end for the first time. */
+  /** The time of the rollout's last progress. A repeated step does not count. */
   progressMs: number;
 
   readonly job: JobMemory;
@@ -41,7 +45,10 @@ export interface RolloutMemory {
   /** Since when A holds without a break, and when it first held for the Job that was seen last. */
   appliedMs: number;
   firstAppliedMs: number;
-  /** `status.lastPollingTriggered` when A first held, or when its Job had completed: what was polled before that may be seen after it. A later one confirms. */
+  /**
+   * Only a poll after this time confirms the commit. It is `status.lastPollingTriggered` when A first held, or the Job's
+   * completion if that is later: a poll from before the completion may be seen after it.
+   */
   firstAppliedPollMs: number;
   confirmedMs: number;
   branchHead: BranchHead | null;
@@ -56,9 +63,9 @@ export interface RolloutMemory {
   /** By uid. */
   readonly bundles: Map<string, Health>;
   readonly deployments: Map<string, Health>;
-  /** Uids of BundleDeployments that were given new work, and whose agent was not heard since; with their clusters' last check-in by then (track-answers.ts). */
+  /** Uid of a BundleDeployment with unanswered work → its cluster's last check-in when the work was given (track-answers.ts). */
   readonly unanswered: Map<string, number>;
-  /** By the first 8 characters of the uid: what a restart brought along, until it is seen again. */
+  /** Troubles restored after a restart, by `troubleKey`. Each is applied when its object is seen again. */
   troubles: ReadonlyMap<string, Trouble>;
   /** The version of the view's change log that was seen; -1: everything is to be looked at. */
   version: number;
@@ -68,7 +75,7 @@ export interface RolloutMemory {
 export interface JobMemory {
   outcome: JobOutcome;
   message: string;
-  /** `status.completionTime`; 0 where it was not seen. */
+  /** `status.completionTime`; 0 if it was not seen. */
   completedMs: number;
   uid: string;
   /** Ended Jobs of the view that were looked at. */
@@ -81,13 +88,13 @@ export interface PollMemory {
   /** The newest `status.lastPollingTriggered` seen: a whole-status write can take it back (seen). */
   newestMs: number;
   pollingCommit: string;
-  /** Since when polls were seen to fail; Infinity where they do not. */
+  /** Since when polls were seen to fail; Infinity if they do not. */
   failingMs: number;
   /** Polls since the rollout started that still show its commit. */
   later: number;
 }
 
-/** A memory of nothing. `rule` is for tests that leave a clause out. */
+/** An empty memory. `rule` is for tests that leave a clause out. */
 export function newMemory(rule: ReadyRule = readyRule): RolloutMemory {
   return {
     rule,
@@ -128,7 +135,7 @@ export function isSameKey(one: RolloutKey, other: RolloutKey): boolean {
   );
 }
 
-/** A stored trouble's key: short, since it is stored with every stream; two that share it would only share a time. */
+/** A stored trouble's key, short to save space. Two objects with the same key would only share their times. */
 export function troubleKey(uid: string): string {
   return uid.slice(0, 8);
 }

@@ -1,6 +1,6 @@
 import type { Reason, ReasonCode } from "./rollout.ts";
 
-/** Fleet says nothing about these, so this program does: what is waited for, about which bundle and cluster. */
+/** Our own texts for overdue work, for which Fleet gives no message. */
 const sentences: Partial<Record<ReasonCode, string>> = {
   GenerationNotObserved: "Fleet has not looked at the GitRepo's latest change",
   ForceSyncNotObserved: "Fleet has not taken up the forced sync",
@@ -21,8 +21,8 @@ const sentences: Partial<Record<ReasonCode, string>> = {
 };
 
 /**
- * `the agent has not applied the new content and reports no error (bundle shop-web, cluster c7)`. Without how long: the same failure says the
- * same as time goes on, so that it is told once.
+ * `the agent has not applied the new content and reports no error (bundle shop-web, cluster c7)`. Names no duration, so that the
+ * text of a failure stays the same and is reported once.
  */
 export function overdueSentence({ code, bundle, cluster, message }: Reason): string {
   const about = [bundle === "" ? "" : `bundle ${bundle}`, cluster === "" ? "" : `cluster ${cluster}`].filter((it) => it !== "");

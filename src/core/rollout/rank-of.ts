@@ -1,6 +1,6 @@
 import type { ReasonCode } from "./rollout.ts";
 
-/** What a person should hear first: what is wrong, what somebody decided, what is on its way, what is only to be made sure of. */
+/** Reasons by importance to a reader: errors, then waits that a person chose, then work in progress, then confirmations. */
 const order: readonly ReasonCode[] = [
   "NoCommit",
   "NotAccepted",

@@ -14,14 +14,14 @@ export interface RolloutKey {
  */
 export type RolloutPhase = "deploying" | "ready" | "failed";
 
-/** Why something is not yet so: which part of the rule, about what, since when. Texts for people are made in `core/message`. */
+/** A reason why a rollout is not ready: the clause, its subject, and since when. Texts for people are made in `core/message`. */
 export interface Reason {
   /** Stable code: one for each clause of the rule, e.g. "JobUnfinished", "AwaitingPoll", "BundleCommit", "WaitApplied", "Paused". */
   readonly code: ReasonCode;
   readonly bundle: string;
-  /** Display name of the cluster; "" where the reason is about no cluster. */
+  /** Display name of the cluster; "" if the reason is about no cluster. */
   readonly cluster: string;
-  /** What Fleet said, cut and untrusted; "" where nothing. */
+  /** Fleet's message, or "". Cut and untrusted. */
   readonly message: string;
   readonly sinceMs: number;
 }
@@ -68,10 +68,10 @@ export type ReasonCode =
   // the hold
   | "Settling";
 
-/** What failed. `clusters` is empty unless `kind` is "cluster". */
+/** The cause of a failed rollout. `clusters` is empty unless `kind` is "cluster". */
 export interface Failure {
   readonly kind: "job" | "accepted" | "bundle" | "cluster" | "deadline" | "repository";
-  /** What a person needs to know, from Fleet's own words; cut, untrusted. */
+  /** The explanation for people, from Fleet's own message; cut, untrusted. */
   readonly message: string;
   /** At most `limits.listedClustersMax` entries, sorted by name; `clusters.failed` has the count. */
   readonly clusters: readonly ClusterFailure[];
@@ -104,7 +104,7 @@ export interface GitRepoCounts {
   readonly failed: number;
   /** Names for texts, sorted, at most `limits.listedClustersMax` each. */
   readonly failedNames: readonly string[];
-  /** Those that are on their way, or show another commit. */
+  /** GitRepos that are still deploying, or show another commit. */
   readonly waitingNames: readonly string[];
 }
 
@@ -118,9 +118,9 @@ export interface Rollout {
   readonly target: string;
   readonly key: RolloutKey;
   readonly phase: RolloutPhase;
-  /** True where rule A holds: the commit's bundles are in the API. */
+  /** True if rule A holds: the commit's bundles are in the API. */
   readonly applied: boolean;
-  /** True where the whole rule holds and only the hold is left ("40/40 clusters ready, confirming"). */
+  /** True if the whole rule holds and only the hold is left ("40/40 clusters ready, confirming"). */
   readonly confirming: boolean;
   /** Ordered by importance, at most `limits.reasonsMax`; empty when ready. */
   readonly waitingFor: readonly Reason[];
@@ -128,23 +128,24 @@ export interface Rollout {
   readonly failure: Failure | null;
   readonly clusters: ClusterCounts;
   readonly bundles: number;
-  /** True where a deploymentID moved since the last rollout for which the rule held (or it is the GitRepo's first). */
+  /** True if a deploymentID moved since the last rollout for which the rule held (or it is the GitRepo's first). */
   readonly changed: boolean;
   readonly startedMs: number;
   /**
-   * True where Fleet is known to want this commit, which matters where it is behind the one reported: `spec.revision` pins it, or GitHub
-   * says that it is the branch's head, or two later polls still show it (fleet-facts §1.3). False: it may be a late webhook.
+   * True if Fleet is known to want this commit: `spec.revision` pins it, GitHub says that it is the branch's head, or two later
+   * polls still show it (fleet-facts §1.3). Matters if it is older than the reported commit. False: it may come from a late
+   * webhook.
    */
   readonly wanted: boolean;
-  /** Only where it failed, and every cluster runs another commit. */
+  /** Set only if the rollout failed and every cluster runs another commit. */
   readonly former?: FormerCommit;
-  /** Only where several GitRepos are told of together. */
+  /** Set only for a group of GitRepos. */
   readonly gitRepos?: GitRepoCounts;
 }
 
 export interface FormerCommit {
   readonly commit: string;
-  /** For `settle`: before that it need not be deployed. */
+  /** True once the commit has run for `settle`. Before that it does not count as deployed. */
   readonly hasSettled: boolean;
 }
 

@@ -2,13 +2,13 @@ import type { GitRepoView } from "../fleet/inventory.ts";
 import type { BundleDeploymentRecord } from "../fleet/record.ts";
 import type { RolloutMemory } from "./memory.ts";
 
-/** What is judged: one GitRepo. `memory` must have been given the view with `track`. */
+/** The GitRepo to judge. `track` must have updated `memory` from `view`. */
 export interface Subject {
   readonly view: GitRepoView;
   readonly memory: RolloutMemory;
 }
 
-/** By which standards the clusters of one target are judged. */
+/** The settings by which the clusters of one target are judged. */
 export interface Standards {
   readonly timing: JudgeTiming;
   readonly modified: "failure" | "ignore";
@@ -19,10 +19,12 @@ export interface TargetStandards extends Standards {
   readonly target: string;
 }
 
-/** Which target has a cluster. */
+/** The target that a cluster belongs to. */
 export interface Claim {
   readonly target: string;
-  /** When it came from another target, and which: in both the hold starts anew then. -Infinity and "" where it did not. */
+  /**
+   * The time at which the cluster left the target `from`, which restarts the hold in both. -Infinity and "" if it never moved.
+   */
   readonly movedMs: number;
   readonly from: string;
 }
@@ -34,7 +36,7 @@ export interface Scope extends Subject, TargetStandards {}
 export interface Division extends Subject {
   /** Each target once. */
   readonly targets: readonly TargetStandards[];
-  /** The claim on a BundleDeployment's cluster; null where the cluster was never seen: then any target may have it. */
+  /** The claim on a BundleDeployment's cluster; null if the cluster was never seen: then any target may have it. */
   readonly claimOn: (deployment: BundleDeploymentRecord) => Claim | null;
 }
 
@@ -45,5 +47,5 @@ export interface JudgeTiming {
   readonly notReadyDeadlineMs: number;
 }
 
-/** Where clusters are not divided. */
+/** The claim on every cluster if there is only the unnamed target. */
 export const wholeClaim: Claim = { target: "", movedMs: -Infinity, from: "" };

@@ -11,7 +11,7 @@ const stored = z.object({
     generation: z.number(),
     forceSyncGeneration: z.number(),
   }),
-  /** Absent in what an earlier version stored. */
+  /** Absent if an earlier version stored the memory. */
   branch: z.string().default(""),
   revision: z.string().default(""),
   startedMs: z.number(),
@@ -19,26 +19,29 @@ const stored = z.object({
   held: z.boolean(),
   job: z.enum(["notSeen", "unfinished", "complete", "failed"]),
   jobMessage: z.string(),
-  /** null: A did not hold. */
+  /** null: the commit was not applied yet (rule A). */
   applied: z.object({ ms: z.number(), pollMs: z.number() }).nullable(),
   confirmed: z.boolean(),
   wanted: z.boolean(),
-  /** null: it was going on. */
+  /** null: the rollout was not stuck. */
   stuckSinceMs: z.number().nullable(),
   /** Since when parts of A do not hold. */
   waits: z.record(z.string(), z.number()),
   /** By `troubleKey`: [brokenMs, errorMs or null]. */
   troubles: z.record(z.string(), z.tuple([z.number(), z.number().nullable()])),
-  /** By `troubleKey`: for how long what has relapsed was ill. Absent in what an earlier version stored. */
+  /** By `troubleKey`: `Health.illMs` of relapsed BundleDeployments. Absent if an earlier version stored the memory. */
   relapses: z.record(z.string(), z.number()).default({}),
-  /** By `troubleKey`: `RolloutMemory.unanswered`, as far as it matters: of those where an older error stands, or that wait for long. Absent in what an earlier version stored. */
+  /**
+   * By `troubleKey`: the entries of `RolloutMemory.unanswered` that still show an older error or have waited long. Absent if an
+   * earlier version stored the memory.
+   */
   unanswered: z.record(z.string(), z.number()).default({}),
 });
 
 /**
- * What of a memory must survive a restart, as a short text: which rollout, when it started, what became of its Job, whether A was confirmed,
- * and since when things are wrong that have been wrong for a while (so that a restart postpones no deadline for ever). It changes a few
- * times in a rollout only. `changesMs`: when it will though nothing happens; Infinity where never.
+ * Serializes the part of a memory that must survive a restart: the rollout's key and start, its Job's outcome, whether A was
+ * confirmed, and the start of lasting problems (so that restarts cannot postpone a deadline for ever). The text changes only a
+ * few times in a rollout. `changesMs`: when it will change by time alone; Infinity if never.
  */
 export function storeMemory(memory: RolloutMemory): { readonly text: string; readonly changesMs: number } {
   const { key, job, trackedMs } = memory;
@@ -78,7 +81,7 @@ export function storeMemory(memory: RolloutMemory): { readonly text: string; rea
   return { text: JSON.stringify(value), changesMs: alarm.nextMs };
 }
 
-/** null where the text is none of these: the rollout is then seen for the first time. */
+/** null if the text is not a stored memory: the rollout then counts as seen for the first time. */
 export function restoreMemory(text: string): RolloutMemory | null {
   const parsed = stored.safeParse(parseJson(text));
   if (!parsed.success) return null;
@@ -87,7 +90,7 @@ export function restoreMemory(text: string): RolloutMemory | null {
   memory.key = value.key;
   memory.followed = { branch: value.branch, revision: value.revision };
   memory.startedMs = value.startedMs;
-  // What moved while nobody looked is not known.
+  // A deploymentID may have changed while no process was watching.
   memory.isChanged = value.changed || !value.held;
   memory.hasHeld = value.held;
   memory.progressMs = value.stuckSinceMs ?? Infinity;

@@ -5,7 +5,7 @@ import type { AppliedSubject } from "./is-applied.ts";
 import { type ConfirmedSubject, isPollTooLate } from "./is-confirmed.ts";
 import type { RolloutMemory } from "./memory.ts";
 
-/** What A is asked of: the GitRepo as it is, and what was seen of the commit's Job. */
+/** The input of rule A: the current GitRepo and the last seen state of the commit's Job. */
 export function appliedSubject(memory: RolloutMemory, view: GitRepoView, now: number): AppliedSubject {
   const { job, key } = memory;
   const commit = key?.commit ?? "";

@@ -8,27 +8,27 @@ import type { Health } from "./health.ts";
 import { verdictOf } from "./verdict-of.ts";
 import { wordsOf } from "./words-of.ts";
 
-/** What the BundleDeployments of a scope say together. */
+/** The summary of a scope's BundleDeployments. */
 export interface Tally {
   readonly counts: ClusterCounts;
-  /** One for each BundleDeployment where C does not hold; at most `limits.reasonsMax` for each code. */
+  /** One for each BundleDeployment that breaks rule C; at most `limits.reasonsMax` for each code. */
   readonly reasons: readonly Reason[];
   /** BundleDeployments that failed, at most `limits.listedClustersMax`, sorted by cluster and bundle. */
   readonly failures: readonly ClusterFailure[];
-  /** The first that should be done long since, without an error; null where none. */
+  /** The reason of the first BundleDeployment that is past its deadline without an error; null if there is none. */
   readonly overdue: Reason | null;
-  /** Since when C holds for all of the scope; Infinity where it does not. */
+  /** Since when C holds for all of the scope; Infinity if it does not. */
   readonly okMs: number;
-  /** True where some of the GitRepo's clusters are out of the scope. */
+  /** True if some of the GitRepo's clusters are out of the scope. */
   readonly isPartial: boolean;
-  /** True where some cluster, of this scope or not, waits for something that is no failure: others may have to wait for it. */
+  /** True if some cluster, in any scope, has an excused wait: other clusters may have to wait for it. */
   readonly isExcused: boolean;
-  /** Names of bundles with a BundleDeployment in the scope whose content only the bundle's partitions can tell (Fleet 0.13, OCI). */
+  /** Names of bundles for which only the partitions show whether a cluster in the scope has the content (Fleet 0.13, OCI). */
   readonly needsPartitions: ReadonlySet<string>;
 }
 
 type Status = keyof typeof severity;
-/** A cluster is as its worst bundle is. */
+/** A cluster has the status of its worst bundle. */
 const severity = { ready: 0, updating: 1, paused: 2, offline: 3, failed: 4 } as const;
 
 interface ClusterStatus {
@@ -42,7 +42,7 @@ interface Counted {
   readonly alarm: Alarm;
 }
 
-/** What was counted so far of one scope. */
+/** The running totals of one scope. */
 interface Count extends Counted {
   readonly clusters: Map<string, ClusterStatus>;
   readonly reasons: Map<ReasonCode, Reason[]>;
@@ -95,13 +95,13 @@ function newCount({ scope, alarm }: Counted): Count {
   };
 }
 
-/** Returns whether it waits for something that is no failure. */
+/** Returns whether the BundleDeployment has an excused wait. */
 function countDeployment(count: Count, { deployment, health }: Seen): boolean {
   const { scope, alarm, clusters, reasons, failures } = count;
   const cluster = scope.view.clusterOf(deployment);
   const { status, okMs, isOverdue, isExcused } = verdictOf({ health, cluster, scope }, alarm);
   count.deployments += 1;
-  // What this rollout has moved has its content.
+  // A BundleDeployment whose deploymentID changed in this rollout has the rollout's content.
   if (!namesContent(deployment) && !health.hasMoved) count.needsPartitions.add(deployment.bundleName);
   count.okMs = Math.max(count.okMs, status === "ready" ? okMs : Infinity);
   const name = noteCluster(clusters, { deployment, cluster, status });
@@ -171,7 +171,7 @@ function reasonOf({
   status: Status;
 }): Reason {
   const { bundleName: bundle } = deployment;
-  // What an agent that is away said last may be over.
+  // The last message of an offline agent may be out of date.
   if (status === "offline") return { code: "Offline", bundle, cluster, message: "", sinceMs: lastSeenMs };
   const code = health.code ?? "NotReady";
   const message = health.errorMessage || health.message;

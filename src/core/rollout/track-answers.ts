@@ -7,9 +7,9 @@ import type { RolloutMemory } from "./memory.ts";
 import type { ReasonCode } from "./rollout.ts";
 
 /**
- * An agent that fails at new work as it did at the old changes nothing in its BundleDeployment, and neither does one that is away (fleet-facts §2.1). So what stands there
- * when the work is **given** says nothing of it until the agent is **heard**: it writes something else there, or its cluster checks in. `RolloutMemory.unanswered` has
- * those that are not.
+ * Tracks whether the agent has answered new work. A BundleDeployment's status stays the same if its agent is away, or fails at
+ * the new work as it did at the old (fleet-facts §2.1). So after work is **given**, the status is stale until the agent is
+ * **heard**: it changes the status, or its cluster checks in. Until then the uid is in `RolloutMemory.unanswered`.
  */
 export function followAnswer(
   { unanswered }: RolloutMemory,
@@ -24,7 +24,7 @@ export function followAnswer(
   const hasCheckedIn = cluster !== null && cluster.lastSeenMs > givenMs;
   if (!hasReported && !hasCheckedIn) return "open";
   unanswered.delete(uid);
-  // Who missed a check-in was away, and has only begun.
+  // An agent that missed a check-in was away, and has only just begun the work.
   const wasAway = cluster !== null && cluster.lastSeenMs - givenMs > cluster.checkinIntervalMs + limits.checkinLateMs;
   return wasAway ? "back" : "heard";
 }
@@ -33,11 +33,11 @@ interface Followed {
   readonly health: Health;
   readonly deployment: BundleDeploymentRecord;
   readonly cluster: ClusterRecord | null;
-  /** Its deploymentID has moved, or it is new. */
+  /** The BundleDeployment is new, or its deploymentID has changed. */
   readonly isGiven: boolean;
 }
 
-/** Those whose cluster has checked in: no change of theirs tells. */
+/** Unanswered BundleDeployments whose cluster has checked in. The change log misses them, because they did not change. */
 export function newlyHeard({ unanswered }: RolloutMemory, view: GitRepoView): readonly string[] {
   return [...unanswered].flatMap(([uid, givenMs]) => {
     const deployment = view.bundleDeployments.get(uid);
@@ -45,7 +45,7 @@ export function newlyHeard({ unanswered }: RolloutMemory, view: GitRepoView): re
   });
 }
 
-/** What an agent says in its BundleDeployment of what it found. */
+/** Reasons that come from the agent's own report in the BundleDeployment. */
 export const isAgentsWord: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
   "ErrApplied",
   "NotInstalled",
@@ -54,7 +54,7 @@ export const isAgentsWord: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
   "NotMonitored",
 ]);
 
-/** The same, where that was said of what was there before. */
+/** Turns an agent's report about the former content into `AwaitingAgent`. */
 export function ofFormerWork(found: Broken | null): Broken | null {
   return found !== null && isAgentsWord.has(found.code) ? broken("AwaitingAgent", found.message) : found;
 }

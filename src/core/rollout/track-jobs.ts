@@ -5,15 +5,15 @@ import type { RolloutMemory } from "./memory.ts";
 import type { RolloutKey } from "./rollout.ts";
 
 /**
- * Follows the Job that writes the rollout's bundles. Told in prose:
+ * Follows the Job that writes the rollout's bundles.
  *
- * It is **notSeen** until one with the rollout's commit shows up: then **unfinished**, and at its end **complete** or **failed**, which is
- * remembered when the Job is deleted (Fleet deletes successful ones at once; a failed one that somebody deletes is not made again, and on 0.13
- * nothing tells of it any more). Another Job for the same commit (a changed secret) starts over. One that vanishes is notSeen again where it was unfinished, or
- * where it had failed and Fleet denies that: another one was missed. `setJob` and `missJob` are the only setters.
+ * The outcome is **notSeen** until a Job for the commit appears, then **unfinished**, then **complete** or **failed**. The end is
+ * remembered after the Job is deleted: Fleet deletes a successful Job at once, does not recreate a deleted failed Job, and on
+ * 0.13 keeps no trace of it. Another Job for the same commit (a changed secret) starts over. A vanished Job is notSeen again if
+ * it was unfinished, or if it had failed and Fleet now denies that, which means that another Job was missed.
  *
- * Returns "another" where a Job is there that was not seen before, be it the first one: what was concluded without it (a forced sync is observed before its Job
- * is made) was of a former one.
+ * Returns "another" for any Job not seen before, even the first. Earlier conclusions were then about a former Job: Fleet observes
+ * a forced sync before it makes the Job.
  */
 export function followJobs(memory: RolloutMemory, view: GitRepoView, now: number): "same" | "another" {
   const { job, key } = memory;
@@ -29,7 +29,7 @@ export function followJobs(memory: RolloutMemory, view: GitRepoView, now: number
     // The Job's own text says only that its backoff limit was reached.
     job.message = gitRepo.stalled.message || job.message;
   }
-  // Failed before this process looked: from Fleet's word alone, once it has stood for a while.
+  // The Job failed before this process watched. Trust `gitJobStatus` alone once it has lasted for a while.
   if (job.outcome === "notSeen" && gitRepo.gitJobStatus === "Failed" && hasFailedLong(memory, now)) {
     job.outcome = "failed";
     job.message = gitRepo.stalled?.message ?? "";

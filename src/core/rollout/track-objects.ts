@@ -16,7 +16,7 @@ export function followObjects(memory: RolloutMemory, view: GitRepoView, now: num
 }
 
 function followAll(memory: RolloutMemory, view: GitRepoView, now: number): void {
-  // Without anything known before (a start, a restart) what is seen first is no change.
+  // After a start or restart there is nothing to compare with, so the first objects seen are not changes.
   const isBaseline = memory.deployments.size === 0;
   for (const uid of memory.bundles.keys()) if (!view.bundles.has(uid)) memory.bundles.delete(uid);
   for (const uid of memory.deployments.keys()) if (!view.bundleDeployments.has(uid)) forgetDeployment(memory, uid);
@@ -59,7 +59,7 @@ function followDeployment(
   const { uid, deploymentId } = deployment;
   const known = deployments.get(uid);
   const health = known ?? open(deployments, { memory, uid, deploymentId }, now);
-  // What a restart finds was said before.
+  // A report that is found after a restart is not a new answer of the agent.
   if (known === undefined && isBaseline) health.reportedMs = deployment.reportedMs;
   const hasMoved = health.deploymentId !== deploymentId;
   if (hasMoved && !health.hasMoved) memory.progressMs = now;
@@ -81,7 +81,7 @@ function followDeployment(
   if (health.hasBeenOk && !wasOk) memory.progressMs = now;
 }
 
-/** What a restart finds was so before: since an agent said it, or an earlier process saw it. */
+/** Backdates a problem that is found after a restart, to the agent's report or to when an earlier process saw it. */
 function dateBack(
   { startedMs, troubles }: RolloutMemory,
   { health, uid, saidMs }: { health: Health; uid: string; saidMs: number },
@@ -101,12 +101,12 @@ function open(
   const health = newHealth(deploymentId, trouble);
   if (trouble !== undefined && trouble.givenMs !== null) memory.unanswered.set(uid, trouble.givenMs);
   healths.set(uid, health);
-  // What a restart finds is nothing new.
+  // An object that is found after a restart is not progress.
   if (memory.trackedMs !== 0) memory.progressMs = now;
   return health;
 }
 
-/** What changes after the rule held for the whole rollout (a cluster that joins) is not the rollout's. */
+/** A change after the whole rule held (a cluster that joins) does not belong to the rollout. */
 function noteChanged(memory: RolloutMemory): void {
   if (!memory.hasHeld) memory.isChanged = true;
 }

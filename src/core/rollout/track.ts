@@ -14,11 +14,11 @@ import { followObjects } from "./track-objects.ts";
 export { type BranchHead, type RolloutMemory, newMemory } from "./memory.ts";
 
 /**
- * Takes what the view shows now into the memory. To be called after every change of the GitRepo's objects (one or a batch), and before
- * `judge`; costs O(what changed).
+ * Updates the memory from the view. Call it after every change of the GitRepo's objects (one or a batch), and before `judge`.
+ * Costs O(changed objects).
  *
- * A rollout **begins** when its key changes: what was known of the former one is forgotten, but for where each deploymentID stood. Then its
- * Job, its polls, its bundles and its clusters are **followed**; A first **applies**, and is **confirmed** by a poll that comes later.
+ * A rollout **begins** when its key changes: the former rollout is forgotten, except for each deploymentID. Then its Job, polls,
+ * bundles and clusters are **followed**. The commit is first **applied** (rule A), then **confirmed** by a later poll.
  */
 export function track(memory: RolloutMemory, view: GitRepoView, now: number): void {
   const { gitRepo } = view;
@@ -28,7 +28,7 @@ export function track(memory: RolloutMemory, view: GitRepoView, now: number): vo
   const key = keyOf(memory, gitRepo, now);
   const isNew = memory.key === null || !isSameKey(memory.key, key);
   if (isNew) begin(memory, key, now);
-  // It was going on when a former process ended: from now on it has as long as ever.
+  // The rollout was not stuck when the former process ended, so its deadline starts again now.
   if (memory.progressMs === Infinity) memory.progressMs = now;
   const isShownByPoll = followPolls(memory, gitRepo, isNew);
   if (followJobs(memory, view, now) === "another") forgetApplied(memory);
@@ -40,8 +40,8 @@ export function track(memory: RolloutMemory, view: GitRepoView, now: number): vo
 }
 
 /**
- * Takes a poll of a GitRepo that is otherwise as it was. Returns true where that tells nothing new, since the commit is applied, confirmed and wanted already: nobody
- * has to judge it, which is most of what there is to do while nothing happens.
+ * Records a poll of an otherwise unchanged GitRepo. Returns true if the commit is already applied, confirmed and wanted, so that
+ * no new verdict is needed. Such polls are most of an idle process's work.
  */
 export function passPoll(memory: RolloutMemory, gitRepo: GitRepoRecord): boolean {
   if (memory.appliedMs === Infinity || memory.confirmedMs === Infinity || memory.polls.later < 2) return false;
@@ -49,7 +49,7 @@ export function passPoll(memory: RolloutMemory, gitRepo: GitRepoRecord): boolean
   return true;
 }
 
-/** Takes GitHub's answer to what `judge` asked for (`wantsBranchHeadAfterMs`). */
+/** Records the branch's head that `judge` asked for (`wantsBranchHeadAfterMs`). */
 export function answerBranchHead(memory: RolloutMemory, head: BranchHead): void {
   if (memory.branchHead !== null && memory.branchHead.askedMs > head.askedMs) return;
   memory.branchHead = head;
@@ -69,13 +69,15 @@ function keyOf(memory: RolloutMemory, gitRepo: GitRepoRecord, now: number): Roll
   };
 }
 
-/** What Fleet refuses (a restriction, a secret, a Job that cannot be made) is only in `pollingCommit` (fleet-facts §1.1, step 3). */
+/**
+ * A refused commit (a restriction, a secret, a Job that cannot be made) is only in `pollingCommit` (fleet-facts §1.1, step 3).
+ */
 function followRefusal(memory: RolloutMemory, gitRepo: GitRepoRecord, now: number): void {
   const { pollingCommit, commit, accepted } = gitRepo;
   const isRefused = accepted?.status === "False" && pollingCommit !== "" && pollingCommit !== commit;
   if (!isRefused) memory.refused = null;
   else if (memory.refused?.commit !== pollingCommit) {
-    // After a restart it is the rollout that it was: the older commit must not be told in between.
+    // After a restart, continue the refused rollout at once: the older commit must not be reported in between.
     const isKnown = memory.key?.commit === pollingCommit;
     memory.refused = { commit: pollingCommit, sinceMs: isKnown ? now - limits.refusedMs : now };
   }
@@ -87,7 +89,7 @@ function begin(memory: RolloutMemory, key: RolloutKey, now: number): void {
   memory.key = key;
   memory.startedMs = now;
   memory.progressMs = now;
-  // What moved under a name that was never deployed is brought by the next one that is.
+  // Changes of a rollout that was never deployed count for the next rollout.
   memory.isChanged = !hasBaseline || (memory.isChanged && !memory.hasHeld);
   memory.hasHeld = false;
   Object.assign(memory.job, { outcome: "notSeen", message: "", completedMs: 0, uid: "", missedPollMs: memory.polls.newestMs });
@@ -105,14 +107,14 @@ function begin(memory: RolloutMemory, key: RolloutKey, now: number): void {
   memory.version = -1;
 }
 
-/** A new Job for the same commit clones anew: what confirmed it before does not confirm that. */
+/** A new Job for the same commit clones again, so the earlier confirmation no longer counts. */
 function forgetApplied(memory: RolloutMemory): void {
   memory.firstAppliedMs = Infinity;
   memory.firstAppliedPollMs = Infinity;
   memory.confirmedMs = Infinity;
 }
 
-/** True where a poll came since the last look and still shows the rollout's commit. One that failed moves its time as well, and has seen nothing. */
+/** True if a new poll still shows the rollout's commit. A failed poll also updates the poll time, but does not count. */
 function followPolls({ polls, key }: RolloutMemory, gitRepo: GitRepoRecord, isNew: boolean): boolean {
   if (gitRepo.gitPolling?.status === "False") return false;
   const hasPolled = gitRepo.lastPollingMs > polls.newestMs;
@@ -142,7 +144,7 @@ function followApplied(memory: RolloutMemory, view: GitRepoView, now: number): v
   memory.progressMs = now;
 }
 
-/** True where the whole rule holds for all clusters, but for the hold. */
+/** True if the whole rule is met on all clusters, not counting the hold (`settle`). */
 function holds(memory: RolloutMemory, view: GitRepoView, now: number): boolean {
   if (memory.appliedMs === Infinity || memory.countsMs === Infinity || view.bundleDeployments.size === 0) return false;
   if (isConfirmed(confirmedSubject(memory, view.gitRepo, now), memory.rule.confirmed).length > 0) return false;

@@ -6,14 +6,14 @@ import type { Scope } from "./scope.ts";
 import type { ReasonCode } from "./rollout.ts";
 import { isExcused, relapseDueMs, type Health, steadySinceMs } from "./health.ts";
 
-/** What the health of a bundle on a cluster comes to in one scope. */
+/** The verdict on one bundle on one cluster, in one scope. */
 export interface Verdict {
   readonly status: "ready" | "updating" | "paused" | "offline" | "failed";
-  /** Since when it is ready; Infinity where it is not. */
+  /** Since when it is ready; Infinity if it is not. */
   readonly okMs: number;
-  /** It should be done long since, and nothing says why it is not. */
+  /** The deadline has passed, and Fleet reports no error. */
   readonly isOverdue: boolean;
-  /** It waits for something that is no failure, however long. */
+  /** The wait is not a failure, however long it lasts. */
   readonly isExcused: boolean;
 }
 
@@ -25,8 +25,8 @@ const failed: Verdict = { status: "failed", okMs: Infinity, isOverdue: false, is
 const overdue: Verdict = { status: "failed", okMs: Infinity, isOverdue: true, isExcused: false };
 
 /**
- * One BundleDeployment in one scope. What the agent has to do is the cluster's matter and has its own deadline; what Fleet's controllers have
- * yet to hand out (`OutOfSync` and the like) is the whole rollout's (`find-failure`).
+ * Judges one BundleDeployment in one scope. The agent's work has a deadline for each cluster. The work of Fleet's controllers
+ * (`OutOfSync` and the like) is judged for the whole rollout, in find-failure.ts.
  */
 export function verdictOf(
   { health, cluster, scope }: { health: Health; cluster: ClusterRecord | null; scope: Scope },
@@ -38,10 +38,11 @@ export function verdictOf(
   if (code === "Paused") return paused;
   if (isExcused.has(code)) return waiting;
   if (isAgentsMatter.has(code) && isOffline(cluster, alarm)) return offline;
-  // Who was offline has as long as ever once it is back.
+  // A cluster that was offline gets the full deadline once it is back.
   const brokenMs = Math.max(health.brokenMs, cluster?.backMs ?? 0);
   const deadline = failsAt(health, { timing: scope.timing, brokenMs });
-  // Who has not checked in since may be offline, which shows after 45 min: what it waits for can be there by now. A check-in has the GitRepo judged anew.
+  // An agent that has not checked in since may be offline, which shows only after 45 min, and its resources may be ready by now.
+  // A check-in has the GitRepo judged again.
   if (deadline?.needsCheckin === true && cluster !== null && cluster.lastSeenMs < health.brokenMs) return waiting;
   if (deadline === null || !alarm.passed(deadline.atMs)) return updating;
   return deadline.isOverdue ? overdue : failed;
@@ -64,11 +65,11 @@ const isAgentsMatter: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
 interface Deadline {
   readonly atMs: number;
   readonly isOverdue: boolean;
-  /** Nobody said that it failed, only that it is not done: that may be over, and who said so silent since. */
+  /** The status says only "not done", and is stale if the agent has gone silent. A failure then needs a later check-in. */
   readonly needsCheckin: boolean;
 }
 
-/** When ill health becomes a failure if nothing changes; null where it does not by itself. `brokenMs`: from when on its deadline is counted. */
+/** The time at which a problem becomes a failure if nothing changes; null if never. `brokenMs`: the start of its deadline. */
 function failsAt(health: Health, { timing, brokenMs }: Pick<Scope, "timing"> & Pick<Health, "brokenMs">): Deadline | null {
   const graceMs = Math.max(timing.errorGraceMs, limits.errorGraceMinMs);
   const { code, codeMs, errorMs } = health;
@@ -86,7 +87,7 @@ function failsAt(health: Health, { timing, brokenMs }: Pick<Scope, "timing"> & P
       return {
         atMs: Math.min(brokenMs + timing.notReadyDeadlineMs, relapseDueMs(health, timing.notReadyDeadlineMs)),
         isOverdue: false,
-        // Each turn of a crash loop is a word of the agent's.
+        // The agent reports each round of a crash loop, which shows that it is online.
         needsCheckin: !health.hasRelapsed,
       };
     case "WaitApplied":
@@ -101,8 +102,8 @@ function failsAt(health: Health, { timing, brokenMs }: Pick<Scope, "timing"> & P
 }
 
 /**
- * The agent's last check-in is older than max(3 × its interval, 45 min), Fleet's own proposal (fleet-facts §2.4), or it never checked in.
- * What is not known is taken for online: then the deadlines speak.
+ * True if the agent never checked in, or not within max(3 × its interval, 45 min), Fleet's own proposal (fleet-facts §2.4). An
+ * unknown cluster counts as online, so the deadlines apply.
  */
 function isOffline(cluster: ClusterRecord | null, alarm: Alarm): boolean {
   if (cluster === null) return false;

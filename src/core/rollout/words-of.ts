@@ -1,6 +1,9 @@
 import type { Health } from "./health.ts";
 
-/** What is wrong, in Fleet's words, and since when where these do not say that something has failed. The time is a moment and no duration: the same illness says the same. */
+/**
+ * Fleet's message about the problem, with "not ready since" if the message shows only progress. Uses a time and not a duration,
+ * so that the text stays the same while the problem lasts.
+ */
 export function wordsOf({ code, message, errorMessage, brokenMs, isResourceError }: Health): string {
   if (errorMessage !== "") return errorMessage;
   const isProgress = code === "NotReady" && !isResourceError && message !== "" && Number.isFinite(brokenMs);

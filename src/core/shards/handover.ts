@@ -2,29 +2,32 @@ import type { StreamState } from "../delivery/stream/stream.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 
 /**
- * GitRepos move between shards: somebody changes the label by which Fleet's controllers divide them (docs/decisions/0013-a-git-repo-takes-its-streams-along.md). Told in prose:
+ * A GitRepo moves between shards when its shard label changes (docs/decisions/0013-a-git-repo-takes-its-streams-along.md).
  *
- * The shard that loses one (`leave`) says nothing more of it. What is on the wire comes to its end; from then on its streams are stored as
- * **moved**. The shard that gets one (`arrive`) decides nothing about it before it has read what the others have stored of it. While a stream of
- * it is anybody else's, it waits; then it goes on with the streams as after a restart (`takeOver`), and asks GitHub again what is shown. What a
- * shard has stored of a GitRepo that moved on is kept as long as that is there, since it may come back from a shard that never ran; of two copies of a stream the later one counts.
+ * The former shard (`leave`) sends nothing more about it. Requests in flight finish, then its streams are stored as **moved**.
+ *
+ * The new shard (`arrive`) decides nothing about it before reading the streams that other shards have stored. It waits while
+ * another shard still owns one. Then it continues them as after a restart (`takeOver`), and reads the marks on GitHub again.
+ *
+ * The former shard keeps its copies while the GitRepo exists, because it may come back from a shard that never ran. Of two copies
+ * of a stream, the later one counts.
  */
 export interface Handover {
   /** GitRepos that came and are not taken over yet, by uid. */
   readonly arrivals: Map<string, Arrival>;
-  /** True while the question is out: one at a time, about all that wait. */
+  /** True while a `takeOver` effect is unanswered. Only one runs at a time, for all arrivals that are due. */
   isAsked: boolean;
-  /** GitRepos that are there and another shard's, by `namespace/name`. */
+  /** GitRepos that belong to other shards, by `namespace/name`. */
   readonly elsewhere: Map<string, Pick<GitRepoRecord, "uid" | "namespace" | "repo">>;
 }
 
 export interface Arrival {
   /** `namespace/name`. */
   readonly gitRepo: string;
-  /** When it was first asked for; Infinity where it was not. */
+  /** The time of the first `takeOver` effect for this GitRepo; Infinity before. */
   sinceMs: number;
   askAtMs: number;
-  /** What came of the last question; "" before. */
+  /** The outcome of the last `takeOver` effect; "" before. */
   outcome: string;
 }
 
@@ -32,12 +35,12 @@ export function newHandover(): Handover {
   return { arrivals: new Map(), isAsked: false, elsewhere: new Map() };
 }
 
-/** True for a stream whose GitRepo is not here and another shard's; what became of it there is told there. */
+/** True if the stream's GitRepo has moved to another shard, which reports on it from then on. */
 export function hasMoved(handover: Handover, stream: StreamState): boolean {
   return stream.orphanedFor === "moved" || isElsewhere(handover, stream);
 }
 
-/** True while the stream's GitRepo is there and another shard's, or is on its way back. */
+/** True while the stream's GitRepo exists in another shard, or is on its way back. */
 export function isInAnotherShard(handover: Handover, stream: StreamState): boolean {
   return isElsewhere(handover, stream) || handover.arrivals.has(stream.gitRepoUid);
 }

@@ -23,7 +23,7 @@ export type HandoverEffect =
   | { readonly kind: "forgetSlots" }
   | { readonly kind: "note"; readonly note: Note };
 
-/** The GitRepo is another shard's. */
+/** Notes that the GitRepo belongs to another shard. */
 export function leave({ handover }: ShardState, { uid, namespace, name, repo }: GitRepoRecord): void {
   handover.arrivals.delete(uid);
   handover.elsewhere.set(`${namespace}/${name}`, { uid, namespace, repo });
@@ -36,12 +36,15 @@ export function arrive({ handover }: ShardState, { uid, namespace, name }: GitRe
   handover.arrivals.set(uid, { gitRepo, sinceMs: Infinity, askAtMs: 0, outcome: "" });
 }
 
-/** The GitRepo is gone, wherever it was. Who was about to take it over does so all the same: the last word is his. */
+/** Forgets a deleted GitRepo. A pending take-over still goes on, because this shard must send the last messages. */
 export function forgetGitRepo({ handover }: ShardState, uid: string): void {
   for (const [name, it] of handover.elsewhere) if (it.uid === uid) handover.elsewhere.delete(name);
 }
 
-/** Asks what other shards have stored of the GitRepos that came. After a start of all: who died while he took one over has stored a part of it. */
+/**
+ * Asks for the streams that other shards have stored for arriving GitRepos. After a start this covers all GitRepos: a process
+ * that died during a take-over may have stored only some of the streams.
+ */
 export function askForArrivals({ handover }: ShardState, now: number): HandoverEffect[] {
   const { arrivals, isAsked } = handover;
   if (isAsked || arrivals.size === 0) return [];
@@ -52,12 +55,12 @@ export function askForArrivals({ handover }: ShardState, now: number): HandoverE
   return [{ kind: "takeOver", gitRepoUids: due.map(([uid]) => uid) }];
 }
 
-/** What other shards have stored, or why that could not be read. */
+/** The Deliveries of other shards, or why they could not be read. */
 export type OthersDocuments =
   | { readonly kind: "read"; readonly documents: readonly DeliveryDocument[] }
   | { readonly kind: "unread"; readonly reason: string };
 
-/** Goes on with what the other shards have told of these GitRepos, or has them wait. Costs O(the others' streams). */
+/** Continues the other shards' streams of these GitRepos, or lets the GitRepos wait. Costs O(the others' streams). */
 export function takeOver(
   state: ShardState,
   { gitRepoUids, others }: { gitRepoUids: readonly string[]; others: OthersDocuments },
@@ -90,7 +93,7 @@ export function takeOver(
   }
   if (hasStreams) {
     effects.push({ kind: "forgetSlots" });
-    // A part of what waits, or of what it took the place of, may stand there, and is forgotten as well.
+    // GitHub may show part of a waiting message, or of one that it replaced. `forgetSlots` forgets that too, so verify first.
     for (const { head, queue } of delivery.streams.values()) head.verify ||= queue.length > 0;
   }
   for (const stream of delivery.streams.values()) {
@@ -100,7 +103,7 @@ export function takeOver(
   return effects;
 }
 
-/** It is this shard's again, or now. One of a former GitRepo of that name has ended elsewhere. */
+/** Resumes a moved stream in this shard. A stream of a former GitRepo of that name has ended elsewhere, and is closed. */
 function reclaim(state: DeliveryState, { stream, uid }: { stream: StreamState; uid: string }, now: number): void {
   if (stream.gitRepoUid !== uid) return closeStream(state, stream, now);
   resume(state, stream, now);
@@ -120,21 +123,21 @@ function receive(
   const later = streams.filter((it) => {
     const own = delivery.streams.get(it.key);
     if (own !== undefined) return isLater(it, own);
-    // What is told of bundles ends: where this shard has told of the GitRepo since, it is over here, and not missing.
+    // Bundle streams get closed. If this shard has reported on the GitRepo since, an absent stream is finished, not missing.
     return it.identity.subject === "" || !isKnown || now - it.orphanedMs < limits.handoverMaxMs;
   });
   if (later.length === 0) return "new";
   const isStillTheirs = later.some((it) => it.orphanedFor !== "moved");
   if (isStillTheirs && now - arrival.sinceMs < limits.handoverMaxMs) return "awaited";
   for (const stream of later) {
-    // As where one begins (queue.ts, `numbered`): what this shard has told there since, in a stream that has ended, is behind what it tells now.
+    // Count from the clock, like a new stream (queue.ts, `nextSequence`), to stay above streams that this shard has closed.
     if (stream.identity.subject !== "") stream.sequence = Math.max(stream.sequence, Math.floor(now / 1_000));
     receiveStream(delivery, stream, now);
   }
   return isStillTheirs ? "forced" : "taken";
 }
 
-/** By the GitRepo's uid. A text is read only where it names one of them. */
+/** The stored streams by GitRepo uid. A text is parsed only if it names one of `uids`. */
 function streamsOf(documents: readonly DeliveryDocument[], uids: ReadonlySet<string>): Map<string, StreamState[]> {
   const texts = documents.flatMap(({ spec }) => spec.streams).filter((text) => uids.has(uidIn(text)));
   return Map.groupBy(

@@ -6,17 +6,17 @@ import type { TargetSet } from "../notification/rule.ts";
 import { type Claim, wholeClaim } from "../rollout/scope.ts";
 
 interface Known extends Claim {
-  /** From what it was made: while both are the same, so is the target. */
+  /** The inputs of the claim: while both stay the same, so does the target. */
   readonly cluster: ClusterRecord;
   readonly groupsVersion: number;
 }
 
 /**
- * Which target has which cluster. Remembers each claim, so that a cluster costs its matches only when it or a ClusterGroup changes, and:
+ * Assigns clusters to targets. Each claim is cached, so a cluster is matched again only when it or a ClusterGroup changes.
  *
- * - a cluster that **moves** between targets starts the hold of both anew: labels are changed in several steps, and what is true for a moment
- *   must not be told as an outcome;
- * - a cluster that **went** keeps its target until its BundleDeployments are gone too: its last troubles are nobody else's.
+ * - A cluster that **moves** between targets restarts the hold of both. Labels are changed in several steps, and a passing state
+ *   must not be reported as an outcome.
+ * - A **deleted** cluster keeps its target until its BundleDeployments are gone too, so its last errors affect no other target.
  */
 export class ClusterClaims {
   /** By `TargetSet.key`, then by `namespace/name` of the cluster; at most `limits.claimsMax` in each. */
@@ -60,7 +60,7 @@ export class ClusterClaims {
     return claim;
   }
 
-  /** Notifications changed, and with them the sets: what is still needed is found anew. */
+  /** Clears the cache after a Notification changed, because the target sets may have changed too. */
   forget(): void {
     this.#claims.clear();
   }

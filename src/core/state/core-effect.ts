@@ -3,23 +3,23 @@ import type { Inquiry } from "../history/inquiry.ts";
 import type { NotificationIdentity, Problem } from "../notification/rule.ts";
 import type { HandoverEffect } from "../shards/take-over.ts";
 
-/** What is to be written into a Notification's status; the writer keeps transition times. */
+/** The content of a Notification's status; the writer keeps transition times. */
 export interface NotificationReport {
   readonly notification: NotificationIdentity;
   readonly uid: string;
   readonly generation: number;
-  /** Empty where the Notification is valid, and all of its destinations are sent. */
+  /** Empty if the Notification is valid, and all of its destinations are sent. */
   readonly problems: readonly Problem[];
-  /** True where it is invalid as a whole, so that nothing is sent; else each problem keeps back what it names. */
+  /** True if the whole Notification is invalid and sends nothing. Otherwise each problem blocks only the part that it names. */
   readonly isRefused: boolean;
-  /** What is worst of what keeps messages back, what is parked first: a condition and a Warning event; null where nothing does. */
+  /** The worst reason why messages are not sent, parked ones first, or null. Becomes a condition and a Warning event. */
   readonly failing: { readonly code: string; readonly message: string } | null;
   readonly streams: { readonly total: number; readonly pending: number; readonly failing: number };
   readonly lastSentMs: number;
   readonly lastError: string;
 }
 
-/** Something about a Notification that happened, and that nothing shows later: a Warning event. */
+/** A Warning event about a Notification, for an incident that no later status shows. */
 export interface NotificationWarning {
   readonly notification: NotificationIdentity;
   readonly uid: string;
@@ -28,7 +28,7 @@ export interface NotificationWarning {
   readonly message: string;
 }
 
-/** Everything that the engine is to do: delivery's effects (their contract is on `DeliveryEffect`), questions, and what people are to see. */
+/** The engine's work: delivery's effects (their contract is on `DeliveryEffect`), questions, reports and warnings. */
 export type CoreEffect =
   | DeliveryEffect
   | HandoverEffect

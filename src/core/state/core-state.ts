@@ -15,9 +15,9 @@ import { Wakes } from "./wakes.ts";
 /** All that the core owns. Only `step` and its parts mutate it. */
 export interface CoreState {
   readonly inventory: Inventory;
-  /** What is remembered of each GitRepo's current rollout, by uid. */
+  /** The memory of each GitRepo's current rollout, by uid. */
   readonly memories: Map<string, RolloutMemory>;
-  /** Where each GitRepo's repository is, so that an answer about it touches the right ones: repository key → GitRepo uids. Without an entry: nobody deploys it. */
+  /** Repository key → GitRepo uids, so that an answer touches the right GitRepos. No entry: no GitRepo deploys the repository. */
   readonly gitReposOf: Map<string, Set<string>>;
   readonly repositoryOf: Map<string, string>;
   readonly notifications: NotificationSet;
@@ -30,19 +30,19 @@ export interface CoreState {
   readonly history: History;
   readonly delivery: DeliveryState;
   readonly handover: Handover;
-  /** Uids of the GitRepos that are to be judged, in this step or the next ones: the same set as the delivery's, which lets nothing of them leave. */
+  /** Uids of the GitRepos still to be judged. The same set as `delivery.toJudge`, which holds back their messages. */
   readonly toJudge: Set<string>;
   readonly wakes: Wakes;
-  /** What GitRepos that are told of together were judged to be. Their uids stand among those of GitRepos in `toJudge`, `wakes` and `decided`. */
+  /** The verdicts on grouped GitRepos. Uids of groups appear beside those of GitRepos in `toJudge` and `wakes`. */
   readonly repositoryGroups: RepositoryGroups;
   /** When a GitRepo was judged last, by uid. */
   readonly decided: Map<string, number>;
   isSynced: boolean;
-  /** False where they cannot be read here: then nobody knows which of them are gone. */
+  /** False if HelmOps cannot be read here: then it is unknown which of them are deleted. */
   seesHelmOps: boolean;
-  /** True where a Notification or GitRepo came, went or changed: streams may have lost what feeds them. */
+  /** True if a Notification or GitRepo came, went or changed: streams may have lost their rule or GitRepo. */
   isStructureChanged: boolean;
-  /** Not before this are the Notifications reported again, and only where something happened since (`isReportDue`). */
+  /** The earliest time of the next report on Notifications, which is made only if `isReportDue`. */
   reportAtMs: number;
   isReportDue: boolean;
 }

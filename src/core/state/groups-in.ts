@@ -3,8 +3,8 @@ import type { GitRepoRecord } from "../fleet/record.ts";
 import { groupOf, isOfGroup, ofShard, repositoryOfGroup, type RepositoryGroup } from "../group/repository-group.ts";
 
 /**
- * The groups of GitRepos, one after the other: which branches a repository is followed on is asked only where a GitRepo is held at a revision, and
- * known then until the next call. O(GitRepos + streams) once.
+ * Returns a function that finds a GitRepo's group. The followed branches are collected only if a GitRepo is pinned to a revision,
+ * and are cached in that function. O(GitRepos + streams) once.
  */
 export function groupsIn(state: CoreState): (gitRepo: GitRepoRecord) => RepositoryGroup {
   let known: Map<string, Set<string>> | null = null;
@@ -16,8 +16,8 @@ export function groupsIn(state: CoreState): (gitRepo: GitRepoRecord) => Reposito
 }
 
 /**
- * "fleet-default/github.com/acme/shop" → the branches that GitRepos follow, or that are told of: all of them may be held at once. What is told of one that
- * was held by itself tells of no branch.
+ * "fleet-default/github.com/acme/shop" → the branches that GitRepos follow or that streams report on. Streams count because all
+ * GitRepos may be pinned at once. The stream of a group that is named after a revision adds no branch.
  */
 function branchesIn({ inventory, delivery }: CoreState): Map<string, Set<string>> {
   const branches = new Map<string, Set<string>>();

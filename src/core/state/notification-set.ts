@@ -7,19 +7,19 @@ export interface KnownNotification {
   readonly identity: NotificationIdentity;
   readonly uid: string;
   readonly generation: number;
-  /** null where it is invalid: its last good form does not keep running silently. */
+  /** null if the Notification is invalid: its last valid form does not keep running silently. */
   readonly notification: Notification | null;
   readonly problems: readonly Problem[];
-  /** What was reported of it last, as text; "" where nothing was. */
+  /** The last report, as JSON; "" before the first. */
   reported: string;
 }
 
-/** What all Notifications together mean; made anew when one changes. */
+/** All Notifications and their rules, which are resolved again when a Notification changes. */
 export interface NotificationSet {
   /** By `keyOf`. */
   readonly known: Map<string, KnownNotification>;
   resolution: Resolution;
-  /** Who writes where on the commits of repositories; null where a GitRepo or a Notification has changed since it was known. */
+  /** The cached owners of contested contexts; null after a GitRepo or a Notification has changed. */
   contextOwners: ContextOwners | null;
   /** The conflicts that GitRepos' rules have with each other, by GitRepo uid. */
   readonly conflicts: Map<string, readonly { notification: NotificationIdentity; problem: Problem }[]>;

@@ -6,7 +6,9 @@ import { repositoryKeyOf } from "../history/parse-repository.ts";
 import { restoreMemory } from "../rollout/stored-memory.ts";
 import type { RolloutMemory } from "../rollout/track.ts";
 
-/** What is stored of the GitRepo's rollout, also where the GitRepo is gone. A stream that nothing feeds any more may have an older word. */
+/**
+ * The stored memory of a GitRepo's rollout, even of a deleted GitRepo. An orphan's copy may be older, so it is the last choice.
+ */
 export function restoredMemory(
   state: CoreState,
   gitRepo: Pick<GitRepoRecord, "uid" | "namespace" | "name" | "repo">,

@@ -5,11 +5,12 @@ import type { Rule } from "../notification/rule.ts";
 import { keyOf } from "./notification-set.ts";
 
 /**
- * By which rule a stream may still say its last word when its GitRepo is gone: as its Notification has it now (where somebody has changed an address, the former
- * one leads nowhere), else the one that it was last fed by, suspended where its Notification or its destination is suspended or gone. null where no rule is known.
+ * The rule for a stream's last messages after its GitRepo was deleted; null if none is known. Prefers the Notification's current
+ * rule to the stream's last one, whose address may be out of date. The result is suspended if its Notification or destination is
+ * suspended or gone.
  */
 export function ruleForDeletedGitRepo(state: CoreState, { rule, identity, repo }: StreamState): Rule | null {
-  // Whether a Notification selects a GitRepo cannot be asked of one that is gone.
+  // A deleted GitRepo cannot be matched against selectors, so look among all rules of its namespace.
   const current = state.notifications.resolution.clusterRulesOf(identity.gitRepoNamespace).find((it) => isRuleOf(it, identity));
   const last =
     ruleWithoutLabels(state, { ...identity, repo }) ?? rule ?? (isSelectedByLabels(state, identity) ? current : null) ?? null;
@@ -18,7 +19,7 @@ export function ruleForDeletedGitRepo(state: CoreState, { rule, identity, repo }
   return last.suspended === suspended ? last : { ...last, suspended };
 }
 
-/** That the GitRepo has a stream shows that it had the labels. */
+/** The stream's existence proves that the GitRepo had the labels. */
 function isSelectedByLabels({ notifications }: CoreState, identity: StreamIdentity): boolean {
   const known = notifications.known.get(keyOf(identity.notification))?.notification ?? null;
   return known !== null && selectsWithLabels(known, { namespace: identity.gitRepoNamespace, name: identity.gitRepoName });
@@ -37,7 +38,7 @@ export function ruleWithoutLabels(state: CoreState, identity: StreamIdentity & {
   return state.notifications.resolution.rulesOf(gitRepo).rules.find((it) => isRuleOf(it, identity)) ?? null;
 }
 
-/** True where the rule feeds the stream of that identity, if its GitRepo is selected. */
+/** True if the stream of that identity belongs to the rule, provided that its GitRepo is selected. */
 export function isRuleOf(rule: Rule, identity: Pick<StreamIdentity, "notification" | "destination" | "target">): boolean {
   const [one, other] = [rule.notification, identity.notification];
   return (

@@ -1,10 +1,10 @@
-/** What one rule has told of the bundles of one GitRepo in its target, in this process. */
+/** The bundle events that one rule has reported for one GitRepo in its target, in this process. */
 export interface ToldBundles {
-  /** The attempt that `deployed` is about; another one begins anew. */
+  /** The attempt that `deployed` is about. A new attempt clears that set. */
   attempt: string;
-  /** BundleDeployments (uids) whose deployment was told: at most as many as the GitRepo has. */
+  /** Uids of the BundleDeployments that were reported as deployed: at most as many as the GitRepo has. */
   readonly deployed: Set<string>;
-  /** BundleDeployments that a rollout brought something and that were not told yet: another commit that changes nothing there does not end that. */
+  /** BundleDeployments with new content that are not reported yet. They stay here if a later commit does not change them. */
   readonly awaited: Set<string>;
   /** Keys of the streams that are open, at most `limits.newsStreamsMax`. */
   readonly open: Set<string>;

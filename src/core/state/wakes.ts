@@ -1,10 +1,10 @@
-/** When each GitRepo, or group of them, is to be judged again though nothing changes. Asked in every turn, so the soonest is known without a look at all. */
+/** The times at which GitRepos and groups are judged again without a change. The soonest is cached: every turn reads it. */
 export class Wakes {
   readonly #atMs = new Map<string, number>();
-  /** NaN where it has to be looked for. */
+  /** NaN if it must be computed again. */
   #soonestMs = Infinity;
 
-  /** By its uid; Infinity where it waits for nothing. */
+  /** Sets the time for a GitRepo or group; Infinity clears it. */
   set(uid: string, atMs: number): void {
     this.delete(uid);
     if (atMs === Infinity) return;
@@ -21,13 +21,13 @@ export class Wakes {
     return this.#atMs.size;
   }
 
-  /** Infinity where nobody is to be woken. */
+  /** Infinity if no time is set. */
   get soonestMs(): number {
     if (Number.isNaN(this.#soonestMs)) this.#soonestMs = [...this.#atMs.values()].reduce((a, b) => Math.min(a, b), Infinity);
     return this.#soonestMs;
   }
 
-  /** Those whose time has come; each until it is set anew. */
+  /** The uids whose time has come. Each stays due until it is set again or deleted. */
   due(now: number): readonly string[] {
     if (this.soonestMs > now) return [];
     return [...this.#atMs].flatMap(([uid, atMs]) => (atMs <= now ? [uid] : []));
