@@ -1,7 +1,9 @@
 import type { Octokit } from "@octokit/rest";
 import type { Repository } from "../core/history/relation.ts";
 
-/** After a 404 on something in a repository: throws where the repository itself is not found, or not ours to see. Then nothing was said to anybody. */
+/**
+ * Checks the repository after a 404 on something in it. Throws if it is missing or hidden from us: then nothing was delivered.
+ */
 export async function checkRepository({
   octokit,
   repository,

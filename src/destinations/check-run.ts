@@ -15,8 +15,9 @@ import { rendered } from "./rendered.ts";
 import { writerKey } from "./writer-key.ts";
 
 /**
- * Check runs: what a commit status says, with a page about clusters and errors, created once for a commit and updated in place; one that
- * has an outcome and is in progress again gets another one. Ours is found by our App and its `external_id`. Never under the name of a status: a rule that requires the one would wait for both
+ * Check runs: the text of a commit status, plus a page about clusters and errors. A run is created once for a commit and updated
+ * in place. If a completed run must be in progress again, a new run is created. Our run is found by our App and its
+ * `external_id`. It never has the name of a status: a branch rule that requires that name would wait for both
  * (github-facts §1.2).
  */
 export const checkRun: Destination<CheckRunConfig> = {
@@ -37,7 +38,7 @@ export function checkSlot(name: string, writer: string): string {
 
 type Conclusion = "success" | "failure" | "cancelled";
 
-/** `error` says that a commit was not deployed and never will be: nothing of it failed. */
+/** `error` becomes "cancelled": the commit was not deployed and never will be, but it did not fail. */
 const conclusions: Readonly<Record<Exclude<StatusWrite["state"], "pending">, Conclusion>> = {
   success: "success",
   failure: "failure",
@@ -45,7 +46,7 @@ const conclusions: Readonly<Record<Exclude<StatusWrite["state"], "pending">, Con
 };
 const states: Readonly<Record<string, StatusWrite["state"]>> = { success: "success", failure: "failure", cancelled: "error" };
 
-/** `detailsUrl`: "" where GitHub's own page is meant. */
+/** `detailsUrl`: "" if GitHub's own page is meant. */
 function checkRunMark(
   { message, stream, config, instance, rule }: Attempt<CheckRunConfig>,
   { io, detailsUrl }: { io: DestinationIo; detailsUrl: string },
@@ -63,7 +64,8 @@ function checkRunMark(
     ask: (place, { sha }) => askedFor(place, { sha, name, externalId, io, isLinked: detailsUrl !== "" }),
     async write({ octokit, repository, signal, headers }, write, { id, text }) {
       const { state } = write;
-      // What is completed stays so: GitHub answers 200, and goes on to show the old outcome (Mergifyio/mergify#1989). It shows the newest run of a name.
+      // A completed run cannot be reopened: GitHub answers 200 but keeps the old outcome (Mergifyio/mergify#1989). So create a
+      // new run; GitHub shows the newest run of a name.
       const isUpdated = id !== 0 && (state !== "pending" || text.startsWith("pending "));
       const content = {
         owner: repository.owner,
@@ -81,7 +83,7 @@ function checkRunMark(
         return id;
       }
       const { data } = await octokit.rest.checks.create({ ...content, name, head_sha: write.sha, external_id: externalId });
-      // An answer that was cut off is a text: nobody knows then what is there.
+      // A truncated answer arrives as a string. The state on GitHub is then unknown.
       if (typeof data.id !== "number") throw new Error("GitHub's answer has no check run");
       return data.id;
     },
@@ -125,7 +127,7 @@ interface RunText {
   readonly state: string;
   readonly title: string;
   readonly summary: string;
-  /** "" where none is written: GitHub shows one of its own then. */
+  /** "" if no URL is configured. GitHub then shows its own. */
   readonly detailsUrl: string;
 }
 

@@ -14,9 +14,12 @@ import type { Attempt, DestinationIo } from "./destination.ts";
 import { inSettledSlot } from "./in-settled-slot.ts";
 import { remarkOf } from "./remark.ts";
 
-/** What is shown on a commit: a text that is equal where nothing needs to be written; it begins with `pending `, `success `, `failure ` or `error `. */
+/**
+ * The mark that GitHub shows on a commit. If `text` equals the wanted text, no write is needed. `text` begins with `pending `,
+ * `success `, `failure ` or `error `.
+ */
 export interface Shown {
-  /** Where it is updated in place; 0 where it is not. */
+  /** The id of the object that is updated in place; 0 if there is none. */
   readonly id: number;
   readonly text: string;
 }
@@ -25,23 +28,23 @@ export interface MarkPlace {
   readonly octokit: Octokit;
   readonly repository: Repository;
   readonly signal: AbortSignal;
-  /** For requests that write: how much people wait for them. */
+  /** Headers that give a write its priority (`worth`). */
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-/** A way of showing a commit's state on GitHub. What is shown where, and in which order, is the same for all of them (`markCommits`). */
+/** One kind of mark on a commit. `markCommits` handles the commits and their order in the same way for all kinds. */
 export interface CommitMark {
-  /** "status", and what else tells one mark on a commit from another. */
+  /** The key that separates this mark from others on the commit, such as "status" and the context. */
   slotOf(write: StatusWrite): string;
-  /** False where what is remembered is not what the write is about: GitHub is asked again. Left out where a slot holds but one thing. */
+  /** False if the remembered mark is not the one to write to, so GitHub is asked again. Omitted if a slot holds only one mark. */
   isAbout?(shown: Shown, write: StatusWrite): boolean;
-  /** False where a write takes several requests: after one that failed nothing is known of what is there. */
+  /** False if a write takes several requests. After a failed write, the state on GitHub is then unknown. */
   readonly writesOnce: boolean;
-  /** What GitHub would show. */
+  /** The `Shown.text` after this write. */
   textOf(write: StatusWrite): string;
-  /** What GitHub shows on the commit; `nothingShown` where nothing. Asks over all pages. */
+  /** Reads the commit's mark from GitHub, over all pages; `nothingShown` if there is none. */
   ask(place: MarkPlace, write: StatusWrite): Promise<Shown>;
-  /** Writes it, over what is shown, and returns the id of what is updated in place. */
+  /** Writes the mark over `shown`, and returns the new `Shown.id`. */
   write(place: MarkPlace, write: StatusWrite, shown: Shown): Promise<number>;
 }
 
@@ -49,11 +52,10 @@ export interface CommitMark {
 export const nothingShown: Shown = { id: 0, text: "" };
 
 /**
- * Marks commits as a message asks for (`writes`, see `statusWrites`), one write at a time in a slot (repository, sha, mark), and never the same twice: what was
- * written is remembered, and where it is not known (after a restart, or an answer that was lost) GitHub is asked first.
- *
- * One after the other; the first that must be tried again ends the try, and the next one skips what is done. Other commits than the one that runs
- * (rebased heads, rewritten history) may be gone from GitHub: that holds up nothing, and is remarked.
+ * Performs the `writes` of a message (see `statusWrites`), one at a time in each slot (repository, sha, mark).
+ * The same mark is never written twice. Each write is remembered, and if a slot's content is unknown (after a restart or a lost
+ * answer), GitHub is asked first. The first write that needs a retry ends the try, and the next try skips the finished writes.
+ * Commits other than the running commit may be gone from GitHub (rebased heads, rewritten history). That only adds a remark.
  */
 export async function markCommits(mark: CommitMark, marking: Marking, signal: AbortSignal): Promise<Outcome> {
   const { attempt, io, writes } = marking;
@@ -79,14 +81,14 @@ interface Place extends MarkPlace {
   readonly marking: Marking;
 }
 
-/** What came of one write; `isAboutCommit`: GitHub takes no mark on this commit, which says nothing of the others. */
+/** The outcome of one write. `isAboutCommit`: GitHub refuses marks on this commit, but may accept them on the others. */
 type Put = Outcome & { readonly isAboutCommit?: boolean };
 
 async function putAll(place: Place): Promise<Outcome> {
   const running = runningCommit(place.marking.attempt.message);
   const remarks: string[] = [];
   let ownOutcome: Outcome | null = null;
-  /** GitHub may know a commit then that it does not know yet. */
+  /** The time from which GitHub may know a commit that it does not know yet. */
   let knownFromMs = 0;
   for (const write of place.marking.writes) {
     const { isAboutCommit = false, ...outcome } = await put(place, write);
@@ -94,7 +96,7 @@ async function putAll(place: Place): Promise<Outcome> {
     if (!isAboutCommit) return notBefore(outcome, knownFromMs);
     if (outcome.kind === "retry") knownFromMs = Math.max(knownFromMs, outcome.notBeforeMs);
     if (outcome.kind === "park" && outcome.code === "NotFound") {
-      // Where even the commit that runs is "not found" it may as well be the repository: no more such questions (github-facts §1.7).
+      // A 404 for the running commit may mean that the repository is missing. Send no more such requests (github-facts §1.7).
       if (write.sha === running) return outcome;
       await checkRepository(place);
     }
@@ -104,7 +106,7 @@ async function putAll(place: Place): Promise<Outcome> {
   return ownOutcome === null ? { kind: "delivered", ...remarkOf(remarks) } : notBefore(ownOutcome, knownFromMs);
 }
 
-/** Whatever became of another commit, one that GitHub does not know yet is not asked for sooner. */
+/** Delays the retry until `ms`, so that another commit's outcome does not make us ask too early for an unknown commit. */
 function notBefore(outcome: Outcome, ms: number): Outcome {
   if (outcome.kind === "retry") return { ...outcome, notBeforeMs: Math.max(outcome.notBeforeMs, ms) };
   if (outcome.kind === "unknown" && outcome.settledMs !== undefined)
@@ -149,7 +151,7 @@ async function put(place: Place, write: StatusWrite): Promise<Put> {
         memory.set(remembered);
         return outcome;
       }
-      // What is updated in place, and refused, may be gone, or another account's.
+      // If GitHub refuses an update in place, the object may be deleted or belong to another account.
       const isGone = isWrite && outcome.kind === "park" && shown !== null && shown.id !== 0;
       const isKnown = outcome.kind !== "unknown" && (!isWrite || mark.writesOnce) && shown !== null && !isGone;
       memory.set(isKnown ? JSON.stringify(shown) : writing);
@@ -158,20 +160,20 @@ async function put(place: Place, write: StatusWrite): Promise<Put> {
   });
 }
 
-/** GitHub takes so many writes an hour: a commit's outcome goes first, then what older commits share of it. */
+/** The priority of a write. GitHub limits writes per hour, so a commit's own outcome goes before the fates of older commits. */
 function worthOf({ state, about }: StatusWrite): Worth {
   if (state === "pending") return "pending";
   return about === null ? "older" : "outcome";
 }
 
-/** A slot's memory from the beginning of a write until it is known what came of it. */
+/** A slot's memory from the start of a write until its outcome is known. */
 const writing = JSON.stringify(null);
 
 function parseShown(text: string | null): Shown | null {
   return text === null ? null : (JSON.parse(text) as Shown);
 }
 
-/** True for a commit of which nothing can have been told before this message. */
+/** True if no earlier message can have marked this commit. */
 function isFresh({ message, verify }: Attempt, { sha }: StatusWrite): boolean {
   return sha === message.commit && !verify && message.relation === "ahead" && message.epoch === 0;
 }
@@ -192,8 +194,9 @@ function isSettled({ over, wanted }: Pick<StatusWrite, "over"> & { wanted: strin
 }
 
 /**
- * GitHub's API may not know a commit yet that Fleet knows already: for a while that is waited for. 404 is what some endpoints answer
- * instead of 422 for a commit; on a commit that has its 1000 statuses nothing more can be shown (github-facts §1.1).
+ * Recognises errors that concern only this commit. GitHub's API may learn of a commit later than Fleet, so an unknown commit is
+ * retried for a while. Some endpoints answer 404 instead of 422 for it. A commit with 1000 statuses accepts no more
+ * (github-facts §1.1).
  */
 function ofThisCommit(error: unknown, outcome: Outcome, { message, now }: { message: Message; now: number }): Put {
   const failure = gitHubFailure(error, now);

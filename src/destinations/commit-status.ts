@@ -15,7 +15,7 @@ import { type StatusWrite, statusContext, statusWrites } from "./commit-status-w
 import type { Destination } from "./destination.ts";
 import { rendered, templateFailed } from "./rendered.ts";
 
-/** Commit statuses. Which commits get which status, and when, is `markCommits`. */
+/** Commit statuses. `statusWrites` chooses the status for each commit, and `markCommits` writes them. */
 export const commitStatus: Destination<CommitStatusConfig> = {
   type: "commitStatus",
   async apply(attempt, io, signal): Promise<Outcome> {
@@ -36,7 +36,7 @@ export const commitStatus: Destination<CommitStatusConfig> = {
   },
 };
 
-/** What the status says of the commit; a commit that shares what became of another one keeps our words. */
+/** Renders the description. A commit that only shares the result of another commit keeps the default text. */
 function describe(
   { about, state, description }: StatusWrite,
   { config, stream }: { config: CommitStatusConfig; stream: string },
@@ -71,7 +71,7 @@ function statusMark({ context, targetUrl }: { context: string; targetUrl: string
   };
 }
 
-/** Asks for the newest of each context: others may have posted a thousand in one. */
+/** Reads the combined status, which has only the newest status of each context. One context may hold a thousand. */
 async function askedFor(
   { octokit, repository, signal }: MarkPlace,
   { sha, context }: { sha: string; context: string },
@@ -99,7 +99,7 @@ interface StatusText {
   readonly targetUrl: string | null;
 }
 
-/** Two statuses of one text are one: its last line is where it leads. */
+/** The text by which statuses are compared. Its last line is the link. */
 function textOf({ state, description, targetUrl }: StatusText): string {
   return `${state} ${description ?? ""}\n${targetUrl ?? ""}`;
 }

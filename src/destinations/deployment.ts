@@ -16,12 +16,13 @@ import type { Attempt, Destination } from "./destination.ts";
 import { rendered, templateFailed } from "./rendered.ts";
 
 /**
- * GitHub's deployments: one for each rollout × environment, with its statuses along the way. We report and do not deploy: never
- * `auto_merge` (GitHub's default merges!), no `required_contexts` (github-facts §1.3).
+ * GitHub's deployments: one for each rollout × environment, with a status for each stage. We only report, so `auto_merge` is off
+ * (GitHub merges by default) and `required_contexts` is empty (github-facts §1.3). The newest deployment of an environment is the
+ * active one, so a step back creates a new deployment for the older commit. Ours are found by the stream and rollout in the
+ * payload.
  *
- * An environment's active deployment is the newest one, so a step back makes a new one for the older commit. Ours is known by the stream and the
- * rollout in its payload. GitHub would retire earlier deployments of the environment by itself, those of other GitRepos too, which still run: so
- * it is told not to, and our own earlier one is retired before the new one succeeds.
+ * `auto_inactive` is off, or GitHub would also retire the deployments of other GitRepos that still run in the environment. We
+ * retire our own earlier deployment before the new one succeeds.
  */
 export const deployment: Destination<DeploymentConfig> = {
   type: "deployment",
@@ -42,7 +43,7 @@ export const deployment: Destination<DeploymentConfig> = {
       config,
       links: { environment_url: environmentUrl, log_url: logUrl },
       key,
-      // What only closes what is pending runs nothing: whichever deployment its commit has.
+      // GitRepoRemoved has no running commit. It only closes deployments, whichever rollout they belong to.
       running: message.event === "GitRepoRemoved" ? "" : runningCommit(message),
       rollout: [epoch, commit, rolledBackFrom].join("/"),
       epoch,
@@ -52,12 +53,12 @@ export const deployment: Destination<DeploymentConfig> = {
   },
 };
 
-/** The task of all of our deployments: how they are listed apart from those of workflows. */
+/** The `task` of all our deployments. It separates them from the deployments of workflows in a list. */
 const task = "fleet";
 
 type State = "in_progress" | "success" | "failure" | "error" | "inactive";
 
-/** Of a deployment's status, by GitHub's names; "" for none. */
+/** The links of a deployment status, under GitHub's field names; "" for none. */
 interface Links {
   readonly environment_url: string;
   readonly log_url: string;
@@ -67,14 +68,14 @@ const noLinks: Links = { environment_url: "", log_url: "" };
 interface Marked {
   readonly environment: string;
   readonly config: DeploymentConfig;
-  /** Of the running commit: where another one was is nowhere any more. */
+  /** The links for the running commit. Other commits get none, because they no longer run anywhere. */
   readonly links: Links;
   /** Names the stream. */
   readonly key: string;
   readonly running: string;
   /** Names the rollout of the running commit: that commit may have been deployed before. */
   readonly rollout: string;
-  /** Only in a later one than the first may the running commit have an earlier deployment. */
+  /** The running commit can have an earlier deployment only if the epoch is above 0. */
   readonly epoch: number;
 }
 
@@ -104,7 +105,8 @@ function deploymentMark(marked: Marked): CommitMark {
       textOf({ state: stateOf(write), description: write.description, rollout: rolloutOf(write), links: linksOf(write) }),
     ask: (place, { sha }) => askedFor(place, { sha, marked }),
     async write(place, write, { id: known }) {
-      // A commit that never had a deployment needs none to be called replaced; one that ran, and was followed by a failure, is what is deployed.
+      // Create no deployment only to mark it as replaced. But a commit that ran before a failure is still deployed, and needs
+      // one.
       if (known === 0 && !isRunning(write) && write.hasRun !== true) return 0;
       const state = stateOf(write);
       const id = known === 0 ? await begin(place, { sha: write.sha, marked: { ...marked, rollout: rolloutOf(write) } }) : known;
@@ -121,7 +123,9 @@ const runningState: Readonly<Record<StatusWrite["state"], State>> = {
   failure: "failure",
   error: "error",
 };
-/** Of a commit that does not run: what was deployed with a later one, or rolled back, is over, and has not failed. */
+/**
+ * The state for a commit that is not running. If it was deployed with a later commit or rolled back, it is inactive, not failed.
+ */
 function formerState({ state, over, hasRun = false }: StatusWrite): State {
   if (hasRun) return "success";
   return state === "success" || over === "anything" ? "inactive" : runningState[state];
@@ -134,7 +138,7 @@ interface DeploymentText {
   readonly links: Links;
 }
 
-/** Begins as `markCommits` reads it: what is over is final. */
+/** The text begins with a state that `markCommits` knows. "inactive" maps to "failure", so that it counts as final. */
 function textOf({ state, description, rollout, links }: DeploymentText): string {
   const marks: Readonly<Record<string, string>> = { success: "success", failure: "failure", error: "error", inactive: "failure" };
   return [`${marks[state] ?? "pending"} ${state} ${description}`, rollout, links.environment_url, links.log_url]
@@ -162,14 +166,14 @@ function tryParse(text: string): unknown {
 
 const justBegun = { state: "in_progress", description: "", ...noLinks };
 
-/** The newest deployment of the commit by this stream; of the running commit only one of this rollout. */
+/** Finds this stream's newest deployment of the commit. For the running commit, it must belong to this rollout. */
 async function askedFor(place: MarkPlace, { sha, marked }: { sha: string; marked: Marked }): Promise<Shown> {
   const isRunning = sha === marked.running;
   const found = await findDeployment(place, { sha }, (payload) => {
     return payload.stream === marked.key && (!isRunning || payload.rollout === marked.rollout);
   });
   if (found === null) return nothingShown;
-  // Made, and given no status yet: pending, as one that has begun.
+  // A deployment without a status counts as in progress.
   const { state, description, environment_url = "", log_url = "" } = (await newestStatus(place, found)) ?? justBegun;
   const links = isRunning ? { environment_url, log_url } : noLinks;
   return { id: found, text: textOf({ state, description, links, rollout: isRunning ? marked.rollout : "" }) };
@@ -217,7 +221,7 @@ async function newestStatus({ octokit, repository, signal }: MarkPlace, id: numb
   return wholeList(data)[0] ?? null;
 }
 
-/** A new deployment; an earlier one of the same commit that is still pending waits for nothing any more. */
+/** Creates a deployment. First closes an earlier deployment of the same commit that is still in progress. */
 async function begin(place: MarkPlace, { sha, marked }: { sha: string; marked: Marked }): Promise<number> {
   const { key, rollout, epoch } = marked;
   const isEarlier = (payload: Payload) => payload.stream === key && payload.rollout !== rollout;
@@ -251,8 +255,8 @@ async function create(
 }
 
 /**
- * What this stream deployed before is no longer what runs. It is found among the few of the environment, but for where that has another name since: the
- * template was changed, or names a branch.
+ * Marks this stream's previous deployment as inactive. Searches the environment's few deployments first, then all: the
+ * environment may have a new name, because its template was changed or names a branch.
  */
 async function retireFormer(
   place: MarkPlace,
@@ -262,7 +266,7 @@ async function retireFormer(
   if (former !== null) await addStatus(place, { id: former, state: "inactive", description: "" });
 }
 
-/** The one before `id` that succeeded last. Others that did not may lie between. */
+/** Finds the last successful deployment before `id`. Unsuccessful deployments may lie between them. */
 async function findFormer(place: MarkPlace, query: Query, { id, key }: { id: number; key: string }): Promise<number | null> {
   let looks = 0;
   for await (const former of deploymentsOf(place, query, (payload) => payload.stream === key)) {

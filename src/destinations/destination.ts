@@ -8,31 +8,31 @@ import type { Octokit } from "@octokit/rest";
 
 export type { CommentRow } from "../core/message/comment-row.ts";
 
-/** Everything that a destination may touch. `replay` and `render` give another one: the same `apply`, no network. */
+/** All I/O of a destination. `replay` and `render` pass their own implementation, to run the same `apply` without a network. */
 export interface DestinationIo {
   /** An authenticated Octokit for the repository's installation (or token); throws `NotInstalledError`. Retry and throttle plugins off. */
   github(repository: Repository, signal: AbortSignal): Promise<Octokit>;
-  /** Under which login our own comments and statuses stand ("signalman[bot]", or the token's user): found by author and marker. */
+  /** The login that writes our comments and statuses ("signalman[bot]", or the token's user). Needed to find them again. */
   botLogin(repository: Repository, signal: AbortSignal): Promise<string>;
   /** The only way out for webhooks (http/client). Never follows redirects; reads the body to a bound. */
   http(request: HttpRequest, signal: AbortSignal): Promise<HttpResponse>;
-  /** By GET, when used; throws `SecretMissingError`. `maskedSecret` where nothing is sent. */
+  /** Reads a Secret by GET on each use; throws `SecretMissingError`. Returns `maskedSecret` in commands that send nothing. */
   secret(reference: SecretReference, signal: AbortSignal): Promise<string>;
   now(): number;
-  /** Runs `work` alone in the slot (one write at a time); `work` gets what is known to be there (a hash of the content) or null. */
+  /** Runs `work` alone in the slot (one write at a time), with the memory of the slot's content. */
   inSlot<T>(slot: string, work: (known: SlotMemory) => Promise<T>): Promise<T>;
   /**
-   * The rows of all the streams of this Notification × destination that have something to say about the pull request; null where history does not
-   * tell yet which those are (it is being asked).
+   * The rows for the pull request from all streams of this Notification × destination. null while GitHub is still being asked
+   * which streams contain the pull request.
    */
   rows(pullRequest: PullRequest): readonly CommentRow[] | null;
 }
 
-/** What this process knows of a slot's content: the hash of what was acknowledged last, null where it must ask. */
+/** This process's memory of a slot: a fingerprint of the last acknowledged content, or null if GitHub must be asked. */
 export interface SlotMemory {
   get(): string | null;
   set(hash: string | null): void;
-  /** Until when a write whose answer was lost may still arrive there, milliseconds since the epoch; 0 where none may. */
+  /** The time until which a write with a lost answer may still arrive, in milliseconds since the epoch; 0 if there is none. */
   settledMs(): number;
   settle(ms: number): void;
 }
@@ -45,11 +45,11 @@ export interface Attempt<Config extends DestinationConfig = DestinationConfig> {
   readonly instance: Instance;
   /** null: the GitRepo's `repo` is on no host that GitHub destinations speak to. */
   readonly repository: Repository | null;
-  /** True where an earlier attempt may have arrived: ask before writing. */
+  /** True if an earlier attempt may have arrived: ask before writing. */
   readonly verify: boolean;
 }
 
-/** Which Signalman this is: tells installations apart that report to the same repositories. */
+/** Identifies this installation among others that report to the same repositories. */
 export interface Instance {
   /** `SIGNALMAN_NAME`, "" by default. */
   readonly name: string;
@@ -58,7 +58,7 @@ export interface Instance {
   readonly shard: string;
 }
 
-/** A destination is a type and one function: brings the message to its receiver, whatever it takes, and says what came of it. Idempotent. */
+/** A destination is a type and one idempotent function, which delivers the message and returns the outcome. */
 export interface Destination<Config extends DestinationConfig> {
   readonly type: Config["type"];
   apply(attempt: Attempt<Config>, io: DestinationIo, signal: AbortSignal): Promise<Outcome>;

@@ -3,8 +3,8 @@ import { limits } from "../core/limits.ts";
 import type { DestinationIo, SlotMemory } from "./destination.ts";
 
 /**
- * Runs `work` alone in a slot, and not while an earlier write whose answer was lost may still arrive there: it would come over what is written now.
- * Several streams share a pull request's comment, so that the pause after an unknown outcome is not the stream's alone.
+ * Runs `work` alone in a slot, but not while an earlier write with a lost answer may still arrive and overwrite the new write.
+ * The pause belongs to the slot and not only to the stream, because several streams share a pull request's comment.
  */
 export async function inSettledSlot<Result extends Outcome>(
   io: DestinationIo,

@@ -26,7 +26,8 @@ export const pullRequestComment: Destination<PullRequestCommentConfig> = {
   type: "pullRequestComment",
   async apply(attempt, io, signal): Promise<Outcome> {
     const { repository, message } = attempt;
-    // Who may not ask GitHub for an outcome's pull requests is told of none: that is to be seen, and no comment that was not needed.
+    // An outcome goes on even without pull requests. The list is also empty if we have no access to GitHub, and that must show as
+    // an error.
     const { pullRequests: told, arrivedPullRequests = [], departed } = message;
     const pullRequests = [...told, ...arrivedPullRequests, ...(departed?.pullRequests ?? [])];
     if (pullRequests.length === 0 && !outcomes.has(message.event)) return { kind: "delivered" };
@@ -39,11 +40,11 @@ export const pullRequestComment: Destination<PullRequestCommentConfig> = {
         const { isClosed = false, ...outcome } = await put({ octokit, repository, pullRequest, attempt }, io, signal);
         if (outcome.kind === "delivered") continue;
         if (isWaiting(outcome)) {
-          // The others go on, and what they have to know is asked at the same time.
+          // Continue with the other pull requests, so that their questions about history are asked at the same time.
           waiting = outcome;
           continue;
         }
-        // A conversation that is locked or gone stays so; the others go on.
+        // A locked or deleted conversation will not recover, so skip it. Any other error ends the try.
         if (!isClosed) return outcome;
         if (outcome.kind === "park" && outcome.code === "NotFound") await checkRepository({ octokit, repository, signal });
         remarks.push(`no comment on #${pullRequest.number}: ${outcome.reason}`);
@@ -79,7 +80,7 @@ async function put(place: Place, io: DestinationIo, signal: AbortSignal): Promis
     const rows = io.rows(pullRequest);
     if (rows === null) {
       const reason = "which GitRepos have this pull request is being asked";
-      // As long again as it has waited: the answer may take a second, or an hour where GitHub's limits run low.
+      // Double the wait each time: the answer may take a second, or an hour if GitHub's rate limit is nearly used up.
       const waitedMs = io.now() - attempt.message.createdMs;
       const pauseMs = Math.min(Math.max(waitedMs, limits.askRetryMinMs), limits.askRetryMaxMs);
       return { kind: "retry", reason, notBeforeMs: io.now() + pauseMs, endpointUntilMs: 0, endpoint: "unasked" };
@@ -107,7 +108,7 @@ interface Writing {
   readonly marker: string;
   readonly body: string;
   readonly memory: SlotMemory;
-  /** `isWrite`: from now on an error leaves open what GitHub shows. */
+  /** `isWrite`: a write has started, so after an error the comment's content may be unknown. */
   readonly progress: { isWrite: boolean };
 }
 
@@ -115,7 +116,7 @@ async function bringAbout(writing: Writing, io: DestinationIo, signal: AbortSign
   const { place, marker, body, memory, progress } = writing;
   const remembered = parseKnown(memory.get());
   if (remembered !== null && (await edit(writing, remembered, signal))) return;
-  // Never written by this process, or somebody deleted it.
+  // This process has not written the comment yet, or the comment was deleted.
   const found = await find(place, { marker, io, signal });
   if (found !== null && (await edit(writing, found, signal))) return;
   if (!outcomes.has(place.attempt.message.event)) return;
@@ -131,7 +132,7 @@ async function bringAbout(writing: Writing, io: DestinationIo, signal: AbortSign
   remember(memory, { id: data.id, body });
 }
 
-/** False where the comment is not there any more. */
+/** False if the comment is not there any more. */
 async function edit({ place, body, memory, progress }: Writing, known: Known, signal: AbortSignal): Promise<boolean> {
   if (known.hash === hashOf(body)) {
     memory.set(JSON.stringify(known));
@@ -156,7 +157,7 @@ async function edit({ place, body, memory, progress }: Writing, known: Known, si
   }
 }
 
-/** The answer of a write may be cut off: then it is known to be done, and nothing else. */
+/** Remembers the written comment. A truncated answer has no id: the write succeeded, but the comment must be found again. */
 function remember(memory: SlotMemory, { id, body }: { id: unknown; body: string }): void {
   memory.set(typeof id === "number" ? JSON.stringify({ id, hash: hashOf(body) } satisfies Known) : null);
 }
@@ -183,7 +184,7 @@ async function find(
   return null;
 }
 
-/** Two bodies that differ in their times alone say the same. */
+/** Hashes a body without the table's times, so that a changed time alone causes no edit. */
 function hashOf(body: string): string {
   const timeless = body
     .replaceAll(/\| \d{4}-\d{2}-\d{2} \d{2}:\d{2} \|/g, "| |")
@@ -196,7 +197,10 @@ function parseKnown(text: string | null): Known | null {
   return text === null ? null : (JSON.parse(text) as Known);
 }
 
-/** Locked (403, in words), or the pull request is gone (404, 410): github-facts §1.4. A missing permission is a 403 too, in other words. */
+/**
+ * True if the conversation is locked (403) or the pull request is gone (404, 410): github-facts §1.4. A missing permission is a
+ * 403 too, so the error's text is checked.
+ */
 function isConversationClosed(error: unknown, now: number): boolean {
   const failure = gitHubFailure(error, now);
   if (failure.kind !== "refused") return false;

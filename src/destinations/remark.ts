@@ -1,7 +1,7 @@
-/** What one message's remark tells; the rest is counted. */
+/** The number of remarks that are shown for one message. The rest are counted. */
 const toldMax = 3;
 
-/** The `remark` of a message that was delivered, though not to every place that it was meant for; none where there is nothing to remark. */
+/** The `remark` for a message that was delivered, but not to all of its places. Absent if `remarks` is empty. */
 export function remarkOf(remarks: readonly string[]): { readonly remark?: string } {
   if (remarks.length === 0) return {};
   const more = remarks.length > toldMax ? [`and ${remarks.length - toldMax} more`] : [];

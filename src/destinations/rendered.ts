@@ -1,7 +1,7 @@
 import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import { TemplateError } from "../core/template/template-problem.ts";
 
-/** What `render` makes of a destination's template, or that the message waits until the template is mended. `field`: "commitStatus.targetUrl". */
+/** Returns the rendered text, or an outcome that parks the message if the template fails. `field`: "commitStatus.targetUrl". */
 export function rendered(field: string, render: () => string): string | Outcome {
   try {
     return render();

@@ -6,8 +6,9 @@ import { notOnGitHub } from "./commit-marks.ts";
 import type { Destination } from "./destination.ts";
 
 /**
- * `repository_dispatch`: wakes workflows. Nobody can ask GitHub which it got, so a lost answer means that it may be sent twice, under
- * the same `client_payload.id`. The payload is the body of `format: event`, five properties of at most ten, and the message's id.
+ * `repository_dispatch` starts workflows. GitHub cannot be asked which dispatches it got, so after a lost answer a dispatch may
+ * be sent twice, with the same `client_payload.id`. The payload is the message's id plus the five properties of `format: event`;
+ * GitHub allows ten.
  */
 export const repositoryDispatch: Destination<RepositoryDispatchConfig> = {
   type: "repositoryDispatch",

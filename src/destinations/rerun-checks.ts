@@ -6,8 +6,9 @@ import type { DestinationIo } from "./destination.ts";
 import { inSettledSlot } from "./in-settled-slot.ts";
 
 /**
- * Somebody pressed "Re-run": GitHub takes the outcome of the check suite back until its runs are written again (github-facts §1.2). What ours say is kept up to
- * date anyway, so each is looked at and written as it is, alone in its slot: nothing newer can come in between. Rejects as Octokit does.
+ * Handles a click on "Re-run". GitHub then clears the check suite's outcome until its runs are written again (github-facts §1.2).
+ * Our runs are already up to date, so each is read and written back unchanged. This happens inside the run's slot, so no newer
+ * write can come between. Rejects with Octokit's errors.
  */
 export async function rerunChecks(
   { repository, sha }: { repository: Repository; sha: string },

@@ -8,13 +8,13 @@ import type { HttpResponse } from "../http/request.ts";
 import { withoutSecrets } from "./without-secrets.ts";
 
 interface Asked {
-  /** What texts call the receiver. */
+  /** The receiver's name in error messages. */
   readonly receiver: string;
   /** Everything secret that the request was made with: a receiver may repeat it. */
   readonly secrets: Iterable<string>;
 }
 
-/** What an answer of 2xx means where `webhook.deliveredWhen` says which one is a yes (Slack's API answers 200 and `{"ok": false}`). */
+/** Checks a 2xx answer against `webhook.deliveredWhen`. Slack's API, for example, refuses with 200 and `{"ok": false}`. */
 export function answerOutcome(config: WebhookConfig, response: HttpResponse, { receiver, secrets }: Asked): Outcome {
   const { deliveredWhen } = config;
   if (deliveredWhen === "" || response.isAssumed === true) return { kind: "delivered" };
@@ -32,7 +32,7 @@ export function answerOutcome(config: WebhookConfig, response: HttpResponse, { r
   };
 }
 
-/** An answer's JSON, or its text where it is none. */
+/** Parses the answer as JSON. Returns the plain text if it is not JSON. */
 function answerIn(body: string): unknown {
   try {
     return JSON.parse(body) as unknown;
@@ -45,8 +45,8 @@ function answerIn(body: string): unknown {
 const reasonFields = ["error", "errmsg", "msg", "message", "description"];
 
 /**
- * A receiver's reason; "" where it names none. Nothing else of an answer is ever told: whoever may write a Notification could read with it what answers
- * Signalman alone.
+ * The receiver's reason; "" if it gives none. No other part of an answer is ever shown. Otherwise an author of Notifications
+ * could read from servers that only Signalman can reach.
  */
 function reasonIn(answer: unknown): string {
   if (typeof answer !== "object" || answer === null) return "";
@@ -58,7 +58,7 @@ function reasonIn(answer: unknown): string {
   return "";
 }
 
-/** Compiling takes longer than asking. */
+/** A cache, because compiling a condition takes longer than evaluating it. */
 const compiled = new WeakMap<WebhookConfig, Condition>();
 
 function conditionOf(config: WebhookConfig): Condition {

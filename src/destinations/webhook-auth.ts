@@ -4,7 +4,7 @@ import { maskedSecret } from "../secrets/masked-secret.ts";
 import { UnusableSecretError } from "../secrets/unusable-secret-error.ts";
 import type { UsableSecrets } from "../secrets/usable-secrets.ts";
 
-/** The headers that say who we are. @throws UnusableSecretError, and what `io.secret` throws. */
+/** Builds the authentication headers. @throws UnusableSecretError, and the errors of `io.secret`. */
 export async function authHeaders(auth: WebhookAuth, secrets: UsableSecrets): Promise<Readonly<Record<string, string>>> {
   switch (auth.kind) {
     case "none":

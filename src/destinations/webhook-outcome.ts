@@ -20,8 +20,8 @@ const remedies: Readonly<Record<ParkCode, string>> = {
 };
 
 /**
- * What an answer means (Standard Webhooks 1.0): 2xx is delivered, and nothing else. What passes (408, 425, 429 and every 5xx) is tried again,
- * not before Retry-After; everything else cannot heal by trying. Nothing of the answer's body is ever told: it may come from anybody.
+ * Maps the HTTP status to an outcome (Standard Webhooks 1.0). Only 2xx is delivered. Temporary errors (408, 425, 429, 5xx) are
+ * retried, not before Retry-After. Any other status parks the message. The answer's body is untrusted and is never shown.
  */
 export function webhookOutcome({ status, headers }: HttpResponse, { receiver, now }: { receiver: string; now: number }): Outcome {
   if (status >= 200 && status < 300) return { kind: "delivered" };

@@ -3,7 +3,7 @@ import type { WebhookSigning } from "../core/notification/webhook-config.ts";
 import { limits } from "../core/limits.ts";
 import type { UsableSecrets } from "../secrets/usable-secrets.ts";
 
-/** What is signed. */
+/** The parts of a request that the signature covers. */
 interface Signed {
   /** `webhook-id`. */
   readonly id: string;
@@ -32,7 +32,7 @@ function sign({ id, timestamp, body }: Signed, key: Buffer): string {
   return createHmac("sha256", key).update(`${id}.${timestamp}.${body}`).digest("base64");
 }
 
-/** `whsec_` and base64; the prefix may be missing, as in what some receivers show. */
+/** Decodes `whsec_` plus base64. The prefix is optional, because some receivers show the secret without it. */
 function keyOf(value: string, refuse: (why: string) => never): Buffer {
   const { signingKeyBytesMin, signingKeyBytesMax } = limits;
   const text = value.replace(/^whsec_/, "");

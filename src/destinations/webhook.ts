@@ -19,9 +19,9 @@ import { webhookSignature } from "./webhook-signature.ts";
 import { tlsIdentity } from "../secrets/tls-identity.ts";
 
 /**
- * A webhook: one request for each message. `webhook-id` and body are the same on every attempt of a message, so that after a lost
- * answer the receiver can tell a repetition; `webhook-timestamp` is the attempt's (Standard Webhooks 1.0). `attempt.verify` changes nothing:
- * a receiver cannot be asked what it has.
+ * A webhook: one request for each message. `webhook-id` and body are the same on every attempt, so the receiver can recognise a
+ * repeat after a lost answer. `webhook-timestamp` is the time of the attempt (Standard Webhooks 1.0). `attempt.verify` is
+ * ignored, because a receiver cannot be asked which messages it has.
  */
 export const webhook: Destination<WebhookConfig> = {
   type: "webhook",
@@ -51,7 +51,7 @@ async function webhookRequest(
   { secrets, now }: { secrets: UsableSecrets; now: number },
 ): Promise<HttpRequest> {
   const { config, message, stream } = attempt;
-  // Templates first: where one fails, no Secret is read.
+  // Templates first: if one fails, no Secret is read.
   const { contentType, body } = made("body", () => webhookBody(config, attempt));
   const headers = made("headers", () => webhookHeaders(config, attempt));
   const written = made("url", () => webhookUrl(config, attempt));
@@ -83,7 +83,9 @@ async function webhookRequest(
   };
 }
 
-/** What texts call the receiver. Paths of webhooks are secrets often enough, so they name the host alone; of a URL in a Secret not even that. */
+/**
+ * The receiver's name in error messages: only the host, because paths are often secret. A URL from a Secret is not shown at all.
+ */
 function receiverOf({ url, urlSecret }: WebhookConfig): string {
   if (urlSecret !== null) return `the URL in Secret ${urlSecret.namespace}/${urlSecret.name}`;
   return /^https?:\/\/([^/?#]+)/.exec(url)?.[1] ?? "the receiver";
@@ -111,7 +113,7 @@ function made<Made>(field: string, make: () => Made): Made {
   }
 }
 
-/** Nothing was sent. */
+/** The outcome for an error that happened before the request was sent. */
 function unsent(error: unknown): Outcome {
   if (error instanceof FieldError) return { kind: "park", code: "TemplateFailed", reason: error.message };
   if (error instanceof SecretMissingError || error instanceof UnusableSecretError) {

@@ -1,9 +1,9 @@
 import { maskedSecret } from "../secrets/masked-secret.ts";
 
-/** A part of a secret that is shorter says nothing, and may be any word. */
+/** A shorter part of a secret reveals nothing, and could be an ordinary word. */
 const partMin = 6;
 
-/** A text of somebody else's in which no secret stands: neither whole, nor a part of one, nor a word that has one in it. */
+/** Masks secrets in untrusted text: each whole secret, even inside a word, and each word that is a part of a secret. */
 export function withoutSecrets(text: string, secrets: Iterable<string>): string {
   const known = [...secrets].filter((it) => it !== "").toSorted((one, other) => other.length - one.length);
   const whole = known.reduce((left, secret) => left.replaceAll(secret, maskedSecret), text);

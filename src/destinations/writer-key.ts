@@ -1,7 +1,10 @@
 import { accountKey } from "../core/notification/git-hub-account.ts";
 import type { Rule } from "../core/notification/rule.ts";
 
-/** Who speaks to GitHub for a rule; "" for Signalman itself. What one has written there another one has to find anew: it may not be theirs to change. */
+/**
+ * Identifies a rule's GitHub account; "" for Signalman's own. Each account has its own slots, because it may not be allowed to
+ * edit the comments and check runs of another account.
+ */
 export function writerKey({ account }: Pick<Rule, "account">): string {
   return account === null ? "" : accountKey(account);
 }

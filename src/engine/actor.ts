@@ -16,13 +16,13 @@ import type { Clock } from "../clock/clock.ts";
 import type { DeliveryStore, RepositoryHost, SaveAnswer } from "../ports/ports.ts";
 import type { SlotMemories } from "./slot-memories.ts";
 
-/** The edges that an actor needs. `io` has all that destinations may touch, but for the rows, which the core knows. */
+/** The edges that an actor needs. `io` has the I/O for destinations, except the rows, which come from the core. */
 export interface ActorPorts {
   readonly clock: Clock;
   readonly store: DeliveryStore;
   readonly host: RepositoryHost;
   readonly io: (send: Send) => Omit<DestinationIo, "rows" | "now">;
-  /** Where `io` remembers what is in each slot. */
+  /** The slot memories that `io` uses. */
   readonly slots: Pick<SlotMemories, "forget">;
   readonly instance: Instance;
   /** Metrics, logs, Kubernetes events; must not throw. */
@@ -31,7 +31,7 @@ export interface ActorPorts {
   readonly signal: AbortSignal;
 }
 
-/** Carries out effects, and says what came of each as the input that its contract promises. Never rejects. */
+/** Performs effects, and returns each result as an input for the core. Never rejects. */
 export class Actor {
   readonly #ports: ActorPorts;
 

@@ -192,7 +192,7 @@ describe("Engine", () => {
   test("a message that was taken back fails no more: not for the metric, nor in the Delivery, nor for the Notification", async () => {
     const { engine, clock, saves, reports } = await failing({
       status: 404,
-      // What is remembered of the rollout is written with the first one, at each of its steps.
+      // The first destination's Delivery holds the rollout's memory, so it is written at each step of the rollout.
       destinations: ["first", "second"].map((name) => ({ name, webhook: { url: `https://${name}.example.com/x` } })),
     });
     const stored = () => saves.findLast((it) => it.destination === "second");

@@ -8,9 +8,8 @@ import type { Actor } from "./actor.ts";
 import type { Clock } from "../clock/clock.ts";
 
 /**
- * The loop: takes inputs, lets the core decide, performs the effects, feeds back what came of them. The core never awaits; this drives it.
- *
- * Inputs that arrive while a turn is due are taken together: a burst of changes is judged once. A turn runs as soon as the event loop is free.
+ * The loop: takes inputs, lets the core decide, performs the effects, and feeds their results back. The core never awaits.
+ * A turn runs as soon as the event loop is free and takes all waiting inputs, so a burst of changes is judged once.
  */
 export class Engine {
   readonly #state: CoreState;
@@ -26,7 +25,7 @@ export class Engine {
   #isStopped = false;
   #isDraining = false;
 
-  /** `schedule`: runs a turn as soon as what goes on has come to rest; by default when the event loop is free. */
+  /** `schedule` runs a turn after the current work has finished; by default when the event loop is free. */
   constructor({
     state,
     clock,
@@ -44,25 +43,25 @@ export class Engine {
     this.#schedule = schedule;
   }
 
-  /** Hands an input to the core. After `stop` it is ignored: what was stored speaks for it. */
+  /** Hands an input to the core. After `stop` inputs are ignored: the next Lease holder starts from the stored state. */
   feed(input: CoreInput): void {
     if (this.#isStopped) return;
     this.#inputs.push(input);
     this.#scheduleTurn();
   }
 
-  /** Resolves once no input waits and no effect is out. What only time can bring is not waited for. */
+  /** Resolves when no input is waiting and no effect is running. Does not wait for timers. */
   async idle(): Promise<void> {
     if (this.#isStopped || !this.#isBusy()) return;
     await new Promise<void>((resolve) => this.#idle.push(resolve));
   }
 
-  /** When the core has something to do though nothing happens; Infinity where never. */
+  /** The next time at which the core has work without a new input; Infinity if never. */
   dueMs(): number {
     return dueMs(this.#state);
   }
 
-  /** How many streams there are, have something to say, and cannot say it. */
+  /** Counts all streams, those with a message to send, and those that fail to send. */
   streams(): { readonly total: number; readonly pending: number; readonly failing: number } {
     const streams = [...this.#state.delivery.streams.values()];
     return {
@@ -73,8 +72,8 @@ export class Engine {
   }
 
   /**
-   * Shutdown: nothing more is sent or asked; what was decided is written at once, and so is what comes of the effects that are out. `idle` resolves
-   * when that is done, however often a write has to be tried.
+   * Begins the shutdown. Nothing more is sent or asked. Decisions are stored at once, and so are the results of running effects.
+   * `idle` resolves when all is stored, however many retries that takes.
    */
   drain(): void {
     this.#isDraining = true;
@@ -127,7 +126,7 @@ export class Engine {
     this.#settleIdle();
   }
 
-  /** A write that failed is tried again after a pause: who ends waits for that. */
+  /** During shutdown an unwritten Delivery counts as busy, so that `idle` waits for the retry of a failed write. */
   #isBusy(): boolean {
     if (this.#isDraining && [...this.#state.delivery.parts].some(isUnwritten)) return true;
     return this.#inputs.length > 0 || this.#isTurnDue || this.#inFlight > 0;

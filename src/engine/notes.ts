@@ -8,13 +8,13 @@ export interface NotesOptions {
   readonly metrics: Metrics;
   /** Milliseconds since the epoch. */
   readonly now: () => number;
-  /** Writes the Notification's status and, where something is wrong, a Kubernetes event. Must not throw. */
+  /** Writes the Notification's status and, if something is wrong, a Kubernetes event. Must not throw. */
   readonly report: (report: NotificationReport) => void;
   /** Writes a Kubernetes event. Must not throw. */
   readonly warn: (warning: NotificationWarning) => void;
 }
 
-/** Turns the core's decisions into logs, metrics and reports: the one place where a reason becomes something that people see. */
+/** Turns the core's decisions into logs, metrics and reports. This is the only place that shows their reasons to users. */
 export function createNotes(options: NotesOptions): (effect: Extract<CoreEffect, { kind: "note" | "report" | "warn" }>) => void {
   return (effect) => {
     if (effect.kind === "report") options.report(effect.report);

@@ -2,7 +2,7 @@ import { limits } from "../core/limits.ts";
 import type { SlotMemory } from "../destinations/destination.ts";
 import { KeyedQueue } from "../clock/keyed-queue.ts";
 
-/** One write at a time in a slot, and what this process knows of each slot's content. Forgetting costs a question to GitHub. */
+/** Allows one write at a time in each slot, and remembers the slot's content. A forgotten slot costs one request to GitHub. */
 export class SlotMemories {
   readonly #queue = new KeyedQueue();
   readonly #known = new Map<string, string>();
@@ -18,13 +18,13 @@ export class SlotMemories {
     return await this.#queue.run(slot, () => work(memory));
   }
 
-  /** Somebody else may have written where this process has. */
+  /** Forgets the content of all slots, because another process may have written to them. */
   forget(): void {
     this.#known.clear();
   }
 }
 
-/** Keeps what was put last, at most `limits.slotsKnownMax`; null: nothing. */
+/** Sets a slot's value; null deletes it. Keeps only the `limits.slotsKnownMax` most recently set slots. */
 function put<Value>(values: Map<string, Value>, slot: string, value: Value | null): void {
   values.delete(slot);
   if (value !== null) values.set(slot, value);

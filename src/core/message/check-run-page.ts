@@ -8,9 +8,9 @@ import { moreNotShown } from "./names.ts";
 import { summary } from "./summary.ts";
 
 /**
- * The page of a check run, in Markdown: one line of what happened, a table of the clusters by their state, and the errors, each with its cluster
- * and bundle. At most `limits.checkRunPageMax` UTF-16 units; errors that do not fit are counted. Without times: the same state makes the same
- * page, and is not written again.
+ * The page of a check run, in Markdown: a summary line, a table of clusters by state, and each error with its cluster and bundle.
+ * At most `limits.checkRunPageMax` UTF-16 units; errors that do not fit are counted. The page has no times, so the same state
+ * gives the same page and needs no new write.
  */
 export function checkRunPage(message: Message): string {
   const { clusters, failure } = message.rollout;
@@ -28,7 +28,7 @@ export function checkRunPage(message: Message): string {
   return `${head}\n### Errors\n\n${errorsOf(failure, limits.checkRunPageMax - head.length - reservedForNote)}`.trimEnd();
 }
 
-/** The heading, and the line that counts what is left out. */
+/** Space for the heading and for the line that counts the omitted errors. */
 const reservedForNote = 200;
 
 function rowsOf(counts: ClusterCounts): readonly string[] {

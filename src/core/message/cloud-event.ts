@@ -1,7 +1,7 @@
 import { sentDocument } from "./event-document.ts";
 import type { Message } from "./message.ts";
 
-/** 2^53 has 16 digits: sequences compare as text, as the extension wants it. */
+/** The CloudEvents extension compares sequences as text, so they are padded. 2^53 has 16 digits. */
 const sequenceDigits = 16;
 
 /**
@@ -24,7 +24,7 @@ export function cloudEvent(message: Message, stream: string): string {
   });
 }
 
-/** A path as RFC 3986 has it: what ends a path is encoded as well. */
+/** Encodes a path by RFC 3986, including the characters that would end it ("?" and "#"). */
 function uriPath(text: string): string {
   return text.split("/").map(encodeSegment).join("/");
 }

@@ -12,11 +12,11 @@ export interface CommentOwner {
 }
 
 /**
- * The first line of a comment: `<!-- signalman:v1 INSTANCE/SHARD/NOTIFICATION/DESTINATION -->`. INSTANCE is `name@cluster`, or the cluster
- * alone where the installation has no name; NOTIFICATION is `namespace:name`, or the name alone of a ClusterNotification.
- *
- * Whatever a part has beyond letters, digits, ".", "_" and single "-" is percent-encoded, so that no name ends the HTML comment ("--") or
- * passes for another owner's ("/", ":", "@").
+ * The first line of a comment: `<!-- signalman:v1 INSTANCE/SHARD/NOTIFICATION/DESTINATION -->`.
+ * INSTANCE is `name@cluster`, or only the cluster if the installation has no name.
+ * NOTIFICATION is `namespace:name`, or only the name for a ClusterNotification.
+ * All characters except letters, digits, ".", "_" and a single "-" are percent-encoded. So a name cannot end the HTML comment
+ * ("--") or imitate the marker of another owner ("/", ":", "@").
  */
 export function commentMarker({ instance, notification, destination }: CommentOwner): string {
   const installation = [instance.name, instance.cluster]
@@ -30,7 +30,7 @@ export function commentMarker({ instance, notification, destination }: CommentOw
   return `<!-- signalman:v1 ${[installation, encode(instance.shard), source, encode(destination)].join("/")} -->`;
 }
 
-/** True where a comment's body starts with this marker: one further down may have been planted in an error text or a quotation. */
+/** True if the body starts with the marker. A marker further down may be planted in an error text or a quotation. */
 export function hasCommentMarker(body: string, marker: string): boolean {
   return body === marker || body.startsWith(`${marker}\n`) || body.startsWith(`${marker}\r\n`);
 }

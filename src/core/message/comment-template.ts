@@ -10,11 +10,9 @@ import { isoTime } from "./event-document.ts";
 const cutNote = "\n\n(cut)";
 
 /**
- * The body of a pull request's comment: the marker in its first line, then what the template of its configuration makes of the rows, or the table where
- * none is written. What a template inserts is text that does nothing. At most `limits.commentBodyMax` UTF-16 units: what a template makes beyond is cut by whole
- * lines.
- *
- * @throws TemplateError where the template is wrong or does not render.
+ * Renders a pull request's comment: the marker in the first line, then the configured template or the default table. Inserted
+ * values are escaped for Markdown. Output beyond `limits.commentBodyMax` UTF-16 units is cut by whole lines.
+ * @throws TemplateError if the template is invalid or does not render.
  */
 export function renderComment(
   config: PullRequestCommentConfig,
@@ -47,7 +45,7 @@ function rowData(row: CommentRow): CommentData["rows"][number] {
   };
 }
 
-/** A line that is cut could end what stands in it, so none is. */
+/** Cuts only between lines: a cut inside a line could break its markup or escaping. */
 function cutLines(text: string, max: number): string {
   if (text.length <= max) return text;
   const end = text.lastIndexOf("\n", max - cutNote.length);

@@ -17,18 +17,18 @@ const tableHead = ["| GitRepo | Target | State | Commit | Clusters | Updated (UT
 const footer = "<sub>Commit: what Fleet deployed, containing this pull request. Kept up to date by Signalman.</sub>";
 
 /**
- * The body of a pull request's comment: a table with a row for each GitRepo × target, the errors of those that failed, and under
- * one line the GitRepos that the rollout did not change. At most `limits.commentBodyMax` UTF-16 units: what does not fit is left out a whole
- * row or error at a time, the failed ones last, and a line says how many.
+ * The default body of a pull request's comment: a table with a row for each GitRepo × target, the errors of failed rows, and a
+ * folded table of the GitRepos that the rollout did not change. At most `limits.commentBodyMax` UTF-16 units. Whole rows and
+ * errors are left out to fit, failed rows last, and a line counts them.
  */
 export function commentBody({ marker, rows }: Comment): string {
   const sorted = rows.toSorted(byName);
-  // What is in progress may still change it.
+  // A rollout in progress may still change its GitRepo, so its row is not folded.
   const told = sorted.filter((row) => row.changed || isToldAnyway.has(row.state));
   const folded = sorted.filter((row) => !told.includes(row));
   const budget = new Budget(limits.commentBodyMax - lengthOfAll([marker, heading, ...tableHead, footer]) - reservedForNotes);
 
-  // The failed rows and their errors first: what fits is decided by importance, where it stands by name.
+  // Importance decides which rows fit (failed rows first). The table itself is sorted by name.
   const byImportance = told.toSorted((a, b) => importance[a.state] - importance[b.state]);
   const shownRows = new Set(byImportance.filter((row) => budget.take(tableRow(row))));
   const failedRows = told.filter((row) => row.state === "failed" && shownRows.has(row));
@@ -68,7 +68,7 @@ class Budget {
   constructor(units: number) {
     this.#left = units;
   }
-  /** True, and spent, where it still fits (with its line end). */
+  /** Spends the length of the text and its line end. Returns false, and spends nothing, if the text does not fit. */
   take(text: string): boolean {
     if (text.length + 1 > this.#left) return false;
     this.#left -= text.length + 1;

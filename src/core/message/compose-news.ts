@@ -6,21 +6,21 @@ import { toldMetadata } from "./compose.ts";
 import { shortenError } from "./error-text.ts";
 import type { Message, MessageCluster } from "./message.ts";
 
-/** What there is to say of something that is no rollout: a GitRepo itself, one bundle on one cluster, one cluster. */
+/** The content of a message that is not about a rollout, but about a GitRepo itself, a bundle on a cluster, or a cluster. */
 export interface NewsSaying {
   readonly event: EventType;
   readonly target: string;
-  /** null: it is about no GitRepo. */
+  /** null if the event is not about a GitRepo. */
   readonly gitRepo:
     | (Pick<GitRepoRecord, "uid" | "namespace" | "name" | "repo" | "branch" | "revision"> &
         Partial<Pick<GitRepoRecord, "labels" | "annotations">>)
     | null;
-  /** null where there is no rollout (yet). */
+  /** null if there is no rollout (yet). */
   readonly key: RolloutKey | null;
   readonly startedMs: number;
   readonly cluster?: MessageCluster;
   readonly bundle?: { readonly namespace: string; readonly name: string };
-  /** Why it failed or differs, in Fleet's words; "" where nothing did. */
+  /** Fleet's message about the failure or drift; "" if there is none. */
   readonly failure: string;
 }
 
@@ -28,7 +28,7 @@ const messageTextMax = 400;
 const noGitRepo = { uid: "", namespace: "", name: "", repo: "", branch: "", revision: "" };
 const noClusters = { total: 0, ready: 0, failed: 0, offline: 0, paused: 0, updating: 0 };
 
-/** Makes a message of it. What it is not about is empty or 0; `id` and `sequence` are given when its turn in the stream comes. */
+/** Builds the message. Fields that do not apply are empty or 0. `id` and `sequence` are set when it is first in its queue. */
 export function composeNews(saying: NewsSaying, now: number): Message {
   const { uid, namespace, name, repo, branch, revision } = saying.gitRepo ?? noGitRepo;
   const text = (it: string) => cut(it, messageTextMax);

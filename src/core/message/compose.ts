@@ -8,7 +8,7 @@ import { oneLine } from "../template/one-line.ts";
 import { shortenError } from "./error-text.ts";
 import type { Departed, Fate, Message, MessageGitRepo, MessageRollout } from "./message.ts";
 
-/** What core/delivery decided to say, before it has a place in its stream. */
+/** The content that core/delivery chose for a message, before the message has a place in its stream. */
 export interface Saying {
   readonly event: EventType;
   readonly epoch: number;
@@ -21,21 +21,21 @@ export interface Saying {
   readonly arrivedPullRequests: readonly PullRequest[];
   readonly departed: Departed;
   readonly fates: readonly Fate[];
-  /** Of the commit that the message is about; null where nobody has told. */
+  /** Author and first line of the message's commit; null if not known. */
   readonly commitText?: CommitText | null;
   /** See Message. */
   readonly mayHaveOutcome: boolean;
   readonly isRestated: boolean;
 }
 
-/** In a message there is room for names, not for lists: three names a text, the counts tell the rest. */
+/** A message has no space for long lists. It keeps the first three entries, and counts cover the rest. */
 const reasonsInMessage = 3;
 const messageTextMax = 400;
 const titleMax = 100;
 
 /**
- * Makes a message of a rollout: complete, and cut so that it fits into `limits.messageBytesMax` in all but the strangest cases (the queue
- * counts bytes, whatever they are). `id` and `sequence` are given when its turn in the stream comes.
+ * Builds the complete message for a rollout. Texts are cut so that it almost always fits into `limits.messageBytesMax` (the queue
+ * counts the real bytes anyway). `id` and `sequence` are set when the message is first in its queue.
  */
 export function compose(rollout: Rollout, saying: Saying, now: number): Message {
   const { gitRepo } = rollout;
@@ -74,7 +74,7 @@ function toldText({ author, firstLine }: CommitText): CommitText {
   return { author: cut(oneLine(author), titleMax), firstLine: cut(oneLine(firstLine), titleMax) };
 }
 
-/** Labels and annotations of a GitRepo, as a message has them: most have none, and those that are stored need no room then. */
+/** A GitRepo's labels and annotations for a message. Most GitRepos have none, so empty maps are left out to save storage. */
 export function toldMetadata({
   labels = {},
   annotations = {},

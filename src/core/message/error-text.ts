@@ -2,7 +2,7 @@ import { limits } from "../limits.ts";
 import { cut } from "../template/cut.ts";
 import { oneLine, printable } from "../template/one-line.ts";
 
-/** Go wraps errors as `what was done: cause: cause`. These say what was done, in words that tell a user of Fleet nothing. */
+/** Go wraps errors as `action: cause: cause`. These patterns match actions that mean nothing to a user of Fleet. */
 const wrappers = [
   /^error while running post render on files$/,
   /^failed to process bundle$/,
@@ -25,10 +25,9 @@ const aggregate =
   /^(ErrApplied|NotReady|Modified|OutOfSync|Pending|WaitApplied|Missing|Orphaned)\(\d+\) \[(?:Cluster|Bundle) [^\s:\]]+(?:: (.*))?\]$/s;
 
 /**
- * What a person needs to know of one of Fleet's error messages, in one line: without the wrapping, the advice and the dumps of objects, and
- * in the words of the cause. Untrusted text in, one printable line out; "" where nothing is said.
- *
- * The messages are those of real Fleets (test/recordings); what is not recognised stays as it is.
+ * Reduces one of Fleet's error messages to its cause, without wrappers, advice and dumps of objects. Takes untrusted text and
+ * returns one printable line, or "" for an empty message. The patterns come from real Fleets (test/recordings). Text that is not
+ * recognised stays unchanged.
  */
 export function errorLine(message: string): string {
   const own = aggregated(lastLogLine(message.slice(0, 2 * limits.conditionMessageMax)));
@@ -40,12 +39,12 @@ export function errorBlock(message: string, max: number = limits.conditionMessag
   return cut(withoutDump(printable(message.slice(0, 4 * max))).trim(), max);
 }
 
-/** A message as it is kept where there is no room for all of it: whole where it fits, its essence where not; at most `max` code points. */
+/** Returns the whole error message if it fits, else only its cause (`errorLine`). At most `max` code points. */
 export function shortenError(message: string, max: number): string {
   return message.length <= max ? message : cut(errorLine(message), max);
 }
 
-/** Of Fleet's list of states the entry that carries an error, or failing that what a resource says of itself. */
+/** Picks the error from Fleet's list of states. If no entry has an error, picks a resource's own message. */
 function aggregated(message: string): string {
   const entries = splitEntries(message);
   const parsed = entries.map((entry) => aggregate.exec(entry));
@@ -72,7 +71,7 @@ function splitEntries(message: string): string[] {
   return entries;
 }
 
-/** Of a Job's log (`time="…" level=fatal msg="…"`) the text of the last line, which ended it. */
+/** Takes the text of the last error line from a Job's log (`time="…" level=fatal msg="…"`): that error ended the Job. */
 function lastLogLine(message: string): string {
   const texts = [...message.matchAll(/\blevel=(?:fatal|error) msg=("(?:[^"\\]|\\.)*"|\S+)/g)];
   const text = texts.at(-1)?.[1];
@@ -90,12 +89,12 @@ function withoutAdvice(message: string): string {
   return message.replaceAll(/\n(ensure CRDs are installed first|if you choose to ignore these errors.*)/g, "");
 }
 
-/** Fleet shows how a live resource differs as a JSON patch: long, and with a Secret's values where it is one. */
+/** Removes the JSON patch by which Fleet shows how a live resource differs. It is long, and may hold a Secret's values. */
 function withoutDump(message: string): string {
   return message.replaceAll(/ modified \{[^\n]*?\}(?=;|$|\n|\])/g, " modified");
 }
 
-/** Drops the wrappers at the front, as long as something is left that tells more. */
+/** Drops each wrapper at the front that is followed by a cause. */
 function unwrap(line: string): string {
   let rest = line;
   for (;;) {
@@ -118,7 +117,7 @@ function rephrase(line: string): string {
       .replace(/: Invalid value: (?:.{0,2000}: )?(?=field is immutable)/, ": ")
       .replace(/: Invalid value: "([^"]*)": /, ': "$1": ')
       .replace(/^Get "([^"?]*)[^"]*": dial tcp \S+: /, "$1: ")
-      // Fleet leaves the first bracket out of some.
+      // Fleet omits the opening bracket in some messages.
       .replace(/^(\S+ \S+) \[?(?:progressing|failed|error)\] /, "$1: ")
       .replace(/[\s.]*, skipping submodule clone$/, "")
       .trim()

@@ -4,15 +4,16 @@ import type { EventData, SeenData, TemplateContext } from "../template/event-dat
 import type { Message, MessageGitRepo } from "./message.ts";
 import { summary } from "./summary.ts";
 
-/** What templates and CEL read (schema: core/template/event-data.ts): what is sent, and the GitRepo's annotations. */
+/** The data that templates and CEL read (core/template/event-data.ts): `sentDocument` plus the GitRepo's annotations. */
 export function eventDocument(message: Message): SeenData {
   const sent = sentDocument(message);
   return { ...sent, gitRepo: { ...sent.gitRepo, annotations: openRecord(message.gitRepo.annotations ?? {}) } };
 }
 
 /**
- * The documented object that `format: event` and a CloudEvent send as `data`. Times are ISO 8601 in UTC; what a message is not about is null. It has no
- * annotations: somebody may keep there what not every receiver is to know, so that one goes where a template names it.
+ * The documented object that `format: event` and a CloudEvent send as `data`. Times are ISO 8601 in UTC. Objects that do not
+ * apply to the event are null. Annotations are left out, because they may hold data that is not for every receiver. An annotation
+ * is sent only if a template names it.
  */
 export function sentDocument(message: Message): EventData {
   const { gitRepo, rollout } = message;
@@ -101,12 +102,12 @@ export function eventBody(message: Message, stream: string): string {
   });
 }
 
-/** What a template sees: the documented object, and what `format: event` has around it. */
+/** The data that a template reads: the documented object, plus the envelope fields of `format: event`. */
 export function templateContext(message: Message, stream: string): TemplateContext {
   return { ...eventDocument(message), timestamp: isoTime(message.createdMs), stream, sequence: message.sequence };
 }
 
-/** How the commit stands to `previousCommit`, in the words that receivers get. */
+/** The commit's relation to `previousCommit`, as one of the values documented for receivers. */
 export function toldRelation({ relation, event }: Pick<Message, "relation" | "event">): EventData["relation"] {
   if (event === "GitRepoRolledBack" || relation === "behind") return "rolledBack";
   return relation === "unknownEver" || relation === "unknownYet" ? "unknown" : relation;

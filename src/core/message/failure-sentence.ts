@@ -32,7 +32,7 @@ export function failureSentence(rollout: MessageRollout): Sentence {
   }
 }
 
-/** What is wrong with a commit that was deployed before: what failed, or what is not ready any more. */
+/** Describes the problem of a commit that was deployed before: the failure, or the clusters that are no longer ready. */
 export function degradedSentence(rollout: MessageRollout): Sentence {
   return rollout.failure === null ? progress(rollout) : failureSentence(rollout);
 }

@@ -3,7 +3,7 @@ import { errorLine } from "./error-text.ts";
 import type { MessageRollout } from "./message.ts";
 import type { Sentence } from "./sentence.ts";
 
-/** `198/200 GitRepos deployed, 2 waiting: pay, shop`. Names only where all fit: each change of them would be another status. */
+/** `198/200 GitRepos deployed, 2 waiting: pay, shop`. Shows names only if all fit, because each change costs a new status. */
 export function groupProgress({ total, ready, failed, waitingNames }: GitRepoCounts): Sentence {
   const head = `${ready}/${total} GitRepos deployed`;
   const waiting = total - ready - failed;

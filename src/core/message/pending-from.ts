@@ -2,9 +2,9 @@ import { limits } from "../limits.ts";
 import type { MessageRollout } from "./message.ts";
 
 /**
- * From when on a commit is shown as pending (milliseconds since the epoch): at once (-Infinity) where something changes, after a while where
- * that is not known yet, never (Infinity) where nothing changes. What is paused is staged and moves no deploymentID, so whether it
- * changes anything is not known until the pause ends.
+ * The time from which a commit is shown as pending, in milliseconds since the epoch: at once (-Infinity) if it changes something,
+ * after a delay if that is not known yet, never (Infinity) if it changes nothing. A paused deployment is only staged and keeps
+ * its deploymentID, so its changes are unknown until the pause ends.
  */
 export function pendingFromMs({
   changed,

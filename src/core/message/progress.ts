@@ -5,7 +5,7 @@ import { oneLine } from "../template/one-line.ts";
 import { errorLine } from "./error-text.ts";
 import type { Sentence } from "./sentence.ts";
 
-/** What is left when every cluster has the commit: nothing but to make sure. */
+/** The reasons that remain when every cluster has the commit and the success only needs to be confirmed. */
 const confirmations: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
   "AwaitingPoll",
   "AwaitingBranchHead",
@@ -13,7 +13,7 @@ const confirmations: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
   "JobNotSeen",
 ]);
 
-/** What a rollout that is on its way waits for. */
+/** Describes how far an unfinished rollout is and why it waits. */
 export function progress(rollout: MessageRollout): Sentence {
   const { clusters, waitingFor } = rollout;
   const has = (code: ReasonCode) => waitingFor.some((it) => it.code === code);
@@ -39,8 +39,8 @@ function paused(count: number): string {
 }
 
 /**
- * `31/40 clusters ready, 7 updating, 2 offline`, and the names of the last group. Clusters that are updating are named only where all of
- * them can be: they change all the time, and each change would be another status.
+ * `31/40 clusters ready, 7 updating, 2 offline`, and the names of the last group. Clusters that are updating are named only if
+ * all of them can be: they change all the time, and each change would be another status.
  */
 function clusterGroups(rollout: MessageRollout): Sentence {
   const { clusters } = rollout;
@@ -56,7 +56,7 @@ function clusterGroups(rollout: MessageRollout): Sentence {
   return { head, names: last.names, count: last.count };
 }
 
-/** What may stand for long and is no failure, in words: a person must see what the commit waits for. */
+/** Describes a wait that may last long but is not a failure, so that users see why the commit is still pending. */
 function standing(waitingFor: readonly Reason[]): string {
   for (const { code, message } of waitingFor) {
     if (code === "DependencyWait") {

@@ -5,10 +5,10 @@ import { TemplateError } from "../template/template-problem.ts";
 import { renderField } from "../template/render-field.ts";
 
 /**
- * A URL of a destination's configuration, a template mostly behind its host alone. What is inserted is percent-encoded, so that it stays within its segment or
- * value; one that is a segment of dots would still lead elsewhere and is refused.
- *
- * @throws TemplateError where the template is wrong, does not render, or makes another URL than was written.
+ * Renders a URL of a destination's configuration. Most fields allow a template only after the host. Inserted values are
+ * percent-encoded, so they stay inside their path segment or query value. A segment "." or ".." would still change the path, and
+ * is refused.
+ * @throws TemplateError if the template is invalid, does not render, or leaves the configured host or path.
  */
 export function renderUrl(config: object, { source, context }: { source: string; context: TemplateContext }): string {
   if (!isTemplate(source)) return source;
@@ -23,7 +23,7 @@ function hostOf(text: string): string {
   return /^https?:\/\/[^/?#]*/.exec(text)?.[0] ?? "";
 }
 
-/** True where a host is the written one, or what its template can make: names within the domain that is written behind them. */
+/** True if the host is the configured host. A host with a template must stay inside the domain that follows the template. */
 function isWrittenHost(host: string, written: string): boolean {
   const [before = "", ...others] = written.split(/\{\{[^{}]*\}\}/);
   const domain = others.at(-1);

@@ -29,14 +29,14 @@ const failure: NonNullable<MessageRollout["failure"]> = {
   })),
 };
 
-/** What may differ from the sample; counts that are left out stay as they are. */
+/** Overrides for the sample. Counts that are left out keep the sample's values. */
 export interface SampleChanges extends Partial<Omit<Message, "rollout">> {
   readonly rollout?: Partial<Omit<MessageRollout, "clusters">> & { readonly clusters?: Partial<ClusterCounts> };
 }
 
 /**
- * A message as an event of this type could look: a GitRepo on 40 clusters. Templates are tried on it, documents show it, and `render`
- * prints it where no GitRepo is named.
+ * A sample message of an event type, for a GitRepo on 40 clusters. Used to try templates, in the documents, and by `render` if no
+ * GitRepo is named.
  */
 export function sampleMessage(event: EventType, changes: SampleChanges = {}): Message {
   const { rollout: rolloutChanges = {}, ...messageChanges } = changes;

@@ -6,15 +6,15 @@ import { listNames } from "./names.ts";
 export interface Sentence {
   readonly head: string;
   readonly names?: readonly string[];
-  /** How many the names stand for, where it is more than are known. */
+  /** The total number, if `names` is incomplete. */
   readonly count?: number;
   /** One line: from `errorLine` or of our own making. */
   readonly reason?: string;
 }
 
 /**
- * Writes a sentence within `max` code points. What gives way first is the least important: names beyond the first, then the end of the
- * reason, then the last name; a reason keeps `limits.errorInDescriptionMin` before a name is shown.
+ * Writes a sentence of at most `max` code points. To fit, it first drops all names but one, then the end of the reason, then the
+ * last name. A name is shown only if the reason keeps `limits.errorInDescriptionMin` code points.
  */
 export function writeSentence({ head, names = [], count = names.length, reason = "" }: Sentence, max: number): string {
   const reserved = reason === "" ? 0 : Math.min(lengthOf(reason), limits.errorInDescriptionMin) + 2;

@@ -7,7 +7,7 @@ import { countReady, progress } from "./progress.ts";
 import { type Sentence, writeSentence } from "./sentence.ts";
 import { withoutEmoji } from "./without-emoji.ts";
 
-/** What a commit status says: GitHub's state, and one line of at most `limits.statusDescriptionMax` code points. */
+/** The content of a commit status: GitHub's state, and one line of at most `limits.statusDescriptionMax` code points. */
 export interface CommitState {
   readonly state: "pending" | "success" | "failure" | "error";
   readonly description: string;
@@ -43,7 +43,7 @@ export function statusDescription(message: Message): CommitState {
   }
 }
 
-/** The status on a commit that was replaced before it settled, or that is not reported any longer: its fate, by the message that decides it. */
+/** The status for a commit that was replaced before it settled, or is no longer reported. `message` decides its fate. */
 export function fateDescription({ fate }: Fate, message: Message): CommitState {
   const now = shortSha(message.rolledBackTo || message.commit);
   switch (fate) {

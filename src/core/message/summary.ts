@@ -10,8 +10,8 @@ import { countReady, progress } from "./progress.ts";
 import { type Sentence, writeSentence } from "./sentence.ts";
 
 /**
- * One line of plain text for a chat: `fleet-default/shop: 4f2a91c deployed to 40/40 clusters`, with the target in brackets where it has a
- * name. At most `limits.summaryMax` code points; says what happened even where it is read without what came before.
+ * One line of plain text for a chat: `fleet-default/shop: 4f2a91c deployed to 40/40 clusters`. A named target is added in
+ * brackets. At most `limits.summaryMax` code points. The line must be clear without the earlier messages.
  */
 export function summary(message: Message): string {
   const sentence = happened(message);
@@ -67,7 +67,7 @@ function happened(message: Message): Sentence {
   }
 }
 
-/** `2026-11-23 at 12:01 UTC`. A message may be read long after it was made: "52 min ago" would not be so any more. */
+/** `2026-11-23 at 12:01 UTC`. A message may be read much later, when "52 min ago" would no longer be true. */
 function isoMinute(ms: number): string {
   const time = new Date(ms).toISOString();
   return `${time.slice(0, 10)} at ${time.slice(11, 16)} UTC`;

@@ -13,7 +13,7 @@ export interface WebhookBody {
 /**
  * The body of a webhook: a pure function of its configuration and the message, so that every attempt sends the same bytes.
  *
- * @throws TemplateError where the template is wrong or does not render.
+ * @throws TemplateError if the template is wrong or does not render.
  */
 export function webhookBody(config: WebhookConfig, { message, stream }: { message: Message; stream: string }): WebhookBody {
   if (!hasBody(config.method)) return { contentType: null, body: "" };
@@ -30,7 +30,7 @@ export function webhookBody(config: WebhookConfig, { message, stream }: { messag
   }
 }
 
-/** JSON is UTF-8 by its definition; a text has to say so. */
+/** Adds the charset to `text/*` types. JSON needs none: it is UTF-8 by definition. */
 function withCharset(contentType: string): string {
   const isText = contentType.startsWith("text/") && !/;\s*charset=/i.test(contentType);
   return isText ? `${contentType}; charset=utf-8` : contentType;

@@ -7,9 +7,8 @@ import type { Message } from "./message.ts";
 import { renderField } from "../template/render-field.ts";
 
 /**
- * The headers that a Notification gives, names in small letters. What a template inserts stays in its header: see `headerText`.
- *
- * @throws TemplateError where a template is wrong or does not render.
+ * Renders the configured headers, with names in lower case. An inserted value cannot leave its header (`headerText`).
+ * @throws TemplateError if a template is invalid or does not render.
  */
 export function webhookHeaders(
   config: WebhookConfig,
@@ -23,7 +22,7 @@ export function webhookHeaders(
   return Object.fromEntries(Object.entries(config.headers).map(([name, value]) => [name.toLowerCase(), valueOf(value)]));
 }
 
-/** A text as a header's value: what is not printable ASCII is percent-encoded, as in a URL, and so no line of it can end. */
+/** Makes a text safe as a header value. All but printable ASCII is percent-encoded, so the text cannot end the line. */
 export function headerText(text: string): string {
   return text
     .toWellFormed()

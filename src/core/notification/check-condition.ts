@@ -9,7 +9,7 @@ import type { ProblemCode } from "./problem-codes.ts";
 
 export interface ConditionProblem {
   readonly code: ProblemCode;
-  /** Both count from 1. */
+  /** Line and column count from 1. */
   readonly line: number;
   readonly column: number;
   readonly message: string;
@@ -18,17 +18,17 @@ export interface ConditionProblem {
 type Expression = Parsed["expr"];
 type Kind<Case extends string> = Extract<NonNullable<Expression["exprKind"]>, { case: Case }>["value"];
 
-/** The names that an expression may begin with, each with what is known of it; null: nothing is. */
+/** The top-level names of an expression, each with its shape; null if the shape is unknown. */
 export type Root = ReadonlyMap<string, Shape | null>;
 
 const eventRoot: Root = eventShape.kind === "object" ? eventShape.fields : new Map();
 
-/** What `webhook.deliveredWhen` sees: a receiver may answer anything. */
+/** The names for `webhook.deliveredWhen`. The shape is unknown, because a receiver may answer anything. */
 export const answerRoot: Root = new Map([["answer", null]]);
 
 /**
- * Everything that is wrong with `when`; empty where it may be used. Names are strict, as in templates, and what can be told of types without
- * an event is: comparing a text with a number is never what was meant.
+ * Finds all problems of a condition; empty if it is valid. Unknown names are errors, as in templates. Types are checked as far as
+ * possible without an event: comparing a text with a number is always a mistake.
  */
 export function checkCondition(source: string, root: Root = eventRoot): readonly ConditionProblem[] {
   let parsed: Parsed;
@@ -49,7 +49,7 @@ export function checkCondition(source: string, root: Root = eventRoot): readonly
 }
 
 interface Scope {
-  /** What a macro named: `p` in `pullRequests.exists(p, …)`. */
+  /** The variables of macros: `p` in `pullRequests.exists(p, …)`. */
   readonly names: ReadonlyMap<string, Shape | null>;
   readonly isInBody: boolean;
 }
@@ -75,7 +75,7 @@ class Checker {
   readonly #parsed: Parsed;
   readonly #source: string;
   readonly #root: Root;
-  /** Of all patterns so far. */
+  /** The total size of all patterns so far. */
   #patternSize = 0;
 
   constructor(parsed: Parsed, { source, root }: { source: string; root: Root }) {
@@ -89,7 +89,7 @@ class Checker {
     this.problems.push({ code, ...positionAt(this.#source, offset), message });
   }
 
-  /** What an expression is; null where that cannot be told before there is an event, or was refused already. */
+  /** Checks an expression and returns its shape; null if the shape depends on the event or the expression was refused. */
   shape(expression: Expression, scope: Scope): Shape | null {
     const { exprKind } = expression;
     switch (exprKind.case) {
@@ -267,7 +267,7 @@ function nameOf({ exprKind }: Expression): string {
   return `${nameOf(exprKind.value.operand)}.${exprKind.value.field}`;
 }
 
-/** CEL's own words begin with where. */
+/** Reads the line and column from the start of CEL's error message. */
 function syntaxProblem(words: string): ConditionProblem {
   const [, line = "1", column = "1", what = ""] = /<input>:(\d+):(\d+): ([^]*)$/.exec(words) ?? [];
   const said = what === "" ? words : what;

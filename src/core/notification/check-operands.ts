@@ -1,8 +1,8 @@
 import type { Shape } from "../template/shape.ts";
 
-/** What a function or operator of CEL's is called with; null: not to be told before there is an event. */
+/** The shapes of the operands of a CEL function or operator. A shape is null if it depends on the event. */
 interface Operands {
-  /** What a method is called on; null for an operator or a function. */
+  /** The value that a method is called on; null for an operator or a function. */
   readonly target: Shape | null;
   readonly args: readonly (Shape | null)[];
 }
@@ -13,7 +13,7 @@ const arithmetic: Readonly<Record<string, string>> = { "_-_": "-", "_*_": "*", "
 const ofTexts = new Set(["contains", "startsWith", "endsWith", "matches"]);
 const addable: Kinds = ["number", "text", "list"];
 
-/** What is wrong with the types that a call of CEL's own is given, for people; "" where nothing is. */
+/** The error message for a CEL call with operands of the wrong type; "" if the types fit. */
 export function operandComplaint(name: string, { target, args }: Operands): string {
   const [one = null, other = null] = args;
   const sign = arithmetic[name];

@@ -3,18 +3,18 @@ import { RE2JS } from "@bufbuild/re2";
 import { limits } from "../limits.ts";
 import { patternSize } from "./pattern-size.ts";
 
-/** What takes longer than one step, in steps of at most some 1 µs; measured. */
+/** Measured costs of the slower operations. One step takes at most about 1 µs. */
 const stepsOfPattern = 25;
 const stepsOfPatternState = 50;
 const lettersInStep = 64;
 
 /**
- * Counts the steps of one evaluation, and ends it where there are too many: what a condition costs depends on the event as much as on what is
- * written, and while one is evaluated everything else stands still.
+ * Counts the steps of one evaluation and aborts it if there are too many. The cost of a condition depends on the event as well as
+ * on the expression, and an evaluation blocks the whole process.
  */
 export class ConditionMeter {
   #left = 0;
-  /** For one evaluation alone: RE2 may remember a state (1 KB) for nearly every letter that it reads. */
+  /** Compiled patterns, kept for one evaluation only: RE2 may store a state (1 KB) for nearly every letter that it reads. */
   readonly #patterns = new Map<string, RE2JS>();
 
   /** Begins an evaluation. */
@@ -23,7 +23,7 @@ export class ConditionMeter {
     this.#patterns.clear();
   }
 
-  /** @throws Error where there were too many. */
+  /** @throws Error if the evaluation has used too many steps. */
   charge(steps: number): void {
     this.#left -= steps;
     if (this.#left >= 0) return;
@@ -33,14 +33,14 @@ export class ConditionMeter {
     );
   }
 
-  /** For what reads texts from one end to the other, and looks at a list or an object as one. */
+  /** Charges for an operation that reads whole texts but does not look into lists or objects. */
   chargeTexts(values: readonly unknown[]): void {
     for (const it of values) {
       if (typeof it === "string" || it instanceof Uint8Array) this.charge(it.length / lettersInStep);
     }
   }
 
-  /** For what goes through everything that is in a value. */
+  /** Charges for an operation that visits every part of a value. */
   chargeDeep(value: unknown): void {
     this.charge(1);
     this.chargeTexts([value]);
@@ -60,7 +60,10 @@ export class ConditionMeter {
     return matcher.test(text);
   }
 
-  /** RE2 makes its states as it needs them, which is nearly all that it costs. Where there are many it would go on in a much slower way. */
+  /**
+   * Compiles a pattern that charges for each state: RE2 builds states on demand, and that is nearly all of its cost. The state
+   * limit is removed, because beyond it RE2 switches to a much slower method.
+   */
   #compile(pattern: string): RE2JS {
     const matcher = RE2JS.compile(pattern);
     const { dfa } = matcher.re2();

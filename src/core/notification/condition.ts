@@ -6,25 +6,24 @@ import { meteredEnvironment, meterLoops, type Parsed } from "./metered-environme
 
 const environment = celEnv();
 
-/** What came of asking a condition; `error` is for people, on one line. */
+/** The result of evaluating a condition. `error` is one line for users. */
 export type Answer = { readonly kind: "yes" | "no" } | { readonly kind: "error"; readonly error: string };
 
 /** An expression that is true or false (`when` of a destination), compiled. */
 export interface Condition {
   readonly source: string;
-  /** Asks it of an event (core/template/event-data.ts), or of whatever else its names stand for. Takes at most `limits.conditionStepsMax`. */
+  /** Evaluates it on an event (core/template/event-data.ts) or other data, in at most `limits.conditionStepsMax` steps. */
   ask(event: object): Answer;
 }
 
-/** True where CEL has a function or method of that name. */
+/** True if CEL has a function or method of that name. */
 export function hasFunction(name: string): boolean {
   return environment.funcs.find(name) !== undefined;
 }
 
 /**
- * Reads an expression. The parser and what is made of its result call themselves for each bracket, so brackets are counted first.
- *
- * @throws Error with CEL's words where it is none.
+ * Parses an expression. The parser and the code that walks its tree recurse at each bracket, so the depth is checked first.
+ * @throws Error if the source is too deep, or with CEL's message if it is not an expression.
  */
 export function parseCondition(source: string): Parsed {
   let depth = 0;
@@ -45,7 +44,8 @@ export function compileCondition(source: string): Condition {
   return {
     source,
     ask(event) {
-      // CEL's errors are values, of which a list can make thousands. Nobody reads their stacks, and those would take ten times as long as all the rest.
+      // CEL's errors are values, and a list can make thousands. Their stack traces are never read, and would take ten times as
+      // long as the rest of the evaluation.
       const { stackTraceLimit } = Error;
       Error.stackTraceLimit = 0;
       meter.restart();
@@ -71,7 +71,7 @@ function asInput(value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).map(([name, it]) => [name, asInput(it)]));
 }
 
-/** A map in which a name that is not there is "", as in templates; `in` and `has` still tell. */
+/** A map that returns "" for a missing key, as in templates. `in` and `has` still show whether the key exists. */
 function openMap(texts: Readonly<Record<string, string>>): CelInput {
   const map = celMap(new Map(Object.entries(texts)));
   const open: PropertyDescriptorMap = {

@@ -12,9 +12,10 @@ export interface Settled {
 }
 
 /**
- * Leaves one commit status or check run of each name: two streams would overwrite each other's words, and a rule that requires the one would
- * wait for the other (github-facts §1.2). Upper and lower case are the same in a name, as on GitHub. The oldest Notification keeps it, of equal age the
- * first by kind, namespace and name, in one Notification the first in the list. Muted ones take no part, nor do those of another GitHub.
+ * Keeps one commit status or check run for each name. Two streams would overwrite each other, and a branch rule that requires one
+ * would also wait for the other (github-facts §1.2). Names ignore case, as on GitHub.
+ * The oldest Notification wins. Ties go by kind, namespace and name, then by the order of destinations. Suspended rules and rules
+ * for another GitHub do not compete.
  */
 export function settleContexts(rules: readonly Rule[], gitRepo: SelectedGitRepo, isOwnHost: IsOwnHost): Settled {
   const rivals = rules.filter((it) => claimedNameOf(it, gitRepo, isOwnHost) !== "").sort(byAge);
@@ -33,12 +34,12 @@ export function settleContexts(rules: readonly Rule[], gitRepo: SelectedGitRepo,
   return losers.size === 0 ? { rules, problems } : { rules: rules.filter((it) => !losers.has(it)), problems };
 }
 
-/** Where a rule's marks stand on the commits of a GitRepo; "" where they can meet no other ones. */
+/** The name of a rule's marks on the commits of a GitRepo; "" if they cannot collide with other marks. */
 export function markNameOf({ config, target }: Rule, gitRepo: CommitPlace["gitRepo"]): string {
   return config.type === "webhook" ? "" : placeName(config, { gitRepo, target });
 }
 
-/** The same of a rule that could write there now; "" where it is muted, or its GitHub does not have the repository. */
+/** Like `markNameOf`, but "" if the rule cannot write now: it is suspended, or its GitHub does not host the repository. */
 export function claimedNameOf(rule: Rule, gitRepo: SelectedGitRepo, isOwnHost: IsOwnHost): string {
   const repository = parseRepository(gitRepo.repo);
   if (rule.suspended || repository === null) return "";
@@ -57,11 +58,11 @@ interface Conflict {
   readonly winner: Rule;
   readonly gitRepo: SelectedGitRepo;
   readonly place: string;
-  /** The GitRepo of the same repository that has the name; null where it is this one. */
+  /** The other GitRepo of the repository that owns the name; null if `gitRepo` itself owns it. */
   readonly other: Pick<SelectedGitRepo, "namespace" | "name"> | null;
 }
 
-/** What is said to the one that does not write. */
+/** The problem that is reported for the rule that lost the name. */
 export function conflictOf(rule: Rule, { winner, gitRepo: { namespace, name }, place, other }: Conflict): NotificationProblem {
   const { notification } = rule;
   const isAmongTargets = other === null && rule.target !== winner.target && nameOf(notification) === nameOf(winner.notification);
@@ -76,13 +77,13 @@ export function conflictOf(rule: Rule, { winner, gitRepo: { namespace, name }, p
   return { notification, problem: { code: "ContextConflict", path: ["spec", "destinations"], message } };
 }
 
-/** Where a Notification has targets, its destinations are sent for each of them, and for the clusters that none claims. */
+/** If a Notification has targets, its destinations are sent for each of them, and for the clusters that none claims. */
 function ofTarget({ target, targets }: Rule): string {
   if (target !== "") return ` of target "${target}"`;
   return targets.targets.length > 1 ? " of the clusters outside of all targets" : "";
 }
 
-/** Negative where the first goes before the other. */
+/** Negative if the first goes before the other. */
 export function byAge(one: Rule, other: Rule): number {
   const byCreation = one.creationMs - other.creationMs;
   if (byCreation !== 0) return byCreation;

@@ -1,13 +1,13 @@
 import type { GitRepoRecord } from "../fleet/record.ts";
 import type { Rule } from "./rule.ts";
 
-/** Who writes under a name on the commits of a repository. */
+/** The rule and GitRepo that may write under a name on the commits of a repository. */
 export interface ContextOwner {
-  /** A GitRepo's uid; of a group that, and the rule. */
+  /** A GitRepo's uid. For a group: the group's uid, the Notification and the destination. */
   readonly owner: string;
   readonly rule: Rule;
   readonly gitRepo: GitRepoRecord;
 }
 
-/** By repository and name, in small letters; of names that several want. */
+/** The owners of contested names only, keyed by repository and name in lower case. */
 export type ContextOwners = ReadonlyMap<string, ContextOwner>;

@@ -1,6 +1,6 @@
 import type { Timing } from "./rule.ts";
 
-/** What a Notification that does not say gets. */
+/** The durations for a Notification that sets none. */
 export const timingDefaults: Timing = {
   settleMs: 15_000,
   errorGraceMs: 180_000,

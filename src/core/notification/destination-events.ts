@@ -5,7 +5,7 @@ import { type EventType, gitHubEvents } from "./event-types.ts";
 
 export { gitHubEvents } from "./event-types.ts";
 
-/** What is told of one bundle on one cluster, and of one cluster, in streams of their own. */
+/** Events about one bundle on one cluster, and about one cluster. They have their own streams. */
 export const bundleEvents = ["BundleDeployed", "BundleFailed", "BundleDrifted"] as const satisfies readonly EventType[];
 export const clusterEvents = ["ClusterOffline", "ClusterOnline"] as const satisfies readonly EventType[];
 
@@ -26,7 +26,7 @@ export const webhookEvents = [
   ...pollingEvents,
 ] as const satisfies readonly EventType[];
 
-/** `events` of a destination that does not say. */
+/** The default for a destination's `events`. */
 export const defaultEvents = {
   webhook: ["GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded"] as const satisfies readonly EventType[],
 };

@@ -42,7 +42,7 @@ const common = {
   suspend: z.boolean().optional().describe("true mutes this destination. Default false."),
 };
 
-/** What a destination may be. */
+/** The fields that choose the type of a destination. */
 function types(secret: SecretSchema) {
   return { github: gitHubSchema(secret).optional(), webhook: webhookSchema(secret).optional() };
 }
@@ -66,7 +66,7 @@ const eventsCel: readonly CelRule[] = [
   },
 ];
 
-/** A destination that may override another one: everything but its name may come from there. What nobody gives is found by `resolveRules`. */
+/** A destination that may override another, and inherit every field except its name. `resolveRules` finds missing fields. */
 const overridingSchema = (secret: SecretSchema) =>
   checked(z.strictObject({ ...common, ...types(secret) }), {
     complain: (destination) => [...complainOfTypes(destination), ...foreignEvents(destination)],

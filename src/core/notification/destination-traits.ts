@@ -1,22 +1,29 @@
 /**
- * How streams to a type of destination behave (core/delivery). It decides what is stored, asked and told; what is written where is the business of
- * `apply` in src/destinations/.
+ * The behaviour of streams to one type of destination. From these traits core/delivery decides what to store, ask and send. The
+ * writing itself is done by `apply` in src/destinations/.
  */
 export interface DestinationTraits {
-  /** It marks each commit with a state that stands until it is closed: what is replaced, or reported no longer, is told its fate. */
+  /** The destination puts a lasting mark on each commit, so a commit that is replaced or no longer reported must get its fate. */
   readonly marksCommits: boolean;
-  /** Its last success says what is deployed, and not only what became of a commit: it ends where nothing is deployed any more. */
+  /** The last success stands for the current deployment, not only for a commit's result. It ends if nothing is deployed. */
   readonly showsEnvironment: boolean;
-  /** Its first word about a commit leaves at once: who waits for the commit sees that it is known. Without, a rollout is shown as under way once it lasts. */
+  /**
+   * The first message about a commit is sent at once, so users see that the commit was noticed. If false, a rollout is shown as
+   * in progress only after it has lasted a while.
+   */
   readonly announcesCommits: boolean;
-  /** Whether a change of the text beside the state is told too, counts of clusters: as it happens, or now and then, where each change is a write for every pull request. */
+  /**
+   * The pace of updates if only the text changes, such as counts of clusters. "closely": as it happens. "loosely": now and then,
+   * for expensive updates such as a write for every pull request.
+   */
   readonly followsText: "closely" | "loosely" | "never";
   /**
-   * Nobody can ask its receiver what it got. What was sent is repeated to the byte under the same id, so the very message is stored before it leaves;
-   * with the others the commit and the event are enough, and a coarse intent covers the outcome to come.
+   * The receiver cannot be asked which messages it got. A retry sends the same bytes under the same id, so the whole message is
+   * stored before it is sent. Other destinations store only the commit and the event, and a coarse intent covers the coming
+   * outcome.
    */
   readonly repeatsMessage: boolean;
-  /** It shows a row of a pull request's comment, which is kept with the stream. */
+  /** The destination shows a row in a pull request's comment. The row is kept with the stream. */
   readonly keepsRow: boolean;
   /** An outcome says which pull requests came in with it: history is asked for them. */
   readonly namesPullRequests: boolean;

@@ -1,4 +1,4 @@
-/** What is told of. In this order an event of a rollout is more final. */
+/** All event types. Among the events of a rollout, a later entry is more final. */
 export const eventTypes = [
   "GitRepoAdded",
   "GitRepoRemoved",
@@ -17,7 +17,7 @@ export const eventTypes = [
 ] as const;
 export type EventType = (typeof eventTypes)[number];
 
-/** What a commit's own place on GitHub can say; what happens to a commit after it was deployed is not rewritten on it. */
+/** The events that GitHub destinations can report. Events after a commit was deployed do not rewrite its mark. */
 export const gitHubEvents = [
   "GitRepoDeploying",
   "GitRepoReady",

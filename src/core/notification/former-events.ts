@@ -7,7 +7,7 @@ type Path = readonly (string | number)[];
  */
 export const formerEventsNames = ["on", "true"] as const;
 
-/** The object with `events` for each former name; the object itself where it has none. Where two names are there, the schema refuses the former one. */
+/** Renames each former name to `events`; returns `raw` itself if it has none. If both names are set, the schema refuses it. */
 export function withEvents(raw: Fields): Fields {
   const spec = raw["spec"];
   if (formerEventsIn(raw).length === 0 || !isRecord(spec)) return raw;
@@ -16,7 +16,7 @@ export function withEvents(raw: Fields): Fields {
   return { ...raw, spec: { ...renamedIn(spec), ...renamed } };
 }
 
-/** Where an object names its events by a former name: `spec.destinations[0].on`. */
+/** The paths at which an object uses a former name of `events`: `spec.destinations[0].on`. */
 export function formerEventsIn({ spec }: Fields): readonly Path[] {
   if (!isRecord(spec)) return [];
   const targets: readonly unknown[] = Array.isArray(spec["targets"]) ? spec["targets"] : [];
@@ -30,7 +30,7 @@ export function formerEventsIn({ spec }: Fields): readonly Path[] {
   });
 }
 
-/** A path below `events` as the object's author knows it: with `on`, where that is written. */
+/** Turns `events` in a path back into `on`, if the object's author wrote `on`. */
 export function pathAsWritten(raw: Fields, path: Path): Path {
   const place = path.indexOf("events");
   const isFormer =
@@ -39,7 +39,7 @@ export function pathAsWritten(raw: Fields, path: Path): Path {
   return isFormer ? path.with(place, "on") : path;
 }
 
-/** The same for what has `destinations`: a spec or a target. */
+/** Renames the field in all destinations of a spec or a target. */
 function renamedIn(owner: Fields): Fields {
   const { destinations } = owner;
   return Array.isArray(destinations) ? { ...owner, destinations: destinations.map(renamed) } : owner;

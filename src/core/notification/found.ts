@@ -1,6 +1,6 @@
 import { limits } from "../limits.ts";
 
-/** A value as an error shows it: one short printable line. For nothing that may be a secret. */
+/** Formats a value for an error message, as one short printable line. Never pass a value that may be a secret. */
 export function found(value: unknown): string {
   if (value === null || value === undefined) return "nothing";
   if (Array.isArray(value)) return "a list";

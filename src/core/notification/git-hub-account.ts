@@ -5,7 +5,7 @@ import { secretOf } from "./secret-of.ts";
 
 const secretReference = z.object({ namespace: z.string(), name: z.string(), key: z.string() });
 
-/** As it is stored, so that what is pending can be closed by who wrote it once the Notification is gone. */
+/** The stored form of an account. After the Notification is gone, the same account can still close its pending marks. */
 export const storedAccount = z.object({
   apiUrl: z.string(),
   ca: secretReference.exactOptional(),
@@ -15,7 +15,7 @@ export const storedAccount = z.object({
   ]),
 });
 
-/** Who speaks to GitHub in place of Signalman's own App or token. Secrets are named here, and read when they are used. */
+/** An account that is used in place of Signalman's own App or token. Secrets are only named here, and read on use. */
 export interface GitHubAccount {
   /** Base of the API, without a slash at its end; "": the GitHub that Signalman itself speaks to. */
   readonly apiUrl: string;
@@ -45,7 +45,7 @@ interface WrittenAccount {
   readonly tls?: WrittenGitHubTls | undefined;
 }
 
-/** The account that a destination on GitHub names; null where it names none. `namespace`: of the Secrets that name none. */
+/** The account of a GitHub destination; null if it names none. `namespace` is the default for its Secrets. */
 export function gitHubAccount({ auth, apiUrl = "", tls }: WrittenAccount, namespace: string): GitHubAccount | null {
   const place = {
     apiUrl: apiUrl.replace(/\/+$/, ""),
@@ -60,13 +60,13 @@ export function gitHubAccount({ auth, apiUrl = "", tls }: WrittenAccount, namesp
   return { ...place, credentials: { kind: "app", appId: entry("appId"), privateKey: entry("privateKey") } };
 }
 
-/** Equal for accounts that are one, whomever they trust. Names Secrets and says nothing of what is in them. */
+/** Identifies an account, ignoring its `ca`. The key holds the name of a Secret, never its content. */
 export function accountKey({ apiUrl, credentials }: GitHubAccount): string {
   const { namespace, name, key } = credentials.kind === "token" ? credentials.token : credentials.privateKey;
   return `${apiUrl} ${credentials.kind} ${namespace}/${name}/${key}`;
 }
 
-/** True where both speak to one GitHub; null is Signalman's own account. */
+/** True if all accounts use the same GitHub. null stands for Signalman's own account. */
 export function areOnOneGitHub(accounts: readonly (GitHubAccount | null)[]): boolean {
   return new Set(accounts.map((it) => it?.apiUrl ?? "")).size <= 1;
 }

@@ -2,16 +2,16 @@
 export interface GitHubSite {
   /** Base of the REST API, without a slash at its end. */
   readonly apiUrl: string;
-  /** Where people see it. */
+  /** Base URL of the web pages. */
   readonly webUrl: string;
   /** The hosts of its repositories, as GitRepos name them: small letters, no port. */
   readonly hosts: ReadonlySet<string>;
 }
 
-/** True for the hosts whose repositories Signalman's own GitHub has; for none where there is neither App nor token. */
+/** True if Signalman's own GitHub has the repositories of this host. Always false without an App or token. */
 export type IsOwnHost = (host: string) => boolean;
 
-/** GitHub's own clouds have their API at a name of its own; a GHES has it below a path (github-facts §1.11). */
+/** GitHub's own clouds serve the API on a separate host. A GHES serves it under a path (github-facts §1.11). */
 const cloudHost = /^(?:(?:api|www)\.)?(github\.com|[^.]+\.ghe\.com)$/;
 
 /** The GitHub that people see at a host: "github.com", "acme.ghe.com", "github.example.com:8443". */
@@ -22,7 +22,7 @@ export function siteAtHost(host: string): GitHubSite {
   return { apiUrl: `https://${seen}/api/v3`, webUrl: `https://${seen}`, hosts: new Set([seen.replace(/:\d+$/, "")]) };
 }
 
-/** The GitHub whose API has this base. Of GitHub's clouds the host is enough: their API is nowhere else. */
+/** The GitHub with this API base. For GitHub's clouds only the host counts, because their API has a fixed address. */
 export function siteOfApi(apiUrl: string): GitHubSite {
   const { protocol, host, hostname } = new URL(apiUrl);
   if (cloudHost.test(hostname)) return siteAtHost(hostname);

@@ -4,7 +4,7 @@ import { type SecretSchema, secretWithoutKey } from "./secret-schema.ts";
 
 const authKinds = ["tokenSecretRef", "appSecretRef"] as const;
 
-/** Who writes on GitHub in place of Signalman's own App or token. */
+/** Credentials that are used in place of Signalman's own App or token. */
 export function gitHubAuthSchema(secret: SecretSchema) {
   const fields = {
     tokenSecretRef: secret.describe("A token of GitHub's."),

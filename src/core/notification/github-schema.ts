@@ -11,7 +11,7 @@ type Shape = { readonly [Name in GitHubTypeName]: (typeof gitHubTypes)[Name]["sc
 const shape = Object.fromEntries(Object.entries(gitHubTypes).map(([name, { schema }]) => [name, schema])) as unknown as Shape;
 const names = gitHubTypeNames.join(", ");
 
-/** What is written to the GitRepo's own repository on GitHub. */
+/** The schema of `github`: a destination that writes to the GitRepo's own repository. */
 export function gitHubSchema(secret: SecretSchema) {
   const fields = {
     ...shape,

@@ -1,9 +1,9 @@
-/** True where the whole name fits the pattern. */
+/** True if the whole name fits the pattern. */
 export type Glob = (name: string) => boolean;
 
 /**
- * A pattern for names: `*` stands for any letters (none too), `?` for exactly one, everything else for itself. Takes at most
- * name × pattern steps: a `*` is bound to the first place where what follows it fits, and never asked again.
+ * Compiles a pattern for names. `*` matches any letters or none, `?` exactly one, and every other character itself. A match takes
+ * at most name × pattern steps: each `*` takes the first position at which the next part fits, with no backtracking.
  */
 export function compileGlob(pattern: string): Glob {
   const [head = "", ...rest] = pattern.split("*");

@@ -5,8 +5,8 @@ import { isTemplate } from "../template/is-template.ts";
 import { templateComplaints } from "./template-complaints.ts";
 
 /**
- * Headers that a Notification may not set, in small letters, with the remedy: HTTP's own (RFC 9110 §7.6.1 and what frames a message), and what
- * Signalman says itself.
+ * Headers that a Notification may not set, in lower case, each with its remedy: HTTP's connection and framing headers (RFC 9110
+ * §7.6.1), and headers that Signalman sets itself.
  */
 const reserved: Readonly<Record<string, string>> = {
   ...Object.fromEntries(
@@ -29,7 +29,7 @@ const reserved: Readonly<Record<string, string>> = {
   ),
   "content-type": "Use contentType.",
 };
-/** What would put a secret into a Notification. */
+/** Headers that would put a secret into a Notification. */
 const secret: Readonly<Record<string, string>> = {
   authorization: "Use auth: a secret has no place in a Notification.",
   cookie: "Use auth.header: a secret has no place in a Notification.",
@@ -57,7 +57,7 @@ const value = text({
   complain: (value) => (isTemplate(value) ? (templateComplaints(value, { contentType: "text/plain" })[0] ?? null) : null),
 });
 
-/** null where a header of this name may be set. */
+/** null if a header of this name may be set. */
 function complainOfName(name: string, refused: Readonly<Record<string, string>>): Complaint | null {
   const lower = name.toLowerCase();
   const isOurs = reservedPrefixes.some((prefix) => lower.startsWith(prefix));

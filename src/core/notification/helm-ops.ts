@@ -3,12 +3,12 @@ import type { Notification } from "./notification.ts";
 import type { Problem, Rule } from "./rule.ts";
 import type { WrittenSpec } from "./written-target.ts";
 
-/** A chart has no commit on GitHub: only webhooks tell of HelmOps. */
+/** Only webhooks report HelmOps, because a chart has no commit on GitHub. */
 export function canTellOf({ config }: Rule, gitRepo: { readonly name: string }): boolean {
   return config.type === "webhook" || helmOpNameOf(gitRepo.name) === null;
 }
 
-/** Complains of a Notification that asks for HelmOps and has nobody to tell of them. */
+/** Reports a problem if a Notification selects HelmOps but has no webhook. */
 export function unheardHelmOps({ spec }: Notification, above: WrittenSpec | null): readonly Problem[] {
   if (spec.helmOps === undefined) return [];
   const levels: readonly (WrittenSpec | null)[] = [spec, above];

@@ -5,13 +5,13 @@ import type { WrittenDestination } from "./written-destination.ts";
 import type { WrittenWebhook } from "./written-webhook.ts";
 
 interface Origin {
-  /** What one level says of the destination, where `destination` is what all levels make of it. */
+  /** The destination as one level wrote it, if `destination` is the merge of all levels. */
   readonly written?: WrittenDestination;
-  /** The last sentence of what is said: where else a missing field could have come from. */
+  /** The last sentence of the complaint. It names the level that could have given the missing field. */
   readonly remedy?: string;
 }
 
-/** What a destination lacks, has in vain, or cannot do, once every level is applied. */
+/** Finds missing fields, unused fields and unsupported events in a destination, after all levels are merged. */
 export function incompletenessOf(destination: WrittenDestination, origin: Origin = {}): readonly Complaint[] {
   const { written = destination, remedy = "" } = origin;
   const { github, webhook } = destination;
@@ -37,7 +37,7 @@ export function incompletenessOf(destination: WrittenDestination, origin: Origin
   return [...complaints, ...unusedFields(written.webhook ?? {})];
 }
 
-/** Signalman's own App and token are for its own GitHub: whoever may write Notifications would have them sent to himself. */
+/** Requires `auth` with `apiUrl`. Otherwise an author of Notifications could have Signalman's credentials sent to any server. */
 function missingAuth({ github }: WrittenDestination): readonly Complaint[] {
   if (github?.apiUrl === undefined || github.auth !== undefined) return [];
   const message =
@@ -45,7 +45,7 @@ function missingAuth({ github }: WrittenDestination): readonly Complaint[] {
   return [{ code: "MissingField", path: ["github", "auth"], message }];
 }
 
-/** Signalman's own GitHub is trusted by all destinations alike. */
+/** Refuses `tls` without an https `apiUrl`. All destinations share the trust settings for Signalman's own GitHub. */
 function unusedTls({ github }: WrittenDestination): readonly Complaint[] {
   if (github?.tls === undefined || github.apiUrl?.startsWith("https://") === true) return [];
   const message =
@@ -62,7 +62,7 @@ function splitGroup({ github }: WrittenDestination): readonly Complaint[] {
   return [{ code: "UnusedField", path: ["github", "commitStatus", "context"], message }];
 }
 
-/** Where format is written as event, the schema has said so already. */
+/** Checks only a webhook without `format`. If `format` is set, the schema has already reported the unused fields. */
 function unusedFields(webhook: WrittenWebhook): readonly Complaint[] {
   if (webhook.format !== undefined) return [];
   return (["body", "contentType"] as const).flatMap((field): Complaint[] => {

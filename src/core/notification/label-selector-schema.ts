@@ -49,7 +49,7 @@ const labelExpression = checked(
   },
 );
 
-/** A label selector as in any Kubernetes object; `whose` labels it is about, in the plural. */
+/** A standard Kubernetes label selector. `whose` names the selected objects, in the plural. */
 export const labelSelectorSchema = (whose: string) =>
   z
     .strictObject({

@@ -9,7 +9,7 @@ import { parseDuration } from "./duration.ts";
 import { timingDefaults } from "./defaults.ts";
 import type { DestinationConfig, NotificationIdentity, Rule, Target, TargetSet, Timing } from "./rule.ts";
 
-/** What the levels above a destination say, already merged. */
+/** The merged settings of the levels above a destination. */
 export interface RuleFrame {
   readonly notification: NotificationIdentity;
   readonly generation: number;
@@ -17,9 +17,9 @@ export interface RuleFrame {
   readonly suspend: boolean;
   readonly target: Target;
   readonly targets: TargetSet;
-  /** Compiles `when`; what was compiled once is known. */
+  /** Compiles `when`, with a cache. */
   readonly conditionOf: (source: string) => Condition;
-  /** Namespace of the Secrets that name none. */
+  /** The default namespace for Secrets. */
   readonly namespace: string;
 }
 
@@ -46,7 +46,7 @@ export function makeRule(frame: RuleFrame, destination: WrittenDestination): Rul
   };
 }
 
-/** Each duration from the first of the given that has it, else the default. */
+/** Takes each duration from the first level that sets it, else from the defaults. */
 export function mergeTiming(...levels: readonly (WrittenTiming | undefined)[]): Timing {
   const pick = (field: keyof WrittenTiming, fallback: number) => {
     const text = levels.map((it) => it?.[field]).find((it) => it !== undefined);

@@ -4,7 +4,7 @@ import { secretOf } from "./secret-of.ts";
 import type { WebhookAuth, WebhookConfig, WebhookSigning, WebhookTls } from "./webhook-config.ts";
 import type { WrittenAuth, WrittenSigning, WrittenTls, WrittenWebhook } from "./written-webhook.ts";
 
-/** A webhook with every default filled in. `namespace`: of the Secrets that name none. */
+/** Fills in every default of a webhook. `namespace` is the default for its Secrets. */
 export function makeWebhookConfig(webhook: WrittenWebhook, namespace: string): WebhookConfig {
   const { format = "event", timeout, urlSecretRef } = webhook;
   return {

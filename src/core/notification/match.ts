@@ -12,10 +12,10 @@ interface WrittenGitRepos {
   readonly selector?: LabelSelector | undefined;
 }
 
-/** What decides which rules a GitRepo has. */
+/** The fields of a GitRepo that its rules depend on. */
 export type SelectedGitRepo = Pick<GitRepoRecord, "namespace" | "name" | "labels" | "repo" | "branch" | "revision">;
 
-/** True where the same Notifications tell of both, in the same places. */
+/** True if the two records agree in every field that rules depend on. */
 export function isSelectedAlike(one: SelectedGitRepo, other: SelectedGitRepo): boolean {
   if (one === other) return true;
   const { namespace, name, repo, branch, revision } = one;
@@ -23,13 +23,13 @@ export function isSelectedAlike(one: SelectedGitRepo, other: SelectedGitRepo): b
   return isThere && branch === other.branch && revision === other.revision && isSameValue(one.labels, other.labels);
 }
 
-/** True where the Notification is about the GitRepo. */
+/** True if the Notification is about the GitRepo. */
 export type GitRepoMatcher = (gitRepo: Pick<GitRepoRecord, "namespace" | "name" | "labels">) => boolean;
 
 /**
- * Which GitRepos `spec.gitRepos` selects: a Notification those of its own namespace, a ClusterNotification those of all namespaces or of the
- * ones that it names. Names, namespaces and labels must all fit; what is absent fits everything. `spec.helmOps` selects HelmOps in the same way, and
- * none where it is absent.
+ * Compiles `spec.gitRepos`. A Notification selects in its own namespace. A ClusterNotification selects in the namespaces that it
+ * names, by default in all. Names, namespaces and labels must all match; an absent field matches everything.
+ * `spec.helmOps` selects HelmOps in the same way, but selects none if it is absent.
  */
 export function compileMatcher({ identity, spec }: Notification): GitRepoMatcher {
   const ofGitRepos = compileSelection(identity, spec.gitRepos ?? {});
@@ -49,7 +49,9 @@ function compileSelection(identity: NotificationIdentity, written: WrittenGitRep
     fitsNamespace(namespace) && fitsName(name) && (selector === undefined || matchesLabels(selector, labels));
 }
 
-/** True where the Notification selects by labels too, and selects the GitRepo if it has the right ones: those of one that is gone nobody knows. */
+/**
+ * True if the Notification has a label selector and all its other conditions match. The labels of a deleted GitRepo are unknown.
+ */
 export function selectsWithLabels({ identity, spec }: Notification, gitRepo: { namespace: string; name: string }): boolean {
   const field = helmOpNameOf(gitRepo.name) === null ? "gitRepos" : "helmOps";
   const { selector, ...others }: WrittenGitRepos = spec[field] ?? {};

@@ -2,7 +2,7 @@ import { matchesLabels } from "../fleet/label-selector.ts";
 import type { ClusterRecord } from "../fleet/record.ts";
 import type { ClusterMatch } from "./rule.ts";
 
-/** True where all that `match` gives fits the cluster, as in Fleet's own targets; `groups` are the ClusterGroups that the cluster is in. */
+/** True if every field that is set matches the cluster, as in Fleet's own targets. `groups`: the cluster's ClusterGroups. */
 export function matchesCluster(
   { clusterName, clusterGroup, clusterSelector }: ClusterMatch,
   { cluster, groups }: { cluster: Pick<ClusterRecord, "name" | "displayName" | "labels">; groups: ReadonlySet<string> },

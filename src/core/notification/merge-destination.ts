@@ -3,13 +3,14 @@ import { gitHubTypeOf, type WrittenGitHub } from "./github/git-hub-types.ts";
 import type { WrittenDestination } from "./written-destination.ts";
 
 /**
- * A destination of a ClusterNotification, overridden by the one of the same name in a Notification. Field by field; a list or map is one
- * field. Another type than above inherits nothing, and who changes where a webhook goes, or where GitHub is, inherits no credentials.
+ * Overrides a destination with the destination of the same name on a lower level, field by field. A list or map is one field. An
+ * override of another type inherits nothing. An override that changes the URL of the webhook or of GitHub inherits no
+ * credentials.
  */
 export function mergeDestination(upper: WrittenDestination, lower: WrittenDestination): WrittenDestination {
   const upperType = typeOf(upper);
   const lowerType = typeOf(lower);
-  // Where no type is written, the level only changes what another one has: that is no other type.
+  // A level without a type only changes fields. It does not count as another type.
   if (lowerType !== null && upperType !== null && lowerType !== upperType) return lower;
   return {
     ...upper,
@@ -24,7 +25,7 @@ function typeOf({ github, webhook }: WrittenDestination): string | null {
   return github === undefined ? null : gitHubTypeOf(github);
 }
 
-/** Who changes where GitHub is inherits nothing that says who we are there, as with a webhook. */
+/** An override that changes `apiUrl` inherits neither `auth` nor `tls`, for the same reason as in `mergeWebhook`. */
 function mergeGitHub(upper: WrittenGitHub, lower: WrittenGitHub | undefined): WrittenGitHub {
   const type = gitHubTypeOf(upper);
   if (type === null || lower === undefined) return upper;

@@ -1,8 +1,8 @@
 import type { WrittenWebhook } from "./written-webhook.ts";
 
 /**
- * A webhook, overridden by the same one of the level below, field by field. Who changes where it goes (`url`, `urlSecretRef`) inherits nothing
- * that says who we are: neither auth, headers, signing nor tls. Else a tenant could have the platform's token sent to himself.
+ * Overrides a webhook with the lower level's fields. An override that changes the address (`url`, `urlSecretRef`) does not
+ * inherit auth, headers, signing or tls. Otherwise a tenant could have the platform's token sent to the tenant's own server.
  */
 export function mergeWebhook(upper: WrittenWebhook, lower: WrittenWebhook | undefined): WrittenWebhook {
   if (lower === undefined) return upper;
@@ -12,7 +12,7 @@ export function mergeWebhook(upper: WrittenWebhook, lower: WrittenWebhook | unde
   return { ...harmless, ...changes };
 }
 
-/** A Secret that is named anew counts as another address, whatever is in it: whoever names it chose it. */
+/** Any `urlSecretRef` in the override counts as a new address, because the author of the override chose that Secret. */
 function isMoved(upper: WrittenWebhook, { url, urlSecretRef }: WrittenWebhook): boolean {
   return urlSecretRef !== undefined || (url !== undefined && url !== upper.url);
 }

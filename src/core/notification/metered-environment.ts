@@ -6,9 +6,9 @@ type Expression = Parsed["expr"];
 type Functions = NonNullable<ReturnType<CelEnv["funcs"]["find"]>>;
 type Value = Parameters<Functions["call"]>[2][number];
 
-/** Stands in `meterLoops` alone: no function of CEL's has this name. */
+/** The function that `meterLoops` inserts. CEL has no function of this name. */
 const turn = "_turn_";
-/** In steps; measured. */
+/** Measured costs, in steps. */
 const stepsOfError = 40;
 const stepsOfTime = 40;
 const stepsOfZone = 500;
@@ -45,16 +45,16 @@ function chargeCall(meter: ConditionMeter, name: string, values: readonly Value[
   else if (name === "@in") meter.chargeDeep(other);
   else meter.chargeTexts(values);
   if (name === "_+_") for (const it of values) if (isCelList(it)) meter.charge(it.size);
-  // In the worst text every letter is the beginning of what is looked for.
+  // In the worst case, a partial match starts at every letter.
   if (name === "contains" && typeof one === "string" && typeof other === "string")
     meter.charge((one.length * other.length) / 4_096);
-  // It is read digit by digit, and each multiplies all before it.
+  // Parsing a number takes quadratic time: each digit multiplies the value of all digits before it.
   if ((name === "int" || name === "uint") && typeof one === "string") meter.charge(one.length ** 2 / 2 ** 19);
   if (name.startsWith("get")) meter.charge(values.length > 1 ? stepsOfZone : stepsOfTime);
   if (name === "timestamp" || name === "duration") meter.charge(stepsOfTime);
 }
 
-/** Lets each turn of each macro be counted, with what it evaluates; returns how many expressions there are. */
+/** Rewrites each macro so that every iteration is charged for its expressions. Returns the number of expressions. */
 export function meterLoops(expression: Expression): number {
   const { exprKind } = expression;
   let count = 1;
@@ -69,7 +69,7 @@ export function meterLoops(expression: Expression): number {
   return count;
 }
 
-/** What an expression is made of. */
+/** The direct subexpressions. */
 export function partsOf({ exprKind }: Expression): readonly Expression[] {
   const parts = (): readonly (Expression | undefined)[] => {
     switch (exprKind.case) {
@@ -92,7 +92,7 @@ export function partsOf({ exprKind }: Expression): readonly Expression[] {
   return parts().filter((it) => it !== undefined);
 }
 
-/** The same object, but for what is given. */
+/** A view of `base` in which the properties of `own` are replaced. */
 function withOwn<Base extends object>(base: Base, own: Partial<Base>): Base {
   return Object.create(base, Object.getOwnPropertyDescriptors(own)) as Base;
 }

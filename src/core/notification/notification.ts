@@ -5,12 +5,12 @@ import type { NotificationIdentity, Problem } from "./rule.ts";
 export interface Notification {
   readonly identity: NotificationIdentity;
   readonly generation: number;
-  /** `metadata.creationTimestamp`; 0 where absent (a file). */
+  /** `metadata.creationTimestamp`; 0 if absent (a file). */
   readonly creationMs: number;
   readonly spec: NotificationSpec | ClusterNotificationSpec;
 }
 
-/** A problem and whose it is. */
+/** A problem, and the Notification that has it. */
 export interface NotificationProblem {
   readonly notification: NotificationIdentity;
   readonly problem: Problem;

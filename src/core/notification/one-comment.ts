@@ -6,7 +6,7 @@ interface WrittenDestinations {
   readonly targets?: readonly { readonly destinations?: readonly WrittenDestination[] | undefined }[] | undefined;
 }
 
-/** What a comment has one of, and where it is written. */
+/** The fields that must be equal in all targets that share a comment, with their paths. */
 const shared = {
   body: ["github", "pullRequestComment", "body"],
   auth: ["github", "auth"],
@@ -39,7 +39,7 @@ export function complainOfComments({ destinations, targets = [] }: WrittenDestin
   });
 }
 
-/** Equal for what is the same. */
+/** The field as JSON, for comparing. */
 function textOf({ github }: WrittenDestination, field: Shared): string | undefined {
   return JSON.stringify(field === "body" ? github?.pullRequestComment?.body : github?.[field]);
 }

@@ -18,9 +18,9 @@ export type ParsedNotification =
     };
 
 /**
- * Reads a raw object (from the API server or a file) as a Notification or ClusterNotification. Never throws: what is wrong is told as at most
- * `limits.problemsMax` problems, and a bad Notification stops no other one. What `resolveRules` finds (a destination that lacks what no level
- * gives, two destinations in one context) is not found here.
+ * Parses a raw object (from the API server or a file) as a Notification or ClusterNotification. Never throws, so an invalid
+ * Notification does not stop the others. Returns at most `limits.problemsMax` problems. Fields that are missing on every level,
+ * and two destinations with one context, are found later by `resolveRules`.
  */
 export function parseNotification(raw: unknown): ParsedNotification {
   const identity = identityOf(raw);
@@ -44,7 +44,7 @@ export function parseNotification(raw: unknown): ParsedNotification {
   return { kind: "valid", notification: { identity, generation, creationMs, spec: parsed.data.spec } };
 }
 
-/** Whose object it says to be. What is not a ClusterNotification, nor meant to be one, is read as a Notification. */
+/** Reads kind, namespace and name. Any kind except ClusterNotification, or a misspelling of it, counts as Notification. */
 function identityOf(raw: unknown): NotificationIdentity {
   const { kind, metadata } = recordOf(raw);
   const { name, namespace } = recordOf(metadata);

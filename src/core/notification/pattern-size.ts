@@ -1,6 +1,6 @@
 import { RE2JS } from "@bufbuild/re2";
 
-/** What RE2 reads as one: quoted text, an escape, a class, flags, the beginning of a group, a repetition; else a single character. */
+/** RE2's tokens: quoted text, an escape, a class, flags, the start of a group, a repetition, or a single character. */
 const tokens =
   /\\Q[^]*?(?:\\E|$)|\\[pPx]\{[^}]*\}|\\[^]|\[\^?\]?(?:\[:[^\]]*:\]|\\[^]|[^\]\\])*\]|(?<flags>\(\?[a-zA-Z-]*\))|(?<open>\((?:\?[a-zA-Z-]*:)?)|(?<close>\))|(?<sign>[*+?|])|\{(?<min>\d+)(?:,(?<max>\d*))?\}|[^]/gu;
 
@@ -9,30 +9,30 @@ const ranges = /(?:\\x\{[^}]*\}|\\[^]|[^\\])-(?<end>\\x\{[^}]*\}|\\[^]|[^\\])/gu
 const unicodeClasses = /\\[pP]/gu;
 const ignoresCase = /\(\?[a-zA-Z]*i/u;
 
-/** Where a group begins, and where it ends. */
+/** One step for the start of a group, and one for its end. */
 const groupSize = 2;
-/** A class of Unicode's has hundreds of ranges, and is merged with what stands beside it (measured: some 0.3 ms). */
+/** A Unicode class has hundreds of ranges, which are merged with its neighbours (measured: about 0.3 ms). */
 const unicodeClassSize = 100;
-/** Without case, RE2 goes through a range beyond ASCII letter by letter, to the last one that has a case (measured: some 0.2 µs each). */
+/** To ignore case, RE2 visits each letter of a non-ASCII range, up to the last that has a case (measured: about 0.2 µs each). */
 const foldedLettersInStep = 20;
 const lastFolded = 0x1_e9_43;
 
 /**
- * How large RE2 makes a pattern, at most, in steps of its program: it writes out what braces repeat, `(ab){3}` as `ababab`. Known before the pattern is
- * compiled, which takes some 10 µs for each.
+ * An upper bound for the steps in RE2's program for a pattern. RE2 expands repetitions: `(ab){3}` becomes `ababab`. Computed
+ * without compiling, because compiling takes about 10 µs for each step.
  */
 export function patternSize(pattern: string): number {
   const isFolded = ignoresCase.test(pattern);
-  /** Of each group that is open. */
+  /** The size of each open group. */
   const sums = [0];
   const add = (size: number) => sums.push((sums.pop() ?? 0) + size);
-  /** What braces would repeat. */
+  /** The size of the last item, which a following `{n}` would repeat. */
   let last = 0;
   for (const { 0: token, groups = {} } of pattern.matchAll(tokens)) {
     if (groups["flags"] !== undefined) continue;
     if (groups["open"] !== undefined) sums.push(groupSize);
     else if (groups["close"] !== undefined) {
-      // Nothing in a group is a step as well.
+      // The content of an empty group is a step too.
       last = sums.length > 1 ? Math.max(groupSize + 1, sums.pop() ?? 0) : 0;
       add(last);
     } else if (groups["sign"] !== undefined) {
@@ -41,7 +41,7 @@ export function patternSize(pattern: string): number {
     } else if (groups["min"] !== undefined) {
       const [min, max] = [Number(groups["min"]), Number(groups["max"] ?? groups["min"])];
       const times = Math.max(1, min, max);
-      // One is there already; each that may be missing takes a step more.
+      // One copy is already counted. Each optional copy takes one more step.
       const added = last * (times - 1) + (times - min) + 2;
       last += added;
       add(added);
@@ -67,7 +67,7 @@ function lastLetter(end: string): number {
   return Math.min(lastFolded, end.codePointAt(end.length > 2 || end.startsWith("\\") ? 1 : 0) ?? 0);
 }
 
-/** True where RE2 takes the text as a pattern. */
+/** True if RE2 takes the text as a pattern. */
 export function isPattern(pattern: string): boolean {
   try {
     RE2JS.compile(pattern);

@@ -17,8 +17,8 @@ const clusterOnly: Readonly<Record<string, string>> = {
 };
 
 /**
- * What zod found wrong with `raw`, as problems: each says what was found, what is allowed and what to do. At most `limits.problemsMax`, in
- * zod's order. Values that may be secrets are not repeated.
+ * Turns zod's issues into problems. Each names the value found, the allowed values and the remedy. At most `limits.problemsMax`,
+ * in zod's order. Values that may be secrets are not shown.
  */
 export function toProblems(schema: z.ZodType, { raw, issues }: { raw: unknown; issues: readonly Issue[] }): readonly Problem[] {
   return issues
@@ -74,7 +74,7 @@ function problemsOf(issue: Issue, place: Place): readonly Problem[] {
     case "too_small":
       return Array.isArray(value) ? [problem("TooFew", `The list is empty. Add an entry${orRemove(place)}.`)] : [];
     case "too_big":
-      // zod counts the letters of a text in place of a list too, after it has said that it is no list.
+      // If a text is given for a list, zod reports the wrong type and also checks the text's length. Skip that second issue.
       if (!Array.isArray(value)) return [];
       return [problem("TooMany", `${value.length} entries; at most ${String(issue.maximum)} are allowed. Remove some.`)];
     default:
@@ -82,18 +82,18 @@ function problemsOf(issue: Issue, place: Place): readonly Problem[] {
   }
 }
 
-/** What `checked` gave to zod with its complaint. */
+/** The code and position that `checked` attached to the issue. */
 function paramsOf({ params = {} }: z.core.$ZodIssueCustom): Partial<Pick<Problem, "code" | "at">> {
   const { code, at } = params as { code?: ProblemCode; at?: NonNullable<Problem["at"]> };
   return { ...(code !== undefined && { code }), ...(at !== undefined && { at }) };
 }
 
-/** What else may be done about a field that has nothing in it. */
+/** The second remedy for an empty field, if the field is optional. */
 function orRemove({ schema, path }: Place): string {
   return isRequired(schema, path) ? "" : ", or remove the field";
 }
 
-/** For an object of which only the name was written, or something else in its place: a text there was meant for one of its fields. */
+/** The remedy for an object that is null or a plain value. A text in its place was probably meant for one of its fields. */
 function fillObject(place: Place): string {
   const { needed, choice: required } = contentOf(place.schema, place.path);
   const fields = Object.keys(fieldsOf(schemaAt(place.schema, place.path)) ?? {});
@@ -157,11 +157,11 @@ function wrongType(place: Place, expected: string): Problem {
 
 const durationFields = new Set(["settle", "errorGrace", "notReadyDeadline", "maxHold", "timeout"]);
 
-/** What may hold secrets, and is therefore not repeated. */
+/** Fields that may hold secrets. Error messages do not show their values. */
 const secretFields = new Set<string | number>(["headers", "url", "urlSecretRef", "auth", "signing", "tls", "body"]);
 
 function shown(path: Path, value: unknown): string {
-  // Where a text stands in place of a webhook, it is its address.
+  // A text in place of a webhook is probably its URL.
   const isSecret = value !== null && (path.at(-1) === "webhook" || path.some((it) => secretFields.has(it)));
   return isSecret && typeof value !== "object" ? (typeNames[typeof value] ?? "something else") : found(value);
 }

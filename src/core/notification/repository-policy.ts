@@ -4,30 +4,30 @@ import type { SelectedGitRepo } from "./match.ts";
 import type { NotificationProblem } from "./notification.ts";
 import type { Rule } from "./rule.ts";
 
-/** What an administrator grants: GitRepos of these namespaces may be reported to these repositories. Both are patterns (`compileGlob`). */
+/** An administrator's grant: GitRepos of these namespaces may report to these repositories. Both are patterns (`compileGlob`). */
 export interface RepositoryGrant {
   readonly namespace: string;
   /** `owner/name`. */
   readonly repository: string;
 }
 
-/** True where a GitRepo may be reported to the repository that it names. */
+/** True if a GitRepo may be reported to the repository that it names. */
 export type RepositoryPolicy = (gitRepo: Pick<SelectedGitRepo, "namespace" | "repo">) => boolean;
 
-/** For what writes nothing to GitHub: replays, checks, simulations without tenants. */
+/** The policy for runs that write nothing to GitHub: replays, checks, simulations without tenants. */
 export const anyRepository: RepositoryPolicy = () => true;
 
-/** Where platform teams keep their own GitRepos, and no tenant may write. */
+/** The namespaces in which platform teams keep their own GitRepos, and tenants may not write. */
 const trustedNamespaces = new Set(["fleet-default", "fleet-local"]);
 
 /**
- * Which namespace may report to which repository (docs/github.md#who-may-report-where). Whoever may write GitRepos could name any repository that the App is installed on,
- * and so write on it; Fleet itself asks for credentials before it reads one, Signalman has its own.
+ * Decides which namespace may report to which repository (docs/github.md#who-may-report-where). Without a policy, any author of a
+ * GitRepo could write to every repository that the App is installed on: Fleet needs the author's credentials to read a
+ * repository, but Signalman uses its own.
  *
- * 1. A namespace that grants name may report to the repositories of all of its grants, and to no other; upper and lower case are the same in
- *    repositories, as on GitHub.
- * 2. A namespace that no grant names may report to every repository where it is fleet-default or fleet-local, and to none elsewhere.
- * 3. What is not on GitHub needs no grant: there is nothing to write on.
+ * 1. A namespace with grants may report only to the repositories of those grants. Repository names ignore case, as on GitHub.
+ * 2. Without a grant, fleet-default and fleet-local may report to every repository, and other namespaces to none.
+ * 3. A repository that is not on GitHub needs no grant, because nothing is written to it.
  *
  * Takes O(grants) for each GitRepo.
  */
@@ -46,12 +46,15 @@ export function repositoryPolicy(grants: readonly RepositoryGrant[]): Repository
   };
 }
 
-/** For commands that are not `run`: without grants nobody knows which ones it has, and nothing is left out. */
+/** The policy for commands other than `run`. If they get no grants, the grants of `run` are unknown, so all is allowed. */
 export function knownPolicy(grants: readonly RepositoryGrant[]): RepositoryPolicy {
   return grants.length === 0 ? anyRepository : repositoryPolicy(grants);
 }
 
-/** Leaves out what would write to a GitHub repository that the GitRepo's namespace may not report to; the condition of each Notification says so. */
+/**
+ * Drops the GitHub rules of a GitRepo whose namespace may not report to its repository. The problems appear in the condition of
+ * each Notification.
+ */
 export function settlePolicy(
   rules: readonly Rule[],
   { gitRepo, policy }: { gitRepo: SelectedGitRepo; policy: RepositoryPolicy },

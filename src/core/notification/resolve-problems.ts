@@ -8,8 +8,8 @@ import type { WrittenSpec } from "./written-target.ts";
 type Path = readonly (string | number)[];
 
 /**
- * What a Notification lacks whatever the GitRepo, with the ClusterNotification of its name or without one (`upper` is null; so for a
- * ClusterNotification): destinations that are not whole in any target that has them, and targets that nobody gave a `match`.
+ * Finds the problems that do not depend on a GitRepo: destinations that are incomplete in every target, and targets without a
+ * `match`. `upper` is the ClusterNotification of the same name; null if there is none, or if `own` is a ClusterNotification.
  */
 export function problemsOf(own: Notification, upper: Notification | null): readonly NotificationProblem[] {
   const spec: WrittenSpec = own.spec;
@@ -25,7 +25,7 @@ interface Levels {
 
 type Found = NotificationProblem["problem"];
 
-/** A destination may leave to its targets what they all have of their own: then it is none where no target claims a cluster. */
+/** A destination may be incomplete if a target completes it. It then makes no rule for clusters outside of all targets. */
 function ofDestinations({ identity }: Notification, { spec, above }: Levels): readonly Found[] {
   return spec.destinations.flatMap((written, index) => {
     const isWholeInTarget = (spec.targets ?? []).some((target) => {

@@ -17,12 +17,12 @@ import type { NotificationIdentity, Rule, Target, TargetSet } from "./rule.ts";
 export interface Resolution {
   /** The rules for the Clusters of a namespace, suspended ones included; which GitRepos a Notification selects does not matter. */
   clusterRulesOf(namespace: string): readonly Rule[];
-  /** What is wrong whatever the GitRepo: destinations that lack what no other level gives. They make no rules. */
+  /** Problems that do not depend on a GitRepo, such as destinations that no level completes. These make no rules. */
   readonly problems: readonly NotificationProblem[];
   /**
-   * The rules of one GitRepo, suspended ones included, and the conflicts between them. Depends on its namespace, name, labels and repository
-   * alone, and where its status' context is written, on what it follows; costs O(ClusterNotifications + Notifications of its namespace), once until one
-   * of these changes.
+   * The rules of one GitRepo, suspended ones included, and their conflicts. They depend only on its namespace, name, labels and
+   * repository, and for a status context on its branch or revision. The result is cached until one of these changes. Costs
+   * O(ClusterNotifications + Notifications of the namespace).
    */
   rulesOf(gitRepo: SelectedGitRepo): RulesOfGitRepo;
 }
@@ -32,7 +32,9 @@ export interface RulesOfGitRepo {
   readonly problems: readonly NotificationProblem[];
 }
 
-/** Which GitRepos can be reported on GitHub: who may, and what Signalman itself reaches. By default all. */
+/**
+ * Limits the GitRepos that are reported on GitHub: by the policy, and by the hosts of Signalman's own GitHub. Default: no limit.
+ */
 interface GitHubAccess {
   readonly policy: RepositoryPolicy;
   readonly isOwnHost: IsOwnHost;
@@ -44,41 +46,42 @@ interface Level {
 }
 
 /**
- * Applies the levels (docs/configuration.md#two-levels), and targets within them. For one GitRepo:
+ * Applies the levels (docs/configuration.md#two-levels), and the targets within them. For one GitRepo:
  *
- * 1. A ClusterNotification that selects the GitRepo reaches it with all of its destinations and targets.
- * 2. A Notification that selects it reaches it with its own.
- * 3. Where both have one name, their targets are put together: the ClusterNotification's in its order, then those that only the Notification
- *    has. Of a target that both have, the Notification's `match` counts. The clusters that none claims are the unnamed target.
- * 4. In each target, `timing` (each duration) and `modified` are what the first of these says: the Notification's target, the Notification, the
- *    ClusterNotification's target, the ClusterNotification.
- * 5. In each target, each level first changes its own destinations by its target's of the same name; then the Notification's change the
- *    ClusterNotification's. So what a Notification says goes before what a target of the ClusterNotification says.
- * 6. A change is made field by field: `events`, `when`, `order`, `suspend`, and every field of `webhook` and of each type of `github`. A list or a
- *    map is one field. A level that writes no type changes what another one has; another type of destination inherits nothing.
- * 7. Who changes where a webhook goes (`url`, `urlSecretRef`) inherits neither `auth`, `headers`, `signing` nor `tls`, from whatever level.
- * 8. A destination that only a target has makes a rule for that target alone.
- * 9. What nobody says gets its default (docs/reference/notification.md).
- * 10. What lacks a type, a url or a template's body after that makes no rule; it is a problem (`problemsOf`), unless a ClusterNotification has
- *     the destination but does not select this GitRepo: then there is nothing to override. A target without a `match` claims nothing.
- * 11. A Notification, a target or a destination with `suspend` mutes its rules; the GitRepo's own annotation is the caller's.
- * 12. A GitHub destination makes no rule for a GitRepo whose namespace may not report to its repository (`settlePolicy`).
- *     None does for a HelmOp: a chart has no commit there (`canTellOf`).
- * 13. Of two commit statuses in one context, and of two check runs, that reach the GitRepo's host, the younger makes no rule (`settleContexts`; between GitRepos of one repository
- *     core/context-owners.ts).
+ * 1. A ClusterNotification that selects the GitRepo applies with all its destinations and targets.
+ * 2. So does a Notification that selects it.
+ * 3. If both have the same name, their targets are joined: first the ClusterNotification's, in order, then the Notification's
+ *    other targets. If both have a target, the Notification's `match` wins. Unclaimed clusters form the unnamed target.
+ * 4. In each target, `modified` and each duration of `timing` come from the first of these that sets them: the Notification's
+ *    target, the Notification, the ClusterNotification's target, the ClusterNotification.
+ * 5. On each level, a target's destinations first override the level's destinations of the same name. Then the Notification's
+ *    result overrides the ClusterNotification's. So a Notification wins over a target of the ClusterNotification.
+ * 6. An override works field by field: `events`, `when`, `order`, `suspend`, and every field of `webhook` and of each type of
+ *    `github`. A list or map is one field. An override without a type keeps the type. One of another type inherits nothing.
+ * 7. An override of a webhook's address (`url`, `urlSecretRef`) inherits no `auth`, `headers`, `signing` or `tls` from any level.
+ * 8. A destination that only a target has makes a rule only for that target.
+ * 9. A field that no level sets gets its default (docs/reference/notification.md).
+ * 10. A destination that still lacks a type, a url or a template's body makes no rule. That is a problem (`problemsOf`), unless a
+ *     ClusterNotification has the destination but does not select this GitRepo: then there is nothing to override. A target
+ *     without a `match` claims no cluster.
+ * 11. `suspend` on a Notification, a target or a destination mutes its rules. The caller checks the GitRepo's own annotation.
+ * 12. A GitHub destination makes no rule if the GitRepo's namespace may not report to its repository (`settlePolicy`). It makes
+ *     none for a HelmOp either, because a chart has no commit on GitHub (`canTellOf`).
+ * 13. If two commit statuses or check runs have the same name on the GitRepo's host, the younger makes no rule
+ *     (`settleContexts`). core/context-owners.ts does the same between the GitRepos of one repository.
  * 14. Events of a cluster follow the rules of its namespace, whichever GitRepos a Notification selects there (`clusterRulesOf`).
- * 15. Where a namespace has an invalid Notification of a ClusterNotification's name, that one's rules are suspended there: what the override would
- *     have muted, or sent elsewhere, is not known.
+ * 15. An invalid Notification suspends, in its namespace, the rules of the ClusterNotification of the same name. The override
+ *     might have muted them or changed their address.
  *
- * A destination that a ClusterNotification has keeps the ClusterNotification's identity when it is overridden, so that its streams go on when
- * the override comes and goes; Secrets are read where the level that names them says.
+ * An overridden destination keeps the ClusterNotification's identity, so its streams continue when the override is added or
+ * removed. A Secret is read from the namespace given by the level that names it.
  */
 export function resolveRules(
   notifications: readonly Notification[],
   access: Partial<GitHubAccess> = {},
   invalid: readonly NotificationIdentity[] = [],
 ): Resolution {
-  // At a start each Notification changes what all of them mean, and nobody asks before the last has come.
+  // Resolve on first use. At startup each arriving Notification changes the result, and only the last result is read.
   let made: Resolution | null = null;
   const resolution = () =>
     (made ??= resolve(notifications, { policy: anyRepository, isOwnHost: () => true, ...access }, invalid));
@@ -108,7 +111,7 @@ function resolve(
       const { kind, name } = rule.notification;
       return kind === "ClusterNotification" && muted.has(`${namespace}/${name}`) ? { ...rule, suspended: true } : rule;
     });
-  // Asked for at each look at the clusters. As many as there are namespaces.
+  // A cache with one entry for each namespace: these rules are needed each time the clusters are checked.
   const ofClusters = new Map<string, readonly Rule[]>();
   return {
     problems: [
@@ -136,8 +139,8 @@ function resolve(
 }
 
 /**
- * A GitRepo has the same rules until something changes that they depend on: a poll makes another record of it, and each of its streams asks. Bounded by
- * `limits.gitReposKnownMax`.
+ * Caches a GitRepo's rules until a field that they depend on changes. Each poll makes a new record of the GitRepo, and each of
+ * its streams asks for the rules. Bounded by `limits.gitReposKnownMax`.
  */
 function onceForEach(make: Resolution["rulesOf"]): Resolution["rulesOf"] {
   const known = new Map<string, { gitRepo: SelectedGitRepo; rules: RulesOfGitRepo }>();
@@ -158,7 +161,7 @@ interface Selection {
   readonly under: readonly Level[];
 }
 
-/** GitRepos that the same levels reach have the same rules, and most have: they are made once. Bounded by the number of GitRepos. */
+/** Caches the rules for each set of levels, because most GitRepos share the same set. Bounded by the number of GitRepos. */
 function onceForEachSelection(make: (selection: Selection) => readonly Rule[]): (selection: Selection) => readonly Rule[] {
   const known = new Map<string, readonly Rule[]>();
   return (selection) => {
@@ -197,7 +200,7 @@ function compileOnce(): RuleFrame["conditionOf"] {
 
 type Pair = readonly [upper: Notification | null, lower: Notification | null];
 
-/** The rules of a ClusterNotification and the Notification of its name, for a GitRepo that each of those given selects. */
+/** The rules of a ClusterNotification and the Notification of the same name. Each is null unless it selects the GitRepo. */
 function rulesOfPair(pair: Pair, conditionOf: RuleFrame["conditionOf"]): Rule[] {
   const [upper, lower] = pair;
   const targets = targetSetOf(upper?.spec ?? null, lower?.spec ?? null);

@@ -24,10 +24,10 @@ const clusterMetadata = checked(metadata, {
       : [{ code: "UnusedField", path: ["namespace"], message: "A ClusterNotification has no namespace. Remove it." }],
 });
 
-/** Whose schema is taken is decided by the kind (parse-notification.ts): what is neither is told both. */
+/** Both schemas list both kinds, so the error for a wrong kind names both. parse-notification.ts picks the schema by kind. */
 const kinds = ["Notification", "ClusterNotification"];
 
-/** A whole object as it is written; what the API server adds to `metadata` and `status` is not looked at. */
+/** A whole object as the user wrote it. `status`, and other fields that the API server adds to `metadata`, are ignored. */
 export const notificationSchema = z.strictObject({
   apiVersion: z.literal(apiVersion),
   kind: z.enum(kinds),

@@ -22,7 +22,7 @@ export interface NotificationIdentity {
   readonly name: string;
 }
 
-/** What claims a cluster: all that is given must fit. */
+/** The conditions by which a target claims a cluster. Every field that is set must match. */
 export interface ClusterMatch {
   /** `metadata.name` of the Cluster, or its display name. */
   readonly clusterName?: string | undefined;
@@ -34,15 +34,15 @@ export interface ClusterMatch {
 export interface Target {
   /** "" for the unnamed target. */
   readonly name: string;
-  /** null: every cluster that nobody before it claims. */
+  /** null matches every cluster that no earlier target claims. */
   readonly match: ClusterMatch | null;
   readonly timing: Timing;
   readonly modified: "failure" | "ignore";
 }
 
-/** The targets of a Notification in the order in which they claim clusters; the last one is the unnamed one, and there is at least that. */
+/** The targets of a Notification, in the order in which they claim clusters. The unnamed target always exists and is last. */
 export interface TargetSet {
-  /** Equal for sets that divide and judge alike: what is judged for one is judged for all. */
+  /** Equal for sets that divide and judge clusters in the same way, so that they can share one judgement. */
   readonly key: string;
   readonly targets: readonly Target[];
 }
@@ -57,28 +57,28 @@ export interface Rule {
   readonly creationMs: number;
   /** `spec.destinations[].name`. */
   readonly destination: string;
-  /** For which target: its name, "" for the unnamed one. */
+  /** The target's name; "" for the unnamed target. */
   readonly target: string;
-  /** How the Notification divides the clusters of a GitRepo; has `target`. */
+  /** All targets of the Notification, including `target`. */
   readonly targets: TargetSet;
   readonly events: ReadonlySet<EventType>;
-  /** What must be true of an event so that it is sent; null where nothing. */
+  /** The condition that an event must meet to be sent; null if there is none. */
   readonly when: Condition | null;
   readonly order: "latest" | "every";
   readonly timing: Timing;
   readonly modified: "failure" | "ignore";
   readonly suspended: boolean;
   readonly config: DestinationConfig;
-  /** Who speaks to GitHub for it; null: Signalman itself, and for a webhook. */
+  /** The account for requests to GitHub; null for Signalman's own account, and for a webhook. */
   readonly account: GitHubAccount | null;
 }
 
-/** Something wrong with a Notification: where, what, what is allowed, the remedy (`message`), with a stable code. */
+/** An error in a Notification, with a stable code. `message` names the mistake, the allowed values and the remedy. */
 export interface Problem {
   readonly code: string;
   /** As in the YAML: `spec.destinations[0].webhook.url`. */
   readonly path: readonly (string | number)[];
   readonly message: string;
-  /** Where in a text of several lines, a template: both count from 1. */
+  /** The position inside a text such as a template. Line and column count from 1. */
   readonly at?: { readonly line: number; readonly column: number };
 }

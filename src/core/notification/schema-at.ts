@@ -1,6 +1,6 @@
 import { z } from "zod";
 
-/** The schema of the value at a path below another; null where the path leaves what the schema knows. */
+/** The schema of the value at a path; null if the schema has no such path. */
 export function schemaAt(schema: z.core.$ZodType, path: readonly PropertyKey[]): z.core.$ZodType | null {
   let current: z.core.$ZodType | null = unwrap(schema);
   for (const key of path) {
@@ -11,18 +11,18 @@ export function schemaAt(schema: z.core.$ZodType, path: readonly PropertyKey[]):
   return current;
 }
 
-/** The fields of an object's schema; null where it is no object with fields of its own. */
+/** The fields of an object's schema; null if it is no object with fields of its own. */
 export function fieldsOf(schema: z.core.$ZodType | null): Readonly<Record<string, z.core.$ZodType>> | null {
   return schema instanceof z.ZodObject ? schema.shape : null;
 }
 
-/** True where the object that has the field cannot do without it. */
+/** True if the field at the path is required in its object. */
 export function isRequired(schema: z.core.$ZodType, path: readonly PropertyKey[]): boolean {
   const field = fieldsOf(schemaAt(schema, path.slice(0, -1)))?.[String(path.at(-1))];
   return field !== undefined && !z.safeParse(field, undefined).success;
 }
 
-/** What has to stand in an object: all of `needed`, or one of `choice` at least. Both are empty where `{}` will do. */
+/** The fields that an object requires: all of `needed`, or at least one of `choice`. Both are empty if `{}` is valid. */
 export function contentOf(
   schema: z.core.$ZodType,
   path: readonly PropertyKey[],

@@ -10,7 +10,7 @@ export interface CelRule {
   readonly fieldPath?: string;
 }
 
-/** What is wrong with a value, below the schema that found it. */
+/** An error in a value. `path` is relative to the schema that found it. */
 export interface Complaint {
   readonly code: ProblemCode;
   readonly path?: readonly (string | number)[];
@@ -20,8 +20,8 @@ export interface Complaint {
 }
 
 /**
- * Adds checks to a schema: `complain` says what is wrong with a value (for `check` and for the program), `cel` says the same to the API server
- * as far as it can. test/e2e/crds.test.ts compares the two.
+ * Adds checks to a schema. `complain` finds a value's errors, for `check` and at run time. `cel` gives the API server the same
+ * checks, as far as CEL can express them. test/e2e/crds.test.ts compares the two.
  */
 export function checked<S extends z.ZodType>(
   schema: S,
@@ -42,7 +42,7 @@ interface Choice<Name extends string> {
   readonly remedy?: string;
 }
 
-/** Complains where not exactly one of the fields is there. */
+/** Complains unless exactly one of the fields is set. */
 export function complainOfChoice<Name extends string>(
   value: { readonly [Field in Name]?: unknown },
   { code, owner, choices, remedy = "Keep one of them." }: Choice<Name>,
@@ -63,12 +63,12 @@ function listed(names: readonly string[], joint: string): string {
 interface TextOptions {
   readonly min?: number;
   readonly max: number;
-  /** What the API server checks; the program checks it too, unless `complain` is stricter. */
+  /** A regular expression that both the API server and Signalman check. `complain` may be stricter. */
   readonly pattern?: string;
   readonly code: ProblemCode;
-  /** What is allowed: the end of the sentence "…; allowed: …". */
+  /** The allowed values, as the end of the error message "… is not …". */
   readonly allowed: string;
-  /** True for what may hold a secret: errors do not repeat it. */
+  /** True if the text may hold a secret. Error messages then do not show it. */
   readonly isSecret?: boolean;
   readonly complain?: (value: string) => Complaint | null;
   readonly cel?: readonly CelRule[];

@@ -20,7 +20,7 @@ const common = {
     .describe("What live resources mean that differ from the commit: a failure after errorGrace, or nothing. Default failure."),
 };
 
-/** What is said of both lists of destinations. */
+/** The metadata that both lists of destinations share. */
 const listMeta = { "x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["name"] };
 const listDescription = `Where messages go: 1 to ${limits.destinationsMax}.`;
 

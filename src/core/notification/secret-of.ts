@@ -1,7 +1,7 @@
 import type { SecretReference } from "./secret-reference.ts";
 import type { WrittenSecret } from "./written-webhook.ts";
 
-/** The Secret that is meant. `namespace`: of those that name none. */
+/** Completes a reference to a Secret. `namespace` is the default. */
 export function secretOf(written: WrittenSecret, namespace: string): SecretReference {
   return { namespace: written.namespace ?? namespace, name: written.name, key: written.key };
 }

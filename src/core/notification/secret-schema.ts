@@ -24,12 +24,12 @@ const fields = {
 /** One key of one Secret in the Notification's own namespace. */
 export const secretSchema = z.strictObject(fields);
 
-/** A ClusterNotification has no namespace of its own, so it says which. */
+/** A ClusterNotification has no namespace, so it must name the Secret's namespace. */
 export const clusterSecretSchema = z.strictObject({ namespace: namespaceName.describe("Namespace of the Secret."), ...fields });
 
 export type SecretSchema = typeof secretSchema | typeof clusterSecretSchema;
 
-/** A Secret whose keys have fixed names. In which namespace is said where `secret` says it. */
+/** A reference to a Secret whose keys have fixed names. It has a `namespace` field if `secret` has one. */
 export function secretWithoutKey(secret: SecretSchema) {
   return "namespace" in secret.shape ? clusterSecretSchema.omit({ key: true }) : secretSchema.omit({ key: true });
 }

@@ -5,9 +5,9 @@ import type { WrittenDestination } from "./written-destination.ts";
 import type { WrittenSpec, WrittenTarget } from "./written-target.ts";
 
 /**
- * The targets of a ClusterNotification and the Notification of its name (either may be null): the former's in its order, then those that only
- * the Notification has, then the unnamed one. Of one that both have, the Notification's `match` counts. One without a match claims nothing
- * and is left out: `targetProblems` tells.
+ * Joins the targets of a ClusterNotification and the Notification of the same name (either may be null). The order is: the
+ * ClusterNotification's targets, the Notification's other targets, the unnamed target. If both have a target, the Notification's
+ * `match` wins. A target without a `match` is left out; `problemsOf` in resolve-problems.ts reports it.
  */
 export function targetSetOf(upper: WrittenSpec | null, lower: WrittenSpec | null): TargetSet {
   const names = new Set([...(upper?.targets ?? []), ...(lower?.targets ?? [])].map((it) => it.name));
@@ -27,7 +27,7 @@ export function undivided(standards: Pick<Target, "timing" | "modified">): Targe
   return { key: JSON.stringify(targets), targets };
 }
 
-/** What a spec says of its destinations in one target: its own, changed by those of the target, and those that the target alone has. */
+/** A spec's destinations in one target: `spec.destinations` with the target's overrides, plus the target's own destinations. */
 export function destinationsIn(spec: WrittenSpec | null, target: string): readonly WrittenDestination[] {
   if (spec === null) return [];
   const changes = new Map(targetOf(spec, target)?.destinations?.map((it) => [it.name, it]));
@@ -39,7 +39,7 @@ export function destinationsIn(spec: WrittenSpec | null, target: string): readon
   return [...changed, ...changes.values()];
 }
 
-/** What all levels make of a destination in a target; null where none has it. `above` is the ClusterNotification's. */
+/** Merges a destination of a target over all levels; null if no level has it. `above` is the ClusterNotification's spec. */
 export function wholeDestination(
   { spec, above }: { spec: WrittenSpec | null; above: WrittenSpec | null },
   { target, destination }: { target: string; destination: string },
@@ -49,7 +49,6 @@ export function wholeDestination(
   return mergeDestination(upper, own);
 }
 
-/** What a spec says of a target; undefined where nothing. */
 export function targetOf(spec: WrittenSpec | null, name: string): WrittenTarget | undefined {
   return spec?.targets?.find((it) => it.name === name);
 }
@@ -59,7 +58,7 @@ interface Levels {
   readonly lower: WrittenSpec | null;
 }
 
-/** Of each level the target goes before the whole. */
+/** Merges `timing` and `modified`. On each level, the target's value wins over the spec's. */
 function standards(
   { upper, lower }: Levels,
   { above, below }: { above?: WrittenTarget | undefined; below?: WrittenTarget | undefined },

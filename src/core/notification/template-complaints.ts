@@ -2,7 +2,7 @@ import { checkTemplate } from "../template/check-template.ts";
 import type { Shape } from "../template/shape.ts";
 import type { Complaint } from "./schema-parts.ts";
 
-/** What is wrong with a template in a field at `path`; `contentType` says how what is inserted is escaped, `shape` what the template sees. */
+/** Checks the template in the field at `path`. `contentType` chooses the escaping, and `shape` is the data that it may read. */
 export function templateComplaints(
   source: string,
   { path = [], ...kind }: { readonly contentType: string; readonly shape?: Shape; readonly path?: readonly string[] },

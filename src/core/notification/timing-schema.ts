@@ -28,7 +28,7 @@ export function durationText({ minMs, maxMs }: { minMs: number; maxMs: number })
 
 const { settleMaxMs, deadlineMaxMs, notReadyDeadlineMinMs } = limits;
 
-/** Durations of the rule by which a commit is deployed, and of the order. All are optional: see `timingDefaults`. */
+/** The durations for judging a rollout and for waiting for the order of commits. All are optional: see `timingDefaults`. */
 export const timingSchema = z
   .strictObject({
     settle: durationText({ minMs: 0, maxMs: settleMaxMs }).describe(

@@ -18,17 +18,17 @@ export interface Origin {
 export interface TracedField {
   /** `webhook.url`, `timing.settle`. */
   readonly field: Path;
-  /** As it is written; a default as it would be. */
+  /** The value in the form that it has in YAML, also for a default. */
   readonly value: unknown;
-  /** null: nobody says it, it is the default. */
+  /** null for a default. */
   readonly from: Origin | null;
 }
 
 export interface TracedRule {
   readonly fields: readonly TracedField[];
-  /** What a level above says and the rule does not have: credentials for another address, or fields of another type. */
+  /** Fields of a higher level that the rule does not inherit: credentials for another address, or fields of another type. */
   readonly notInherited: readonly (TracedField & { readonly from: Origin })[];
-  /** Every `suspend` that mutes it; empty where it is sent. */
+  /** Every `suspend` that mutes the rule; empty if the rule is active. */
   readonly suspendedBy: readonly Origin[];
 }
 
@@ -39,8 +39,9 @@ export interface Levels {
 }
 
 /**
- * Where each field of a rule comes from: the levels are searched from below for what `resolveRules` has put together, so nothing of its precedence is
- * told here again. A level that writes another value was cut off, by an address that was changed and changed back.
+ * Finds the origin of each field of a rule. It searches the levels, lowest first, for the merged value, so it does not repeat the
+ * precedence of `resolveRules`. A level with a different value is skipped: an address that was changed and changed back has cut
+ * it off.
  */
 export function traceRule(rule: Rule, levels: Levels): TracedRule {
   const { upper, lower } = levels;
@@ -60,19 +61,19 @@ export function traceRule(rule: Rule, levels: Levels): TracedRule {
 const addresses = new Set(["url", "urlSecretRef", "apiUrl"]);
 const order = ["match", "events", "when", "order", "webhook", "github", "timing", "modified"];
 const rankOf = ({ field }: TracedField) => order.indexOf(String(field[0]));
-/** What mutes is told by itself. */
+/** `suspend` is listed separately, in `suspendedBy`. */
 const isShown = ({ field }: TracedField) => field[0] !== "suspend";
 
 type Written = TracedField & { readonly from: Origin };
 
-/** The first of each field: that of the lowest level. */
+/** Keeps the first entry for each field, which comes from the lowest level. */
 function uniqueFields(fields: readonly Written[]): readonly Written[] {
   const first = new Map<string, Written>();
   for (const it of fields) if (!first.has(JSON.stringify(it.field))) first.set(JSON.stringify(it.field), it);
   return [...first.values()];
 }
 
-/** Every field that any level writes of the destination, the lowest level first: each one's target before the whole. */
+/** Every field of the destination on every level, the lowest level first. On each level the target comes before the spec. */
 function writtenIn({ upper, lower }: Levels, { target, destination }: Rule): readonly Written[] {
   return [lower, upper].flatMap((notification) => {
     if (notification === null) return [];
@@ -107,7 +108,7 @@ function fieldsOf(
   return leaves.map(({ field, value }) => ({ field, value, from: { notification: identity, path: [...path, index, ...field] } }));
 }
 
-/** The fields that are merged one by one: those of an object, not those of what they hold. */
+/** The direct fields of an object. They are merged one by one; nested fields are not. */
 function leavesOf(object: object | undefined, path: Path): readonly { readonly field: Path; readonly value: unknown }[] {
   return Object.entries(object ?? {}).flatMap(([name, value]: [string, unknown]) => {
     return value === undefined ? [] : [{ field: [...path, name], value }];
@@ -118,7 +119,7 @@ function at(value: unknown, path: Path): unknown {
   return path.reduce<unknown>((it, key) => (it as Readonly<Record<string | number, unknown>> | undefined)?.[key], value);
 }
 
-/** What the rule has where nobody writes it; what says nothing is left out. */
+/** The rule's fields that can be defaults. Empty texts are left out. */
 function defaultsOf({ events, order, config }: Rule): readonly TracedField[] {
   const byDefault = (field: Path, value: unknown): TracedField => ({ field, value, from: null });
   const both = [byDefault(["events"], [...events]), byDefault(["order"], order)];
@@ -145,7 +146,7 @@ function ofTarget({ target, targets }: Rule, levels: Levels): readonly TracedFie
   return fields.map(([field, value]) => ({ field, value, from: originOf(field, { target, levels }) }));
 }
 
-/** Where a field is written that the specs and their targets have in common; the lowest level's target goes first. */
+/** Finds the origin of a field that both a spec and a target may set. The lowest level's target wins. */
 function originOf(field: Path, { target, levels }: { target: string; levels: Levels }): Origin | null {
   for (const notification of [levels.lower, levels.upper]) {
     const found = notification === null ? [] : placesOf(notification, target).filter((it) => at(it.written, field) !== undefined);
@@ -171,7 +172,7 @@ function suspensionsOf(fields: readonly Written[], { target }: Rule, { upper, lo
   return [whole, ofThisTarget, destination?.from ?? null].filter((it) => it !== null);
 }
 
-/** The first that says anything of `suspend` decides; null where it says no, or nobody does. */
+/** The first level that sets `suspend` decides. Returns null if it sets false, or if no level sets it. */
 function firstSuspend(
   levels: readonly (Notification | null)[],
   placeOf: (notification: Notification) => { readonly written: unknown; readonly path: Path } | undefined,

@@ -1,7 +1,7 @@
 import { printable } from "./found.ts";
 import type { Complaint } from "./schema-parts.ts";
 
-/** Complains of entries of a list that are named alike; `what` each is, capitalised. */
+/** Complains of list entries with the same name. `what` is the capitalised noun for an entry. */
 export function complainOfNames(what: string, list: readonly { readonly name: string }[]): readonly Complaint[] {
   const seen = new Map<string, number>();
   return list.flatMap(({ name }, index): Complaint[] => {

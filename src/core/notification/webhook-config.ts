@@ -19,18 +19,18 @@ export interface WebhookSigning {
   readonly previous: SecretReference | null;
 }
 
-/** In place of what the system trusts, and whom we say to be; all in PEM. */
+/** The authorities to trust in place of the system's, and our client certificate. All in PEM. */
 export interface WebhookTls {
   readonly ca: SecretReference | null;
   readonly client: { readonly certificate: SecretReference; readonly key: SecretReference } | null;
 }
 
-/** A webhook with every default filled in. What is secret is named here and read when a message is sent. */
+/** A webhook with every default filled in. Secrets are only named here, and read when a message is sent. */
 export interface WebhookConfig {
   readonly type: "webhook";
-  /** A template; scheme and host are written out in it. "" where `urlSecret` is set. */
+  /** A template; scheme and host are written out in it. "" if `urlSecret` is set. */
   readonly url: string;
-  /** Set where the URL is a secret; no template then. */
+  /** Set if the URL is a secret; no template then. */
   readonly urlSecret: SecretReference | null;
   readonly method: WebhookMethod;
   /** Values are templates. */
@@ -43,7 +43,7 @@ export interface WebhookConfig {
   readonly auth: WebhookAuth;
   readonly signing: WebhookSigning | null;
   readonly tls: WebhookTls | null;
-  /** CEL over `answer`; "" where a status of 2xx is enough. */
+  /** CEL over `answer`; "" if a status of 2xx is enough. */
   readonly deliveredWhen: string;
   readonly timeoutMs: number;
 }

@@ -5,7 +5,7 @@ import { type SecretSchema, secretWithoutKey } from "./secret-schema.ts";
 
 const authKinds = ["bearer", "basic", "header"] as const;
 
-/** Who the receiver is told that we are. */
+/** The credentials that are sent to the receiver. */
 export function authSchema(secret: SecretSchema) {
   const bearer = z
     .strictObject({ secretRef: secret.describe("The token.") })

@@ -53,7 +53,9 @@ const fields = (secret: SecretSchema) => ({
   ),
 });
 
-/** What the fields of one webhook say against each other; where some may come from another level, the resolved destination is checked instead. */
+/**
+ * Finds fields of one webhook that contradict each other. Fields that may be inherited are checked after the levels are merged.
+ */
 function complainOfTogether(webhook: WrittenWebhook): readonly Complaint[] {
   return [...complainOfAddress(webhook), ...complainOfHeader(webhook), ...complainOfFormat(webhook)];
 }
@@ -87,7 +89,7 @@ function complainOfHeader({ headers = {}, auth }: WrittenWebhook): readonly Comp
   ];
 }
 
-/** What only a template reads. */
+/** Checks `body` and `contentType`, which only `format: template` uses. */
 function complainOfFormat(webhook: WrittenWebhook): readonly Complaint[] {
   const { format, method } = webhook;
   if (webhook.body !== undefined && method !== undefined && !hasBody(method)) {
@@ -101,7 +103,7 @@ function complainOfFormat(webhook: WrittenWebhook): readonly Complaint[] {
   });
 }
 
-/** A body that is written into a webhook of another level may get its content type from there: it is checked as text then. */
+/** Checks the body. An override may inherit its content type from another level, so its body is checked as text by default. */
 function complainOfTemplate({ url, urlSecretRef, format, contentType, body = "" }: WrittenWebhook): readonly Complaint[] {
   if (body === "") return [];
   const isWhole = (url !== undefined || urlSecretRef !== undefined) && format === "template";

@@ -6,7 +6,7 @@ import { templateComplaints } from "./template-complaints.ts";
 const inUrl = "-A-Za-z0-9._~:/?#@!$&'()*+,;=%\\[\\]";
 const inHost = "-A-Za-z0-9._~:@!$&'()*+,;=%\\[\\]";
 
-/** A URL whose scheme, host and port are written out: what a template inserts can change neither of them. */
+/** A URL with a literal scheme, host and port, so that inserted values cannot change them. */
 const urlOptions = {
   max: limits.urlMax,
   pattern: `^https?://([${inHost}]*([/?#]([${inUrl}]|\\{\\{[^{}]*\\}\\})*)?)$`,
@@ -18,7 +18,7 @@ const urlOptions = {
 const hostCel = { rule: "isURL(self) && url(self).getHostname() != ''", message: "not a URL with a host" };
 const credentialsRule = "!self.matches('^https?://[^/?#]*@')";
 
-/** Where a commit status leads: everybody who may see the commit can read it. */
+/** The link of a commit status. Everybody who can see the commit can read this URL. */
 export const statusUrlSchema = text({
   ...urlOptions,
   complain: (value) => complainOfUrl(value, "Remove them: everybody who may see the commit can read it."),
@@ -27,7 +27,10 @@ export const statusUrlSchema = text({
 
 const templateInHost = "\\{\\{[-A-Za-z0-9._ ]+\\}\\}";
 
-/** Where an environment is: previews have hosts of their own. What is written behind the last `{{…}}` of the host keeps the link in its domain. */
+/**
+ * The URL of an environment. Its host may be a template, because previews have their own hosts. The text after the host's last
+ * `{{…}}` keeps the link inside one domain.
+ */
 export const environmentUrlSchema = text({
   ...urlOptions,
   pattern: `^https?://([${inHost}]*|([${inHost}]|${templateInHost})*${templateInHost}[${inHost}]*\\.[A-Za-z0-9][${inHost}]*)([/?#]([${inUrl}]|\\{\\{[^{}]*\\}\\})*)?$`,
@@ -40,7 +43,7 @@ export const environmentUrlSchema = text({
   ],
 });
 
-/** Where a GitHub's API is. */
+/** The base URL of a GitHub's API. */
 export const gitHubUrlSchema = text({
   max: limits.urlMax,
   pattern: `^https?://[${inHost}]+(/[-A-Za-z0-9._~/]*)?$`,
@@ -51,7 +54,6 @@ export const gitHubUrlSchema = text({
   cel: [hostCel, { rule: credentialsRule, message: "a URL may not have a user name or password in it; use auth" }],
 });
 
-/** Where a webhook goes. */
 export const webhookUrlSchema = text({
   ...urlOptions,
   isSecret: true,
@@ -69,13 +71,13 @@ function complainOfUrl(value: string, remedy: string): Complaint | null {
       message: "This is not a URL with a host, and a port from 1 to 65535 or none. Write https://host/path.",
     };
   }
-  // What is inserted into a URL is encoded as in a form.
+  // Values in a URL are encoded in the same way as in a form.
   return isTemplate(value) ? (templateComplaints(value, { contentType: "application/x-www-form-urlencoded" })[0] ?? null) : null;
 }
 
 const inserted = /\{\{[^{}]*\}\}/g;
 
-/** Whether names can be looked up: DNS has no empty label, none above 63 letters and no name above 253; nobody listens at port 0. */
+/** True if host and port are usable. DNS allows labels of 1 to 63 letters and names of up to 253. No server listens on port 0. */
 function hasHost(value: string): boolean {
   // URL takes `https:///x` for `https://x`; other parsers do not.
   const url = /^https?:\/\/[^/?#:]/u.test(value) ? URL.parse(value.replaceAll(inserted, "x")) : null;

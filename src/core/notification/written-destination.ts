@@ -2,7 +2,7 @@ import type { WrittenGitHub } from "./github/git-hub-types.ts";
 import type { EventType } from "./rule.ts";
 import type { WrittenWebhook } from "./written-webhook.ts";
 
-/** One entry of `spec.destinations`, of either kind, as it is written: what is absent comes from the level above or is a default. */
+/** One entry of `spec.destinations`, of either kind, as written. Absent fields come from the level above or are defaults. */
 export interface WrittenDestination {
   readonly name: string;
   readonly events?: readonly EventType[] | undefined;

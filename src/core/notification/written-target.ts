@@ -4,7 +4,7 @@ import type { WrittenDestination } from "./written-destination.ts";
 
 export type WrittenTiming = NonNullable<Notification["spec"]["timing"]>;
 
-/** What a spec of either kind, or one of its targets, may say of how its clusters are judged. */
+/** The settings for judging clusters that a spec of either kind, or one of its targets, may have. */
 interface WrittenStandards {
   readonly suspend?: boolean | undefined;
   readonly timing?: WrittenTiming | undefined;

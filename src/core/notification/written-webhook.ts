@@ -22,7 +22,7 @@ export interface WrittenTls {
   readonly clientCertSecretRef?: Omit<WrittenSecret, "key"> | undefined;
 }
 
-/** `spec.destinations[].webhook` as it is written: what is absent comes from the level above or is a default. */
+/** `spec.destinations[].webhook` as written. Absent fields come from the level above or are defaults. */
 export interface WrittenWebhook {
   readonly url?: string | undefined;
   readonly urlSecretRef?: WrittenSecret | undefined;

@@ -8,7 +8,7 @@ const text: Shape = { kind: "text" };
 const number: Shape = { kind: "number" };
 const boolean: Shape = { kind: "boolean" };
 
-/** What a helper makes of arguments of these shapes. */
+/** The shape of a helper's result, for arguments of these shapes. */
 export function resultOf(helper: HelperName, [one = null]: Shapes): Shape | null {
   switch (helper) {
     case "json":
@@ -28,7 +28,7 @@ export function resultOf(helper: HelperName, [one = null]: Shapes): Shape | null
   }
 }
 
-/** What is wrong with a helper's arguments; "" where nothing is. `names`: how the template writes them. */
+/** The error message for a helper's arguments; "" if they are valid. The last parameter has their text in the template. */
 export function callComplaint(
   { helper, parameters }: CallExpression,
   [one = null, other = null]: Shapes,

@@ -18,9 +18,8 @@ import type {
 import type { TemplateProblem, TemplateProblemCode } from "./template-problem.ts";
 
 /**
- * Everything that is wrong with a template, in the order of its lines; empty where it may be used. Names are strict: a field or helper that is
- * not in what the template sees (`shape`, by default the documented context of core/template/event-data.ts) is a problem, with the name that was
- * probably meant.
+ * Finds all problems of a template, in line order; empty if it is valid. An unknown helper, or a field that is not in `shape`, is
+ * a problem with a suggested name. `shape` is by default the documented context (core/template/event-data.ts).
  */
 export function checkTemplate(
   source: string,
@@ -53,7 +52,7 @@ class Checker {
     this.problems = [...problems];
   }
 
-  /** Checks nodes that follow one another; where they begin in the JSON text in, where they end out. */
+  /** Checks a sequence of nodes. Takes the JSON position before them and returns the position after them. */
   nodes(nodes: readonly TemplateNode[], scope: Scope, json: JsonPosition): JsonPosition {
     let position = json;
     for (const node of nodes) {
@@ -199,7 +198,7 @@ function unknownField(
   return `${what} Allowed: ${names.map((name) => reached + name).join(", ")}.`;
 }
 
-/** What to write in place of a field of what has none. */
+/** The remedy for a template that reads a field of a value without fields. */
 function withoutFields(shape: Shape, { name, part }: { name: string; part: string }): string {
   const what = `"${name}" is ${aKind(shape)}`;
   if (shape.kind !== "list") return `${what}: write {{${name}}}.`;
@@ -207,7 +206,7 @@ function withoutFields(shape: Shape, { name, part }: { name: string; part: strin
   return `${what}: write {{#each ${name}}}${inside}{{/each}}.`;
 }
 
-/** True where other templates, which see a whole event, have the field. */
+/** True if other templates, which see a whole event, have the field. */
 function isInContext({ parts }: PathExpression): boolean {
   const names = parts[0] === "root" ? parts.slice(1) : parts;
   return names.reduce<Shape | null>((shape, name) => shape && fieldOf(shape, name), contextShape) !== null;

@@ -43,7 +43,7 @@ const comment = /\{\{~?!(?:--[\s\S]*?--~?\}\}|(?!--)[\s\S]*?\}\})/y;
 const insideOfTag = /"(?:\\"|[^"])*"|'(?:\\'|[^'])*'|\[(?:\\\]|[^\]])*\]|[\s\S]/y;
 const closes: Readonly<Record<string, RegExp>> = { "{{": /~?\}\}/y, "{{{": /\}~?\}\}/y, "{{{{": /\}\}\}\}/y };
 
-/** The index after the end of a tag; null where it has none. */
+/** The index after the end of a tag; null if it has none. */
 function endOfTag(source: string, open: number): number | null {
   comment.lastIndex = open;
   if (comment.test(source)) return comment.lastIndex;
@@ -59,7 +59,7 @@ function endOfTag(source: string, open: number): number | null {
   }
 }
 
-/** One of the 6,400 characters for private use. A template of at most `limits.templateSourceMax` that has all of them gets the last. */
+/** One of the 6,400 private-use characters that is not in the source. If the source has all of them, the last one. */
 function unusedCharacter(source: string): string {
   for (let code = 0xe000; code < 0xf8ff; code += 1) {
     const character = String.fromCharCode(code);

@@ -8,7 +8,7 @@ export function lengthOf(text: string): number {
   return length;
 }
 
-/** At most `max` code points; what is cut ends with "…". A surrogate pair is never split. */
+/** Cuts a text to at most `max` code points, ending with "…" if it was longer. A surrogate pair is never split. */
 export function cut(text: string, max: number): string {
   if (text.length <= max) return text;
   const points = Array.from(text.slice(0, 2 * max + 2));

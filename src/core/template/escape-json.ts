@@ -1,4 +1,4 @@
-/** The inside of a JSON string: what stands between its quotes. Lone surrogates are escaped, so that the bytes sent are what was meant. */
+/** Escapes text for the inside of a JSON string. Lone surrogates are escaped too, so that encoding does not change them. */
 export function escapeJson(text: string): string {
   return JSON.stringify(text).slice(1, -1);
 }

@@ -1,13 +1,15 @@
 import { oneLine } from "./one-line.ts";
 
-/** Invisible, and no part of a word: stops GitHub's mention, issue and link filters, which run on the rendered text and know no backslash. */
+/**
+ * An invisible word break. It stops GitHub's mention, issue and link filters, which read rendered text and ignore backslashes.
+ */
 const zeroWidthSpace = "\u200B";
 
 const htmlEntities: Readonly<Record<string, string>> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;" };
 
 /**
- * Untrusted text as one line of Markdown that shows itself and does nothing: no emphasis, code, heading, list, link, image, formula, HTML or
- * HTML comment; no other cell of a table; no @mention, #123, GH-123 or link that GitHub makes of bare text.
+ * Escapes untrusted text as one line of literal Markdown. It cannot make emphasis, code, a heading, list, link, image, formula,
+ * HTML, an HTML comment or a new table cell. GitHub finds no @mention, #123, GH-123 or bare link in it.
  */
 export function escapeMarkdown(text: string): string {
   return breakReferences(oneLine(text))
@@ -25,8 +27,8 @@ export function escapeHtmlInMarkdown(text: string): string {
 }
 
 /**
- * A fenced block that its text cannot leave: the fence is longer than any run of backticks inside. The start of an HTML comment is broken,
- * so that no text passes for a marker of ours where the page is read as a string.
+ * A fenced block that its text cannot leave: the fence is longer than any run of backticks inside. "<!--" is broken up, so that a
+ * search in the raw page cannot take the text for one of our markers.
  */
 export function fencedBlock(text: string): string {
   let longest = 2;

@@ -1,4 +1,4 @@
-/** What stands in one segment of a path, or as one value of a query: everything but letters, digits and -_.!~*'() is percent-encoded. */
+/** Escapes one path segment or one query value. Everything except letters, digits and -_.!~*'() is percent-encoded. */
 export function escapeUrl(text: string): string {
   return encodeURIComponent(text.toWellFormed());
 }

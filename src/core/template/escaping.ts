@@ -4,16 +4,13 @@ import { escapeMarkdown } from "./escape-markdown.ts";
 import { escapeUrl } from "./escape-url.ts";
 import type { TemplateProblemCode } from "./template-problem.ts";
 
-/**
- * How `{{x}}` is escaped: by JSON's rules for the inside of a string, by HTML's (XML's too), by a URL's (a form's too), as text in GitHub's Markdown that
- * does nothing, or not at all.
- */
+/** The escaping of `{{x}}`: for a JSON string, for HTML or XML, for a URL or a form, for GitHub's Markdown, or none. */
 export type Escaping = "json" | "html" | "url" | "markdown" | "text";
 
-/** GitHub's Markdown (RFC 7764): what is inserted stays text. */
+/** GitHub's Markdown (RFC 7764). Inserted values are escaped, so they stay plain text. */
 export const gitHubMarkdown = "text/markdown; variant=GFM";
 
-/** Why `{{{x}}}` is refused, where one value could end what it stands in and begin another; null where it is allowed. */
+/** The error for `{{{x}}}` in formats in which an unescaped value could change the structure; null if it is allowed. */
 export function rawRefusal(escaping: Escaping): { readonly code: TemplateProblemCode; readonly message: string } | null {
   switch (escaping) {
     case "json":
@@ -28,7 +25,7 @@ export function rawRefusal(escaping: Escaping): { readonly code: TemplateProblem
   }
 }
 
-/** By a media type such as `application/json; charset=utf-8`; "text" where it is of neither kind. */
+/** Chooses the escaping for a media type such as `application/json; charset=utf-8`; "text" for unknown types. */
 export function escapingOf(contentType: string): Escaping {
   if (contentType === gitHubMarkdown) return "markdown";
   const type = contentType.split(";", 1)[0]?.trim().toLowerCase() ?? "";

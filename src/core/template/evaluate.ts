@@ -23,12 +23,12 @@ export interface Rendering {
 }
 
 /**
- * Renders a template: byte for byte what Handlebars 4.7 renders of it, but for the escaping, but for fields that are not there, which are
- * errors and never an empty string, and but for two unescaped numbers at the very beginning ("{{{a}}}{{{b}}}"), which Handlebars adds up.
- * Reads own data properties only and runs no code of the data's.
+ * Renders a template to the same bytes as Handlebars 4.7, with three exceptions: the escaping differs, a missing field is an
+ * error and not an empty string, and two unescaped numbers at the very start ("{{{a}}}{{{b}}}") are not added up. Reads only own
+ * data properties and runs no code from the data.
  *
- * @throws TemplateError for an unknown field, for `{{{x}}}` or text without quotes in JSON, for a body that is not JSON in the end, and where
- * `limits.templateStepsMax`, `limits.templateOutputMax` or, by the data, `limits.templateDataDepthMax` is exceeded.
+ * @throws TemplateError for an unknown field, for `{{{x}}}` or unquoted text in JSON, for a JSON body that does not parse, and if
+ * `limits.templateStepsMax`, `limits.templateOutputMax` or `limits.templateDataDepthMax` is exceeded.
  */
 export function renderTemplate(template: Template, { context, escaping }: Rendering): string {
   const evaluation = new Evaluation(escaping);
@@ -43,7 +43,7 @@ export function renderTemplate(template: Template, { context, escaping }: Render
   return text;
 }
 
-/** What names mean at one place: `contexts[0]` is `this`, `contexts[1]` is `..`; the frame holds @index, @key, @first, @last and @root. */
+/** The names in scope. `contexts[0]` is `this`, `contexts[1]` is `..`. The frame holds @index, @key, @first, @last and @root. */
 interface Scope {
   readonly contexts: readonly unknown[];
   readonly frame: Frame;
@@ -53,7 +53,7 @@ interface Frame {
   readonly parent: Frame | null;
 }
 
-/** What Handlebars hands to a block's body where the context is null. */
+/** The object that Handlebars gives to a block's body if the context is null. */
 const nullContext: object = Object.freeze({});
 
 class Evaluation {
@@ -141,7 +141,7 @@ class Evaluation {
     return isHelperResult(value) ? value.value : value;
   }
 
-  /** A value of the data, or what a helper made. */
+  /** Returns a value from the data, or a helper's result. */
   #evaluate(expression: Expression, scope: Scope): unknown {
     this.#step(expression.position);
     switch (expression.kind) {
@@ -154,7 +154,7 @@ class Evaluation {
           expression.helper,
           expression.parameters.map((it) => this.#valueOf(it, scope)),
         );
-        // What helpers make inside of one another counts as output: each may double the text.
+        // Results of nested helpers count as output, because each call may double the text.
         const { value } = result;
         if (typeof value === "string" || Array.isArray(value)) this.#spend(value.length, expression.position);
         return { ...result, [isResult]: true };
@@ -199,7 +199,7 @@ function sameContext(scope: Scope): Scope {
   return { ...scope, contexts: [nullContext, ...scope.contexts.slice(1)] };
 }
 
-/** The scope of a body with a context of its own. Handlebars adds a level for `../` only where the context is another one. */
+/** The scope of a body with its own context. Handlebars adds a level for `../` only if the context changes. */
 function entered(scope: Scope, context: unknown): Scope {
   const levels = isLooselyEqual(context, scope.contexts[0]) ? scope.contexts.slice(1) : scope.contexts;
   return { ...scope, contexts: [context, ...levels] };
@@ -255,8 +255,8 @@ function lookUpField(path: PathExpression, scope: Scope): unknown {
 }
 
 /**
- * Reads own data properties, one after the other. A null on the way is null in the end, as in Handlebars, and so is an entry that a list does not have: how
- * many there are is for the data to say, and no name that could be wrong.
+ * Follows a path through own data properties. A null on the way gives null, as in Handlebars. A missing list entry also gives
+ * null: the length of a list depends on the data, so the index is not a mistake in the template.
  */
 function follow(value: unknown, parts: readonly string[], path: PathExpression): unknown {
   let reached = value;
@@ -275,7 +275,7 @@ function ownValue(value: object, key: string): unknown {
   return ownProperty(value, key)?.value;
 }
 
-/** undefined for what is inherited (prototype names) and for getters. */
+/** Returns undefined for inherited properties and for getters. */
 function ownProperty(value: unknown, name: string): { value: unknown } | undefined {
   const descriptor = Object.getOwnPropertyDescriptor(Object(value), name);
   return descriptor !== undefined && "value" in descriptor ? { value: descriptor.value as unknown } : undefined;

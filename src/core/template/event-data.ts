@@ -73,7 +73,7 @@ const pullRequest = z.strictObject({
   author: z.string().describe('Who opened it: a login on GitHub; "" where nobody could tell'),
 });
 
-/** The one documented object: what templates and CEL read, and what `format: event` sends as `data`. */
+/** The documented event. Templates and CEL read it, and `format: event` sends it as `data`. */
 export const eventDataSchema = z.strictObject({
   type: z
     .enum([
@@ -144,7 +144,7 @@ export const eventDataSchema = z.strictObject({
 });
 export type EventData = z.infer<typeof eventDataSchema>;
 
-/** What templates and CEL read: what is sent, and what goes only where somebody names it. */
+/** The data that templates and CEL read: the event plus the annotations, which are sent only if a template names them. */
 export const seenDataSchema = eventDataSchema.extend({
   gitRepo: eventDataSchema.shape.gitRepo
     .extend({
@@ -158,7 +158,7 @@ export const seenDataSchema = eventDataSchema.extend({
 });
 export type SeenData = z.infer<typeof seenDataSchema>;
 
-/** What a template sees: the documented object, and what `format: event` has around it. */
+/** The data that a template reads: the documented object, plus the envelope fields of `format: event`. */
 export const templateContextSchema = seenDataSchema.extend({
   timestamp: time,
   stream: z.string().describe("Names the stream; the header signalman-stream"),
@@ -166,14 +166,14 @@ export const templateContextSchema = seenDataSchema.extend({
 });
 export type TemplateContext = z.infer<typeof templateContextSchema>;
 
-/** What is the same for every message of a stream: what it can be named by. */
+/** The fields that are equal in all messages of a stream. Only these may be used in the name of a status. */
 export const streamDataSchema = z.strictObject({
   gitRepo: eventDataSchema.shape.gitRepo.pick({ namespace: true, name: true }),
   target: eventDataSchema.shape.target,
 });
 export type StreamData = z.infer<typeof streamDataSchema>;
 
-/** What the template of a pull request's comment sees: no event, but what all streams that feed the comment told last. */
+/** The data for the template of a pull request's comment: not an event, but the latest row of each stream that shares it. */
 export const commentDataSchema = z.strictObject({
   pullRequest: z.strictObject({ number: z.number().int().describe("As in #12"), title: z.string().describe("Untrusted") }),
   rows: z
@@ -203,7 +203,7 @@ export const commentDataSchema = z.strictObject({
 });
 export type CommentData = z.infer<typeof commentDataSchema>;
 
-/** What the template of a commit status' description sees beside the context. */
+/** The data for the template of a commit status's description: the usual context plus `status`. */
 export const statusContextSchema = templateContextSchema.extend({
   status: z
     .strictObject({

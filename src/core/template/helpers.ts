@@ -6,7 +6,7 @@ import { cut } from "./cut.ts";
 import { plainJson, tooDeep } from "./plain-json.ts";
 import type { HelperName } from "./syntax.ts";
 
-/** What a helper made: a value to be escaped as any other, but where it is already what the body needs. */
+/** A helper's result. It is escaped like any other value, except in the formats listed in `safeIn`. */
 export interface HelperResult {
   readonly value: unknown;
   readonly safeIn: ReadonlySet<Escaping>;
@@ -18,16 +18,15 @@ const whereJsonIs: ReadonlySet<Escaping> = new Set<Escaping>(["json", "html", "t
 const whereMarkdownIs: ReadonlySet<Escaping> = new Set<Escaping>(["markdown"]);
 
 /**
- * The helpers of templates:
- *
- * - `json x`: x as JSON, with its quotes; never escaped again.
- * - `md x`: x as text in Markdown that does nothing (no formatting, mentions, links, HTML comments).
- * - `short sha`: the first 7 characters; a chart's version whole.
- * - `date t`: `2026-11-23 12:00 UTC`, from an ISO time or from milliseconds; what is neither stays as it is.
- * - `seconds t`: the same time in seconds since 1970; nothing where it is none.
- * - `cut x n`: the first n entries of a list, or at most n characters of a text, the last one "…" where some are missing.
- * - `more x n`: how many entries `cut x n` leaves out.
- * - `eq a b`, `lt a b`, `gt a b`: whether a is b, less than b, greater than b.
+ * Calls a template helper:
+ * - `json x`: x as JSON, with its quotes; escaped again only in a URL or in Markdown.
+ * - `md x`: x as literal text in Markdown (no formatting, mentions, links, HTML comments).
+ * - `short sha`: the first 7 characters; a chart's version stays whole.
+ * - `date t`: `2026-11-23 12:00 UTC`, from an ISO time or from milliseconds; other values stay unchanged.
+ * - `seconds t`: the same time in seconds since 1970; null if t is not a time.
+ * - `cut x n`: the first n entries of a list, or at most n characters of a text, ending with "…" if it was longer.
+ * - `more x n`: the number of entries that `cut x n` leaves out.
+ * - `eq a b`, `lt a b`, `gt a b`: whether a is equal to b, less than b, greater than b.
  */
 export function callHelper(name: HelperName, [value, other]: readonly unknown[]): HelperResult {
   switch (name) {
@@ -57,7 +56,7 @@ export function callHelper(name: HelperName, [value, other]: readonly unknown[])
   }
 }
 
-/** Numbers by their size, texts by their letters, so that times are in order too; nothing else is less than anything. */
+/** Compares two numbers by value, or two texts by their letters (which also orders ISO times). False for any other pair. */
 function isLess(one: unknown, other: unknown): boolean {
   if (typeof one === "number" && typeof other === "number") return one < other;
   return typeof one === "string" && typeof other === "string" && one < other;
@@ -68,9 +67,10 @@ function countOf(value: unknown): number {
 }
 
 /**
- * A value as Handlebars writes it, by JavaScript's rules: null is nothing, a list is joined by commas, an object is "[object Object]".
+ * A value as Handlebars writes it, by JavaScript's rules: null is nothing, a list is joined by commas, an object is "[object
+ * Object]".
  *
- * @throws RangeError where lists are nested deeper than `limits.templateDataDepthMax`.
+ * @throws RangeError if lists are nested deeper than `limits.templateDataDepthMax`.
  */
 export function asText(value: unknown, depth = 0): string {
   if (value === null || value === undefined) return "";
@@ -92,7 +92,7 @@ function secondsOf(value: unknown): number | null {
   return ms === null ? null : Math.floor(ms / 1_000);
 }
 
-/** Since 1970, from an ISO time or from milliseconds; null for what is no time. */
+/** Milliseconds since 1970, from an ISO time or a number; null if the value is not a time. */
 function millisecondsOf(value: unknown): number | null {
   const ms = typeof value === "string" ? Date.parse(value) : value;
   return typeof ms === "number" && Math.abs(ms) <= 8.64e15 ? ms : null;

@@ -1,4 +1,4 @@
-/** True where a text has something of a template in it; one that has nothing is what was written, and is not rendered. */
+/** True if a text contains template syntax. Other texts are used as written and are not rendered. */
 export function isTemplate(text: string): boolean {
   return text.includes("{{");
 }

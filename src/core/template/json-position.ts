@@ -1,4 +1,4 @@
-/** Where in a JSON text something is about to be written: inside of a string or not, and whether a backslash stands before it. */
+/** The write position in a JSON text: whether it is inside a string, and whether it follows a backslash. */
 export interface JsonPosition {
   readonly isInString: boolean;
   readonly isEscaped: boolean;
@@ -22,8 +22,8 @@ export function isSameJsonPosition(a: JsonPosition, b: JsonPosition): boolean {
 }
 
 /**
- * Why a value may not stand where it does in a JSON text; null where it may. Text outside of quotes would be a value of its author's making;
- * `{{json x}}` inside of quotes would end them.
+ * The error for a value that is not allowed at this position in a JSON text; null if it is allowed. Unquoted text would let its
+ * author inject any JSON. `{{json x}}` inside quotes would end the string.
  */
 export function jsonRefusal(position: JsonPosition, value: "text" | "json" | "number"): string | null {
   if (position.isEscaped) return "A backslash stands before this {{. Remove it.";

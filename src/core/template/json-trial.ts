@@ -5,8 +5,8 @@ import { contextShape, type Shape } from "./shape.ts";
 import { TemplateError, type TemplateProblem } from "./template-problem.ts";
 
 /**
- * What is wrong with a template that makes JSON neither where everything is there nor where everything is empty; null where it makes some, or where
- * something else goes wrong. A template that makes JSON of some events alone is left to them.
+ * Renders a template with full and with empty sample data, and returns a problem only if both results are invalid JSON. Other
+ * errors are ignored. A template that is invalid only for some events fails when such an event is sent.
  */
 export function jsonTrial(template: Template): TemplateProblem | null {
   const full = problemOf(template, { isFull: true });
@@ -23,7 +23,7 @@ function problemOf(template: Template, { isFull }: { isFull: boolean }): Templat
   }
 }
 
-/** A value of the shape; a text that is a time too, so that every helper takes it. */
+/** A sample value of the shape. The sample text is a valid time, so that every helper accepts it. */
 function sampleOf(shape: Shape, isFull: boolean): unknown {
   switch (shape.kind) {
     case "text":

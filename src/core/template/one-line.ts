@@ -1,8 +1,7 @@
 /**
- * Text that somebody else wrote, as one line that shows what it says: every run of white space becomes one space; control characters, lone
- * surrogates and invisible format characters (which turn the direction of text or hide in it, Unicode category Cf) go.
- *
- * Reads at most `max` UTF-16 units of it, so that 1 MB of text costs no more than a page.
+ * Turns untrusted text into one printable line. Each run of white space becomes one space. Control characters, lone surrogates
+ * and invisible format characters (Unicode category Cf, which can hide or reverse text) are removed. Reads at most `max` UTF-16
+ * units, so that 1 MB of text costs no more than a page.
  */
 export function oneLine(text: string, max = 8_192): string {
   return text

@@ -1,4 +1,4 @@
-/** Names and texts of somebody else's choice, such as labels: a name that is not there is empty, and no error. Known by its lack of a prototype. */
+/** A record whose keys users choose, such as labels. A missing key is empty, not an error. Recognised by its null prototype. */
 export function openRecord(entries: Readonly<Record<string, string>>): Record<string, string> {
   return Object.assign(Object.create(null) as Record<string, string>, entries);
 }

@@ -11,7 +11,7 @@ export interface Template {
   readonly nodes: readonly TemplateNode[];
 }
 
-/** What a source says: what can be evaluated of it, and everything in it that is not supported. */
+/** The result of parsing: the part that can be evaluated, and a problem for each unsupported part. */
 export interface ParsedTemplate {
   readonly template: Template;
   readonly problems: readonly TemplateProblem[];
@@ -51,8 +51,8 @@ export function compileTemplate(source: string): Template {
 }
 
 /**
- * `{"text": {{json summary}}}`: Handlebars reads the last three braces as the end of a `{{{` and refuses. Where that is why a source cannot be
- * parsed, a brace that follows a tag is taken as text; what Handlebars can parse is never touched.
+ * Parses `{"text": {{json summary}}}` too. Handlebars refuses it, because it reads the last three braces as the end of a `{{{`.
+ * Only after that error, a brace that follows a tag is taken as text. A source that Handlebars can parse is never changed.
  */
 function parseBraces(source: string, closing: ClosingBraces): hbs.AST.Program {
   try {
@@ -70,8 +70,8 @@ function tooDeepProblem(position: Position): TemplateProblem {
 }
 
 /**
- * Where more is open at once than the parser should be given: blocks, links of else chains (taken as open to the end), and brackets of one tag.
- * Counts tags by their first characters, those in comments too: it only has to be near.
+ * Finds the position at which the nesting is too deep for the parser. Counts open blocks, links of else chains (taken as open to
+ * the end) and the brackets of one tag. An estimate is enough, so tags are known by their first characters, even in comments.
  */
 function openBlocksExceeded(source: string): Position | null {
   let blocks = 0;
@@ -94,7 +94,7 @@ function positionAt(source: string, index: number): Position {
   return { line: lines.length, column: (lines.at(-1)?.length ?? 0) + 1 };
 }
 
-/** Where the tree is deeper than what may be walked recursively, found without recursion; null where it is not. */
+/** Finds, without recursion, a position at which the tree is too deep for a recursive walk; null if there is none. */
 function deepest(tree: hbs.AST.Program): Position | null {
   const open: { node: unknown; depth: number }[] = [{ node: tree, depth: 0 }];
   for (let item = open.pop(); item !== undefined; item = open.pop()) {
@@ -108,7 +108,7 @@ function deepest(tree: hbs.AST.Program): Position | null {
   return null;
 }
 
-/** Handlebars says where in its text: "Parse error on line 3:\n…\nExpecting …, got …" or "… doesn't match … - 3:4". */
+/** Reads the position from Handlebars' message: "Parse error on line 3:\n…\nExpecting …, got …" or "… doesn't match … - 3:4". */
 function syntaxProblem(error: unknown): TemplateProblem {
   const text = error instanceof Error ? error.message : String(error);
   const atEnd = / - (\d+):(\d+)$/.exec(text);

@@ -1,10 +1,9 @@
 import { limits } from "../limits.ts";
 
 /**
- * A value as JSON, of own data properties alone: what is inherited, a getter, or a `toJSON` is not looked at, so that no code of the data's runs.
- * What JSON cannot say is null.
- *
- * @throws RangeError where it is nested deeper than `limits.templateDataDepthMax`, or in itself.
+ * Writes a value as JSON, using only own data properties. Inherited properties, getters and `toJSON` are ignored, so no code from
+ * the data runs. Values that JSON cannot express become null.
+ * @throws RangeError if the value is nested deeper than `limits.templateDataDepthMax` or contains itself.
  */
 export function plainJson(value: unknown, depth = 0): string {
   switch (typeof value) {

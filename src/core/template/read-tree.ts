@@ -13,8 +13,8 @@ import {
 import type { TemplateProblem, TemplateProblemCode } from "./template-problem.ts";
 
 /**
- * Takes Handlebars' tree over into our own, and tells of each thing that is not supported. `restore` gives text back as it was written.
- * Recursive: the tree's depth must be bounded.
+ * Converts Handlebars' tree into our own, and reports each unsupported part. `restore` unmasks text (`ClosingBraces`). Recursive:
+ * the tree's depth must be bounded.
  */
 export function readTree(
   tree: hbs.AST.Program,
@@ -128,7 +128,7 @@ class Reader {
     return this.#parameters(call, name)?.[0] ?? null;
   }
 
-  /** null where there are too many or too few, or one was refused. */
+  /** Returns null if the number of arguments is wrong or an argument was refused. */
   #parameters(call: Call, name: string): readonly Expression[] | null {
     const isOfTwo = helpersOfTwo.has(name);
     if (call.params.length !== (isOfTwo ? 2 : 1)) {
@@ -189,7 +189,7 @@ function positionOf({ loc }: { loc: hbs.AST.SourceLocation }): Position {
   return { line: loc.start.line, column: loc.start.column + 1 };
 }
 
-/** In the place of a name a literal is one: `{{"a b"}}` is the field "a b". */
+/** A literal in place of a name counts as a name: `{{"a b"}}` is the field "a b". */
 function asPath(node: hbs.AST.Expression): PathExpression {
   const position = positionOf(node);
   if (node.type === "PathExpression") {

@@ -2,13 +2,12 @@ import { escapingOf } from "./escaping.ts";
 import { renderTemplate } from "./evaluate.ts";
 import { compileTemplate, type Template } from "./parse-template.ts";
 
-/** Parsed once for each configuration, by source; gone with it. A configuration has no more sources than fields. */
+/** Parsed templates by configuration and source, freed with the configuration. Bounded by the number of its fields. */
 const parsed = new WeakMap<object, Map<string, Template>>();
 
 /**
- * Renders a template of a destination's configuration. What is inserted is escaped for the content type; `context` is plain data.
- *
- * @throws TemplateError where the template is wrong or does not render.
+ * Renders a template of a destination's configuration. Inserted values are escaped for the content type. `context` is plain data.
+ * @throws TemplateError if the template is invalid or does not render.
  */
 export function renderField(
   config: object,

@@ -1,11 +1,11 @@
 import { z } from "zod";
 import { commentDataSchema, seenDataSchema, statusContextSchema, streamDataSchema, templateContextSchema } from "./event-data.ts";
 
-/** What is known of a value before there is one: enough to tell which names may follow it. */
+/** The static type of a value, with enough detail to check the field names that follow it. */
 export type Shape =
   | { readonly kind: "text" | "number" | "boolean" | "nothing" }
   | { readonly kind: "list"; readonly item: Shape }
-  /** `others`: what any other name stands for, as with labels. */
+  /** `others`: the shape of every key that is not in `fields`, as for labels. */
   | { readonly kind: "object"; readonly fields: ReadonlyMap<string, Shape>; readonly others?: Shape };
 
 /** The part of JSON Schema that our own schemas become. */
@@ -17,22 +17,22 @@ interface JsonSchema {
   readonly anyOf?: readonly JsonSchema[];
 }
 
-/** What templates see (core/template/event-data.ts). */
+/** The data for templates (core/template/event-data.ts). */
 export const contextShape: Shape = shapeOf(z.toJSONSchema(templateContextSchema) as JsonSchema);
 
-/** What conditions see. */
+/** The data for conditions. */
 export const eventShape: Shape = shapeOf(z.toJSONSchema(seenDataSchema) as JsonSchema);
 
-/** What the name of a stream's place may be made of. */
+/** The data for the name of a commit status. */
 export const streamShape: Shape = shapeOf(z.toJSONSchema(streamDataSchema) as JsonSchema);
 
-/** What the description of a commit status sees. */
+/** The data for the description of a commit status. */
 export const statusShape: Shape = shapeOf(z.toJSONSchema(statusContextSchema) as JsonSchema);
 
-/** What the body of a pull request's comment sees. */
+/** The data for the body of a pull request's comment. */
 export const commentShape: Shape = shapeOf(z.toJSONSchema(commentDataSchema) as JsonSchema);
 
-/** The shape of a field, an item (`.[0]`) or a length; null where there is none of that name. */
+/** The shape of a field, an item (`.[0]`) or a length; null if there is none of that name. */
 export function fieldOf(shape: Shape, name: string): Shape | null {
   if (shape.kind === "object") return shape.fields.get(name) ?? shape.others ?? null;
   const hasLength = shape.kind === "list" || shape.kind === "text";

@@ -1,9 +1,9 @@
-/** A shorter word is the end of something by chance. */
+/** A shorter word could match the end of a candidate by chance. */
 const endLettersMin = 4;
 
 /**
- * The candidate that was probably meant: at most a third of the letters, and no more than 3, are different; else the only one that ends with the word, as
- * GitRepoReady does with "ready". null where none is near.
+ * The candidate that was probably meant: at most a third of the letters, and no more than 3, are different; else the only one
+ * that ends with the word, as GitRepoReady does with "ready". null if none is near.
  */
 export function nearest(word: string, candidates: Iterable<string>): string | null {
   const known = [...candidates];
@@ -21,7 +21,7 @@ export function nearest(word: string, candidates: Iterable<string>): string | nu
   return another === undefined ? only : null;
 }
 
-/** How many letters must be put in, left out, changed or exchanged with their neighbour; `limit` where it is at least that many. */
+/** How many letters must be put in, left out, changed or exchanged with their neighbour; `limit` if it is at least that many. */
 function differences(a: string, b: string, limit: number): number {
   if (Math.abs(a.length - b.length) >= limit || a.length > 64) return limit;
   let beforePrevious: number[] = [];

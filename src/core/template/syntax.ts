@@ -1,10 +1,10 @@
-/** Where something stands in a template: both count from 1. */
+/** A position in a template. Line and column count from 1. */
 export interface Position {
   readonly line: number;
   readonly column: number;
 }
 
-/** A template as it is evaluated and checked: what is left of Handlebars' tree when everything that is not supported has been refused. */
+/** A node of a template as it is evaluated and checked: the supported subset of Handlebars' tree. */
 export type TemplateNode = ContentNode | OutputNode | ConditionNode | EachNode | WithNode;
 
 export interface ContentNode {
@@ -12,7 +12,7 @@ export interface ContentNode {
   readonly text: string;
 }
 
-/** `{{x}}`, or `{{{x}}}` where `raw`. */
+/** `{{x}}`, or `{{{x}}}` if `raw`. */
 export interface OutputNode {
   readonly kind: "output";
   readonly raw: boolean;
@@ -52,7 +52,7 @@ export interface LiteralExpression {
   readonly position: Position;
 }
 
-/** `a.b`, `this`, `../a`; `@index` where `isData`. No parts: the context itself. */
+/** `a.b`, `this`, `../a`; `@index` if `isData`. No parts: the context itself. */
 export interface PathExpression {
   readonly kind: "path";
   readonly isData: boolean;
@@ -67,12 +67,12 @@ export interface PathExpression {
 export interface CallExpression {
   readonly kind: "call";
   readonly helper: HelperName;
-  /** As many as the helper takes (`helpers`). */
+  /** As many as the helper takes (`helpersOfTwo`). */
   readonly parameters: readonly Expression[];
   readonly position: Position;
 }
 
-/** What may be called in an expression; `if`, `unless`, `each` and `with` are blocks. */
+/** The helpers that an expression may call. `if`, `unless`, `each` and `with` are blocks. */
 export const helperNames = ["json", "md", "short", "date", "seconds", "cut", "more", "eq", "lt", "gt"] as const;
 export type HelperName = (typeof helperNames)[number];
 /** The helpers that take two arguments; all others take one. */

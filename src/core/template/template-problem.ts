@@ -1,6 +1,6 @@
 import type { Position } from "./syntax.ts";
 
-/** Stable; the texts are for people. */
+/** These codes are stable. The messages are for people and may change. */
 export type TemplateProblemCode =
   | "TemplateSyntax"
   | "TemplateTooLarge"
@@ -12,7 +12,7 @@ export type TemplateProblemCode =
   | "TemplateJson"
   | "TemplateBudget";
 
-/** What is wrong with a template, where, and the remedy. Line and column count from 1. */
+/** An error in a template, with its position and remedy. Line and column count from 1. */
 export interface TemplateProblem extends Position {
   readonly code: TemplateProblemCode;
   readonly message: string;

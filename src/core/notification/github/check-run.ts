@@ -5,7 +5,7 @@ import { type GitHubType, plainContext } from "./git-hub-type.ts";
 
 export interface CheckRunConfig {
   readonly type: "checkRun";
-  /** Where "Details" leads, a template behind its host; "" for GitHub's own page. */
+  /** The URL of the "Details" link, a template after the host; "" for GitHub's own page. */
   readonly detailsUrl: string;
 }
 

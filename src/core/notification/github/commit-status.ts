@@ -15,13 +15,13 @@ import { type CommitPlace, type GitHubType, groupContext, plainContext } from ".
 export interface CommitStatusConfig {
   readonly type: "commitStatus";
   readonly pullRequestHeads: boolean;
-  /** Of what there is one status: a GitRepo, or all those of a namespace that follow one branch of the repository. */
+  /** The scope of one status: one GitRepo, or all GitRepos of a namespace that follow the same branch of the repository. */
   readonly group: "gitRepo" | "repository";
-  /** Under which name it stands on the commit, a template of `StreamData`; "" for `plainContext`. */
+  /** The name of the status, a template over `StreamData`; "" for `plainContext` or `groupContext`. */
   readonly context: string;
   /** A template; "" for the texts of core/message/status-description.ts. */
   readonly description: string;
-  /** Where the status leads, a template behind its host; "" for nowhere. */
+  /** The URL that the status links to, a template after the host; "" for no link. */
   readonly targetUrl: string;
 }
 
@@ -29,7 +29,7 @@ const schema = z
   .strictObject({
     context: text({
       max: limits.statusContextMax,
-      // A name that was rendered is a template of itself (`written` below): no "{{" may come out of one.
+      // A rendered name is used as a template again (`written` below), so it must not contain "{{". A backslash could make one.
       pattern: "^[^\\\\]*[^\\\\\\s][^\\\\]*$",
       code: "MissingField",
       allowed: "the name of a status, or a template of it. Write one without a backslash",
@@ -86,7 +86,7 @@ export const commitStatus: GitHubType<typeof schema, CommitStatusConfig> = {
   place: { noun: "commit status", nameOf: contextOf, written: (context) => ({ context }) },
 };
 
-/** True where the context would be another one for each GitRepo of a group. */
+/** True if the context would differ between the GitRepos of a group. */
 export function namesGitRepo(context: string): boolean {
   const [one, other] = ["a", "b"].map((name) => {
     const gitRepo = { namespace: "n", name, branch: "", revision: "" };
@@ -95,7 +95,7 @@ export function namesGitRepo(context: string): boolean {
   return one !== other;
 }
 
-/** "" where the template does not render, makes nothing, or makes what would be a template itself. */
+/** Renders the name of the status; "" if the template fails, or if its result is empty or is a template itself. */
 function contextOf(config: CommitStatusConfig, place: CommitPlace): string {
   if (config.context === "") return config.group === "repository" ? groupContext(place) : plainContext(place);
   if (!isTemplate(config.context)) return oneLine(config.context);

@@ -10,7 +10,7 @@ export interface DeploymentConfig {
   readonly type: "deployment";
   /** A template; "" for the default. */
   readonly environment: string;
-  /** Where the environment is, and where its log is: templates; "" for nowhere. */
+  /** Templates for the URLs of the environment and of its log; "" for no link. */
   readonly environmentUrl: string;
   readonly logUrl: string;
   /** null: as GitHub decides. */

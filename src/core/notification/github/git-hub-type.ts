@@ -4,30 +4,30 @@ import type { GitRepoRecord } from "../../fleet/record.ts";
 import type { EventType } from "../event-types.ts";
 import type { DestinationTraits } from "../destination-traits.ts";
 
-/** One type of GitHub destination: what is written of it in a Notification, and what becomes of that. */
+/** One type of GitHub destination: its fields in a Notification, its defaults and its behaviour. */
 export interface GitHubType<Schema extends z.ZodType, Config extends { readonly type: string }> {
-  /** What stands below `github.<type>`. */
+  /** The fields under `github.<type>`. */
   readonly schema: Schema;
-  /** Every default filled in. */
+  /** Fills in every default. */
   readonly config: (written: z.output<Schema>) => Config;
-  /** `events` where nothing is written. */
+  /** The default for `events`. */
   readonly onByDefault: readonly EventType[];
   readonly traits: DestinationTraits;
-  /** null where each has a place of its own. */
+  /** null if two destinations of this type cannot overwrite each other. */
   readonly place: Place<z.output<Schema>, Config> | null;
 }
 
-/** Where a mark stands on a commit: a name under which two would overwrite each other. */
+/** The name of a mark on a commit. Two marks with the same name overwrite each other. */
 export interface Place<Written, Config> {
-  /** "commit status": what texts call it. */
+  /** The term for the mark in error messages: "commit status". */
   readonly noun: string;
-  /** Its name, without `SIGNALMAN_NAME`; "" where a template makes none. Depends on the configuration and the place alone. */
+  /** The mark's name, without `SIGNALMAN_NAME`; "" if its template gives none. Depends only on the two arguments. */
   readonly nameOf: (config: Config, place: CommitPlace) => string;
-  /** What is written to have this name: its mark may have to be closed after the Notification is gone or says another one. */
+  /** The fields that produce this name. Needed to close a mark after its Notification is deleted or uses another name. */
   readonly written: (name: string) => Written;
 }
 
-/** Where something stands on a commit: of which GitRepo, for which target ("" for the unnamed one). */
+/** The GitRepo and the target ("" for the unnamed target) that a mark belongs to. */
 export interface CommitPlace {
   readonly gitRepo: PlacedGitRepo;
   readonly target: string;
@@ -41,8 +41,8 @@ export function plainContext({ gitRepo, target }: CommitPlace): string {
 }
 
 /**
- * `fleet/<namespace>@<branch>`, plus ` (<target>)`: two branches may have one commit, and no GitRepo has an "@" in its name. A group has it there
- * (core/group), with its branch and its shard behind it.
+ * `fleet/<namespace>@<branch>`, plus ` (<target>)`. The branch is included because two branches may share a commit. The name of a
+ * GitRepo never contains "@". The name of a group does (core/group), followed by its branch and shard.
  */
 export function groupContext({ gitRepo, target }: CommitPlace): string {
   const { namespace, name } = gitRepo;

@@ -7,7 +7,7 @@ import { deployment } from "./deployment.ts";
 import { pullRequestComment } from "./pull-request-comment.ts";
 import { repositoryDispatch } from "./repository-dispatch.ts";
 
-/** Every type of GitHub destination, under the name that it has in a Notification. docs/adding-a-destination.md tells how to add one. */
+/** Every type of GitHub destination, by its name in a Notification. To add a type, see docs/adding-a-destination.md. */
 export const gitHubTypes = { commitStatus, checkRun, pullRequestComment, deployment, repositoryDispatch } as const;
 
 export type GitHubTypeName = keyof typeof gitHubTypes;
@@ -24,23 +24,23 @@ export type WrittenGitHub = {
   readonly tls?: WrittenGitHubTls | undefined;
 };
 
-/** The type of a destination on GitHub; null where none is written. */
+/** The type of a destination on GitHub; null if none is written. */
 export function gitHubTypeOf(github: WrittenGitHub): GitHubTypeName | null {
   return gitHubTypeNames.find((it) => github[it] !== undefined) ?? null;
 }
 
-/** Where a mark of this configuration stands on a commit; "" where it has a place of its own. */
+/** The name of this configuration's mark on a commit; "" if its type has no `place`. */
 export function placeName(config: GitHubConfig, place: CommitPlace): string {
   const nameOf = gitHubTypes[config.type].place?.nameOf as ((config: GitHubConfig, place: CommitPlace) => string) | undefined;
   return nameOf?.(config, place) ?? "";
 }
 
-/** A configuration that does no more than stand in a place: for closing what stands there. "": in the default one. */
+/** A minimal configuration for closing the marks with this name. "" stands for the default name. */
 export function closingConfig(type: GitHubTypeName, name: string): GitHubConfig {
   return gitHubConfig({ [type]: name === "" ? {} : (gitHubTypes[type].place?.written(name) ?? {}) });
 }
 
-/** The configuration of the type that is written. Throws where none is: the schema asks for one. */
+/** The configuration of the type that is written. Throws if none is: the schema asks for one. */
 export function gitHubConfig(github: WrittenGitHub): GitHubConfig {
   const name = gitHubTypeOf(github);
   if (name === null) throw new Error("a github destination without a type came through the schema");
