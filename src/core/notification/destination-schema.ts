@@ -16,11 +16,11 @@ const common = {
     pattern: dnsLabelPattern,
     code: "InvalidName",
     allowed: 'a name. Use small letters, digits and "-", with a letter or digit at both ends',
-  }).describe("Names the destination; unique in the Notification. Its streams go on under this name."),
+  }).describe("The destination's name, unique in the Notification. Its streams are stored under this name."),
   events: setOf(z.enum(webhookEvents), { max: webhookEvents.length })
     .optional()
     .describe(
-      "Which events are sent. Default for GitHub: GitRepoDeploying (but for repositoryDispatch), GitRepoReady, GitRepoFailed, GitRepoRolledBack. " +
+      "The events to send. Default for GitHub: GitRepoDeploying (except for repositoryDispatch), GitRepoReady, GitRepoFailed, GitRepoRolledBack. " +
         "Default for a webhook: GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded.",
     ),
   when: text({
@@ -31,7 +31,7 @@ const common = {
   })
     .optional()
     .describe(
-      "An expression in CEL over the event's data; the event is sent where it is true. Where it is not, it is as if `events` did not have the event.",
+      "A CEL expression over the event's data. The event is sent only if it is true. Otherwise the event is treated as if it were not in `events`.",
     ),
   order: z
     .enum(["latest", "every"])

@@ -24,22 +24,22 @@ const namespacesOf = (kind: "GitRepo" | "HelmOp") =>
 export const gitReposSchema = z
   .strictObject(fieldsOf("GitRepo"))
   .partial()
-  .describe("Which GitRepos it is about. Absent: all in its namespace.");
+  .describe("The GitRepos to report. Default: all in the Notification's namespace.");
 
 /** The same for a ClusterNotification. */
 export const clusterGitReposSchema = z
   .strictObject({ ...fieldsOf("GitRepo"), namespaces: namespacesOf("GitRepo") })
   .partial()
-  .describe("Which GitRepos it is about. Absent: all of the cluster.");
+  .describe("The GitRepos to report. Default: all, in every namespace.");
 
 /** Which HelmOps a Notification is about beside its GitRepos. */
 export const helmOpsSchema = z
   .strictObject(fieldsOf("HelmOp"))
   .partial()
-  .describe("Which HelmOps it is about too, by webhooks alone. {}: all in its namespace. Absent: none.");
+  .describe("The HelmOps to report, only to webhooks. {} selects all in the Notification's namespace. Default: none.");
 
 /** The same for a ClusterNotification. */
 export const clusterHelmOpsSchema = z
   .strictObject({ ...fieldsOf("HelmOp"), namespaces: namespacesOf("HelmOp") })
   .partial()
-  .describe("Which HelmOps it is about too, by webhooks alone. {}: all of the cluster. Absent: none.");
+  .describe("The HelmOps to report, only to webhooks. {} selects all, in every namespace. Default: none.");

@@ -7,7 +7,7 @@ const authKinds = ["tokenSecretRef", "appSecretRef"] as const;
 /** Credentials that are used in place of Signalman's own App or token. */
 export function gitHubAuthSchema(secret: SecretSchema) {
   const fields = {
-    tokenSecretRef: secret.describe("A token of GitHub's."),
+    tokenSecretRef: secret.describe("A GitHub token."),
     appSecretRef: secretWithoutKey(secret).describe("Another GitHub App: a Secret with the keys appId and privateKey (PEM)."),
   };
   return checked(z.strictObject(fields).partial(), {
@@ -18,5 +18,5 @@ export function gitHubAuthSchema(secret: SecretSchema) {
         message: "exactly one of tokenSecretRef and appSecretRef is needed",
       },
     ],
-  }).describe("Who writes on GitHub, in place of Signalman's own App or token. Exactly one of tokenSecretRef and appSecretRef.");
+  }).describe("Credentials to use instead of Signalman's own App or token. Exactly one of tokenSecretRef and appSecretRef.");
 }

@@ -17,13 +17,13 @@ export function gitHubSchema(secret: SecretSchema) {
     ...shape,
     auth: gitHubAuthSchema(secret),
     apiUrl: gitHubUrlSchema.describe(
-      "Base of the API of another GitHub than Signalman's own, like https://github.example.com/api/v3 of a GHES. Needs auth. GitRepos whose repository is not there are not reported to it.",
+      "The API URL of a GitHub other than Signalman's own, like https://github.example.com/api/v3 for a GHES. Needs auth. Only GitRepos with a repository on that GitHub are reported to it.",
     ),
     tls: z
       .strictObject({
         caSecretRef: secret.describe("Certificates (PEM) of the authorities that are trusted, in place of the system's."),
       })
-      .describe("Whom the certificate of the GitHub at apiUrl has to come from."),
+      .describe("The certificate authorities to trust for apiUrl."),
   };
   return checked(z.strictObject(fields).partial(), {
     complain: (github) => {
@@ -40,5 +40,5 @@ export function gitHubSchema(secret: SecretSchema) {
         message: `exactly one of ${names} is needed`,
       },
     ],
-  }).describe(`Something in the GitRepo's own repository on GitHub. Exactly one of ${names}.`);
+  }).describe(`Reports to the GitRepo's own repository on GitHub. Exactly one of ${names}.`);
 }

@@ -110,5 +110,5 @@ const cel = [
 ];
 
 export const headersSchema = mapOf(name, value, { max: limits.headersMax, complain, cel }).describe(
-  "Headers of the request, beside those that Signalman sets; values may be templates. For a secret use auth.",
+  "Extra request headers. Values may be templates. For a secret, use auth.",
 );

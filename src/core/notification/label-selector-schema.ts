@@ -26,9 +26,9 @@ const labelExpression = checked(
     operator: z
       .enum(operators)
       .describe(
-        "In and NotIn compare with values; Exists and DoesNotExist ask for the key alone. NotIn holds where the label is absent.",
+        "In and NotIn compare the label with values. Exists and DoesNotExist check only the key. NotIn also matches if the label is absent.",
       ),
-    values: z.array(labelValue).max(limits.labelValuesMax).optional().describe("What the label's value is compared with."),
+    values: z.array(labelValue).max(limits.labelValuesMax).optional().describe("The values for In and NotIn."),
   }),
   {
     complain: ({ operator, values = [] }) => {
@@ -62,7 +62,7 @@ export const labelSelectorSchema = (whose: string) =>
           },
         ],
       }).describe(`Labels that ${whose} must have, with these values.`),
-      matchExpressions: z.array(labelExpression).max(limits.labelTermsMax).describe("Conditions on labels; all must hold."),
+      matchExpressions: z.array(labelExpression).max(limits.labelTermsMax).describe("Conditions on labels; all must match."),
     })
     .partial()
-    .describe(`Labels of ${whose}, as in any Kubernetes selector. All of it must hold.`);
+    .describe(`A standard Kubernetes label selector for ${whose}. All its conditions must match.`);

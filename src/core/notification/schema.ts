@@ -17,12 +17,14 @@ const common = {
   modified: z
     .enum(["failure", "ignore"])
     .optional()
-    .describe("What live resources mean that differ from the commit: a failure after errorGrace, or nothing. Default failure."),
+    .describe(
+      "How to treat live resources that differ from the commit: report a failure after errorGrace, or ignore the difference. Default failure.",
+    ),
 };
 
 /** The metadata that both lists of destinations share. */
 const listMeta = { "x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["name"] };
-const listDescription = `Where messages go: 1 to ${limits.destinationsMax}.`;
+const listDescription = `The destinations that receive messages: 1 to ${limits.destinationsMax}.`;
 
 const destinations = checked(z.array(destinationSchema).min(1).max(limits.destinationsMax), {
   complain: (list) => complainOfNames("Destination", list),

@@ -18,7 +18,7 @@ const key = text({
 
 const fields = {
   name: name.describe("Name of the Secret."),
-  key: key.describe("Which of its keys."),
+  key: key.describe("Key in the Secret."),
 };
 
 /** One key of one Secret in the Notification's own namespace. */

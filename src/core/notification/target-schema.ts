@@ -28,7 +28,9 @@ const match = checked(
   z
     .strictObject({
       clusterName: clusterName.describe("The Cluster's metadata.name, or its display name in Rancher."),
-      clusterGroup: resourceName("a ClusterGroup").describe("A ClusterGroup of the Cluster's namespace that has the Cluster."),
+      clusterGroup: resourceName("a ClusterGroup").describe(
+        "The name of a ClusterGroup that contains the Cluster, in the Cluster's namespace.",
+      ),
       clusterSelector: labelSelectorSchema("the Clusters"),
     })
     .partial(),
@@ -45,7 +47,9 @@ const match = checked(
       },
     ],
   },
-).describe("Which clusters belong to it; all that is given must fit. The first target that matches a cluster claims it.");
+).describe(
+  "Selects the target's clusters. Every field that is set must match. A cluster belongs to the first target that matches it.",
+);
 
 const common = {
   name: text({
@@ -53,21 +57,20 @@ const common = {
     pattern: dnsLabelPattern,
     code: "InvalidName",
     allowed: 'a name. Use small letters, digits and "-", with a letter or digit at both ends',
-  }).describe("Names the target; unique in the Notification. Status contexts end with it, and its streams go on under it."),
+  }).describe(
+    "The target's name, unique in the Notification. Default status contexts end with it, and the target's streams are stored under it.",
+  ),
   suspend: z.boolean().optional().describe("true mutes the target. Default false."),
   timing: timingSchema.optional(),
-  modified: z
-    .enum(["failure", "ignore"])
-    .optional()
-    .describe("For this target: what live resources mean that differ from the commit."),
+  modified: z.enum(["failure", "ignore"]).optional().describe("Overrides spec.modified for this target."),
 };
 
 const listMeta = { "x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["name"] };
 const destinationsDescription =
-  "What it changes of the destinations above, by name and field by field, and what is sent for it alone.";
+  "Overrides for this target. An entry changes the destination of the same name, field by field. An entry with a new name adds a destination for this target only.";
 const listDescription =
-  "Groups of clusters, each told of by itself: GitRepoReady for a target means that all of its clusters are ready. Clusters that none claims " +
-  "form the target without a name.";
+  "Groups of clusters that are reported separately. GitRepoReady for a target means that all its clusters are ready. " +
+  "Clusters that match no target form the unnamed target.";
 
 const destinations = checked(z.array(destinationSchema).min(1).max(limits.destinationsMax), {
   complain: (list) => complainOfNames("Destination", list),

@@ -32,17 +32,17 @@ const { settleMaxMs, deadlineMaxMs, notReadyDeadlineMinMs } = limits;
 export const timingSchema = z
   .strictObject({
     settle: durationText({ minMs: 0, maxMs: settleMaxMs }).describe(
-      "How long everything has to stay ready before a success is said. Default 15s.",
+      "How long everything must stay ready before a success is reported. Default 15s.",
     ),
     errorGrace: durationText({ minMs: 0, maxMs: deadlineMaxMs }).describe(
-      "How long an error of a cluster may last before it is a failure: Fleet mends many by itself. Default 3m.",
+      "How long an error on a cluster may last before it counts as a failure. Fleet recovers from many errors by itself. Values below 10s count as 10s. Default 3m.",
     ),
     notReadyDeadline: durationText({ minMs: notReadyDeadlineMinMs, maxMs: deadlineMaxMs }).describe(
-      "How long something may be not ready before it is a failure. Default 10m.",
+      "How long a bundle may stay not ready, or a rollout make no progress, before it counts as a failure. Default 10m.",
     ),
     maxHold: durationText({ minMs: 0, maxMs: deadlineMaxMs }).describe(
-      "How long a webhook message waits where GitHub cannot be asked which commit is newer. Default 10m.",
+      "How long a webhook message waits if GitHub cannot be asked which commit is newer. Default 10m.",
     ),
   })
   .partial()
-  .describe("When a rollout counts as deployed or failed.");
+  .describe("The durations that decide when a rollout counts as deployed or failed.");

@@ -18,7 +18,7 @@ export function authSchema(secret: SecretSchema) {
     .describe("Authorization: Basic, with a user name and password from a Secret.");
   const header = z
     .strictObject({
-      name: headerNameSchema.describe("Name of the header: X-Api-Key, or Authorization for a scheme of its own."),
+      name: headerNameSchema.describe("Name of the header, such as X-Api-Key, or Authorization for a custom scheme."),
       secretRef: secret.describe("The header's whole value."),
     })
     .describe("A header whose value comes from a Secret.");
@@ -30,7 +30,7 @@ export function authSchema(secret: SecretSchema) {
         message: "exactly one of bearer, basic and header is needed",
       },
     ],
-  }).describe("How the request says who it comes from. Exactly one of bearer, basic and header.");
+  }).describe("The request's authentication. Exactly one of bearer, basic and header.");
 }
 
 export function signingSchema(secret: SecretSchema) {
@@ -39,16 +39,16 @@ export function signingSchema(secret: SecretSchema) {
       secretRef: secret.describe("The secret: whsec_ and the base64 of 24 to 64 random bytes."),
       previousSecretRef: secret
         .optional()
-        .describe("While the secret is being changed: the one before, with which requests are signed as well."),
+        .describe("The previous secret, during a rotation. Requests are then signed with both secrets."),
     })
-    .describe("Requests are signed as Standard Webhooks 1.0 says (webhook-signature).");
+    .describe("Signs requests according to Standard Webhooks 1.0, in the header webhook-signature.");
 }
 
 export function tlsSchema(secret: SecretSchema) {
   const fields = {
     caSecretRef: secret.describe("Certificates (PEM) of the authorities that are trusted, in place of the system's."),
     clientCertSecretRef: secretWithoutKey(secret).describe(
-      "A Secret of type kubernetes.io/tls: the certificate (tls.crt) and key (tls.key) that the receiver is shown.",
+      "A Secret of type kubernetes.io/tls with the client certificate (tls.crt) and its key (tls.key).",
     ),
   };
   return checked(z.strictObject(fields).partial(), {
@@ -56,7 +56,7 @@ export function tlsSchema(secret: SecretSchema) {
     cel: [
       { rule: "has(self.caSecretRef) || has(self.clientCertSecretRef)", message: "caSecretRef or clientCertSecretRef is needed" },
     ],
-  }).describe("Whom the receiver's certificate has to come from, and which one it is shown.");
+  }).describe("The certificate authorities to trust for the receiver, and the client certificate.");
 }
 
 const emptyTls: Complaint = {

@@ -17,13 +17,13 @@ const body = text({
   max: limits.templateSourceMax,
   code: "MissingField",
   allowed: "a template. Write what is to be sent",
-}).describe("The request's body with format template: Handlebars over the event's data.");
+}).describe("The request's body for format template: a Handlebars template over the event's data.");
 
 const fields = (secret: SecretSchema) => ({
   url: webhookUrlSchema.describe(
-    "Where the request goes: http or https. Behind the host a template; what it inserts is percent-encoded.",
+    "The receiver's URL: http or https. The part after the host may be a template; inserted values are percent-encoded.",
   ),
-  urlSecretRef: secret.describe("Where the request goes, where the URL itself is a secret. In place of url; no template."),
+  urlSecretRef: secret.describe("The receiver's URL from a Secret, instead of url. It cannot be a template."),
   method: z.enum(webhookMethods).describe("The request's method. Default POST. GET and HEAD send no body."),
   headers: headersSchema,
   format: z
@@ -34,7 +34,7 @@ const fields = (secret: SecretSchema) => ({
   contentType: z
     .enum(["application/json", "application/x-www-form-urlencoded", "text/plain"])
     .describe(
-      "What the body is, with format template. Values are escaped for it, and a JSON body is checked before it is sent. Default application/json.",
+      "The body's content type for format template. Inserted values are escaped for this type, and a JSON body is checked before it is sent. Default application/json.",
     ),
   body,
   auth: authSchema(secret),
@@ -46,7 +46,7 @@ const fields = (secret: SecretSchema) => ({
     allowed: "an expression. Write what must be true of the answer, like answer.ok",
     complain: (value) => conditionComplaint(value, answerRoot),
   }).describe(
-    "An expression in CEL over `answer`, what the receiver answered: its JSON, or its text. A message counts as delivered where the status is 2xx and this is true. Default: 2xx is enough.",
+    "A CEL expression over `answer`, the body of the receiver's response as JSON or else as text. A message counts as delivered if the status is 2xx and the expression is true. Default: 2xx is enough.",
   ),
   timeout: durationText({ minMs: limits.webhookTimeoutMinMs, maxMs: limits.webhookTimeoutMaxMs }).describe(
     "How long one attempt may take. Default 10s.",

@@ -3,35 +3,43 @@ import { z } from "zod";
 const time = z.string().describe("ISO 8601, UTC: 2026-11-23T12:00:00.000Z");
 const sha = z.string().describe("A commit's full SHA");
 const names = (which: string) =>
-  z.array(z.string()).describe(`Names of clusters that ${which}, sorted; the first few: the count beside has all`);
+  z.array(z.string()).describe(`Names of the first 3 clusters that ${which}, sorted; the matching count includes all`);
 
 const clusters = z
   .strictObject({
-    total: z.number().int().describe("Clusters that the target has for this GitRepo; the sum of the five below"),
-    ready: z.number().int().describe("Clusters that run the commit, every bundle of it ready"),
-    updating: z.number().int().describe("Clusters on their way, or waiting for a dependency or a schedule"),
+    total: z
+      .number()
+      .int()
+      .describe("The target's clusters for this GitRepo: the sum of ready, updating, failed, offline and paused"),
+    ready: z.number().int().describe("Clusters that run the commit with all bundles ready"),
+    updating: z.number().int().describe("Clusters that are still deploying, or waiting for a dependency or a schedule"),
     failed: z.number().int().describe("Clusters that failed"),
-    offline: z.number().int().describe("Clusters whose agent has not checked in for long and that do not have the commit yet"),
+    offline: z
+      .number()
+      .int()
+      .describe(
+        "Clusters that are not ready with the commit, and whose agent has never checked in or has been silent for 3 check-in intervals (at least 45 min)",
+      ),
     paused: z.number().int().describe("Clusters that keep an earlier commit because something is paused"),
     updatingNames: names("are updating"),
     failedNames: names("failed"),
     offlineNames: names("are offline"),
     pausedNames: names("are paused"),
   })
-  .describe("How many clusters are how far");
+  .describe("The number of clusters in each state");
 
 const waitingFor = z.strictObject({
-  code: z.string().describe("Which part of the rule does not hold yet: JobUnfinished, BundleCommit, NotReady, Offline, …"),
-  bundle: z.string().describe('The bundle it is about; "" where none'),
-  cluster: z.string().describe('The cluster it is about; "" where none'),
-  message: z.string().describe('Fleet\'s words, cut, untrusted; "" where it said none'),
+  code: z.string().describe("The reason for the wait: JobUnfinished, BundleCommit, NotReady, Offline, …"),
+  bundle: z.string().describe('The affected bundle; "" if none'),
+  cluster: z.string().describe('The affected cluster; "" if none'),
+  message: z.string().describe('Fleet\'s message, shortened and untrusted; "" if there is none'),
   sinceTime: time,
 });
 
 const clusterFailure = z.strictObject({
   cluster: z.string().describe("Display name of the cluster"),
   bundle: z.string().describe("The bundle that failed there"),
-  message: z.string().describe("Fleet's words, cut, untrusted"),
+  message: z.string().describe("Fleet's error message, shortened and untrusted"),
 });
 
 const failure = z
@@ -39,17 +47,17 @@ const failure = z
     kind: z
       .enum(["job", "accepted", "bundle", "cluster", "deadline", "repository"])
       .describe(
-        "What failed: the Job, the GitRepo's own spec, a bundle, clusters, Fleet's polls of the repository, or nothing but the time for it",
+        "The source of the failure: Fleet's Job (job), the GitRepo's spec (accepted), a bundle, a cluster, a missed deadline, or Fleet's polling (repository)",
       ),
-    message: z.string().describe("What a person needs to know, from Fleet's words; cut, untrusted"),
+    message: z.string().describe("The cause of the failure, from Fleet's message; shortened and untrusted"),
     clusters: z.array(clusterFailure).describe("The first few clusters that failed; rollout.clusters.failed has the count"),
   })
   .nullable()
-  .describe('Set where rollout.phase is "failed"');
+  .describe('Set if rollout.phase is "failed"');
 
 const rollout = z
   .strictObject({
-    phase: z.enum(["deploying", "ready", "failed", "removed"]).describe("How far the rollout is"),
+    phase: z.enum(["deploying", "ready", "failed", "removed"]).describe("The state of the rollout"),
     applied: z.boolean().describe("Fleet has applied the commit's bundles to the management cluster"),
     changed: z
       .boolean()
@@ -59,18 +67,18 @@ const rollout = z
     forceSyncGeneration: z.number().int().describe("The GitRepo's spec.forceSyncGeneration"),
     bundles: z.number().int().describe("How many bundles the commit has"),
     clusters,
-    waitingFor: z.array(waitingFor).describe("What is not so yet, the most important first; at most 3"),
+    waitingFor: z.array(waitingFor).describe("The reasons why the rollout is not ready yet, the most important first; at most 3"),
     failure,
   })
   .describe("One attempt to bring the commit to the clusters of the target");
 
 const pullRequest = z.strictObject({
-  number: z.number().int().describe("As in #12"),
-  title: z.string().describe("Untrusted"),
-  url: z.string().describe("Its page"),
+  number: z.number().int().describe("The pull request's number: 12 for #12"),
+  title: z.string().describe("The pull request's title; untrusted"),
+  url: z.string().describe("The URL of the pull request's page"),
   headSha: sha,
-  mergeCommit: z.string().describe("The commit by which it came in"),
-  author: z.string().describe('Who opened it: a login on GitHub; "" where nobody could tell'),
+  mergeCommit: z.string().describe("The commit that merged the pull request"),
+  author: z.string().describe('The GitHub login of the pull request\'s author; "" if unknown'),
 });
 
 /** The documented event. Templates and CEL read it, and `format: event` sends it as `data`. */
@@ -97,47 +105,47 @@ export const eventDataSchema = z.strictObject({
   gitRepo: z
     .strictObject({
       namespace: z.string().describe("metadata.namespace"),
-      name: z.string().describe("metadata.name; of a HelmOp helmop/NAME"),
+      name: z.string().describe("metadata.name; for a HelmOp, helmop/NAME"),
       uid: z.string().describe("metadata.uid"),
-      repo: z.string().describe("spec.repo, as the user wrote it, without credentials; of a HelmOp its chart"),
-      branch: z.string().describe('spec.branch; "" where unset'),
-      revision: z.string().describe('spec.revision; "" where unset; of a HelmOp the version that was written, or "*"'),
-      owner: z.string().describe('Whose repository it is: acme of github.com/acme/shop; "" where spec.repo names none'),
-      repository: z.string().describe("The repository's name: shop of github.com/acme/shop"),
+      repo: z.string().describe("spec.repo as written, without credentials; for a HelmOp, its chart"),
+      branch: z.string().describe('spec.branch; "" if unset'),
+      revision: z.string().describe('spec.revision; "" if unset. For a HelmOp, the version in its spec, or "*"'),
+      owner: z.string().describe('The repository\'s owner: acme in github.com/acme/shop; "" if spec.repo has no owner'),
+      repository: z.string().describe("The repository's name: shop in github.com/acme/shop"),
       labels: z
         .record(z.string(), z.string())
-        .describe(
-          'metadata.labels: labels.team, labels.[example.com/team]; in CEL labels["team"]. One that is not there is empty',
-        ),
+        .describe('metadata.labels: labels.team, labels.[example.com/team]; in CEL labels["team"]. A missing label is empty'),
     })
-    .describe("The GitRepo that the event is about; empty texts with cluster events"),
+    .describe("The GitRepo that the event is about. For cluster events, its fields are empty"),
   commit: z
     .string()
     .describe(
-      'The commit that the event is about; with GitRepoRolledBack the newer one that went away; of a HelmOp its chart\'s version; "" with cluster events',
+      'The commit that the event is about. For GitRepoRolledBack, the newer commit that was rolled back. For a HelmOp, the chart version. "" for cluster events',
     ),
   commitAuthor: z
     .string()
-    .describe(
-      'Who wrote the commit, as git has the name; "" where GitHub was not asked, as with GitRepoDeploying, or does not tell',
-    ),
-  commitMessage: z.string().describe('The first line of its message; "" as with commitAuthor'),
-  previousCommit: z.string().describe('What this stream reported before; "" the first time'),
+    .describe('The name of the commit\'s author in git; "" if GitHub was not asked (as for GitRepoDeploying) or did not give it'),
+  commitMessage: z.string().describe('The first line of the commit message; "" in the same cases as commitAuthor'),
+  previousCommit: z.string().describe('The commit that this stream reported last; "" the first time'),
   relation: z
     .enum(["first", "same", "ahead", "rolledBack", "diverged", "unknown"])
-    .describe("How commit stands to previousCommit in git history; unknown where nobody could tell"),
-  rolledBackTo: z.string().describe('With GitRepoRolledBack the older commit that runs now; else ""'),
-  rolledBackFrom: z.string().describe('On the older commit, while a rollback lasts: the newer commit that went away; else ""'),
+    .describe("The relation of commit to previousCommit in git history; unknown if Signalman could not find it out"),
+  rolledBackTo: z.string().describe('For GitRepoRolledBack, the older commit that runs now; else ""'),
+  rolledBackFrom: z
+    .string()
+    .describe('For events about the older commit during a rollback, the newer commit that was rolled back; else ""'),
   rollout,
-  target: z.strictObject({ name: z.string().describe('"" for the clusters that no target claims') }).describe("The target"),
+  target: z
+    .strictObject({ name: z.string().describe('The target\'s name; "" for the clusters that match no target') })
+    .describe("The target"),
   cluster: z
     .strictObject({ namespace: z.string().describe("metadata.namespace"), name: z.string().describe("Display name") })
     .nullable()
-    .describe("Set with cluster and bundle events, else null"),
+    .describe("Set for cluster and bundle events, else null"),
   bundle: z
     .strictObject({ namespace: z.string().describe("metadata.namespace"), name: z.string().describe("metadata.name") })
     .nullable()
-    .describe("Set with bundle events, else null"),
+    .describe("Set for bundle events, else null"),
   pullRequests: z
     .array(pullRequest)
     .describe("The pull requests that came in with the rollout (or went away with a rollback); at most 100"),
@@ -151,7 +159,7 @@ export const seenDataSchema = eventDataSchema.extend({
       annotations: z
         .record(z.string(), z.string())
         .describe(
-          "metadata.annotations of up to 200 characters, as labels; without those of Kubernetes, Rancher and other tools. format: event does not send them",
+          "Up to 10 metadata.annotations of at most 200 characters, read in the same way as labels. Those of Kubernetes, Rancher and other tools are left out. format: event sends no annotations",
         ),
     })
     .describe(eventDataSchema.shape.gitRepo.description ?? ""),
@@ -161,8 +169,8 @@ export type SeenData = z.infer<typeof seenDataSchema>;
 /** The data that a template reads: the documented object, plus the envelope fields of `format: event`. */
 export const templateContextSchema = seenDataSchema.extend({
   timestamp: time,
-  stream: z.string().describe("Names the stream; the header signalman-stream"),
-  sequence: z.number().int().describe("Grows by one along a stream; the header signalman-sequence"),
+  stream: z.string().describe("The stream's name, also sent in the header signalman-stream"),
+  sequence: z.number().int().describe("Grows by one with each message of a stream; also sent in the header signalman-sequence"),
 });
 export type TemplateContext = z.infer<typeof templateContextSchema>;
 
@@ -175,7 +183,10 @@ export type StreamData = z.infer<typeof streamDataSchema>;
 
 /** The data for the template of a pull request's comment: not an event, but the latest row of each stream that shares it. */
 export const commentDataSchema = z.strictObject({
-  pullRequest: z.strictObject({ number: z.number().int().describe("As in #12"), title: z.string().describe("Untrusted") }),
+  pullRequest: z.strictObject({
+    number: z.number().int().describe("The pull request's number: 12 for #12"),
+    title: z.string().describe("The pull request's title; untrusted"),
+  }),
   rows: z
     .array(
       z.strictObject({
@@ -183,23 +194,21 @@ export const commentDataSchema = z.strictObject({
         target: eventDataSchema.shape.target.shape.name,
         state: z
           .enum(["deployed", "inProgress", "failed", "rolledBack", "rewritten", "removed"])
-          .describe("What became of the pull request there"),
-        label: z.string().describe("The same for people: ✅ Deployed"),
-        commit: z.string().describe("What Fleet deployed, containing the pull request"),
-        rolledBackTo: z
-          .string()
-          .describe('The commit that runs now, where that does not contain the pull request any more; else ""'),
+          .describe("The pull request's state in this GitRepo and target"),
+        label: z.string().describe("The state as display text: ✅ Deployed"),
+        commit: z.string().describe("The commit that Fleet deployed or tries to deploy; it contains the pull request"),
+        rolledBackTo: z.string().describe('The commit that runs now, if it no longer contains the pull request; else ""'),
         ready: clusters.shape.ready,
         total: z.number().int().describe("Clusters that the target has for the GitRepo"),
         offline: clusters.shape.offline,
         failed: clusters.shape.failed,
         failedNames: clusters.shape.failedNames,
-        failureMessage: z.string().describe('Fleet\'s words, cut, untrusted; "" where nothing failed'),
-        changed: z.boolean().describe("False where the commit changes nothing of this GitRepo"),
+        failureMessage: z.string().describe('Fleet\'s error message, shortened and untrusted; "" if nothing failed'),
+        changed: z.boolean().describe("False if the commit changes nothing in this GitRepo"),
         updatedTime: time,
       }),
     )
-    .describe("One for each GitRepo and target that has the pull request, sorted"),
+    .describe("One row for each GitRepo and target that contains the pull request, sorted by name"),
 });
 export type CommentData = z.infer<typeof commentDataSchema>;
 
@@ -207,8 +216,8 @@ export type CommentData = z.infer<typeof commentDataSchema>;
 export const statusContextSchema = templateContextSchema.extend({
   status: z
     .strictObject({
-      state: z.enum(["pending", "success", "failure", "error"]).describe("What GitHub shows"),
-      description: z.string().describe("What is said where no template is written"),
+      state: z.enum(["pending", "success", "failure", "error"]).describe("The state of the commit status on GitHub"),
+      description: z.string().describe("The default description, which is used if there is no template"),
     })
     .describe("The commit status"),
 });

@@ -14,7 +14,7 @@ const schema = z
     detailsUrl: statusUrlSchema
       .optional()
       .describe(
-        "Where the check's Details lead: http or https, behind the host a template. Default: the check's own page on GitHub.",
+        "The URL of the check's Details link: http or https. The part after the host may be a template. Default: the check's own page on GitHub.",
       ),
   })
   .describe("A check run on the commit that is deployed, with a page about its clusters and errors. Needs a GitHub App.");

@@ -37,7 +37,7 @@ const schema = z
     })
       .optional()
       .describe(
-        "The status' name on the commit: a name or a template, of gitRepo.namespace, gitRepo.name and target.name alone. Default: fleet/<namespace>/<gitrepo>, for a group fleet/<namespace>@<branch>, and the target in brackets. SIGNALMAN_NAME goes before it.",
+        "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default: fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the target in brackets. SIGNALMAN_NAME, if set, is added as a prefix.",
       ),
     description: text({
       max: limits.statusDescriptionSourceMax,
@@ -48,13 +48,13 @@ const schema = z
     })
       .optional()
       .describe(
-        "What the status says: a template, cut to 140 characters. It sees status.state and status.description, the text by default, too. Commits that a later one replaced keep the texts by default.",
+        "The text of the status: a template, cut to 140 characters. It can also use status.state and status.description (the default text). Commits that a later commit replaced keep the default text.",
       ),
     group: z
       .enum(["gitRepo", "repository"])
       .optional()
       .describe(
-        "repository makes one status for all GitRepos of the namespace that follow one branch of the repository: deployed when each of them is. Default gitRepo.",
+        "repository makes one status for all GitRepos of the namespace that follow the same branch of the repository. It succeeds when all of them are deployed. Default gitRepo.",
       ),
     pullRequestHeads: z
       .boolean()
@@ -63,7 +63,7 @@ const schema = z
     targetUrl: statusUrlSchema
       .optional()
       .describe(
-        "Where the status leads: http or https. Behind the host a template; what it inserts is percent-encoded. Default: nowhere.",
+        "The URL that the status links to: http or https. The part after the host may be a template; inserted values are percent-encoded. Default: no link.",
       ),
   })
   .describe("A commit status on the commit that is deployed.");

@@ -28,23 +28,27 @@ const schema = z
     })
       .optional()
       .describe(
-        "The environment: a name or a template. Default: fleet/<namespace>/<gitrepo>, and the target in brackets. Environments of one name are one on GitHub.",
+        "The environment's name; may be a template. Default: fleet/<namespace>/<gitrepo>, followed by the target in brackets. Deployments with the same name share one environment on GitHub.",
       ),
     environmentUrl: environmentUrlSchema
       .optional()
       .describe(
-        "Where the environment is (View deployment): http or https, a template; what it inserts is percent-encoded. Default: nowhere.",
+        "The URL of the View deployment link: http or https. May be a template; inserted values are percent-encoded. Default: no link.",
       ),
     logUrl: statusUrlSchema
       .optional()
-      .describe("Where the deployment's log is: http or https, behind the host a template. Default: nowhere."),
+      .describe("The URL of the deployment's log: http or https. The part after the host may be a template. Default: no link."),
     production: z
       .boolean()
       .optional()
-      .describe("Whether people use this environment. Default: GitHub takes the one named production for it."),
-    transient: z.boolean().optional().describe("Whether the environment will be gone one day, as previews are. Default false."),
+      .describe(
+        "Whether this is a production environment. Default: GitHub assumes true only for the environment named production.",
+      ),
+    transient: z.boolean().optional().describe("Whether the environment is temporary, like a preview. Default false."),
   })
-  .describe("A deployment for each rollout, with its statuses along the way. Nothing is merged, no check is waited for.");
+  .describe(
+    "A GitHub deployment for each rollout, with statuses that follow its progress. It merges nothing and waits for no checks.",
+  );
 
 export const deployment: GitHubType<typeof schema, DeploymentConfig> = {
   schema,

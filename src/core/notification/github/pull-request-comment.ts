@@ -24,10 +24,10 @@ const schema = z
     })
       .optional()
       .describe(
-        "What the comment says: a template in Markdown over pullRequest and rows, the same for all targets; what it inserts stays text. Default: a table of the rows, and the errors.",
+        "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values are escaped. Default: a table of the rows, and the errors.",
       ),
   })
-  .describe("One comment on each pull request that came in, kept up to date in place.");
+  .describe("One comment on each pull request that a rollout brings in. The comment is edited as the state changes.");
 
 export const pullRequestComment: GitHubType<typeof schema, PullRequestCommentConfig> = {
   schema,

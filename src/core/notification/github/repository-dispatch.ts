@@ -18,9 +18,9 @@ const schema = z
       allowed: 'a name. Use letters, digits, "-", "_" and "."; a workflow asks for it in `on.repository_dispatch.types`',
     })
       .optional()
-      .describe("What a workflow asks for in `on.repository_dispatch.types`. Default fleet."),
+      .describe("The event type that a workflow lists in `on.repository_dispatch.types`. Default fleet."),
   })
-  .describe("Wakes GitHub Actions workflows of the repository; `github.event.client_payload` is the event.");
+  .describe("Starts GitHub Actions workflows of the repository; `github.event.client_payload` is the event.");
 
 export const repositoryDispatch: GitHubType<typeof schema, RepositoryDispatchConfig> = {
   schema,
