@@ -40,11 +40,11 @@ spec:
                   description: true mutes the whole Notification. Default false.
                   type: boolean
                 timing:
-                  description: When a rollout counts as deployed or failed.
+                  description: The durations that decide when a rollout counts as deployed or failed.
                   type: object
                   properties:
                     settle:
-                      description: How long everything has to stay ready before a success is said. Default 15s.
+                      description: How long everything must stay ready before a success is reported. Default 15s.
                       type: string
                       pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                       minLength: 1
@@ -53,7 +53,8 @@ spec:
                         - rule: duration(self) >= duration('0s') && duration(self) <= duration('10m')
                           message: allowed are 0s to 10m
                     errorGrace:
-                      description: "How long an error of a cluster may last before it is a failure: Fleet mends many by itself. Default 3m."
+                      description: How long an error on a cluster may last before it counts as a failure. Fleet recovers from many errors by itself.
+                        Values below 10s count as 10s. Default 3m.
                       type: string
                       pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                       minLength: 1
@@ -62,7 +63,7 @@ spec:
                         - rule: duration(self) >= duration('0s') && duration(self) <= duration('168h')
                           message: allowed are 0s to 168h
                     notReadyDeadline:
-                      description: How long something may be not ready before it is a failure. Default 10m.
+                      description: How long a bundle may stay not ready, or a rollout make no progress, before it counts as a failure. Default 10m.
                       type: string
                       pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                       minLength: 1
@@ -71,7 +72,7 @@ spec:
                         - rule: duration(self) >= duration('1s') && duration(self) <= duration('168h')
                           message: allowed are 1s to 168h
                     maxHold:
-                      description: How long a webhook message waits where GitHub cannot be asked which commit is newer. Default 10m.
+                      description: How long a webhook message waits if GitHub cannot be asked which commit is newer. Default 10m.
                       type: string
                       pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                       minLength: 1
@@ -80,13 +81,14 @@ spec:
                         - rule: duration(self) >= duration('0s') && duration(self) <= duration('168h')
                           message: allowed are 0s to 168h
                 modified:
-                  description: "What live resources mean that differ from the commit: a failure after errorGrace, or nothing. Default failure."
+                  description: "How to treat live resources that differ from the commit: report a failure after errorGrace, or ignore the
+                    difference. Default failure."
                   type: string
                   enum:
                     - failure
                     - ignore
                 gitRepos:
-                  description: "Which GitRepos it is about. Absent: all of the cluster."
+                  description: "The GitRepos to report. Default: all, in every namespace."
                   type: object
                   properties:
                     names:
@@ -101,7 +103,7 @@ spec:
                         minLength: 1
                         maxLength: 253
                     selector:
-                      description: Labels of the GitRepos, as in any Kubernetes selector. All of it must hold.
+                      description: A standard Kubernetes label selector for the GitRepos. All its conditions must match.
                       type: object
                       properties:
                         matchLabels:
@@ -116,7 +118,7 @@ spec:
                             pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
                             maxLength: 63
                         matchExpressions:
-                          description: Conditions on labels; all must hold.
+                          description: Conditions on labels; all must match.
                           type: array
                           maxItems: 20
                           items:
@@ -137,8 +139,8 @@ spec:
                                 minLength: 1
                                 maxLength: 317
                               operator:
-                                description: In and NotIn compare with values; Exists and DoesNotExist ask for the key alone. NotIn holds where the label is
-                                  absent.
+                                description: In and NotIn compare the label with values. Exists and DoesNotExist check only the key. NotIn also matches if the
+                                  label is absent.
                                 type: string
                                 enum:
                                   - In
@@ -146,7 +148,7 @@ spec:
                                   - Exists
                                   - DoesNotExist
                               values:
-                                description: What the label's value is compared with.
+                                description: The values for In and NotIn.
                                 type: array
                                 maxItems: 50
                                 items:
@@ -165,7 +167,7 @@ spec:
                         minLength: 1
                         maxLength: 253
                 helmOps:
-                  description: "Which HelmOps it is about too, by webhooks alone. {}: all of the cluster. Absent: none."
+                  description: "The HelmOps to report, only to webhooks. {} selects all, in every namespace. Default: none."
                   type: object
                   properties:
                     names:
@@ -180,7 +182,7 @@ spec:
                         minLength: 1
                         maxLength: 253
                     selector:
-                      description: Labels of the HelmOps, as in any Kubernetes selector. All of it must hold.
+                      description: A standard Kubernetes label selector for the HelmOps. All its conditions must match.
                       type: object
                       properties:
                         matchLabels:
@@ -195,7 +197,7 @@ spec:
                             pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
                             maxLength: 63
                         matchExpressions:
-                          description: Conditions on labels; all must hold.
+                          description: Conditions on labels; all must match.
                           type: array
                           maxItems: 20
                           items:
@@ -216,8 +218,8 @@ spec:
                                 minLength: 1
                                 maxLength: 317
                               operator:
-                                description: In and NotIn compare with values; Exists and DoesNotExist ask for the key alone. NotIn holds where the label is
-                                  absent.
+                                description: In and NotIn compare the label with values. Exists and DoesNotExist check only the key. NotIn also matches if the
+                                  label is absent.
                                 type: string
                                 enum:
                                   - In
@@ -225,7 +227,7 @@ spec:
                                   - Exists
                                   - DoesNotExist
                               values:
-                                description: What the label's value is compared with.
+                                description: The values for In and NotIn.
                                 type: array
                                 maxItems: 50
                                 items:
@@ -244,7 +246,7 @@ spec:
                         minLength: 1
                         maxLength: 253
                 destinations:
-                  description: "Where messages go: 1 to 20."
+                  description: "The destinations that receive messages: 1 to 20."
                   type: array
                   minItems: 1
                   maxItems: 20
@@ -288,13 +290,13 @@ spec:
                         message: "events is there twice: on is its former name. Keep events"
                     properties:
                       name:
-                        description: Names the destination; unique in the Notification. Its streams go on under this name.
+                        description: The destination's name, unique in the Notification. Its streams are stored under this name.
                         type: string
                         pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                         minLength: 1
                         maxLength: 63
                       events:
-                        description: "Which events are sent. Default for GitHub: GitRepoDeploying (but for repositoryDispatch), GitRepoReady,
+                        description: "The events to send. Default for GitHub: GitRepoDeploying (except for repositoryDispatch), GitRepoReady,
                           GitRepoFailed, GitRepoRolledBack. Default for a webhook: GitRepoReady, GitRepoFailed, GitRepoRolledBack,
                           GitRepoDegraded."
                         type: array
@@ -319,8 +321,8 @@ spec:
                             - GitRepoUnreadable
                             - GitRepoReadable
                       when:
-                        description: An expression in CEL over the event's data; the event is sent where it is true. Where it is not, it is as if `events`
-                          did not have the event.
+                        description: A CEL expression over the event's data. The event is sent only if it is true. Otherwise the event is treated as if it
+                          were not in `events`.
                         type: string
                         minLength: 1
                         maxLength: 1024
@@ -334,7 +336,7 @@ spec:
                         description: true mutes this destination. Default false.
                         type: boolean
                       github:
-                        description: Something in the GitRepo's own repository on GitHub. Exactly one of commitStatus, checkRun, pullRequestComment,
+                        description: Reports to the GitRepo's own repository on GitHub. Exactly one of commitStatus, checkRun, pullRequestComment,
                           deployment, repositoryDispatch.
                         type: object
                         x-kubernetes-validations:
@@ -347,23 +349,23 @@ spec:
                             type: object
                             properties:
                               context:
-                                description: "The status' name on the commit: a name or a template, of gitRepo.namespace, gitRepo.name and target.name alone.
-                                  Default: fleet/<namespace>/<gitrepo>, for a group fleet/<namespace>@<branch>, and the target in
-                                  brackets. SIGNALMAN_NAME goes before it."
+                                description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
+                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the target
+                                  in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
                                 type: string
                                 pattern: ^[^\\]*[^\\\s][^\\]*$
                                 minLength: 1
                                 maxLength: 255
                               description:
-                                description: "What the status says: a template, cut to 140 characters. It sees status.state and status.description, the text by
-                                  default, too. Commits that a later one replaced keep the texts by default."
+                                description: "The text of the status: a template, cut to 140 characters. It can also use status.state and status.description (the
+                                  default text). Commits that a later commit replaced keep the default text."
                                 type: string
                                 pattern: \S
                                 minLength: 1
                                 maxLength: 1024
                               group:
-                                description: "repository makes one status for all GitRepos of the namespace that follow one branch of the repository: deployed
-                                  when each of them is. Default gitRepo."
+                                description: repository makes one status for all GitRepos of the namespace that follow the same branch of the repository. It
+                                  succeeds when all of them are deployed. Default gitRepo.
                                 type: string
                                 enum:
                                   - gitRepo
@@ -372,8 +374,8 @@ spec:
                                 description: Also put the final status on the head commits of the pull requests that came in with the commit. Default true.
                                 type: boolean
                               targetUrl:
-                                description: "Where the status leads: http or https. Behind the host a template; what it inserts is percent-encoded. Default:
-                                  nowhere."
+                                description: "The URL that the status links to: http or https. The part after the host may be a template; inserted values are
+                                  percent-encoded. Default: no link."
                                 type: string
                                 pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                 minLength: 1
@@ -388,7 +390,8 @@ spec:
                             type: object
                             properties:
                               detailsUrl:
-                                description: "Where the check's Details lead: http or https, behind the host a template. Default: the check's own page on GitHub."
+                                description: "The URL of the check's Details link: http or https. The part after the host may be a template. Default: the check's
+                                  own page on GitHub."
                                 type: string
                                 pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                 minLength: 1
@@ -399,29 +402,30 @@ spec:
                                   - rule: "!self.matches('^https?://[^/?#]*@')"
                                     message: a URL may not have a user name or password in it
                           pullRequestComment:
-                            description: One comment on each pull request that came in, kept up to date in place.
+                            description: One comment on each pull request that a rollout brings in. The comment is edited as the state changes.
                             type: object
                             properties:
                               body:
-                                description: "What the comment says: a template in Markdown over pullRequest and rows, the same for all targets; what it inserts
-                                  stays text. Default: a table of the rows, and the errors."
+                                description: "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values
+                                  are escaped. Default: a table of the rows, and the errors."
                                 type: string
                                 pattern: \S
                                 minLength: 1
                                 maxLength: 32768
                           deployment:
-                            description: A deployment for each rollout, with its statuses along the way. Nothing is merged, no check is waited for.
+                            description: A GitHub deployment for each rollout, with statuses that follow its progress. It merges nothing and waits for no
+                              checks.
                             type: object
                             properties:
                               environment:
-                                description: "The environment: a name or a template. Default: fleet/<namespace>/<gitrepo>, and the target in brackets.
-                                  Environments of one name are one on GitHub."
+                                description: "The environment's name; may be a template. Default: fleet/<namespace>/<gitrepo>, followed by the target in brackets.
+                                  Deployments with the same name share one environment on GitHub."
                                 type: string
                                 minLength: 1
                                 maxLength: 255
                               environmentUrl:
-                                description: "Where the environment is (View deployment): http or https, a template; what it inserts is percent-encoded. Default:
-                                  nowhere."
+                                description: "The URL of the View deployment link: http or https. May be a template; inserted values are percent-encoded. Default:
+                                  no link."
                                 type: string
                                 pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*|([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]|\{\{[-A-Za-z0-9._
                                   ]+\}\})*\{\{[-A-Za-z0-9._
@@ -434,7 +438,7 @@ spec:
                                   - rule: "!self.matches('^https?://[^/?#]*@')"
                                     message: a URL may not have a user name or password in it
                               logUrl:
-                                description: "Where the deployment's log is: http or https, behind the host a template. Default: nowhere."
+                                description: "The URL of the deployment's log: http or https. The part after the host may be a template. Default: no link."
                                 type: string
                                 pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                 minLength: 1
@@ -445,30 +449,30 @@ spec:
                                   - rule: "!self.matches('^https?://[^/?#]*@')"
                                     message: a URL may not have a user name or password in it
                               production:
-                                description: "Whether people use this environment. Default: GitHub takes the one named production for it."
+                                description: "Whether this is a production environment. Default: GitHub assumes true only for the environment named production."
                                 type: boolean
                               transient:
-                                description: Whether the environment will be gone one day, as previews are. Default false.
+                                description: Whether the environment is temporary, like a preview. Default false.
                                 type: boolean
                           repositoryDispatch:
-                            description: Wakes GitHub Actions workflows of the repository; `github.event.client_payload` is the event.
+                            description: Starts GitHub Actions workflows of the repository; `github.event.client_payload` is the event.
                             type: object
                             properties:
                               eventType:
-                                description: What a workflow asks for in `on.repository_dispatch.types`. Default fleet.
+                                description: The event type that a workflow lists in `on.repository_dispatch.types`. Default fleet.
                                 type: string
                                 pattern: ^[A-Za-z0-9][-A-Za-z0-9_.]*$
                                 minLength: 1
                                 maxLength: 100
                           auth:
-                            description: Who writes on GitHub, in place of Signalman's own App or token. Exactly one of tokenSecretRef and appSecretRef.
+                            description: Credentials to use instead of Signalman's own App or token. Exactly one of tokenSecretRef and appSecretRef.
                             type: object
                             x-kubernetes-validations:
                               - rule: has(self.tokenSecretRef) != has(self.appSecretRef)
                                 message: exactly one of tokenSecretRef and appSecretRef is needed
                             properties:
                               tokenSecretRef:
-                                description: A token of GitHub's.
+                                description: A GitHub token.
                                 type: object
                                 required:
                                   - namespace
@@ -488,7 +492,7 @@ spec:
                                     minLength: 1
                                     maxLength: 253
                                   key:
-                                    description: Which of its keys.
+                                    description: Key in the Secret.
                                     type: string
                                     pattern: ^[-._a-zA-Z0-9]+$
                                     minLength: 1
@@ -513,8 +517,8 @@ spec:
                                     minLength: 1
                                     maxLength: 253
                           apiUrl:
-                            description: Base of the API of another GitHub than Signalman's own, like https://github.example.com/api/v3 of a GHES. Needs auth.
-                              GitRepos whose repository is not there are not reported to it.
+                            description: The API URL of a GitHub other than Signalman's own, like https://github.example.com/api/v3 for a GHES. Needs auth.
+                              Only GitRepos with a repository on that GitHub are reported to it.
                             type: string
                             pattern: ^https?://[-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]+(/[-A-Za-z0-9._~/]*)?$
                             minLength: 1
@@ -525,7 +529,7 @@ spec:
                               - rule: "!self.matches('^https?://[^/?#]*@')"
                                 message: a URL may not have a user name or password in it; use auth
                           tls:
-                            description: Whom the certificate of the GitHub at apiUrl has to come from.
+                            description: The certificate authorities to trust for apiUrl.
                             type: object
                             required:
                               - caSecretRef
@@ -551,7 +555,7 @@ spec:
                                     minLength: 1
                                     maxLength: 253
                                   key:
-                                    description: Which of its keys.
+                                    description: Key in the Secret.
                                     type: string
                                     pattern: ^[-._a-zA-Z0-9]+$
                                     minLength: 1
@@ -581,7 +585,7 @@ spec:
                             fieldPath: .contentType
                         properties:
                           url:
-                            description: "Where the request goes: http or https. Behind the host a template; what it inserts is percent-encoded."
+                            description: "The receiver's URL: http or https. The part after the host may be a template; inserted values are percent-encoded."
                             type: string
                             pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                             minLength: 1
@@ -592,7 +596,7 @@ spec:
                               - rule: "!self.matches('^https?://[^/?#]*@')"
                                 message: a URL may not have a user name or password in it; use auth
                           urlSecretRef:
-                            description: Where the request goes, where the URL itself is a secret. In place of url; no template.
+                            description: The receiver's URL from a Secret, instead of url. It cannot be a template.
                             type: object
                             required:
                               - namespace
@@ -612,7 +616,7 @@ spec:
                                 minLength: 1
                                 maxLength: 253
                               key:
-                                description: Which of its keys.
+                                description: Key in the Secret.
                                 type: string
                                 pattern: ^[-._a-zA-Z0-9]+$
                                 minLength: 1
@@ -629,7 +633,7 @@ spec:
                               - HEAD
                               - OPTIONS
                           headers:
-                            description: Headers of the request, beside those that Signalman sets; values may be templates. For a secret use auth.
+                            description: Extra request headers. Values may be templates. For a secret, use auth.
                             type: object
                             maxProperties: 20
                             x-kubernetes-validations:
@@ -651,20 +655,20 @@ spec:
                               - cloudevents
                               - template
                           contentType:
-                            description: What the body is, with format template. Values are escaped for it, and a JSON body is checked before it is sent.
-                              Default application/json.
+                            description: The body's content type for format template. Inserted values are escaped for this type, and a JSON body is checked
+                              before it is sent. Default application/json.
                             type: string
                             enum:
                               - application/json
                               - application/x-www-form-urlencoded
                               - text/plain
                           body:
-                            description: "The request's body with format template: Handlebars over the event's data."
+                            description: "The request's body for format template: a Handlebars template over the event's data."
                             type: string
                             minLength: 1
                             maxLength: 32768
                           auth:
-                            description: How the request says who it comes from. Exactly one of bearer, basic and header.
+                            description: The request's authentication. Exactly one of bearer, basic and header.
                             type: object
                             x-kubernetes-validations:
                               - rule: "[has(self.bearer), has(self.basic), has(self.header)].filter(it, it).size() == 1"
@@ -697,7 +701,7 @@ spec:
                                         minLength: 1
                                         maxLength: 253
                                       key:
-                                        description: Which of its keys.
+                                        description: Key in the Secret.
                                         type: string
                                         pattern: ^[-._a-zA-Z0-9]+$
                                         minLength: 1
@@ -730,7 +734,7 @@ spec:
                                         minLength: 1
                                         maxLength: 253
                                       key:
-                                        description: Which of its keys.
+                                        description: Key in the Secret.
                                         type: string
                                         pattern: ^[-._a-zA-Z0-9]+$
                                         minLength: 1
@@ -756,7 +760,7 @@ spec:
                                         minLength: 1
                                         maxLength: 253
                                       key:
-                                        description: Which of its keys.
+                                        description: Key in the Secret.
                                         type: string
                                         pattern: ^[-._a-zA-Z0-9]+$
                                         minLength: 1
@@ -769,7 +773,7 @@ spec:
                                   - secretRef
                                 properties:
                                   name:
-                                    description: "Name of the header: X-Api-Key, or Authorization for a scheme of its own."
+                                    description: Name of the header, such as X-Api-Key, or Authorization for a custom scheme.
                                     type: string
                                     pattern: ^[-A-Za-z0-9!#$%&'*+.^_`|~]+$
                                     minLength: 1
@@ -800,13 +804,13 @@ spec:
                                         minLength: 1
                                         maxLength: 253
                                       key:
-                                        description: Which of its keys.
+                                        description: Key in the Secret.
                                         type: string
                                         pattern: ^[-._a-zA-Z0-9]+$
                                         minLength: 1
                                         maxLength: 253
                           signing:
-                            description: Requests are signed as Standard Webhooks 1.0 says (webhook-signature).
+                            description: Signs requests according to Standard Webhooks 1.0, in the header webhook-signature.
                             type: object
                             required:
                               - secretRef
@@ -832,13 +836,13 @@ spec:
                                     minLength: 1
                                     maxLength: 253
                                   key:
-                                    description: Which of its keys.
+                                    description: Key in the Secret.
                                     type: string
                                     pattern: ^[-._a-zA-Z0-9]+$
                                     minLength: 1
                                     maxLength: 253
                               previousSecretRef:
-                                description: "While the secret is being changed: the one before, with which requests are signed as well."
+                                description: The previous secret, during a rotation. Requests are then signed with both secrets.
                                 type: object
                                 required:
                                   - namespace
@@ -858,13 +862,13 @@ spec:
                                     minLength: 1
                                     maxLength: 253
                                   key:
-                                    description: Which of its keys.
+                                    description: Key in the Secret.
                                     type: string
                                     pattern: ^[-._a-zA-Z0-9]+$
                                     minLength: 1
                                     maxLength: 253
                           tls:
-                            description: Whom the receiver's certificate has to come from, and which one it is shown.
+                            description: The certificate authorities to trust for the receiver, and the client certificate.
                             type: object
                             x-kubernetes-validations:
                               - rule: has(self.caSecretRef) || has(self.clientCertSecretRef)
@@ -891,13 +895,13 @@ spec:
                                     minLength: 1
                                     maxLength: 253
                                   key:
-                                    description: Which of its keys.
+                                    description: Key in the Secret.
                                     type: string
                                     pattern: ^[-._a-zA-Z0-9]+$
                                     minLength: 1
                                     maxLength: 253
                               clientCertSecretRef:
-                                description: "A Secret of type kubernetes.io/tls: the certificate (tls.crt) and key (tls.key) that the receiver is shown."
+                                description: A Secret of type kubernetes.io/tls with the client certificate (tls.crt) and its key (tls.key).
                                 type: object
                                 required:
                                   - namespace
@@ -916,8 +920,8 @@ spec:
                                     minLength: 1
                                     maxLength: 253
                           deliveredWhen:
-                            description: "An expression in CEL over `answer`, what the receiver answered: its JSON, or its text. A message counts as delivered
-                              where the status is 2xx and this is true. Default: 2xx is enough."
+                            description: "A CEL expression over `answer`, the body of the receiver's response as JSON or else as text. A message counts as
+                              delivered if the status is 2xx and the expression is true. Default: 2xx is enough."
                             type: string
                             minLength: 1
                             maxLength: 1024
@@ -977,8 +981,8 @@ spec:
                             - GitRepoUnreadable
                             - GitRepoReadable
                 targets:
-                  description: "Groups of clusters, each told of by itself: GitRepoReady for a target means that all of its clusters are ready.
-                    Clusters that none claims form the target without a name."
+                  description: Groups of clusters that are reported separately. GitRepoReady for a target means that all its clusters are ready.
+                    Clusters that match no target form the unnamed target.
                   type: array
                   minItems: 1
                   maxItems: 20
@@ -992,7 +996,8 @@ spec:
                       - match
                     properties:
                       name:
-                        description: Names the target; unique in the Notification. Status contexts end with it, and its streams go on under it.
+                        description: The target's name, unique in the Notification. Default status contexts end with it, and the target's streams are
+                          stored under it.
                         type: string
                         pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                         minLength: 1
@@ -1001,11 +1006,11 @@ spec:
                         description: true mutes the target. Default false.
                         type: boolean
                       timing:
-                        description: When a rollout counts as deployed or failed.
+                        description: The durations that decide when a rollout counts as deployed or failed.
                         type: object
                         properties:
                           settle:
-                            description: How long everything has to stay ready before a success is said. Default 15s.
+                            description: How long everything must stay ready before a success is reported. Default 15s.
                             type: string
                             pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                             minLength: 1
@@ -1014,7 +1019,8 @@ spec:
                               - rule: duration(self) >= duration('0s') && duration(self) <= duration('10m')
                                 message: allowed are 0s to 10m
                           errorGrace:
-                            description: "How long an error of a cluster may last before it is a failure: Fleet mends many by itself. Default 3m."
+                            description: How long an error on a cluster may last before it counts as a failure. Fleet recovers from many errors by itself.
+                              Values below 10s count as 10s. Default 3m.
                             type: string
                             pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                             minLength: 1
@@ -1023,7 +1029,7 @@ spec:
                               - rule: duration(self) >= duration('0s') && duration(self) <= duration('168h')
                                 message: allowed are 0s to 168h
                           notReadyDeadline:
-                            description: How long something may be not ready before it is a failure. Default 10m.
+                            description: How long a bundle may stay not ready, or a rollout make no progress, before it counts as a failure. Default 10m.
                             type: string
                             pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                             minLength: 1
@@ -1032,7 +1038,7 @@ spec:
                               - rule: duration(self) >= duration('1s') && duration(self) <= duration('168h')
                                 message: allowed are 1s to 168h
                           maxHold:
-                            description: How long a webhook message waits where GitHub cannot be asked which commit is newer. Default 10m.
+                            description: How long a webhook message waits if GitHub cannot be asked which commit is newer. Default 10m.
                             type: string
                             pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                             minLength: 1
@@ -1041,13 +1047,14 @@ spec:
                               - rule: duration(self) >= duration('0s') && duration(self) <= duration('168h')
                                 message: allowed are 0s to 168h
                       modified:
-                        description: "For this target: what live resources mean that differ from the commit."
+                        description: Overrides spec.modified for this target.
                         type: string
                         enum:
                           - failure
                           - ignore
                       match:
-                        description: Which clusters belong to it; all that is given must fit. The first target that matches a cluster claims it.
+                        description: Selects the target's clusters. Every field that is set must match. A cluster belongs to the first target that matches
+                          it.
                         type: object
                         x-kubernetes-validations:
                           - rule: has(self.clusterName) || has(self.clusterGroup) || has(self.clusterSelector)
@@ -1060,13 +1067,13 @@ spec:
                             minLength: 1
                             maxLength: 63
                           clusterGroup:
-                            description: A ClusterGroup of the Cluster's namespace that has the Cluster.
+                            description: The name of a ClusterGroup that contains the Cluster, in the Cluster's namespace.
                             type: string
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             minLength: 1
                             maxLength: 253
                           clusterSelector:
-                            description: Labels of the Clusters, as in any Kubernetes selector. All of it must hold.
+                            description: A standard Kubernetes label selector for the Clusters. All its conditions must match.
                             type: object
                             properties:
                               matchLabels:
@@ -1081,7 +1088,7 @@ spec:
                                   pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
                                   maxLength: 63
                               matchExpressions:
-                                description: Conditions on labels; all must hold.
+                                description: Conditions on labels; all must match.
                                 type: array
                                 maxItems: 20
                                 items:
@@ -1102,8 +1109,8 @@ spec:
                                       minLength: 1
                                       maxLength: 317
                                     operator:
-                                      description: In and NotIn compare with values; Exists and DoesNotExist ask for the key alone. NotIn holds where the label is
-                                        absent.
+                                      description: In and NotIn compare the label with values. Exists and DoesNotExist check only the key. NotIn also matches if the
+                                        label is absent.
                                       type: string
                                       enum:
                                         - In
@@ -1111,7 +1118,7 @@ spec:
                                         - Exists
                                         - DoesNotExist
                                     values:
-                                      description: What the label's value is compared with.
+                                      description: The values for In and NotIn.
                                       type: array
                                       maxItems: 50
                                       items:
@@ -1119,7 +1126,8 @@ spec:
                                         pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
                                         maxLength: 63
                       destinations:
-                        description: What it changes of the destinations above, by name and field by field, and what is sent for it alone.
+                        description: Overrides for this target. An entry changes the destination of the same name, field by field. An entry with a new
+                          name adds a destination for this target only.
                         type: array
                         minItems: 1
                         maxItems: 20
@@ -1151,13 +1159,13 @@ spec:
                               message: "events is there twice: on is its former name. Keep events"
                           properties:
                             name:
-                              description: Names the destination; unique in the Notification. Its streams go on under this name.
+                              description: The destination's name, unique in the Notification. Its streams are stored under this name.
                               type: string
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                               minLength: 1
                               maxLength: 63
                             events:
-                              description: "Which events are sent. Default for GitHub: GitRepoDeploying (but for repositoryDispatch), GitRepoReady,
+                              description: "The events to send. Default for GitHub: GitRepoDeploying (except for repositoryDispatch), GitRepoReady,
                                 GitRepoFailed, GitRepoRolledBack. Default for a webhook: GitRepoReady, GitRepoFailed,
                                 GitRepoRolledBack, GitRepoDegraded."
                               type: array
@@ -1182,8 +1190,8 @@ spec:
                                   - GitRepoUnreadable
                                   - GitRepoReadable
                             when:
-                              description: An expression in CEL over the event's data; the event is sent where it is true. Where it is not, it is as if `events`
-                                did not have the event.
+                              description: A CEL expression over the event's data. The event is sent only if it is true. Otherwise the event is treated as if it
+                                were not in `events`.
                               type: string
                               minLength: 1
                               maxLength: 1024
@@ -1197,7 +1205,7 @@ spec:
                               description: true mutes this destination. Default false.
                               type: boolean
                             github:
-                              description: Something in the GitRepo's own repository on GitHub. Exactly one of commitStatus, checkRun, pullRequestComment,
+                              description: Reports to the GitRepo's own repository on GitHub. Exactly one of commitStatus, checkRun, pullRequestComment,
                                 deployment, repositoryDispatch.
                               type: object
                               x-kubernetes-validations:
@@ -1210,23 +1218,23 @@ spec:
                                   type: object
                                   properties:
                                     context:
-                                      description: "The status' name on the commit: a name or a template, of gitRepo.namespace, gitRepo.name and target.name alone.
-                                        Default: fleet/<namespace>/<gitrepo>, for a group fleet/<namespace>@<branch>, and the
-                                        target in brackets. SIGNALMAN_NAME goes before it."
+                                      description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
+                                        fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the
+                                        target in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
                                       type: string
                                       pattern: ^[^\\]*[^\\\s][^\\]*$
                                       minLength: 1
                                       maxLength: 255
                                     description:
-                                      description: "What the status says: a template, cut to 140 characters. It sees status.state and status.description, the text by
-                                        default, too. Commits that a later one replaced keep the texts by default."
+                                      description: "The text of the status: a template, cut to 140 characters. It can also use status.state and status.description (the
+                                        default text). Commits that a later commit replaced keep the default text."
                                       type: string
                                       pattern: \S
                                       minLength: 1
                                       maxLength: 1024
                                     group:
-                                      description: "repository makes one status for all GitRepos of the namespace that follow one branch of the repository: deployed
-                                        when each of them is. Default gitRepo."
+                                      description: repository makes one status for all GitRepos of the namespace that follow the same branch of the repository. It
+                                        succeeds when all of them are deployed. Default gitRepo.
                                       type: string
                                       enum:
                                         - gitRepo
@@ -1235,8 +1243,8 @@ spec:
                                       description: Also put the final status on the head commits of the pull requests that came in with the commit. Default true.
                                       type: boolean
                                     targetUrl:
-                                      description: "Where the status leads: http or https. Behind the host a template; what it inserts is percent-encoded. Default:
-                                        nowhere."
+                                      description: "The URL that the status links to: http or https. The part after the host may be a template; inserted values are
+                                        percent-encoded. Default: no link."
                                       type: string
                                       pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                       minLength: 1
@@ -1251,7 +1259,8 @@ spec:
                                   type: object
                                   properties:
                                     detailsUrl:
-                                      description: "Where the check's Details lead: http or https, behind the host a template. Default: the check's own page on GitHub."
+                                      description: "The URL of the check's Details link: http or https. The part after the host may be a template. Default: the check's
+                                        own page on GitHub."
                                       type: string
                                       pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                       minLength: 1
@@ -1262,29 +1271,30 @@ spec:
                                         - rule: "!self.matches('^https?://[^/?#]*@')"
                                           message: a URL may not have a user name or password in it
                                 pullRequestComment:
-                                  description: One comment on each pull request that came in, kept up to date in place.
+                                  description: One comment on each pull request that a rollout brings in. The comment is edited as the state changes.
                                   type: object
                                   properties:
                                     body:
-                                      description: "What the comment says: a template in Markdown over pullRequest and rows, the same for all targets; what it inserts
-                                        stays text. Default: a table of the rows, and the errors."
+                                      description: "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values
+                                        are escaped. Default: a table of the rows, and the errors."
                                       type: string
                                       pattern: \S
                                       minLength: 1
                                       maxLength: 32768
                                 deployment:
-                                  description: A deployment for each rollout, with its statuses along the way. Nothing is merged, no check is waited for.
+                                  description: A GitHub deployment for each rollout, with statuses that follow its progress. It merges nothing and waits for no
+                                    checks.
                                   type: object
                                   properties:
                                     environment:
-                                      description: "The environment: a name or a template. Default: fleet/<namespace>/<gitrepo>, and the target in brackets.
-                                        Environments of one name are one on GitHub."
+                                      description: "The environment's name; may be a template. Default: fleet/<namespace>/<gitrepo>, followed by the target in brackets.
+                                        Deployments with the same name share one environment on GitHub."
                                       type: string
                                       minLength: 1
                                       maxLength: 255
                                     environmentUrl:
-                                      description: "Where the environment is (View deployment): http or https, a template; what it inserts is percent-encoded. Default:
-                                        nowhere."
+                                      description: "The URL of the View deployment link: http or https. May be a template; inserted values are percent-encoded. Default:
+                                        no link."
                                       type: string
                                       pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*|([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]|\{\{[-A-Za-z0-9._
                                         ]+\}\})*\{\{[-A-Za-z0-9._
@@ -1297,7 +1307,7 @@ spec:
                                         - rule: "!self.matches('^https?://[^/?#]*@')"
                                           message: a URL may not have a user name or password in it
                                     logUrl:
-                                      description: "Where the deployment's log is: http or https, behind the host a template. Default: nowhere."
+                                      description: "The URL of the deployment's log: http or https. The part after the host may be a template. Default: no link."
                                       type: string
                                       pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                       minLength: 1
@@ -1308,30 +1318,30 @@ spec:
                                         - rule: "!self.matches('^https?://[^/?#]*@')"
                                           message: a URL may not have a user name or password in it
                                     production:
-                                      description: "Whether people use this environment. Default: GitHub takes the one named production for it."
+                                      description: "Whether this is a production environment. Default: GitHub assumes true only for the environment named production."
                                       type: boolean
                                     transient:
-                                      description: Whether the environment will be gone one day, as previews are. Default false.
+                                      description: Whether the environment is temporary, like a preview. Default false.
                                       type: boolean
                                 repositoryDispatch:
-                                  description: Wakes GitHub Actions workflows of the repository; `github.event.client_payload` is the event.
+                                  description: Starts GitHub Actions workflows of the repository; `github.event.client_payload` is the event.
                                   type: object
                                   properties:
                                     eventType:
-                                      description: What a workflow asks for in `on.repository_dispatch.types`. Default fleet.
+                                      description: The event type that a workflow lists in `on.repository_dispatch.types`. Default fleet.
                                       type: string
                                       pattern: ^[A-Za-z0-9][-A-Za-z0-9_.]*$
                                       minLength: 1
                                       maxLength: 100
                                 auth:
-                                  description: Who writes on GitHub, in place of Signalman's own App or token. Exactly one of tokenSecretRef and appSecretRef.
+                                  description: Credentials to use instead of Signalman's own App or token. Exactly one of tokenSecretRef and appSecretRef.
                                   type: object
                                   x-kubernetes-validations:
                                     - rule: has(self.tokenSecretRef) != has(self.appSecretRef)
                                       message: exactly one of tokenSecretRef and appSecretRef is needed
                                   properties:
                                     tokenSecretRef:
-                                      description: A token of GitHub's.
+                                      description: A GitHub token.
                                       type: object
                                       required:
                                         - namespace
@@ -1351,7 +1361,7 @@ spec:
                                           minLength: 1
                                           maxLength: 253
                                         key:
-                                          description: Which of its keys.
+                                          description: Key in the Secret.
                                           type: string
                                           pattern: ^[-._a-zA-Z0-9]+$
                                           minLength: 1
@@ -1376,8 +1386,8 @@ spec:
                                           minLength: 1
                                           maxLength: 253
                                 apiUrl:
-                                  description: Base of the API of another GitHub than Signalman's own, like https://github.example.com/api/v3 of a GHES. Needs auth.
-                                    GitRepos whose repository is not there are not reported to it.
+                                  description: The API URL of a GitHub other than Signalman's own, like https://github.example.com/api/v3 for a GHES. Needs auth.
+                                    Only GitRepos with a repository on that GitHub are reported to it.
                                   type: string
                                   pattern: ^https?://[-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]+(/[-A-Za-z0-9._~/]*)?$
                                   minLength: 1
@@ -1388,7 +1398,7 @@ spec:
                                     - rule: "!self.matches('^https?://[^/?#]*@')"
                                       message: a URL may not have a user name or password in it; use auth
                                 tls:
-                                  description: Whom the certificate of the GitHub at apiUrl has to come from.
+                                  description: The certificate authorities to trust for apiUrl.
                                   type: object
                                   required:
                                     - caSecretRef
@@ -1414,7 +1424,7 @@ spec:
                                           minLength: 1
                                           maxLength: 253
                                         key:
-                                          description: Which of its keys.
+                                          description: Key in the Secret.
                                           type: string
                                           pattern: ^[-._a-zA-Z0-9]+$
                                           minLength: 1
@@ -1444,7 +1454,7 @@ spec:
                                   fieldPath: .contentType
                               properties:
                                 url:
-                                  description: "Where the request goes: http or https. Behind the host a template; what it inserts is percent-encoded."
+                                  description: "The receiver's URL: http or https. The part after the host may be a template; inserted values are percent-encoded."
                                   type: string
                                   pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                   minLength: 1
@@ -1455,7 +1465,7 @@ spec:
                                     - rule: "!self.matches('^https?://[^/?#]*@')"
                                       message: a URL may not have a user name or password in it; use auth
                                 urlSecretRef:
-                                  description: Where the request goes, where the URL itself is a secret. In place of url; no template.
+                                  description: The receiver's URL from a Secret, instead of url. It cannot be a template.
                                   type: object
                                   required:
                                     - namespace
@@ -1475,7 +1485,7 @@ spec:
                                       minLength: 1
                                       maxLength: 253
                                     key:
-                                      description: Which of its keys.
+                                      description: Key in the Secret.
                                       type: string
                                       pattern: ^[-._a-zA-Z0-9]+$
                                       minLength: 1
@@ -1492,7 +1502,7 @@ spec:
                                     - HEAD
                                     - OPTIONS
                                 headers:
-                                  description: Headers of the request, beside those that Signalman sets; values may be templates. For a secret use auth.
+                                  description: Extra request headers. Values may be templates. For a secret, use auth.
                                   type: object
                                   maxProperties: 20
                                   x-kubernetes-validations:
@@ -1514,20 +1524,20 @@ spec:
                                     - cloudevents
                                     - template
                                 contentType:
-                                  description: What the body is, with format template. Values are escaped for it, and a JSON body is checked before it is sent.
-                                    Default application/json.
+                                  description: The body's content type for format template. Inserted values are escaped for this type, and a JSON body is checked
+                                    before it is sent. Default application/json.
                                   type: string
                                   enum:
                                     - application/json
                                     - application/x-www-form-urlencoded
                                     - text/plain
                                 body:
-                                  description: "The request's body with format template: Handlebars over the event's data."
+                                  description: "The request's body for format template: a Handlebars template over the event's data."
                                   type: string
                                   minLength: 1
                                   maxLength: 32768
                                 auth:
-                                  description: How the request says who it comes from. Exactly one of bearer, basic and header.
+                                  description: The request's authentication. Exactly one of bearer, basic and header.
                                   type: object
                                   x-kubernetes-validations:
                                     - rule: "[has(self.bearer), has(self.basic), has(self.header)].filter(it, it).size() == 1"
@@ -1560,7 +1570,7 @@ spec:
                                               minLength: 1
                                               maxLength: 253
                                             key:
-                                              description: Which of its keys.
+                                              description: Key in the Secret.
                                               type: string
                                               pattern: ^[-._a-zA-Z0-9]+$
                                               minLength: 1
@@ -1593,7 +1603,7 @@ spec:
                                               minLength: 1
                                               maxLength: 253
                                             key:
-                                              description: Which of its keys.
+                                              description: Key in the Secret.
                                               type: string
                                               pattern: ^[-._a-zA-Z0-9]+$
                                               minLength: 1
@@ -1619,7 +1629,7 @@ spec:
                                               minLength: 1
                                               maxLength: 253
                                             key:
-                                              description: Which of its keys.
+                                              description: Key in the Secret.
                                               type: string
                                               pattern: ^[-._a-zA-Z0-9]+$
                                               minLength: 1
@@ -1632,7 +1642,7 @@ spec:
                                         - secretRef
                                       properties:
                                         name:
-                                          description: "Name of the header: X-Api-Key, or Authorization for a scheme of its own."
+                                          description: Name of the header, such as X-Api-Key, or Authorization for a custom scheme.
                                           type: string
                                           pattern: ^[-A-Za-z0-9!#$%&'*+.^_`|~]+$
                                           minLength: 1
@@ -1663,13 +1673,13 @@ spec:
                                               minLength: 1
                                               maxLength: 253
                                             key:
-                                              description: Which of its keys.
+                                              description: Key in the Secret.
                                               type: string
                                               pattern: ^[-._a-zA-Z0-9]+$
                                               minLength: 1
                                               maxLength: 253
                                 signing:
-                                  description: Requests are signed as Standard Webhooks 1.0 says (webhook-signature).
+                                  description: Signs requests according to Standard Webhooks 1.0, in the header webhook-signature.
                                   type: object
                                   required:
                                     - secretRef
@@ -1695,13 +1705,13 @@ spec:
                                           minLength: 1
                                           maxLength: 253
                                         key:
-                                          description: Which of its keys.
+                                          description: Key in the Secret.
                                           type: string
                                           pattern: ^[-._a-zA-Z0-9]+$
                                           minLength: 1
                                           maxLength: 253
                                     previousSecretRef:
-                                      description: "While the secret is being changed: the one before, with which requests are signed as well."
+                                      description: The previous secret, during a rotation. Requests are then signed with both secrets.
                                       type: object
                                       required:
                                         - namespace
@@ -1721,13 +1731,13 @@ spec:
                                           minLength: 1
                                           maxLength: 253
                                         key:
-                                          description: Which of its keys.
+                                          description: Key in the Secret.
                                           type: string
                                           pattern: ^[-._a-zA-Z0-9]+$
                                           minLength: 1
                                           maxLength: 253
                                 tls:
-                                  description: Whom the receiver's certificate has to come from, and which one it is shown.
+                                  description: The certificate authorities to trust for the receiver, and the client certificate.
                                   type: object
                                   x-kubernetes-validations:
                                     - rule: has(self.caSecretRef) || has(self.clientCertSecretRef)
@@ -1754,13 +1764,13 @@ spec:
                                           minLength: 1
                                           maxLength: 253
                                         key:
-                                          description: Which of its keys.
+                                          description: Key in the Secret.
                                           type: string
                                           pattern: ^[-._a-zA-Z0-9]+$
                                           minLength: 1
                                           maxLength: 253
                                     clientCertSecretRef:
-                                      description: "A Secret of type kubernetes.io/tls: the certificate (tls.crt) and key (tls.key) that the receiver is shown."
+                                      description: A Secret of type kubernetes.io/tls with the client certificate (tls.crt) and its key (tls.key).
                                       type: object
                                       required:
                                         - namespace
@@ -1779,8 +1789,8 @@ spec:
                                           minLength: 1
                                           maxLength: 253
                                 deliveredWhen:
-                                  description: "An expression in CEL over `answer`, what the receiver answered: its JSON, or its text. A message counts as delivered
-                                    where the status is 2xx and this is true. Default: 2xx is enough."
+                                  description: "A CEL expression over `answer`, the body of the receiver's response as JSON or else as text. A message counts as
+                                    delivered if the status is 2xx and the expression is true. Default: 2xx is enough."
                                   type: string
                                   minLength: 1
                                   maxLength: 1024
