@@ -86,7 +86,7 @@ export class Reporter {
     const { clock, signal } = this.#options;
     const superseded = new AbortController();
     writing.endPause = () => superseded.abort();
-    const ms = backoffMs({ failures, seed: key, minMs: limits.statusRetryMinMs, maxMs: limits.statusRetryMaxMs });
+    const ms = backoffMs(failures, key, { minMs: limits.statusRetryMinMs, maxMs: limits.statusRetryMaxMs });
     await pause({ clock, ms, signal: AbortSignal.any([signal, superseded.signal]) });
   }
 

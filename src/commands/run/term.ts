@@ -107,7 +107,7 @@ export class Term {
       } catch (error) {
         log.error({ error }, "the Deliveries cannot be read; trying again");
         const { saveRetryMinMs: minMs, saveRetryMaxMs: maxMs } = limits;
-        await pause({ clock, ms: backoffMs({ failures, seed: this.#options.identity, minMs, maxMs }), signal: this.#held });
+        await pause({ clock, ms: backoffMs(failures, this.#options.identity, { minMs, maxMs }), signal: this.#held });
       }
     }
     if (this.#held.aborted) return;

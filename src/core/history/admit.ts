@@ -32,6 +32,8 @@ export type Admission =
   | { readonly kind: "awaitHistory" }
   | { readonly kind: "unconfirmed"; readonly reason: "behind" | "diverged" };
 
+export type Admitted = Extract<Admission, { kind: "admit" }>;
+
 /**
  * Compares a candidate with every position that the receiver may have seen. Using only the acknowledged position would break the
  * order after a crash or a lost answer (docs/decisions/0002-possible-is-stored-before-the-send.md).

@@ -1,8 +1,6 @@
 import { repositoryKeyOf } from "../../history/parse-repository.ts";
 import { limits } from "../../limits.ts";
 import { markNameOf } from "../../notification/context-conflicts.ts";
-import type { Rule } from "../../notification/rule.ts";
-import type { Rollout } from "../../rollout/rollout.ts";
 import { leaveBehind } from "./leftovers.ts";
 import { traitsOf } from "../stream/traits.ts";
 import { marksElsewhere, resume } from "./orphan.ts";
@@ -11,6 +9,7 @@ import { resetHead } from "../stream/head.ts";
 import { mayBePending, noHistory, runningNothing, shownNothing } from "../stream/rollout-history.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { type ReceiverPosition, possiblePositions } from "../stream/receiver-position.ts";
+import type { Pass } from "./pass.ts";
 
 /** postponed: the stream must first finish with its former rule or repository. Try again at `untilMs`, or after a change. */
 type Attachment = { readonly kind: "attached" } | { readonly kind: "postponed"; readonly untilMs: number };
@@ -21,7 +20,7 @@ type Attachment = { readonly kind: "attached" } | { readonly kind: "postponed"; 
  */
 export function attachStream(
   state: DeliveryState,
-  { stream, rule, rollout, isDeserted }: { stream: StreamState; rule: Rule; rollout: Rollout; isDeserted: boolean },
+  { stream, rule, rollout, isDeserted }: Pass & { isDeserted: boolean },
   now: number,
 ): Attachment {
   const { gitRepo, key } = rollout;

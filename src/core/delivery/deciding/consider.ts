@@ -1,9 +1,8 @@
 import { limits } from "../../limits.ts";
-import type { Rule } from "../../notification/rule.ts";
-import type { Rollout } from "../../rollout/rollout.ts";
 import { type Decision, decide } from "./decide.ts";
 import type { DeliveryEffect } from "../stream/effect.ts";
-import { catchUp } from "./catch-up.ts";
+import { requeueUnplaced } from "./requeue-unplaced.ts";
+import { rewindPullRequestBase } from "./step-back.ts";
 import { attachStream } from "./attach-stream.ts";
 import { type Knowledge, withHistoryDeadline } from "./knowledge.ts";
 import { traitsOf } from "../stream/traits.ts";
@@ -15,10 +14,9 @@ import type { StreamState } from "../stream/stream.ts";
 import { attemptOf } from "../stream/receiver-position.ts";
 import { takeBack } from "./take-back.ts";
 import { noteReady } from "./running-unreported.ts";
+import type { Pass } from "./pass.ts";
 
-interface Considered {
-  readonly rule: Rule;
-  readonly rollout: Rollout;
+interface Considered extends Omit<Pass, "stream"> {
   readonly memory: string;
   readonly knowledge: Knowledge;
   /** See `attachStream`. */
@@ -34,18 +32,26 @@ export function consider(
   { rule, rollout, memory, knowledge, isDeserted = false }: Considered,
   now: number,
 ): { wakeAtMs: number; isReportDue: boolean; effects: DeliveryEffect[] } {
-  const stream = streamOf(state, { rule, rollout });
+  const { notification, destination } = rule;
+  const { namespace: gitRepoNamespace, name: gitRepoName } = rollout.gitRepo;
+  const identity = { notification, destination, gitRepoNamespace, gitRepoName, target: rollout.target, subject: "" };
+  const stream = openStream(state, identity);
   const attachment = attachStream(state, { stream, rule, rollout, isDeserted }, now);
   if (attachment.kind === "postponed")
     return { wakeAtMs: attachment.untilMs, isReportDue: false, effects: takeBack(state, { stream, rule }, now) };
   const known = withHistoryDeadline(knowledge, { stream, rule }, now);
-  const effects = noted("fellOff", stream, catchUp(state, { stream, rule, knowledge: known }, now));
+  // A former holder or a lost answer may have left something open. It is settled first; usually there is nothing to do.
+  const unplaced = stream.unplaced.length;
+  const effects = noted("fellOff", stream, requeueUnplaced({ stream, rule }, known));
+  if (stream.unplaced.length < unplaced) markUnsaved(state, stream, { isUrgent: false, now });
+  rewindPullRequestBase(stream, known);
   const turnsMax = traitsOf(rule.config.type).marksCommits ? limits.turnsMax : limits.unmarkedTurnsMax;
   const history = observe(stream.history, rollout, { turnsMax, now });
   const decision = decide({ stream, rule, rollout, history }, known, now);
   const { conditionError } = stream;
   remember(state, { stream, rule, rollout, memory, decision }, now);
-  if (isWanted(decision) && history !== stream.history) {
+  // An unconfirmed commit may come from a late git webhook, so it gets no turn.
+  if (decision.kind !== "unconfirmed" && !isSilentSight(decision) && history !== stream.history) {
     stream.history = history;
     markUnsaved(state, stream, { isUrgent: false, now });
   }
@@ -62,10 +68,7 @@ export function consider(
   return { wakeAtMs, isReportDue, effects };
 }
 
-interface Decided {
-  readonly stream: StreamState;
-  readonly rule: Rule;
-  readonly rollout: Rollout;
+interface Decided extends Pass {
   readonly decision: Decision;
 }
 
@@ -86,10 +89,7 @@ function follow(state: DeliveryState, { stream, rule, rollout, decision }: Decid
       stream.awaitsHistorySinceMs = Math.min(stream.awaitsHistorySinceMs, now);
       return takeBack(state, { stream, rule }, now);
     case "unconfirmed":
-      return [
-        ...rejectStale(stream, { commit: rollout.key.commit, reason: decision.reason }),
-        ...takeBack(state, { stream, rule }, now),
-      ];
+      return [...rejectStale(stream, rollout.key.commit, decision.reason), ...takeBack(state, { stream, rule }, now)];
     case "nothing":
     case "undecided": {
       const effects = takeBack(state, { stream, rule }, now);
@@ -127,21 +127,13 @@ function remember(
   }
 }
 
-/** False if the commit may come from a late git webhook, or if the stream does not report it yet. */
-function isWanted(decision: Decision): boolean {
-  return decision.kind !== "unconfirmed" && !isSilentSight(decision);
-}
-
 /** True if the rollout is suspended, or is seen for the first time and may have settled long ago. */
 function isSilentSight(decision: Decision): boolean {
   return decision.kind === "nothing" && (decision.reason === "firstSight" || decision.reason === "suspended");
 }
 
 /** Returns the "dropped" note only once for each commit. */
-function rejectStale(
-  stream: StreamState,
-  { commit, reason }: { commit: string; reason: "behind" | "diverged" },
-): DeliveryEffect[] {
+function rejectStale(stream: StreamState, commit: string, reason: "behind" | "diverged"): DeliveryEffect[] {
   if (stream.staleCommit === commit) return [];
   stream.staleCommit = commit;
   return [{ kind: "note", note: { kind: "dropped", stream: stream.key, commit, reason } }];
@@ -151,16 +143,8 @@ function noted(kind: "superseded" | "fellOff", stream: StreamState, count: numbe
   return count === 0 ? [] : [{ kind: "note", note: { kind, stream: stream.key, count } }];
 }
 
-function streamOf(
-  state: DeliveryState,
-  { rule: { notification, destination }, rollout: { gitRepo, target } }: { rule: Rule; rollout: Rollout },
-): StreamState {
-  const { namespace: gitRepoNamespace, name: gitRepoName } = gitRepo;
-  return openStream(state, { notification, destination, gitRepoNamespace, gitRepoName, target, subject: "" });
-}
-
 /** Handles the first sight of a settled rollout: nothing is sent, and later rollouts are compared with it. */
-function setBaseline(state: DeliveryState, { stream, rollout }: { stream: StreamState; rollout: Rollout }, now: number): void {
+function setBaseline(state: DeliveryState, { stream, rollout }: Omit<Pass, "rule">, now: number): void {
   const attempt = attemptOf(rollout.key);
   const { commit } = rollout.key;
   stream.acknowledged = { epoch: 0, commit, event: "GitRepoReady", attempt, rolledBackFrom: "" };

@@ -1,4 +1,4 @@
-import { admit, type Admission } from "../../history/admit.ts";
+import { admit, type Admitted } from "../../history/admit.ts";
 import { limits } from "../../limits.ts";
 import { compose } from "../../message/compose.ts";
 import { eventDocument } from "../../message/event-document.ts";
@@ -15,9 +15,9 @@ import { isNews, looksSettled, saysUnsettled, wasDeployed } from "../stream/said
 import { shownText } from "../stream/shown-text.ts";
 import { type Standing, standingOf } from "../stream/standing.ts";
 import { type StepBack, stepBack } from "./step-back.ts";
-import type { StreamState } from "../stream/stream.ts";
 import { type ReceiverPosition, attemptOf, possiblePositions } from "../stream/receiver-position.ts";
 import { withRunningUnreported } from "./running-unreported.ts";
+import type { Pass } from "./pass.ts";
 
 /**
  * The decision about a rollout in one stream. The engine turns its reason into metrics and logs.
@@ -30,29 +30,23 @@ import { withRunningUnreported } from "./running-unreported.ts";
  * - say: send the message.
  */
 export type Decision =
-  | {
-      readonly kind: "nothing";
-      readonly reason: "said" | "notAsked" | "suspended" | "firstSight" | "tooSoon";
-      readonly wakeAtMs: number;
-    }
+  | { readonly kind: "nothing"; readonly reason: SilenceReason; readonly wakeAtMs: number }
   | { readonly kind: "undecided"; readonly message: Message; readonly error: string }
   | { readonly kind: "settled" }
   | { readonly kind: "awaitHistory"; readonly reason: "relation" | "pullRequests"; readonly wakeAtMs: number }
   | { readonly kind: "unconfirmed"; readonly reason: "behind" | "diverged" }
   | { readonly kind: "say"; readonly message: Message };
 
-const nothing = (reason: "said" | "notAsked" | "suspended" | "firstSight" | "tooSoon", wakeAtMs = Infinity): Decision => ({
-  kind: "nothing",
-  reason,
-  wakeAtMs,
-});
+type SilenceReason = "said" | "notAsked" | "suspended" | "firstSight" | "tooSoon";
+
+const nothing = (reason: SilenceReason, wakeAtMs = Infinity): Decision => ({ kind: "nothing", reason, wakeAtMs });
 
 /**
  * Compares a rollout with the receiver's standing, and does not change the stream. `history` already includes this rollout.
  * `knowledge` comes from `withHistoryDeadline`.
  */
 export function decide(
-  { stream, rule, rollout, history }: { stream: StreamState; rule: Rule; rollout: Rollout; history: RolloutHistory },
+  { stream, rule, rollout, history }: Pass & { history: RolloutHistory },
   knowledge: Knowledge,
   now: number,
 ): Decision {
@@ -75,9 +69,9 @@ export function decide(
   if (admission.kind === "awaitHistory" || stream.unplaced.length > 0)
     return { kind: "awaitHistory", reason: "relation", wakeAtMs: historyDeadlineMs };
   if (admission.kind === "unconfirmed") return admission;
-  const back = stepBack({ standing, admission, rollout }, knowledge);
+  const back = stepBack(standing, { ...admission, commit }, knowledge);
   if (back === null) return { kind: "awaitHistory", reason: "relation", wakeAtMs: historyDeadlineMs };
-  const news = nextEvent({ stream, standing, rule, rollout, back }, now);
+  const news = nextEvent({ stream, standing, rule, rollout }, back, now);
   const isReady = rollout.phase === "ready";
   const all = traitsOf(rule.config.type).marksCommits ? fatesToTell(history, { isReady }, knowledge) : [];
   // Mark no other commit as failed yet: the commit that the clusters run may count as deployed in a moment.
@@ -85,6 +79,7 @@ export function decide(
   const event = news ?? restatedEvent(told, { rule, rollout, fates });
   if (event === null) return nothing("said");
   if (!rule.events.has(event)) return nothing("notAsked");
+  const isRestated = news === null;
   const draft: Draft = {
     stream,
     standing,
@@ -95,7 +90,7 @@ export function decide(
     rolledBackFrom: back.from,
     history,
     fates,
-    isRestated: news === null,
+    isRestated,
   };
   const pendingWakeAtMs = pendingDueMs(draft, now);
   if (pendingWakeAtMs > now) return nothing("tooSoon", pendingWakeAtMs);
@@ -107,12 +102,9 @@ function isNew({ gitRepo: { creationMs } }: Rollout, rule: Rule, now: number): b
   return creationMs > rule.creationMs && now - creationMs <= limits.newGitRepoMs;
 }
 
-interface Draft {
-  readonly stream: StreamState;
+interface Draft extends Pass {
   readonly standing: Standing;
-  readonly rule: Rule;
-  readonly rollout: Rollout;
-  readonly admission: Extract<Admission, { kind: "admit" }>;
+  readonly admission: Admitted;
   readonly event: EventType;
   readonly rolledBackFrom: string;
   /** The stream's history, including this rollout. */
@@ -172,10 +164,7 @@ function decideDraft(
 }
 
 /** The commits that ran and were deployed before `commit`. A webhook continues from its last message, GitHub from the history. */
-function rangeBefore(
-  { standing, rule, history }: Draft,
-  commit: string,
-): { readonly runs: string; readonly pullRequestBase: string } {
+function rangeBefore({ standing, rule, history }: Draft, commit: string): { runs: string; pullRequestBase: string } {
   const { pullRequestBase } = standing;
   if (traitsOf(rule.config.type).repeatsMessage) return { runs: history.runs === commit ? "" : history.runs, pullRequestBase };
   // A repeated outcome names the same pull requests as the first outcome.
@@ -189,13 +178,8 @@ function mayBeKnown({ standing, rollout }: Draft): boolean {
 }
 
 function nextEvent(
-  {
-    stream,
-    standing,
-    rule,
-    rollout,
-    back,
-  }: { stream: StreamState; standing: Standing; rule: Rule; rollout: Rollout; back: StepBack },
+  { stream, standing, rule, rollout }: Pass & { standing: Standing },
+  back: StepBack,
   now: number,
 ): EventType | null {
   const told = possiblePositions(standing);

@@ -1,6 +1,5 @@
 import type { Message } from "../../message/message.ts";
 import type { EventType, Rule } from "../../notification/rule.ts";
-import type { Rollout } from "../../rollout/rollout.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { traitsOf } from "../stream/traits.ts";
 import { saysDeployed } from "../stream/said.ts";
@@ -8,6 +7,7 @@ import type { Standing } from "../stream/standing.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { type ReceiverPosition, attemptOf, positionAfter } from "../stream/receiver-position.ts";
+import type { Pass } from "./pass.ts";
 
 // Events that a receiver did not ask for still change its standing, and the next message is compared with that standing.
 
@@ -15,11 +15,7 @@ import { type ReceiverPosition, attemptOf, positionAfter } from "../stream/recei
  * Counts a success that the receiver did not ask for as reported, so that the next failure is news again. If the receiver got no
  * message about this commit, its position stays, and the commit becomes `runningUnreported`.
  */
-export function noteReady(
-  state: DeliveryState,
-  { stream, rule, rollout }: { stream: StreamState; rule: Rule; rollout: Rollout },
-  now: number,
-): void {
+export function noteReady(state: DeliveryState, { stream, rule, rollout }: Pass, now: number): void {
   const told = lastTold(stream, rule);
   const attempt = attemptOf(rollout.key);
   const isRecovered = told?.commit === rollout.key.commit && !saysDeployed(told.event);

@@ -1,7 +1,7 @@
-import type { Admission } from "../../history/admit.ts";
-import type { Rollout } from "../../rollout/rollout.ts";
+import type { Admitted } from "../../history/admit.ts";
 import type { Knowledge } from "./knowledge.ts";
-import { wasDeployed } from "../stream/said.ts";
+import { saysDeployed, wasDeployed } from "../stream/said.ts";
+import { traitsOf } from "../stream/traits.ts";
 import type { Standing } from "../stream/standing.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 
@@ -17,18 +17,7 @@ export interface StepBack {
  * Finds the newer commit that the receiver saw before a step back. The step back may have begun with an earlier rollout: it
  * applies until a commit is reported that is not behind the newer one (docs/guarantees.md#order). null: not known yet.
  */
-export function stepBack(
-  {
-    standing,
-    admission,
-    rollout,
-  }: {
-    standing: Standing;
-    admission: Extract<Admission, { kind: "admit" }>;
-    rollout: Rollout;
-  },
-  knowledge: Knowledge,
-): StepBack | null {
+export function stepBack(standing: Standing, admission: Admitted & { commit: string }, knowledge: Knowledge): StepBack | null {
   const told = possiblePositions(standing);
   const { acknowledged } = standing;
   const hasEnded = (from: string) => acknowledged?.rolledBackFrom === from && wasDeployed(acknowledged.event);
@@ -40,8 +29,20 @@ export function stepBack(
   }
   const from = told.at(-1)?.rolledBackFrom ?? "";
   if (from === "") return { from: "", isOpen: false };
-  const relation = knowledge.relation(from, rollout.key.commit);
+  const relation = knowledge.relation(from, admission.commit);
   if (relation === "unknownYet") return null;
   if (relation !== "behind") return { from: "", isOpen: false };
   return { from, isOpen: !hasEnded(from) };
+}
+
+/**
+ * Moves `pullRequestBase` back if the end of a rollback may have been reported, so that the next commit names the removed pull
+ * requests again. Must run before the next intent, which may overwrite the rollback's position.
+ */
+export function rewindPullRequestBase(stream: Standing, knowledge: Knowledge): void {
+  if (!traitsOf(stream.destinationType).namesPullRequests) return;
+  const last = stream.possible.at(-1);
+  if (last === undefined || last.rolledBackFrom === "" || (last.event !== "any" && !saysDeployed(last.event))) return;
+  if (stream.pullRequestBase === "" || last.commit === stream.pullRequestBase) return;
+  if (knowledge.relation(stream.pullRequestBase, last.commit) === "behind") stream.pullRequestBase = last.commit;
 }

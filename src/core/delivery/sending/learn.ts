@@ -1,7 +1,7 @@
 import { limits } from "../../limits.ts";
 import type { Message } from "../../message/message.ts";
 import { backoffMs } from "../stream/backoff.ts";
-import type { DeliveryEffect, Note } from "../stream/effect.ts";
+import type { DeliveryEffect, Note, Send } from "../stream/effect.ts";
 import { rowOf } from "./comment-rows.ts";
 import { changeAccount } from "../deciding/leftovers.ts";
 import { traitsOf } from "../stream/traits.ts";
@@ -34,61 +34,47 @@ export function learn(
   if (message === undefined || rule === null || head.phase !== "sending") return [];
   // The GitRepo's new shard waits until no message is in flight.
   if (stream.orphanedFor === "moved") markUnsaved(state, stream, { isUrgent: true, now });
-  const said = { stream: key, message, rule };
-  // Save the first failure, so that users see it in the Delivery.
-  if (outcome.kind !== "delivered" && stream.lastError === "") markUnsaved(state, stream, { isUrgent: false, now });
+  const send = { stream: key, message, rule };
+  if (outcome.kind !== "delivered") return [{ kind: "note", note: learnFailure(state, { stream, send, outcome }, now) }];
+  deliver(state, { stream, message }, now);
+  return [{ kind: "note", note: { ...send, ...outcome } }];
+}
+
+interface FailedSend {
+  readonly stream: StreamState;
+  readonly send: Omit<Send, "verify">;
+  readonly outcome: Exclude<Outcome, { kind: "delivered" }>;
+}
+
+function learnFailure(state: DeliveryState, { stream, send, outcome }: FailedSend, now: number): Note {
+  const { head } = stream;
+  const { reason } = outcome;
   // Give up at last, so that one message cannot block the queue for ever.
-  if (outcome.kind !== "delivered" && rule.order === "every" && now - stream.triedSinceMs >= limits.giveUpMs) {
+  if (send.rule.order === "every" && now - stream.triedSinceMs >= limits.giveUpMs) {
     giveUp(stream);
     markUnsaved(state, stream, { isUrgent: false, now });
-    return [{ kind: "note", note: { kind: "abandoned", ...said, reason: outcome.reason } }];
+    return { kind: "abandoned", ...send, reason };
   }
-  switch (outcome.kind) {
-    case "delivered":
-      deliver(state, { stream, message }, now);
-      return [
-        {
-          kind: "note",
-          note: { kind: "delivered", ...said, ...(outcome.remark === undefined ? {} : { remark: outcome.remark }) },
-        },
-      ];
-    case "retry":
-      stream.lastError = outcome.reason;
-      return [
-        again(
-          {
-            stream,
-            notBeforeMs: outcome.notBeforeMs,
-            isFailure: !isWaiting(outcome),
-            note: { kind: "retried", ...said, reason: outcome.reason },
-          },
-          now,
-        ),
-      ];
-    case "unknown":
-      stream.lastError = outcome.reason;
-      head.verify = true;
-      return [
-        again(
-          {
-            stream,
-            notBeforeMs: outcome.settledMs ?? head.leftMs + limits.unknownOutcomeMs,
-            isFailure: true,
-            note: { kind: "unknown", ...said, reason: outcome.reason },
-          },
-          now,
-        ),
-      ];
-    case "park":
-      stream.lastError = outcome.reason;
-      head.parkedFor = outcome.code;
-      head.parkedCommit = positionOf(message).commit;
-      setPhase(stream, "parked", now + (outcome.code === "SecretMissing" ? limits.parkedSecretMs : limits.parkedMs));
-      markUnsaved(state, stream, { isUrgent: false, now });
-      dropLeft(stream, message);
-      if (isLeftover(stream.identity)) changeAccount(state, stream, now);
-      return [{ kind: "note", note: { kind: "parked", ...said, code: outcome.code, reason: outcome.reason } }];
+  // Save the first failure and each parking, so that users see them in the Delivery.
+  if (stream.lastError === "" || outcome.kind === "park") markUnsaved(state, stream, { isUrgent: false, now });
+  stream.lastError = reason;
+  if (outcome.kind === "park") {
+    head.parkedFor = outcome.code;
+    head.parkedCommit = positionOf(send.message).commit;
+    setPhase(stream, "parked", now + (outcome.code === "SecretMissing" ? limits.parkedSecretMs : limits.parkedMs));
+    dropLeft(stream, send.message);
+    if (isLeftover(stream.identity)) changeAccount(state, stream, now);
+    return { kind: "parked", ...send, code: outcome.code, reason };
   }
+  const isRetry = outcome.kind === "retry";
+  const notBeforeMs = isRetry ? outcome.notBeforeMs : (outcome.settledMs ?? head.leftMs + limits.unknownOutcomeMs);
+  if (!isRetry) head.verify = true;
+  if (!isWaiting(outcome)) head.failures += 1;
+  const bounds = { minMs: limits.retryMinMs, maxMs: limits.retryMaxMs };
+  const pauseMs = isWaiting(outcome) ? 0 : backoffMs(head.failures, stream.key, bounds);
+  setPhase(stream, "stored", Math.max(notBeforeMs, now + pauseMs));
+  dropLeft(stream, send.message);
+  return { kind: isRetry ? "retried" : "unknown", ...send, reason };
 }
 
 /** Counts the outcome for the endpoint that got the request, even if the stream has another address by now. */
@@ -103,7 +89,7 @@ function deliver(state: DeliveryState, { stream, message }: { stream: StreamStat
   Object.assign(stream, standingAfter(stream, message));
   const told = positionOf(message);
   if (takesBack(stream, message)) stream.pullRequestBase = deployedBefore(stream.history, message.commit);
-  stream.history = shown(stream.history, wordsOf(message));
+  stream.history = shown(stream.history, shownAfter(message));
   if (traitsOf(stream.destinationType).keepsRow) {
     stream.row = rowOf(message);
     if (saysDeployed(told.event)) stream.deployedRow = stream.row;
@@ -134,30 +120,12 @@ function takesBack(
 }
 
 /** The state that each commit shows after the message. */
-function wordsOf(message: Message): ReadonlyMap<string, Turn["shows"]> {
-  const words = new Map<string, Turn["shows"]>(message.fates.map(({ commit, fate }) => [commit, fate]));
-  if (message.event === "GitRepoRolledBack") words.set(message.commit, "rolledBack");
+function shownAfter(message: Message): ReadonlyMap<string, Turn["shows"]> {
+  const shows = new Map<string, Turn["shows"]>(message.fates.map(({ commit, fate }) => [commit, fate]));
+  if (message.event === "GitRepoRolledBack") shows.set(message.commit, "rolledBack");
   if (message.event !== "GitRepoRemoved")
-    words.set(positionOf(message).commit, message.event === "GitRepoDeploying" ? "pending" : "ended");
-  return words;
-}
-
-interface Again {
-  readonly stream: StreamState;
-  readonly notBeforeMs: number;
-  /** Failures make the pauses longer. */
-  readonly isFailure: boolean;
-  readonly note: Extract<Note, { reason: string; message: Message }>;
-}
-
-function again({ stream, notBeforeMs, isFailure, note }: Again, now: number): DeliveryEffect {
-  const { head } = stream;
-  if (isFailure) head.failures += 1;
-  const bounds = { minMs: limits.retryMinMs, maxMs: limits.retryMaxMs };
-  const pauseMs = isFailure ? backoffMs({ failures: head.failures, seed: stream.key, ...bounds }) : 0;
-  setPhase(stream, "stored", Math.max(notBeforeMs, now + pauseMs));
-  dropLeft(stream, note.message);
-  return { kind: "note", note };
+    shows.set(positionOf(message).commit, message.event === "GitRepoDeploying" ? "pending" : "ended");
+  return shows;
 }
 
 /** Drops a failed message that was in flight when the stream became an orphan. Only closing messages are retried (orphan.ts). */

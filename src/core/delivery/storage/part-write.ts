@@ -2,7 +2,7 @@ import { isSameValue } from "../../fleet/same-record.ts";
 import { limits } from "../../limits.ts";
 import { backoffMs } from "../stream/backoff.ts";
 import type { DeliveryDocument } from "../stream/delivery-document.ts";
-import { failureOf } from "../stream/failure-of.ts";
+import { failureOf } from "./reported-failure.ts";
 import { type Part, digest, markDirty } from "../stream/part.ts";
 import type { ReceiverPosition } from "../stream/receiver-position.ts";
 import { type StreamState, isPending } from "../stream/stream.ts";
@@ -84,11 +84,5 @@ export function saveFailed(part: Part, reason: string, now: number): void {
   part.failures += 1;
   part.refusal = reason;
   markDirty(part, { isUrgent: true }, now);
-  const pauseMs = backoffMs({
-    failures: part.failures,
-    seed: part.name,
-    minMs: limits.saveRetryMinMs,
-    maxMs: limits.saveRetryMaxMs,
-  });
-  part.notBeforeMs = now + pauseMs;
+  part.notBeforeMs = now + backoffMs(part.failures, part.name, { minMs: limits.saveRetryMinMs, maxMs: limits.saveRetryMaxMs });
 }

@@ -1,7 +1,16 @@
 import { limits } from "../../limits.ts";
-import { failureOf } from "../stream/failure-of.ts";
+import { isLeftover } from "../stream/leftover-identity.ts";
 import type { DeliveryState } from "../stream/state.ts";
 import { type StreamState, isPending } from "../stream/stream.ts";
+
+/**
+ * Returns the last error if a message is pending, else the error of the rule's `when`, else "". A withdrawn message no longer
+ * counts as failing. A leftover never does: the destination no longer writes there, so users have nothing to fix.
+ */
+export function failureOf(stream: StreamState): string {
+  if (isLeftover(stream.identity)) return "";
+  return (isPending(stream) ? stream.lastError : "") || stream.conditionError;
+}
 
 /** The failure shown to users, including refused writes. The Delivery omits those: once it is written, they are over. */
 export function reportedFailureOf(state: DeliveryState, stream: StreamState): string {

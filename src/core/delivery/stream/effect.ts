@@ -19,10 +19,13 @@ export type DeliveryEffect =
   | { readonly kind: "send"; readonly send: Send }
   | { readonly kind: "note"; readonly note: Note };
 
-export interface Send {
+interface AboutMessage {
   readonly stream: string;
   readonly rule: Rule;
   readonly message: Message;
+}
+
+export interface Send extends AboutMessage {
   /** True if an earlier try may have arrived. */
   readonly verify: boolean;
 }
@@ -30,45 +33,12 @@ export interface Send {
 /** A decision with its reason. engine/notes.ts turns it into metrics, logs and Kubernetes events. */
 export type Note =
   | { readonly kind: "dropped"; readonly stream: string; readonly commit: string; readonly reason: "behind" | "diverged" }
-  /** The rule's `when` could not be evaluated, so the message is not sent. */
-  | {
-      readonly kind: "undecided";
-      readonly stream: string;
-      readonly message: Message;
-      readonly rule: Rule;
-      readonly reason: string;
-    }
   | { readonly kind: "superseded" | "fellOff"; readonly stream: string; readonly count: number }
-  | {
-      readonly kind: "delivered";
-      readonly stream: string;
-      readonly message: Message;
-      readonly rule: Rule;
-      /** Set if the message can never be shown, see `Outcome`. */
-      readonly remark?: string;
-    }
-  | {
-      readonly kind: "retried" | "unknown";
-      readonly stream: string;
-      readonly message: Message;
-      readonly rule: Rule;
-      readonly reason: string;
-    }
-  | {
-      readonly kind: "parked";
-      readonly stream: string;
-      readonly message: Message;
-      readonly rule: Rule;
-      readonly code: ParkCode;
-      readonly reason: string;
-    }
-  | {
-      readonly kind: "abandoned";
-      readonly stream: string;
-      readonly message: Message;
-      readonly rule: Rule;
-      readonly reason: string;
-    }
+  /** `remark` is set if the message can never be shown, see `Outcome`. */
+  | (AboutMessage & { readonly kind: "delivered"; readonly remark?: string })
+  /** undecided: the rule's `when` could not be evaluated, so the message is not sent. */
+  | (AboutMessage & { readonly kind: "undecided" | "retried" | "unknown" | "abandoned"; readonly reason: string })
+  | (AboutMessage & { readonly kind: "parked"; readonly code: ParkCode; readonly reason: string })
   /**
    * A GitRepo came from another shard. taken: it continues here · awaited: the other shard has not released it yet · forced: that
    * shard's process is gone and will never release it · unread: that shard's stored streams could not be read.

@@ -150,6 +150,6 @@ function judge(known: Endpoint, { address, outcome }: { address: Address; outcom
   }
   const probes = known.failures - limits.breakerFailures + 1;
   const bounds = { minMs: limits.retryMinMs, maxMs: limits.breakerPauseMaxMs };
-  const pauseMs = probes > 0 ? backoffMs({ failures: probes, seed: endpoint, ...bounds }) : 0;
+  const pauseMs = probes > 0 ? backoffMs(probes, endpoint, bounds) : 0;
   known.restUntilMs = Math.max(known.restUntilMs, isRetry ? outcome.endpointUntilMs : 0, now + pauseMs);
 }
