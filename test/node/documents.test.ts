@@ -42,6 +42,8 @@ test("docs/operations.md updates it and goes back", async () => {
 
 test("docs/operations.md uninstalls it: first all but what people wrote and what was told, then that too", async () => {
   await operations.runs("helm uninstall");
+  // Helm returns while the Pods are still ending.
+  await until("the Pods have ended", async () => !(await left()).some((it) => it.startsWith("pod/")));
   expect((await left()).filter((it) => !it.startsWith("customresourcedefinition"))).toEqual([
     "clusternotification.signalman.dev/deployments",
     "namespace/signalman",
