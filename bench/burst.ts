@@ -28,6 +28,7 @@ export interface BurstResult {
   readonly longestHoldMs: number;
   /** The same number of requests by a program that only posts, to the same receiver. */
   readonly floorPerSecond: number;
+  readonly floorCpuMsPerMessage: number;
 }
 
 const withinMs = 60_000;
@@ -62,7 +63,7 @@ export function measureBurst({ server, count, receivers, prepare, expected }: Bu
       writesPerMessage: (after.writes - before.writes) / expected,
       cpuMsPerMessage: ((after.cpuSeconds - before.cpuSeconds) * 1_000) / expected,
       longestHoldMs: after.longestHoldMs,
-      floorPerSecond: await floorOf(world, expected),
+      ...(await floorOf(world, expected)),
     };
   });
 }
@@ -72,12 +73,15 @@ function rolloutOf(_: unknown, index: number): Rollout {
   return { gitRepo: name, commit: shaOf(name), repo: `https://git.example.com/${workspace}/${name}.git`, clusters: ["c0"] };
 }
 
-async function floorOf({ receiver }: World, count: number): Promise<number> {
+async function floorOf(
+  { receiver }: World,
+  count: number,
+): Promise<Pick<BurstResult, "floorPerSecond" | "floorCpuMsPerMessage">> {
   const floor = new FloorProcess("post", `${receiver.url}/floor`, String(count));
   try {
     await floor.ready();
-    const { ms = Number.NaN } = await floor.says();
-    return (count / ms) * 1_000;
+    const { ms = Number.NaN, cpuMs = Number.NaN } = await floor.says();
+    return { floorPerSecond: (count / ms) * 1_000, floorCpuMsPerMessage: cpuMs / count };
   } finally {
     await floor.stop();
   }

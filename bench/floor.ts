@@ -58,6 +58,7 @@ async function post(url: string, count: number): Promise<void> {
   const body = JSON.stringify({ text: "x".repeat(1_000) });
   tell("ready");
   const began = performance.now();
+  const cpuBefore = process.cpuUsage();
   let left = count;
   const worker = async () => {
     while (left > 0) {
@@ -67,7 +68,8 @@ async function post(url: string, count: number): Promise<void> {
     }
   };
   await Promise.all(Array.from({ length: atOnce }, worker));
-  tell({ ms: performance.now() - began });
+  const { user, system } = process.cpuUsage(cpuBefore);
+  tell({ ms: performance.now() - began, cpuMs: (user + system) / 1_000 });
   process.exit(0);
 }
 

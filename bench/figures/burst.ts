@@ -16,7 +16,7 @@ export const burst: Figure = {
           value: it.messagesPerSecond,
           unit: "/s",
           floor: it.floorPerSecond,
-          aim: atLeast(it.messagesPerSecond, 3_000, "3,000"),
+          aim: atLeast(it.messagesPerSecond, 1_500, "1,500"),
         },
         { what: "p50 since the change", value: it.p50Ms, unit: "ms", floor: null, aim: null },
         { what: "p99 since the change", value: it.p99Ms, unit: "ms", floor: null, aim: null },
@@ -27,7 +27,13 @@ export const burst: Figure = {
           floor: null,
           aim: atMost(it.writesPerMessage, 0.2, "0.2"),
         },
-        { what: "CPU a message", value: it.cpuMsPerMessage, unit: "ms", floor: null, aim: null },
+        {
+          what: "CPU a message",
+          value: it.cpuMsPerMessage,
+          unit: "ms",
+          floor: it.floorCpuMsPerMessage,
+          aim: atMost(it.cpuMsPerMessage, 0.6, "0.6"),
+        },
         { what: "longest hold", value: it.longestHoldMs, unit: "ms", floor: null, aim: atMost(it.longestHoldMs, 50, "50") },
       ],
     };

@@ -2,7 +2,7 @@ import { asksForBundles, forgetBundles, tellBundles } from "./news/bundle-news.t
 import type { CoreEffect } from "./state/core-effect.ts";
 import type { CoreState } from "./state/core-state.ts";
 import { consider } from "./delivery/deciding/consider.ts";
-import type { Knowledge } from "./delivery/deciding/knowledge.ts";
+import { knowledgeOf } from "./state/knowledge-of.ts";
 import type { GitRepoRecord } from "./fleet/record.ts";
 import type { GitRepoView } from "./fleet/inventory.ts";
 import { groupsIn } from "./state/groups-in.ts";
@@ -60,7 +60,7 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
   // Only one stream stores the memory. Otherwise each step of the rollout would write every Delivery.
   const stored = storeMemory(memory);
   let kept = stored.text;
-  const knowledge = knowledgeOf(state, { repository, gitRepo }, now);
+  const knowledge = knowledgeOf(state, gitRepo, now);
   const judged = new Map<string, ReadonlyMap<string, Judgement>>();
   const effects: CoreEffect[] = [];
   const grouped: Omit<JudgedMember, "memory">[] = [];
@@ -165,19 +165,6 @@ function divisionOf(
     memory,
     targets: targets.targets.map(({ name, timing, modified }) => ({ target: name, timing, modified })),
     claimOn: (deployment) => clusterClaims.claimOn(targets, { deployment, inventory }, now),
-  };
-}
-
-function knowledgeOf(
-  state: CoreState,
-  { repository, gitRepo }: { repository: Repository | null; gitRepo: GitRepoRecord },
-  now: number,
-): Knowledge {
-  return {
-    relation: (base, head) => state.history.relation({ repository, base, head }, now),
-    pullRequests: (base, head) => state.history.pullRequests({ repository, base, head, branch: gitRepo.branch }, now),
-    commitText: (commit) => state.history.commitText({ repository, commit }),
-    revision: state.history.revision,
   };
 }
 

@@ -2,9 +2,9 @@ import type { CoreEffect } from "./state/core-effect.ts";
 import type { CoreState } from "./state/core-state.ts";
 import { consider } from "./delivery/deciding/consider.ts";
 import type { Knowledge } from "./delivery/deciding/knowledge.ts";
+import { knowledgeOf } from "./state/knowledge-of.ts";
 import { type StreamState, streamKey } from "./delivery/stream/stream.ts";
 import { takeBack } from "./delivery/deciding/take-back.ts";
-import { parseRepository } from "./history/parse-repository.ts";
 import type { RelationOrUnknown } from "./history/relation.ts";
 import { nameOf } from "./notification/context-conflicts.ts";
 import { limits } from "./limits.ts";
@@ -43,14 +43,7 @@ function considerGroup(
   const [first] = judged.toSorted((one, other) => (one.rollout.gitRepo.name < other.rollout.gitRepo.name ? -1 : 1));
   if (first === undefined) return { wakeAtMs: Infinity, effects: [] };
   const { rule } = first;
-  const { branch } = group;
-  const repository = parseRepository(first.rollout.gitRepo.repo);
-  const knowledge: Knowledge = {
-    relation: (base, head) => state.history.relation({ repository, base, head }, now),
-    pullRequests: (base, head) => state.history.pullRequests({ repository, base, head, branch }, now),
-    commitText: (commit) => state.history.commitText({ repository, commit }),
-    revision: state.history.revision,
-  };
+  const knowledge = knowledgeOf(state, { repo: first.rollout.gitRepo.repo, branch: group.branch }, now);
   const rollout = combineRollouts({ group, members: judged.map((it) => it.rollout) }, (base, head) =>
     knowledge.relation(base, head),
   );

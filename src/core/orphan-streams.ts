@@ -2,6 +2,7 @@ import { asksForBundles } from "./news/bundle-news.ts";
 import { isOfCluster } from "./news/cluster-news.ts";
 import type { CoreState } from "./state/core-state.ts";
 import type { Knowledge } from "./delivery/deciding/knowledge.ts";
+import { knowledgeOf } from "./state/knowledge-of.ts";
 import { takeRule } from "./news/news.ts";
 import { setFinalRule, orphan, resume } from "./delivery/deciding/orphan.ts";
 import { takeBackWaiting } from "./delivery/stream/queue.ts";
@@ -14,7 +15,6 @@ import { asksForGitRepos, tellRemoved } from "./news/git-repo-news.ts";
 import { groupsIn } from "./state/groups-in.ts";
 import { isGrouping, isOfGroup, placeOfRepository, repositoryOfGroup } from "./group/repository-group.ts";
 import { gitRepoNameOf, hasMoved } from "./shards/handover.ts";
-import { parseRepository } from "./history/parse-repository.ts";
 import { asksForPolling } from "./news/polling-news.ts";
 import type { NotificationIdentity, Rule } from "./notification/rule.ts";
 import { keyOf } from "./state/notification-set.ts";
@@ -75,12 +75,8 @@ export function vacate(state: CoreState, { rule, gitRepo }: { rule: Rule; gitRep
 }
 
 /** Asks the history of the repository that the stream last reported on. */
-function knowledgeIn({ history }: CoreState, { repo }: StreamState, now: number): Knowledge {
-  const repository = parseRepository(repo);
-  return {
-    relation: (base, head) => history.relation({ repository, base, head }, now),
-    pullRequests: (base, head) => history.pullRequests({ repository, base, head, branch: "" }, now),
-  };
+function knowledgeIn(state: CoreState, { repo }: StreamState, now: number): Knowledge {
+  return knowledgeOf(state, { repo, branch: "" }, now);
 }
 
 /** `gitRepos`: the stream's GitRepo, or the members of its group. */

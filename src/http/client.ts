@@ -67,7 +67,7 @@ export function createHttpClient({ egress, proxies = noProxies, onDeparture, res
 
 /** Says nothing of the URL but its host: paths of webhooks are secrets often enough. */
 function parseUrl(text: string, receiver: string): URL {
-  const url = URL.canParse(text) ? new URL(text) : null;
+  const url = URL.parse(text);
   if (url === null) throw invalid("The URL cannot be parsed. Allowed: https://host/path.");
   if (url.protocol !== "https:" && url.protocol !== "http:") {
     throw invalid(`The URL's scheme is ${url.protocol.slice(0, 20)} Allowed: https: and http:.`);

@@ -18,6 +18,8 @@ export interface RequestOptions {
   /** `limits.kubernetesRequestMs` by default. */
   readonly timeoutMs?: number;
   readonly query?: Query;
+  /** Asks for the object's metadata alone, so that a large object is not sent back and parsed. A server may still send all. */
+  readonly isMetadataEnough?: boolean;
 }
 
 export interface ListOptions extends RequestOptions {
@@ -58,6 +60,7 @@ type Answer = Dispatcher.ResponseData;
  * power) a time-out would end the request alone, and the next ones would go the same way. undici takes this for each request; its types do not name it.
  */
 const protocol = { allowH2: false };
+const metadataOnly = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1";
 
 /**
  * Speaks HTTP and JSON with one API server. Every call ends: with its answer, by its signal, or when its time is over. Every failure is a
@@ -180,7 +183,7 @@ export class KubernetesClient {
       dispatcher,
       signal,
       headers: {
-        accept: "application/json",
+        accept: call.isMetadataEnough === true ? `${metadataOnly}, application/json` : "application/json",
         "user-agent": "signalman",
         ...(body === undefined ? {} : { "content-type": contentType }),
         ...headers,

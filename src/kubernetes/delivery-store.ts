@@ -109,8 +109,9 @@ export class KubernetesDeliveryStore implements DeliveryStore {
     const { client } = this.#options;
     const { namespace, name } = document;
     const object = toDeliveryObject(document, write);
-    if (write.resourceVersion === "") return client.create(resourcePath(resources.deliveries, { namespace }), object, { signal });
-    return client.replace(resourcePath(resources.deliveries, { namespace, name }), object, { signal });
+    const options = { signal, isMetadataEnough: true };
+    if (write.resourceVersion === "") return client.create(resourcePath(resources.deliveries, { namespace }), object, options);
+    return client.replace(resourcePath(resources.deliveries, { namespace, name }), object, options);
   }
 
   /**

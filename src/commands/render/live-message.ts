@@ -1,5 +1,5 @@
 import type { StreamState } from "../../core/delivery/stream/stream.ts";
-import { webhookId } from "../../core/delivery/stream/webhook-id.ts";
+import { withWebhookId } from "../../core/delivery/stream/webhook-id.ts";
 import { parseRepository } from "../../core/history/parse-repository.ts";
 import { composeNews } from "../../core/message/compose-news.ts";
 import { compose, type Saying } from "../../core/message/compose.ts";
@@ -39,7 +39,7 @@ export async function liveMessage(telling: Telling, signal: AbortSignal): Promis
       ? composeNews({ event, target: "", gitRepo, key: null, startedMs: gitRepo.creationMs, failure: "" }, now)
       : compose(rollout, saying, now);
   const message = { ...composed, sequence: (stream?.sequence ?? 0) + 1 };
-  return { message: { ...message, id: webhookId({ stream: streamKeyOf(rule, message), rule, message }) }, unknown };
+  return { message: withWebhookId(message, streamKeyOf(rule, message), rule), unknown };
 }
 
 async function sayingOf(

@@ -1,8 +1,10 @@
 import { limits } from "../limits.ts";
 import type { BranchHead } from "../rollout/memory.ts";
-import { type Inquiry, type OpenInquiry, callsForLook, failed, isForgotten, noRepository, notKnown } from "./inquiry.ts";
+import { type Inquiry, callsForLook, failed, inquiryKey, noRepository, notKnown } from "./inquiry.ts";
+import { forgetOldest } from "./forget-oldest.ts";
 import { KnownCommits } from "./known-commits.ts";
-import { ownerKey, repositoryKey } from "./parse-repository.ts";
+import { OpenInquiries } from "./open-inquiries.ts";
+import { repositoryKey } from "./parse-repository.ts";
 import type { CommitNode, CommitText, PullRequest, RelationOrUnknown, Repository } from "./relation.ts";
 
 /** The host's answer to an `Inquiry`, or the reason for no answer. `retryAtMs` is 0 if the host gave no time for a retry. */
@@ -36,9 +38,7 @@ export class History {
   /** The text of each range's newest commit. */
   readonly #texts = new Map<string, CommitText>();
   readonly #heads = new Map<string, BranchHead>();
-  readonly #open = new Map<string, OpenInquiry>();
-  /** The number of questions in flight, by owner; at most `limits.gitHubQuestionsMax` each. */
-  readonly #asking = new Map<string, number>();
+  readonly #open = new OpenInquiries();
   #revision = 0;
 
   /** Grows whenever `relation` may return a different answer. */
@@ -55,7 +55,7 @@ export class History {
     if (repository === null) return "unknownEver";
     const known = this.#commitsOf(repository).relation({ base, head });
     if (known !== null) return known;
-    return this.#ask({ kind: "relation", repository, base, head }, now).hopeless ? "unknownEver" : "unknownYet";
+    return this.#open.want({ kind: "relation", repository, base, head }, now).hopeless ? "unknownEver" : "unknownYet";
   }
 
   /** The pull requests merged in base..head (base "": by head alone). null: asked for, not known yet. [] if none can be known. */
@@ -66,9 +66,9 @@ export class History {
     const { repository } = range;
     if (repository === null || range.base === range.head) return [];
     const inquiry: Inquiry = { kind: "pullRequests", ...range, repository };
-    const known = this.#ranges.get(keyOf(inquiry));
+    const known = this.#ranges.get(inquiryKey(inquiry));
     if (known !== undefined) return known;
-    return this.#ask(inquiry, now).hopeless ? [] : null;
+    return this.#open.want(inquiry, now).hopeless ? [] : null;
   }
 
   /** The commit's text, if it came with the pull requests of a range that ends at this commit; else null. Records no question. */
@@ -84,9 +84,9 @@ export class History {
     const { repository } = branch;
     if (repository === null) return null;
     const inquiry: Inquiry = { kind: "branchHead", repository, branch: branch.branch };
-    const known = this.#heads.get(keyOf(inquiry));
+    const known = this.#heads.get(inquiryKey(inquiry));
     if (known !== undefined && known.askedMs >= notBeforeMs) return known;
-    const open = this.#ask(inquiry, now);
+    const open = this.#open.want(inquiry, now);
     if (known !== undefined) open.notBeforeMs = Math.max(open.notBeforeMs, known.askedMs + limits.branchHeadMs);
     return null;
   }
@@ -99,67 +99,41 @@ export class History {
 
   /** Makes the hopeless questions due now, because an installation was added or a repository became reachable. */
   retryHopeless(now: number): void {
-    for (const open of this.#open.values()) if (open.hopeless) open.notBeforeMs = now;
+    this.#open.retryHopeless(now);
   }
 
   /** Returns the due questions, oldest first, as many as each owner has room for. Each is in flight until `answer`. */
   takeDue(now: number): Inquiry[] {
-    const due: Inquiry[] = [];
-    for (const [key, open] of this.#open) {
-      if (open.status !== "due" || open.notBeforeMs > now) continue;
-      if (isForgotten(open, now)) {
-        this.#open.delete(key);
-        continue;
-      }
-      if (!this.#hasRoom(open)) continue;
-      open.status = "asking";
-      this.#count(open.inquiry, 1);
-      due.push(open.inquiry);
-    }
-    return due;
+    return this.#open.takeDue(now);
   }
 
   /** The time when the next question is due; Infinity if none is due before an answer comes. */
   nextDueMs(): number {
-    let next = Infinity;
-    for (const open of this.#open.values())
-      if (open.status === "due" && open.notBeforeMs < next && this.#hasRoom(open)) next = open.notBeforeMs;
-    return next;
-  }
-
-  #hasRoom({ inquiry }: OpenInquiry): boolean {
-    return this.#asking.size === 0 || (this.#asking.get(ownerKey(inquiry.repository)) ?? 0) < limits.gitHubQuestionsMax;
-  }
-
-  #count({ repository }: Inquiry, change: 1 | -1): void {
-    const owner = ownerKey(repository);
-    const asking = (this.#asking.get(owner) ?? 0) + change;
-    if (asking > 0) this.#asking.set(owner, asking);
-    else this.#asking.delete(owner);
+    return this.#open.nextDueMs();
   }
 
   /** Takes the result of a question that was sent at `askedMs`. Returns true if the waiting readers must read again. */
   answer({ inquiry, answer, askedMs }: { inquiry: Inquiry; answer: InquiryAnswer; askedMs: number }, now: number): boolean {
-    const key = keyOf(inquiry);
-    const open = this.#open.get(key);
-    this.#count(inquiry, -1);
+    const key = inquiryKey(inquiry);
+    const open = this.#open.settle(inquiry);
+    for (const known of [this.#ranges, this.#texts, this.#heads]) forgetOldest(known, limits.inquiriesMax - 1);
     if (inquiry.kind === "relation") this.#revision += 1;
     if (answer.kind === "relation" || answer.kind === "pullRequests") this.learn(inquiry.repository, answer.commits);
     if (open === undefined) return true;
     switch (answer.kind) {
       case "relation":
         if (inquiry.kind === "relation") this.#commitsOf(inquiry.repository).tell(inquiry, answer.relation);
-        this.#open.delete(key);
+        this.#open.close(open);
         return true;
       case "pullRequests":
         if (inquiry.kind === "pullRequests" && answer.headText)
           this.#texts.set(`${repositoryKey(inquiry.repository)} ${inquiry.head}`, answer.headText);
         this.#ranges.set(key, answer.pullRequests.slice(0, limits.pullRequestsMax));
-        this.#open.delete(key);
+        this.#open.close(open);
         return true;
       case "head":
         this.#heads.set(key, { sha: answer.sha, askedMs });
-        this.#open.delete(key);
+        this.#open.close(open);
         return true;
       case "commitNotKnown":
         notKnown(open, now);
@@ -171,6 +145,7 @@ export class History {
         failed(open, now, answer.retryAtMs);
         break;
     }
+    this.#open.pause(open);
     return callsForLook(open, now);
   }
 
@@ -179,44 +154,5 @@ export class History {
     const known = this.#commits.get(key) ?? new KnownCommits();
     this.#commits.set(key, known);
     return known;
-  }
-
-  #ask(inquiry: Inquiry, now: number): OpenInquiry {
-    const key = keyOf(inquiry);
-    const open = this.#open.get(key);
-    if (open !== undefined) {
-      open.wantedMs = now;
-      return open;
-    }
-    const asked: OpenInquiry = {
-      inquiry,
-      status: "due",
-      notBeforeMs: now,
-      wantedMs: now,
-      calledMs: 0,
-      failures: 0,
-      unknownSinceMs: Infinity,
-      hopeless: false,
-    };
-    this.#open.set(key, asked);
-    forgetOldest(this.#open);
-    forgetOldest(this.#ranges);
-    forgetOldest(this.#texts);
-    forgetOldest(this.#heads);
-    return asked;
-  }
-}
-
-function keyOf(inquiry: Inquiry): string {
-  const repository = repositoryKey(inquiry.repository);
-  if (inquiry.kind === "branchHead") return `${inquiry.kind} ${repository} ${inquiry.branch}`;
-  return `${inquiry.kind} ${repository} ${inquiry.base} ${inquiry.head}`;
-}
-
-/** Forgetting an open question is safe: its reader asks again. Bounded by `limits.inquiriesMax`. */
-function forgetOldest(map: Map<string, unknown>): void {
-  for (const key of map.keys()) {
-    if (map.size <= limits.inquiriesMax) return;
-    map.delete(key);
   }
 }

@@ -1,4 +1,5 @@
 import { limits } from "../limits.ts";
+import { repositoryKey } from "./parse-repository.ts";
 import type { Repository } from "./relation.ts";
 
 /** A question to the host of a repository. */
@@ -13,14 +14,19 @@ export type Inquiry =
       readonly branch: string;
     };
 
+/** Equal for two questions that have the same answer. */
+export function inquiryKey(inquiry: Inquiry): string {
+  const repository = repositoryKey(inquiry.repository);
+  if (inquiry.kind === "branchHead") return `${inquiry.kind} ${repository} ${inquiry.branch}`;
+  return `${inquiry.kind} ${repository} ${inquiry.base} ${inquiry.head}`;
+}
+
 /**
- * An unanswered question. It is `due` (to be asked at `notBeforeMs`), then `asking` (in flight). A final answer removes it, and
- * is kept in `History`. Otherwise it is `due` again: soon after a failure, or hourly if it is `hopeless`. It is dropped once no
- * reader needs it (`isForgotten`).
+ * A question without a final answer. It is asked again at `notBeforeMs`: soon after a failure, hourly if the host does not know,
+ * and no more once no reader wants the answer (`isForgotten`).
  */
 export interface OpenInquiry {
   readonly inquiry: Inquiry;
-  status: "due" | "asking";
   notBeforeMs: number;
   /** `wantedMs`: when a reader last needed the answer. `calledMs`: when the readers were last woken; 0 if never. */
   wantedMs: number;
@@ -53,7 +59,6 @@ export function callsForLook(open: OpenInquiry, now: number): boolean {
 
 /** Schedules a failed question again: after a doubling pause, and not before the time that the host gave. */
 export function failed(open: OpenInquiry, now: number, retryAtMs: number): void {
-  open.status = "due";
   open.failures += 1;
   const pauseMs = Math.min(limits.askRetryMinMs * 2 ** (open.failures - 1), limits.askRetryMaxMs);
   open.notBeforeMs = Math.max(now + pauseMs, retryAtMs);
@@ -61,7 +66,6 @@ export function failed(open: OpenInquiry, now: number, retryAtMs: number): void 
 
 /** Records that the host does not know the commit. After 5 min of this, the question is hopeless. */
 export function notKnown(open: OpenInquiry, now: number): void {
-  open.status = "due";
   open.failures = 0;
   open.unknownSinceMs = Math.min(open.unknownSinceMs, now);
   open.hopeless = now - open.unknownSinceMs >= limits.commitUnknownForNowMs;
@@ -70,7 +74,6 @@ export function notKnown(open: OpenInquiry, now: number): void {
 
 /** Records that the host lacks the repository, or cannot be asked. The question is hopeless, and is repeated hourly. */
 export function noRepository(open: OpenInquiry, now: number): void {
-  open.status = "due";
   open.failures = 0;
   open.hopeless = true;
   open.notBeforeMs = now + limits.askAgainMs;

@@ -1,4 +1,5 @@
 import { limits } from "../limits.ts";
+import { forgetOldest } from "./forget-oldest.ts";
 import type { CommitNode, Relation } from "./relation.ts";
 
 /**
@@ -62,11 +63,4 @@ function mirrored(relation: Relation): Relation {
   if (relation === "ahead") return "behind";
   if (relation === "behind") return "ahead";
   return relation;
-}
-
-function forgetOldest(map: Map<string, unknown>, max: number): void {
-  for (const key of map.keys()) {
-    if (map.size <= max) return;
-    map.delete(key);
-  }
 }

@@ -9,7 +9,7 @@ import { saysUnsettled } from "../stream/said.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
 import { setPhase } from "../stream/head.ts";
 import { type StreamState, isMuted } from "../stream/stream.ts";
-import { webhookId } from "../stream/webhook-id.ts";
+import { withWebhookId } from "../stream/webhook-id.ts";
 
 /**
  * Advances the head of every stream (see `HeadPhase`), and returns the due sends by `urgency`, as many as each endpoint has room
@@ -102,7 +102,7 @@ function advance(state: DeliveryState, { stream, rule }: { stream: StreamState; 
 function renameChanged(stream: StreamState, rule: Rule): void {
   const [message] = stream.queue;
   if (message === undefined || !traitsOf(rule.config.type).repeatsMessage || message.id === "") return;
-  if (webhookId({ stream: stream.key, rule, message }) === message.id) return;
+  if (withWebhookId(message, stream.key, rule).id === message.id) return;
   stream.queue[0] = { ...message, id: "" };
   setPhase(stream, "queued", stream.head.notBeforeMs);
 }

@@ -7,7 +7,7 @@ import { traitsOf } from "./traits.ts";
 import { resetHead, setPhase } from "./head.ts";
 import type { StreamState } from "./stream.ts";
 import { isSamePosition, positionOf } from "./receiver-position.ts";
-import { webhookId } from "./webhook-id.ts";
+import { withWebhookId } from "./webhook-id.ts";
 
 export interface Enqueued {
   readonly kind: "enqueued" | "alreadyQueued";
@@ -97,7 +97,7 @@ export function numbered(stream: StreamState, message: Message): Message {
   const placed = isRepetition
     ? { ...unanswered, endedIn: message.endedIn, runningUnreported: message.runningUnreported }
     : { ...message, sequence: message.sequence || nextSequence(stream, message) };
-  return { ...placed, id: webhookId({ stream: stream.key, rule: stream.rule, message: placed }) };
+  return withWebhookId(placed, stream.key, stream.rule);
 }
 
 /** Starts at Unix time in seconds: a recreated stream must use greater numbers, or receivers would drop its messages. */

@@ -1,0 +1,41 @@
+import { expect, test } from "vitest";
+import { limits } from "../limits.ts";
+import type { Inquiry } from "./inquiry.ts";
+import { OpenInquiries } from "./open-inquiries.ts";
+
+function question(index: number): Inquiry {
+  return { kind: "branchHead", repository: { host: "github.com", owner: "acme", name: `shop-${index}` }, branch: "main" };
+}
+
+test("1,000 questions leave in order, and a step reads neither those that wait for room nor the paused ones", () => {
+  const inquiries = new OpenInquiries();
+  const all = Array.from({ length: 1_000 }, (_, index) => question(index));
+  let reads = 0;
+  for (const inquiry of all) {
+    let notBeforeMs = 0;
+    Object.defineProperty(inquiries.want(inquiry, 0), "notBeforeMs", {
+      get() {
+        reads += 1;
+        return notBeforeMs;
+      },
+      set(ms: number) {
+        notBeforeMs = ms;
+      },
+    });
+  }
+  const asked: Inquiry[] = [];
+  for (let due = inquiries.takeDue(0); due.length > 0; due = inquiries.takeDue(0)) {
+    expect(inquiries.nextDueMs()).toBeGreaterThan(0);
+    for (const inquiry of due) inquiries.pause(Object.assign(inquiries.settle(inquiry)!, { notBeforeMs: 60_000 }));
+    asked.push(...due);
+  }
+  expect(asked).toEqual(all);
+  expect(reads).toBeLessThan(3 * all.length);
+  expect(inquiries.takeDue(60_000)).toEqual(all.slice(0, limits.gitHubQuestionsMax));
+});
+
+test("beyond the bound the oldest question is forgotten, and is not asked", () => {
+  const inquiries = new OpenInquiries();
+  for (let index = 0; index <= limits.inquiriesMax; index += 1) inquiries.want(question(index), 0);
+  expect(inquiries.takeDue(0)[0]).toEqual(question(1));
+});

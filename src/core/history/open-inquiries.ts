@@ -1,0 +1,116 @@
+import { limits } from "../limits.ts";
+import { type Inquiry, type OpenInquiry, inquiryKey, isForgotten } from "./inquiry.ts";
+import { ownerKey } from "./parse-repository.ts";
+
+interface OwnerQueue {
+  /** Questions that wait only for room, oldest first. */
+  readonly waiting: Set<OpenInquiry>;
+  /** At most `limits.gitHubQuestionsMax`. */
+  inFlight: number;
+}
+
+/**
+ * The questions that have no final answer yet. Each one waits in its owner's queue, is in flight, or is paused after an answer
+ * that told nothing. A step reads only the front of each queue, so its cost does not grow with the number of questions.
+ */
+export class OpenInquiries {
+  readonly #byKey = new Map<string, OpenInquiry>();
+  /** Only owners with a question that waits or is in flight. */
+  readonly #queues = new Map<string, OwnerQueue>();
+  readonly #paused = new Set<OpenInquiry>();
+  /** No pause ends before this time. */
+  #resumeAtMs = Infinity;
+
+  /** Records that a reader needs the answer, and queues the question if it is new. */
+  want(inquiry: Inquiry, now: number): OpenInquiry {
+    const key = inquiryKey(inquiry);
+    let open = this.#byKey.get(key);
+    if (open === undefined) {
+      open = { inquiry, notBeforeMs: now, wantedMs: now, calledMs: 0, failures: 0, unknownSinceMs: Infinity, hopeless: false };
+      this.#byKey.set(key, open);
+      this.#queueOf(inquiry).waiting.add(open);
+      this.#forgetOldest();
+    }
+    open.wantedMs = now;
+    return open;
+  }
+
+  /** Returns the due questions, as many as each owner has room for. Each is in flight until `settle`. */
+  takeDue(now: number): Inquiry[] {
+    if (this.#resumeAtMs <= now) this.#resume(now);
+    const due: Inquiry[] = [];
+    for (const [owner, queue] of this.#queues) {
+      for (const open of queue.waiting) {
+        if (!hasRoom(queue)) break;
+        queue.waiting.delete(open);
+        if (open.notBeforeMs > now) this.pause(open);
+        else if (isForgotten(open, now)) this.close(open);
+        else {
+          queue.inFlight += 1;
+          due.push(open.inquiry);
+        }
+      }
+      if (queue.inFlight <= 0) this.#queues.delete(owner);
+    }
+    return due;
+  }
+
+  /** The time when `takeDue` has work; Infinity if it has none before an answer comes. */
+  nextDueMs(): number {
+    let next = this.#resumeAtMs;
+    for (const queue of this.#queues.values())
+      if (hasRoom(queue)) for (const { notBeforeMs } of queue.waiting) next = Math.min(next, notBeforeMs);
+    return next;
+  }
+
+  /** Ends a question's flight; `pause` or `close` must follow. undefined if the question was forgotten meanwhile. */
+  settle(inquiry: Inquiry): OpenInquiry | undefined {
+    this.#queueOf(inquiry).inFlight -= 1;
+    return this.#byKey.get(inquiryKey(inquiry));
+  }
+
+  /** Asks again at the question's `notBeforeMs`. */
+  pause(open: OpenInquiry): void {
+    this.#paused.add(open);
+    this.#resumeAtMs = Math.min(this.#resumeAtMs, open.notBeforeMs);
+  }
+
+  close(open: OpenInquiry): void {
+    this.#byKey.delete(inquiryKey(open.inquiry));
+    this.#queueOf(open.inquiry).waiting.delete(open);
+    this.#paused.delete(open);
+  }
+
+  retryHopeless(now: number): void {
+    for (const open of this.#paused) if (open.hopeless) open.notBeforeMs = now;
+    this.#resume(now);
+  }
+
+  #resume(now: number): void {
+    const paused = [...this.#paused];
+    this.#paused.clear();
+    this.#resumeAtMs = Infinity;
+    for (const open of paused) {
+      if (open.notBeforeMs > now) this.pause(open);
+      else this.#queueOf(open.inquiry).waiting.add(open);
+    }
+  }
+
+  /** Forgetting a question is safe: its reader asks again. */
+  #forgetOldest(): void {
+    if (this.#byKey.size <= limits.inquiriesMax) return;
+    const [oldest] = this.#byKey.values();
+    if (oldest !== undefined) this.close(oldest);
+  }
+
+  #queueOf({ repository }: Inquiry): OwnerQueue {
+    const owner = ownerKey(repository);
+    const queue = this.#queues.get(owner) ?? { waiting: new Set(), inFlight: 0 };
+    this.#queues.set(owner, queue);
+    return queue;
+  }
+}
+
+function hasRoom({ inFlight }: OwnerQueue): boolean {
+  return inFlight < limits.gitHubQuestionsMax;
+}
