@@ -78,7 +78,7 @@ export class LiveCluster {
 
   #storedMemory(gitRepoUid: string): RolloutMemory | null {
     for (const stream of this.#streams.values()) {
-      if (stream.gitRepoUid === gitRepoUid && stream.rollout !== "") return restoreMemory(stream.rollout);
+      if (stream.gitRepoUid === gitRepoUid && stream.rolloutMemory !== "") return restoreMemory(stream.rolloutMemory);
     }
     return null;
   }

@@ -130,7 +130,7 @@ function takeMember(state: CoreState, gitRepo: GitRepoRecord, judged: readonly J
 
 /**
  * Judges with the branch's head from GitHub, which decides cases that Fleet's objects cannot (fleet-facts §1.3). The head is
- * requested once the commit is applied (rule A), or if polls cannot confirm a rollback.
+ * requested once the commit is applied (is-applied.ts), or if polls cannot confirm a rollback.
  */
 function judgeWithHead(
   state: CoreState,

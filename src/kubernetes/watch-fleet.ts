@@ -120,7 +120,7 @@ function reflectFleetKind(
 
 /**
  * Notifications are few and small: they are handed on whole. What is kept of one is its name, so that a removal can say who is gone, and its
- * generation: that its status was written, by us most likely, is no news.
+ * generation, so that updates of the status alone are ignored.
  */
 function reflectNotifications(
   kind: NotificationIdentity["kind"],

@@ -47,9 +47,12 @@ describe("0.1.0 had fields in place of the history", () => {
     });
   });
 
-  test.each(["deployed", "unheard", "queue", "unanswered"])("%s is written as it was read, under its stored names", (field) => {
-    expect(goneBack.map((it) => it[field])).toEqual(stored.map((it) => it[field]));
-  });
+  test.each(["deployed", "unheard", "rollout", "queue", "unanswered"])(
+    "%s is written as it was read, under its stored names",
+    (field) => {
+      expect(goneBack.map((it) => it[field])).toEqual(stored.map((it) => it[field]));
+    },
+  );
 
   test("they are written on, in their form: without them 0.1.0, gone back to, drops the stream", () => {
     const formOf = (value: unknown) => (Array.isArray(value) ? "list" : typeof value);

@@ -29,7 +29,7 @@ export function judge({ view, memory, timing, modified }: Subject & Standards, n
  * GitRepo's BundleDeployments), however many targets share them.
  *
  * `phaseOf` alone decides the phase:
- * - **deploying** while a part of the rule (A, A confirmed, B, C) is broken, and during the hold (`settle`). The hold starts when
+ * - **deploying** while a condition of `readyRule` is broken, and during the hold (`settle`). The hold starts when
  *   the last part is met, and starts again after any part breaks.
  * - **ready** when the hold is over, also after a failure.
  * - **failed** if a problem will not fix itself or has outlasted its grace (find-failure.ts).

@@ -17,9 +17,9 @@ export function restoredMemory(
   const about = [`${gitRepo.namespace}/${gitRepo.name}`, placeOfRepository(gitRepo)];
   const streams = about
     .flatMap((it) => [...(state.delivery.streamsAbout.get(it) ?? [])])
-    .filter(({ rollout, gitRepoUid, identity }) => rollout !== "" && (gitRepoUid === uid || isOfGroup(identity)));
-  const found = streams.flatMap(({ gitRepoUid, rollout, repo, orphanedFor }) => {
-    const memory = gitRepoUid === uid ? restoreMemory(rollout) : memoryIn(rollout, uid);
+    .filter(({ rolloutMemory, gitRepoUid, identity }) => rolloutMemory !== "" && (gitRepoUid === uid || isOfGroup(identity)));
+  const found = streams.flatMap(({ gitRepoUid, rolloutMemory, repo, orphanedFor }) => {
+    const memory = gitRepoUid === uid ? restoreMemory(rolloutMemory) : memoryIn(rolloutMemory, uid);
     return memory === null ? [] : [{ memory, repo, isFed: orphanedFor === "" }];
   });
   const kept = found.find((it) => it.isFed) ?? found[0];

@@ -64,7 +64,7 @@ function beginAnew(stream: StreamState, commit: string): void {
   stream.stored = { ...stream.stored, possible: [] };
   stream.pullRequestBase = "";
   stream.runningUnreported = "";
-  stream.rollout = "";
+  stream.rolloutMemory = "";
   stream.history = noHistory;
   stream.row = null;
   stream.deployedRow = null;
@@ -79,7 +79,7 @@ function recreate(stream: StreamState): void {
   const laterBy = 1 + Math.max(...epochs) - Math.min(...epochs);
   const later = (it: ReceiverPosition): ReceiverPosition => ({ ...it, epoch: it.epoch + laterBy });
   stream.history = runningNothing(stream.history);
-  stream.rollout = "";
+  stream.rolloutMemory = "";
   stream.acknowledged = stream.acknowledged === null ? null : later(stream.acknowledged);
   stream.possible = stream.possible.map(later);
 }

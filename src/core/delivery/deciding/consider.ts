@@ -50,7 +50,7 @@ export function consider(
   const decision = decide({ stream, rule, rollout, history }, known, now);
   const { conditionError } = stream;
   remember(state, { stream, rule, rollout, memory, decision }, now);
-  // An unconfirmed commit may come from a late git webhook, so it gets no turn.
+  // An unconfirmed commit may come from a late git webhook, so it is not added to the stream's history.
   if (decision.kind !== "unconfirmed" && !isSilentSight(decision) && history !== stream.history) {
     stream.history = history;
     markUnsaved(state, stream, { isUrgent: false, now });
@@ -120,9 +120,9 @@ function remember(
     // Urgent: after a restart without `origin`, the outcome would look old and would not be reported.
     markUnsaved(state, stream, { isUrgent: true, now });
   }
-  if (stream.rollout !== memory) {
-    stream.rollout = memory;
-    // Not urgent: the memory is saved with the part's next write, or after a delay.
+  if (stream.rolloutMemory !== memory) {
+    stream.rolloutMemory = memory;
+    // Not urgent: the memory is saved with the Delivery's next write, or after a delay.
     markUnsaved(state, stream, { isUrgent: false, now });
   }
 }

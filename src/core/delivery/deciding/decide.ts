@@ -20,7 +20,7 @@ import { withRunningUnreported } from "./running-unreported.ts";
 import type { Pass } from "./pass.ts";
 
 /**
- * The decision about a rollout in one stream. The engine turns its reason into metrics and logs.
+ * The decision about a rollout in one stream. `follow` in consider.ts carries it out.
  *
  * - nothing: the receiver knows, or did not ask. `wakeAtMs`: when to decide again even without a change.
  * - undecided: the rule's `when` could not be evaluated; nothing is sent.

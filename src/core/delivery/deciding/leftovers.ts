@@ -17,7 +17,7 @@ export function leaveBehind(state: DeliveryState, stream: StreamState, now: numb
   if (part === undefined) throw new Error(`stream ${stream.key} lies in no part`);
   const place = `${stream.destinationType} ${stream.markName} ${repositoryKeyOf(stream.repo)}`;
   const identity = leftoverOf(stream.identity, place);
-  const left: StreamState = { ...stream, identity, key: streamKey(identity), head: { ...stream.head }, rollout: "" };
+  const left: StreamState = { ...stream, identity, key: streamKey(identity), head: { ...stream.head }, rolloutMemory: "" };
   const former = state.streams.get(left.key);
   if (former !== undefined) {
     const own = new Set(left.history.turns.flatMap((it) => (it.shows === "" ? [] : [it.commit])));

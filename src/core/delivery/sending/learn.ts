@@ -19,7 +19,7 @@ import { positionOf } from "../stream/receiver-position.ts";
 
 /**
  * Applies the outcome of a try to its stream. After a failure the GitRepo is also judged again (`touchAfter` in core/step.ts),
- * which withdraws a message that is no longer true.
+ * which under `latest` withdraws a message that is no longer true.
  */
 export function learn(
   state: DeliveryState,

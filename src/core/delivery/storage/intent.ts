@@ -6,7 +6,7 @@ import type { StreamState } from "../stream/stream.ts";
 import { isSamePosition, positionOf } from "../stream/receiver-position.ts";
 
 /**
- * Records that the receiver may soon see the message. Within an epoch each commit descends from the one before, so the latest
+ * Notes, for the next write, that the receiver may soon see the message. Within an epoch each commit descends from the one before, so the latest
  * entry per epoch is enough to detect a stale commit or a rollback. If that entry replaces a different one, the receiver may have
  * either. Its event is then "any", and no outcome counts as reported.
  *

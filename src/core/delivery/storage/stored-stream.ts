@@ -91,7 +91,7 @@ export function storeStream(stream: StreamState): string {
     dropped: stream.dropped,
     lastSentMs: stream.lastSentMs,
     lastError: stream.lastError,
-    rollout: stream.rollout,
+    rollout: stream.rolloutMemory,
     revision: stream.revision,
   };
   return JSON.stringify(stored);
@@ -109,12 +109,13 @@ export function storedNow({ possible, markName, queue, sequence }: StreamState):
 export function restoreStream(text: string): StreamState | null {
   const parsed = parseStored(text);
   if (parsed === null) return null;
-  const { deployed, unheard, queue, unanswered, history = historyOf(JSON.parse(text)), ...stored } = parsed;
+  const { deployed, unheard, rollout, queue, unanswered, history = historyOf(JSON.parse(text)), ...stored } = parsed;
   const stream: StreamState = {
     ...newStream(stored.identity),
     ...({ ...stored, history } as Pick<StreamState, keyof typeof stored | "history">),
     pullRequestBase: deployed,
     runningUnreported: unheard,
+    rolloutMemory: rollout,
     queue: queue.map(restoreMessage),
     unanswered: unanswered && restoreMessage(unanswered),
   };

@@ -33,7 +33,7 @@ export function takeBackWaiting(stream: StreamState): number {
   return superseded;
 }
 
-/** Puts a message at the end of its stream's queue; the same thing is never queued twice in a row. */
+/** Queues a message as the rule's `order` says; the same thing is never queued twice in a row. */
 export function enqueue(stream: StreamState, rule: Rule, message: Message): Enqueued {
   const isEvery = rule.order === "every";
   if (isSaidLast(stream, rule, message))

@@ -95,7 +95,7 @@ export interface StreamState extends Standing {
   lastSentMs: number;
   lastError: string;
   /** The rollout's memory as core/rollout wants it kept: opaque here. */
-  rollout: string;
+  rolloutMemory: string;
   /** Grows with every save. */
   revision: number;
 }
@@ -159,7 +159,7 @@ export function newStream(identity: StreamIdentity): StreamState {
     dropped: 0,
     lastSentMs: 0,
     lastError: "",
-    rollout: "",
+    rolloutMemory: "",
     revision: 0,
   };
 }
