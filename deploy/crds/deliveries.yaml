@@ -136,7 +136,7 @@ spec:
           type: integer
           jsonPath: .spec.abandoned
         - name: Last sent
-          type: date
+          type: string
           jsonPath: .spec.lastSentTime
         - name: Last error
           type: string

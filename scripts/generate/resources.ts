@@ -80,7 +80,8 @@ const delivery: CustomResource = {
     { name: "Pending", type: "integer", jsonPath: ".spec.pending" },
     { name: "Failing", type: "integer", jsonPath: ".spec.failing" },
     { name: "Abandoned", type: "integer", jsonPath: ".spec.abandoned" },
-    { name: "Last sent", type: "date", jsonPath: ".spec.lastSentTime" },
+    // Not a date: the stored format has "" until something is sent, and kubectl prints that date as <unknown>.
+    { name: "Last sent", type: "string", jsonPath: ".spec.lastSentTime" },
     { name: "Last error", type: "string", jsonPath: ".spec.lastError" },
     age,
   ],

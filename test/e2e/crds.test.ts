@@ -258,7 +258,7 @@ describe("the CRDs on a real API server", () => {
       Pending: 2,
       Failing: 1,
       Abandoned: 4,
-      "Last sent": "<unknown>",
+      "Last sent": "",
       "Last error": "410 Gone",
     });
   });
