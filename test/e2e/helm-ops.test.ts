@@ -100,6 +100,7 @@ test("a chart is told of where a Notification asks for it: deployed, failed, dri
   await told(": 1.2.4 deployed to 2/2 clusters");
   await helmOp.drift();
   await told("bundle shop on lisbon was modified");
+  await told("Deployment shop/web differs in spec.replicas");
   await helmOp.deploy({ version: "1.2.3" });
   await until(
     "the older version is told again",

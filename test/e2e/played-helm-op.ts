@@ -38,7 +38,8 @@ export class PlayedHelmOp {
 
   /** Somebody changes a Deployment of the chart on each cluster by hand. */
   async drift(): Promise<void> {
-    const modifiedStatus = [{ kind: "Deployment", apiVersion: "apps/v1", namespace: "shop", name: "web" }];
+    const patch = JSON.stringify({ spec: { replicas: 3 } });
+    const modifiedStatus = [{ kind: "Deployment", apiVersion: "apps/v1", namespace: "shop", name: "web", patch }];
     await this.#report({ Installed: true, Deployed: true, Ready: true, Monitored: true }, { nonModified: false, modifiedStatus });
   }
 
