@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { RelationOrUnknown } from "../../history/relation.ts";
 import { fateOf, fatesToTell } from "./fates.ts";
-import { type RolloutHistory, type Turn, observe } from "../stream/rollout-history.ts";
+import { type RolloutHistory, type Turn, intended, observe } from "../stream/rollout-history.ts";
 
 const turn = (commit: string, outcome: Turn["outcome"], shows: Turn["shows"]): Turn => ({ commit, outcome, shows });
 
@@ -48,4 +48,15 @@ test("a look asks nothing again before the history has changed, or more is known
   const key = { gitRepoUid: "u", commit: "e", generation: 1, forceSyncGeneration: 0 };
   look(observe(history, { phase: "deploying", key }, { turnsMax: 9, now: 1 }), 2);
   expect(questions).toBeGreaterThan(2 * (asked[0] ?? 0));
+});
+
+test("a shared failure that may have arrived is written again while the commit is ill, and taken back when it is well", () => {
+  const turns = [turn("b", "open", "deployed"), turn("c", "ill", "ended")];
+  const ill: RolloutHistory = { turns, runs: "c", attempt: "", readyMs: 1 };
+  const fatesOf = (history: RolloutHistory, isReady: boolean) => fatesToTell(history, { isReady }, { relation: alphabetic });
+  const attempted = intended(ill, "c", { event: "GitRepoFailed", fates: fatesOf(ill, false) });
+  expect(fatesOf(attempted, false)).toEqual([{ commit: "b", fate: "failed", isRevised: true }]);
+  const key = { gitRepoUid: "u", commit: "c", generation: 1, forceSyncGeneration: 0 };
+  const well = observe(attempted, { phase: "ready", key }, { turnsMax: 9, now: 2 });
+  expect(fatesOf(well, true)).toEqual([{ commit: "b", fate: "deployed", isRevised: true }]);
 });

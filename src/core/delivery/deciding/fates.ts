@@ -38,9 +38,10 @@ export function fatesToTell(
     if (!isReady && (fate === "deployed" || fate === "rolledBack")) return [];
     // A commit without a mark gets one only if it is rolled back. A success is not repeated.
     if (turn.shows === "" ? fate !== "rolledBack" : isSuccess && saysSuccess(turn)) return [];
-    // The mark may show another commit's failure, if the process died before storing that. A commit's own failure stays.
-    const mayShowFailure = isSuccess && turn.outcome !== "failed";
-    const isRevised = fate !== "rolledBack" && turn.shows !== "ended" && (mayShowFailure || !isOpen(turn));
+    // The mark may show another commit's outcome, if only a part of a message arrived. A commit's own failure stays.
+    const isIll = fate === "failed" && history.turns.at(-1)?.outcome === "ill";
+    const mayShowOpposite = (isSuccess || isIll) && turn.outcome !== "failed";
+    const isRevised = fate !== "rolledBack" && turn.shows !== "ended" && (mayShowOpposite || !isOpen(turn));
     return [{ commit: turn.commit, fate, ...(isRevised && { isRevised }) }];
   });
   found.set(history, { isReady, revision, fates });

@@ -15,12 +15,11 @@ import { isSamePosition, positionOf } from "../stream/receiver-position.ts";
  */
 export function intend(stream: StreamState, message: Message): void {
   const told = positionOf(message);
-  const isPending = message.event === "GitRepoDeploying";
-  const isCoarse = !traitsOf(stream.destinationType).repeatsMessage && isPending;
+  const isCoarse = !traitsOf(stream.destinationType).repeatsMessage && message.event === "GitRepoDeploying";
   const earlier = stream.possible.find((it) => it.epoch === told.epoch);
   const isAlone = earlier === undefined || (isSamePosition(earlier, told) && earlier.event === told.event);
   const event = isCoarse || !isAlone ? "any" : told.event;
-  stream.history = intended(stream.history, told.commit, { isPending });
+  stream.history = intended(stream.history, told.commit, message);
   stream.possible = [...stream.possible.filter((it) => it.epoch !== told.epoch), { ...told, event }].slice(-limits.possibleMax);
 }
 

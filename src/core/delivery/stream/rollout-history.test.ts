@@ -37,7 +37,7 @@ test("a look that shows nothing new leaves the very same history: nobody stores 
 test("what shows an outcome is forgotten first, then the oldest that waits; never what runs", () => {
   let history = look(noHistory, "a", "ready");
   for (const commit of ["b", "c", "d", "e", "f"]) {
-    history = intended(look(history, commit, "deploying"), commit, { isPending: true });
+    history = intended(look(history, commit, "deploying"), commit, { event: "GitRepoDeploying", fates: [] });
     if (commit === "c") history = shown(history, new Map([["c", "ended"]]));
   }
   expect(textOf(history)).toBe("a ran, d open, e open, f open, runs a");

@@ -1,4 +1,4 @@
-import type { Fate } from "../../message/message.ts";
+import type { Fate, Message } from "../../message/message.ts";
 import type { Rollout } from "../../rollout/rollout.ts";
 import { attemptOf } from "./receiver-position.ts";
 
@@ -68,14 +68,18 @@ function newest(turns: readonly Turn[], { runs, turnsMax }: { runs: string; turn
   return turns.filter((it) => !forgotten.has(it));
 }
 
-/** Sets `shows` to "unknown" before a message about the commit is sent. Only a pending message (`isPending`) resets "ended". */
-export function intended(
-  history: RolloutHistory,
-  commit: string,
-  { isPending }: { readonly isPending: boolean },
-): RolloutHistory {
-  const isNews = history.turns.some((it) => it.commit === commit && !isOpen(it) && (isPending || it.shows !== "ended"));
-  return isNews ? shown(history, new Map([[commit, "unknown"]])) : history;
+/**
+ * Sets `shows` to "unknown" before a message is sent, since only a part of it may arrive: for its commit, and for each commit
+ * that loses a shared success by it. Only a pending message resets "ended".
+ */
+export function intended(history: RolloutHistory, commit: string, message: Pick<Message, "event" | "fates">): RolloutHistory {
+  const failing = message.fates.filter(({ fate }) => fate === "failed" || fate === "rolledBack").map((it) => it.commit);
+  const changing = history.turns.filter((it) =>
+    it.commit === commit
+      ? !isOpen(it) && (message.event === "GitRepoDeploying" || it.shows !== "ended")
+      : (it.shows === "deployed" || it.shows === "ran") && failing.includes(it.commit),
+  );
+  return changing.length === 0 ? history : shown(history, new Map(changing.map((it) => [it.commit, "unknown"])));
 }
 
 /** Records the state that the receiver now shows for each commit in `words`. */
