@@ -17,8 +17,8 @@ interface Told {
   readonly isWritten: (form: DestinationForm) => boolean;
 }
 
-/** The closing status of a commit that ran when its GitRepo was deleted, but could not be reported earlier. */
-const ranUntilDeleted = "Deployed before the GitRepo was deleted";
+/** The marks that close what a deleted GitRepo left: a commit that ran but was still pending, and its active deployment. */
+const closings = new Set(["Deployed before the GitRepo was deleted", "No longer deployed"]);
 
 /**
  * While a Notification is suspended, gone, or about other GitRepos, or a GitRepo is muted, nothing begins to be told of it: no webhook and no comment, and of statuses only
@@ -39,7 +39,7 @@ export const silence: Checker<SimulatedWorld> = ({ notifications, ledger, gitRep
     }),
     ...ledger.of("status").flatMap((it) => {
       const { context, state, sha } = it;
-      if (state === "error" || it.description === ranUntilDeleted) return [];
+      if (state === "error" || closings.has(it.description)) return [];
       const gitRepo = isOfGroup(context) ? "" : gitRepoOf(context);
       const isWritten = ({ place }: DestinationForm) => place === placeOf(context);
       return [{ ...it, writers: writersOf(context), gitRepo, what: `${state} on ${sha} (${context})`, isWritten }];

@@ -16,11 +16,13 @@ export class SimulatedLease {
   #stored: KubernetesObject | null = null;
   #revision = 0;
   #removedMs = -Infinity;
+  /** The time at which the Lease was last created. */
+  #createdMs = -Infinity;
 
   /** The way of one replica, from its start until it is killed; now and then it is cut for longer than a lease lasts. */
   clientOf({ life, faults, now }: LeaseWay): LeaseClient {
     let cutUntilMs = 0;
-    let hasLooked = false;
+    let lookedMs = -Infinity;
     const call = async (signal: AbortSignal, work: () => KubernetesObject): Promise<KubernetesObject> => {
       await life.goOn();
       const fault = faults.draw("lease");
@@ -34,24 +36,29 @@ export class SimulatedLease {
       return answer;
     };
     const read = () => {
-      const isExcepted = !hasLooked && now() < this.#removedMs + limits.leaseRenewDeadlineMs;
+      const isExcepted = lookedMs < this.#createdMs && now() < this.#removedMs + limits.leaseRenewDeadlineMs;
       if (isExcepted) throw new KubernetesError({ status: 503, reason: "ServiceUnavailable", message: "503" });
       return this.#read();
     };
     return {
       get: async (_, { signal }) => {
         const stored = await call(signal, read);
-        hasLooked = true;
+        lookedMs = now();
         return stored;
       },
-      create: async (_, object, { signal }) => await call(signal, () => this.#write(object as KubernetesObject, null)),
+      create: async (_, object, { signal }) =>
+        await call(signal, () => {
+          const created = this.#write(object as KubernetesObject, null);
+          this.#createdMs = now();
+          return created;
+        }),
       replace: async (_, object, { signal }) => await call(signal, () => this.#write(object as KubernetesObject, this.#read())),
     };
   }
 
   /**
-   * Deleted by hand; false where there is none. No replica begins to look until its holder must have noticed: what that would do is no promise
-   * (docs/guarantees.md).
+   * Deletes the Lease by hand; false if there is none. A replica that never saw this Lease cannot read until the holder must have
+   * noticed: it cannot know of that holder, and one sender is not promised then (docs/guarantees.md).
    */
   remove(nowMs: number): boolean {
     const wasThere = this.#stored !== null;

@@ -9,6 +9,7 @@ export class SimulatedRateLimit {
   #kind: RateLimitKind = "primary";
   /** When it is over: a whole second, as GitHub tells it. */
   untilMs = -Infinity;
+  secondaryLimits = 0;
   /** When each process was told of it last. */
   readonly #told = new WeakMap<Life, { readonly ms: number; readonly untilMs: number }>();
   /** Requests that left a process which had been told to wait. */
@@ -16,6 +17,7 @@ export class SimulatedRateLimit {
 
   use(kind: RateLimitKind, untilMs: number): void {
     this.#kind = kind;
+    if (kind === "secondary") this.secondaryLimits += 1;
     this.untilMs = Math.max(this.untilMs, Math.ceil(untilMs / 1_000) * 1_000);
   }
 

@@ -41,9 +41,11 @@ test("a world in which something throws has broken a promise, and says where", a
 });
 
 /** Worlds that showed something once, each with what it was. */
-test.each([[4_200_118, "a GitRepo is deleted while its last word is being said again"]])(
-  "world %i keeps every promise: %s",
-  async (seed) => {
-    expect(check(await play({ seed }))).toEqual([]);
-  },
-);
+test.each([
+  [4_200_118, "a GitRepo is deleted while its last word is being said again"],
+  [162_094_084, "the process dies after an older commit was marked ill, and the commit recovers"],
+  [162_093_517, "a second secondary limit doubles a long rest"],
+  [162_094_972, "a GitRepo with a deployment is deleted while its Notification is suspended"],
+])("world %i keeps every promise: %s", async (seed) => {
+  expect(check(await play({ seed }))).toEqual([]);
+});
