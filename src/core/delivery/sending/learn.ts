@@ -8,7 +8,7 @@ import { traitsOf } from "../stream/traits.ts";
 import { isWaiting, type Outcome } from "../stream/outcome.ts";
 import { dropHead, giveUp, shiftHead } from "../stream/queue.ts";
 import { retellOthers, sayAgain } from "./retell.ts";
-import { type Turn, deployedBefore, shown } from "../stream/rollout-history.ts";
+import { type Turn, shown } from "../stream/rollout-history.ts";
 import { saysDeployed } from "../stream/said.ts";
 import { standingAfter } from "../stream/standing.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
@@ -88,7 +88,6 @@ function settleEndpoint(state: DeliveryState, { key, outcome }: { key: string; o
 function deliver(state: DeliveryState, { stream, message }: { stream: StreamState; message: Message }, now: number): void {
   Object.assign(stream, standingAfter(stream, message));
   const told = positionOf(message);
-  if (takesBack(stream, message)) stream.pullRequestBase = deployedBefore(stream.history, message.commit);
   stream.history = shown(stream.history, shownAfter(message));
   if (traitsOf(stream.destinationType).keepsRow) {
     stream.row = rowOf(message);
@@ -108,15 +107,6 @@ function deliver(state: DeliveryState, { stream, message }: { stream: StreamStat
   // A closing message does not read the mark of the running commit, so the next message must still verify.
   stream.head.verify = verify && message.event === "GitRepoRemoved";
   markUnsaved(state, stream, { isUrgent: false, now });
-}
-
-/** True if the message changes pull requests from "deployed" to failed. The next success must then name them again. */
-function takesBack(
-  { destinationType, pullRequestBase, history }: StreamState,
-  { event, commit, pullRequests }: Message,
-): boolean {
-  const fellIll = event === "GitRepoFailed" && commit === pullRequestBase && history.readyMs > 0;
-  return fellIll && pullRequests.length > 0 && !traitsOf(destinationType).repeatsMessage;
 }
 
 /** The state that each commit shows after the message. */

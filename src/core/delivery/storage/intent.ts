@@ -1,7 +1,7 @@
 import { limits } from "../../limits.ts";
 import type { Message } from "../../message/message.ts";
 import { traitsOf } from "../stream/traits.ts";
-import { intended } from "../stream/rollout-history.ts";
+import { deployedBefore, intended } from "../stream/rollout-history.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { isSamePosition, positionOf } from "../stream/receiver-position.ts";
 
@@ -15,10 +15,15 @@ import { isSamePosition, positionOf } from "../stream/receiver-position.ts";
  */
 export function intend(stream: StreamState, message: Message): void {
   const told = positionOf(message);
-  const isCoarse = !traitsOf(stream.destinationType).repeatsMessage && message.event === "GitRepoDeploying";
+  const { repeatsMessage } = traitsOf(stream.destinationType);
+  const isCoarse = !repeatsMessage && message.event === "GitRepoDeploying";
   const earlier = stream.possible.find((it) => it.epoch === told.epoch);
   const isAlone = earlier === undefined || (isSamePosition(earlier, told) && earlier.event === told.event);
   const event = isCoarse || !isAlone ? "any" : told.event;
+  // Pull requests that said "deployed" may say "failed" from now on, so the next success must name them again.
+  const fellIll = message.event === "GitRepoFailed" && told.commit === stream.pullRequestBase && stream.history.readyMs > 0;
+  if (fellIll && message.pullRequests.length > 0 && !repeatsMessage)
+    stream.pullRequestBase = deployedBefore(stream.history, told.commit);
   stream.history = intended(stream.history, told.commit, message);
   stream.possible = [...stream.possible.filter((it) => it.epoch !== told.epoch), { ...told, event }].slice(-limits.possibleMax);
 }
