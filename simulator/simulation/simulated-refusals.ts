@@ -34,11 +34,13 @@ export class SimulatedRefusals {
     const key = `${process} ${stream}`;
     const known = this.#streams.get(key);
     const untilMs = known?.about === about ? known.untilMs : new Map<string, number>();
-    const earlyMs = (untilMs.get(request) ?? -Infinity) - ms;
+    // Deployments of all commits are posted to one path: only the answer names the commit.
+    const refused = message.startsWith("No ref found") ? `${request} ${message}` : request;
+    const earlyMs = (untilMs.get(refused) ?? -Infinity) - ms;
     if (earlyMs > 0) this.repetitions.push({ ms, earlyMs, text: `${request} for ${key}, ${about}: ${status} ${message}` });
     // A commit that GitHub does not know yet it may know soon.
     const pauseMs = /^No (commit|ref) found/.test(message) ? limits.askUnknownCommitMs : limits.parkedMs;
-    this.#streams.set(key, { about, untilMs: untilMs.set(request, ms + pauseMs) });
+    this.#streams.set(key, { about, untilMs: untilMs.set(refused, ms + pauseMs) });
   }
 
   /** Something has changed that may help. */
