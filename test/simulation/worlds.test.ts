@@ -45,6 +45,7 @@ test.each([
   [4_200_118, "a GitRepo is deleted while its last word is being said again"],
   [162_094_084, "the process dies after an older commit was marked ill, and the commit recovers"],
   [162_406_970, "the process dies after a comment was marked ill, and the next commit runs"],
+  [163_124_140, "a late write says that a message newer than the unanswered one has arrived"],
   [162_093_517, "a second secondary limit doubles a long rest"],
   [162_094_972, "a GitRepo with a deployment is deleted while its Notification is suspended"],
 ])("world %i keeps every promise: %s", async (seed) => {

@@ -47,7 +47,8 @@ function adoptStream(state: DeliveryState, { stream, other }: { stream: StreamSt
   if (!isFurther && !isQueueOther && unknown.length === 0) return;
   // Our queued messages are about the former repository.
   if (isElsewhere && !isSending) stream.queue = [];
-  if (isFurther) Object.assign(stream, standAs(other));
+  // A message that we know as unanswered is older than what the other process delivered, and must not be repeated after it.
+  if (isFurther) Object.assign(stream, standAs(other), { unanswered: null });
   else stream.possible = [...unknown, ...stream.possible];
   adoptQueue(stream, other);
   // Decide again with the adopted state. That also queues the unplaced messages.
