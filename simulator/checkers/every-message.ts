@@ -72,7 +72,7 @@ function isOwed(world: ObservedWorld, { stream, save }: Missing): boolean {
   if (save.isLate && ledger.of("save").findLast((it) => it.name === save.name) === save) return false;
   const { by, destination, gitRepo } = whoseStream(stream);
   // Deleted on its way between shards that were both down it is nobody's (docs/guarantees.md).
-  if (world.shards.length > 1 && !world.find(gitRepo).isThere) return false;
+  if (world.shards.length > 1 && gitRepo !== "" && !world.find(gitRepo).isThere) return false;
   // Nor is what a former shard stored first when another one had taken it over already (docs/guarantees.md).
   const given = world.given.get(gitRepo);
   if (given !== undefined && save.ms > given.ms && save.shard !== given.shard) return false;
