@@ -29,6 +29,7 @@ function said({
     sequence: index + 1,
     event: "GitRepoReady",
     commit,
+    rollout: {},
   }));
   for (const waiting of [queue, []]) {
     const streams = [storeStream({ ...stream, dropped, queue: waiting as unknown as Message[] })];

@@ -73,11 +73,11 @@ function newest(turns: readonly Turn[], { runs, turnsMax }: { runs: string; turn
  * that loses a shared success by it. Only a pending message resets "ended".
  */
 export function intended(history: RolloutHistory, commit: string, message: Pick<Message, "event" | "fates">): RolloutHistory {
-  const failing = message.fates.filter(({ fate }) => fate === "failed" || fate === "rolledBack").map((it) => it.commit);
+  const failing = new Set(message.fates.filter(({ fate }) => fate === "failed" || fate === "rolledBack").map((it) => it.commit));
   const changing = history.turns.filter((it) =>
     it.commit === commit
       ? !isOpen(it) && (message.event === "GitRepoDeploying" || it.shows !== "ended")
-      : (it.shows === "deployed" || it.shows === "ran") && failing.includes(it.commit),
+      : (it.shows === "deployed" || it.shows === "ran") && failing.has(it.commit),
   );
   return changing.length === 0 ? history : shown(history, new Map(changing.map((it) => [it.commit, "unknown"])));
 }
