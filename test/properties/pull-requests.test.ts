@@ -76,7 +76,7 @@ function shownStates(
 
 describe("which pull requests say what in the end, on random histories", () => {
   test("those that `git rev-list` has in what runs are deployed, those of newer commits rolled back", { timeout: 60_000 }, () => {
-    const histories = fc.sample(randomHistories, 12).toSorted((one, other) => one.length - other.length);
+    const histories = fc.sample(randomHistories, { numRuns: 12, seed: 1 }).toSorted((one, other) => one.length - other.length);
     const known = histories.map((history) => ({ history, within: contentsOf(history) }));
     // A failure is shown with the smallest one that has it.
     const any = fc.nat(known.length - 1).map((index) => known[index]!);
@@ -93,6 +93,19 @@ describe("which pull requests say what in the end, on random histories", () => {
         expect(expected, `${sha} after ${JSON.stringify(steps)}`).toContain(shown.get(sha));
       }
     });
-    fc.assert(property, { numRuns: 800 });
+    fc.assert(property, { numRuns: 800, seed: 1 });
   });
+});
+
+test("a commit fails after an abandoned rollback: the next success names all of its pull requests again", () => {
+  const history = [0, 1, 2, 3].map((it) => ({ sha: `c${it}`, parents: it === 0 ? [] : [`c${it - 1}`], content: it }));
+  const shown = shownStates(contentsOf(history), history, [
+    { commit: "c0", phase: "ready" },
+    { commit: "c2", phase: "ready" },
+    { commit: "c1", phase: "deploying" },
+    { commit: "c2", phase: "failed" },
+    { commit: "c3", phase: "deploying" },
+    { commit: "c3", phase: "ready" },
+  ]);
+  expect(Object.fromEntries(shown)).toEqual({ c1: "deployed", c2: "deployed", c3: "deployed" });
 });

@@ -21,9 +21,10 @@ export function intend(stream: StreamState, message: Message): void {
   const isAlone = earlier === undefined || (isSamePosition(earlier, told) && earlier.event === told.event);
   const event = isCoarse || !isAlone ? "any" : told.event;
   // Pull requests that said "deployed" may say "failed" from now on, so the next success must name them again.
-  const fellIll = message.event === "GitRepoFailed" && told.commit === stream.pullRequestBase && stream.history.readyMs > 0;
-  if (fellIll && message.pullRequests.length > 0 && !repeatsMessage)
-    stream.pullRequestBase = deployedBefore(stream.history, told.commit);
+  const before = deployedBefore(stream.history, told.commit);
+  const hasRun = told.commit === stream.pullRequestBase || (told.commit === stream.history.runs && before !== "");
+  const fellIll = message.event === "GitRepoFailed" && hasRun && stream.history.readyMs > 0;
+  if (fellIll && message.pullRequests.length > 0 && !repeatsMessage) stream.pullRequestBase = before;
   stream.history = intended(stream.history, told.commit, message);
   stream.possible = [...stream.possible.filter((it) => it.epoch !== told.epoch), { ...told, event }].slice(-limits.possibleMax);
 }
