@@ -87,8 +87,8 @@ const counted = (by: string, series: string) => `sum by (${by}) (increase(${seri
 const now: readonly Panel[] = [
   number(
     {
-      title: "At work",
-      description: "1 for each shard whose Lease a replica holds. 0: nobody reports anything.",
+      title: "Lease held",
+      description: "1 for each shard whose Lease a replica holds. At 0, nothing is reported for the shard.",
       expression: `max by (shard) (${of("signalman_lease_held")})`,
       legend: "{{shard}}",
     },
@@ -96,24 +96,24 @@ const now: readonly Panel[] = [
   ),
   number(
     {
-      title: "Streams that fail",
-      description: "`kubectl get deliveries -A` shows which, and why.",
+      title: "Failing streams",
+      description: "`kubectl get deliveries -A` shows which streams fail, and why.",
       expression: `sum(${of("signalman_streams", 'state="failing"')})`,
     },
     { bad: 1 },
   ),
   number(
     {
-      title: "Given up within a day",
-      description: "Messages that their receiver did not take for 72 h, and those that fell out of a full queue.",
+      title: "Given up in the last 24 h",
+      description: "Messages that could not be delivered for 72 h, or were dropped from a full queue.",
       expression: `sum(increase(${of("signalman_messages_total", 'outcome="abandoned"')}[1d])) + sum(increase(${of("signalman_messages_withheld_total", 'reason="fellOff"')}[1d]))`,
     },
     { bad: 1 },
   ),
   number(
     {
-      title: "Left of GitHub's limit",
-      description: "Requests that GitHub still takes within the hour, where the fewest are left.",
+      title: "GitHub rate limit remaining",
+      description: "Requests left in GitHub's hourly limit, for the installation that has the fewest.",
       expression: `min(${of("signalman_github_rate_remaining")})`,
     },
     { bad: 1_000, isLessWorse: true },
@@ -121,7 +121,7 @@ const now: readonly Panel[] = [
   number(
     {
       title: "Longest silence of the API server",
-      description: "Since a watch was heard last. Beyond 5 min nothing new is known of its resource.",
+      description: "Time since a watch last received anything. Above 5 min, the data about its resource is stale.",
       expression: `max(time() - (${of("signalman_watch_last_heard_timestamp_seconds")} > 0))`,
       unit: "s",
     },
@@ -129,8 +129,8 @@ const now: readonly Panel[] = [
   ),
   number(
     {
-      title: "Defects within a day",
-      description: "GitRepos that could not be judged. The log names them: please report it.",
+      title: "Defects in the last 24 h",
+      description: "GitRepos that a bug kept Signalman from evaluating. The log names them. Please report the bug.",
       expression: `sum(increase(${of("signalman_defects_total")}[1d]))`,
     },
     { bad: 1 },
@@ -141,7 +141,7 @@ const messages: readonly Panel[] = [
   course(
     {
       title: "Delivered",
-      description: "Messages that their receiver took, by type of destination.",
+      description: "Messages that the receiver accepted, by destination type.",
       expression: counted("destination", of("signalman_messages_total", 'outcome="delivered"')),
       legend: "{{destination}}",
     },
@@ -150,22 +150,22 @@ const messages: readonly Panel[] = [
   course(
     {
       title: "Not delivered at the first attempt",
-      description: "retried and unknown go on by themselves; parked waits until something is mended; abandoned is lost.",
+      description: "retried and unknown: sent again automatically. parked: waits for a fix. abandoned: lost.",
       expression: counted("outcome", of("signalman_messages_total", 'outcome!="delivered"')),
       legend: "{{outcome}}",
     },
     GraphDrawStyle.Bars,
   ),
   course({
-    title: "From outcome to acknowledgement",
-    description: "How long 19 of 20 messages took at most, over the hour before.",
+    title: "Delivery latency (p95)",
+    description: "Time from the creation of a message to its acknowledgement: 95th percentile of the last hour.",
     expression: `histogram_quantile(0.95, sum by (destination, le) (increase(${of("signalman_delivery_seconds_bucket")}[1h])))`,
     legend: "{{destination}}",
     unit: "s",
   }),
   course({
     title: "Streams",
-    description: "pending have something to send, failing could not send it last.",
+    description: "A pending stream has messages to send. A failing stream cannot send them.",
     expression: `sum by (state) (${of("signalman_streams")})`,
     legend: "{{state}}",
   }),
@@ -175,15 +175,15 @@ const surroundings: readonly Panel[] = [
   course(
     {
       title: "Requests to GitHub",
-      description: "By status class. 403 and 429 are limits, and waited for.",
+      description: "By status class. 403 and 429 can be rate limits; Signalman then waits.",
       expression: counted("status", of("signalman_github_requests_total")),
       legend: "{{status}}",
     },
     GraphDrawStyle.Bars,
   ),
   course({
-    title: "Left of GitHub's limit",
-    description: "By installation of the App. Below 1,500, questions about history wait for writes.",
+    title: "GitHub rate limit remaining",
+    description: "By App installation. Below 1,500, history lookups wait so that writes can continue.",
     expression: `min by (installation) (${of("signalman_github_rate_remaining")})`,
     legend: "{{installation}}",
   }),
@@ -198,7 +198,7 @@ const surroundings: readonly Panel[] = [
   ),
   course({
     title: "Memory",
-    description: "Of each Pod. It grows with what Fleet deploys, not with time.",
+    description: "By Pod. Memory grows with the number of Fleet objects, not with time.",
     expression: `max by (pod) (${of("process_resident_memory_bytes", 'pod=~"signalman-.*"')})`,
     legend: "{{pod}}",
     unit: "bytes",
@@ -223,7 +223,7 @@ export function dashboard(): string {
   const made: Dashboard = {
     uid: "signalman",
     title: "Signalman",
-    description: "Whether what Fleet deployed is reported, and what holds it up.",
+    description: "Shows whether Fleet's deployments are reported, and what delays the reports.",
     tags: ["fleet"],
     schemaVersion: 39,
     refresh: "1m",

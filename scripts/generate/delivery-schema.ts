@@ -13,25 +13,25 @@ export const deliverySpecSchema = z
         namespace: name('"" for a ClusterNotification.'),
         name: name("metadata.name."),
       })
-      .describe("Whose destination it is."),
+      .describe("The Notification that defines the destination."),
     destination: name("spec.destinations[].name of the Notification."),
-    shard: name('The shard that writes it; "" for the GitRepos without the label fleet.cattle.io/shard-ref.'),
-    part: count("One part of at most 64 KiB; where it is full, another one follows."),
-    pending: count("Streams with something still to be sent."),
-    failing: count("Streams that have something to say and cannot."),
+    shard: name('The shard that writes this Delivery; "" for the GitRepos without the label fleet.cattle.io/shard-ref.'),
+    part: count("The number of this part. A part holds at most 64 KiB; more streams go into another part."),
+    pending: count("Streams with messages still to send."),
+    failing: count("Streams that cannot send their messages."),
     // Absent in what an earlier version stores, which may run beside this one while it is replaced.
-    abandoned: count("Messages of these streams that were given up: tried for 72 h, or fallen off a full queue.").optional(),
+    abandoned: count("Messages of these streams that were given up: retried for 72 h, or dropped from a full queue.").optional(),
     streamCount: count("Streams in this part."),
-    lastSentTime: z.string().max(40).describe('When something was sent last, ISO 8601; "" where nothing was.'),
-    lastError: z.string().max(32_768).describe('Why one of the streams fails; "" where none does.'),
+    lastSentTime: z.string().max(40).describe('When the last message was sent, ISO 8601; "" if none was sent.'),
+    lastError: z.string().max(32_768).describe('The error of one failing stream; "" if no stream fails.'),
     streams: z
       .array(z.string().max(262_144))
       .max(1_000)
       .describe(
-        "One JSON text for each stream: what its receiver is known to have seen, what it may have seen, and what is still to be sent.",
+        "One JSON string for each stream: what its receiver is known to have seen, what it may have seen, and what is still to be sent.",
       ),
   })
-  .describe("Where streams are. Deleting a Delivery resets them: what was reported before is not reported again.");
+  .describe("Identifies the streams stored here. Deleting a Delivery resets them; earlier events are not reported again.");
 
 type Written = z.output<typeof deliverySpecSchema>;
 /** Does not compile where the program writes what the schema does not take. */

@@ -35,20 +35,20 @@ export function eventReference(): string {
 const introduction = `<!-- Made by \`npm run generate\` from src/core/template/event-data.ts. Do not edit. -->
 # Events
 
-What an event says: \`data\` in the body of \`format: event\` and of \`format: cloudevents\`, and the names that templates read
-(\`{{gitRepo.name}}\`, \`{{rollout.clusters.ready}}\`). Consumers should ignore fields that they do not know: more will come.`;
+These fields are \`data\` in the body of \`format: event\` and \`format: cloudevents\`. Templates use the same names
+(\`{{gitRepo.name}}\`, \`{{rollout.clusters.ready}}\`). Consumers should ignore unknown fields, because more may be added.`;
 
-const aroundText = `## Beside it
+const aroundText = `## Other template fields
 
-Templates read these too; in \`format: event\` the last three stand around \`data\`.`;
+Templates can also use these fields. In \`format: event\`, the last three are next to \`data\`.`;
 
 const statusText = `## In the description of a commit status
 
-\`commitStatus.description\` reads all of this, and:`;
+\`commitStatus.description\` can use all the fields above, and these:`;
 
 const commentText = `## In a pull request's comment
 
-\`pullRequestComment.body\` reads none of this: a comment shows what all GitRepos and targets told last.`;
+\`pullRequestComment.body\` has only the fields below, because a comment shows the latest state of all GitRepos and targets.`;
 
 const examplesText = `## Examples
 

@@ -13,10 +13,10 @@ export function fieldRows(schema: z.ZodType, path: string): string[][] {
   if (inner instanceof z.ZodArray) {
     const item = inner.element as z.ZodType;
     const isOfObjects = unwrapped(item) instanceof z.ZodObject;
-    const row = [`\`${path}\``, isOfObjects ? "list of objects" : "list of texts", inner.description ?? ""];
+    const row = [`\`${path}\``, isOfObjects ? "list of objects" : "list of strings", inner.description ?? ""];
     return isOfObjects ? [row, ...fieldRows(item, `${path}[]`)] : [row];
   }
-  if (inner instanceof z.ZodRecord) return [[`\`${path}\``, "object of texts", schema.description ?? ""]];
+  if (inner instanceof z.ZodRecord) return [[`\`${path}\``, "map of strings", schema.description ?? ""]];
   const type = inner instanceof z.ZodEnum ? inner.options.map((it) => `\`${it}\``).join(", ") : scalarType(inner);
   return [[`\`${path}\``, type, schema.description ?? ""]];
 }
@@ -27,5 +27,5 @@ function unwrapped(schema: z.ZodType): z.ZodType {
 
 function scalarType(schema: z.ZodType): string {
   if (schema instanceof z.ZodNumber) return "integer";
-  return schema instanceof z.ZodBoolean ? "true or false" : "text";
+  return schema instanceof z.ZodBoolean ? "true or false" : "string";
 }

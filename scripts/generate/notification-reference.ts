@@ -33,11 +33,12 @@ const introduction = `<!-- Made by \`npm run generate\` from the schema in src/c
 # Notification and ClusterNotification
 
 Group \`signalman.dev\`, version \`v1alpha1\`. A ClusterNotification is the default for the GitRepos of all namespaces; a Notification is for
-those of its own. A Notification overrides the ClusterNotification of the same name, for the GitRepos that it selects, destination by
-destination (by \`name\`) and field by field; a list or a map is one field. Who changes the \`url\` or
-\`urlSecretRef\` of a webhook inherits neither \`auth\`, \`headers\`, \`signing\` nor \`tls\`, and another type of destination inherits nothing.
+the GitRepos of its own namespace. A Notification overrides the ClusterNotification of the same name, for the GitRepos that it selects, destination by
+destination (by \`name\`) and field by field; a list or a map is one field. An override that changes the \`url\` or
+\`urlSecretRef\` of a webhook does not inherit \`auth\`, \`headers\`, \`signing\` or \`tls\`. An override that changes the
+destination's type inherits nothing.
 
-\`signalman check FILE\` says everything that is wrong with one before it is applied; [troubleshooting](../troubleshooting.md) explains each code.
+\`signalman check FILE\` lists the problems in a file before you apply it; [troubleshooting](../troubleshooting.md) explains each code.
 
 \`\`\`yaml
 apiVersion: signalman.dev/v1alpha1
@@ -53,7 +54,7 @@ spec:
       webhook:
         url: https://hooks.example.com/deploys
         format: template
-        body: '{"text": {{json summary}}}'
+        body: '{"string": {{json summary}}}'
         auth: { bearer: { secretRef: { name: hook, key: token } } }
 \`\`\`
 `;
@@ -88,9 +89,9 @@ function typeOf(schema: StructuralSchema): string {
     case "array":
       return `list of ${listed(schema.items ?? {})}${bounds(schema, "Items")}`;
     case "object":
-      return schema.additionalProperties === undefined ? "object" : "map of texts";
+      return schema.additionalProperties === undefined ? "object" : "map of strings";
     case "string":
-      return isDuration(schema) ? "duration" : "text";
+      return isDuration(schema) ? "duration" : "string";
     case "boolean":
       return "`true`, `false`";
     default:
@@ -101,7 +102,7 @@ function typeOf(schema: StructuralSchema): string {
 function listed(item: StructuralSchema): string {
   const type = typeOf(item);
   if (item["enum"] !== undefined) return type;
-  return type === "text" ? "texts" : "objects";
+  return type === "string" ? "strings" : "objects";
 }
 
 function bounds(schema: StructuralSchema, what: "Items"): string {

@@ -11,11 +11,12 @@ interface PlainManifest {
 const made = "# Made by `npm run generate` from deploy/chart. Do not edit.\n#\n";
 
 /** Helm makes a release's namespace itself, and has no labels for it. */
-const signalmanHead = `# Signalman in the management cluster, beside Fleet, for those who do without Helm.
+const signalmanHead = `# Installs Signalman in Fleet's management cluster, without Helm.
 #
-#   kubectl apply -k deploy        # the kinds, and everything in this file and in secrets-all-namespaces.yaml
+#   kubectl apply -k deploy        # the CRDs, and everything in this file and in secrets-all-namespaces.yaml
 #
-# The GitHub App's keys come from the Secret \`signalman-github-app\` (APP_ID, PRIVATE_KEY, WEBHOOK_SECRET), before or after.
+# The GitHub App's keys come from the Secret \`signalman-github-app\` (APP_ID, PRIVATE_KEY, WEBHOOK_SECRET).
+# Create it before or after you apply this file.
 # Without WEBHOOK_SECRET no inbound traffic is needed.
 apiVersion: v1
 kind: Namespace
@@ -38,7 +39,7 @@ const plainManifests: Readonly<Record<string, PlainManifest>> = {
     templates: ["secrets-all-namespaces.yaml"],
     set: [],
     head: `# Lets Signalman read the Secrets that Notifications name, in any namespace: by name, one at a time, never listed or watched.
-# Where that is too much, leave this file out of kustomization.yaml and apply secrets-one-namespace.yaml for each namespace.
+# To limit this access, leave this file out of kustomization.yaml and apply secrets-one-namespace.yaml for each namespace.
 `,
   },
   "deploy/secrets-one-namespace.yaml": {
@@ -51,14 +52,14 @@ const plainManifests: Readonly<Record<string, PlainManifest>> = {
   "deploy/pod-monitor.yaml": {
     templates: ["pod-monitor.yaml"],
     set: ["podMonitor.enabled=true"],
-    head: "# Has the Prometheus operator scrape every replica: the alerts in alerts.yaml need all of them.\n",
+    head: "# Makes the Prometheus operator scrape every replica: the alerts in alerts.yaml need all of them.\n",
   },
   "deploy/alerts.yaml": {
     templates: ["alerts.yaml"],
     set: ["alerts.enabled=true"],
     head: `#   kubectl apply -f deploy/pod-monitor.yaml -f deploy/alerts.yaml        # needs the Prometheus operator
 #
-# What stands below \`spec\` is a plain rule file of Prometheus.
+# The content of \`spec\` is a plain Prometheus rule file.
 `,
   },
 };

@@ -46,7 +46,7 @@ const notification: CustomResource = {
   plural: "notifications",
   singular: "notification",
   isNamespaced: true,
-  description: "Says which events of the GitRepos of its namespace go where.",
+  description: "Defines which events of the GitRepos in its namespace are sent to which destinations.",
   spec: withFormerEvents(notificationSpecSchema),
   status,
   columns: notificationColumns,
@@ -58,7 +58,7 @@ const clusterNotification: CustomResource = {
   singular: "clusternotification",
   isNamespaced: false,
   description:
-    "Says which events of GitRepos go where, for all namespaces. A Notification of the same name overrides it for the GitRepos that it selects.",
+    "Defines which GitRepo events are sent to which destinations, for all namespaces. A Notification of the same name overrides it for the GitRepos that it selects.",
   spec: withFormerEvents(clusterNotificationSpecSchema),
   status,
   columns: notificationColumns,
@@ -69,8 +69,7 @@ const delivery: CustomResource = {
   plural: "deliveries",
   singular: "delivery",
   isNamespaced: true,
-  description:
-    "What Signalman remembers of the streams of one destination: the only place where state lives. Written by Signalman alone.",
+  description: "The stored state of one destination's streams. Signalman stores state nowhere else. Only Signalman writes it.",
   spec: structuralSchema(deliverySpecSchema),
   status: null,
   columns: [

@@ -21,8 +21,8 @@ const introduction = `<!-- Made by \`npm run generate\` from src/settings/settin
 # Verbs and settings
 
 Each verb has its flags (\`--flag VALUE\` or \`--flag=VALUE\`) and environment variables. A flag wins over a variable; an empty variable
-counts as unset. What is secret is set by variable alone, since a process's flags are seen by everybody on the machine. \`--help\` after a
-verb prints the same. A verb that is called wrongly, or refuses to start, prints why on standard error and exits with 2.
+counts as unset. Secrets can be set only by variable, because every user of the machine can see a process's flags. \`--help\` after a
+verb prints its settings. A verb that is called wrongly, or refuses to start, prints why on standard error and exits with 2.
 `;
 
 function rowOf({ flag, variable, placeholder, description }: Setting): string {

@@ -70,7 +70,7 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
     const judgements = judged.get(key) ?? judgeWithHead(state, { view, memory, targets: rule.targets, repository }, now);
     judged.set(key, judgements);
     const judgement = judgements.get(rule.target);
-    if (judgement === undefined) throw new Error(`target "${rule.target}" is none of its own set`);
+    if (judgement === undefined) throw new Error(`target "${rule.target}" is missing from the rule's target set`);
     wakeAtMs = Math.min(wakeAtMs, judgement.wakeAtMs);
     const rollout = ofItsRepository(memory, judgement.rollout);
     const isDivided = rule.targets.targets.length > 1;

@@ -34,8 +34,8 @@ function warnings({ isThere }: { isThere: boolean }) {
 
 test("what is given up is warned of at its Notification, and nowhere once that is gone", () => {
   expect(warnings({ isThere: true })).toEqual([
-    `n Abandoned Destination "${destination}" did not take a message for 72 h, and it was given up: 503`,
-    `n Abandoned More waits for destination "${destination}" than is kept, and the oldest messages were given up`,
+    `n Abandoned Destination "${destination}" did not accept a message for 72 h, so the message was given up: 503`,
+    `n Abandoned The queue of destination "${destination}" is full, so the oldest messages were given up`,
   ]);
   expect(warnings({ isThere: false })).toEqual([]);
 });
@@ -45,7 +45,7 @@ test.each([
   ["BundleFailed", "GitRepo fleet-default/shop"],
   ["GitRepoAdded", "GitRepo fleet-default/shop"],
   ["ClusterOffline", "cluster/c1 in fleet-default"],
-] as const)("where `when` cannot be told for %s, its Notification says so", (event, about) => {
+] as const)("if `when` fails for %s, its Notification says so", (event, about) => {
   const when = "pullRequests[0].number > 0";
   const story = new ShopStory({
     spec: { destinations: [{ name: "hook", events: [event], when, webhook: { url: "https://hooks.example.com" } }] },
@@ -57,7 +57,7 @@ test.each([
   story.silent.add("c1");
   story.pass(7_200_000);
   expect(story.told).toEqual([]);
-  const message = expect.stringContaining(`when of destination "hook" cannot be told for ${about}: `);
+  const message = expect.stringContaining(`The when expression of destination "hook" failed for ${about}: `);
   expect(story.failing).toEqual({ code: "ConditionFailed", message });
 });
 

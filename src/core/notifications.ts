@@ -130,7 +130,7 @@ export function warnOfAbandoned(state: CoreState, effects: readonly CoreEffect[]
 function lostBy({ delivery }: CoreState, note: Note): { notification: NotificationIdentity; message: string } | null {
   if (note.kind === "abandoned") {
     const { notification, destination } = note.rule;
-    const message = `Destination "${destination}" did not take a message for ${limits.giveUpMs / 3_600_000} h, and it was given up: ${note.reason}`;
+    const message = `Destination "${destination}" did not accept a message for ${limits.giveUpMs / 3_600_000} h, so the message was given up: ${note.reason}`;
     return { notification, message };
   }
   const stream = note.kind === "fellOff" ? delivery.streams.get(note.stream) : undefined;
@@ -138,7 +138,7 @@ function lostBy({ delivery }: CoreState, note: Note): { notification: Notificati
   const { notification, destination } = stream.identity;
   return {
     notification,
-    message: `More waits for destination "${destination}" than is kept, and the oldest messages were given up`,
+    message: `The queue of destination "${destination}" is full, so the oldest messages were given up`,
   };
 }
 
@@ -198,7 +198,7 @@ function failingOf(
   if (undecided !== undefined) {
     const { destination, gitRepoNamespace, gitRepoName, subject } = undecided.identity;
     const about = gitRepoName === "" ? `${subject} in ${gitRepoNamespace}` : `GitRepo ${gitRepoNamespace}/${gitRepoName}`;
-    const message = `when of destination "${destination}" cannot be told for ${about}: ${undecided.conditionError}.`;
+    const message = `The when expression of destination "${destination}" failed for ${about}: ${undecided.conditionError}.`;
     return { code: "ConditionFailed", message };
   }
   const refusal = failing.map((it) => refusedWriteOf(delivery, it)).find((it) => it !== "");

@@ -14,8 +14,9 @@ export function renderUrl(config: object, { source, context }: { source: string;
   if (!isTemplate(source)) return source;
   const url = renderField(config, { source, contentType: "application/x-www-form-urlencoded", context });
   if (url.length > limits.urlRenderedMax) throw refused(`${url.length} characters; at most ${limits.urlRenderedMax} are sent`);
-  if (pathOf(url).some(isDots)) throw refused('a segment of the path is "." or "..", which would lead elsewhere');
-  if (!isWrittenHost(hostOf(url), hostOf(source)) || !URL.canParse(url)) throw refused("the host is not the one that is written");
+  if (pathOf(url).some(isDots)) throw refused('a segment of the path is "." or "..", which would change the path');
+  if (!isWrittenHost(hostOf(url), hostOf(source)) || !URL.canParse(url))
+    throw refused("the host differs from the host in the template");
   return url;
 }
 
@@ -46,6 +47,6 @@ function refused(what: string): TemplateError {
     code: "TemplateType",
     line: 1,
     column: 1,
-    message: `What the template renders is no URL to use: ${what}.`,
+    message: `The rendered URL cannot be used: ${what}.`,
   });
 }

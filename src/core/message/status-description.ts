@@ -37,7 +37,7 @@ export function statusDescription(message: Message): CommitState {
     case "GitRepoUnreadable":
     case "GitRepoReadable":
       // Refused by schema for every destination that shows a status.
-      throw new Error(`${message.event} is about no commit status`);
+      throw new Error(`${message.event} has no commit status`);
     case "GitRepoRemoved":
       return commitState("error", { head: "GitRepo deleted before this commit was deployed" });
   }

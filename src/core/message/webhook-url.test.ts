@@ -43,15 +43,15 @@ describe("a URL as a template", () => {
     );
   });
 
-  test.each([".", "..", "%2e%2E"])("a segment that is %j would lead elsewhere: refused, as far as it does", (value) => {
+  test.each([".", "..", "%2e%2E"])("a segment that is %j would change the path: refused, as far as it does", (value) => {
     const url = () => urlOf("https://x.example/a/{{target.name}}/b", value);
     if (value.startsWith("%")) expect(url()).toBe("https://x.example/a/%252e%252E/b");
-    else expect(url).toThrow('What the template renders is no URL to use: a segment of the path is "." or ".."');
+    else expect(url).toThrow('The rendered URL cannot be used: a segment of the path is "." or ".."');
   });
 
   test("its length is bounded", () => {
     expect(() => urlOf("https://x.example/{{target.name}}", "é".repeat(limits.urlRenderedMax))).toThrow(
-      /no URL to use: \d+ characters/,
+      /URL cannot be used: \d+ characters/,
     );
   });
 });

@@ -41,9 +41,9 @@ export function checkCondition(source: string, root: Root = eventRoot): readonly
   const result = checker.shape(parsed.expr, { names: new Map(), isInBody: false });
   const isCollection = ["listExpr", "structExpr"].includes(parsed.expr.exprKind.case ?? "");
   if (isCollection)
-    checker.add("ConditionType", parsed.expr, "This is a list or an object, neither true nor false. Compare it with something.");
+    checker.add("ConditionType", parsed.expr, "This is a list or an object, not true or false. Compare it with something.");
   else if (result !== null && result.kind !== "boolean") {
-    checker.add("ConditionType", parsed.expr, `This is ${aKind(result)}, neither true nor false. Compare it with something.`);
+    checker.add("ConditionType", parsed.expr, `This is ${aKind(result)}, not true or false. Compare it with something.`);
   }
   return checker.problems.toSorted((one, other) => one.line - other.line || one.column - other.column);
 }
@@ -153,7 +153,7 @@ class Checker {
       this.add(
         "ConditionUnknownField",
         expression,
-        `There is no function "${name}". Use one of CEL's: size, startsWith, matches, exists, …`,
+        `There is no function "${name}". Use a CEL function: size, startsWith, matches, exists, …`,
       );
     }
     const complaint = operandComplaint(name, { target: owner, args: shapes });
@@ -167,19 +167,19 @@ class Checker {
     if (one === null || other === null || one.kind === other.kind) return;
     const isEquality = name === "_==_" || name === "_!=_";
     if (isEquality && (one.kind === "nothing" || other.kind === "nothing")) return;
-    this.add("ConditionType", expression, `This compares ${aKind(one)} with ${aKind(other)}. Compare like with like.`);
+    this.add("ConditionType", expression, `This compares ${aKind(one)} with ${aKind(other)}. Compare values of the same type.`);
   }
 
   #needBoolean(expression: Expression, shape: Shape | null): void {
     if (shape === null || shape.kind === "boolean") return;
-    this.add("ConditionType", expression, `This is ${aKind(shape)}, neither true nor false. Compare it with something.`);
+    this.add("ConditionType", expression, `This is ${aKind(shape)}, not true or false. Compare it with something.`);
   }
 
   #needPattern(expression: Expression): void {
     const { exprKind } = expression;
     const constant = exprKind.case === "constExpr" ? exprKind.value.constantKind : undefined;
     if (constant === undefined) {
-      const message = "matches takes a pattern in quotes alone, like 'shop-.*': what any other costs is not known.";
+      const message = "matches takes only a pattern in quotes, like 'shop-.*'. The cost of a computed pattern cannot be checked.";
       this.add("ConditionPattern", expression, message);
     }
     if (constant?.case !== "stringValue") return;
@@ -189,10 +189,10 @@ class Checker {
       this.add(
         "ConditionPattern",
         expression,
-        `With this pattern those of the condition come to ${Math.ceil(this.#patternSize).toLocaleString("en")} steps; at most ${limits.patternSizeMax} are allowed. Write smaller numbers in braces, or fewer patterns.`,
+        `With this pattern, the condition's patterns total ${Math.ceil(this.#patternSize).toLocaleString("en")} steps; at most ${limits.patternSizeMax} are allowed. Write smaller numbers in braces, or fewer patterns.`,
       );
     } else if (!isPattern(constant.value)) {
-      this.add("ConditionSyntax", expression, "This is no pattern. Write one of RE2, like 'shop-.*'.");
+      this.add("ConditionSyntax", expression, "This is not a valid pattern. Use RE2 syntax, like 'shop-.*'.");
     }
   }
 
@@ -208,7 +208,7 @@ class Checker {
       this.add(
         "ConditionTooDeep",
         expression,
-        `${name || "A macro"} is inside of another macro. One after the other is allowed: a.filter(…).exists(…).`,
+        `${name || "A macro"} is nested in another macro. Chain them instead: a.filter(…).exists(…).`,
       );
       return null;
     }
@@ -257,7 +257,7 @@ function unknownField(name: string, { shape, before }: { shape: Shape; before: s
     const remedy = shape.kind === "list" ? `${owner}.exists(it, …) or size(${owner})` : owner;
     return `${what} "${owner}" is ${aKind(shape)}: write ${remedy}.`;
   }
-  return `${what} Allowed are ${names.join(", ")}.`;
+  return `${what} Allowed: ${names.join(", ")}.`;
 }
 
 /** `rollout.clusters`, as far as it is a plain path. */

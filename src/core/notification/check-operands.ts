@@ -20,12 +20,12 @@ export function operandComplaint(name: string, { target, args }: Operands): stri
   if (sign !== undefined) return misfit([one, other], ["number"], `${sign} is for numbers`);
   if (name === "_+_") {
     if (one !== null && other !== null && one.kind !== other.kind)
-      return `This adds ${aKind(one)} and ${aKind(other)}. Add like to like.`;
-    return misfit([one, other], addable, "+ is for numbers, texts and lists");
+      return `This adds ${aKind(one)} and ${aKind(other)}. Add values of the same type.`;
+    return misfit([one, other], addable, "+ is for numbers, strings and lists");
   }
-  if (name === "@in") return misfit([other], ["list", "object"], "in looks into a list or an object");
-  if (ofTexts.has(name)) return misfit([target, one], ["text"], `${name} is for texts`);
-  if (name === "size") return misfit([target ?? one], ["text", "list", "object"], "size is for texts, lists and objects");
+  if (name === "@in") return misfit([other], ["list", "object"], '"in" needs a list or an object on its right');
+  if (ofTexts.has(name)) return misfit([target, one], ["text"], `${name} is for strings`);
+  if (name === "size") return misfit([target ?? one], ["text", "list", "object"], "size is for strings, lists and objects");
   return "";
 }
 
@@ -37,7 +37,7 @@ function misfit(shapes: readonly (Shape | null)[], allowed: Kinds, rule: string)
 /** "a number". */
 export function aKind({ kind }: Shape): string {
   const kinds = {
-    text: "a text",
+    text: "a string",
     number: "a number",
     boolean: "true or false",
     nothing: "null",

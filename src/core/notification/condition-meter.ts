@@ -29,7 +29,7 @@ export class ConditionMeter {
     if (this.#left >= 0) return;
     const allowed = limits.conditionStepsMax.toLocaleString("en");
     throw new Error(
-      `it takes more than the ${allowed} steps that are allowed. Ask less of each entry of a list, and use fewer patterns`,
+      `the expression takes more than the ${allowed} steps allowed. Do less for each list entry, and use fewer patterns`,
     );
   }
 

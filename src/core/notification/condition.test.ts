@@ -88,7 +88,7 @@ describe("when", () => {
     ["a macro in an object in a macro", `{"a": ${"[1, 1, 1, 1].map(x, ".repeat(12)}1${")".repeat(12)}}.a == [1]`],
   ])("%s: it ends, and says what to do", (_, source) => {
     const answer = ask(source, largest);
-    expect(answer.kind === "error" ? answer.error : "").toContain("Ask less of each entry of a list");
+    expect(answer.kind === "error" ? answer.error : "").toContain("Do less for each list entry");
   });
 
   test.each([
@@ -104,9 +104,9 @@ describe("when", () => {
   });
 
   test.each([
-    ["one that is no constant", 'gitRepo.name.matches(gitRepo.branch + ".*")', "matches takes a pattern in quotes alone"],
+    ["one that is no constant", 'gitRepo.name.matches(gitRepo.branch + ".*")', "matches takes only a pattern in quotes"],
     ["repetitions after each other", `summary.matches("${".{0,999}".repeat(100)}")`, "at most 500 are allowed"],
-    ["repetitions inside of each other", 'summary.matches("((a{9}){9}){9}")', "come to 1,091 steps"],
+    ["repetitions inside of each other", 'summary.matches("((a{9}){9}){9}")', "total 1,091 steps"],
     ["several together", oredTimes('summary.matches("a{0,200}")', 3), "Write smaller numbers in braces, or fewer patterns"],
   ])("patterns are judged before they are compiled: %s", (_, source, what) => {
     expect(checkCondition(source)).toMatchObject([
@@ -126,7 +126,7 @@ describe("when", () => {
   });
 
   test("a field of what has none: the remedy is what to write", () => {
-    expect(checkCondition('commit.sha == ""')[0]?.message).toContain('"commit" is a text: write commit.');
+    expect(checkCondition('commit.sha == ""')[0]?.message).toContain('"commit" is a string: write commit.');
     expect(checkCondition("pullRequests.length > 0")[0]?.message).toContain("or size(pullRequests).");
   });
 

@@ -30,7 +30,7 @@ export function parseCondition(source: string): Parsed {
   for (const letter of source) {
     if ("([{".includes(letter)) depth += 1;
     if (")]}".includes(letter)) depth -= 1;
-    if (depth > limits.conditionDepthMax) throw new Error(`more than ${limits.conditionDepthMax} brackets inside one another`);
+    if (depth > limits.conditionDepthMax) throw new Error(`more than ${limits.conditionDepthMax} levels of nested brackets`);
   }
   return parse(source);
 }
@@ -52,7 +52,7 @@ export function compileCondition(source: string): Condition {
       try {
         const result = evaluate(asInput(event) as Record<string, CelInput>);
         if (typeof result === "boolean") return { kind: result ? "yes" : "no" };
-        return { kind: "error", error: isCelError(result) ? result.message : "it is neither true nor false" };
+        return { kind: "error", error: isCelError(result) ? result.message : "the result is neither true nor false" };
       } catch (error) {
         return { kind: "error", error: error instanceof Error ? error.message : String(error) };
       } finally {

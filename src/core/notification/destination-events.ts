@@ -36,7 +36,7 @@ export function foreignEvents({ events = [], github }: WrittenDestination): read
   if (github === undefined) return [];
   return events.flatMap((event, index): Complaint[] => {
     if (gitHubEvents.some((it) => it === event)) return [];
-    const message = `A github destination cannot report ${event}; allowed are ${oneOf(gitHubEvents)}. Remove it, or use a webhook.`;
+    const message = `A github destination cannot report ${event}; expected ${oneOf(gitHubEvents)}. Remove it, or use a webhook.`;
     return [{ code: "EventNotTheirs", path: ["events", index], message }];
   });
 }

@@ -15,7 +15,7 @@ const common = {
     max: limits.destinationNameMax,
     pattern: dnsLabelPattern,
     code: "InvalidName",
-    allowed: 'a name. Use small letters, digits and "-", with a letter or digit at both ends',
+    allowed: 'a valid name. Use lowercase letters, digits and "-", with a letter or digit at both ends',
   }).describe("The destination's name, unique in the Notification. Its streams are stored under this name."),
   events: setOf(z.enum(webhookEvents), { max: webhookEvents.length })
     .optional()
@@ -49,7 +49,7 @@ function types(secret: SecretSchema) {
 
 function complainOfTypes({ github, webhook }: WrittenDestination): Complaint[] {
   if (github === undefined || webhook === undefined) return [];
-  return [{ code: "DestinationType", message: "github and webhook are both there. Make one destination for each." }];
+  return [{ code: "DestinationType", message: "github and webhook are both set. Make one destination for each." }];
 }
 
 /** Every name of `events` (former-events.ts), as CEL has it: `__true__` is its name for the field `true`. */
@@ -57,12 +57,12 @@ const eventsNames = ["events", ...formerEventsNames.map((it) => (it === "true" ?
 const eventsCel: readonly CelRule[] = [
   ...eventsNames.map((field) => ({
     rule: `!has(self.github) || !has(self.${field}) || self.${field}.all(it, it in [${gitHubEvents.map((it) => `'${it}'`).join(", ")}])`,
-    message: `a github destination can report ${gitHubEvents.join(", ")} alone`,
+    message: `a github destination can report only ${gitHubEvents.join(", ")}`,
     ...(field !== "__true__" && { fieldPath: `.${field}` }),
   })),
   {
     rule: `[${eventsNames.map((it) => `has(self.${it})`).join(", ")}].filter(it, it).size() < 2`,
-    message: "events is there twice: on is its former name. Keep events",
+    message: "events and its former name, on, are both set. Keep events",
   },
 ];
 
@@ -73,11 +73,11 @@ const overridingSchema = (secret: SecretSchema) =>
     cel: [
       {
         rule: "!has(self.github) || !has(self.webhook)",
-        message: "github and webhook are both there; make one destination for each",
+        message: "github and webhook are both set; make one destination for each",
       },
       {
         rule: `has(self.github) || has(self.webhook) || ${eventsNames.map((it) => `has(self.${it})`).join(" || ")} || has(self.when) || has(self.order) || has(self.suspend)`,
-        message: "a destination needs github or webhook, or something that it changes of the destination that it overrides",
+        message: "a destination needs github, webhook, or a field that overrides an inherited destination",
       },
       ...eventsCel,
     ],
@@ -106,12 +106,12 @@ export const clusterDestinationSchema = checked(z.strictObject({ ...common, ...t
     },
     {
       rule: "!has(self.webhook) || has(self.webhook.format) || !has(self.webhook.body) && !has(self.webhook.contentType)",
-      message: "body and contentType are used with format template alone",
+      message: "body and contentType are used only with format template",
       fieldPath: ".webhook",
     },
     {
       rule: "!has(self.github) || !has(self.github.tls) || has(self.github.apiUrl) && self.github.apiUrl.startsWith('https://')",
-      message: "tls is for an apiUrl that begins with https://",
+      message: "tls needs an apiUrl that begins with https://",
       fieldPath: ".github",
     },
     {

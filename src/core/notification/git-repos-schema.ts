@@ -8,7 +8,7 @@ const pattern = (what: string) =>
     max: limits.globLengthMax,
     pattern: "^[-a-z0-9.*?]+$",
     code: "InvalidPattern",
-    allowed: `a pattern for ${what}. Use small letters, digits, "-" and "."; "*" stands for any letters, "?" for one`,
+    allowed: `a pattern for ${what}. Use lowercase letters, digits, "-" and "."; "*" stands for any characters, "?" for one`,
   });
 
 const fieldsOf = (kind: "GitRepo" | "HelmOp") => ({

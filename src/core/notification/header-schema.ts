@@ -25,14 +25,14 @@ const reserved: Readonly<Record<string, string>> = {
       "trailer",
       "transfer-encoding",
       "upgrade",
-    ].map((name) => [name, "It belongs to the connection. Remove it."]),
+    ].map((name) => [name, "The HTTP client controls it. Remove it."]),
   ),
   "content-type": "Use contentType.",
 };
 /** Headers that would put a secret into a Notification. */
 const secret: Readonly<Record<string, string>> = {
-  authorization: "Use auth: a secret has no place in a Notification.",
-  cookie: "Use auth.header: a secret has no place in a Notification.",
+  authorization: "Use auth: do not put secrets in a Notification.",
+  cookie: "Use auth.header: do not put secrets in a Notification.",
 };
 
 /** Prefixes of headers that Signalman sends. */
@@ -73,7 +73,7 @@ function complain(headers: Record<string, string>): readonly Complaint[] {
     const isDuplicate = seen.has(lower);
     seen.add(lower);
     if (isDuplicate) {
-      return [{ code: "DuplicateHeader", path: [name], message: `${printable(name)} is there twice. Remove one of the two.` }];
+      return [{ code: "DuplicateHeader", path: [name], message: `${printable(name)} appears twice. Remove one of the two.` }];
     }
     const complaint = complainOfName(name, { ...reserved, ...secret });
     return complaint === null ? [] : [{ ...complaint, path: [name] }];
@@ -93,7 +93,7 @@ export const headerNameSchema = text({
   cel: [
     {
       rule: `!self.matches('${celNames(reserved)}')`,
-      message: "this header is set by Signalman or belongs to the connection",
+      message: "this header is set by Signalman or its HTTP client",
     },
   ],
 });
@@ -101,11 +101,11 @@ export const headerNameSchema = text({
 const cel = [
   {
     rule: `self.all(name, name.size() <= ${limits.headerNameMax} && name.matches(r"${namePattern}"))`,
-    message: "the name of a header is letters, digits and -",
+    message: "a header name may contain only letters, digits and -",
   },
   {
     rule: `self.all(name, !name.matches('${celNames({ ...reserved, ...secret })}'))`,
-    message: "this header is set by Signalman or belongs to the connection; use contentType and auth",
+    message: "this header is set by Signalman or its HTTP client; use contentType and auth",
   },
 ];
 

@@ -15,6 +15,6 @@ export function unheardHelmOps({ spec }: Notification, above: WrittenSpec | null
   const written = levels.flatMap((it) => [it, ...(it?.targets ?? [])]).flatMap((it) => it?.destinations ?? []);
   if (written.some((it) => it.webhook !== undefined)) return [];
   const message =
-    "HelmOps are told by webhooks alone, since a chart has no commit on GitHub. Add a destination with a webhook, or remove helmOps.";
+    "HelmOps are reported only to webhooks, because a chart has no commit on GitHub. Add a destination with a webhook, or remove helmOps.";
   return [{ code: "UnusedField", path: ["spec", "helmOps"], message }];
 }

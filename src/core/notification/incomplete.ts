@@ -41,7 +41,7 @@ export function incompletenessOf(destination: WrittenDestination, origin: Origin
 function missingAuth({ github }: WrittenDestination): readonly Complaint[] {
   if (github?.apiUrl === undefined || github.auth !== undefined) return [];
   const message =
-    "github.apiUrl needs github.auth: Signalman's own App or token is not used there. Add github.auth, or remove apiUrl.";
+    "github.apiUrl needs github.auth: Signalman's own App or token is not sent to that URL. Add github.auth, or remove apiUrl.";
   return [{ code: "MissingField", path: ["github", "auth"], message }];
 }
 
@@ -49,7 +49,7 @@ function missingAuth({ github }: WrittenDestination): readonly Complaint[] {
 function unusedTls({ github }: WrittenDestination): readonly Complaint[] {
   if (github?.tls === undefined || github.apiUrl?.startsWith("https://") === true) return [];
   const message =
-    "github.tls is for the certificate of an apiUrl that begins with https://. Add github.apiUrl, or remove tls; for Signalman's own GitHub run has NODE_EXTRA_CA_CERTS.";
+    "github.tls is for the certificate of an apiUrl that begins with https://. Add github.apiUrl, or remove tls. For the default GitHub, set NODE_EXTRA_CA_CERTS for signalman run.";
   return [{ code: "UnusedField", path: ["github", "tls"], message }];
 }
 
@@ -58,7 +58,7 @@ function splitGroup({ github }: WrittenDestination): readonly Complaint[] {
   const { group, context = "" } = github?.commitStatus ?? {};
   if (group !== "repository" || context === "" || !namesGitRepo(context)) return [];
   const message =
-    "group: repository is one status for all GitRepos, so its context cannot have gitRepo.name in it. Remove it from there.";
+    "group: repository is one status for all GitRepos, so its context cannot use gitRepo.name. Remove it from the context.";
   return [{ code: "UnusedField", path: ["github", "commitStatus", "context"], message }];
 }
 
@@ -67,7 +67,7 @@ function unusedFields(webhook: WrittenWebhook): readonly Complaint[] {
   if (webhook.format !== undefined) return [];
   return (["body", "contentType"] as const).flatMap((field): Complaint[] => {
     if (webhook[field] === undefined) return [];
-    const message = `${field} is used with format template alone. Add format: template, or remove ${field}.`;
+    const message = `${field} is used only with format template. Add format: template, or remove ${field}.`;
     return [{ code: "UnusedField", path: ["webhook", field], message }];
   });
 }

@@ -8,7 +8,7 @@ const labelKey = text({
   max: limits.labelKeyMax,
   pattern: labelKeyPattern,
   code: "InvalidName",
-  allowed: 'the key of a label: letters, digits, "-", "_" and ".", at most 63, after an optional "prefix/"',
+  allowed: 'the key of a label: letters, digits, "-", "_" and ".", at most 63 characters, after an optional "prefix/"',
 });
 const labelValue = text({
   min: 0,
@@ -58,7 +58,7 @@ export const labelSelectorSchema = (whose: string) =>
         cel: [
           {
             rule: `self.all(key, key.matches('${labelKeyPattern}'))`,
-            message: "the key of a label is letters, digits, -, _ and .",
+            message: "a label key may contain only letters, digits, -, _ and ., after an optional prefix/",
           },
         ],
       }).describe(`Labels that ${whose} must have, with these values.`),

@@ -28,7 +28,7 @@ export function parseNotification(raw: unknown): ParsedNotification {
   const generation = numberOf(metadata["generation"]);
   const invalid = (problems: readonly Problem[]) => ({ kind: "invalid", identity, generation, problems }) as const;
   if (raw === null || typeof raw !== "object" || Array.isArray(raw)) {
-    const message = `Found ${found(raw)}; allowed is an object of kind Notification or ClusterNotification.`;
+    const message = `Found ${found(raw)}; expected an object of kind Notification or ClusterNotification.`;
     return invalid([{ code: "NotAnObject", path: [], message }]);
   }
   const schema: z.ZodType<{ spec: Notification["spec"] }> =

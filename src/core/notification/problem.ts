@@ -99,10 +99,8 @@ function fillObject(place: Place): string {
   const fields = Object.keys(fieldsOf(schemaAt(place.schema, place.path)) ?? {});
   const choice = typeof place.value === "string" ? fields : required;
   const end = `${orRemove(place)}.`;
-  if (needed.length > 0) return `Write under it what it needs: ${needed.join(", ")}${end}`;
-  return choice.length > 0
-    ? `Write one of its fields under it: ${choice.join(", ")}${end}`
-    : `Write {} where nothing is to be set${end}`;
+  if (needed.length > 0) return `Add its required fields: ${needed.join(", ")}${end}`;
+  return choice.length > 0 ? `Write one of its fields under it: ${choice.join(", ")}${end}` : `Write {} to set no fields${end}`;
 }
 
 function unknownField(key: string, { schema, path }: Place): string {
@@ -113,7 +111,7 @@ function unknownField(key: string, { schema, path }: Place): string {
   if (reserved !== undefined) return `${unknown} ${reserved} Remove it.`;
   const former = formerEventsNames.some((it) => it === key);
   if (former && Object.hasOwn(fields, "events"))
-    return `${unknown} It is the former name of "events", which is there too. Remove it.`;
+    return `${unknown} It is the former name of "events", which is also set. Remove it.`;
   const owner = names.find((name) => Object.hasOwn(fieldsOf(schemaAt(schema, [...path, name])) ?? {}, key));
   const meant = nearest(key, names);
   if (owner !== undefined)
@@ -123,11 +121,11 @@ function unknownField(key: string, { schema, path }: Place): string {
   if (typeof beside === "string" && Object.hasOwn(parentFields, key)) return `${unknown} It belongs beside "${beside}".`;
   if (former && Object.hasOwn(parentFields, "events")) return `${unknown} It belongs beside "${beside}", and is named "events".`;
   if (meant !== null) return `${unknown} Did you mean "${meant}"?`;
-  return `${unknown} ${names.length === 0 ? "It takes no fields; write {}." : `Allowed ${names.length === 1 ? "is" : "are"} ${names.join(", ")}.`}`;
+  return `${unknown} ${names.length === 0 ? "It takes no fields; write {}." : `Allowed: ${names.join(", ")}.`}`;
 }
 
 const typeNames: Readonly<Record<string, string>> = {
-  string: "a text",
+  string: "a string",
   number: "a number",
   boolean: "true or false",
   array: "a list",
@@ -150,9 +148,9 @@ function wrongType(place: Place, expected: string): Problem {
   else if (expected === "string" && value !== null && typeof value !== "object") remedy = " Put it in quotes.";
   else if (path.at(-1) === "webhook" && typeof value === "string") remedy = " Write the address under it, as url.";
   else if (wanted === "an object" && !Array.isArray(value)) remedy = ` ${fillObject(place)}`;
-  else if (value === null) remedy = ` Write one${orRemove(place)}.`;
+  else if (value === null) remedy = ` Write a value${orRemove(place)}.`;
   else if (expected === "boolean" && (value === "true" || value === "false")) remedy = " Remove the quotes.";
-  return { code: "WrongType", path, message: `Found ${shown(path, value)}; allowed is ${wanted}.${remedy}` };
+  return { code: "WrongType", path, message: `Found ${shown(path, value)}; expected ${wanted}.${remedy}` };
 }
 
 const durationFields = new Set(["settle", "errorGrace", "notReadyDeadline", "maxHold", "timeout"]);
@@ -169,7 +167,7 @@ function shown(path: Path, value: unknown): string {
 function unknownValue(value: unknown, allowed: readonly string[]): string {
   const meant = typeof value === "string" ? nearest(value, allowed) : null;
   const suggestion = meant === null ? "" : ` Did you mean "${meant}"?`;
-  return `Found ${found(value)}; allowed ${allowed.length === 1 ? "is" : "are"} ${oneOf(allowed)}.${suggestion}`;
+  return `Found ${found(value)}; expected ${oneOf(allowed)}.${suggestion}`;
 }
 
 function capitalized(words: string): string {

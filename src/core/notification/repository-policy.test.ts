@@ -73,8 +73,8 @@ describe("the rules of a GitRepo that may not report to its repository", () => {
     expect(resolution.rulesOf(theirs).problems.map(({ problem }) => `${problem.code}: ${problem.message}`))
       .toMatchInlineSnapshot(`
       [
-        "RepositoryNotAllowed: Destination "status" is not sent for GitRepo team-a/shop: namespace team-a may not report to acme/shop on GitHub. Whoever runs Signalman allows it with --repository-policy team-a=acme/shop.",
-        "RepositoryNotAllowed: Destination "pr" is not sent for GitRepo team-a/shop: namespace team-a may not report to acme/shop on GitHub. Whoever runs Signalman allows it with --repository-policy team-a=acme/shop.",
+        "RepositoryNotAllowed: Destination "status" is not sent for GitRepo team-a/shop: namespace team-a may not report to acme/shop on GitHub. Signalman's administrator can allow it with --repository-policy team-a=acme/shop.",
+        "RepositoryNotAllowed: Destination "pr" is not sent for GitRepo team-a/shop: namespace team-a may not report to acme/shop on GitHub. Signalman's administrator can allow it with --repository-policy team-a=acme/shop.",
       ]
     `);
   });

@@ -73,6 +73,6 @@ function refusal({ notification, destination }: Rule, { namespace, name, repo }:
   const path = repository === null ? repo : `${repository.owner}/${repository.name}`;
   const message =
     `Destination "${destination}" is not sent for GitRepo ${namespace}/${name}: namespace ${namespace} may not report ` +
-    `to ${path} on GitHub. Whoever runs Signalman allows it with --repository-policy ${namespace}=${path}.`;
+    `to ${path} on GitHub. Signalman's administrator can allow it with --repository-policy ${namespace}=${path}.`;
   return { notification, problem: { code: "RepositoryNotAllowed", path: ["spec", "destinations"], message } };
 }

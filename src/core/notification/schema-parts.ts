@@ -83,7 +83,7 @@ export function text(options: TextOptions): z.ZodString {
     if (length > max) return { code: "TooLong", message: `${length} characters; at most ${max} are allowed. Shorten it.` };
     if (length >= min && (form === null || form.test(value))) return complain?.(value) ?? null;
     const shown = isSecret ? "This" : printable(value);
-    return { code, message: `${length === 0 ? "An empty text" : shown} is not ${allowed}.` };
+    return { code, message: `${length === 0 ? "An empty string" : shown} is not ${allowed}.` };
   };
   const schema = checked(z.string(), { complain: (value) => [judge(value)].filter((it) => it !== null), cel });
   return schema.meta({
@@ -103,7 +103,7 @@ export function setOf<S extends z.ZodType>(item: S, { max }: { max: number }): z
           seen.add(value);
           return [];
         }
-        const message = `${printable(String(value))} is there twice. Remove one of the two.`;
+        const message = `${printable(String(value))} appears twice. Remove one of the two.`;
         return [{ code: "DuplicateValue", path: [index], message }];
       });
     },
@@ -138,7 +138,7 @@ export const namespaceName = text({
   max: limits.labelValueMax,
   pattern: dnsLabelPattern,
   code: "InvalidName",
-  allowed: 'the name of a namespace. Use small letters, digits and "-", with a letter or digit at both ends',
+  allowed: 'the name of a namespace. Use lowercase letters, digits and "-", with a letter or digit at both ends',
 });
 
 export const dnsNamePattern = "^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$";

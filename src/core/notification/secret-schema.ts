@@ -6,7 +6,7 @@ const name = text({
   max: limits.globLengthMax,
   pattern: dnsNamePattern,
   code: "InvalidName",
-  allowed: 'a name of Kubernetes. Use small letters, digits, "-" and "."',
+  allowed: 'a Kubernetes name. Use lowercase letters, digits, "-" and "."',
 });
 
 const key = text({

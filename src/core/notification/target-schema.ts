@@ -11,7 +11,7 @@ const resourceName = (what: string) =>
     max: limits.globLengthMax,
     pattern: dnsNamePattern,
     code: "InvalidName",
-    allowed: `the name of ${what}. Use small letters, digits, "-" and "."`,
+    allowed: `the name of ${what}. Use lowercase letters, digits, "-" and "."`,
   });
 
 /** Rancher takes display names as people write them. */
@@ -37,7 +37,7 @@ const match = checked(
   {
     complain: (written): Complaint[] => {
       if (choices.some((it) => written[it] !== undefined)) return [];
-      const message = `match says nothing. Add ${choices.slice(0, -1).join(", ")} or ${choices.at(-1)}.`;
+      const message = `match is empty. Add ${choices.slice(0, -1).join(", ")} or ${choices.at(-1)}.`;
       return [{ code: "MissingField", message }];
     },
     cel: [
@@ -56,7 +56,7 @@ const common = {
     max: limits.destinationNameMax,
     pattern: dnsLabelPattern,
     code: "InvalidName",
-    allowed: 'a name. Use small letters, digits and "-", with a letter or digit at both ends',
+    allowed: 'a valid name. Use lowercase letters, digits and "-", with a letter or digit at both ends',
   }).describe(
     "The target's name, unique in the Notification. Default status contexts end with it, and the target's streams are stored under it.",
   ),

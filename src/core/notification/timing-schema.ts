@@ -15,12 +15,12 @@ export function durationText({ minMs, maxMs }: { minMs: number; maxMs: number })
     complain: (value) => {
       const ms = parseDuration(value) ?? -1;
       if (ms >= minMs && ms <= maxMs) return null;
-      return { code: "DurationOutOfRange", message: `${found(value)} is out of range; allowed are ${min} to ${max}.` };
+      return { code: "DurationOutOfRange", message: `${found(value)} is out of range; expected ${min} to ${max}.` };
     },
     cel: [
       {
         rule: `duration(self) >= duration('${min}') && duration(self) <= duration('${max}')`,
-        message: `allowed are ${min} to ${max}`,
+        message: `expected ${min} to ${max}`,
       },
     ],
   });

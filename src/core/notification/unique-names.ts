@@ -10,7 +10,7 @@ export function complainOfNames(what: string, list: readonly { readonly name: st
       seen.set(name, index);
       return [];
     }
-    const message = `${what} ${first} is named ${printable(name)} too. Give each ${what.toLowerCase()} a name of its own.`;
+    const message = `${what} ${first} is also named ${printable(name)}. Give each ${what.toLowerCase()} a name of its own.`;
     return [{ code: "DuplicateName", path: [index, "name"], message }];
   });
 }

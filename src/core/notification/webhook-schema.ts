@@ -16,7 +16,7 @@ import type { WrittenWebhook } from "./written-webhook.ts";
 const body = text({
   max: limits.templateSourceMax,
   code: "MissingField",
-  allowed: "a template. Write what is to be sent",
+  allowed: "a template. Write the body to send",
 }).describe("The request's body for format template: a Handlebars template over the event's data.");
 
 const fields = (secret: SecretSchema) => ({
@@ -66,7 +66,7 @@ function complainOfAddress({ url, urlSecretRef, tls }: WrittenWebhook): readonly
     complaints.push({
       code: "UnusedField",
       path: ["urlSecretRef"],
-      message: "url and urlSecretRef are both there. Keep one of them.",
+      message: "url and urlSecretRef are both set. Keep one of them.",
     });
   }
   if (tls !== undefined && url?.startsWith("http://") === true) {
@@ -118,7 +118,7 @@ const cel: readonly CelRule[] = [
   },
   {
     rule: "!has(self.url) || !has(self.urlSecretRef)",
-    message: "url and urlSecretRef are both there",
+    message: "url and urlSecretRef are both set",
     fieldPath: ".urlSecretRef",
   },
   {
@@ -133,7 +133,7 @@ const cel: readonly CelRule[] = [
   },
   ...(["body", "contentType"] as const).map((field) => ({
     rule: `!has(self.format) || self.format == 'template' || !has(self.${field})`,
-    message: `${field} is used with format template alone`,
+    message: `${field} is used only with format template`,
     fieldPath: `.${field}`,
   })),
 ];

@@ -12,7 +12,7 @@ const urlOptions = {
   pattern: `^https?://([${inHost}]*([/?#]([${inUrl}]|\\{\\{[^{}]*\\}\\})*)?)$`,
   code: "InvalidUrl" as const,
   allowed:
-    "a URL. Begin with http:// or https:// and a host, encode what a URL cannot hold, like %20 for a space, and put {{…}} behind the host alone",
+    "a URL. Begin with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host",
 };
 
 const hostCel = { rule: "isURL(self) && url(self).getHostname() != ''", message: "not a URL with a host" };
@@ -21,7 +21,7 @@ const credentialsRule = "!self.matches('^https?://[^/?#]*@')";
 /** The link of a commit status. Everybody who can see the commit can read this URL. */
 export const statusUrlSchema = text({
   ...urlOptions,
-  complain: (value) => complainOfUrl(value, "Remove them: everybody who may see the commit can read it."),
+  complain: (value) => complainOfUrl(value, "Remove them: anyone who can see the commit can read the URL."),
   cel: [hostCel, { rule: credentialsRule, message: "a URL may not have a user name or password in it" }],
 });
 
@@ -36,7 +36,7 @@ export const environmentUrlSchema = text({
   pattern: `^https?://([${inHost}]*|([${inHost}]|${templateInHost})*${templateInHost}[${inHost}]*\\.[A-Za-z0-9][${inHost}]*)([/?#]([${inUrl}]|\\{\\{[^{}]*\\}\\})*)?$`,
   allowed:
     "a URL. Begin with http:// or https:// and a host; a host with {{…}} ends with a domain, as in https://{{gitRepo.name}}.example.com",
-  complain: (value) => complainOfUrl(value, "Remove them: everybody who may see the environment can read it."),
+  complain: (value) => complainOfUrl(value, "Remove them: anyone who can see the environment can read the URL."),
   cel: [
     { ...hostCel, rule: `self.matches('^https?://[^/?#]*\\\\{\\\\{') || (${hostCel.rule})` },
     { rule: credentialsRule, message: "a URL may not have a user name or password in it" },
@@ -49,8 +49,9 @@ export const gitHubUrlSchema = text({
   pattern: `^https?://[${inHost}]+(/[-A-Za-z0-9._~/]*)?$`,
   code: "InvalidUrl",
   isSecret: true,
-  allowed: "the base of GitHub's API. Write https://github.example.com/api/v3 for a GHES, https://api.github.com for github.com",
-  complain: (value) => complainOfUrl(value, "Name them in github.auth, in a Secret."),
+  allowed:
+    "the base URL of GitHub's API. Write https://github.example.com/api/v3 for a GHES, https://api.github.com for github.com",
+  complain: (value) => complainOfUrl(value, "Use github.auth with a Secret."),
   cel: [hostCel, { rule: credentialsRule, message: "a URL may not have a user name or password in it; use auth" }],
 });
 
@@ -68,7 +69,7 @@ function complainOfUrl(value: string, remedy: string): Complaint | null {
   if (!hasHost(value)) {
     return {
       code: "InvalidUrl",
-      message: "This is not a URL with a host, and a port from 1 to 65535 or none. Write https://host/path.",
+      message: "The URL needs a valid host, and its port, if any, must be 1 to 65535. Write https://host/path.",
     };
   }
   // Values in a URL are encoded in the same way as in a form.
@@ -90,6 +91,6 @@ function complainOfFragment(value: string): Complaint | null {
   if (!value.replaceAll(inserted, "").includes("#")) return null;
   return {
     code: "InvalidUrl",
-    message: 'What stands behind "#" in a URL is never sent. Remove it, or write %23 for the sign itself.',
+    message: 'The part of a URL after "#" is never sent. Remove it, or write %23 for a literal "#".',
   };
 }

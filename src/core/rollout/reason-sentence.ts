@@ -11,7 +11,7 @@ const sentences: Readonly<Record<ReasonCode, readonly [part: "A" | "B" | "C" | "
   NotAccepted: ["A", "Fleet does not accept the GitRepo"],
   BranchAndRevision: [
     "A",
-    "branch and revision are both set: the label is the revision, the content the branch's head; set one of them",
+    "branch and revision are both set, so Fleet deploys the branch's head but labels it with the revision; set only one",
   ],
   AwaitingPoll: ["A", "a later poll of the branch must still show the commit"],
   AwaitingBranchHead: ["A", "the branch's head at GitHub must still be the commit"],
@@ -27,19 +27,19 @@ const sentences: Readonly<Record<ReasonCode, readonly [part: "A" | "B" | "C" | "
   ClusterCommit: ["C", "the cluster's BundleDeployment still has another commit"],
   OutOfSync: ["C", "Fleet holds the new content back from the cluster"],
   WaitApplied: ["C", "the agent has not applied the new content"],
-  AwaitingAgent: ["C", "the agent has not been heard since it was given the new content"],
+  AwaitingAgent: ["C", "the agent has not reported since it was given the new content"],
   ErrApplied: ["C", "the agent cannot apply the new content"],
   DependencyWait: ["C", "waits for a bundle that it depends on"],
   NotInstalled: ["C", "Helm did not install the new content"],
   NotReady: ["C", "resources are not ready"],
   Modified: ["C", "live resources differ from the commit"],
   NotMonitored: ["C", "the agent does not report on the resources"],
-  Paused: ["C", "paused: the cluster keeps what it has"],
+  Paused: ["C", "paused: the cluster keeps its current content"],
   OffSchedule: ["C", "outside of the cluster's schedule"],
-  WaitingForValues: ["C", "waits for values from the cluster"],
+  WaitingForValues: ["C", "waits for Helm values"],
   Offline: ["C", "its agent is offline"],
   ContentNotCurrent: ["C", "Fleet has not given the new content to the cluster"],
-  Settling: ["hold", "everything holds; success is said when it has done so for the settle time"],
+  Settling: ["hold", "everything is ready, and must stay ready for the settle time before success is reported"],
 };
 
 /** `C  shop-web on c7: the agent has not applied the new content`: one line without Fleet's own message. */

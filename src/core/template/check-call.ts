@@ -37,29 +37,29 @@ export function callComplaint(
   if (one === null || helper === "json") return "";
   if (one.kind === "object") {
     const [field = "…"] = fieldNames(one);
-    return `${helper} takes ${takes[helper] ?? "a text"}, but "${name}" is an object. Name one of its fields: ${name}.${field}.`;
+    return `${helper} takes ${takes[helper] ?? "a string"}, but "${name}" is an object. Name one of its fields: ${name}.${field}.`;
   }
   if (helper === "more" && one.kind !== "list") return `more takes a list, but "${name}" is ${aKind(one)}.`;
   if (helper === "cut" && one.kind !== "list" && one.kind !== "text")
-    return `cut takes a text or a list, but "${name}" is ${aKind(one)}.`;
+    return `cut takes a string or a list, but "${name}" is ${aKind(one)}.`;
   if (helper === "cut" || helper === "more") {
     const [, count] = parameters;
     const isCount =
       count?.kind === "literal" ? Number.isInteger(count.value) && Number(count.value) >= 0 : other?.kind === "number";
-    return isCount || other === null ? "" : `${helper} takes a whole number behind "${name}", like ${helper} ${name} 10.`;
+    return isCount || other === null ? "" : `${helper} takes a whole number after "${name}", like ${helper} ${name} 10.`;
   }
   if (helper !== "eq" && helper !== "lt" && helper !== "gt") return "";
   if (one.kind === "list") return `${helper} does not compare lists. Compare ${name}.length with a number.`;
   const isNothing = helper === "eq" && (one.kind === "nothing" || other?.kind === "nothing");
   if (other === null || isNothing || one.kind === other.kind) return "";
-  return `This compares ${aKind(one)} with ${aKind(other)}, which are never alike. Write texts in quotes and numbers without.`;
+  return `This compares ${aKind(one)} with ${aKind(other)}, which are never equal. Put strings in quotes, but not numbers.`;
 }
 
-const takes: Partial<Record<HelperName, string>> = { cut: "a text or a list", more: "a list", eq: "a text or a number" };
+const takes: Partial<Record<HelperName, string>> = { cut: "a string or a list", more: "a list", eq: "a string or a number" };
 
 export function aKind({ kind }: Shape): string {
   const kinds = {
-    text: "a text",
+    text: "a string",
     number: "a number",
     boolean: "true or false",
     nothing: "nothing",

@@ -84,7 +84,7 @@ describe("each problem has its line, its column and its remedy", () => {
     [
       "{{commit.sha}}",
       "text/plain",
-      ['1:3 TemplateUnknownField: There is no field "commit.sha". "commit" is a text: write {{commit}}.'],
+      ['1:3 TemplateUnknownField: There is no field "commit.sha". "commit" is a string: write {{commit}}.'],
     ],
     [
       "{{pullRequests.title}}",
@@ -101,7 +101,7 @@ describe("each problem has its line, its column and its remedy", () => {
     [
       "{{../summary}}",
       "text/plain",
-      ['1:3 TemplateUnknownField: "../summary" leads out of the context: there is no ../ here. Leave it out.'],
+      ['1:3 TemplateUnknownField: "../summary" goes above the root context. Remove the extra "../".'],
     ],
     [
       "{{@index}}",
@@ -143,7 +143,7 @@ describe("each problem has its line, its column and its remedy", () => {
       "text/plain",
       [
         "1:1 TemplateArguments: if is a block: write {{#if …}} … {{/if}}.",
-        "1:14 TemplateArguments: json is no block: write {{json …}}.",
+        "1:14 TemplateArguments: json is not a block: write {{json …}}.",
       ],
     ],
     [
@@ -155,7 +155,7 @@ describe("each problem has its line, its column and its remedy", () => {
       "{{rollout}}",
       "text/plain",
       [
-        '1:1 TemplateType: "rollout" is an object, which has no text. Name one of its fields (rollout.phase, …), or write {{json rollout}}.',
+        '1:1 TemplateType: "rollout" is an object, which cannot be printed. Name one of its fields (rollout.phase, …), or write {{json rollout}}.',
       ],
     ],
     ["{{cut summary}}", "text/plain", ["1:1 TemplateArguments: cut takes two arguments, but has 1."]],
@@ -163,17 +163,17 @@ describe("each problem has its line, its column and its remedy", () => {
       "{{cut summary 'x'}}{{cut sequence 3}}{{cut summary -1}}{{more summary 3}}",
       "text/plain",
       [
-        '1:7 TemplateType: cut takes a whole number behind "summary", like cut summary 10.',
-        '1:26 TemplateType: cut takes a text or a list, but "sequence" is a number.',
-        '1:44 TemplateType: cut takes a whole number behind "summary", like cut summary 10.',
-        '1:63 TemplateType: more takes a list, but "summary" is a text.',
+        '1:7 TemplateType: cut takes a whole number after "summary", like cut summary 10.',
+        '1:26 TemplateType: cut takes a string or a list, but "sequence" is a number.',
+        '1:44 TemplateType: cut takes a whole number after "summary", like cut summary 10.',
+        '1:63 TemplateType: more takes a list, but "summary" is a string.',
       ],
     ],
     [
       "{{#if (gt rollout.clusters.failed '1')}}{{/if}}{{#if (eq pullRequests 0)}}{{/if}}",
       "text/plain",
       [
-        "1:11 TemplateType: This compares a number with a text, which are never alike. Write texts in quotes and numbers without.",
+        "1:11 TemplateType: This compares a number with a string, which are never equal. Put strings in quotes, but not numbers.",
         "1:58 TemplateType: eq does not compare lists. Compare pullRequests.length with a number.",
       ],
     ],
@@ -185,7 +185,7 @@ describe("each problem has its line, its column and its remedy", () => {
     [
       "{{short gitRepo}}",
       "text/plain",
-      ['1:9 TemplateType: short takes a text, but "gitRepo" is an object. Name one of its fields: gitRepo.namespace.'],
+      ['1:9 TemplateType: short takes a string, but "gitRepo" is an object. Name one of its fields: gitRepo.namespace.'],
     ],
     [
       "{{> other}}{{#*inline 'x'}}{{/inline}}",
@@ -208,12 +208,10 @@ describe("each problem has its line, its column and its remedy", () => {
     [
       "{{#if commit}}\nx",
       "text/plain",
-      [
-        "2:2 TemplateSyntax: The template ends where something is still open: a {{#block}} without its {{/block}}, or a {{ without its }}.",
-      ],
+      ["2:2 TemplateSyntax: The template ends too early: a {{#block}} without its {{/block}}, or a {{ without its }}."],
     ],
     ["{{#if commit}}{{/unless}}", "text/plain", ["1:4 TemplateSyntax: if doesn't match unless."]],
-    ["x{{/if}}", "text/plain", ["1:2 TemplateSyntax: A {{/block}} closes what was never opened."]],
+    ["x{{/if}}", "text/plain", ["1:2 TemplateSyntax: A {{/block}} has no matching {{#block}}."]],
     [
       "{{a%b}}",
       "text/plain",

@@ -73,7 +73,7 @@ class Checker {
       const text = textOf(node.value);
       const [first] = fieldNames(shape);
       const hint = `Name one of its fields (${first === undefined ? "" : `${text === "." ? "" : `${text}.`}${first}, …`}), or write {{json ${text}}}.`;
-      this.add("TemplateType", node.position, `"${text}" is an object, which has no text. ${hint}`);
+      this.add("TemplateType", node.position, `"${text}" is an object, which cannot be printed. ${hint}`);
     }
     const raw = node.raw ? rawRefusal(this.#escaping) : null;
     if (raw !== null) {
@@ -147,11 +147,7 @@ class Checker {
 
   #field(path: PathExpression, scope: Scope): Shape | null {
     if (path.depth >= scope.contexts.length) {
-      this.add(
-        "TemplateUnknownField",
-        path.position,
-        `"${path.text}" leads out of the context: there is no ../ here. Leave it out.`,
-      );
+      this.add("TemplateUnknownField", path.position, `"${path.text}" goes above the root context. Remove the extra "../".`);
       return null;
     }
     return this.#follow(scope.contexts[path.depth] ?? null, { path, parts: path.parts, before: "../".repeat(path.depth) });
@@ -186,7 +182,7 @@ function unknownField(
     const allowed = fullNames(root)
       .filter((name) => name.includes("."))
       .join(", ");
-    return `"${path.text}" is not the same for all messages of a stream, so nothing can be named by it. Allowed: ${allowed}.`;
+    return `"${path.text}" can change between messages, so it cannot be used in a name. Allowed: ${allowed}.`;
   }
   const what = `There is no field "${path.text}".`;
   const names = fieldNames(shape);

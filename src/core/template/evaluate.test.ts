@@ -33,14 +33,14 @@ describe("what Handlebars renders as nothing is an error here", () => {
   test.each([
     ["{{missing}}", 'TemplateUnknownField line 1, column 3: There is no field "missing" here.'],
     ["\n  {{o.missing.x}}", 'TemplateUnknownField line 2, column 5: There is no field "o.missing.x" here.'],
-    ["{{../s}}", 'TemplateUnknownField line 1, column 3: "../s" leads out of the context: there is no ../ here.'],
+    ["{{../s}}", 'TemplateUnknownField line 1, column 3: "../s" goes above the root context.'],
     [
       "{{@index}}",
-      'TemplateUnknownField line 1, column 3: There is no "@index" here. @index, @key, @first and @last live in {{#each}}.',
+      'TemplateUnknownField line 1, column 3: There is no "@index" here. @index, @key, @first and @last exist only in {{#each}}.',
     ],
     [
       "{{#each words}}{{@../index}}{{/each}}",
-      'TemplateUnknownField line 1, column 18: There is no "@../index" here. @index, @key, @first and @last live in {{#each}}.',
+      'TemplateUnknownField line 1, column 18: There is no "@../index" here. @index, @key, @first and @last exist only in {{#each}}.',
     ],
   ])("%s", (source, problem) => {
     expect(problemOf(source)).toBe(problem);
@@ -193,9 +193,9 @@ describe("JSON", () => {
       '{"a": "{{json s}}"}',
       "TemplateJson line 1, column 8: json writes quotes of its own: use it without quotes around it, or leave json out.",
     ],
-    ['{"a": {{n}} {{n}}}', /^TemplateJson line 1, column 1: What the template renders is not JSON: /],
-    ['{"a": {{n}}} {}', /^TemplateJson line 1, column 1: What the template renders is not JSON: /],
-    [String.raw`{"a": "\\{{s}}"}`, "TemplateJson line 1, column 10: A backslash stands before this {{. Remove it."],
+    ['{"a": {{n}} {{n}}}', /^TemplateJson line 1, column 1: The rendered template is not JSON: /],
+    ['{"a": {{n}}} {}', /^TemplateJson line 1, column 1: The rendered template is not JSON: /],
+    [String.raw`{"a": "\\{{s}}"}`, "TemplateJson line 1, column 10: There is a backslash before this {{. Remove the backslash."],
     ['{"a": {{n}}, "b": {{yes}}, "c": "{{n}}{{md s}}", "d": {{json nothing}}, "e": {{json list}}}', "rendered"],
   ])("%s", (source, problem) => {
     expect(problemOf(source, "json")).toEqual(typeof problem === "string" ? problem : expect.stringMatching(problem));

@@ -172,7 +172,11 @@ class Evaluation {
   #step(position: Position): void {
     this.#steps += 1;
     if (this.#steps <= limits.templateStepsMax) return;
-    throw failure("TemplateBudget", position, `The template takes more than ${limits.templateStepsMax} steps. Loop over less.`);
+    throw failure(
+      "TemplateBudget",
+      position,
+      `The template takes more than ${limits.templateStepsMax} steps. Use fewer or shorter loops.`,
+    );
   }
 
   #spend(units: number, position: Position): void {
@@ -181,7 +185,7 @@ class Evaluation {
     throw failure(
       "TemplateBudget",
       position,
-      `The template makes more than ${limits.templateOutputMax} characters. Loop over less.`,
+      `The template produces more than ${limits.templateOutputMax} characters. Use fewer or shorter loops.`,
     );
   }
 }
@@ -241,7 +245,7 @@ function lookUpData(path: PathExpression, frame: Frame): unknown {
     throw failure(
       "TemplateUnknownField",
       path.position,
-      `There is no "${path.text}" here. @index, @key, @first and @last live in {{#each}}.`,
+      `There is no "${path.text}" here. @index, @key, @first and @last exist only in {{#each}}.`,
     );
   }
   return follow(found.values[name], rest, path);
@@ -249,7 +253,7 @@ function lookUpData(path: PathExpression, frame: Frame): unknown {
 
 function lookUpField(path: PathExpression, scope: Scope): unknown {
   if (path.depth >= scope.contexts.length) {
-    throw failure("TemplateUnknownField", path.position, `"${path.text}" leads out of the context: there is no ../ here.`);
+    throw failure("TemplateUnknownField", path.position, `"${path.text}" goes above the root context.`);
   }
   return follow(scope.contexts[path.depth], path.parts, path);
 }
@@ -286,7 +290,7 @@ function assertJson(text: string): void {
     JSON.parse(text);
   } catch (error) {
     const reason = error instanceof SyntaxError ? error.message.replaceAll(/[\r\n]/g, " ").slice(0, 200) : "";
-    throw failure("TemplateJson", start, `What the template renders is not JSON: ${reason}`);
+    throw failure("TemplateJson", start, `The rendered template is not JSON: ${reason}`);
   }
 }
 

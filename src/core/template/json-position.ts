@@ -26,7 +26,7 @@ export function isSameJsonPosition(a: JsonPosition, b: JsonPosition): boolean {
  * author inject any JSON. `{{json x}}` inside quotes would end the string.
  */
 export function jsonRefusal(position: JsonPosition, value: "text" | "json" | "number"): string | null {
-  if (position.isEscaped) return "A backslash stands before this {{. Remove it.";
+  if (position.isEscaped) return "There is a backslash before this {{. Remove the backslash.";
   if (position.isInString)
     return value === "json" ? "json writes quotes of its own: use it without quotes around it, or leave json out." : null;
   return value === "text" ? 'Text in JSON needs quotes: write "{{x}}" or {{json x}}.' : null;

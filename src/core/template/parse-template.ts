@@ -65,7 +65,7 @@ function parseBraces(source: string, closing: ClosingBraces): hbs.AST.Program {
 }
 
 function tooDeepProblem(position: Position): TemplateProblem {
-  const message = `Blocks and subexpressions lie more than ${limits.templateDepthMax} deep inside one another. Flatten the template.`;
+  const message = `Blocks and subexpressions are nested more than ${limits.templateDepthMax} deep. Flatten the template.`;
   return { code: "TemplateTooLarge", ...position, message };
 }
 
@@ -124,10 +124,9 @@ function syntaxProblem(error: unknown): TemplateProblem {
 
 function syntaxText(text: string): string {
   const got = /got '(\w+)'/.exec(text)?.[1];
-  if (got === "EOF")
-    return "The template ends where something is still open: a {{#block}} without its {{/block}}, or a {{ without its }}.";
+  if (got === "EOF") return "The template ends too early: a {{#block}} without its {{/block}}, or a {{ without its }}.";
   if (got === "INVALID" || /Lexical error/.test(text))
     return "This character is not allowed here. Names with other characters are written [in brackets].";
-  if (got === "OPEN_ENDBLOCK") return "A {{/block}} closes what was never opened.";
-  return "This is not Handlebars: see what stands here, and whether each {{ has its }}.";
+  if (got === "OPEN_ENDBLOCK") return "A {{/block}} has no matching {{#block}}.";
+  return "This is not valid Handlebars. Check the syntax here, and that each {{ has its }}.";
 }

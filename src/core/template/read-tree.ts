@@ -209,7 +209,7 @@ function isHelperName(name: string): name is HelperName {
 }
 
 function notABlock(name: string): [TemplateProblemCode, string] {
-  if (isHelperName(name)) return ["TemplateArguments", `${name} is no block: write {{${name} …}}.`];
+  if (isHelperName(name)) return ["TemplateArguments", `${name} is not a block: write {{${name} …}}.`];
   const meant = nearest(name, blockNames);
   const hint = meant === null ? `Write {{#if ${name}}}, {{#each ${name}}} or {{#with ${name}}}.` : `Did you mean {{#${meant}}}?`;
   return ["TemplateUnknownHelper", `There is no block "${name}". ${hint}`];

@@ -14,7 +14,7 @@ import { possiblePositions } from "../stream/receiver-position.ts";
  */
 export function leaveBehind(state: DeliveryState, stream: StreamState, now: number): void {
   const part = state.partOf.get(stream.key);
-  if (part === undefined) throw new Error(`stream ${stream.key} lies in no part`);
+  if (part === undefined) throw new Error(`stream ${stream.key} is not in any Delivery`);
   const place = `${stream.destinationType} ${stream.markName} ${repositoryKeyOf(stream.repo)}`;
   const identity = leftoverOf(stream.identity, place);
   const left: StreamState = { ...stream, identity, key: streamKey(identity), head: { ...stream.head }, rolloutMemory: "" };

@@ -48,7 +48,7 @@ export function learnSave(state: DeliveryState, input: SaveInput, now: number): 
       saveFailed(part, input.reason, now);
       return [{ kind: "note", note: { kind: "saveFailed", delivery, reason: input.reason, failures: part.failures } }];
     case "saveConflicted": {
-      const reason = input.stored === null ? "deleted" : "written by another";
+      const reason = input.stored === null ? "deleted" : "changed by another writer";
       adopt(state, { part, stored: input.stored }, now);
       saveFailed(part, reason, now);
       return [{ kind: "note", note: { kind: "saveConflicted", delivery, reason, failures: part.failures } }];

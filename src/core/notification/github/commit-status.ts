@@ -43,7 +43,7 @@ const schema = z
       max: limits.statusDescriptionSourceMax,
       pattern: "\\S",
       code: "MissingField",
-      allowed: "a text, or a template of it",
+      allowed: "a string, or a template of it",
       complain: (value) => templateComplaints(value, { contentType: "text/plain", shape: statusShape })[0] ?? null,
     })
       .optional()

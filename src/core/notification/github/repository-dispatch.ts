@@ -15,7 +15,7 @@ const schema = z
       max: limits.dispatchEventTypeMax,
       pattern: "^[A-Za-z0-9][-A-Za-z0-9_.]*$",
       code: "InvalidName",
-      allowed: 'a name. Use letters, digits, "-", "_" and "."; a workflow asks for it in `on.repository_dispatch.types`',
+      allowed: 'a valid name. Use letters, digits, "-", "_" and "."; a workflow lists it in `on.repository_dispatch.types`',
     })
       .optional()
       .describe("The event type that a workflow lists in `on.repository_dispatch.types`. Default fleet."),
