@@ -18,13 +18,13 @@ import { seededRandom } from "./world/seeded-random.ts";
 export interface DemoWorldOptions {
   readonly seed?: number;
   readonly timings?: FleetTimings;
-  /** Milliseconds since the epoch. Fleet's time follows it by itself. */
+  /** The clock, in milliseconds since the epoch. Fleet's time follows it automatically. */
   readonly now?: () => number;
-  /** 0, the default: one that is free. */
+  /** 0, the default, picks a free port. */
   readonly kubernetesPort?: number;
   readonly gitHubPort?: number;
   readonly receiverPort?: number;
-  /** Requests and answers of the simulated GitHub are held against its schema, which needs the developers' packages; false where absent. */
+  /** Validates the simulated GitHub's requests and responses against its schema. Needs dev dependencies. Default: false. */
   readonly validatesGitHub?: boolean;
 }
 
@@ -44,8 +44,8 @@ const firstFiles: Files = {
 };
 
 /**
- * Everything around the product, on this machine: a management cluster with Fleet and three downstream clusters, GitHub with one repository,
- * and a webhook's receiver, each with an HTTP face on a port of its own. Fleet's time runs with the clock.
+ * The product's environment, simulated on this machine: a management cluster with Fleet and three downstream clusters, GitHub
+ * with one repository, and a webhook receiver. Each has an HTTP server on its own port. Fleet's time follows the clock.
  */
 export class DemoWorld {
   readonly objects: KubernetesObjects;
@@ -86,21 +86,21 @@ export class DemoWorld {
     this.#letTimePass();
   }
 
-  /** Does something to Fleet or its clusters, now. */
+  /** Advances Fleet to the current time, then applies a change to Fleet or its clusters. */
   act(change: (fleet: Fleet) => void): void {
     this.fleet.advance(this.#now());
     change(this.fleet);
     this.#letTimePass();
   }
 
-  /** Pushes a commit to a branch (the default one where absent) and returns its SHA. */
+  /** Pushes a commit to the default branch and returns its SHA. */
   async push(files: Files, options: { message: string; parents?: readonly string[] }): Promise<string> {
     const sha = await this.repository.git.commit(files, options);
     await this.#git.learn(sha);
     return sha;
   }
 
-  /** Opens a pull request with these files, merges it, and returns its number and the commit by which it came in. */
+  /** Opens a pull request with these files and merges it. Returns its number, merge commit and head commit. */
   async mergeChange(title: string, files: Files): Promise<{ number: number; sha: string; headSha: string }> {
     const { number } = await this.repository.openPullRequest({ title }, files);
     const { mergeCommitSha, headSha } = await this.repository.mergePullRequest(number, "squash");
@@ -109,18 +109,18 @@ export class DemoWorld {
     return { number, sha, headSha };
   }
 
-  /** Takes over what people have pushed into the repository's directory. */
+  /** Imports the commits that users have pushed to the repository's directory. */
   async takePushes(): Promise<void> {
     for (const sha of await this.repository.git.takePushes()) await this.#git.learn(sha);
     this.#git.look();
   }
 
-  /** Takes the default branch back to an older commit, as the first half of a force-push: nobody sees it before the next `push`. */
+  /** Resets the default branch to an older commit: the first half of a force-push. Fleet sees it only with the next `push`. */
   async rewriteTo(sha: string): Promise<void> {
     await this.repository.git.forcePush(this.repository.defaultBranch, sha);
   }
 
-  /** How many clusters hold exactly what the commit holds, whole and healthy: the truth. */
+  /** How many clusters really run exactly the commit's content, unmodified and healthy. */
   clustersWith(sha: string): number {
     const tree = this.#git.tree(demoNames.repo, sha);
     return tree === null ? 0 : demoNames.clusters.filter((name) => this.fleet.holds(name, demoNames.gitRepo, tree)).length;
@@ -131,13 +131,13 @@ export class DemoWorld {
     return this.#git.shas();
   }
 
-  /** Fleet or a cluster cannot apply what the commit holds. */
+  /** Whether the commit has a bundle that cannot be applied or does not stay healthy. */
   isBroken(sha: string): boolean {
     const tree = this.#git.tree(demoNames.repo, sha);
     return [...(tree?.values() ?? [])].some(({ outcome }) => outcome.kind !== "ok");
   }
 
-  /** Calls after every change of any of the worlds, until the returned function is called. */
+  /** Calls `listener` after every change in any of the worlds, until the returned function is called. */
   onChange(listener: () => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
@@ -150,7 +150,7 @@ export class DemoWorld {
     await this.gitHub.close();
   }
 
-  /** Once whoever wrote a GitRepo has done so: a client, through the API server, or Fleet's model, which knows it already. */
+  /** Passes a GitRepo to Fleet after each write. The writer is an API client, or Fleet itself, which then sees nothing new. */
   #follow({ metadata: { namespace = "", name } }: KubernetesObject): void {
     const object = this.objects.find(kinds.gitRepo, { namespace, name });
     if (object !== undefined) this.act((fleet) => fleet.follow(object));
@@ -224,7 +224,7 @@ export async function startDemoWorld(options: DemoWorldOptions = {}): Promise<De
   });
 }
 
-/** The repository as Fleet's git server: what a commit holds is read once, when it is pushed, and Fleet sees it from then on. */
+/** The repository as Fleet's git server. A commit's files are read once, at the push, and Fleet sees them from then on. */
 class LearntGit implements FleetGit {
   readonly #repository: GitHubRepository;
   readonly #isUp: () => boolean;
@@ -241,7 +241,7 @@ class LearntGit implements FleetGit {
     this.look();
   }
 
-  /** From now on the default branch is where it is now. */
+  /** Shows Fleet the current head of the default branch. */
   look(): void {
     this.#head = this.#repository.git.head(this.#repository.defaultBranch);
   }

@@ -14,7 +14,7 @@ import { until } from "../test/e2e/until.ts";
 
 const gitRepos = "/apis/fleet.cattle.io/v1alpha1/namespaces/fleet-default/gitrepos";
 const withinMs = { timeout: 15_000, interval: 50 };
-/** Jobs, agents and the GitRepo's own status take some 2 s each time. */
+/** Jobs, agents and the GitRepo's status take about 2 s for each rollout. */
 const storyMs = 40_000;
 
 const startMs = 9_000;
@@ -55,7 +55,7 @@ async function git(args: readonly string[]): Promise<string> {
 }
 
 const gitRepo = async () => (await kubernetes!.get(`${gitRepos}/pay`)).body;
-/** Ready, and the commit: what Fleet shows once all is deployed. */
+/** The commit and readiness in the GitRepo's status. */
 const shown = async () => {
   const { status = {} } = await gitRepo();
   const ready = status.conditions?.find(({ type }: { type: string }) => type === "Ready")?.status;

@@ -4,12 +4,12 @@ import { extname, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as delay } from "node:timers/promises";
 
-/** Compiled ahead it ends in .js, as this file does then. */
+/** The entry point has the same extension as this file: .js if the code was compiled ahead of time. */
 const program = resolve(import.meta.dirname, `../src/main${extname(import.meta.filename)}`);
 const flags = ["--disallow-code-generation-from-strings", "--max-semi-space-size=2", "--optimize-for-size"];
 
 export interface ProductProcessOptions {
-  /** Another program than this Node with the product's flags, as the image starts it. */
+  /** Another executable to run. Default: this Node, with the flags that the image uses. */
   readonly program?: string;
   /** Flags after `run`. */
   readonly args: readonly string[];
@@ -23,11 +23,11 @@ export interface Crash {
   readonly atMs: number;
   /** The process that was killed. */
   readonly pid: number;
-  /** When its successor was there; null until then. */
+  /** When the next process had started; null until then. */
   upMs: number | null;
 }
 
-/** SIGTERM to exit is at most 10 s; some more for a busy machine. */
+/** The product exits at most 10 s after SIGTERM. The rest is a margin for a busy machine. */
 const stopMs = 12_000;
 const readyPollMs = 50;
 /** Lines of the log that are kept: more than a test's product writes. */
@@ -36,7 +36,7 @@ const logLinesMax = 50_000;
 /** Signalman as a process of its own, started as the image starts it, so that it can be killed for real. */
 export class ProductProcess {
   readonly crashes: Crash[] = [];
-  /** Every line of all its lives, the latest `logLinesMax`. */
+  /** The latest `logLinesMax` log lines, across restarts. */
   readonly log: string[] = [];
   readonly #options: ProductProcessOptions;
   readonly #listeners = new Set<() => void>();
@@ -47,22 +47,22 @@ export class ProductProcess {
     this.#options = options;
   }
 
-  /** 0 while there is none. */
+  /** 0 while the process is not running. */
   get pid(): number {
     return this.#child?.pid ?? 0;
   }
-  /** Where /metrics is; "" while it does not run. */
+  /** The base URL of /metrics; "" while the process is not running. */
   get opsUrl(): string {
     return this.#opsUrl;
   }
 
-  /** Called when it has started and when it has ended, until the returned function is called. */
+  /** Calls `listener` when the process starts or exits, until the returned function is called. */
   onChange(listener: () => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
-  /** Resolves once it listens; rejects where it ends before that. */
+  /** Resolves once the process listens. Rejects if it exits first. */
   async start(): Promise<void> {
     const { program: other, args, env } = this.#options;
     const command = other === undefined ? [...flags, program, "run", ...args] : ["run", ...args];
@@ -91,7 +91,7 @@ export class ProductProcess {
     this.#changed();
   }
 
-  /** Resolves once /readyz says so; rejects where it ends before that, or is not ready in time. */
+  /** Resolves once /readyz succeeds. Rejects if the process exits first or is not ready in time. */
   async ready(timeoutMs = 60_000): Promise<void> {
     const endMs = performance.now() + timeoutMs;
     while (performance.now() < endMs) {
@@ -102,12 +102,12 @@ export class ProductProcess {
     throw new Error(`Signalman was not ready within ${timeoutMs} ms:\n${this.#lastWords()}`);
   }
 
-  /** `kill -9`, no word of goodbye. Nothing where it does not run. */
+  /** Sends SIGKILL. Does nothing if the process is not running. */
   async kill(): Promise<void> {
     if (this.#child !== null) await end(this.#child, "SIGKILL");
   }
 
-  /** `kill`, then a new process, which knows only what was stored. Nothing where it does not run. */
+  /** Kills the process and starts a new one, which has only the stored state. Does nothing if the process is not running. */
   async crash(now: () => number): Promise<void> {
     if (this.#opsUrl === "") return;
     const crash: Crash = { atMs: now(), pid: this.pid, upMs: null };
@@ -118,7 +118,7 @@ export class ProductProcess {
     this.#changed();
   }
 
-  /** SIGTERM; returns the exit code, null where it did not run. One that does not end in time is killed, and that is an error. */
+  /** Sends SIGTERM and returns the exit code; null if the process was not running. On a timeout, kills it and throws. */
   async stop(): Promise<number | null> {
     const child = this.#child;
     if (child === null) return null;
@@ -158,7 +158,7 @@ async function isReady(opsUrl: string): Promise<boolean> {
   );
 }
 
-/** The address in the line by which `run` says that it has started; "" in any other. */
+/** The URL in the "started" log line of `run`; "" for any other line. */
 function opsUrlIn(line: string): string {
   if (!line.includes('"started"')) return "";
   return (JSON.parse(line) as { readonly ops?: string }).ops ?? "";

@@ -16,15 +16,15 @@ export interface Simulators {
   close(): Promise<void>;
 }
 
-/** The token of the person `ada`, for trying. */
+/** The token of the user `ada`, for manual tests. */
 const token = "simulated-token";
-/** How soon Fleet and GitHub can see what was pushed. */
+/** The polling interval for pushes. Fleet and GitHub see a push after the next poll. */
 const pushesMs = 500;
 
 /**
- * Starts a simulated management cluster with Fleet and three downstream clusters, GitHub with a repository and a merged pull request, and a
- * webhook's receiver, each on a port of its own. Fleet follows what clients write to its GitRepos, and what people push into the repository.
- * Prints how a client finds them, and every request that they get.
+ * Starts a simulated management cluster with Fleet and three downstream clusters, GitHub with a repository and a merged pull
+ * request, and a webhook receiver, each on its own port. Fleet reacts to changed GitRepos and to pushes. Prints the connection
+ * details and every request.
  */
 export async function startSimulators({ print, ...options }: SimulatorsOptions): Promise<Simulators> {
   const world = await startDemoWorld({ ...options, validatesGitHub: true });
@@ -60,7 +60,7 @@ export async function startSimulators({ print, ...options }: SimulatorsOptions):
   };
 }
 
-/** Looks for pushes again and again, one look after the other. */
+/** Polls for pushes. Polls never overlap. */
 function followPushes(world: DemoWorld): { stop(): Promise<void> } {
   let timer: NodeJS.Timeout | null = null;
   let looking: Promise<void> = Promise.resolve();

@@ -2,11 +2,11 @@ import { once } from "node:events";
 import { createServer, type IncomingMessage } from "node:http";
 import { type AddressInfo, connect, type Socket } from "node:net";
 
-/** An HTTP proxy that knows tunnels (CONNECT) alone, and goes wherever it is asked to; every name leads to this machine. */
+/** An HTTP proxy that supports only tunnels (CONNECT). It accepts any target, and resolves every host to this machine. */
 export interface ForwardProxy {
-  /** With a user name and password in it. */
+  /** Includes a user name and password. */
   readonly url: string;
-  /** "hooks.example:443": where it was asked to go. */
+  /** The requested targets, such as "hooks.example:443". */
   readonly asked: readonly string[];
   /** The headers of each request. */
   readonly headers: readonly IncomingMessage["headers"][];

@@ -12,10 +12,10 @@ import { answerGraphql } from "./github-graphql.ts";
 import type { GitHubGraphqlSchema } from "./github-graphql-schema.ts";
 import type { GitHubUrls } from "./github-api-urls.ts";
 
-/** A request as the API gets it: off the wire, and without the prefix by which GHES is reached. */
+/** An incoming API request, without the path prefix of GHES. */
 export interface ApiRequest {
   readonly method: string;
-  /** As it came, without query; `/graphql` for GHES's `/api/graphql` too. */
+  /** The path as received, without the query. GHES's `/api/graphql` becomes `/graphql`. */
   readonly path: string;
   readonly query: URLSearchParams;
   readonly headers: Readonly<Record<string, string>>;
@@ -26,7 +26,7 @@ export interface ApiRequest {
 
 export interface ApiSurroundings {
   readonly world: GitHubWorld;
-  /** null: nothing is held against GitHub's OpenAPI. */
+  /** null disables validation against GitHub's OpenAPI. */
   readonly schema: GitHubSchema | null;
   /** The same for GitHub's GraphQL schema, which is read when the first query comes. */
   readonly graphqlSchema: () => Promise<GitHubGraphqlSchema | null>;
@@ -35,11 +35,11 @@ export interface ApiSurroundings {
 export interface ApiAnswer {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
-  /** "" where there is none. */
+  /** "" if there is no body. */
   readonly body: string;
 }
 
-/** Answers one request as GitHub would, faults apart: who asks, whether he may, what there is, and what became of it. */
+/** Authenticates, authorizes and performs one request as GitHub would. The caller handles injected faults. */
 export async function answerRequest(surroundings: ApiSurroundings, request: ApiRequest): Promise<ApiAnswer> {
   const { world } = surroundings;
   const resource = request.path === "/graphql" ? "graphql" : "core";
@@ -63,18 +63,18 @@ export async function answerRequest(surroundings: ApiSurroundings, request: ApiR
   }
 }
 
-/** The words of GitHub's primary limit. */
+/** The error message of GitHub's primary rate limit. */
 export function limitMessage(principal: Principal): string {
   if (principal.kind === "installation") return `API rate limit exceeded for installation ID ${principal.token.installationId}.`;
   return `API rate limit exceeded for ${principalName(principal)}.`;
 }
 
-/** GraphQL says so with 200 (github-facts §1.7). */
+/** GraphQL reports an exceeded rate limit with status 200 (github-facts §1.7). */
 export function graphqlLimitAnswer(principal: Principal): OperationAnswer {
   return { status: 200, body: { errors: [{ type: "RATE_LIMITED", message: limitMessage(principal) }] } };
 }
 
-/** `{ message, errors, documentation_url, status }` and the status, as GitHub's errors are. */
+/** An error response in GitHub's format: `{ message, errors, documentation_url, status }`. */
 export function errorAnswer(error: GitHubError): OperationAnswer {
   const url = `https://docs.github.com/rest${error.documentation === "" ? "" : `/${error.documentation}`}`;
   const errors = error.errors.length === 0 ? {} : { errors: error.errors };
@@ -82,7 +82,7 @@ export function errorAnswer(error: GitHubError): OperationAnswer {
   return { status: error.status, body, headers: error.headers };
 }
 
-/** Makes the bytes of an answer, with its ETag; 304 where the client has them already. */
+/** Serializes a response and adds its ETag. Returns 304 if the client's ETag matches. */
 export function rendered(request: ApiRequest, answer: OperationAnswer): ApiAnswer {
   const body = typeof answer.body === "string" ? answer.body : JSON.stringify(answer.body);
   const headers: Record<string, string> = {
@@ -149,8 +149,8 @@ async function perform(surroundings: ApiSurroundings, asked: Asked): Promise<Ope
 }
 
 /**
- * The path as `/repos/{owner}/{name}/…` with the name that the repository has now, and the repository. By a former name: 301, and
- * 307 for what is not GET, with the address by id, which keeps for ever.
+ * Finds the repository, and rewrites the path to `/repos/{owner}/{name}/…` with its current name. A former name is redirected to
+ * the permanent URL with the repository's id: 301 for GET, 307 for other methods.
  */
 function locate(world: GitHubWorld, request: ApiRequest): { path: string; repository: GitHubRepository | "unknown" | null } {
   const byName = /^\/repos\/([^/]+)\/([^/]+)(\/.*)?$/.exec(request.path);
@@ -167,7 +167,7 @@ function locate(world: GitHubWorld, request: ApiRequest): { path: string; reposi
   throw new GitHubRedirect(request.method === "GET" ? 301 : 307, location);
 }
 
-/** Where a renamed repository's operations are now; GitHub's words, with the address in the body too. */
+/** The redirect for a renamed repository, with GitHub's message. The new URL is in the `Location` header. */
 class GitHubRedirect extends GitHubError {
   constructor(status: 301 | 307, location: string) {
     super(status, "Moved Permanently", { headers: { location } });

@@ -63,7 +63,7 @@ export function getRepositoryInstallation(request: OperationRequest): OperationA
   return ok(installationShape(installation, request.world.installations.app, request.urls));
 }
 
-/** An installation token; narrower where the body names repositories or permissions. */
+/** Creates an installation token. If the body names repositories or permissions, the token is limited to them. */
 export function createInstallationToken(request: OperationRequest): OperationAnswer {
   requireApp(request);
   const installationId = numberParameter(request, "installation_id");
@@ -84,7 +84,7 @@ export function createInstallationToken(request: OperationRequest): OperationAns
   });
 }
 
-/** The repositories that the token of the request reaches. */
+/** The repositories that the request's token can access. */
 export function listInstallationRepositories(request: OperationRequest): OperationAnswer {
   if (request.principal.kind !== "installation") throw new GitHubError(403, "Resource not accessible by integration");
   const { token } = request.principal;
@@ -97,7 +97,7 @@ export function listInstallationRepositories(request: OperationRequest): Operati
   return ok({ total_count: reached.length, repositories: entries.map((each) => repositoryShape(each, request.urls)) }, headers);
 }
 
-/** Where a principal stands; asking costs nothing. */
+/** The caller's remaining rate limits. This request does not count against them. */
 export function getRateLimit(request: OperationRequest): OperationAnswer {
   const name = principalName(request.principal);
   const resource = (key: string) => {
@@ -108,7 +108,7 @@ export function getRateLimit(request: OperationRequest): OperationAnswer {
   return ok({ resources: { core, graphql: resource("graphql"), search: resource("search") }, rate: core });
 }
 
-/** "installation 42", "user ada", "app" or "anonymous": whose budget a request is on. */
+/** The owner of the rate limit that a request counts against: "installation 42", "user ada", "app" or "anonymous". */
 export function principalName(principal: OperationRequest["principal"]): string {
   if (principal.kind === "installation") return `installation ${principal.token.installationId}`;
   return principal.kind === "user" ? `user ${principal.account.login}` : principal.kind;

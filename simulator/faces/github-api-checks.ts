@@ -16,7 +16,7 @@ import { pageOf } from "./github-api-page.ts";
 import { isoDate, nodeId, type Schemas } from "./github-api-shapes.ts";
 import { repositoryUrls } from "./github-api-urls.ts";
 
-/** Check runs: Apps write them, everybody with the permission reads them. */
+/** Check runs. Only Apps can write them; any caller with the permission can read them. */
 
 export function createCheckRun(request: OperationRequest): OperationAnswer {
   const repository = repositoryOf(request);

@@ -82,12 +82,12 @@ export function getCommit(request: OperationRequest): OperationAnswer {
   return ok(shapeOf(sha, repository, request));
 }
 
-/** How many commits a comparison lists without paging, and with it in one page (github-facts §1.6). */
+/** The most commits that a comparison lists without paging (github-facts §1.6). */
 const commitsWithoutPagingMax = 250;
 
 /**
- * `base...head`, each a branch or a SHA. Two 404s: one side is not there, and the two share no history. Changed files are not
- * modelled: page 1 has none.
+ * Compares `base...head`, each a branch or a SHA. Throws 404 if a side does not exist or the two share no history. Changed files
+ * are not modelled: page 1 has an empty list.
  */
 export async function compareCommits(request: OperationRequest): Promise<OperationAnswer> {
   const repository = repositoryOf(request);

@@ -27,7 +27,10 @@ interface DeploymentBody {
   readonly payload?: string | Record<string, unknown>;
 }
 
-/** As GitHub: merging is asked for unless it is forbidden, and every context must be green unless none is asked (github-facts §1.3). */
+/**
+ * As on GitHub, `auto_merge` is on by default, and without `required_contexts` all statuses must be successful (github-facts
+ * §1.3).
+ */
 export function createDeployment(request: OperationRequest): OperationAnswer {
   const repository = repositoryOf(request);
   const body = request.body as unknown as DeploymentBody;

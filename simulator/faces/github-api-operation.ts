@@ -9,7 +9,9 @@ export interface OperationRequest {
   readonly world: GitHubWorld;
   readonly principal: Principal;
   readonly urls: GitHubUrls;
-  /** Decoded: `{ owner: "acme", repo: "shop", sha: "…" }`. For a repository's own paths `owner` and `repo` are set by either route. */
+  /**
+   * Decoded: `{ owner: "acme", repo: "shop", sha: "…" }`. `owner` and `repo` are also set if the path has the repository's id.
+   */
   readonly parameters: Readonly<Record<string, string>>;
   readonly query: URLSearchParams;
   readonly headers: Readonly<Record<string, string>>;
@@ -20,7 +22,7 @@ export interface OperationRequest {
   readonly repository: GitHubRepository | null;
 }
 
-/** An answer in the making. A string is sent as it is, everything else as JSON. */
+/** A response before serialization. A string body is sent unchanged, any other body as JSON. */
 export interface OperationAnswer {
   readonly status: number;
   readonly body: unknown;
@@ -49,7 +51,7 @@ export function parameter(request: OperationRequest, name: string): string {
   return value;
 }
 
-/** A path parameter that must be a number; anything else is not there. */
+/** A numeric path parameter. Throws 404 if it is not a number. */
 export function numberParameter(request: OperationRequest, name: string): number {
   const value = parameter(request, name);
   if (!/^\d+$/.test(value)) throw notFound();

@@ -27,10 +27,7 @@ const writeContents = { permission: "contents", level: "write" } as const;
 
 const repository = "/repos/{owner}/{repo}";
 
-/**
- * The operations that the simulated GitHub has. The order matters: the first whose path fits a request takes it, so the longer
- * paths of one kind come first.
- */
+/** The operations of the simulated GitHub. A request goes to the first matching path, so longer paths of one kind come first. */
 export const githubOperations = [
   { method: "GET", path: "/app", needs: null, documentation: "apps/apps#get-the-authenticated-app" },
   {
@@ -191,7 +188,7 @@ type KeyOf<Operation extends GitHubOperation> = Operation extends GitHubOperatio
   ? `${Operation["method"]} ${Operation["path"]}`
   : never;
 
-/** Its key in the table of what performs it. */
+/** The operation's key in the table of handlers. */
 export function operationKey({ method, path }: GitHubOperation): GitHubOperationKey {
   return `${method} ${path}` as GitHubOperationKey;
 }

@@ -6,11 +6,11 @@ const perPageMax = 100;
 
 export interface Page<T> {
   readonly entries: readonly T[];
-  /** With `link` where there is more than one page. */
+  /** Includes `link` if there is more than one page. */
   readonly headers: Readonly<Record<string, string>>;
 }
 
-/** The page of `all` that the query asks for, with GitHub's `Link` header (RFC 8288, by the repository's id as GitHub writes it). */
+/** The requested page of `all`, with a `Link` header (RFC 8288). As on GitHub, the links use the repository's id. */
 export function pageOf<T>(all: readonly T[], request: OperationRequest): Page<T> {
   const perPage = Math.min(perPageMax, positive(request.query.get("per_page"), perPageDefault));
   const page = positive(request.query.get("page"), 1);

@@ -3,7 +3,7 @@ import type { GitHubRepository } from "../world/github-repository.ts";
 import { accountShape, isoDate, nodeId, repositoryShape, type Schemas } from "./github-api-shapes.ts";
 import { repositoryUrls, type GitHubUrls } from "./github-api-urls.ts";
 
-/** A pull request as lists have it. */
+/** A pull request as it appears in lists. */
 export function pullRequestShape(
   pullRequest: PullRequest,
   repository: GitHubRepository,

@@ -88,7 +88,7 @@ const routes = githubOperations.map((operation) => ({
   ),
 }));
 
-/** The operation of a method and path, null where GitHub (as far as it is simulated) has none. */
+/** The operation for a method and path; null if it is not simulated. */
 export function matchRoute(method: string, path: string): MatchedRoute | null {
   for (const { operation, perform, pattern } of routes) {
     const match = operation.method === method ? pattern.exec(path) : null;

@@ -17,7 +17,7 @@ interface OpenApiOperation {
 }
 type OpenApiContent = Readonly<Record<string, { readonly schema?: Schema }>>;
 
-/** Says in one line each what GitHub's own OpenAPI would refuse of a request or an answer. Empty lists: nothing. */
+/** Validates requests and responses against GitHub's OpenAPI. Returns one line for each problem. */
 export interface GitHubSchema {
   requestProblems(
     operation: GitHubOperation,
@@ -33,7 +33,7 @@ export function loadGitHubSchema(): GitHubSchema {
   const document = toJsonSchema(JSON.parse(readFileSync(documentUrl, "utf8"))) as Readonly<Record<string, unknown>>;
   const strict = { strict: false, validateFormats: false, allErrors: true } as const;
   const ajv = new Ajv(strict).addSchema(document, "github");
-  // Paths and queries are text: there "5" is a number.
+  // Path and query parameters are strings, so "5" must be accepted as a number.
   const textAjv = new Ajv({ ...strict, coerceTypes: true }).addSchema(document, "github");
   const compiled = new Map<string, ValidateFunction>();
   const problems = (pointer: string, value: unknown, isText = false): readonly string[] => {

@@ -5,10 +5,10 @@ import type { CommitStatus } from "../world/github-commit-status.ts";
 import type { GitHubRepository } from "../world/github-repository.ts";
 import { accountUrls, repositoryUrls, type GitHubUrls } from "./github-api-urls.ts";
 
-/** The shapes of GitHub's REST API: world in, JSON out, typed by GitHub's own description. */
+/** The JSON representations of GitHub's REST API, with types from GitHub's OpenAPI. */
 export type Schemas = components["schemas"];
 
-/** GitHub's opaque global ids: a prefix for the kind, and something that is the same for the same thing. */
+/** An opaque global id like GitHub's: a prefix for the kind, then the encoded id. */
 export function nodeId(prefix: string, id: number | string): string {
   return `${prefix}_${Buffer.from(String(id)).toString("base64url")}`;
 }

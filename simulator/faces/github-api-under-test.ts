@@ -10,18 +10,18 @@ export interface GitHubUnderTest {
   readonly url: string;
   /** The first commit of `acme/shop`. */
   readonly first: string;
-  /** With a personal token; without one where `null`. */
+  /** A client with a personal token, or without a token for `null`. */
   readonly octokit: (token?: string | null) => Octokit;
   readonly advance: (ms: number) => void;
   readonly close: () => Promise<void>;
 }
 
-/** Octokit logs refusals otherwise. */
+/** By default, Octokit logs failed requests. */
 export const silentLog = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} };
 export const testStartMs = Date.UTC(2026, 10, 23, 12, 0, 0);
 export const shopParameters = { owner: "acme", repo: "shop" } as const;
 
-/** `options`: of its server, a certificate for instance. */
+/** `options` configure the server, for example its certificate. */
 export async function gitHubUnderTest(options: Pick<GitHubApiOptions, "tls"> = {}): Promise<GitHubUnderTest> {
   let nowMs = testStartMs;
   const world = createGitHubWorld({ now: () => nowMs });

@@ -1,10 +1,10 @@
-/** Where the simulated GitHub is: `api` as the client reached it (with `/api/v3` where it used that), `web` as people would see it. */
+/** Base URLs of the simulated GitHub. `api` is the one that the client used, including any `/api/v3`. `web` is for browsers. */
 export interface GitHubUrls {
   readonly api: string;
   readonly web: string;
 }
 
-/** Every address that GitHub puts into a repository. */
+/** The URL fields of a repository. */
 export function repositoryUrls(urls: GitHubUrls, fullName: string) {
   const api = `${urls.api}/repos/${fullName}`;
   const web = `${urls.web}/${fullName}`;
@@ -54,7 +54,7 @@ export function repositoryUrls(urls: GitHubUrls, fullName: string) {
   };
 }
 
-/** Every address that GitHub puts into an account. */
+/** The URL fields of an account. */
 export function accountUrls(urls: GitHubUrls, login: string) {
   const api = `${urls.api}/users/${encodeURIComponent(login)}`;
   return {

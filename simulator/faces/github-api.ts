@@ -22,20 +22,21 @@ import { plainHeaders, readBody, startHttpFace, type HttpFace, type HttpFaceOpti
 
 export interface GitHubApiOptions extends HttpFaceOptions {
   /**
-   * Hold every request and answer against GitHub's own OpenAPI and GraphQL schema (default true): a request that they do not allow is answered
-   * as GitHub refuses it, and both are counted in `world.violations`. Needs development dependencies.
+   * Validates every request and response against GitHub's OpenAPI and GraphQL schema (default: true). An invalid request is
+   * rejected as on GitHub. All violations are recorded in `world.violations`. Needs development dependencies.
    */
   readonly validate?: boolean;
-  /** Where people would see it; `https://github.com` by default. */
+  /** The base URL of web pages. Default: `https://github.com`. */
   readonly webUrl?: string;
 }
 
-/** More than GitHub takes anywhere that Signalman writes. */
+/** Larger than any body that GitHub accepts at the endpoints that Signalman writes to. */
 const bodyBytesMax = 4 * 1024 * 1024;
 
 /**
- * Serves a world over HTTP as GitHub's REST and GraphQL API: github.com's paths at the root (`GITHUB_API_URL=<url>`), and a GHES's
- * under `/api/v3` and `/api/graphql`, without rate limits as a GHES has by default. Faults and outages are the world's.
+ * Serves a world as GitHub's REST and GraphQL API, with the world's faults and outages. The paths of github.com are at the root
+ * (`GITHUB_API_URL=<url>`). Those of GHES are under `/api/v3` and `/api/graphql`, and send no rate limit headers, because GHES
+ * has no rate limits by default.
  */
 export async function startGitHubApi(
   world: GitHubWorld,
@@ -65,7 +66,7 @@ export async function startGitHubApi(
   };
 }
 
-/** Reads it once, when it is first asked for. */
+/** Loads the schema once, on first use. */
 function readGraphqlSchema(): ApiSurroundings["graphqlSchema"] {
   let reading: Promise<GitHubGraphqlSchema> | null = null;
   return () => (reading ??= import("./github-graphql-schema.ts").then((it) => it.loadGitHubGraphqlSchema()));
@@ -160,7 +161,7 @@ function unicorn(status: number): ApiAnswer {
   return { status, headers: { "content-type": "text/html; charset=utf-8" }, body };
 }
 
-/** GitHub's answer where the diff of a comparison takes too long, though nobody asked for a diff (github-facts §1.6). */
+/** GitHub's response if the diff of a comparison takes too long, even if the client needs no diff (github-facts §1.6). */
 function compareTooLong(): OperationAnswer {
   const message = "Server Error: Sorry, this diff is taking too long to generate.";
   const errors = [{ resource: "Comparison", field: "diff", code: "not_available" }];

@@ -1,9 +1,9 @@
 import { schema, validate } from "@octokit/graphql-schema";
 
-/** Says in one line each what GitHub's own GraphQL schema would refuse of a query, or does not know of an answer. Empty: nothing. */
+/** Validates queries and responses against GitHub's GraphQL schema. Returns one line for each problem. */
 export interface GitHubGraphqlSchema {
   queryProblems(query: string): readonly string[];
-  /** `value` as it was answered: objects are looked at by their own fields, so of them only whether they may be there. */
+  /** `value` is the field's value in the response. For an object, only its presence is checked: each field gets its own call. */
   fieldProblems(field: { readonly typeName: string; readonly name: string }, value: unknown): readonly string[];
 }
 
@@ -18,10 +18,10 @@ interface Type {
   readonly enumValues: readonly { readonly name: string }[] | null;
 }
 
-/** Scalars that JSON has no other form for; GitHub's own (`URI`, `GitObjectID`) are texts. */
+/** The scalars that are not strings in JSON. GitHub's custom scalars (`URI`, `GitObjectID`) are strings. */
 const scalars: Readonly<Record<string, string>> = { Int: "number", Float: "number", Boolean: "boolean" };
 
-/** Importing this file reads 8 MB of JSON, half a second: only who holds something against the schema imports it. */
+/** Importing this file reads 8 MB of JSON and takes half a second, so import it only for validation. */
 export function loadGitHubGraphqlSchema(): GitHubGraphqlSchema {
   const { __schema: introspected } = schema.json as { readonly __schema: { readonly types: readonly Type[] } };
   const { types } = introspected;

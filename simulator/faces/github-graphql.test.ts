@@ -109,7 +109,7 @@ describe("GraphQL", () => {
     await expect(ask(`{ repository(owner: "acme" `)).rejects.toMatchObject({
       errors: [{ message: "Unexpected end of document" }],
     });
-    // The simulator itself would not mind.
+    // Only the schema validation rejects this; the simulator ignores unknown arguments.
     await expect(ask(`{ repository(owner: "acme", name: "shop", colour: "red") { id } }`)).rejects.toMatchObject({
       errors: [{ message: `Unknown argument "colour" on field "Query.repository".` }],
     });

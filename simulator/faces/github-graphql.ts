@@ -25,7 +25,7 @@ export interface GraphqlRequest {
   readonly principal: Principal;
   readonly urls: GitHubUrls;
   readonly body: Readonly<Record<string, unknown>>;
-  /** null: nothing is held against GitHub's schema. */
+  /** null disables validation against GitHub's schema. */
   readonly schema: GitHubGraphqlSchema | null;
 }
 
@@ -37,8 +37,8 @@ export interface GraphqlAnswer {
 }
 
 /**
- * The part of GitHub's GraphQL that reads repositories, commits, their pull requests, branches and comparisons. Names and meanings
- * are the schema's; a field that is not here is answered as one that GitHub does not have.
+ * The part of GitHub's GraphQL that reads repositories, commits, their pull requests, branches and comparisons. Names and
+ * meanings follow GitHub's schema. A field that is not simulated gets GitHub's error for an unknown field.
  */
 export async function answerGraphql(request: GraphqlRequest): Promise<GraphqlAnswer> {
   const { body, schema } = request;
@@ -179,7 +179,7 @@ function pullRequestObject(request: GraphqlRequest, repository: GitHubRepository
   };
 }
 
-/** A branch; null where there is none. */
+/** A branch; null if there is none. */
 function referenceObject(request: GraphqlRequest, repository: GitHubRepository, branch: string): GraphqlObject | null {
   const sha = repository.shownHead(branch);
   const commit = sha === null ? null : repository.history.lookup(sha);

@@ -4,8 +4,8 @@ import type { GitHubWorld } from "../world/github.ts";
 import type { ApiAnswer, ApiRequest } from "./github-api-answer.ts";
 
 /**
- * GitHub's page on which an App is registered from a manifest, as if whoever sees it agreed at once: 302 to the manifest's `redirect_url` with
- * the code and the state. null for every other path.
+ * GitHub's page for registering an App from a manifest. It acts as if the user agreed at once, and redirects (302) to the
+ * manifest's `redirect_url` with the code and the state. Returns null for any other request.
  */
 export function answerRegistration(world: GitHubWorld, { method, path, query, bodyText = "" }: ApiRequest): ApiAnswer | null {
   const found = /^(?:\/organizations\/(?<organization>[^/]+))?\/settings\/apps\/new$/.exec(path);
@@ -19,7 +19,7 @@ export function answerRegistration(world: GitHubWorld, { method, path, query, bo
   return { status: 302, headers: { location: to.href }, body: "" };
 }
 
-/** Parameters of a manifest, by GitHub's page about them. */
+/** The parameters of a manifest, from GitHub's documentation. */
 const known = new Set([
   "name",
   "url",

@@ -2,7 +2,7 @@ import type { GraphqlField, GraphqlQuery, GraphqlSelection, GraphqlValue } from 
 
 export type GraphqlArguments = Readonly<Record<string, GraphqlValue>>;
 
-/** An object of the answer: its type's name, and what each field is. A function gets the arguments. */
+/** An object in the response: its type name and its fields. A field that is a function is called with the arguments. */
 export interface GraphqlObject {
   readonly typeName: string;
   readonly fields: Readonly<
@@ -18,7 +18,7 @@ export interface GraphqlError {
   readonly extensions?: Readonly<Record<string, string>>;
 }
 
-/** A field's own failure: the field becomes null and the error is listed with its path, as GitHub does for what is not there. */
+/** An error in one field. The field becomes null and the error is listed with its path, as GitHub does for a missing object. */
 export class GraphqlFieldError extends Error {
   readonly type: string;
   constructor(type: string, message: string) {
@@ -27,10 +27,10 @@ export class GraphqlFieldError extends Error {
   }
 }
 
-/** A query that asks for something that the schema does not have: no data at all, only this error. */
+/** The query does not match the schema. The response has this error and no data. */
 export class GraphqlSchemaError extends Error {}
 
-/** Gets each field as it was answered. */
+/** Called with each field of the response. */
 export type FieldListener = (field: { readonly typeName: string; readonly name: string }, value: unknown) => void;
 
 interface Execution {

@@ -20,12 +20,12 @@ export interface GraphqlQuery {
   readonly fragments: ReadonlyMap<string, { readonly onType: string; readonly selections: readonly GraphqlSelection[] }>;
 }
 
-/** Where a query cannot be read. */
+/** Thrown if a query cannot be parsed. */
 export class GraphqlSyntaxError extends Error {}
 
 /**
- * Reads one GraphQL query (spec October 2021, §2): aliases, arguments, variables, inline and named fragments. What GitHub's clients
- * need no reading of is refused: mutations, subscriptions, directives and block strings.
+ * Parses one GraphQL query (spec October 2021, §2): aliases, arguments, variables, inline and named fragments. Rejects features
+ * that the clients do not need: mutations, subscriptions, directives and block strings.
  */
 export function parseGraphql(source: string, variables: Readonly<Record<string, GraphqlValue>>): GraphqlQuery {
   return new Parser(tokensOf(source), variables).document();

@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import { createServer as createTlsServer } from "node:https";
 import type { AddressInfo } from "node:net";
 
-/** A server of a simulated thing. `url` stays the same while it refuses connections and after. */
+/** The HTTP server of a simulated service. `refuse` and `accept` do not change `url`. */
 export interface HttpFace {
   readonly url: string;
   /** Cuts every connection and stops listening: connections are refused. */
@@ -14,10 +14,10 @@ export interface HttpFace {
 }
 
 export interface HttpFaceOptions {
-  /** 0, the default: one that is free. */
+  /** 0, the default, picks a free port. */
   readonly port?: number;
   readonly host?: string;
-  /** Serves HTTPS with this certificate and key (PEM). `clientCa`: only to clients that show a certificate of this authority. */
+  /** Serves HTTPS with this certificate and key (PEM). With `clientCa`, clients must present a certificate from that CA. */
   readonly tls?: { readonly certificate: string; readonly key: string; readonly clientCa?: string };
 }
 
@@ -60,7 +60,7 @@ function tlsOptions({ certificate, key, clientCa }: NonNullable<HttpFaceOptions[
   return { cert: certificate, key, ...(clientCa !== undefined && { ca: clientCa, requestCert: true, rejectUnauthorized: true }) };
 }
 
-/** The whole body as text. Throws where it is longer than `bytesMax` or the client goes away. */
+/** The whole body as text. Throws if it is longer than `bytesMax` or the client goes away. */
 export async function readBody(request: IncomingMessage, bytesMax: number): Promise<string> {
   const chunks: Buffer[] = [];
   let bytes = 0;
@@ -73,7 +73,7 @@ export async function readBody(request: IncomingMessage, bytesMax: number): Prom
   return Buffer.concat(chunks).toString("utf8");
 }
 
-/** One value a header, names in lower case. */
+/** The headers, with lowercase names and one value each. */
 export function plainHeaders(request: IncomingMessage): Record<string, string> {
   return Object.fromEntries(Object.entries(request.headers).map(([name, value]) => [name, String(value)]));
 }

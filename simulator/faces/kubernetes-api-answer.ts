@@ -8,9 +8,7 @@ import { KubernetesProblem, badRequest, notFound } from "../world/kubernetes-pro
 
 const pageNotFound: KubernetesApiAnswer = { code: 404, body: "404 page not found\n" };
 
-/**
- * `labelSelector` and `fieldSelector` (names and namespaces only) as one test; undefined where there is neither. Throws 400.
- */
+/** One predicate for `labelSelector` and `fieldSelector` (name and namespace only); undefined if both are absent. Throws 400. */
 export function selectorOf(query: URLSearchParams): ((object: KubernetesObject) => boolean) | undefined {
   const labels = query.get("labelSelector") ?? "";
   const fields = (query.get("fieldSelector") ?? "").split(",").filter((field) => field !== "");
@@ -41,7 +39,7 @@ function list({ world, request: { kind, namespace, query } }: AddressedInput): K
     ...(matches === undefined ? {} : { matches }),
   });
   const metadata = {
-    // Lists of custom resources say so where nothing follows, those of built-in kinds keep silent.
+    // On the last page, custom resources have an empty `continue`, and built-in kinds omit it.
     ...(page.continueToken === "" && kind.builtIn ? {} : { continue: page.continueToken }),
     ...(page.remainingItemCount === null ? {} : { remainingItemCount: page.remainingItemCount }),
     resourceVersion: String(page.resourceVersion),
@@ -75,7 +73,7 @@ function isAddressed(input: AnswerInput): input is AddressedInput {
   return input.request.kind !== null;
 }
 
-/** Carries out everything but a watch, and says what the API server would. Never throws a KubernetesProblem: that is an answer. */
+/** Handles any request except a watch, as the API server would. A KubernetesProblem is returned as a response, never thrown. */
 export function answer(input: AnswerInput): KubernetesApiAnswer {
   try {
     if (isAddressed(input)) return answerAddressed(input);

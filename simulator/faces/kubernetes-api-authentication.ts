@@ -21,7 +21,7 @@ function forbidden({ kind, name, namespace, verb, path, method }: KubernetesApiR
   });
 }
 
-/** 401 for a wrong token, 403 for none; null where the request may go on. */
+/** 401 for a wrong token, 403 for a missing token; null if the request is allowed. */
 export function refusal(
   request: KubernetesApiRequest,
   authorization: string | undefined,

@@ -43,7 +43,7 @@ function resourceList(world: KubernetesObjects, groupVersion: string): Kubernete
   return { code: 200, body: { kind: "APIResourceList", apiVersion: "v1", groupVersion, resources } };
 }
 
-/** Answers health, version, what kinds there are and what can be done with them; null for anything else. */
+/** Serves the health, version, discovery and OpenAPI endpoints; null for any other request. */
 export function discover(world: KubernetesObjects, { method, path }: KubernetesApiRequest): KubernetesApiAnswer | null {
   if (method !== "GET") return null;
   const [pathname = ""] = path.split("?");

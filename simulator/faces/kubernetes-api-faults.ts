@@ -8,7 +8,7 @@ export type KubernetesApiFault =
   | { readonly kind: "tooManyRequests"; readonly retryAfterSeconds: number }
   /** 410: a Status for a list, an ERROR event for a watch. */
   | { readonly kind: "gone" }
-  /** Carried out, this much later. */
+  /** The request is handled after this delay. */
   | { readonly kind: "latency"; readonly ms: number }
   /** The connection is cut before anything takes effect. */
   | { readonly kind: "cut" }
@@ -16,11 +16,11 @@ export type KubernetesApiFault =
   | { readonly kind: "loseAnswer" }
   /** Takes effect, and is never answered; the connection stays. */
   | { readonly kind: "swallowAnswer" }
-  /** Accepted and never answered; a watch opens and tells nothing, like a half-open connection. */
+  /** Accepted and never answered. A watch opens and sends nothing, like a half-open connection. */
   | { readonly kind: "silence" }
-  /** A watch that tells each event this much later. */
+  /** A watch sends each event with this delay. */
   | { readonly kind: "slowEvents"; readonly ms: number }
-  /** A watch that is never told where it stands. */
+  /** A watch sends no bookmarks. */
   | { readonly kind: "noBookmarks" };
 
 /** The faults that apply to a watch when it opens. */
@@ -32,13 +32,13 @@ export function isWatchFault(fault: KubernetesApiFault | null): fault is WatchFa
 
 export interface FaultRule {
   readonly fault: KubernetesApiFault;
-  /** All requests where absent. */
+  /** Default: all requests. */
   readonly when?: (request: KubernetesApiRequest) => boolean;
-  /** For ever where absent. */
+  /** Default: unlimited. */
   readonly times?: number;
 }
 
-/** A watch that is open, as faults see it. */
+/** An open watch, with the faults that can be injected into it. */
 export interface OpenWatch {
   cut(): void;
   silence(): void;
@@ -50,19 +50,19 @@ export class KubernetesApiFaults {
   readonly #rules: { rule: FaultRule; left: number }[] = [];
   readonly #watches = new Set<OpenWatch>();
 
-  /** Returns what takes the rule away. */
+  /** Returns a function that removes the rule. */
   add(rule: FaultRule): () => void {
     const entry = { rule, left: rule.times ?? Number.POSITIVE_INFINITY };
     this.#rules.push(entry);
     return () => this.#drop(entry);
   }
 
-  /** Takes all rules away. */
+  /** Removes all rules. */
   clear(): void {
     this.#rules.length = 0;
   }
 
-  /** The fault of this request, if any; counts it. */
+  /** Returns the fault for this request, if any, and counts it against the rule's `times`. */
   take(request: KubernetesApiRequest): KubernetesApiFault | null {
     const entry = this.#rules.find(({ rule }) => rule.when?.(request) ?? true);
     if (entry === undefined) return null;
@@ -76,7 +76,7 @@ export class KubernetesApiFaults {
     for (const watch of this.#watches) watch.cut();
   }
 
-  /** Open watches stay open and tell nothing any more. */
+  /** Open watches stay open but send no more events. */
   silenceWatches(): void {
     for (const watch of this.#watches) watch.silence();
   }
@@ -90,7 +90,7 @@ export class KubernetesApiFaults {
     return this.#watches.size;
   }
 
-  /** For the face: the watch is open until the returned function is called. */
+  /** Called by the server to register a watch. The returned function unregisters it. */
   opened(watch: OpenWatch): () => void {
     this.#watches.add(watch);
     return () => this.#watches.delete(watch);

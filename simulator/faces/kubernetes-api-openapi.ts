@@ -2,7 +2,7 @@ import { apiVersionOf } from "../world/kubernetes-kind.ts";
 import type { KubernetesKind } from "../world/kubernetes-kind.ts";
 import type { KubernetesObjects } from "../world/kubernetes-objects.ts";
 
-/** `/openapi/v3`: where the description of each group is. */
+/** `/openapi/v3`: the URL of each group's OpenAPI document. */
 export function openapiIndex(world: KubernetesObjects): unknown {
   const roots = new Set(world.kinds.map(rootOf));
   return { paths: Object.fromEntries([...roots].map((root) => [root, { serverRelativeURL: `/openapi/v3/${root}` }])) };

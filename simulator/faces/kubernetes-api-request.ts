@@ -10,15 +10,15 @@ export interface KubernetesApiRequest {
   readonly path: string;
   readonly query: URLSearchParams;
   readonly verb: KubernetesVerb;
-  /** Null for what is no resource of this world: discovery, health, unknown groups. */
+  /** Null if the path is not a resource of this world: discovery, health, unknown groups. */
   readonly kind: KubernetesKind | null;
-  /** "" where the request is for all namespaces or a cluster-scoped kind. */
+  /** "" if the request is for all namespaces or a cluster-scoped kind. */
   readonly namespace: string;
   readonly name: string;
   readonly subresource: string;
 }
 
-/** `/api/v1/…` and `/apis/<group>/<version>/…` split into who is meant. */
+/** Splits `/api/v1/…` and `/apis/<group>/<version>/…` into group, version, namespace and the rest. */
 const address = /^\/(?:api|apis\/(?<group>[^/]+))\/(?<version>[^/]+)\/(?:namespaces\/(?<namespace>[^/]+)\/)?(?<rest>[^/].*)$/;
 
 const verbs: Readonly<Record<string, KubernetesVerb>> = { POST: "create", PUT: "update", PATCH: "patch", DELETE: "delete" };

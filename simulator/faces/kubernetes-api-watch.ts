@@ -24,12 +24,12 @@ interface WatchEvent {
 
 /** Without `timeoutSeconds` the API server ends a watch after 30 to 60 minutes. */
 const timeoutSecondsDefault = 1_800;
-/** The API server tells where a watch stands this long before its time is over. */
+/** The API server sends a last bookmark this long before a watch times out. */
 const lastBookmarkMs = 2_000;
 
 /**
- * A change as a watch with a selector tells it: what begins to match is ADDED, what ceases to match is DELETED (with its last matching
- * state under the new resourceVersion). Null where it concerns the watch in no way.
+ * The event for a change in a watch with a selector. An object that starts to match is ADDED. An object that stops matching is
+ * DELETED, with its last matching state and the new resourceVersion. Null if the change does not affect the watch.
  */
 function seenThrough(change: KubernetesChange, matches: (object: KubernetesObject) => boolean): WatchEvent | null {
   const before = change.previous !== null && matches(change.previous);
@@ -46,7 +46,7 @@ class Watch {
   readonly #input: WatchInput;
   readonly #matches: (object: KubernetesObject) => boolean;
   readonly #bookmarks: boolean;
-  /** Where the kind stood when the watch began. */
+  /** The kind's latest resourceVersion when the watch began. */
   readonly #began: number;
   readonly #cleanup: (() => void)[] = [];
   readonly #slowMs: number;
@@ -91,7 +91,7 @@ class Watch {
     });
   }
 
-  /** From now on nothing is told. */
+  /** Stops sending events. */
   silence(): void {
     this.#silent = true;
   }
@@ -108,7 +108,7 @@ class Watch {
     const sendsInitial = request.query.get("sendInitialEvents") === "true";
     if (from === "" || from === "0" || sendsInitial) {
       for (const object of world.list(request.kind, { matches: this.#matches }).items) this.#tell({ type: "ADDED", object });
-      // Also where nobody asked for initial events: a watch without a version is the same to the API server.
+      // The API server treats a watch without a version as if it had requested initial events.
       if (from === "" || sendsInitial) this.#tellInitialEnd();
       return;
     }
@@ -127,15 +127,15 @@ class Watch {
     else this.#later(() => this.#input.response.write(line));
   }
 
-  /** Lines are delayed equally, so they stay in order; what is not written when the watch ends is lost on the way. */
+  /** Lines are delayed equally, so they stay in order. Lines that still wait when the watch ends are lost. */
   #later(write: () => void): void {
     const timer = setTimeout(write, this.#slowMs);
     this.#cleanup.push(() => clearTimeout(timer));
   }
 
   /**
-   * The API server says how far it has seen *this kind* (in any namespace), and only where that is further than when the watch began:
-   * a watch on a quiet kind hears nothing at all.
+   * A bookmark has the latest resourceVersion of *this kind*, in any namespace. The API server sends one only if the kind has
+   * changed since the watch began, so a watch on a quiet kind receives nothing.
    */
   #tellBookmark(): void {
     const seen = this.#input.world.lastChangeOf(this.#input.request.kind);
@@ -194,7 +194,7 @@ function checkOptions({ query }: KubernetesApiRequest): void {
   });
 }
 
-/** Serves one watch, or what a fault makes of it. Bad options throw before anything is sent. */
+/** Serves one watch, with an optional fault. Invalid options throw before anything is sent. */
 export function serveWatch(input: WatchInput, fault: WatchFault | null): void {
   checkOptions(input.request);
   const watch = new Watch(input, fault);

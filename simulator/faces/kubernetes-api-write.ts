@@ -12,7 +12,7 @@ function parseJson({ body }: AddressedInput): unknown {
   }
 }
 
-/** A body that is an object. A custom resource must say what it is; a built-in kind need not. */
+/** Parses the body as an object. `kind` is required for custom resources, and optional for built-in kinds. */
 function parseBody(input: AddressedInput): ObjectInput {
   const { kind } = input.request;
   const parsed = parseJson(input);
@@ -36,7 +36,7 @@ function options({ nowMs, request }: AddressedInput): { nowMs: number; subresour
   return { nowMs, ...(request.subresource === "status" ? { subresource: "status" } : {}) };
 }
 
-/** POST: 201 with the object; with `dryRun=All` it is not kept. Other writes are not simulated dry. */
+/** POST: 201 with the object. With `dryRun=All` it is not stored. Dry runs of other writes are not simulated. */
 export function create(input: AddressedInput): KubernetesApiAnswer {
   const { world, request, nowMs } = input;
   const isDry = request.query.get("dryRun") === "All";
@@ -86,7 +86,7 @@ function propagationFinalizer({ request }: AddressedInput, { propagationPolicy }
   return policy === "Foreground" ? { finalizer: "foregroundDeletion" } : {};
 }
 
-/** DELETE: 200 with a Status, or with the object where finalizers hold it. */
+/** DELETE: 200 with a Status, or with the object if finalizers hold it. */
 export function remove(input: AddressedInput): KubernetesApiAnswer {
   const { world, request } = input;
   const { kind } = request;

@@ -29,7 +29,7 @@ describe("KubernetesApi", () => {
   const post = (name: string) =>
     client.request("POST", path, { body: { apiVersion: "fleet.cattle.io/v1alpha1", kind: "Bundle", metadata: { name } } });
 
-  /** Reads a watch to its end; how it ended is told with it. */
+  /** Reads a watch to its end, and reports how it ended. */
   function watch(query = ""): { lines: WatchLine[]; ended: Promise<"closed" | "broken"> } {
     const lines: WatchLine[] = [];
     const ended = (async () => {

@@ -23,30 +23,30 @@ export interface KubernetesApiOptions {
   readonly isTls?: boolean;
   /** For creationTimestamps; ms since the epoch. */
   readonly now?: () => number;
-  /** How often a quiet watch is told where it stands. */
+  /** The interval between a watch's bookmarks. */
   readonly bookmarkMs?: number;
 }
 
 /** One request that came in, for budgets and assertions. */
 export interface RecordedRequest extends Omit<KubernetesApiRequest, "query" | "kind"> {
-  /** "" for what is no resource. */
+  /** "" if the path is not a resource. */
   readonly plural: string;
   readonly atMs: number;
-  /** 0 until answered, and for ever where the connection was cut. */
+  /** 0 until the response is sent. Stays 0 if the connection was cut first. */
   code: number;
 }
 
-/** `refuse` and `accept`, one after the other, are a restart: what is stored stays. */
+/** `refuse` followed by `accept` simulates a restart. Stored objects are kept. */
 export interface KubernetesApi extends HttpFace {
   readonly token: string;
-  /** PEM of who has signed its certificate; "" without TLS. */
+  /** The CA that signed the server's certificate, in PEM; "" without TLS. */
   readonly certificateAuthority: string;
-  /** The text of a kubeconfig file for it. */
+  /** The content of a kubeconfig file for this server. */
   readonly kubeconfig: string;
-  /** The latest ones, oldest first. */
+  /** The latest requests, oldest first. */
   readonly requests: readonly RecordedRequest[];
   readonly faults: KubernetesApiFaults;
-  /** Calls with each request once it is answered, with a watch once it is open, until the returned function is called. */
+  /** Calls `listener` when a request is answered or a watch opens, until the returned function is called. */
   onRequest(listener: (request: RecordedRequest) => void): () => void;
 }
 
@@ -88,7 +88,7 @@ function send(
   response.end(isText ? body : `${JSON.stringify(body)}\n`);
 }
 
-/** The answer of a fault that answers in the world's place; null for the others. */
+/** The response that a fault sends in place of the normal one; null if the fault has none. */
 function faultAnswer(fault: KubernetesApiFault | null, isWatch: boolean): KubernetesApiAnswer | null {
   if (fault?.kind === "tooManyRequests") {
     const headers = { "retry-after": String(fault.retryAfterSeconds) };
@@ -100,7 +100,7 @@ function faultAnswer(fault: KubernetesApiFault | null, isWatch: boolean): Kubern
   return { code: 410, body: new KubernetesProblem({ code: 410, reason: "Expired", message }).status };
 }
 
-/** Waits, or until the client is gone. */
+/** Waits for `ms`, or until the client disconnects. */
 async function delay(ms: number, response: ServerResponse): Promise<void> {
   await new Promise<void>((resolve) => {
     const timer = setTimeout(resolve, ms);
@@ -120,7 +120,7 @@ interface Exchange {
   readonly response: ServerResponse;
   readonly request: KubernetesApiRequest;
   readonly body: string;
-  /** Takes down with which code. */
+  /** Records the response's status code. */
   readonly answered: (code: number) => void;
 }
 
@@ -184,7 +184,7 @@ function kubeconfigFor({ url, token, certificateAuthority }: Pick<KubernetesApi,
   });
 }
 
-/** A certificate for the host, and who has signed it. */
+/** A certificate for the host, and the CA that signed it. */
 function certified({ host }: Pick<Required<KubernetesApiOptions>, "host">): {
   readonly certificateAuthority: string;
   readonly tls: NonNullable<HttpFaceOptions["tls"]>;
@@ -193,7 +193,7 @@ function certified({ host }: Pick<Required<KubernetesApiOptions>, "host">): {
   return { certificateAuthority: authority.certificate, tls: authority.issue("kube-apiserver", { hosts: [host, "localhost"] }) };
 }
 
-/** Serves `world` over HTTP as kube-apiserver does, as far as `test/contract` holds the two side by side. */
+/** Serves `world` over HTTP like kube-apiserver, for the behaviour that `test/contract` compares between the two. */
 export async function startKubernetesApi(world: KubernetesObjects, options: KubernetesApiOptions = {}): Promise<KubernetesApi> {
   const settings: Required<KubernetesApiOptions> = {
     token: "simulated-token",

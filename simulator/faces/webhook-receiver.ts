@@ -4,10 +4,10 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import type { ReceiverBehaviour, ReceiverWorld } from "../world/receiver.ts";
 import { plainHeaders, readBody, startHttpFace, type HttpFace, type HttpFaceOptions } from "./http-face.ts";
 
-/** More than any message of Signalman's. */
+/** Larger than any message from Signalman. */
 const bodyBytesMax = 4 * 1024 * 1024;
 
-/** Serves a receiver over HTTP: any path, any method. It behaves as the world says at the time of each request. */
+/** Serves a receiver over HTTP, for any path and method. Each request gets the world's current behaviour. */
 export async function startWebhookReceiver(
   world: ReceiverWorld,
   options: HttpFaceOptions = {},
@@ -65,7 +65,7 @@ async function receive({ world, signal }: Receiving, request: IncomingMessage, r
   answered(status);
 }
 
-/** Writes for as long as somebody reads. */
+/** Writes until the client stops reading. */
 async function pourOut(response: ServerResponse): Promise<void> {
   response.writeHead(200);
   await pipeline(endless(), response).catch(() => {});

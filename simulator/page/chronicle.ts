@@ -6,7 +6,7 @@ import type { GitHubRequest } from "../world/github.ts";
 import type { ReceivedRequest } from "../world/receiver.ts";
 import type { StatusView } from "./demo-view.ts";
 
-/** Something that was said about a commit, and how many clusters held what it says at that moment. Times are since the epoch. */
+/** A report about a commit, and how many clusters ran the reported content at that moment. Times are since the epoch. */
 export interface Said {
   readonly commit: string;
   readonly atMs: number;
@@ -18,26 +18,29 @@ export interface SaidBySignalman extends Said {
   readonly description: string;
 }
 
-/** A crash, with what was owed at that moment and what came of it. */
+/** A crash, with the messages that were pending at that moment and those that arrived later. */
 export interface OwedAtCrash {
   readonly crash: Crash;
   /** The sum of `pending` over the stored Deliveries. */
   readonly owed: number;
-  /** Webhooks that had been turned away: their ids. */
+  /** The ids of the webhooks that the receiver had rejected. */
   readonly turnedAway: ReadonlySet<string>;
-  /** Commits of which no webhook had told yet. */
+  /** The commits that had no accepted webhook yet. */
   readonly untold: ReadonlySet<string>;
   /** Commits whose status was left pending. */
   readonly pending: ReadonlySet<string>;
   readonly survivors: { readonly text: string; readonly atMs: number }[];
 }
 
-/** Each of the lists keeps at most this many, the newest ones: a page shows the last few. */
+/** Each list keeps at most this many of its newest entries; the page shows only the last few. */
 const keptMax = 200;
 
 /**
- * Writes down what cannot be seen afterwards: what a naive reader of Fleet's `Ready` announces, what Signalman says, and what the clusters
- * hold at that very moment; and what a crash left owed. The naive reader is the rule "`Ready` is True, so `status.commit` is deployed".
+ * Records facts that cannot be observed later:
+ * - the reports of a naive reader, who assumes "`Ready` is True, so `status.commit` is deployed";
+ * - Signalman's reports;
+ * - how many clusters ran the commit at the time of each report;
+ * - the messages that were pending at a crash.
  */
 export class Chronicle {
   readonly naive: Said[] = [];
@@ -90,7 +93,7 @@ export class Chronicle {
     crash?.survivors.push({ text: `webhook: ${summary}`, atMs: this.#world.receiver.now() });
   }
 
-  /** The product's process has ended: what is owed now is what its successor must find in Kubernetes. */
+  /** Records the messages that are pending at a crash. The next process must find them in Kubernetes. */
   #noteCrash(): void {
     const crash = this.#product.crashes.at(-1);
     if (crash === undefined || this.crashes.some((it) => it.crash === crash)) return;

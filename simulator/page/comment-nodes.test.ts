@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { commentNodes } from "./comment-nodes.ts";
 import type { MarkdownNode } from "./demo-view.ts";
 
-/** As HTML would write it, so that a test can be read. */
+/** Formats nodes like HTML, to keep the tests readable. */
 function written(nodes: readonly MarkdownNode[]): string {
   return nodes.map((it) => (typeof it === "string" ? `"${it}"` : `<${it.tag}>${written(it.children)}</${it.tag}>`)).join("");
 }

@@ -1,18 +1,18 @@
 import { lexer, type Token, type Tokens } from "marked";
 import type { MarkdownNode, MarkdownTag } from "./demo-view.ts";
 
-/** The only HTML that is taken for HTML: what Signalman's comments use. All else is shown as the text that it is. */
+/** The HTML tags that Signalman's comments use. Any other tag is shown as text. */
 const htmlTags: ReadonlySet<string> = new Set<MarkdownTag>(["details", "summary", "sub"]);
 
 /**
- * A comment's Markdown (GitHub's flavour) as a tree of elements without attributes: links become their text, comments vanish, and no HTML
- * of the writer's ever reaches the page as HTML.
+ * Converts a comment (GitHub Flavored Markdown) to a tree of elements without attributes. Links become their text and HTML
+ * comments are dropped. The author's raw HTML never reaches the page as HTML.
  */
 export function commentNodes(markdown: string): readonly MarkdownNode[] {
   return nested(lexer(markdown).flatMap(flat));
 }
 
-/** An opening or closing tag that stands between others, until `nested` has found its partner. */
+/** A node, or an opening or closing tag that `nested` has not paired yet. */
 type Flat = MarkdownNode | { readonly open: MarkdownTag } | { readonly close: MarkdownTag };
 
 function element(tag: MarkdownTag, children: readonly MarkdownNode[]): MarkdownNode {
@@ -69,7 +69,7 @@ function table({ header, rows }: Tokens.Table): MarkdownNode {
 
 const entities: Readonly<Record<string, string>> = { lt: "<", gt: ">", amp: "&", quot: '"', nbsp: "\u{A0}" };
 
-/** The text of a token without parts; backslashes are the lexer's, entities are not. GitHub shows a commit's SHA by its first 7 digits. */
+/** The text of a leaf token. The lexer decodes backslashes but not entities. A SHA is cut to 7 digits, as on GitHub. */
 function plain(token: Token): string {
   const text = ("text" in token ? String(token.text) : token.raw).replaceAll(/\b([0-9a-f]{7})[0-9a-f]{33}\b/g, "$1");
   return text.replaceAll(/&(?:#(\d{1,7})|([a-z]+));/g, (whole, code: string | undefined, name: string | undefined) => {
@@ -87,7 +87,7 @@ function html(text: string): readonly Flat[] {
   });
 }
 
-/** Puts what stands between an opening tag and its closing one into it. What is never closed is closed at the end. */
+/** Makes the nodes between an opening and a closing tag its children. Unclosed tags are closed at the end. */
 function nested(pieces: readonly Flat[]): readonly MarkdownNode[] {
   const root: MarkdownNode[] = [];
   const open: { tag: MarkdownTag; children: MarkdownNode[] }[] = [];

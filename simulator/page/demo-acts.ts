@@ -11,7 +11,7 @@ export interface ActsOn {
   readonly product: ProductProcess;
 }
 
-/** The page's buttons, by the name that it sends. Each acts on the world as people and machines would; nothing is faked for the page. */
+/** The buttons' actions, by the name that the page sends. Each really changes the world; nothing is faked for the page. */
 export function demoActs({ world, product }: ActsOn): ReadonlyMap<string, DemoAct> {
   let changes = 0;
   const files = () => ({ "web/prices.yaml": `kind: ConfigMap\ndata: { prices: { tea: ${10 + changes} } }\n` });
@@ -53,7 +53,7 @@ export function demoActs({ world, product }: ActsOn): ReadonlyMap<string, DemoAc
 
 const brokenFilesGone = { "web/nothing.yaml": null, "web/fleet.yaml": "defaultNamespace: shop\n" };
 
-/** Pins the GitRepo to the newest commit before the shown one that can be applied; where it is pinned, lets it follow its branch again. */
+/** Pins the GitRepo to the newest working commit before the current one. If it is already pinned, removes the pin. */
 function rollBackOrFollow(world: DemoWorld): void {
   const parentOf = (sha: string) => world.repository.git.lookup(sha)?.parents[0];
   let revision = "";

@@ -8,22 +8,24 @@ import { startPageServer } from "./page-server.ts";
 export interface DemoPageOptions {
   readonly world: DemoWorld;
   readonly product: ProductProcess;
-  /** 0: one that is free. */
+  /** 0 picks a free port. */
   readonly port: number;
   /** Returns the current output of `signalman explain`. */
   readonly explain: () => Promise<string>;
-  /** Somebody has pressed a button. */
+  /** Called when the user presses a button. */
   readonly onAct: () => void;
 }
 
 export interface DemoPage {
   readonly url: string;
-  /** The step of the story that begins; null where it has ended. */
+  /** Shows the title of the story's current step; null after the story has ended. */
   step(title: string | null): void;
   close(): Promise<void>;
 }
 
-/** So often is the explanation made anew while somebody looks: each time reads the whole cluster, as `signalman explain` does. */
+/**
+ * How often the explanation is refreshed while a page is open. Each refresh reads the whole cluster, like `signalman explain`.
+ */
 const explainEveryMs = 500;
 
 /** The demo's page: watches the world from now on and serves what it sees. */

@@ -4,9 +4,9 @@
  */
 export interface DemoView {
   readonly atMs: number;
-  /** The step of the story that is being played; null once it has ended or somebody took over. */
+  /** The story's current step; null after the story has ended or the user has taken over. */
   readonly step: string | null;
-  /** The default branch as the git host holds it, newest first, with what a force-push took away. */
+  /** The commits of the default branch, newest first, including those that a force-push removed. */
   readonly commits: readonly CommitView[];
   readonly fleet: FleetView;
   readonly clusters: readonly ClusterView[];
@@ -14,7 +14,7 @@ export interface DemoView {
   readonly pullRequests: readonly PullRequestView[];
   /** Newest first. */
   readonly deployments: readonly DeploymentView[];
-  /** Of the commit that Fleet shows; null before there is one. */
+  /** The check run of the commit that Fleet shows; null until there is one. */
   readonly checkRun: CheckRunView | null;
   /** Newest first. */
   readonly webhooks: readonly WebhookView[];
@@ -30,7 +30,7 @@ export interface CommitView {
   readonly atMs: number;
   readonly pullRequest: number | null;
   readonly isHead: boolean;
-  /** False where a force-push took it off the branch. */
+  /** False if a force-push took it off the branch. */
   readonly isOnBranch: boolean;
   readonly status: StatusView | null;
 }
@@ -45,16 +45,16 @@ export interface FleetView {
   /** The commit in the GitRepo's status; "" until there is one. */
   readonly commit: string;
   readonly isReady: boolean;
-  /** Set by a rollback; "" where Fleet follows the branch. */
+  /** Set by a rollback; "" if Fleet follows the branch. */
   readonly pinnedTo: string;
 }
 
 export interface ClusterView {
   readonly name: string;
   readonly isOnline: boolean;
-  /** The commit that its content was cloned from; "" where it runs nothing. */
+  /** The commit that its content was cloned from; "" if it runs nothing. */
   readonly runs: string;
-  /** False while something is unhealthy or not as the manifest says. */
+  /** False while a resource is unhealthy or differs from the manifest. */
   readonly isWhole: boolean;
 }
 
@@ -100,7 +100,7 @@ export type MarkdownTag =
 export interface WebhookView {
   readonly id: string;
   readonly atMs: number;
-  /** 0 where there was no answer. */
+  /** 0 if there was no answer. */
   readonly status: number;
   readonly type: string;
   readonly sequence: number;
@@ -113,29 +113,29 @@ export interface WordView {
   readonly commit: string;
   readonly subject: string;
   readonly naive: SaidView;
-  /** null until it has said how the commit ended. */
+  /** null until Signalman has reported the commit's outcome. */
   readonly signalman: (SaidView & StatusView) | null;
 }
 
 export interface SaidView {
   readonly atMs: number;
-  /** How many clusters held it at that moment. */
+  /** How many clusters ran the commit at that moment. */
   readonly held: number;
 }
 
 export interface PromisesView {
   readonly clusterCount: number;
-  /** "Deployed" that was said, and how often the clusters denied it. */
+  /** How often "deployed" was reported, and how often that was wrong. */
   readonly naive: { readonly said: number; readonly wrong: number };
   readonly signalman: { readonly said: number; readonly wrong: number };
   readonly heldBackCount: number;
-  /** The newest one. */
+  /** The newest commit that was held back. */
   readonly heldBack: HeldBackView | null;
   readonly delivered: { readonly count: number; readonly twice: number; readonly outOfOrder: number };
   readonly crashes: readonly CrashView[];
 }
 
-/** An older commit that a newer one overtook before it was everywhere: Signalman never announced it by itself. */
+/** A commit that a newer one overtook before it reached all clusters. Signalman never announced it separately. */
 export interface HeldBackView {
   readonly commit: string;
   readonly subject: string;
@@ -148,9 +148,9 @@ export interface CrashView {
   readonly atMs: number;
   readonly pid: number;
   readonly upMs: number | null;
-  /** Messages that were owed at that moment. */
+  /** How many messages were pending at the crash. */
   readonly owed: number;
-  /** The owed messages that have arrived since. */
+  /** The pending messages that have arrived since. */
   readonly survivors: readonly { readonly text: string; readonly atMs: number }[];
 }
 

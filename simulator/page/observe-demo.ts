@@ -15,7 +15,7 @@ import type {
 import { headOf, type Observed, pinnedTo, statusesOf, subjectOf } from "./observed.ts";
 import { observePromises, observeWords } from "./observe-promises.ts";
 
-/** How many of each the page shows, the newest ones: more would not be read. */
+/** How many of the newest entries the page shows. Users would not read more. */
 const shown = { commits: 12, pullRequests: 5, deployments: 4, webhooks: 12 } as const;
 
 /** Everything that the page shows, as the worlds are now. */
@@ -61,7 +61,7 @@ function commits({ world, startMs }: Observed): readonly CommitView[] {
     .map((sha) => ({
       sha,
       subject: subjectOf(world, sha),
-      // git keeps whole seconds: the first commit may be older than the demo by a part of one.
+      // git stores whole seconds, so the first commit can seem up to a second older than the demo.
       atMs: Math.max(0, (world.repository.git.lookup(sha)?.committedMs ?? startMs) - startMs),
       pullRequest: pullRequests.find(({ mergeCommitSha }) => mergeCommitSha === sha)?.number ?? null,
       isHead: sha === head,

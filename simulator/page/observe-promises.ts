@@ -4,10 +4,10 @@ import type { Said } from "./chronicle.ts";
 import type { HeldBackView, PromisesView, SaidView, WordView } from "./demo-view.ts";
 import { statusesOf, subjectOf, type Observed } from "./observed.ts";
 
-/** How many of each the page shows, the newest ones. */
+/** How many of the newest entries the page shows. */
 const shown = { words: 6, crashes: 3, survivors: 4 } as const;
 
-/** Beside every "deployed" of the naive reader, what Signalman said of the same commit. Newest first. */
+/** Pairs each "deployed" report of the naive reader with Signalman's status for the same commit. Newest first. */
 export function observeWords({ world, chronicle, startMs }: Observed): readonly WordView[] {
   const { naive, signalman } = chronicle;
   return naive
@@ -32,11 +32,11 @@ export function observeWords({ world, chronicle, startMs }: Observed): readonly 
     .toReversed();
 }
 
-/** The three promises, with what the worlds show of each. */
+/** The observed figures for the three promises. */
 export function observePromises(observed: Observed): PromisesView {
   const { world, chronicle, startMs } = observed;
   const clusterCount = demoNames.clusters.length;
-  // A pull request's own commit gets the same word again: what was said is counted once, by the commit that was merged.
+  // A pull request's head commit gets the same status as the merged commit. Count only the merged commit.
   const merged = new Set(world.commits());
   const successes = chronicle.signalman.filter(({ state, commit }) => state === "success" && merged.has(commit));
   const wrong = (list: readonly Said[]) => list.filter(({ held }) => held < clusterCount).length;

@@ -19,7 +19,7 @@ export function headOf({ repository }: DemoWorld): string {
   return repository.git.head(repository.defaultBranch) ?? "";
 }
 
-/** The first line of the commit's message; "" where there is no such commit. */
+/** The first line of the commit's message; "" if there is no such commit. */
 export function subjectOf({ repository }: DemoWorld, sha: string): string {
   return repository.git.lookup(sha)?.message.split("\n")[0] ?? "";
 }
@@ -30,7 +30,7 @@ export function statusesOf({ gitHub }: DemoWorld, sha: string): readonly StatusV
   return latest.map(({ context, state, description }) => ({ context, state, description: description ?? "" }));
 }
 
-/** The commit that the GitRepo is pinned to, "" where it follows its branch; null where there is no GitRepo yet. */
+/** The commit that the GitRepo is pinned to, "" if it follows its branch; null if there is no GitRepo yet. */
 export function pinnedTo({ objects }: DemoWorld): string | null {
   const object = objects.find(kinds.gitRepo, { namespace: demoNames.namespace, name: demoNames.gitRepo });
   if (object === undefined) return null;

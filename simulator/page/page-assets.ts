@@ -40,7 +40,7 @@ export async function loadPageAssets(): Promise<ReadonlyMap<string, Asset>> {
   );
 }
 
-/** In a thread of its own, whose flag keeps Node's warning about the function that it calls off the terminal where the story is told. */
+/** Strips types in a worker thread, so that a flag can keep Node's ExperimentalWarning out of the demo's output. */
 async function withoutTypes(modules: Readonly<Record<string, string>>): Promise<Readonly<Record<string, string>>> {
   const worker = new Worker(join(import.meta.dirname, "strip-types-worker.ts"), {
     workerData: modules,

@@ -5,13 +5,13 @@ import type { DemoView } from "./demo-view.ts";
 import { type Asset, loadPageAssets } from "./page-assets.ts";
 
 export interface PageServerOptions {
-  /** 0: one that is free. */
+  /** 0 picks a free port. */
   readonly port: number;
-  /** Everything as it is now. */
+  /** Returns the page's current content. */
   readonly view: () => DemoView;
-  /** By name; called one after the other. */
+  /** The actions, by name. They run one at a time. */
   readonly acts: ReadonlyMap<string, DemoAct>;
-  /** Somebody presses a button: the story is theirs from now on. */
+  /** Called when the user presses a button, and so takes over from the story. */
   readonly onAct: () => void;
 }
 
@@ -19,12 +19,12 @@ export interface PageServer {
   readonly url: string;
   /** Schedules an update for all open pages. */
   changed(): void;
-  /** How many look. */
+  /** The number of connected browsers. */
   readonly viewers: number;
   close(): Promise<void>;
 }
 
-/** Nothing from elsewhere, nothing inline, no text that becomes HTML or code. */
+/** These headers forbid other origins, inline scripts and styles, and turning strings into HTML or code. */
 const securityHeaders = {
   "content-security-policy": [
     "default-src 'none'",
@@ -45,12 +45,12 @@ const securityHeaders = {
   "cache-control": "no-store",
 };
 
-/** People see no more than some ten pictures a second, and Fleet writes in bursts. */
+/** About ten updates a second are enough for a viewer, and Fleet writes in bursts. */
 const sendEveryMs = 100;
 /** More browsers than this at one demo are a mistake. */
 const viewersMax = 20;
 
-/** Serves the demo's page on 127.0.0.1: the page's files, what is so as server-sent events at `/events`, and the buttons at `/acts/NAME`. */
+/** Serves the demo on 127.0.0.1: the page's files, the state as server-sent events at `/events`, and actions at `/acts/NAME`. */
 export async function startPageServer(options: PageServerOptions): Promise<PageServer> {
   const server = new Server(options, await loadPageAssets());
   const { port } = options;
@@ -88,7 +88,7 @@ class Server {
   async answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
     for (const [name, value] of Object.entries(securityHeaders)) response.setHeader(name, value);
     const { method = "", url: path = "", headers } = request;
-    // Another name for this machine is another site's: a page elsewhere must neither read nor act here.
+    // Another host name may belong to another site (DNS rebinding), whose pages must not read or act here.
     if (headers.host !== this.host) return end(response, 421, "This page is at its address only.");
     const asset = this.#assets.get(path);
     if (method === "GET" && asset !== undefined) {
@@ -118,9 +118,9 @@ class Server {
     const act = this.#options.acts.get(url.slice("/acts/".length));
     if (act === undefined) return end(response, 404, "There is no such button.");
     this.#options.onAct();
-    // 204: done. 200: it cannot be done now, and why, in words for people; nothing is wrong with the request.
+    // 204 means done. 200 means that the request is valid but not possible now; the body has the reason for the user.
     const acting = this.#acting.then(act);
-    this.#acting = acting.catch(() => {}); // who pressed gets the error; the next one goes on
+    this.#acting = acting.catch(() => {}); // this request gets the error; the next action still runs
     try {
       await acting;
       end(response, 204, "");

@@ -1,4 +1,7 @@
-/** A worker thread: gets modules by path, answers with the same without their types. Node does it, as for every module of this repository. */
+/**
+ * A worker thread that receives modules by path and returns them without types. It uses Node's own type stripping, like every
+ * module of this repository.
+ */
 import { stripTypeScriptTypes } from "node:module";
 import { parentPort, workerData } from "node:worker_threads";
 

@@ -2,8 +2,8 @@ import { demoNames, type DemoWorld } from "../demo-world.ts";
 import { kinds } from "../world/kubernetes-kind.ts";
 
 /**
- * Applies the demo's Notification: commit statuses, check runs, pull-request comments, deployments and a webhook. `settle` is short, since people watch; 15 s, the
- * default, is right for a real cluster.
+ * Applies the demo's Notification: commit statuses, check runs, pull-request comments, deployments and a webhook. `settle` is
+ * short, since people watch; 15 s, the default, is right for a real cluster.
  */
 export function demoNotification({ objects, urls }: DemoWorld): void {
   const spec = {

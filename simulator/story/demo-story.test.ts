@@ -21,7 +21,7 @@ function head(): string {
   return world.repository.git.head("main")!;
 }
 
-/** A status as Signalman would post it, seen by whoever watches GitHub. */
+/** Posts a status as Signalman would, and notifies GitHub's request listeners. */
 function postStatus(sha: string, state: "success" | "pending"): void {
   const writer = { account: world.gitHub.account("signalman[bot]"), appId: 1 };
   world.repository.postStatus(sha, { state, context: statusContext, description: "said" }, writer);
@@ -29,7 +29,7 @@ function postStatus(sha: string, state: "success" | "pending"): void {
   world.gitHub.arrived({ atMs: 0, method: "POST", path, query: "", body: { state, description: "said" }, from: "app" })(201);
 }
 
-/** A webhook that the receiver took. */
+/** Records a webhook that the receiver accepted. */
 function deliver(id: string, sequence: number): void {
   const body = JSON.stringify({ type: "GitRepoReady", stream: "s", sequence, data: { commit: head(), summary: "told" } });
   world.receiver.arrived({ atMs: 0, method: "POST", path: "/", headers: { "webhook-id": id }, body })(204);

@@ -9,10 +9,10 @@ import {
   type Expectation,
 } from "./expectation.ts";
 
-/** One step of a story: what people do, and what must be visible before the next one. Nothing waits for a time. */
+/** One step of a story: an action, and the results that must be visible before the next step. There are no fixed waits. */
 export interface StoryStep {
   readonly title: string;
-  /** Does it, and says what must become visible. */
+  /** Performs the action and returns the expected results. */
   readonly act: (world: DemoWorld) => Promise<readonly Expectation[]>;
 }
 
@@ -133,7 +133,7 @@ function rollback(known: Known): readonly StoryStep[] {
         const { number, headSha } = known.pullRequest;
         world.act((fleet) => fleet.setRevision(demoNames.gitRepo, ""));
         return [
-          // Where Fleet first makes a Job for the pinned commit, which clones the branch, the newest commit changes nothing any more.
+          // Fleet may first run a Job for the pinned commit, which clones the branch. The newest commit then changes nothing.
           expectStatus(known.newest, "success", /3\/3 clusters/),
           expectStatus(headSha, "success", /3\/3 clusters/),
           expectComment(number, /✅ Deployed/),

@@ -21,7 +21,7 @@ export function expectStatus(sha: string, state: string, description: RegExp): E
   };
 }
 
-/** The one comment of Signalman's on a pull request says this. */
+/** The pull request has exactly one comment, and it matches `words`. */
 export function expectComment(number: number, words: RegExp): Expectation {
   return {
     text: `one comment on #${number} says ${words.source}`,
@@ -44,7 +44,7 @@ export function expectEvent(type: string, sha: string): Expectation {
   };
 }
 
-/** The receiver has turned somebody away since it is down. */
+/** The receiver has rejected a request with 503. */
 export function expectTurnedAway(): Expectation {
   return {
     text: "the receiver turned a request away",
@@ -60,7 +60,7 @@ export function expectFleetShows(sha: string): Expectation {
   };
 }
 
-/** So many clusters really hold what the commit holds. */
+/** Exactly `count` clusters really run the commit's content. */
 export function expectClusters(sha: string, count: number): Expectation {
   return {
     text: `${count} clusters hold ${sha.slice(0, 7)}`,
@@ -82,7 +82,7 @@ interface GitRepoClaims {
   readonly conditions?: readonly { readonly type: string; readonly status: string }[];
 }
 
-/** The body of `format: event` (docs/webhooks.md), as far as stories look at it. */
+/** The fields of a `format: event` body (docs/webhooks.md) that stories read. */
 export interface EventBody {
   readonly type: string;
   readonly stream: string;
@@ -90,7 +90,7 @@ export interface EventBody {
   readonly data: { readonly commit: string; readonly summary: string };
 }
 
-/** null where it is no such body. */
+/** null if the body is not JSON. */
 export function eventOf(body: string): EventBody | null {
   try {
     return JSON.parse(body) as EventBody;

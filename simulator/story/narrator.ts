@@ -16,8 +16,8 @@ const codes: Readonly<Record<Colour, number>> = { bold: 1, dim: 2, red: 31, gree
 const stateColours: Readonly<Record<string, Colour>> = { success: "green", pending: "yellow", failure: "red", error: "red" };
 
 /**
- * Tells on a terminal what happens, one line a thing: what people do, what Fleet claims (and how many clusters really hold the commit at
- * that moment), and what Signalman says.
+ * Prints the story to a terminal, one line for each event: user actions, Fleet's status (with the number of clusters that really
+ * run the commit), and Signalman's messages.
  */
 export class Narrator {
   readonly #world: DemoWorld;
@@ -42,7 +42,7 @@ export class Narrator {
     this.#options.print(this.#paint(title, "bold"));
   }
 
-  /** The end of the telling: what happens from now on is not told. */
+  /** Stops printing events. */
   stop(): void {
     for (const end of this.#endings) end();
   }

@@ -10,7 +10,7 @@ export interface PlayOptions {
   readonly signal: AbortSignal;
 }
 
-/** Plays a story to its end. Rejects where a step's expectations are not met in time (and says which), or when it is called off. */
+/** Plays a story to its end. Rejects if it is aborted, or if a step times out; that error lists the unmet expectations. */
 export async function playStory(world: DemoWorld, steps: readonly StoryStep[], options: PlayOptions): Promise<void> {
   for (const { title, act } of steps) {
     options.signal.throwIfAborted();

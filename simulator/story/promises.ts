@@ -2,8 +2,8 @@ import { demoNames, type DemoWorld } from "../demo-world.ts";
 import { eventOf, shownByFleet, statusContext } from "./expectation.ts";
 
 /**
- * Watches the demo's world for what must never be: a success that the clusters deny. `broken` also looks at what is left at the end: a
- * message that arrived twice, one that came after a later one, a status that stays pending.
+ * Watches the demo's world for a success that is reported before all clusters run the commit. At the end, `broken` also checks
+ * for duplicate messages, messages out of order, and statuses that are still pending.
  */
 export class Promises {
   readonly #world: DemoWorld;

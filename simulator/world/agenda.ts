@@ -1,9 +1,9 @@
 import type { Random } from "./seeded-random.ts";
 
-/** A duration in milliseconds, or the two between which it is drawn. */
+/** A duration in milliseconds, or a range from which it is drawn at random. */
 export type Duration = number | readonly [number, number];
 
-/** Something that happens in steps: it yields how long it waits before the next one. */
+/** A process that runs in steps. It yields the delay before its next step. */
 export type Process = Generator<Duration, void, void>;
 
 /** A running process, whose remaining steps can be cancelled. */
@@ -23,7 +23,7 @@ interface Entry {
  */
 export class Agenda {
   readonly #random: Random;
-  /** Sorted: the next one is the last. */
+  /** Sorted so that the next entry to run is last. */
   readonly #entries: Entry[] = [];
   #nowMs: number;
 
@@ -36,15 +36,15 @@ export class Agenda {
     return this.#nowMs;
   }
 
-  /** When the next thing happens; Infinity where nothing is planned. */
+  /** When the next entry is due; Infinity if there is none. */
   get nextMs(): number {
     return this.#entries.at(-1)?.atMs ?? Infinity;
   }
 
-  /** Plans `run`; the returned function calls it off. */
+  /** Schedules `run`. The returned function cancels it. */
   after(duration: Duration, run: () => void): () => void {
     const entry: Entry = { atMs: this.#nowMs + this.draw(duration), run };
-    // Of those at the same time the first planned lies last.
+    // Among entries with the same time, the oldest stays nearest the end, so it runs first.
     const index = this.#entries.findLastIndex((other) => other.atMs > entry.atMs) + 1;
     this.#entries.splice(index, 0, entry);
     return () => {
@@ -72,7 +72,7 @@ export class Agenda {
     };
   }
 
-  /** Moves time on, and lets happen what is due on the way. */
+  /** Advances time and runs the entries that become due. */
   advance(toMs: number): void {
     while (this.nextMs <= toMs) {
       const entry = this.#entries.pop();

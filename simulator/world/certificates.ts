@@ -10,12 +10,12 @@ export interface Certified {
 export interface IssueOptions {
   /** DNS names and IPv4 addresses that the certificate is for; none for a client's. */
   readonly hosts?: readonly string[];
-  /** Default: from an hour ago for a day. */
+  /** Default: valid for one day, starting an hour ago. */
   readonly notBefore?: Date;
   readonly notAfter?: Date;
 }
 
-/** A certificate authority of a simulated world (X.509 v3, P-256): who trusts `certificate` trusts what it has issued. */
+/** A certificate authority for a simulated world (X.509 v3, P-256). `certificate` is the root that clients must trust. */
 export interface Authority {
   readonly certificate: string;
   issue(commonName: string, options?: IssueOptions): Certified;

@@ -14,12 +14,14 @@ import {
 import type { LiveContent } from "./live-contents.ts";
 
 /**
- * A cluster's agent, one pass over one BundleDeployment.
+ * One pass of a cluster's agent over one BundleDeployment.
  *
- * Where `spec.deploymentID` is not what was applied, the content is brought to the cluster (that is the truth from then on), and a moment
- * later the report is written. Where it is, nothing is applied, whatever the commit's label says, and only what lives there is looked at:
- * after the revert of a commit that was applied in part, the agent finds that there is nothing to do, and that what is there differs
- * (fleet-facts §1.5). While a bundle that this one depends on is not ready, nothing is applied, and the agent looks again in a while. An agent that is offline, or told to pause, does nothing.
+ * - If `spec.deploymentID` is not applied yet, the agent applies the content, which changes the cluster's true state. It writes
+ *   its report a moment later.
+ * - If the ID is already applied, the agent only checks the live resources, whatever the commit label says. So after the revert
+ *   of a partly applied commit, it applies nothing and reports modified resources (fleet-facts §1.5).
+ * - If a dependency of the bundle is not ready, the agent applies nothing and retries later.
+ * - If the agent is offline or the BundleDeployment is paused, nothing happens.
  */
 export function* agentPass(context: FleetContext, deployment: BundleDeploymentState): Process {
   const { agenda, timings } = context;
@@ -95,7 +97,7 @@ function report(
   if (isLate) noticeLater(context, deployment);
 }
 
-/** Only where its agent sees it: of the others nobody could know. */
+/** Makes the workload crash later, but only if the agent is online. Otherwise the crash could not be observed. */
 function crashLater(context: FleetContext, deployment: BundleDeploymentState, applied: LiveContent): void {
   const { cluster, bundle } = deployment;
   const key = liveKey(bundle.gitRepo, bundle.path);
@@ -106,7 +108,7 @@ function crashLater(context: FleetContext, deployment: BundleDeploymentState, ap
   });
 }
 
-/** Ill health, drift, or their end: the agent sees it a few seconds later. */
+/** The agent reports a change in health or drift a few seconds after it happens. */
 export function noticeLater(context: FleetContext, deployment: BundleDeploymentState): void {
   context.agenda.after(context.timings.agentNotices, () => {
     const { cluster, bundle, spec, status } = deployment;
@@ -120,7 +122,7 @@ export function noticeLater(context: FleetContext, deployment: BundleDeploymentS
   });
 }
 
-/** Takes a bundle that is no longer wanted off the cluster. Nothing tells Fleet when that is done (fleet-facts §1.4). */
+/** Uninstalls a bundle that is no longer wanted. Fleet gets no report when this is done (fleet-facts §1.4). */
 export function uninstall(context: FleetContext, cluster: ClusterState, key: string): void {
   context.agenda.after(context.timings.agentUninstall, () => {
     const isWantedAgain = [...context.bundles.values()].some(
@@ -132,7 +134,7 @@ export function uninstall(context: FleetContext, cluster: ClusterState, key: str
 
 type Report = Readonly<Record<string, unknown>> & { readonly conditions: readonly FleetCondition[] };
 
-/** An error of Helm's: the fields of what was applied before stay as they are. */
+/** The report for a Helm error. The fields about the previous release stay unchanged. */
 function failed({ status }: BundleDeploymentState, nowMs: number, message: string): Report {
   return { conditions: conditions(status, nowMs, [{ type: "Deployed", status: "False", reason: "Error", message }]) };
 }

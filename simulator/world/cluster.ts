@@ -11,7 +11,7 @@ export interface ClusterOptions {
   readonly namespace: string;
   readonly name: string;
   readonly labels?: Readonly<Record<string, string>>;
-  /** Shown to people; the name where absent. */
+  /** The name shown to users. Default: `name`. */
   readonly displayName?: string;
 }
 
@@ -49,14 +49,14 @@ export function createCluster(
   return cluster;
 }
 
-/** New labels: Bundles look whom they target now. */
+/** Replaces the labels. All Bundles then evaluate their targets again. */
 export function labelCluster(context: FleetContext, cluster: ClusterState, labels: Readonly<Record<string, string>>): void {
   cluster.labels = labels;
   putCluster(context, cluster);
   for (const bundle of context.bundles.values()) context.wake.bundle(bundle);
 }
 
-/** The cluster is unregistered: its BundleDeployments go with it, and what runs there is nobody's any more. */
+/** Unregisters the cluster and deletes its BundleDeployments. Its workloads keep running, unmanaged. */
 export function removeCluster(context: FleetContext, cluster: ClusterState): void {
   cluster.isOnline = false;
   cluster.checkins?.stop();
@@ -66,7 +66,7 @@ export function removeCluster(context: FleetContext, cluster: ClusterState): voi
   context.objects.put("Cluster", { namespace: cluster.namespace, name: cluster.name, finalizers: [] });
 }
 
-/** Starts or stops the cluster's agent. One that starts looks at everything that happened while it was away. */
+/** Starts or stops the cluster's agent. A starting agent handles all changes that it missed. */
 export function setOnline(context: FleetContext, cluster: ClusterState, isOnline: boolean): void {
   if (cluster.isOnline === isOnline) return;
   cluster.isOnline = isOnline;
@@ -93,7 +93,7 @@ export function deploymentsOf(context: FleetContext, cluster: ClusterState): Bun
   return [...context.bundles.values()].flatMap(({ deployments }) => deployments.get(cluster.name) ?? []);
 }
 
-/** The cluster's own sum over its BundleDeployments. */
+/** Writes the Cluster's summary of its BundleDeployments. */
 export function writeClusterStatus(context: FleetContext, cluster: ClusterState): void {
   if (!context.clusters.has(keyOf(cluster))) return;
   const deployments = deploymentsOf(context, cluster);

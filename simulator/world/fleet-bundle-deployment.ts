@@ -15,10 +15,11 @@ import { wantedId } from "./fleet-wanted-id.ts";
 const finalizer = "fleet.cattle.io/bundle-deployment-finalizer";
 
 /**
- * Creates or updates a cluster's BundleDeployment as its Bundle wants it. The labels move at once, the commit's among them; what is wanted
- * is staged; `spec.deploymentID`, which the agent obeys, follows unless the Bundle is paused (fleet-facts §1.1, step 6), or the rollout lets it
- * not move yet. One of a later partition than the rollout has come to is not made, or keeps its ids (fleet-facts §1.2, W4). Tells whether
- * there was anything to write.
+ * Creates or updates a cluster's BundleDeployment from its Bundle. Returns whether anything was written.
+ * - The labels, including the commit label, change at once, and the wanted ID is staged.
+ * - `spec.deploymentID`, which the agent applies, follows unless the Bundle is paused (fleet-facts §1.1, step 6) or the rollout
+ *   holds it back.
+ * - In a partition that the rollout has not reached, a BundleDeployment is not created, or keeps its IDs (fleet-facts §1.2, W4).
  */
 export function writeDeployment(
   context: FleetContext,
@@ -86,7 +87,7 @@ export function reportStatus(
   context.wake.cluster(deployment.cluster);
 }
 
-/** `status.display` tells of what was read, and follows reports, not the spec: it is one update behind (fleet-facts §1.5). */
+/** `status.display` is computed from `read`. It follows reports, not the spec, so it is one update behind (fleet-facts §1.5). */
 function writeDisplay(context: FleetContext, deployment: BundleDeploymentState, read: BundleDeploymentStatus): void {
   if (deployment.isGone) return;
   const { spec, status } = deployment;

@@ -36,7 +36,7 @@ export interface BundleWrite {
   readonly sha: string;
 }
 
-/** Creates or updates a Bundle: the commit's label moves on every bundle, the generation only where something else did. */
+/** Creates or updates a Bundle. The commit label changes on every bundle; the generation changes only if the spec does. */
 export function writeBundle(context: FleetContext, gitRepo: GitRepoState, { path, content, commit, sha }: BundleWrite): void {
   const identity = { namespace: gitRepo.namespace, name: bundleName(gitRepo, path) };
   const known = context.bundles.get(keyOf(identity));
@@ -68,7 +68,7 @@ export function writeBundle(context: FleetContext, gitRepo: GitRepoState, { path
   if (bundle !== undefined) context.wake.bundle(bundle);
 }
 
-/** Deletes a Bundle: it is marked, its BundleDeployments go, then it goes. What is on the clusters goes after that (fleet-facts §1.4). */
+/** Marks a Bundle for deletion. Its BundleDeployments are deleted, then the Bundle, then the workloads (fleet-facts §1.4). */
 export function removeBundle(context: FleetContext, bundle: BundleState): void {
   if (bundle.isDeleting) return;
   bundle.isDeleting = true;
@@ -77,9 +77,9 @@ export function removeBundle(context: FleetContext, bundle: BundleState): void {
 }
 
 /**
- * The bundle controller, one pass over one Bundle: it reads its BundleDeployments as they are **before** the pass, writes them one by one,
- * and then its own status from what it read. So the first status after a change tells `WaitApplied` from old reports, and
- * `partitions[].unavailable` is one pass late (fleet-facts §1.3, B).
+ * One pass of the bundle controller over one Bundle. It reads the BundleDeployments, updates them one by one, and computes the
+ * Bundle's status from their state **before** the updates. So the first status after a change shows `WaitApplied` based on old
+ * reports, and `partitions[].unavailable` is one pass late (fleet-facts §1.3, B).
  */
 export function* reconcileBundle(context: FleetContext, bundle: BundleState): Process {
   if (bundle.isDeleting) {
@@ -126,7 +126,7 @@ function writeBundleStatus(
   const wanted = wantedId(bundle);
   const items = before.map(({ cluster, spec, status }): SummaryItem => {
     const name = keyOf(cluster);
-    // The id that is wanted, with what was staged before: so a paused Bundle says WaitApplied, and a first pass never Ready.
+    // The wanted ID is paired with the old staged ID. So a paused Bundle shows WaitApplied, and a first pass is never Ready.
     const ids = { deploymentID: wanted, stagedDeploymentID: spec?.stagedDeploymentID ?? "" };
     return { title: `Cluster ${name}`, name, status, state: spec === null ? "Pending" : deploymentState(ids, status ?? {}) };
   });

@@ -1,4 +1,4 @@
-/** An entry of `status.conditions` as Fleet writes it: no transition times, and no empty texts. */
+/** An entry of `status.conditions` as Fleet writes it: no transition times, and no empty strings. */
 export interface FleetCondition {
   readonly type: string;
   readonly status: "True" | "False" | "Unknown";
@@ -15,8 +15,8 @@ export interface ConditionChange {
 }
 
 /**
- * The conditions with one set anew. Its time moves only where something changes, so an identical new error cannot be told from the
- * former one (fleet-facts §2.1).
+ * Sets one condition in the list. Its time changes only if its content does, so a repeated error cannot be distinguished from the
+ * previous one (fleet-facts §2.1).
  */
 export function withCondition(
   conditions: readonly FleetCondition[] | undefined,

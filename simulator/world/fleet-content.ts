@@ -5,33 +5,33 @@ export type BundleOutcome =
   | { readonly kind: "ok" }
   /** `fleet apply` cannot read it: the Job fails, and nothing of the commit is written. */
   | { readonly kind: "jobFails"; readonly message: string }
-  /** Helm refuses it, on these clusters (absent: on all). Where `partly`, some of its objects are there all the same. */
+  /** Helm fails on these clusters (default: all). With `partly`, some of the objects are still applied. */
   | { readonly kind: "applyFails"; readonly message: string; readonly clusters?: readonly string[]; readonly partly?: boolean }
   /** It is applied, and never becomes healthy. */
   | { readonly kind: "neverReady"; readonly message: string }
-  /** The same, but it looks healthy until the agent looks again: custom resources without conditions (fleet-facts §1.2, W8). */
+  /** Like `neverReady`, but the first report is healthy, as for custom resources without conditions (fleet-facts §1.2, W8). */
   | { readonly kind: "unhealthyLate"; readonly message: string }
-  /** It becomes healthy, and its containers fail for good some time after that. */
+  /** It becomes healthy, and its containers fail permanently some time later. */
   | { readonly kind: "crashesSoon"; readonly message: string };
 
 /** The content of one bundle in one commit. */
 export interface BundleContent {
-  /** Names the content: the same text, the same content. */
+  /** Identifies the content: equal strings mean equal content. */
   readonly manifest: string;
   readonly outcome: BundleOutcome;
-  /** Paths of the bundles that must be ready on a cluster before this one is brought to it; none where absent. */
+  /** Paths of the bundles that must be ready on a cluster before this bundle is applied there. Default: none. */
   readonly dependsOn?: readonly string[];
   /** Absent: one partition of all clusters, which may all be unavailable at once. */
   readonly rollout?: RolloutStrategy;
 }
 
-/** `rolloutStrategy` of a fleet.yaml, in counts of clusters. Who is in no partition is never brought anything. */
+/** `rolloutStrategy` of a fleet.yaml, with limits as cluster counts. A cluster outside all partitions is never deployed to. */
 export interface RolloutStrategy {
   readonly maxUnavailable: number;
   readonly partitions: readonly {
     readonly name: string;
     readonly maxUnavailable: number;
-    /** Names, which the clusters have as label `name` too. */
+    /** Cluster names. Each cluster also has its name in the label `name`. */
     readonly clusters: readonly string[];
   }[];
 }
@@ -41,15 +41,15 @@ export type FleetTree = ReadonlyMap<string, BundleContent>;
 
 /** The git server, as Fleet uses it. */
 export interface FleetGit {
-  /** The branch's head; null where there is no such branch. Throws an Error with Fleet's words where the server does not answer. */
+  /** The branch's head; null if there is no such branch. Throws Fleet's error message if the server does not respond. */
   head(repo: string, branch: string): string | null;
   /** The bundles of a commit; null if there is no such commit. */
   tree(repo: string, sha: string): FleetTree | null;
-  /** The commit of a tag; null where there is none. Absent: a server without tags. */
+  /** The commit of a tag; null if there is none. Absent: a server without tags. */
   tag?(repo: string, name: string): string | null;
 }
 
-/** The commit that a GitRepo asks for now: what `revision` names, a tag or a commit, else the branch's head. Throws as `FleetGit.head` does. */
+/** The commit that a GitRepo wants now: its `revision` (a tag or commit), or the branch's head. Throws like `FleetGit.head`. */
 export function wantedCommit(
   git: FleetGit,
   { repo, branch, revision }: { readonly repo: string; readonly branch: string; readonly revision: string },
@@ -66,7 +66,7 @@ export function sha256(text: string): string {
   return made;
 }
 
-/** Every look at a bundle asks for the ids of the few contents that there are. */
+/** A cache, because every pass over a bundle hashes the same few contents. */
 const hashes = new Map<string, string>();
 const hashesMax = 1_000;
 
@@ -75,14 +75,14 @@ export function manifestId(manifest: string): string {
   return `s-${sha256(manifest).slice(0, 61)}`;
 }
 
-/** An in-memory git server for tests: `history` is whatever the test says it is. */
+/** An in-memory git server. The test sets its commits and branches. */
 export class MemoryGit implements FleetGit {
   readonly trees = new Map<string, FleetTree>();
   readonly #heads = new Map<string, string>();
-  /** Set: nobody answers, and Fleet's error says so. */
+  /** If true, `head` throws Fleet's error for a refused connection. */
   isDown = false;
 
-  /** A commit exists from now on, and the branch (where one is named) points at it. */
+  /** Adds a commit, and points the branch at it unless `branch` is null. */
   commit(sha: string, tree: FleetTree, branch: string | null = "main"): void {
     this.trees.set(sha, tree);
     if (branch !== null) this.#heads.set(branch, sha);

@@ -20,12 +20,13 @@ interface Written {
   readonly forceSyncGeneration?: number;
 }
 
-/** Fleet's, where a GitRepo names none. */
+/** Fleet's default branch. */
 const branchDefault = "master";
 
 /**
- * A GitRepo as a client wrote it. Targets are understood by `clusterName` and `clusterSelector.matchLabels`; one without either takes no
- * cluster, and no targets mean the ClusterGroup `default`, which is not there. `branch`: of a GitRepo that is pinned and names none.
+ * Reads the spec of a GitRepo that a client wrote. Targets support `clusterName` and `clusterSelector.matchLabels`; a target with
+ * no name or selector for clusters matches none. No targets means the ClusterGroup `default`, which does not exist here. `branch`
+ * is the fallback for a pinned GitRepo that names no branch.
  */
 export function readGitRepoSpec({ metadata, spec }: KubernetesObject, { branch = branchDefault } = {}): GitRepoSpec {
   const written = (spec ?? {}) as Written;
@@ -51,7 +52,8 @@ function readTarget({ name = "", clusterName, clusterSelector }: WrittenTarget):
 export function writtenSpec(spec: GitRepoSpec): Written {
   const { repo, branch, revision, pollingIntervalMs, paused, forceSyncGeneration, targets } = spec;
   return {
-    // A GitRepo that is pinned to a revision names no branch: with both, Fleet labels one and deploys the other (fleet-facts §1.1).
+    // A GitRepo that is pinned to a revision names no branch: with both, Fleet labels one and deploys the other (fleet-facts
+    // §1.1).
     ...(revision === "" ? { branch } : { revision }),
     ...(forceSyncGeneration === 0 ? {} : { forceSyncGeneration }),
     ...(paused ? { paused } : {}),
@@ -73,7 +75,7 @@ function duration(ms: number): string {
 
 const unitMs: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };
 
-/** `1m30s` → 90,000. What is no duration counts for nothing, as the API server would have refused it. */
+/** `1m30s` → 90,000. Invalid parts are ignored, because a real API server would have rejected them. */
 function durationMs(text: string): number {
   const parts = [...text.matchAll(/([\d.]+)(ms|s|m|h)/g)];
   return parts.reduce((sum, [, count, unit = ""]) => sum + Number(count) * (unitMs[unit] ?? 0), 0) || pollingIntervalMsDefault;

@@ -12,9 +12,9 @@ import {
 } from "./fleet-summary.ts";
 
 /**
- * The controller that writes what a GitRepo claims of its clusters: sums over its BundleDeployments, and `Ready` from those and from the
- * first Bundle that is not ready. It looks a moment after the GitRepo has changed and some 3 s after a Bundle has, so that it tells of the
- * past (fleet-facts §1.1, step 8; §1.5).
+ * The controller that summarizes a GitRepo's clusters. It writes counts over the BundleDeployments, and derives `Ready` from them
+ * and from the first Bundle that is not ready. It runs just after the GitRepo changes and about 3 s after a Bundle changes, so
+ * the summary lags behind (fleet-facts §1.1, step 8; §1.5).
  */
 export function writeAggregates(context: FleetContext, gitRepo: GitRepoState): void {
   if (gitRepo.isDeleting || !isNew(context, gitRepo)) return;
@@ -48,7 +48,10 @@ export function writeAggregates(context: FleetContext, gitRepo: GitRepoState): v
   });
 }
 
-/** Every poll asks for a look, and changes nothing that is summed up here. What a status or a spec says is replaced, never changed in place. */
+/**
+ * Whether the summary's inputs have changed. Every poll triggers a pass but changes none of them. Comparing references is enough,
+ * because a status or spec is replaced, never changed in place.
+ */
 function isNew({ bundles }: FleetContext, gitRepo: GitRepoState): boolean {
   const { summed } = gitRepo;
   const parts: unknown[] = [gitRepo.status.commit, gitRepo.status.gitJobStatus];

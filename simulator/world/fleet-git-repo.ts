@@ -7,16 +7,17 @@ import { keyOf, timestamp, type FleetContext, type GitRepoSpec, type GitRepoStat
 import type { KubernetesObject } from "./kubernetes-object.ts";
 
 const finalizer = "fleet.cattle.io/gitrepo-finalizer";
-/** Where client-go's queues begin. */
+/** The initial backoff of client-go's work queues. */
 const refusalRetryMs = 5;
 
 /**
  * The part of Fleet that follows git: one GitRepo's polls, webhooks and Jobs.
  *
- * A **poll** asks the git server for the branch's head (or takes `spec.revision`) and writes what it saw to `status.pollingCommit`, every
- * time. A **webhook** writes `status.webhookCommit` and makes Fleet read the head anew. A **reconcile** compares what was polled with
- * `status.commit`: where they differ, or the spec was changed, an old Job is deleted (and 5 s pass), a new one is made, and only then
- * `status.commit` names the new commit, while `Ready` still tells of the old one (fleet-facts §1.1, §1.2 W1).
+ * - A **poll** reads the branch's head (or `spec.revision`) and writes it to `status.pollingCommit` every time.
+ * - A **webhook** writes `status.webhookCommit` and makes Fleet read the head again.
+ * - A **reconcile** compares the polled commit with `status.commit`. If they differ or the spec has changed, it deletes any old
+ *   Job (and waits 5 s) and creates a new Job. Only then does `status.commit` name the new commit, while `Ready` still describes
+ *   the old one (fleet-facts §1.1, §1.2 W1).
  */
 export function createGitRepo(
   context: FleetContext,
@@ -60,7 +61,7 @@ export function annotateGitRepo({ objects }: FleetContext, gitRepo: GitRepoState
   gitRepo.object = objects.put("GitRepo", { namespace, name, annotations });
 }
 
-/** Sees to it that a GitRepo does not go before its bundles have gone. */
+/** Adds the finalizer that keeps a GitRepo until its bundles are deleted. */
 export function holdGitRepo(context: FleetContext, gitRepo: GitRepoState): void {
   const { namespace, name } = gitRepo;
   gitRepo.object = context.objects.put("GitRepo", { namespace, name, finalizers: [finalizer] });
@@ -74,7 +75,7 @@ export function changeGitRepo(context: FleetContext, gitRepo: GitRepoState, chan
   followChange(context, gitRepo, { spec, object });
 }
 
-/** A spec was changed. Fleet polls anew at once, or first makes a Job for the commit that it knows (both were seen). */
+/** After a spec change, Fleet either polls at once or first creates a Job for the known commit. Both were observed. */
 export function followChange(
   context: FleetContext,
   gitRepo: GitRepoState,
@@ -124,7 +125,7 @@ function poll(context: FleetContext, gitRepo: GitRepoState): void {
   }
 }
 
-/** `Stalled` stays until the next reconcile, also when polls are well again (fleet-facts §2.2). */
+/** `Stalled` stays until the next reconcile, even if polls succeed again (fleet-facts §2.2). */
 function tellFailedPoll(context: FleetContext, gitRepo: GitRepoState, message: string): void {
   writeGitRepoStatus(context, gitRepo, {
     fields: { lastPollingTriggered: timestamp(context.agenda.nowMs) },
@@ -158,7 +159,7 @@ export function receiveWebhook(context: FleetContext, gitRepo: GitRepoState, sha
   });
 }
 
-/** null where the git server does not answer: the webhook is then lost, and a poll has to find the commit. */
+/** null if the git server does not answer: the webhook is then lost, and a poll has to find the commit. */
 function readableHead(context: FleetContext, gitRepo: GitRepoState): string | null {
   try {
     return headOf(context, gitRepo);
@@ -167,7 +168,7 @@ function readableHead(context: FleetContext, gitRepo: GitRepoState): string | nu
   }
 }
 
-/** Brings the Job in line with what was polled and what the spec says. */
+/** Makes the Job match the polled commit and the spec. */
 export function reconcileGitRepo(context: FleetContext, gitRepo: GitRepoState): void {
   const { status, job, spec, object } = gitRepo;
   const commit = gitRepo.head;
@@ -194,7 +195,7 @@ export function reconcileGitRepo(context: FleetContext, gitRepo: GitRepoState): 
   });
 }
 
-/** A GitRepoRestriction that does not allow the repository: no Job is made, and Fleet tries again, each time after twice as long. */
+/** If a GitRepoRestriction forbids the repository, Fleet creates no Job and retries, doubling the delay each time. */
 function isRefused(context: FleetContext, gitRepo: GitRepoState): boolean {
   const { allowedRepo, agenda, wake } = context;
   const { repo } = gitRepo.spec;
@@ -212,7 +213,7 @@ function isRefused(context: FleetContext, gitRepo: GitRepoState): boolean {
   return true;
 }
 
-/** The status at the end of the reconcile that made the Job: the new commit, and everything as if it were done. */
+/** Writes the status after the Job is created. It names the new commit and looks as if the work were done. */
 function tellCommit(context: FleetContext, gitRepo: GitRepoState, { commit, generation, forceSyncGeneration }: Attempt): void {
   const isFirst = gitRepo.status.commit === undefined;
   const fields = {
@@ -235,7 +236,7 @@ function tellCommit(context: FleetContext, gitRepo: GitRepoState, { commit, gene
 function jobReport(context: FleetContext, gitRepo: GitRepoState): JobReport {
   return {
     starting(isStarting) {
-      // Only a GitRepo whose status has caught up shows it.
+      // The Job's state is shown only once `status.commit` names the Job's commit.
       if (gitRepo.job?.commit !== gitRepo.status.commit) return;
       const reconciling: ConditionChange = isStarting
         ? { type: "Reconciling", status: "True", reason: "Reconciling" }
@@ -254,7 +255,7 @@ function jobReport(context: FleetContext, gitRepo: GitRepoState): JobReport {
   };
 }
 
-/** Deletes the GitRepo's Job, whatever it is doing. */
+/** Deletes the GitRepo's Job, even if it is running. */
 export function endJob(context: FleetContext, gitRepo: GitRepoState): void {
   const { job } = gitRepo;
   if (job === null) return;

@@ -14,20 +14,20 @@ export interface Attempt {
 
 /** A Job's reports to its GitRepo. The GitRepo's own controller writes the status. */
 export interface JobReport {
-  /** The Job was seen between "a pod is wanted" and "it has started" (fleet-facts §1.2): true, then false. */
+  /** True when the Job wants a pod but has no start time yet, then false once it has started (fleet-facts §1.2). */
   starting(isStarting: boolean): void;
   failed(message: string): void;
-  /** It is done; Fleet deletes it. */
+  /** The Job has succeeded; Fleet deletes it. */
   done(): void;
 }
 
 /**
  * One Job: a pod that clones the repository and runs `fleet apply`.
  *
- * made → started → running → **cloned** → applied → done, or failed. It is made for a commit, and that commit's name is on everything that
- * it writes; but it clones the **head of the branch** at the time of the clone, so that its content may be newer than its name
- * (fleet-facts §1.1, step 4). Whatever it cannot read makes it fail before it has written anything. A Job that succeeded is deleted at
- * once, one that failed stays, and is never tried again.
+ * created → started → running → **cloned** → applied → done, or failed.
+ * A Job is created for a commit, and labels everything that it writes with that commit. But it clones the current **head of the
+ * branch**, so the content may be newer than the label (fleet-facts §1.1, step 4). An unreadable bundle fails the Job before any
+ * write. A successful Job is deleted at once. A failed Job stays and is never retried.
  */
 export function startJob(context: FleetContext, gitRepo: GitRepoState, plan: Attempt & { readonly report: JobReport }): JobState {
   const { agenda, objects } = context;
@@ -51,7 +51,7 @@ export function startJob(context: FleetContext, gitRepo: GitRepoState, plan: Att
   return { name, commit, generation, forceSyncGeneration, running, hasFailed: false };
 }
 
-/** Of its GitRepo's labels a Job has the one that says whose it is. */
+/** A Job inherits only the shard label from its GitRepo. */
 function shardLabelOf({ spec: { labels } }: GitRepoState): Record<string, string> {
   const shard = labels[shardLabel];
   return shard === undefined ? {} : { [shardLabel]: shard };
@@ -111,7 +111,7 @@ function clone({ git }: FleetContext, { spec }: GitRepoState): Cloned | { readon
   }
 }
 
-/** `fleet apply`: what is gone from git goes first, then every bundle is written, changed or not. */
+/** `fleet apply` deletes the bundles that were removed from git, then writes all others, changed or not. */
 function* apply({
   context,
   gitRepo,

@@ -6,7 +6,7 @@ import type { FleetTimings } from "./fleet-timings.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
 import type { LiveContents } from "./live-contents.ts";
 
-/** `matchLabels`: a target takes the clusters that carry all of these; an empty one takes every cluster. `clusterName`: that one alone. */
+/** A target selects the clusters that have all `matchLabels` (every cluster if empty), or only the cluster `clusterName`. */
 export interface FleetTarget {
   readonly name: string;
   readonly clusterName?: string;
@@ -16,7 +16,7 @@ export interface FleetTarget {
 export interface GitRepoSpec {
   readonly repo: string;
   readonly branch: string;
-  /** A full SHA, or "". With a revision the branch is not looked at. */
+  /** A full SHA, a tag, or "". If it is set, the branch is ignored. */
   readonly revision: string;
   readonly pollingIntervalMs: number;
   readonly targets: readonly FleetTarget[];
@@ -38,11 +38,11 @@ export interface GitRepoState {
   head: string;
   isDeleting: boolean;
   polling: Running | null;
-  /** A new look at the Bundles is planned. */
+  /** Whether an update of the status from the Bundles is scheduled. */
   statusDue: boolean;
   /** The inputs from which the sums in `status` were computed. */
   summed: readonly unknown[];
-  /** How often in a row it was refused (`FleetContext.allowedRepo`). */
+  /** How many times in a row `FleetContext.allowedRepo` has rejected the GitRepo. */
   refusals: number;
 }
 
@@ -77,7 +77,7 @@ export interface BundleState {
   /** The GitRepo's labels when its last Job ran. */
   inherited: Readonly<Record<string, string>>;
   commit: string;
-  /** The commit that was cloned, which may be newer than the label. Only the truth knows it. */
+  /** The commit that was cloned, which may be newer than the label. Fleet's objects do not show it. */
   sha: string;
   manifest: string;
   outcome: BundleOutcome;
@@ -177,7 +177,7 @@ export function timestamp(ms: number): string {
   return written.text;
 }
 
-/** Most writes of a story are in the same second as the one before. */
+/** A cache, because most writes happen in the same second as the previous write. */
 let written = { second: Number.NaN, text: "" };
 
 export function keyOf({ namespace, name }: { readonly namespace: string; readonly name: string }): string {
@@ -194,7 +194,7 @@ export function liveKey(gitRepo: GitRepoState, path: string): string {
   return `${keyOf(gitRepo)}/${path}`;
 }
 
-/** The clusters that at least one target takes, in the order of their names. */
+/** The clusters that match at least one target, sorted by name. */
 export function targetedClusters(context: FleetContext, targets: readonly FleetTarget[], namespace: string): ClusterState[] {
   return [...context.clusters.values()]
     .filter((cluster) => cluster.namespace === namespace && targets.some((target) => takes(target, cluster)))
@@ -206,7 +206,7 @@ function takes({ clusterName, matchLabels }: FleetTarget, { name, labels }: Clus
   return Object.entries(matchLabels).every(([key, value]) => labels[key] === value);
 }
 
-/** True where every bundle of the tree is on the cluster, whole and healthy, and nothing else of the GitRepo is. */
+/** True if the cluster runs every bundle of the tree, unmodified and healthy, and no other bundle of the GitRepo. */
 export function isLive(cluster: ClusterState, gitRepo: GitRepoState, tree: FleetTree): boolean {
   const prefix = liveKey(gitRepo, "");
   const live = [...cluster.live].filter(([key]) => key.startsWith(prefix));

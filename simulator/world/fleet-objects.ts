@@ -26,10 +26,10 @@ export interface WrittenObject extends ObjectIdentity {
 
 /** Where Fleet's model keeps its objects. A write that changes nothing makes no event, as at an API server. */
 export interface FleetObjects {
-  /** Creates the object, or writes its labels, annotations, finalizers and spec anew, each where it is given; the rest stays. */
+  /** Creates the object, or replaces those of its labels, annotations, finalizers and spec that are given. */
   put(kind: FleetObjectKind, object: WrittenObject): KubernetesObject;
   putStatus(kind: FleetObjectKind, identity: ObjectIdentity, status: unknown): KubernetesObject;
-  /** DELETE: with finalizers it is only marked, and goes when `put` takes the last one away. No error where there is none. */
+  /** DELETE. An object with finalizers is only marked, until `put` removes the last one. A missing object is ignored. */
   remove(kind: FleetObjectKind, identity: ObjectIdentity): void;
 }
 

@@ -2,10 +2,14 @@ import { wantedId } from "./fleet-wanted-id.ts";
 import type { RolloutStrategy } from "./fleet-content.ts";
 import type { BundleDeploymentSpec, BundleDeploymentStatus, BundleState, ClusterState } from "./fleet-model.ts";
 
-/** move: it is staged and the agent is told · stage: it is staged alone · keep: the rollout has not come to it. */
+/**
+ * - `move`: stage the new ID and let the agent apply it.
+ * - `stage`: only stage the new ID.
+ * - `keep`: the rollout has not reached this target.
+ */
 export type Move = "move" | "stage" | "keep";
 
-/** One target as a pass found it; no `spec` where there was no BundleDeployment yet. */
+/** One target as a pass found it; no `spec` if there was no BundleDeployment yet. */
 export interface TargetView {
   readonly cluster: ClusterState;
   readonly spec: BundleDeploymentSpec | null;
@@ -43,9 +47,9 @@ export function isUnavailable({ spec, status }: TargetView): boolean {
 }
 
 /**
- * One partition after the other (fleet-facts §1.1, step 6): all of it is staged, and each target moves while neither the bundle nor the partition
- * has as many unavailable ones as it may; one that is unavailable, or new, moves at once. A partition with more targets that are unavailable or
- * not up to date than it may have ends the pass: the later ones are left as they are (recordings 19 and 29).
+ * Plans the partitions in order (fleet-facts §1.1, step 6). All targets of a partition are staged. A target moves if both the
+ * bundle and the partition are below their `maxUnavailable`. A new or unavailable target always moves. If a partition has more
+ * unavailable or outdated targets than allowed, later partitions stay unchanged (recordings 19 and 29).
  */
 export function planRollout(bundle: BundleState, targets: readonly TargetView[]): RolloutPlan {
   const moves = new Map<string, Move>(targets.map(({ cluster }) => [cluster.name, "keep"]));

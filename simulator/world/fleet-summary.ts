@@ -47,14 +47,14 @@ export function deploymentState(
 
 /** One line of a summary: a cluster of a Bundle, or a bundle of a GitRepo. */
 export interface SummaryItem {
-  /** As texts name it: `Cluster fleet-default/d1`, `Bundle shop-web`. */
+  /** The name in messages: `Cluster fleet-default/d1`, `Bundle shop-web`. */
   readonly title: string;
   readonly name: string;
   readonly state: DeploymentState;
   readonly status: BundleDeploymentStatus | null;
 }
 
-/** As `status.summary`: zero counts are left out, but for `ready`. At most ten are named. */
+/** Builds `status.summary`. Zero counts are omitted, except `ready`. It lists at most ten items that are not ready. */
 export function summaryOf(items: readonly SummaryItem[]): Record<string, unknown> {
   const summary: Record<string, unknown> = { desiredReady: items.length, ready: 0 };
   for (const { state } of items) {
@@ -77,7 +77,7 @@ function nonReadyResource({ name, state, status }: SummaryItem): Record<string, 
   };
 }
 
-/** Why the agent could not apply; "" where it could. */
+/** The agent's apply error; "" if there is none. */
 export function errorOf(status: BundleDeploymentStatus | null): string {
   const deployed = conditionOf(status?.conditions, "Deployed");
   return deployed?.status === "False" ? (deployed.message ?? "") : "";
@@ -90,8 +90,8 @@ function resourceProblem(status: BundleDeploymentStatus | null): string {
 }
 
 /**
- * The text of an aggregated Ready condition, `WaitApplied(2) [Cluster fleet-default/d1]; …`: one part a state, which names the first;
- * then what is wrong with resources. "" where all is ready.
+ * The message of an aggregated Ready condition, such as `WaitApplied(2) [Cluster fleet-default/d1]; …`. Each state has one part,
+ * which names its first item. The resources' problems follow. "" if everything is ready.
  */
 export function readyMessage(items: readonly SummaryItem[]): string {
   const parts = ranking.toSorted().flatMap((state) => {
@@ -107,12 +107,12 @@ export function readyMessage(items: readonly SummaryItem[]): string {
   return [...parts, ...new Set(problems)].join("; ");
 }
 
-/** The worst state; "Ready" where there is none. */
+/** The worst state; "Ready" if there is none. */
 export function worstState(items: readonly SummaryItem[]): DeploymentState {
   return ranking.find((state) => items.some((item) => item.state === state)) ?? "Ready";
 }
 
-/** As `status.resourceCounts`, which writes its zeros: the sum over BundleDeployments. */
+/** Builds `status.resourceCounts`: the sums over BundleDeployments, including zeros. */
 export function resourceCounts(statuses: readonly (BundleDeploymentStatus | null)[]): Record<string, number> {
   const total: Record<string, number> = {
     desiredReady: 0,

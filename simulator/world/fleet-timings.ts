@@ -2,7 +2,7 @@ import type { Duration } from "./agenda.ts";
 
 /** How long each thing takes in a simulated Fleet; milliseconds. */
 export interface FleetTimings {
-  /** From an object's change until the controller that watches it has looked. */
+  /** An object changes → its controller reconciles it. */
   readonly reconcile: Duration;
   /** From a Job's creation to the GitRepo's status that names its commit (fleet-facts §1.1, step 3: Job first, status second). */
   readonly jobToStatus: Duration;
@@ -10,25 +10,25 @@ export interface FleetTimings {
   readonly jobStart: Duration;
   /** Pod being made → it runs. */
   readonly podStart: Duration;
-  /** It runs → the repository is cloned: from here on a newer commit is not in it. */
+  /** The pod runs → the repository is cloned. The Job misses any later commit. */
   readonly clone: Duration;
   /** Cloned → `fleet apply` has read the bundles and begins to write. */
   readonly apply: Duration;
-  /** Between two of Fleet's writes in one go: bundles of a Job, BundleDeployments of a Bundle. */
+  /** Between two writes in one pass: the bundles of a Job, or the BundleDeployments of a Bundle. */
   readonly betweenWrites: Duration;
-  /** Last write → the Job says so, and again → the Job is deleted. */
+  /** Each of the steps from the Job's last write to its final status and its deletion. */
   readonly jobEnd: Duration;
   /** An old Job was deleted → the new one is made. */
   readonly jobAgain: Duration;
-  /** spec.deploymentID moved → the agent has brought it to its cluster. */
+  /** spec.deploymentID changed → the agent has applied the content. */
   readonly agentApply: Duration;
-  /** It is there → the agent's report is. */
+  /** The content is applied → the agent reports it. */
   readonly agentReport: Duration;
   /** A bundle's dependency is not ready → the agent looks again. */
   readonly dependencyRetry: Duration;
   /** A BundleDeployment is gone → its content is off the cluster. */
   readonly agentUninstall: Duration;
-  /** Ill health or drift → the agent sees it. */
+  /** A change in health or drift → the agent sees it. */
   readonly agentNotices: Duration;
   /** A `crashesSoon` bundle became healthy → it fails. */
   readonly crash: Duration;
@@ -36,14 +36,14 @@ export interface FleetTimings {
   readonly gitRepoStatus: Duration;
   /** The random part of a polling interval, as a fraction of it. */
   readonly pollJitter: number;
-  /** In this share of the intervals one more poll is tried, and the git server does not answer. */
+  /** The fraction of polling intervals that have an extra poll, which times out. */
   readonly failedPolls: number;
-  /** A webhook's commit that is not the branch's head is waited for so long. */
+  /** How long Fleet waits for a webhook's commit that is not the branch's head. */
   readonly webhookPatience: Duration;
   /** An agent came back → it checks in for the first time (fleet-facts §2.4), and then at intervals. */
   readonly agentFirstCheckin: Duration;
   readonly agentCheckin: Duration;
-  /** A GitRepo that is deleted stays so long after its bundles have gone. */
+  /** How long a deleted GitRepo remains after its bundles are gone. */
   readonly gitRepoGone: Duration;
 }
 
@@ -73,7 +73,7 @@ export const recordedTimings: FleetTimings = {
   gitRepoGone: [100, 2_000],
 };
 
-/** Some ten times faster, for a demo that people watch: the same order of things, the same windows, only shorter. */
+/** About ten times faster, for the demo. Events have the same order and the same time windows, only shorter. */
 export const fastTimings: FleetTimings = {
   ...recordedTimings,
   podStart: [150, 250],

@@ -12,9 +12,9 @@ export interface FleetUnderTest {
   readonly fleet: Fleet;
   readonly git: MemoryGit;
   readonly world: KubernetesObjects;
-  /** Moves time on. */
+  /** Advances time. */
   pass(ms: number): void;
-  /** Moves time on until `holds`, in steps of 5 ms; throws after `mostMs`. Returns the ms since the start. */
+  /** Advances time in steps of 5 ms until `holds` is true; throws after `mostMs`. Returns the ms since the start. */
   until(holds: () => boolean, mostMs?: number): number;
   find(kind: FleetObjectKind, name: string, namespace?: string): KubernetesObject | undefined;
 }
@@ -53,12 +53,12 @@ export function fleetUnderTest(
   };
 }
 
-/** Bundles with the given contents, all of which go well, or as `outcome` says. */
+/** Bundles with the given contents. All have the same `outcome`, by default success. */
 export function treeOf(contents: Readonly<Record<string, string>>, outcome: BundleOutcome = { kind: "ok" }): FleetTree {
   return new Map(Object.entries(contents).map(([path, manifest]) => [path, { manifest, outcome }]));
 }
 
-/** `a` → a SHA of forty a. */
+/** A SHA that repeats one character 40 times. */
 export function sha(letter: string): string {
   return letter.repeat(40);
 }

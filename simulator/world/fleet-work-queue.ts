@@ -2,8 +2,8 @@ import type { Process } from "./agenda.ts";
 import type { FleetContext } from "./fleet-model.ts";
 
 /**
- * A controller's queue: each object is looked at by one pass at a time. What asks for a pass while one is waiting is covered by it; what asks
- * while one is running gets another one afterwards.
+ * A controller's queue, which runs one pass at a time for each object. A request is dropped if a pass is already waiting. If a
+ * pass is running, another pass follows it.
  */
 export class WorkQueue {
   readonly #context: () => FleetContext;

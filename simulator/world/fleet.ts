@@ -54,11 +54,11 @@ export interface GitRepoOptions extends Partial<GitRepoSpec> {
 const defaultNamespace = "fleet-default";
 
 /**
- * Fleet 0.16 with its clusters, as the recordings show it: who acts on it (a git server, people, agents that come and go) calls its
- * methods, `advance` lets time pass, and what Fleet would write is written to `objects`, one write after the other, each in its time.
- * Everything follows from the acts, the times and the seed. What it leaves out: HelmOps, and of rollout partitions all that is not told in counts of clusters.
+ * A model of Fleet 0.16 and its clusters, based on the recordings. Its methods are the actions of git servers, users and agents.
+ * `advance` moves time forward, and Fleet's writes go to `objects` one by one, each when it is due. The result depends only on
+ * the actions, their times and the seed. Not modelled: HelmOps, and rollout partition settings other than cluster counts.
  *
- * `runs`, `holds` and `isTrue` are the ground truth: what the clusters really hold, whatever Fleet says.
+ * `runs`, `holds` and `isTrue` are the ground truth: what the clusters really run, whatever Fleet reports.
  */
 export class Fleet {
   readonly #context: FleetContext;
@@ -74,17 +74,17 @@ export class Fleet {
     return this.#context.agenda.nowMs;
   }
 
-  /** When something happens next by itself; Infinity where nothing will. */
+  /** When the next scheduled event is due; Infinity if there is none. */
   get nextMs(): number {
     return this.#context.agenda.nextMs;
   }
 
-  /** Lets everything happen that is due until then. */
+  /** Runs all events that are due up to `toMs`. */
   advance(toMs: number): void {
     this.#context.agenda.advance(toMs);
   }
 
-  // -- what people and the world do
+  // -- actions of users and the environment
 
   addCluster(options: Omit<ClusterOptions, "namespace"> & { readonly namespace?: string }): void {
     createCluster(this.#context, { namespace: defaultNamespace, ...options });
@@ -94,7 +94,7 @@ export class Fleet {
     labelCluster(this.#context, this.#cluster(name), labels);
   }
 
-  /** Looks at every Bundle again, as the controller does some time though nothing changes. */
+  /** Reconciles every Bundle, as the controller sometimes does without any change. */
   resync(): void {
     for (const bundle of this.#context.bundles.values()) this.#context.wake.bundle(bundle);
   }
@@ -130,7 +130,7 @@ export class Fleet {
     annotateGitRepo(this.#context, this.#gitRepo(name), annotations);
   }
 
-  /** A GitRepo as it is now at the API server, whoever wrote it: what Fleet has not seen of it yet, it follows from now on. */
+  /** Takes a GitRepo's current state from the API server, and reacts to any change that Fleet has not seen yet. */
   follow(object: KubernetesObject): void {
     const { namespace = "", name, deletionTimestamp } = object.metadata;
     const known = this.#context.gitRepos.get(keyOf({ namespace, name }));
@@ -155,17 +155,17 @@ export class Fleet {
     this.changeGitRepo(name, { forceSyncGeneration: gitRepo.spec.forceSyncGeneration + 1 });
   }
 
-  /** The git host tells of a push. */
+  /** Delivers a push event from the git host. */
   webhook(name: string, sha: string): void {
     receiveWebhook(this.#context, this.#gitRepo(name), sha);
   }
 
-  /** A GitRepoRestriction that allows only repositories which fit the regular expression is made; null: it is deleted. */
+  /** Sets a GitRepoRestriction that allows only repositories matching the regular expression; null deletes it. */
   restrict(allowedRepo: string | null): void {
     this.#context.allowedRepo = allowedRepo;
   }
 
-  /** Deletes a GitRepo: its bundles go, what is on the clusters goes, and then it is gone. */
+  /** Deletes a GitRepo. Its bundles and their workloads are removed, and then the object itself. */
   removeGitRepo(name: string): void {
     const gitRepo = this.#gitRepo(name);
     const { agenda, objects, bundles, gitRepos, timings } = this.#context;
@@ -184,17 +184,17 @@ export class Fleet {
     agenda.after(timings.gitRepoGone, goes);
   }
 
-  /** Something of a bundle falls ill on one cluster, or recovers; the agent sees it a little later. */
+  /** Makes a bundle unhealthy or healthy on one cluster. The agent sees it a little later. */
   setHealthy(target: { gitRepo: string; path: string; cluster: string }, isHealthy: boolean): void {
     this.#changeLive(target, { isHealthy });
   }
 
-  /** Somebody edits a live resource of a bundle on one cluster (false), or puts it right again (true). */
+  /** Simulates a manual edit of a bundle's live resource on one cluster (false), or undoes the edit (true). */
   setWhole(target: { gitRepo: string; path: string; cluster: string }, isWhole: boolean): void {
     this.#changeLive(target, { isWhole });
   }
 
-  // -- the truth
+  // -- ground truth
 
   /** The GitRepo's bundles that really run on the cluster: bundle path → content. */
   runs(cluster: string, gitRepo: string): ReadonlyMap<string, LiveContent> {
@@ -203,12 +203,12 @@ export class Fleet {
     return new Map(live.map(([key, content]) => [key.slice(prefix.length), content]));
   }
 
-  /** True where the cluster holds exactly this tree of the GitRepo, whole and healthy. */
+  /** True if the cluster runs exactly this tree of the GitRepo, unmodified and healthy. */
   holds(cluster: string, gitRepo: string, tree: FleetTree): boolean {
     return isLive(this.#cluster(cluster), this.#gitRepo(gitRepo), tree);
   }
 
-  /** True where every cluster that the GitRepo targets now holds the tree. */
+  /** True if every cluster that the GitRepo targets now holds the tree. */
   isTrue(gitRepo: string, tree: FleetTree): boolean {
     return this.targets(gitRepo).every((cluster) => this.holds(cluster, gitRepo, tree));
   }
@@ -233,7 +233,7 @@ export class Fleet {
     return [...this.#context.gitRepos.values()].map(({ name }) => name);
   }
 
-  /** Another text whenever something of the truth may be another: what a cluster holds, or which GitRepos there are. */
+  /** A string that changes whenever the ground truth may have changed: a cluster's content, or the number of GitRepos. */
   get liveRevision(): string {
     const { clusters, gitRepos } = this.#context;
     let revision = 0;

@@ -1,4 +1,6 @@
-/** Splits what `git cat-file --batch` prints: a line `<sha> blob <bytes>`, the content, a line end, and so on. Text files only. */
+/**
+ * Splits what `git cat-file --batch` prints: a line `<sha> blob <bytes>`, the content, a line end, and so on. Text files only.
+ */
 export function blobContents(output: string): readonly string[] {
   const bytes = Buffer.from(output);
   const contents: string[] = [];

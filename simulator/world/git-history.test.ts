@@ -12,7 +12,7 @@ function git(directory: string, ...commandArguments: string[]): string {
   });
 }
 
-/** `git`'s own words for a relation, asked without the code under test. */
+/** Asks `git` directly how two commits are related, without the code under test. */
 function relationByMergeBase(directory: string, base: string, head: string): string {
   const isAncestor = (ancestor: string, descendant: string) => {
     try {

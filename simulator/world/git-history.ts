@@ -11,7 +11,7 @@ export interface GitCommit {
   readonly committedMs: number;
 }
 
-/** How `head` stands to `base`, in the words of GitHub's compare. `mergeBase` is null where the two share no history. */
+/** The relation of `head` to `base`, in the terms of GitHub's compare API. `mergeBase` is null if they share no history. */
 export interface GitComparison {
   readonly status: "identical" | "ahead" | "behind" | "diverged";
   readonly aheadBy: number;
@@ -24,21 +24,24 @@ export interface GitComparison {
  * (`git-recorded-history.ts`), which has only the graph and the recording's SHAs.
  */
 export interface GitHistory {
-  /** The commit, null where the history does not have it (whether or not a branch still leads to it). */
+  /** The commit, even if no branch leads to it any more; null if it is unknown. */
   lookup(sha: string): GitCommit | null;
-  /** The branch's commit, null where there is no such branch. */
+  /** The branch's commit, null if there is no such branch. */
   head(branch: string): string | null;
   /** Branch name → commit, in order of creation. */
   branches(): ReadonlyMap<string, string>;
-  /** Throws where the history has not both commits. */
+  /** Throws if either commit is unknown. */
   compare(base: string, head: string): Promise<GitComparison>;
   /** The commits that `head` has and `base` has not, oldest first (parents before children), as GitHub's compare lists them. */
   range(base: string, head: string): Promise<readonly string[]>;
   /** Whether `ancestor` is `descendant` or can be reached from it. */
   contains(descendant: string, ancestor: string): Promise<boolean>;
-  /** A full SHA for a branch name (with or without `refs/heads/` or `heads/`), a full SHA, or a unique abbreviation; null otherwise. */
+  /**
+   * A full SHA for a branch name (with or without `refs/heads/` or `heads/`), a full SHA, or a unique abbreviation; null
+   * otherwise.
+   */
   resolve(reference: string): string | null;
-  /** Moves the branch without asking; `null` deletes it. */
+  /** Force-moves the branch; `null` deletes it. */
   setBranch(branch: string, sha: string | null): Promise<void>;
   close(): Promise<void>;
 }

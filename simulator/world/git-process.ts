@@ -1,6 +1,6 @@
 import { execFile } from "node:child_process";
 
-/** No prompt, no user's or machine's configuration, nothing that depends on where the simulator runs. */
+/** Disables prompts and the user and system configuration, so that git behaves the same on every machine. */
 const environment = {
   PATH: process.env["PATH"] ?? "",
   HOME: "/nonexistent",
@@ -16,8 +16,8 @@ const gitTimeoutMs = 60_000;
 const outputBytesMax = 64 * 1024 * 1024;
 
 /**
- * Runs one `git` command in a bare repository and returns its standard output.
- * Throws with the command and git's own words where it exits with anything but one of `exitCodes` (0).
+ * Runs one `git` command in a bare repository and returns its standard output. Throws with the command and git's error message
+ * unless the exit code is 0 or in `exitCodes`.
  */
 export async function runGit(
   directory: string,
@@ -36,7 +36,7 @@ export async function runGit(
         reject(new Error(`git ${commandArguments.join(" ")} failed: ${stderr.trim() || error?.message}.${remedy}`));
       },
     );
-    child.stdin?.on("error", () => {}); // git went away before it read all; the exit code says why
+    child.stdin?.on("error", () => {}); // git exited before reading all input; the exit code says why
     child.stdin?.end(options.input ?? "");
   });
 }

@@ -2,7 +2,7 @@ import type { GitCommit } from "./git-history.ts";
 import { runGit } from "./git-process.ts";
 
 export interface GitPushes {
-  /** Those that were not known, parents first. */
+  /** The new commits, parents first. */
   readonly commits: readonly GitCommit[];
   /** Every branch as it is now. */
   readonly branches: ReadonlyMap<string, string>;

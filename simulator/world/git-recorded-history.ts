@@ -8,8 +8,8 @@ export interface RecordedCommit {
 }
 
 /**
- * A history of which only the graph is known, with the SHAs of a recording, so that a recording can be played against the simulated
- * GitHub. No file, no tree, nothing to commit to; it answers about ancestry as git does (`git-history.test.ts` compares the two).
+ * A history with only the commit graph and SHAs of a recording, for playing it against the simulated GitHub. It has no files or
+ * trees and cannot be committed to. It computes ancestry as git does (`git-history.test.ts` compares the two).
  */
 export class RecordedHistory implements GitHistory {
   readonly #commits = new Map<string, GitCommit>();
@@ -20,7 +20,7 @@ export class RecordedHistory implements GitHistory {
     for (const [branch, sha] of Object.entries(branches)) this.#branches.set(branch, this.#existing(sha).sha);
   }
 
-  /** Adds a commit; no branch moves. Parents that are not recorded are where the history begins. */
+  /** Adds a commit without moving a branch. Parents that are not recorded are ignored: the history begins there. */
   add(commit: RecordedCommit): void {
     const made = { tree: commit.sha, authorName: "Ada Lovelace", authorEmail: "ada@example.com", committedMs: 0 };
     this.#commits.set(commit.sha, { ...commit, ...made });
@@ -53,7 +53,7 @@ export class RecordedHistory implements GitHistory {
     const excluded = this.#ancestors(base);
     const range: string[] = [];
     const seen = new Set<string>();
-    // Depth first by an own stack (histories are long): a commit is listed once all of its parents are.
+    // Depth first, with an explicit stack because histories are long. A commit is listed after all its parents.
     const stack: { sha: string; parentsDone: boolean }[] = [{ sha: this.#existing(head).sha, parentsDone: false }];
     for (let top = stack.pop(); top !== undefined; top = stack.pop()) {
       if (top.parentsDone) range.push(top.sha);
@@ -76,14 +76,14 @@ export class RecordedHistory implements GitHistory {
 
   async close(): Promise<void> {}
 
-  /** The commit itself and all that it can reach. */
+  /** The commit and all its ancestors. */
   #ancestors(sha: string): ReadonlySet<string> {
     const found = new Set([this.#existing(sha).sha]);
     for (const each of found) for (const parent of this.#parents(each)) found.add(parent); // a Set is walked while it grows
     return found;
   }
 
-  /** A common ancestor that no other common ancestor descends from; null where there is none. */
+  /** A common ancestor that no other common ancestor descends from; null if there is none. */
   #bestCommon(ofBase: ReadonlySet<string>, ofHead: ReadonlySet<string>): string | null {
     const common = [...ofBase].filter((sha) => ofHead.has(sha));
     const best = common.find((sha) => common.every((other) => other === sha || !this.#ancestors(other).has(sha)));

@@ -7,21 +7,21 @@ import { blobContents } from "./git-blob-contents.ts";
 import { runGit } from "./git-process.ts";
 import { readPushes } from "./git-pushes.ts";
 
-/** Path → content; null deletes. What is not named stays as in the first parent. */
+/** Path → content; null deletes the file. Other files stay as in the first parent. */
 export type Files = Readonly<Record<string, string | null>>;
 
 export interface CommitOptions {
-  /** The branch that moves to the new commit; the default branch where absent. null: no branch moves (a commit that hangs loose). */
+  /** The branch that moves to the new commit; the default branch if absent. With null, no branch moves. */
   readonly branch?: string | null;
   readonly message?: string;
-  /** The branch's head where absent (none for the first commit of a branch that does not exist yet: then a root commit). */
+  /** Default: the branch's head. If the branch does not exist yet, the commit is a root commit. */
   readonly parents?: readonly string[];
   readonly authorName?: string;
 }
 
 /**
- * A real, temporary, bare git repository. Every answer about history is git's own; only the list of commits and branches is kept
- * beside it: what others push is seen once `takePushes` was called. Changes run one after another, whoever asks for them.
+ * A real, temporary, bare git repository. git itself answers all queries about history. Only the lists of commits and branches
+ * are cached, so external pushes are visible only after `takePushes`. Changes run one at a time.
  */
 export interface GitRepository extends GitHistory {
   /** The bare repository; a `git clone` from it works. */
@@ -29,25 +29,25 @@ export interface GitRepository extends GitHistory {
   readonly defaultBranch: string;
   /** Makes a commit and returns its SHA. The same content, parents, message and second make the same SHA, as in any git. */
   commit(files: Files, options?: CommitOptions): Promise<string>;
-  /** Makes `branch` point at `sha`; it is created where it is not there. */
+  /** Points `branch` at `sha`, and creates the branch if needed. */
   createBranch(branch: string, sha: string): Promise<void>;
-  /** A merge commit of `head` into `into`. Where both changed one file, the side of `head` wins: there are no conflicts here. */
+  /** A merge commit of `head` into `into`. If both changed one file, the side of `head` wins: there are no conflicts here. */
   merge(head: string, options?: MergeOptions): Promise<string>;
-  /** One commit on `into` with all that `head` changed since they parted. */
+  /** Creates one commit on `into` with all changes of `head` since the merge base. */
   squash(head: string, options?: MergeOptions): Promise<string>;
-  /** `head`'s commits made anew on top of `into`, one by one; returns the last one. */
+  /** Replays the commits of `head` on top of `into`, and returns the last new commit. */
   rebase(head: string, options?: MergeOptions): Promise<string>;
-  /** A new commit that gives every file that `sha` changed back its content from before. */
+  /** Creates a commit that restores the previous content of every file that `sha` changed. */
   revert(sha: string, options?: { readonly branch?: string; readonly message?: string }): Promise<string>;
   forcePush(branch: string, sha: string): Promise<void>;
-  /** Takes over what others have pushed into `directory`; returns the SHAs of the new commits, parents first. */
+  /** Imports external pushes to `directory`. Returns the SHAs of the new commits, parents first. */
   takePushes(): Promise<readonly string[]>;
   /** Every file at a commit, path → content. */
   files(sha: string): Promise<ReadonlyMap<string, string>>;
 }
 
 export interface MergeOptions {
-  /** The default branch where absent. */
+  /** The default branch if absent. */
   readonly into?: string;
   readonly message?: string;
 }
@@ -220,10 +220,10 @@ class TemporaryGitRepository implements GitRepository {
     await rm(this.directory, { recursive: true, force: true });
   }
 
-  /** Runs `work` after everything that was asked for before. */
+  /** Runs `work` after all previously queued work. */
   #alone<T>(work: () => Promise<T>): Promise<T> {
     const result = this.#tail.then(work);
-    this.#tail = result.catch(() => {}); // the caller gets the error; the next change goes on
+    this.#tail = result.catch(() => {}); // the caller gets the error; the next change still runs
     return result;
   }
 
@@ -231,7 +231,7 @@ class TemporaryGitRepository implements GitRepository {
     const committedMs = this.#now();
     const seconds = Math.floor(committedMs / 1000);
     const authorEmail = `${commit.authorName.split(" ")[0]?.toLowerCase()}@example.com`;
-    // A commit without a branch gets a hidden ref, as GitHub's refs/pull: what was pushed once can be asked for.
+    // A commit without a branch gets a hidden ref, like GitHub's refs/pull, so that it stays reachable.
     const reference = commit.branch === null ? `refs/loose/${this.#commits.size}` : `refs/heads/${branchName(commit.branch)}`;
     for (const parent of commit.parents) this.#existing(parent);
     const input = fastImportStream({ ...commit, reference, authorEmail, seconds });

@@ -23,14 +23,14 @@ export type CheckRunDraft = Partial<
   Pick<CheckRun, "name" | "externalId" | "detailsUrl" | "status" | "conclusion" | "title" | "summary">
 >;
 
-/** GitHub's bound for the page of a check run (github-facts §1.2). */
+/** GitHub's length limit for the summary of a check run (github-facts §1.2). */
 export const checkRunSummaryMax = 65_535;
 
 /** The check runs of one repository: made by an App, changed in place. */
 export class CheckRuns {
   readonly #byId = new Map<number, CheckRun>();
 
-  /** Throws the 422 that GitHub answers for a page that is too long. */
+  /** Throws GitHub's 422 if the summary is too long. */
   add(sha: string, draft: CheckRunDraft & { readonly name: string }, stamp: { id: number; nowMs: number }): CheckRun {
     return this.#keep({
       id: stamp.id,
@@ -45,7 +45,10 @@ export class CheckRuns {
     });
   }
 
-  /** Throws 404 where there is none, and 422 as `add`. What is completed stays so, though the answer says nothing of it: its outcome can be another one. */
+  /**
+   * Throws 404 for an unknown id, and 422 like `add`. A request to reopen a completed run is silently ignored, but the run's
+   * conclusion can change.
+   */
   edit(id: number, draft: CheckRunDraft, nowMs: number): CheckRun {
     const before = this.#byId.get(id);
     if (before === undefined) throw notFound();
@@ -79,7 +82,7 @@ export class CheckRuns {
   }
 }
 
-/** A conclusion completes a run, and one that is not completed has none. */
+/** A run is completed exactly if it has a conclusion. */
 function standing(
   { status, conclusion = null }: CheckRunDraft,
   nowMs: number,

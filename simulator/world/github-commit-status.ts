@@ -24,7 +24,7 @@ export interface CommitStatusDraft {
 
 /** GitHub keeps this many statuses for one commit and context, and refuses more (github-facts §1.1). */
 export const statusesOfContextMax = 1000;
-/** In code points; GitHub's schema does not say it (github-facts §1.1). */
+/** In code points. The limit is not in GitHub's schema (github-facts §1.1). */
 export const statusDescriptionMax = 140;
 
 /** The commit statuses of one repository: appended, never edited or deleted; the newest of a context counts. */
@@ -32,7 +32,10 @@ export class CommitStatuses {
   /** By SHA, oldest first. */
   readonly #bySha = new Map<string, CommitStatus[]>();
 
-  /** Throws the 422 that GitHub answers: a description that is too long or has an emoji, or the 1,001st status of a commit and context. */
+  /**
+   * Throws the 422 that GitHub answers: a description that is too long or has an emoji, or the 1,001st status of a commit and
+   * context.
+   */
   add(sha: string, draft: CommitStatusDraft, stamp: { id: number; creator: GitHubAccount; createdMs: number }): CommitStatus {
     const description = draft.description ?? null;
     if (description !== null && codePoints(description) > statusDescriptionMax) {

@@ -39,7 +39,7 @@ interface Stamp {
 /** In the text of GitHub's documentation, not in its schema (github-facts §1.3). */
 const descriptionMax = 140;
 
-/** The deployments of one repository. The newest one that is `success` is an environment's active one. */
+/** The deployments of one repository. An environment's active deployment is the newest with the state `success`. */
 export class Deployments {
   readonly #byId = new Map<number, Deployment>();
 
@@ -49,7 +49,7 @@ export class Deployments {
     return deployment;
   }
 
-  /** Throws 404 where there is no such deployment. */
+  /** Throws 404 if there is no such deployment. */
   get(id: number): Deployment {
     const found = this.#byId.get(id);
     if (found === undefined) throw notFound();
@@ -57,8 +57,8 @@ export class Deployments {
   }
 
   /**
-   * With `autoInactive`, a success makes earlier successes of the same environment inactive (github-facts §1.3: but for production; transient ones
-   * are not modelled). Throws 404 where there is no such deployment, and 422 for a description that is too long.
+   * With `autoInactive`, a success makes earlier successes of the same environment inactive, except in production (github-facts
+   * §1.3; transient environments are not modelled). Throws 404 for an unknown deployment, and 422 if the description is too long.
    */
   addStatus(
     id: number,

@@ -36,7 +36,7 @@ export function validationFailed(resource: string, message: string, field?: stri
   return new GitHubError(422, "Validation Failed", { errors: [detail] });
 }
 
-/** 404 as GitHub says it for what is not there and for what one may not see. */
+/** GitHub's 404, both for a missing resource and for one that the caller may not see. */
 export function notFound(): GitHubError {
   return new GitHubError(404, "Not Found");
 }

@@ -1,7 +1,7 @@
-/** Which requests a fault is for. All of what is given must hold; nothing given: every request. */
+/** Selects the requests for a fault. All given fields must match; an empty object matches every request. */
 export interface FaultMatch {
   readonly method?: string;
-  /** Of the path without query, `/api/v3` and a trailing slash: `/repos/acme/shop/statuses/…`. */
+  /** Matched against the path without the query, `/api/v3` or a trailing slash: `/repos/acme/shop/statuses/…`. */
   readonly path?: RegExp | string;
 }
 
@@ -24,9 +24,9 @@ export type FaultKind =
 
 export type Fault = FaultKind & {
   readonly match?: FaultMatch;
-  /** How many requests it hits before it is over; no end where absent. */
+  /** How many requests the fault affects. Default: unlimited. */
   readonly times?: number;
-  /** Over at this time, milliseconds since the epoch. */
+  /** When the fault ends, in milliseconds since the epoch. */
   readonly untilMs?: number;
 };
 
@@ -35,7 +35,7 @@ interface ActiveFault {
   left: number;
 }
 
-/** The faults that are set now. The first one that fits a request hits it; latencies add to any other. */
+/** The active faults. A request gets the first matching fault, plus all matching latencies. */
 export class Faults {
   readonly #active = new Set<ActiveFault>();
   readonly #now: () => number;
@@ -44,7 +44,7 @@ export class Faults {
     this.#now = now;
   }
 
-  /** Returns what takes the fault away again. */
+  /** Returns a function that removes the fault. */
   add(fault: Fault): () => void {
     const active = { fault, left: fault.times ?? Number.POSITIVE_INFINITY };
     this.#active.add(active);

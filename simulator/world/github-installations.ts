@@ -3,7 +3,7 @@ import type { GitHubAccount } from "./github-account.ts";
 import { GitHubError, notFound } from "./github-error.ts";
 import type { GitHubRepository, Writer } from "./github-repository.ts";
 
-/** Permission → "read" or "write", in the words of the App's settings (`statuses`, `pull_requests`, …). */
+/** Permission → "read" or "write", named as in the App's settings (`statuses`, `pull_requests`, …). */
 export type Permissions = Readonly<Record<string, "read" | "write">>;
 
 export interface GitHubApp {
@@ -11,7 +11,7 @@ export interface GitHubApp {
   readonly slug: string;
   readonly name: string;
   readonly owner: GitHubAccount;
-  /** `<slug>[bot]`: who the App's comments and statuses are by. */
+  /** `<slug>[bot]`, the author of the App's comments and statuses. */
   readonly bot: GitHubAccount;
   readonly permissions: Permissions;
   readonly createdMs: number;
@@ -31,7 +31,7 @@ export interface InstallationToken {
   readonly token: string;
   readonly installationId: number;
   readonly expiresMs: number;
-  /** Narrower than the installation's where the request asked for that. */
+  /** A subset of the installation's repositories, if the request asked for one. */
   readonly repositoryIds: ReadonlySet<number> | null;
   readonly permissions: Permissions;
 }
@@ -56,7 +56,7 @@ const defaultPermissions: Permissions = {
   deployments: "write",
 };
 
-/** The App, where it is installed, and the tokens that were given out. */
+/** The App, its installations, and the issued tokens. */
 export class GitHubInstallations {
   readonly app: GitHubApp;
   readonly #now: () => number;
@@ -72,7 +72,7 @@ export class GitHubInstallations {
     this.#nextId = nextId;
   }
 
-  /** The App's private key (PEM), made when it is first asked for. Until then no JWT is checked but for the App's id. */
+  /** The App's private key (PEM), generated on first use. Until then, only the App id in a JWT is checked. */
   get privateKey(): string {
     this.#privateKey ??= generateKeyPairSync("rsa", {
       modulusLength: 2048,
@@ -82,7 +82,7 @@ export class GitHubInstallations {
     return this.#privateKey;
   }
 
-  /** Installs the App on an account: on all of its repositories, or on those named; on more where it is installed already. */
+  /** Installs the App on all repositories of an account, or on the given ones. An existing installation is extended. */
   install(account: GitHubAccount, options: { repositoryIds?: Iterable<number>; permissions?: Permissions } = {}): Installation {
     const before = this.ofAccount(account.login);
     const repositoryIds =
@@ -94,7 +94,7 @@ export class GitHubInstallations {
     return installation;
   }
 
-  /** Takes the App away from an account, or from one of its repositories. Tokens of the account's installation die with it. */
+  /** Uninstalls the App from an account or from one repository. Removing the whole installation invalidates its tokens. */
   uninstall(account: GitHubAccount, repository?: GitHubRepository, all: readonly GitHubRepository[] = []): void {
     const installation = this.ofAccount(account.login);
     if (installation === null) return;
@@ -133,7 +133,7 @@ export class GitHubInstallations {
     this.#userTokens.set(token, account);
   }
 
-  /** Throws 404 without the installation, 403 where it is suspended, 422 where more is asked for than was granted. */
+  /** Throws 404 for an unknown installation, 403 if it is suspended, and 422 if a requested permission was not granted. */
   createToken(
     installationId: number,
     narrower: { repositoryIds?: readonly number[] | undefined; permissions?: Permissions | undefined } = {},
@@ -177,8 +177,8 @@ export class GitHubInstallations {
   }
 
   /**
-   * Throws what GitHub answers to a principal who may not do this: 404 where he may not even see the repository, 403 where he sees it
-   * but lacks the permission, 401 where nobody has said who he is.
+   * Throws GitHub's error if access is denied: 404 if the caller may not see the repository, 403 if the caller lacks the
+   * permission, and 401 if the caller has no token.
    */
   checkAccess(principal: Principal, repository: GitHubRepository, needed: { permission: string; level: "read" | "write" }): void {
     if (principal.kind === "user") return;
@@ -199,7 +199,7 @@ export class GitHubInstallations {
     if (!allowed && !publicRead) throw new GitHubError(403, "Resource not accessible by integration");
   }
 
-  /** Throws 401 or 403 for a principal in whose name nothing can be written. */
+  /** The author of a principal's writes. Throws 401 unless the principal is a user or an installation. */
   writer(principal: Principal): Writer {
     if (principal.kind === "user") return { account: principal.account, appId: null };
     if (principal.kind === "installation") return { account: this.app.bot, appId: this.app.id };

@@ -29,7 +29,7 @@ export class IssueComments {
     return [...this.#comments.values()].filter((comment) => comment.number === number);
   }
 
-  /** Throws 404 where there is no such comment. */
+  /** Throws 404 if there is no such comment. */
   get(id: number): IssueComment {
     const comment = this.#comments.get(id);
     if (comment === undefined) throw notFound();

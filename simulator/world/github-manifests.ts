@@ -8,13 +8,13 @@ export interface AppManifest {
   readonly redirectUrl: string;
   readonly permissions: Permissions;
   readonly events: readonly string[];
-  /** "" where the App has no webhook, or one that is switched off. */
+  /** "" if the App has no webhook, or one that is switched off. */
   readonly hookUrl: string;
 }
 
 export interface RegisteredApp {
   readonly manifest: AppManifest;
-  /** "" for the account of whoever registers it. */
+  /** "" for the personal account of the registering user. */
   readonly organization: string;
   readonly clientSecret: string;
   /** null without a webhook. */
@@ -25,8 +25,8 @@ export interface RegisteredApp {
 const codeMs = 3_600_000;
 
 /**
- * The manifest flow (https://docs.github.com/en/apps/sharing-github-apps/registering-a-github-app-from-a-manifest): a manifest is handed in by
- * a browser, and its code is exchanged once. There is one App in a world: whichever is registered, its id and key are that one's.
+ * The manifest flow (https://docs.github.com/en/apps/sharing-github-apps/registering-a-github-app-from-a-manifest). A browser
+ * submits a manifest and gets a single-use code. A world has only one App, so every registration gets the same id and key.
  */
 export class GitHubManifests {
   readonly registered: RegisteredApp[] = [];

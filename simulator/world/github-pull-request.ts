@@ -2,7 +2,7 @@ import type { GitHubAccount } from "./github-account.ts";
 import type { ConversationState } from "./github-issue-comment.ts";
 
 export interface PullRequest {
-  /** Unique in all of GitHub; `number` in the repository. */
+  /** Unique across GitHub, while `number` is unique only in the repository. */
   readonly id: number;
   readonly number: number;
   readonly title: string;
@@ -14,7 +14,7 @@ export interface PullRequest {
   /** The base branch's head when it was opened. */
   readonly baseSha: string;
   readonly state: "open" | "closed";
-  /** The commit by which it came in (for a rebase the last one); null unless merged. */
+  /** The commit that the merge created (for a rebase, the last one); null unless merged. */
   readonly mergeCommitSha: string | null;
   /** All commits that its merge brought into the base branch, for associating commits with it. */
   readonly broughtIn: ReadonlySet<string>;
@@ -28,9 +28,9 @@ export interface PullRequestDraft {
   readonly title: string;
   readonly body?: string;
   readonly author?: string;
-  /** Where absent, a name is made of the number. */
+  /** Default: `change-<number>`. */
   readonly branch?: string;
-  /** The default branch where absent. */
+  /** The default branch if absent. */
   readonly base?: string;
 }
 

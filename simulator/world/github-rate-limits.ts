@@ -9,7 +9,7 @@ export interface RateLimitState {
 
 const windowMs = 3_600_000;
 
-/** GitHub's primary limits: so many requests (or GraphQL points) an hour for each principal and resource (github-facts §1.7). */
+/** GitHub's primary rate limits: requests (or GraphQL points) per hour for each principal and resource (github-facts §1.7). */
 export class RateLimits {
   /** Requests an hour, for each principal; a test may lower it. */
   limit = 5_000;
@@ -20,7 +20,7 @@ export class RateLimits {
     this.#now = now;
   }
 
-  /** Where the principal stands, without using anything. */
+  /** Reads the principal's budget without using any of it. */
   state(principal: string, resource: string): RateLimitState {
     const { used, endMs } = this.#window(principal, resource);
     const remaining = Math.max(0, this.limit - used);

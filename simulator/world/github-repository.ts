@@ -32,8 +32,8 @@ export interface Writer {
 }
 
 /**
- * One repository: git history, and what GitHub keeps beside it. People's acts (`openPullRequest`, `merge`, `lock`, …) are methods
- * for tests and the demo; what a client may do goes through the HTTP face and ends in `postStatus`, `createComment`, `editComment`.
+ * One repository: its git history and GitHub's data about it. Tests and the demo call user actions directly (`openPullRequest`,
+ * `mergePullRequest`, …). Clients use the HTTP server, which calls `postStatus`, `createComment`, `editComment` and so on.
  */
 export class GitHubRepository {
   readonly id: number;
@@ -52,7 +52,7 @@ export class GitHubRepository {
   readonly #git: GitRepository | null;
   readonly #surroundings: GitHubSurroundings;
   readonly #pullRequests = new Map<number, PullRequest>();
-  /** SHA → until when the API does not know it, milliseconds since the epoch. */
+  /** SHA → the time until which the commit is hidden from the API, in milliseconds since the epoch. */
   readonly #hiddenUntilMs = new Map<string, number>();
 
   constructor(options: GitHubRepositoryOptions, surroundings: GitHubSurroundings) {
@@ -72,7 +72,7 @@ export class GitHubRepository {
     return `${this.owner.login}/${this.name}`;
   }
 
-  /** The real git repository. Throws where the history is a recorded one, which nobody can commit to. */
+  /** The real git repository. Throws for a recorded history, which cannot be committed to. */
   get git(): GitRepository {
     if (this.#git !== null) return this.#git;
     throw new Error(`${this.fullName} has a recorded history: it cannot be committed to. Remedy: create it without \`history\`.`);
@@ -80,7 +80,7 @@ export class GitHubRepository {
 
   // -- commits
 
-  /** The SHA that the API knows for a branch, SHA or abbreviation; null where it knows none (yet). */
+  /** The SHA that the API knows for a branch, SHA or abbreviation; null if it knows none (yet). */
   resolve(reference: string): string | null {
     const branch = branchName(reference);
     if (this.history.head(branch) !== null) return this.shownHead(branch);
@@ -88,14 +88,14 @@ export class GitHubRepository {
     return sha === null || this.isHidden(sha) ? null : sha;
   }
 
-  /** The branch's head as the API shows it: the newest first parent that it knows. null where there is no such branch. */
+  /** The branch's head as the API shows it, skipping hidden commits along first parents. null if there is no such branch. */
   shownHead(branch: string): string | null {
     let sha = this.history.head(branch);
     while (sha !== null && this.isHidden(sha)) sha = this.history.lookup(sha)?.parents[0] ?? null;
     return sha;
   }
 
-  /** From now on, and until `untilMs` or `revealCommit`, the API does not know the commit: GitHub's API may lag behind a push. */
+  /** Hides the commit from the API until `untilMs` or `revealCommit`, because GitHub's API may lag behind a push. */
   hideCommit(sha: string, untilMs = Number.POSITIVE_INFINITY): void {
     this.#hiddenUntilMs.set(sha, untilMs);
   }
@@ -141,7 +141,7 @@ export class GitHubRepository {
     return [...this.#pullRequests.values()];
   }
 
-  /** Throws 404 where there is no such pull request. */
+  /** Throws 404 if there is no such pull request. */
   pullRequest(number: number): PullRequest {
     const pullRequest = this.#pullRequests.get(number);
     if (pullRequest === undefined) throw notFound();
@@ -149,8 +149,8 @@ export class GitHubRepository {
   }
 
   /**
-   * Opens a pull request. With `files` the branch is made from the base's head and the files are committed to it; without, the
-   * branch must be there.
+   * Opens a pull request. With `files`, creates the branch from the base's head if needed, and commits the files to it. Without
+   * `files`, the branch must exist.
    */
   async openPullRequest(draft: PullRequestDraft, files?: Files): Promise<PullRequest> {
     const number = this.#pullRequests.size + 1;
@@ -189,7 +189,7 @@ export class GitHubRepository {
     return this.#change(number, { headSha });
   }
 
-  /** Merges an open pull request; its `mergeCommitSha` is then the commit by which it came in. */
+  /** Merges an open pull request and sets its `mergeCommitSha`. */
   async mergePullRequest(number: number, method: MergeMethod = "merge"): Promise<PullRequest> {
     const { state, title, headBranch, headSha, baseBranch } = this.pullRequest(number);
     if (state !== "open") throw new Error(`Cannot merge pull request ${number} of ${this.fullName}: it is ${state}.`);
@@ -215,7 +215,7 @@ export class GitHubRepository {
     return this.#change(number, { conversation });
   }
 
-  /** A pull request as it was before this world began: for recorded histories. */
+  /** Adds a pull request that was merged before this world began, for recorded histories. */
   recordMergedPullRequest(merged: { number: number; title: string; headSha: string; mergeCommitSha: string }): PullRequest {
     const now = this.#surroundings.now();
     return this.#keep({
@@ -236,8 +236,8 @@ export class GitHubRepository {
   }
 
   /**
-   * The pull requests of a commit, as GitHub's "list pull requests associated with a commit" has them: those that brought it in
-   * (through several where they were stacked) and, where it is not in the default branch, also the open ones that contain it.
+   * Implements GitHub's "list pull requests associated with a commit". Returns the pull requests that merged the commit (several,
+   * if they were stacked). If the commit is not in the default branch, also returns the open pull requests that contain it.
    */
   async associatedPullRequests(sha: string): Promise<readonly PullRequest[]> {
     const merged = this.pullRequests().filter((pullRequest) => pullRequest.broughtIn.has(sha));
@@ -254,14 +254,14 @@ export class GitHubRepository {
 
   // -- comments
 
-  /** Throws 404 without the pull request, 403 where it is locked, 410 where it is gone, 422 where the body is too long. */
+  /** Throws 404 without the pull request, 403 if it is locked, 410 if it is gone, 422 if the body is too long. */
   createComment(number: number, body: string, writer: Writer): IssueComment {
     checkConversation(this.pullRequest(number).conversation);
     const { nextId, now } = this.#surroundings;
     return this.issueComments.add({ id: nextId(), number, body, author: writer.account, appId: writer.appId, createdMs: now() });
   }
 
-  /** As `createComment`. Whoever may write in the repository may edit everybody's comments. */
+  /** Throws like `createComment`. A caller with write access may edit the comments of any author. */
   editComment(id: number, body: string): IssueComment {
     checkConversation(this.pullRequest(this.issueComments.get(id).number).conversation);
     return this.issueComments.edit(id, body, this.#surroundings.now());

@@ -9,23 +9,23 @@ import type { IssueComment } from "./github-issue-comment.ts";
 import { RateLimits } from "./github-rate-limits.ts";
 import { GitHubRepository } from "./github-repository.ts";
 
-/** One request that the face got. */
+/** One request that the HTTP server received. */
 export interface GitHubRequest {
   readonly atMs: number;
   readonly method: string;
   /** Without query and `/api/v3`. */
   readonly path: string;
-  /** With "?", "" where there is none. */
+  /** Includes the "?"; "" if there is no query. */
   readonly query: string;
-  /** As parsed from JSON; undefined where there was none. */
+  /** As parsed from JSON; undefined if there was none. */
   readonly body: unknown;
   /** "anonymous", "app", "installation 42" or "user ada". */
   readonly from: string;
-  /** 0 while there is no answer, and for ever where the connection was cut without one. */
+  /** 0 until the response is sent. Stays 0 if the connection was cut first. */
   readonly status: number;
 }
 
-/** A request that GitHub's OpenAPI does not allow, or (found by tests only) an answer of the simulator's that it does not allow. */
+/** A request that violates GitHub's OpenAPI, or a response of the simulator that does (found only by tests). */
 export interface SchemaViolation {
   readonly of: "request" | "response";
   readonly method: string;
@@ -33,7 +33,7 @@ export interface SchemaViolation {
   readonly message: string;
 }
 
-/** up · refused: nothing listens · 503: the front page says "down" to everything. */
+/** `refused`: connections are refused. `503`: every request gets GitHub's error page. */
 export type GitHubOutage = "up" | "refused" | "503";
 
 export interface GitHubWorldOptions {
@@ -50,9 +50,9 @@ export interface CreateRepositoryOptions {
 }
 
 /**
- * GitHub as far as Signalman meets it: repositories with their history, statuses, pull requests and comments; the App and where it
- * is installed; what is wrong with it at present. A test acts on it, lets a client talk to its HTTP face (`faces/github-api.ts`),
- * and asserts what the world shows then.
+ * The parts of GitHub that Signalman uses: repositories with their history, statuses, pull requests and comments, and the App
+ * with its installations. It also holds the active faults. A test changes the world, lets a client call its HTTP server
+ * (`faces/github-api.ts`), and checks the resulting state.
  */
 export class GitHubWorld {
   readonly now: () => number;
@@ -64,7 +64,7 @@ export class GitHubWorld {
   readonly requests: GitHubRequest[] = [];
   readonly violations: SchemaViolation[] = [];
   readonly #repositories = new Map<number, GitHubRepository>();
-  /** Lower-case `owner/name` that a repository had once → its id. */
+  /** A repository's former `owner/name`, in lowercase → its id. */
   readonly #formerNames = new Map<string, number>();
   readonly #accounts = new Map<string, GitHubAccount>();
   readonly #requestListeners = new Set<(request: GitHubRequest) => void>();
@@ -83,9 +83,9 @@ export class GitHubWorld {
     this.installations = new GitHubInstallations({ ...app, owner, bot }, options.now, () => this.nextId());
   }
 
-  // -- what there is
+  // -- repositories and accounts
 
-  /** Creates `owner/name`. Its first commit is the caller's to make. */
+  /** Creates `owner/name`. The caller must make the first commit. */
   async createRepository(fullName: string, options: CreateRepositoryOptions = {}): Promise<GitHubRepository> {
     const [owner = "", name = ""] = fullName.split("/");
     if (this.findRepository(fullName) !== null) throw new Error(`There is a repository ${fullName} already.`);
@@ -112,7 +112,7 @@ export class GitHubWorld {
     return { history: git, git };
   }
 
-  /** Throws where there is none; names are compared without case, as GitHub does, and a former name is not one. */
+  /** Throws if there is no such repository. Names are case-insensitive, as on GitHub. Former names do not match. */
   repository(fullName: string): GitHubRepository {
     const repository = this.findRepository(fullName);
     if (repository !== null) return repository;
@@ -148,7 +148,7 @@ export class GitHubWorld {
     await repository.history.close();
   }
 
-  /** The account of this login, made where there is none. */
+  /** The account with this login, created if needed. */
   account(login: string, type: GitHubAccount["type"] = "User"): GitHubAccount {
     const known = this.#accounts.get(login.toLowerCase());
     const account = known ?? { id: this.nextId(), login, type };
@@ -156,13 +156,13 @@ export class GitHubWorld {
     return account;
   }
 
-  /** Ids grow by one, over all kinds of things. */
+  /** All kinds of objects share one id counter. */
   nextId(): number {
     this.#lastId += 1;
     return this.#lastId;
   }
 
-  // -- what a test asserts
+  // -- for assertions in tests
 
   /** Newest first. */
   statuses(fullName: string, sha: string): readonly CommitStatus[] {
@@ -200,9 +200,9 @@ export class GitHubWorld {
     this.installations.addUserToken(token, this.account(login));
   }
 
-  // -- what goes wrong
+  // -- faults
 
-  /** Sets a fault; the returned function takes it away. */
+  /** Adds a fault. The returned function removes it. */
   fault(fault: Fault): () => void {
     return this.faults.add(fault);
   }
@@ -216,7 +216,7 @@ export class GitHubWorld {
 
   // -- for faces and pages
 
-  /** Takes down a request that has come in; the returned function takes down what was answered (0: nothing). */
+  /** Records an incoming request. The returned function records the response's status (0 for no response). */
   arrived(request: Omit<GitHubRequest, "status">): (status: number) => void {
     const record = { ...request, status: 0 };
     this.requests.push(record);
@@ -225,7 +225,7 @@ export class GitHubWorld {
       for (const listener of this.#requestListeners) listener(record);
     };
   }
-  /** Called with each request once it is answered or cut; the returned function ends that. */
+  /** Calls `listener` when a request is answered or its connection is cut, until the returned function is called. */
   onRequest(listener: (request: GitHubRequest) => void): () => void {
     this.#requestListeners.add(listener);
     return () => this.#requestListeners.delete(listener);

@@ -14,7 +14,7 @@ function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-/** Refuses a body whose kind or namespace is not that of the address (400, 422). */
+/** Rejects a body whose kind or namespace does not match the URL (400, 422). */
 export function checkAddress(kind: KubernetesKind, input: ObjectInput, namespace: string): void {
   const apiVersion = apiVersionOf(kind);
   const named = { kind: { ...kind, kind: input.kind ?? "" }, name: input.metadata?.name ?? "" };
@@ -31,7 +31,7 @@ export function checkAddress(kind: KubernetesKind, input: ObjectInput, namespace
   }
 }
 
-/** Refuses names that are no DNS subdomain (422). */
+/** Rejects a name that is not a DNS subdomain (422). */
 export function checkName(kind: KubernetesKind, name: string): void {
   if (name === "") {
     throw invalid(
@@ -51,14 +51,14 @@ export function checkName(kind: KubernetesKind, name: string): void {
   }
 }
 
-/** Refuses a `generateName` that makes no good name (422); it may end in a dash, and not in a dot. */
+/** Rejects an invalid `generateName` (422). It may end in a dash, but not in a dot. */
 export function checkGenerateName(kind: KubernetesKind, prefix: string): void {
   if (subdomain.test(prefix.replace(/-$/, "a"))) return;
   const message = `Invalid value: ${JSON.stringify(prefix)}: ${subdomainMessage}`;
   throw invalid({ kind, name: prefix }, { field: "metadata.generateName", reason: "FieldValueInvalid", message });
 }
 
-/** Go's `metav1.MicroTime` is strict: exactly six digits of a second, or the whole body is refused. */
+/** Go's `metav1.MicroTime` requires exactly six fractional digits. Otherwise the whole body is rejected. */
 const microTime = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}(Z|[+-]\d\d:\d\d)$/;
 
 function checkMicroTime(kind: KubernetesKind, value: unknown): void {

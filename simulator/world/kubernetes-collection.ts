@@ -2,7 +2,7 @@ import type { KubernetesKind } from "./kubernetes-kind.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
 import { expired } from "./kubernetes-problem.ts";
 
-/** One write, as watches tell it. A DELETED change carries the last state of the object under the deletion's resourceVersion. */
+/** One write, as watches report it. A DELETED change has the object's last state and the deletion's resourceVersion. */
 export interface KubernetesChange {
   readonly type: "ADDED" | "MODIFIED" | "DELETED";
   readonly kind: KubernetesKind;
@@ -12,13 +12,13 @@ export interface KubernetesChange {
   readonly resourceVersion: number;
 }
 
-/** Keys in the order in which lists tell them, and how to look them up, as of one resourceVersion. */
+/** The keys in list order, and a lookup function, at one resourceVersion. */
 export interface Snapshot {
   readonly keys: readonly string[];
   readonly get: (key: string) => KubernetesObject | undefined;
 }
 
-/** The first index whose value is not less than (`orEqual`: not less than or equal to) what is sought. */
+/** Binary search for the first index at which `isBefore` is false. */
 function lowerBound(length: number, isBefore: (index: number) => boolean): number {
   let low = 0;
   let high = length;
@@ -35,7 +35,7 @@ export function firstKeyFrom(keys: readonly string[], from: string): number {
   return lowerBound(keys.length, (index) => (keys[index] ?? "") < from);
 }
 
-/** The objects of one kind, and what happened to them since the horizon. */
+/** The objects of one kind, and their changes since the last compaction (the horizon). */
 export class KubernetesCollection {
   readonly kind: KubernetesKind;
   readonly #changesMax: number;
@@ -56,7 +56,7 @@ export class KubernetesCollection {
     return this.#objects.size;
   }
 
-  /** The resourceVersion of the last write to this kind; 0 where there was none. */
+  /** The resourceVersion of the last write to this kind; 0 if there was none. */
   get lastChanged(): number {
     return this.#lastChanged;
   }
@@ -77,13 +77,13 @@ export class KubernetesCollection {
     }
   }
 
-  /** Forgets what happened up to and including `resourceVersion`. */
+  /** Drops the changes up to and including `resourceVersion`. */
   compact(resourceVersion: number): void {
     this.#horizon = Math.max(this.#horizon, resourceVersion);
     this.#changes = this.#changes.slice(this.#indexAfter(resourceVersion));
   }
 
-  /** Changes later than `resourceVersion`, oldest first. Throws 410 where they have been forgotten. */
+  /** Changes later than `resourceVersion`, oldest first. Throws 410 if they have been forgotten. */
   changesSince(resourceVersion: number): readonly KubernetesChange[] {
     if (resourceVersion < this.#horizon) {
       throw expired(`too old resource version: ${resourceVersion} (${this.#horizon})`);
@@ -119,7 +119,7 @@ export class KubernetesCollection {
   }
 }
 
-/** `namespace/name`, or `name` where there is no namespace: the order of keys is the order of lists. */
+/** `namespace/name`, or `name` if there is no namespace: the order of keys is the order of lists. */
 export function keyOf(object: KubernetesObject): string {
   return keyFor(object.metadata.namespace ?? "", object.metadata.name);
 }

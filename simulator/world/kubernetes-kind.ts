@@ -1,4 +1,4 @@
-/** A kind that a world knows, with what the API server does differently from kind to kind. */
+/** A kind in a world, with the API server behaviour that varies by kind. */
 export interface KubernetesKind {
   /** "" for the core group. */
   readonly group: string;
@@ -56,7 +56,7 @@ function builtIn(own: CustomKind & Pick<KubernetesKind, "group">): KubernetesKin
 const fleet = "fleet.cattle.io";
 const signalman = "signalman.dev";
 
-/** Every kind that Signalman, Fleet's model and the tests speak of. */
+/** Every kind that Signalman, Fleet's model and the tests use. */
 export const kinds = {
   gitRepo: custom(fleet, { kind: "GitRepo", plural: "gitrepos" }),
   helmOp: custom(fleet, { kind: "HelmOp", plural: "helmops" }),
@@ -80,5 +80,5 @@ export const kinds = {
   namespace: builtIn({ group: "", kind: "Namespace", plural: "namespaces", namespaced: false, statusSubresource: true }),
 } as const satisfies Readonly<Record<string, KubernetesKind>>;
 
-/** The kinds above as a world wants them. */
+/** The same kinds as a list. */
 export const allKinds: readonly KubernetesKind[] = Object.values(kinds);

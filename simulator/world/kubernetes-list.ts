@@ -14,7 +14,7 @@ export interface ListQuery {
 
 export interface ListPage {
   readonly items: readonly KubernetesObject[];
-  /** Of the snapshot: the same on every page. */
+  /** The snapshot's version, which is the same on every page. */
   readonly resourceVersion: number;
   /** "" on the last page. */
   readonly continueToken: string;
@@ -24,11 +24,11 @@ export interface ListPage {
 
 interface Position {
   readonly resourceVersion: number;
-  /** The first key that has not been told yet. */
+  /** The first key that has not been returned yet. */
   readonly start: string;
 }
 
-/** In a token: go on in what is there now, since the snapshot has been forgotten. */
+/** As a token's resourceVersion, this means: continue with the current objects, because the snapshot was compacted. */
 const inconsistent = -1;
 
 function encode(position: Position): string {
@@ -43,7 +43,7 @@ function decode(token: string): Position {
     if (typeof parsed.rv === "number" && typeof parsed.start === "string")
       return { resourceVersion: parsed.rv, start: parsed.start };
   } catch {
-    // Not ours: refused below.
+    // An invalid token is rejected below.
   }
   throw badRequest("invalid continue token: continue key is not valid");
 }
@@ -61,8 +61,8 @@ function snapshot(collection: KubernetesCollection, position: Position): Snapsho
 }
 
 /**
- * One page of a list. All pages of a list show the snapshot of the first. Throws 400 for a token that is none, and 410 for one whose
- * snapshot is gone; that 410 carries a token that goes on in what is there now.
+ * One page of a list. All pages use the snapshot of the first page. Throws 400 for an invalid token, and 410 if its snapshot is
+ * gone. The 410 has a token for continuing with the current objects.
  */
 export function listPage(collection: KubernetesCollection, query: ListQuery & { resourceVersion: number }): ListPage {
   const asked = query.continueToken ? decode(query.continueToken) : { resourceVersion: query.resourceVersion, start: "" };

@@ -1,4 +1,4 @@
-/** A Kubernetes object as it travels in JSON. Objects that a world hands out are shared: they may be read and never changed. */
+/** A Kubernetes object in its JSON form. A world returns shared objects, so callers must not change them. */
 export interface KubernetesObject {
   readonly apiVersion: string;
   readonly kind: string;

@@ -33,19 +33,19 @@ export interface WriteOptions {
 export interface RemoveOptions {
   readonly nowMs: number;
   readonly preconditions?: { readonly uid?: string; readonly resourceVersion?: string };
-  /** `orphan` or `foregroundDeletion`, where what depends on the object goes first; it holds the object as any finalizer does. */
+  /** `orphan` or `foregroundDeletion`, if dependents must be handled first. It keeps the object like any other finalizer. */
   readonly finalizer?: string;
 }
 
 export interface KubernetesObjectsOptions {
-  /** When the namespaces that every cluster has were made, in ms since the epoch. */
+  /** The creation time of the standard namespaces, in ms since the epoch. */
   readonly nowMs: number;
   readonly kinds?: readonly KubernetesKind[];
   /** Changes that are remembered for each kind; older ones are compacted away. */
   readonly changesMax?: number;
 }
 
-/** A young cluster has written some hundreds of objects before anybody looks, and no watch can start before them. */
+/** A new cluster writes a few hundred objects before any client connects. No watch can start before those writes. */
 const firstResourceVersion = 200;
 const changesMaxDefault = 20_000;
 
@@ -54,9 +54,9 @@ function timestamp(nowMs: number): string {
 }
 
 /**
- * The objects of one cluster, as an API server keeps them: resourceVersions, generations, finalizers, optimistic concurrency, and a
- * history for watches that is compacted in time. Values in, values out: the time is given, and uids follow from the order of writes.
- * Every refusal is thrown as a `KubernetesProblem` that carries the Status of the real one. `managedFields` are not kept.
+ * The objects of one cluster, as an API server keeps them: resourceVersions, generations, finalizers, optimistic concurrency, and
+ * a compacted history for watches. It is deterministic: the caller passes the time, and uids follow the order of writes. Every
+ * rejection throws a `KubernetesProblem` with the real API server's Status. `managedFields` are not kept.
  */
 export class KubernetesObjects {
   readonly #collections = new Map<string, KubernetesCollection>();
@@ -88,7 +88,7 @@ export class KubernetesObjects {
     return this.#resourceVersion;
   }
 
-  /** The resourceVersion of the latest write to one kind; 0 where there was none. */
+  /** The resourceVersion of the latest write to one kind; 0 if there was none. */
   lastChangeOf(kind: KubernetesKind): number {
     return this.#collection(kind).lastChanged;
   }
@@ -112,12 +112,12 @@ export class KubernetesObjects {
     return listPage(this.#collection(kind), { ...query, resourceVersion: this.#resourceVersion });
   }
 
-  /** Changes of one kind later than `resourceVersion`. Throws 410 where they have been compacted. */
+  /** Changes of one kind later than `resourceVersion`. Throws 410 if they have been compacted. */
   changesSince(kind: KubernetesKind, resourceVersion: number): readonly KubernetesChange[] {
     return this.#collection(kind).changesSince(resourceVersion);
   }
 
-  /** Calls for every change, at once and in order, until the returned function is called. */
+  /** Calls `listener` for every change, synchronously and in order, until the returned function is called. */
   subscribe(listener: (change: KubernetesChange) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
@@ -128,7 +128,10 @@ export class KubernetesObjects {
     for (const collection of this.#collections.values()) collection.compact(this.#resourceVersion);
   }
 
-  /** `namespace` may be given with the object; what is dry is checked and not kept. Throws 400, 403 (the namespace is being deleted), 404 (namespace), 409, 422. */
+  /**
+   * The namespace may come from the options or the object. A dry run validates the object but does not store it. Throws 400, 403
+   * (the namespace is being deleted), 404 (namespace), 409, 422.
+   */
   create(
     kind: KubernetesKind,
     input: ObjectInput,
@@ -194,8 +197,8 @@ export class KubernetesObjects {
   }
 
   /**
-   * DELETE. An object with finalizers is marked and stays until the last one is taken away; then the marked object is returned, else
-   * null. Throws 404, 409.
+   * DELETE. An object with finalizers is only marked, and stays until the last one is removed. Returns the marked object, or null
+   * if it was deleted. Throws 404, 409.
    */
   remove(kind: KubernetesKind, identity: ObjectIdentity, options: RemoveOptions): KubernetesObject | null {
     const current = this.read(kind, identity);
@@ -241,7 +244,7 @@ export class KubernetesObjects {
     return object;
   }
 
-  /** A listener may write: what it writes is told after the change that it was told of, to everybody. */
+  /** A listener may write. The resulting change is queued until all listeners have received the current one. */
   #tell(change: KubernetesChange): void {
     this.#untold.push(change);
     if (this.#untold.length > 1) return;

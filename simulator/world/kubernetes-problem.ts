@@ -1,13 +1,13 @@
 import type { KubernetesKind } from "./kubernetes-kind.ts";
 
-/** A Kubernetes `Status` that says no, shaped as the API server shapes it. */
+/** A Kubernetes `Status` for a failure, in the API server's format. */
 export interface FailureStatus {
   readonly kind: "Status";
   readonly apiVersion: "v1";
   readonly metadata: { readonly continue?: string };
   readonly status: "Failure";
   readonly message: string;
-  /** Absent where the API server met an error that it did not expect. */
+  /** Absent if the API server met an error that it did not expect. */
   readonly reason?: string;
   readonly details?: StatusDetails;
   readonly code: number;
@@ -21,7 +21,7 @@ export interface StatusDetails {
   readonly causes?: readonly { readonly reason: string; readonly message: string; readonly field?: string }[];
 }
 
-/** Thrown by a world that refuses; `status` is what a client would be answered. */
+/** Thrown when a world rejects a request. `status` is the response for the client. */
 export class KubernetesProblem extends Error {
   override readonly name = "KubernetesProblem";
   readonly status: FailureStatus;
@@ -65,7 +65,7 @@ export function notFound(named: Named): KubernetesProblem {
   });
 }
 
-/** 403 `Forbidden`, for what is to be made in a namespace that is being deleted. */
+/** 403 `Forbidden`, for creating an object in a namespace that is being deleted. */
 export function namespaceTerminating(named: Named, namespace: string): KubernetesProblem {
   const cause = {
     reason: "NamespaceTerminating",
@@ -115,8 +115,8 @@ export interface FieldProblem {
 }
 
 /**
- * 422 `Invalid`, for one field. The API server names the kind, but the resource where it looks at the update as such; and it knows the
- * events of events.k8s.io as those of the core group.
+ * 422 `Invalid`, for one field. The API server names the kind, or the resource if the update itself is invalid. It reports the
+ * Events of events.k8s.io as part of the core group.
  */
 export function invalid({ kind, name }: Named, problem: FieldProblem, names: "kind" | "resource" = "kind"): KubernetesProblem {
   const group = kind.kind === "Event" ? "" : kind.group;
@@ -135,12 +135,12 @@ export function invalid({ kind, name }: Named, problem: FieldProblem, names: "ki
   });
 }
 
-/** 500 without a reason, as for a resourceVersion that is no number. */
+/** 500 without a reason, for example for a resourceVersion that is not a number. */
 export function unexpected(message: string): KubernetesProblem {
   return new KubernetesProblem({ code: 500, message });
 }
 
-/** 410 `Expired`: what was asked for has been compacted away. */
+/** 410 `Expired`: the requested version has been compacted. */
 export function expired(message: string, continueToken?: string): KubernetesProblem {
   return new KubernetesProblem({
     code: 410,

@@ -13,13 +13,13 @@ function withStatus(object: KubernetesObject, { status }: { readonly [field: str
   return status === undefined ? withoutStatus(object) : { ...object, status };
 }
 
-/** The part of an object whose change makes a new generation: all but metadata and, where it has its own address, status. */
+/** The fields whose change increases the generation: all except metadata, and except status if that is a subresource. */
 function specOf(object: KubernetesObject, kind: KubernetesKind): unknown {
   const { metadata: _metadata, status, ...rest } = object;
   return kind.statusSubresource ? rest : { ...rest, status };
 }
 
-/** `desired` with what only the server may set, and with the status that is there where status has its own address. */
+/** `desired`, with the server-managed fields of `current`. If status is a subresource, the current status is kept too. */
 function withSpec(kind: KubernetesKind, current: KubernetesObject, desired: ObjectInput): KubernetesObject {
   const { uid, resourceVersion, creationTimestamp, name, namespace, generation, deletionTimestamp } = current.metadata;
   const {
@@ -68,7 +68,7 @@ export function checkPreconditions(kind: KubernetesKind, { metadata }: Kubernete
   }
 }
 
-/** Refuses a patch that changes who the object is: its name (400) or its uid (422). */
+/** Rejects a patch that changes the object's name (400) or uid (422). */
 export function checkPatched(kind: KubernetesKind, { metadata }: KubernetesObject, desired: ObjectInput): void {
   const { name, uid } = desired.metadata ?? {};
   if (name !== metadata.name) {
@@ -99,7 +99,7 @@ export function checkDeletePreconditions(
   }
 }
 
-/** For the kinds that a PUT creates: the API server then ignores which version was meant. */
+/** If a PUT creates the object, the API server ignores the given resourceVersion and uid. */
 export function withoutVersion(input: ObjectInput): ObjectInput {
   const { resourceVersion: _resourceVersion, uid: _uid, ...metadata } = input.metadata ?? {};
   return { ...input, metadata };

@@ -3,9 +3,9 @@ export interface LiveContent {
   readonly manifest: string;
   /** The commit that it was cloned from. */
   readonly sha: string;
-  /** False while something of it is unhealthy. */
+  /** False while any of its resources is unhealthy. */
   readonly isHealthy: boolean;
-  /** False where something of it is not as the manifest says: partly applied, or changed by hand. */
+  /** False if a resource differs from the manifest, after a partial apply or a manual edit. */
   readonly isWhole: boolean;
 }
 

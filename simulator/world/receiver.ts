@@ -11,9 +11,13 @@ export interface ReceivedRequest {
 }
 
 /**
- * ok: 204 · refuse: nothing listens · hang: reads and never answers · slow: answers 204 after a while · status: answers so, with
- * `Retry-After` and a body where given · resetAfter: reads the request, then cuts the connection · resetBefore: cuts it at once · garbage: answers what is
- * no HTTP · endless: answers 200 with a body that does not end.
+ * - `ok`: responds with 204. `slow` does so after a delay.
+ * - `refuse`: refuses connections.
+ * - `hang`: reads the request and never responds.
+ * - `status`: responds with this status, and the optional `Retry-After` and body.
+ * - `resetBefore`, `resetAfter`: cuts the connection before or after reading the request.
+ * - `garbage`: responds with data that is not HTTP.
+ * - `endless`: responds with 200 and a body that never ends.
  */
 export type ReceiverBehaviour =
   | { readonly kind: "ok" }
@@ -32,7 +36,7 @@ export type ReceiverBehaviour =
   | { readonly kind: "garbage" }
   | { readonly kind: "endless" };
 
-/** A webhook's receiver: everything that reached it, and how it behaves. Its HTTP face is `faces/webhook-receiver.ts`. */
+/** A webhook receiver: its received requests and its behaviour. Its HTTP server is `faces/webhook-receiver.ts`. */
 export class ReceiverWorld {
   readonly now: () => number;
   /** Every request whose body was read, in order of arrival. */
@@ -52,14 +56,14 @@ export class ReceiverWorld {
     this.#next.length = 0;
     for (const listener of this.#behaviourListeners) listener();
   }
-  /** Behaviours of the next requests, one each; then it goes on as `behave` said. `refuse` is not possible here. */
+  /** Queues one behaviour for each of the next requests. Afterwards `behave` applies again. `refuse` cannot be queued. */
   behaveNext(...behaviours: readonly Exclude<ReceiverBehaviour, { kind: "refuse" }>[]): void {
     this.#next.push(...behaviours);
   }
   get behaviour(): ReceiverBehaviour {
     return this.#behaviour;
   }
-  /** How this request is treated; uses up one of `behaveNext`. */
+  /** The behaviour for this request. Consumes one entry from `behaveNext`, if any. */
   takeBehaviour(): ReceiverBehaviour {
     return this.#next.shift() ?? this.#behaviour;
   }
@@ -69,7 +73,7 @@ export class ReceiverWorld {
     return this.requests.filter(({ status }) => status >= 200 && status < 300);
   }
 
-  /** Takes down a request that has come in; the returned function takes down what was answered (0: nothing). */
+  /** Records an incoming request. The returned function records the response's status (0 for no response). */
   arrived(request: Omit<ReceivedRequest, "status">): (status: number) => void {
     const record = { ...request, status: 0 };
     this.requests.push(record);
@@ -78,7 +82,7 @@ export class ReceiverWorld {
       for (const listener of this.#requestListeners) listener(record);
     };
   }
-  /** Called with each request once it is answered or cut; the returned function ends that. */
+  /** Calls `listener` when a request is answered or its connection is cut, until the returned function is called. */
   onRequest(listener: (request: ReceivedRequest) => void): () => void {
     this.#requestListeners.add(listener);
     return () => this.#requestListeners.delete(listener);

@@ -1,4 +1,4 @@
-/** Numbers from 0 to 1 that follow from a seed: the same seed, the same story. */
+/** Seeded random numbers from 0 to 1. The same seed gives the same story. */
 export type Random = () => number;
 
 /** mulberry32: 32 bits of state, good enough to draw delays and faults. `seed` is an integer. */

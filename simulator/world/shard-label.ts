@@ -1,2 +1,2 @@
-/** By which Fleet's controllers divide GitRepos, and what comes of them, among themselves (fleet-facts §4). */
+/** The label that assigns GitRepos and their derived objects to a shard of Fleet's controllers (fleet-facts §4). */
 export const shardLabel = "fleet.cattle.io/shard-ref";

@@ -1,11 +1,11 @@
 import type { DemoView } from "../demo-view.ts";
 
-/** Makes the buttons act. What cannot be done now is said in words under them. */
+/** Connects the buttons. If an action is not possible now, the reason appears below them. */
 export function connectControls(): void {
   for (const button of buttons()) button.addEventListener("click", () => void press(button));
 }
 
-/** The buttons' names and switches, as the world is now. They stay the same elements: focus stays where it is. */
+/** Updates the buttons' labels and switches in place, so that the focus is kept. */
 export function updateControls({ world, clusters, fleet }: DemoView): void {
   const switches: Record<string, boolean> = { gitHub: world.isGitHubUp, receiver: world.isReceiverUp };
   for (const { name, isOnline } of clusters) switches[`cluster-${name}`] = isOnline;

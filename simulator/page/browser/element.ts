@@ -1,6 +1,6 @@
 export type Child = Node | string | null;
 
-/** Makes an element. Attributes are set as such; null leaves one out. Text stays text: nothing here takes HTML. */
+/** Creates an element. A null attribute is omitted. Strings become text nodes and are never parsed as HTML. */
 export function element(
   tag: string,
   attributes: Readonly<Record<string, string | null>>,
@@ -15,8 +15,8 @@ export function element(
 const drawn = new WeakMap<Element, string>();
 
 /**
- * Draws a part of the page anew where what it shows has changed, and leaves it alone otherwise: what somebody selects, focuses or unfolds there
- * stays as it is. Focus and unfolded details come back after a change, by their `data-key`.
+ * Redraws a part of the page only if its data has changed, to keep the user's selection, focus and open details. After a redraw,
+ * the focus and open details are restored by their `data-key`.
  */
 export function draw<T>(id: string, shown: T, make: (shown: T) => readonly Child[]): void {
   const place = document.getElementById(id);
@@ -40,14 +40,14 @@ export function time(ms: number): string {
   return `${Math.floor(seconds / 60)}:${String(Math.floor(seconds % 60)).padStart(2, "0")}`;
 }
 
-/** A commit's name as people write it. */
+/** A commit's short SHA. */
 export function sha(commit: string): HTMLElement {
   return element("code", { class: "sha", title: commit }, commit === "" ? "–" : commit.slice(0, 7));
 }
 
 const marks: Readonly<Record<string, string>> = { success: "✓", pending: "●", failure: "✕", error: "✕" };
 
-/** A status' mark, with its name for those who do not see colours. */
+/** The icon of a status, with a label for users who cannot see colours. */
 export function mark(state: string): HTMLElement {
   return element("span", { class: `mark ${state}`, role: "img", "aria-label": state }, marks[state] ?? "–");
 }

@@ -7,7 +7,7 @@ import { checkRun, deployments, pullRequest } from "./pull-request.ts";
 import { explanation, webhooks, words } from "./said.ts";
 
 let latest: DemoView | null = null;
-/** The pull request that somebody chose in the history; null: the newest one. */
+/** The pull request that the user selected in the history; null for the newest. */
 let chosen: number | null = null;
 
 function show(view: DemoView): void {

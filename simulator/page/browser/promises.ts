@@ -1,7 +1,7 @@
 import type { CrashView, DemoView, HeldBackView, PromisesView } from "../demo-view.ts";
 import { element, sha, time } from "./element.ts";
 
-/** True: a naive reader of Fleet's `Ready` beside Signalman, as two figures. */
+/** The "True" card: the wrong reports of a naive reader of Fleet's `Ready`, and those of Signalman. */
 export function truth({ promises: { naive, signalman } }: DemoView): readonly HTMLElement[] {
   return [
     element("h2", {}, "True"),
@@ -25,7 +25,7 @@ function figure({ wrong, of, who }: { readonly wrong: number; readonly of: numbe
   );
 }
 
-/** In git order: the webhooks' sequence, and the newest commit that was overtaken. */
+/** The "In git order" card: the order of the webhooks, and the newest commit that was overtaken. */
 export function order({ promises }: DemoView): readonly HTMLElement[] {
   const { count, outOfOrder } = promises.delivered;
   const { heldBack: newest, heldBackCount } = promises;
@@ -54,7 +54,7 @@ function heldBack({ commit, subject, description, naive }: HeldBackView, { clust
   return element("p", { class: "note" }, sha(commit), ` “${subject}”. `, claim, `Its status: “${description}”.`);
 }
 
-/** Nothing lost: what was owed when Signalman was killed, and what of it has come. */
+/** The "Nothing lost" card: the messages that were pending when Signalman was killed, and those that have arrived since. */
 export function nothingLost({ promises: { crashes, delivered } }: DemoView): readonly HTMLElement[] {
   const [newest] = crashes;
   const survived = crashes.reduce((sum, { survivors }) => sum + survivors.length, 0);

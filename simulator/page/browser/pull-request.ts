@@ -98,7 +98,7 @@ function comment({ author, isEdited, atMs, body }: CommentView): HTMLElement {
   );
 }
 
-/** A table may be wider than a narrow screen: it is scrolled by itself. */
+/** A table may be wider than the screen, so it gets its own scrollbar. */
 function wideMarkdown(node: MarkdownNode): HTMLElement | string {
   const made = markdown(node);
   if (!(made instanceof HTMLElement) || made.tagName !== "TABLE") return made;

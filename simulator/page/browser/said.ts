@@ -1,7 +1,7 @@
 import type { DemoView, SaidView, StatusView, WebhookView, WordView } from "../demo-view.ts";
 import { element, mark, sha, time } from "./element.ts";
 
-/** Every "deployed" of a naive reader beside Signalman's word on the same commit. */
+/** Each "deployed" report of the naive reader, next to Signalman's status for the same commit. */
 export function words({ words, promises: { clusterCount } }: DemoView): readonly HTMLElement[] {
   if (words.length === 0) return [element("p", { class: "empty" }, "Nobody has said anything yet.")];
   const rows = words.map((it) => word(it, clusterCount));
@@ -70,7 +70,7 @@ function pretty(body: string): string {
   try {
     return JSON.stringify(JSON.parse(body), null, 2);
   } catch {
-    return body; // a body of somebody's own template need not be JSON
+    return body; // a body from a custom template need not be JSON
   }
 }
 
