@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# action.sh VERB…: runs Signalman for an action of this repository. A runner has the repository without its packages, Node among them:
-# the first action of a job installs them.
+# action.sh VERB…: runs Signalman for an action of this repository. A runner has the repository but not its packages, which
+# include Node. The first action of a job installs them.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 

@@ -1,6 +1,6 @@
 /**
- * Compiles Signalman ahead into `dist/`, for the image and the npm package: `node scripts/build.ts`. Plain JavaScript that needs no
- * package beside it; docs/decisions/0008-native-tools.md says why.
+ * Compiles Signalman into `dist/`, for the image and the npm package: `node scripts/build.ts`. The result is plain JavaScript
+ * without dependencies; docs/decisions/0008-native-tools.md says why.
  */
 import { copyFile, mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";
@@ -13,10 +13,10 @@ const root = dirname(import.meta.dirname);
 const dist = join(root, "dist");
 
 const onlyInTests = 'throw new Error("The simulated GitHub holds requests against GitHub\'s schemas in a clone alone.");';
-/** Modules that are something else in `dist/`, by the end of their path. */
+/** Modules that are replaced in `dist/`, by path suffix. */
 const replaced: Readonly<Record<string, () => Promise<string> | string>> = {
   [generatedApi]: () => notLoaded,
-  // The page's files as a browser gets them: what makes them needs the sources.
+  // The page's assets are embedded, because building them needs the sources.
   "/simulator/page/page-assets.ts": async () => {
     const assets = JSON.stringify([...(await loadPageAssets())]);
     return `const assets = new Map(${assets}); export const loadPageAssets = async () => assets;`;
@@ -38,7 +38,7 @@ const modules: Plugin = {
   },
 };
 
-/** Every compiled file lies in `dist/src/`; a module of ours still finds the files beside it as if `dist/` had the folders of the sources. */
+/** All compiled files are in `dist/src/`. This rewrites `import.meta`, so paths resolve as if `dist/` had the source layout. */
 function atItsPlace(path: string, text: string): string {
   const place = `../${relative(root, path).replace(/\.ts$/, ".js")}`;
   return text
@@ -53,7 +53,7 @@ const { output } = await build({
   input: "src/main.ts",
   platform: "node",
   plugins: [modules],
-  // The only calls of `eval` are in a package's code for Redis, which nobody reaches.
+  // The only calls of `eval` are in a dependency's Redis code, which never runs.
   checks: { eval: false },
   output: { dir: "dist/src", format: "esm", comments: false },
 });

@@ -5,8 +5,8 @@ import { findHelm } from "./generate/helm.ts";
 import { plainManifestFiles } from "./generate/plain-manifests.ts";
 
 /**
- * `npm run generate` writes what is made from the schemas, and the manifests that Helm makes from the chart; with `-- --check` it only says what
- * is stale, and exits with 1 where anything is.
+ * `npm run generate` writes the files generated from the schemas, and the manifests that Helm renders from the chart. With
+ * `-- --check` it only lists stale files, and exits with 1 if there are any.
  */
 
 const root = join(import.meta.dirname, "..");
@@ -14,7 +14,7 @@ const isCheck = process.argv.includes("--check");
 let stale = 0;
 
 await write(generatedFiles());
-// After the others: the chart holds some of them.
+// The manifests come last, because the chart contains some of the generated files.
 const helm = findHelm();
 if (helm !== null) await write(plainManifestFiles(helm));
 else if (!isCheck) console.log("deploy/*.yaml are left as they are: helm, which makes them from deploy/chart, is not here");

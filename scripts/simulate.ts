@@ -12,8 +12,8 @@ import { storyLine } from "../simulator/simulation/story-line.ts";
 import { simulateOptions } from "./simulate/simulate-options.ts";
 
 /**
- * `npm run simulate -- --runs N --seed S`: plays N random worlds, with the seeds S, S+1, … and ends with one line (`--help` tells the options). Exit 1
- * where a promise was broken, or no world showed a sabotage; 2 where the call is wrong.
+ * `npm run simulate -- --runs N --seed S` plays N random worlds with the seeds S, S+1, … and prints a summary line (see
+ * `--help`). Exits with 1 if a promise was broken or a sabotage was not found, and with 2 on a usage error.
  */
 const call = simulateOptions(process.argv.slice(2), (Date.now() % 1_000_000_000) + 1);
 if (call.kind !== "options") {
@@ -56,7 +56,7 @@ async function simulate(): Promise<number> {
   return total("violations") === 0 ? 0 : 1;
 }
 
-/** Rejects with what the thread threw. */
+/** Rejects with the thread's error. */
 async function playInThread(share: Share): Promise<Sum> {
   const worker = new Worker(new URL(import.meta.url), { argv: process.argv.slice(2), workerData: share });
   const [sum] = (await once(worker, "message")) as [Sum];
@@ -82,7 +82,7 @@ async function playShare({ from, end, step }: Share): Promise<Sum> {
     if (first === undefined) continue;
     sum.broken += 1;
     await explain({ seed: each, seams, violations, first });
-    // Worlds are played without a turn of the event loop: what a thread has written would be shown at its end.
+    // Playing worlds never yields to the event loop. Yield here, or a thread's output appears only when the thread ends.
     await setImmediate();
   }
   return sum;
@@ -117,7 +117,7 @@ async function findSabotage(name: string): Promise<boolean> {
   }
   for (let index = 0; index < runs; index += 1) {
     const [first] = (await judgeWorld({ seed: seed + index, seams: known.seams })).violations;
-    // A world that is broken anyway shows nothing.
+    // A world that also fails without the sabotage proves nothing.
     if (first === undefined || (await judgeWorld({ seed: seed + index })).violations.length > 0) continue;
     console.log(`${name.padEnd(26)} world ${String(index + 1).padStart(5)}  ${first.promise}`);
     return true;

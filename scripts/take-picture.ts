@@ -1,6 +1,6 @@
 /**
- * Takes the README's picture anew: `node scripts/take-picture.ts`. Plays the demo's story to its end (some 45 s), merges one more pull
- * request and photographs the first screen of the page. Needs Chromium (`CHROMIUM`, else /usr/bin/chromium) and a font with emoji.
+ * Updates the README's screenshot: `node scripts/take-picture.ts`. Plays the demo's story (about 45 s), merges one more pull
+ * request and captures the page's first screen. Needs Chromium (`CHROMIUM`, or /usr/bin/chromium) and a font with emoji.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";

@@ -1,13 +1,13 @@
 /**
- * Cuts GitHub's own OpenAPI description down to the operations that Signalman and its simulator use, and writes it to
- * simulator/faces/github-openapi.json, with its licence beside it. The package it comes from has 385 MB, so it is no dependency. After a change of
- * github-api-operations.ts, or to take a newer version:
+ * Cuts GitHub's OpenAPI description down to the operations that Signalman and its simulator use, and writes it to
+ * simulator/faces/github-openapi.json, with its licence beside it. The source package has 385 MB, so it is not a dependency.
+ * After a change of github-api-operations.ts, or to upgrade:
  *
  *   npm install --prefix /tmp/octokit-openapi --no-save @octokit/openapi@23.0.2
  *   node scripts/trim-openapi.ts /tmp/octokit-openapi/node_modules/@octokit/openapi
  *   npx oxfmt simulator/faces/github-openapi.json
  *
- * With `--check` nothing is written: exit 1 where what is there is not what the package gives (.ci/run).
+ * With `--check` it writes nothing, and exits with 1 if the file does not match the package (.ci/run).
  */
 import { copyFile, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -33,7 +33,7 @@ const proseKeys = new Set([
   "headers",
 ]);
 
-/** Where the description is wrong by its own components: it wants an account that is a user and an enterprise at once (`allOf`). */
+/** Fixes a contradiction in the description: it requires an account that is both a user and an enterprise (`allOf`). */
 const corrections: readonly { readonly path: readonly string[]; readonly value: Json }[] = [
   {
     path: ["paths", "/app/installations", "get", "responses", "200", "content", "application/json", "schema", "items"],
@@ -45,7 +45,7 @@ function isObject(value: Json | undefined): value is JsonObject {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-/** Without prose and `x-…`. In `properties`, keys are names of GitHub's and stay whatever they are. */
+/** Removes prose and `x-…` keys. The keys in `properties` are GitHub's field names, so they all stay. */
 function withoutProse(value: Json, keysAreNames = false): Json {
   if (Array.isArray(value)) return value.map((entry) => withoutProse(entry));
   if (!isObject(value)) return value;
@@ -55,7 +55,7 @@ function withoutProse(value: Json, keysAreNames = false): Json {
   );
 }
 
-/** Every `$ref` in it, as `#/components/schemas/status`. */
+/** Every `$ref` in the value, such as `#/components/schemas/status`. */
 function references(value: Json): string[] {
   if (Array.isArray(value)) return value.flatMap(references);
   if (!isObject(value)) return [];

@@ -2,7 +2,7 @@ import { globSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { wrapProse } from "./wrap/wrap-prose.ts";
 
-/** `npm run format` wraps the documents' prose; with `--check` this only names the documents that have lines which are too long, and exits with 1. */
+/** `npm run format` wraps the prose of the docs. With `--check` this only lists files with long lines, and then exits with 1. */
 
 const root = join(import.meta.dirname, "..");
 const isCheck = process.argv.includes("--check");

@@ -3,15 +3,16 @@ import { gitRepoOf, isOfGroup } from "./contexts.ts";
 import { repositoryWith } from "./repository-with.ts";
 import type { Checker, Violation } from "./violation.ts";
 
-/** A Job clones the branch's head: so long after Fleet is to bring a commit its name can stand for the next one. */
+/** A Job clones the branch's head. For this long after a commit is wanted, its Job may clone a later commit instead. */
 const clonedMs = 90_000;
 
 /** Matches reports of drift. They are true: a refused commit can leave resources that differ from the commit Fleet returns to. */
 const differs = / differs| is missing| is not in the commit/;
 
 /**
- * No commit is called failed on a cluster for what another one did there: the error of the one before, which stands in Fleet's objects while an agent is silent.
- * Worlds in which something fell ill, or was changed by hand, are left out; and those in which a process began later: it does not know what was there before.
+ * Checks that a commit is not blamed for an earlier commit's error, which stays in Fleet's objects while an agent is silent.
+ * Skips worlds in which a bundle became unhealthy or drifted. Also skips worlds with a restart, because a new process does not
+ * know the earlier state.
  */
 export const blame: Checker<SimulatedWorld> = (world) => {
   if (world.hurtMs !== -Infinity || world.begun.length > world.shards.length) return [];

@@ -1,7 +1,7 @@
 import { limits } from "../../src/core/limits.ts";
 import type { Checker, Violation } from "./violation.ts";
 
-/** A part of a Delivery stays within its size. */
+/** Checks that each Delivery stays within its size limit. */
 export const bounds: Checker = (world) =>
   world.ledger.of("save").flatMap(({ ms, name, bytes }): Violation[] => {
     if (bytes <= limits.deliveryBytesMax) return [];

@@ -4,7 +4,7 @@ import { receivers } from "../simulation/simulated-notification.ts";
 import type { SimulatedWorld } from "../simulation/simulated-world.ts";
 import type { Checker, Violation } from "./violation.ts";
 
-/** So much later is told what becomes so when everything works. */
+/** The time within which a change is reported if there are no faults. */
 const soonMs = 60_000;
 
 interface Told {
@@ -40,10 +40,10 @@ function toldCluster(hook: Hook): Told {
 
 type Span = readonly [fromMs: number, toMs: number];
 
-/** True where the cluster was offline (online) at some moment between the two. */
+/** True if the cluster was in the reported state at some moment of the span. */
 function wasSo({ checkins, skewMs }: SimulatedWorld, told: Pick<Told, "cluster" | "isOffline">, [fromMs, toMs]: Span): boolean {
   const silences = checkins.silences(told.cluster);
-  // A clock that is ahead finds it offline earlier, one that is behind later.
+  // A fast clock finds the cluster offline earlier, and a slow clock later.
   if (told.isOffline) return silences.some((it) => it.fromMs - skewMs <= toMs && it.toMs >= fromMs);
   return !silences.some((it) => it.fromMs + skewMs <= fromMs && it.toMs > toMs);
 }
@@ -75,7 +75,7 @@ function inPlace(taken: readonly Told[]): readonly Told[] {
   return [...byId.values()].toSorted((one, other) => one.hook.sequence - other.hook.sequence);
 }
 
-/** At the end, and before an agent came back that was silent after the faults had ended. */
+/** Checks the last message at the end of the world, and at the end of each offline span that had to be reported. */
 function losses(world: SimulatedWorld, taken: ReadonlyMap<string, readonly Told[]>): Violation[] {
   const { isThere, forms } = world.notification;
   if (!world.hasClusterNews || !isThere || !forms.now("clusters").isThere) return [];

@@ -62,7 +62,7 @@ function unrelated(world: ObservedWorld, { repository: name, sha, context, descr
   const short = word.pattern.exec(description)?.[1] ?? "";
   const all = [...repository.commits.values()];
   const named = all.find((it) => it.sha.startsWith(short));
-  // On a pull request's head it is said of what merged it.
+  // A status on a pull request's head is about the merge commit.
   const meant = all.filter((it) => it.sha === sha || it.pullRequest?.headSha === sha);
   if (named !== undefined && meant.some((own) => word.isSo({ own, named }))) return [];
   return [{ promise: "containment", ms, text: `${context} of ${sha} says "${description}": git denies it` }];
@@ -95,10 +95,10 @@ function wrongMarks(
   return [...others.map(text), ...heads];
 }
 
-/** Said where a commit does not run, or nobody tells of it any more. */
+/** Descriptions which say that a commit does not run or is no longer reported. */
 const notDeployed = /^Rolled back to |, which contains this commit, failed|^Not deployed: |^No longer reported/;
 
-/** True where a status of another commit than the one that runs says what is not so of it, whatever was so when it was written. */
+/** True if another commit's status contradicts the running commit now, even if it was true when written. */
 function isDenied(
   world: ObservedWorld,
   gitRepo: GitRepoOfWorld,
@@ -109,7 +109,7 @@ function isDenied(
   return relation === "behind" && state === "success" && !wasLeft(world, gitRepo, sha);
 }
 
-/** A comment's row: GitRepo, target, what became of it. */
+/** A comment's row: GitRepo, target, state. */
 const rowPattern = /^\| [^|]*\/([^|]+) \| [^|]* \| ([^|]+) \|/;
 
 function wrongRows(world: ObservedWorld): string[] {
@@ -128,7 +128,7 @@ function wrongRows(world: ObservedWorld): string[] {
   );
 }
 
-/** True for a commit that another line took the place of, and be it for a while (another branch, a tag, a pin): what is told then is about that line. */
+/** True if a diverged line (another branch, a tag, a pin) was ever wanted, even briefly. Reports are then about that line. */
 function wasLeft(
   { wanted }: ObservedWorld,
   { name, repository }: Pick<GitRepoOfWorld, "name" | "repository">,
@@ -150,7 +150,7 @@ function merged(world: ObservedWorld, { name, repository }: GitRepoOfWorld) {
   });
 }
 
-/** `relation`: how the commit that runs stands to the one that merged the pull request. */
+/** `relation` is the relation of the running commit to the pull request's merge commit. */
 function isRight({
   relation,
   says,

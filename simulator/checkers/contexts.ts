@@ -2,14 +2,14 @@ import { type MarkPlace, markPlaces } from "../simulation/destination-forms.ts";
 import { namespace, notificationName } from "../simulation/simulated-notification.ts";
 import { teamName } from "../simulation/simulated-team.ts";
 
-/** Under which name a GitRepo's marks stand on commits, by the destination that makes them (ledger.ts, Status). */
+/** The names of a GitRepo's marks, by destination (ledger.ts, Status). */
 export const contexts = {
   status: (gitRepo: string) => `fleet/${namespace}/${gitRepo}`,
   check: (gitRepo: string) => `check fleet/${namespace}/${gitRepo} rollout`,
   environment: (gitRepo: string) => `deployment fleet/${namespace}/${gitRepo}`,
 } as const;
 
-/** Under which name the team's Notification marks them. */
+/** The context of the statuses of the team's Notification. */
 export function teamContext(gitRepo: string): string {
   return `${teamName}/${namespace}/${gitRepo}`;
 }
@@ -21,7 +21,7 @@ export function inPlace(context: string, place: MarkPlace): string {
   return place === "" ? context : context.replace(/^\w+/, `fleet/${place}`);
 }
 
-/** While its destination had which place a mark got its name. */
+/** The `place` that the destination had when it wrote a mark with this name. */
 export function placeOf(context: string): MarkPlace {
   const [, second] = context.split("/");
   return markPlaces.find((it) => it === second) ?? "";
@@ -44,12 +44,12 @@ export function writersOf(context: string): readonly Writer[] {
   return placeOf(context) === "" ? [own("status")] : [own("status"), ofTeam];
 }
 
-/** True for a status of all GitRepos of a repository. */
+/** True for a group status, which covers all GitRepos of a repository. */
 export function isOfGroup(context: string): boolean {
   return context.startsWith(`fleet/${namespace}@`);
 }
 
-/** The one that says it of those that follow a branch. */
+/** The context of the group status for the GitRepos that follow a branch. */
 export function groupContext(branch: string): string {
   return `fleet/${namespace}@${branch}`;
 }
@@ -64,7 +64,7 @@ export function withoutTarget(context: string): string {
   return context.replace(/ \(\w+\)/, "");
 }
 
-/** Of which target; "" for the unnamed one. */
+/** The target in a mark's name; "" for the unnamed target. */
 export function targetOf(context: string): string {
   return /\((\w+)\)/.exec(context)?.[1] ?? "";
 }

@@ -5,8 +5,8 @@ import { isOfEvery, type ToldEvent, toldStreams } from "./told-event.ts";
 import type { Checker, Violation } from "./violation.ts";
 
 /**
- * Under `every` a message goes on from the one before it, whether the receiver was there all the time or not: `previousCommit` is where that one left the
- * receiver, and "deployed" names only pull requests that came in since the last "deployed".
+ * Checks that under `every` each message continues from the previous one, even across a receiver's outage. `previousCommit` must
+ * be the receiver's last position, and "deployed" may name only pull requests merged since the last "deployed".
  */
 export const continuity: Checker = (world) => {
   return [...toldStreams(world.ledger.of("hook"))].flatMap(([stream, told]) =>
@@ -35,7 +35,7 @@ function broken(world: ObservedWorld, told: readonly ToldEvent[]): readonly { ev
   return found;
 }
 
-/** Nothing fell off between them, and both are of one GitRepo and repository, with no other one in between. */
+/** True if no message was dropped between the two, and the GitRepo and its repository stayed the same throughout. */
 function isNext(world: ObservedWorld, before: ToldEvent, event: ToldEvent): boolean {
   const isOfSame = before.uid === event.uid && before.repository === event.repository && !isPointedBack(world, event);
   const isBehind = before.hook.sequence + 1 === event.hook.sequence;
@@ -46,7 +46,7 @@ function goesOnFrom(before: ToldEvent, { previousCommit, relation, at }: ToldEve
   return previousCommit === before.at && (relation === "rolledBack" || (relation === "same") === (at === previousCommit));
 }
 
-/** The pull requests that it names though they had come in with what was deployed. */
+/** The pull requests that the event names although they were already deployed. */
 function knownBefore(world: ObservedWorld, deployed: ToldEvent, { gitRepo, at, pullRequests }: ToldEvent): readonly number[] {
   const came = repositoryWith(world.find(gitRepo), at).pullRequests(deployed.at, at);
   return pullRequests.filter((number) => came.every((it) => it.number !== number));

@@ -5,10 +5,11 @@ import { hidesCommits } from "./hides-commits.ts";
 import type { Checker, Violation } from "./violation.ts";
 
 /**
- * A pull request that was merged while its GitRepo was reported on, and that is deployed in the end, has a comment that says so; and nobody
- * else's comment is touched. Worlds in which a Notification or a GitRepo came or went are left out: what was merged meanwhile may be old. So are
- * repositories with a commit that the host did not show for so long that the product stopped waiting for it; and what was merged while no
- * process had lived long enough to store that it knows the GitRepo (docs/guarantees.md, first sight).
+ * Checks that no other user's comment is edited, and that each pull request which is deployed at the end has a comment that says
+ * so, if it was merged while its GitRepo was reported on. The second check skips:
+ * - worlds in which a Notification or a GitRepo was created or deleted, because a merge may predate first sight;
+ * - repositories in which the host hid a commit until the product stopped waiting;
+ * - merges before any process had stored the GitRepo's stream (docs/guarantees.md, first sight).
  */
 export const conversations: Checker = (world) => [...world.gitHub.trespasses.map(trespass), ...unsaid(world)];
 

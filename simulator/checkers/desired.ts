@@ -1,7 +1,7 @@
 import { isOfEvery, toldStreams } from "./told-event.ts";
 import type { Checker, Violation } from "./violation.ts";
 
-/** Fleet has polled, and a watch that was cut is back (truth.ts), after this and a polling interval. */
+/** After this time plus a polling interval, Fleet has polled and a cut watch has recovered (truth.ts). */
 const knownLateMs = 30_000;
 
 /**

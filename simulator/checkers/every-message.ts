@@ -18,7 +18,7 @@ interface StoredMessage {
   readonly commit: string;
 }
 
-/** A message that no receiver took under the id with which it was stored. */
+/** A message that no receiver accepted under its stored id. */
 interface Missing {
   /** The first write that stored the message. */
   readonly save: Save;
@@ -27,8 +27,8 @@ interface Missing {
 }
 
 /**
- * Under `every` each message that ever waited in a Delivery has arrived in the end, but for as many as its stream says that it has dropped or given up. Nobody
- * is owed what waits for a destination that is gone or suspended, or that was to tell the newest state alone for a while.
+ * Checks that under `every` each stored message arrives, except for as many as its stream counts as dropped or given up. Skips
+ * destinations that are removed or suspended, or that had `order: latest` for a while.
  */
 export const everyMessage: Checker = (world) => {
   const missing = missingIn(world).filter((it) => isOwed(world, it) && !cameOtherwise(world, it));
@@ -41,7 +41,7 @@ export const everyMessage: Checker = (world) => {
   });
 };
 
-/** Each write of a Delivery tells all of its streams again: of most texts the queue alone is looked at, and that is read once. */
+/** Each write of a Delivery repeats all its streams. To save time, this usually parses only the queue, and each queue once. */
 function missingIn({ ledger }: ObservedWorld): readonly Missing[] {
   const known = new Set(ledger.of("hook").flatMap((it) => (it.isTaken ? [it.id] : [])));
   const missing: Missing[] = [];
@@ -60,7 +60,7 @@ function missingIn({ ledger }: ObservedWorld): readonly Missing[] {
   return missing;
 }
 
-/** The list behind `"queue":`, as text; within other texts quotes are escaped. */
+/** The JSON array after `"queue":`, as a string. The key cannot match inside a string value, where quotes are escaped. */
 function queueIn(stored: string): string {
   const from = stored.indexOf('"queue":[') + '"queue":'.length;
   return stored.startsWith("[]", from) ? "[]" : stored.slice(from, stored.indexOf(',"unanswered":', from));
@@ -71,13 +71,13 @@ function isOwed(world: ObservedWorld, { stream, save }: Missing): boolean {
   // A successor finds a dead process's late write only with its own next write, if it makes one (docs/guarantees.md).
   if (save.isLate && ledger.of("save").findLast((it) => it.name === save.name) === save) return false;
   const { by, destination, gitRepo } = whoseStream(stream);
-  // Deleted on its way between shards that were both down it is nobody's (docs/guarantees.md).
+  // No shard owns a GitRepo that was deleted while it moved between two shards that were both down (docs/guarantees.md).
   if (world.shards.length > 1 && gitRepo !== "" && !world.find(gitRepo).isThere) return false;
-  // Nor is what a former shard stored first when another one had taken it over already (docs/guarantees.md).
+  // A message is not owed if the former shard first stored it after the takeover (docs/guarantees.md).
   const given = world.given.get(gitRepo);
   if (given !== undefined && save.ms > given.ms && save.shard !== given.shard) return false;
   const target = stream.split(":")[2] ?? "";
-  // A target without a cluster has nobody who tells of it.
+  // A target without clusters is not reported.
   if (isDivided && truth.targetSinceMs({ gitRepo, target }) === Infinity) return false;
   const notification = [world.notification, world.team].find((it) => it?.name === by) ?? null;
   if (notification === null) return false;
@@ -92,8 +92,9 @@ function isOwed(world: ObservedWorld, { stream, save }: Missing): boolean {
 }
 
 /**
- * Its template or address was changed while it waited: then it has another id, and the same place. Or its GitRepo was given to another shard, and the former one's last
- * write came after that had begun: it told the same by itself.
+ * True if the message arrived under another id. There are two causes:
+ * - Its template or URL changed while it was queued. The sequence stays the same.
+ * - Its GitRepo moved, and the former shard's last write came after the new shard began. The new shard sent its own message.
  */
 function cameOtherwise({ ledger, shards }: ObservedWorld, { stream, message: { sequence, event, commit } }: Missing): boolean {
   return ledger.of("hook").some((hook) => {

@@ -10,10 +10,10 @@ import { repositoryWith } from "./repository-with.ts";
 import { type ToldEvent, toldStreams, whoseStream } from "./told-event.ts";
 import type { Checker, Violation } from "./violation.ts";
 
-/** From a poll of Fleet's on: the Job before is deleted, another one runs, and the agents apply and report what it brings. */
+/** The time after a poll in which Fleet replaces and runs the Job, and the agents apply and report the commit. */
 const rolloutMs = 15_000;
 
-/** No commit has failed for good sooner after it began. */
+/** The minimum time from the start of a rollout to a final failure. */
 const failedMs = 5_000;
 
 const begun: ReadonlySet<string> = new Set(["GitRepoDeploying"]);
@@ -31,14 +31,14 @@ interface SeenSpan extends Span {
   readonly begunMs: number;
 }
 
-/** Somebody who hears of a GitRepo's states, in order. */
+/** A receiver of a GitRepo's states, in order. */
 interface Listener {
   readonly stream: string;
   readonly gitRepo: GitRepoOfWorld;
   readonly by: NotificationOfWorld;
-  /** It shows each commit's own state, and not the last one alone. */
+  /** The listener shows a state for each commit, not only for the last one. */
   readonly marksCommits?: true;
-  /** It hears that a rollout begins. */
+  /** The listener receives `GitRepoDeploying`. */
   readonly hearsBeginnings: boolean;
   readonly told: readonly Pick<ToldEvent, "timestampMs" | "at" | "type">[];
 }
@@ -52,8 +52,9 @@ interface State extends Span {
 }
 
 /**
- * Not the last state alone is told: that a commit begins, runs, fails, or falls ill after it ran, was told wherever it was so for longer than its grace or hold,
- * while a process saw it, whatever came after it. Under `latest` only where the receiver was there all the time: else it may be superseded.
+ * Checks that intermediate states are reported too: a commit begins, runs, fails, or becomes unhealthy after it ran. A state must
+ * be reported if a process saw it for longer than its grace period or hold, whatever came next. Under `latest` this applies only
+ * if the receiver was always available; otherwise the message may be superseded.
  */
 export const everyState: Checker<SimulatedWorld> = (world) => {
   // Worlds with targets or shards have their own checkers.
@@ -94,9 +95,9 @@ function listenersOf(world: SimulatedWorld): readonly Listener[] {
   return [...heard, ...marked];
 }
 
-/** Nothing that is to be written there waits so long that something newer takes its place. */
+/** True if a write to GitHub may have waited until a newer message replaced it. */
 function hasHeldUpGitHub({ faults, gitHub, hasClusterNews }: SimulatedWorld): boolean {
-  // An hour after its success nobody rewrites what a commit says.
+  // Worlds with cluster events last for hours, and a status is not rewritten more than an hour after its success.
   return (
     hasClusterNews ||
     faults.places.has("write") ||
@@ -144,8 +145,8 @@ function statesOf(world: SimulatedWorld, listener: Listener): readonly State[] {
 }
 
 /**
- * Those in which one process saw what became of a GitRepo: no watch was cut, and nobody made it begin anew. What a process could not store is gone with it
- * (docs/guarantees.md).
+ * The spans in which one process observed a GitRepo, with no watch cut and no act on that GitRepo. If saves failed, ended terms
+ * are skipped, because unstored state is lost with its process (docs/guarantees.md).
  */
 function seenSpans({ ledger, shards, faults, nowMs }: SimulatedWorld, gitRepo: string): readonly SeenSpan[] {
   const touched = ledger.of("told").flatMap(({ ms, text }) => (text.includes(gitRepo) ? [ms] : []));
@@ -161,7 +162,7 @@ function seenSpans({ ledger, shards, faults, nowMs }: SimulatedWorld, gitRepo: s
   );
 }
 
-/** False where it is a step back or aside from what was to run until then: that has to be confirmed first. */
+/** False if the commit is older than, or diverged from, an earlier wanted commit. Such a step must be confirmed first. */
 function isForward(world: SimulatedWorld, gitRepo: GitRepoOfWorld, { sha: commit, fromMs }: Wanted): boolean {
   const { contains } = repositoryWith(gitRepo, commit).commit(commit);
   return world.wanted.of(gitRepo.name).every((it) => it.fromMs > fromMs || contains.has(it.sha));
@@ -182,14 +183,14 @@ function beginning(world: SimulatedWorld, { gitRepo, by }: Listener, wanted: Wan
   return { fromMs, toMs, commit, what: "begins", saidBy: begun, graceMs };
 }
 
-/** A commit that ran when it was seen first has no status that could stay green. */
+/** A commit that already ran at first sight has no status that could stay green. */
 function fellIllUntold({ marksCommits, told }: Listener, { commit, ranBefore }: { commit: string; ranBefore: boolean }): boolean {
   return marksCommits === true && ranBefore && !told.some(({ at, type }) => at === commit && type === "GitRepoReady");
 }
 
 function outcomes(world: SimulatedWorld, listener: Listener, { sha: commit, ...wanted }: Wanted & SeenSpan): readonly State[] {
   const { gitRepo, by } = listener;
-  // Two later polls confirm it, where GitHub does not (core/rollout/is-wanted.ts).
+  // Two later polls confirm a step back if GitHub does not (core/rollout/is-wanted.ts).
   const confirmedMs = isForward(world, gitRepo, { ...wanted, sha: commit }) ? 0 : 2 * pollMaxMs(world);
   const standings = world.truth.standings({ gitRepo: gitRepo.name, tree: repositoryWith(gitRepo, commit).commit(commit).tree });
   return standings.flatMap((standing): State[] => {
@@ -208,7 +209,7 @@ function outcomes(world: SimulatedWorld, listener: Listener, { sha: commit, ...w
       return [{ ...span, commit, what: "fails", saidBy: failed, graceMs }];
     }
     if (!isKnown(world, listener, { ...span, begunMs: wanted.begunMs })) return [];
-    // A poll after it was seen confirms it.
+    // One more poll is needed to confirm the commit.
     const graceMs = seenMs + pollMaxMs(world) + timeOf(by, "settle");
     return [{ ...span, commit, what: "runs", saidBy: deployed, graceMs }];
   });
@@ -225,18 +226,18 @@ function isKnown(world: SimulatedWorld, { stream, gitRepo, told }: Listener, { f
   return before.some((it) => it.timestampMs >= begunMs + world.skewMs) || storedFromMs(world, whoseStream(stream)) < begunMs;
 }
 
-/** One of a Notification's times, milliseconds. */
+/** One `timing` setting of a Notification, in milliseconds. */
 function timeOf({ object }: NotificationOfWorld, name: string): number {
   const { timing } = (object as { spec: { timing: Readonly<Record<string, string>> } }).spec;
   return parseDuration(timing[name] ?? "") ?? Infinity;
 }
 
-/** Between two polls of Fleet's; a part of it is random (fleet-timings.ts, pollJitter). */
+/** The longest time between two polls, including jitter (fleet-timings.ts, pollJitter). */
 function pollMaxMs({ pollingIntervalMs }: SimulatedWorld): number {
   return pollingIntervalMs * (1 + worldTimings.pollJitter);
 }
 
-/** Then, or before: what is so still is not said again. */
+/** True if the state was reported in its span or by the last message before it. An unchanged state is not reported again. */
 function isTold({ skewMs }: SimulatedWorld, listener: Listener, { fromMs, toMs, commit, saidBy }: State): boolean {
   const told = listener.marksCommits === true ? listener.told.filter(({ at }) => at === commit) : listener.told;
   const before = told.findLast((it) => it.timestampMs <= fromMs - skewMs);

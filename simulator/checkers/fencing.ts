@@ -1,7 +1,7 @@
 import type { SimulatedWorld } from "../simulation/simulated-world.ts";
 import type { Checker, Violation } from "./violation.ts";
 
-/** At no time do two processes of a shard send: once a later one has begun, an earlier one sends nothing any more. What left before may arrive late. */
+/** Checks that a process sends nothing once a later process of its shard has begun. Requests in flight may arrive late. */
 export const fencing: Checker<SimulatedWorld> = (world) => {
   const latest = new Map<string, number>();
   return world.ledger.entries.flatMap((entry): Violation[] => {

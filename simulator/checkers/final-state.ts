@@ -6,22 +6,22 @@ import type { ObservedNotification, ObservedWorld } from "./observed-world.ts";
 export interface FinalState {
   readonly gitRepo: GitRepoOfWorld;
   readonly uid: string;
-  /** Of whose clusters it is so; "" for those that no target claims, and where there are no targets. */
+  /** The target; "" for clusters in no target, and if there are no targets. */
   readonly target: string;
   readonly commit: string;
   readonly phase: "ready" | "failed";
-  /** True where the product could take this state for one that was there before it looked for the first time. */
+  /** True if this state may have existed already at the product's first sight. */
   readonly mayBeOld: boolean;
 }
 
-/** The final states of the GitRepos that are there and reported on, by the Notification that tells of them all or by another one. */
+/** The final states of the existing GitRepos that the Notification `by` selects. */
 export function finalStates(world: ObservedWorld, by: ObservedNotification = world.notification): readonly FinalState[] {
   return toldOf(world, by).map((gitRepo) => finalState(world, { gitRepo, by }));
 }
 
 /**
- * The same of each target that has clusters; where none is known, of the unnamed one (core/occupancy.ts). One that came into being with the commit in place is
- * seen for the first time then.
+ * The final states of each target that has clusters, or of the unnamed target if no cluster is known (core/occupancy.ts). A
+ * target that appears with the commit already deployed counts as first sight.
  */
 export function finalStatesOfTargets(world: SimulatedWorld): readonly FinalState[] {
   const by = world.notification;
@@ -36,7 +36,7 @@ export function finalStatesOfTargets(world: SimulatedWorld): readonly FinalState
   );
 }
 
-/** False where its first Job fails, since it was made last: it has no bundles, and so no clusters. */
+/** False if no Job has succeeded since the GitRepo was last created. It then has no bundles, and so no clusters. */
 function wasEverDeployed({ fleet }: SimulatedWorld, gitRepo: GitRepoOfWorld): boolean {
   const { name, repository } = gitRepo;
   const { tree } = repository.commit(repository.wanted(gitRepo));
@@ -61,7 +61,10 @@ function finalState(
   return { gitRepo, uid, target: target ?? "", commit: sha, phase: isReady ? "ready" : "failed", mayBeOld };
 }
 
-/** True where a tree was there when the product looked, as far as Fleet's agents had seen by then: of a GitRepo that was made after that all is news. `knownMs`: from then on it knew what was told before, and looked for nothing. */
+/**
+ * True if the tree ran at a possible first sight, as far as Fleet's agents had noticed. Looks before the GitRepo was created do
+ * not count. Nor do looks after `knownMs`, because from then on the product knew its earlier reports.
+ */
 export function wasThere(
   world: ObservedWorld,
   { by, knownMs, ...held }: { gitRepo: string; tree: FleetTree; target?: string; by: string; knownMs: number },

@@ -10,8 +10,8 @@ export interface StreamOfGitRepo {
 }
 
 /**
- * True where a process could take the final state for one that was there before anybody looked (docs/guarantees.md, first sight): whoever begins after the
- * stream was stored knows what was told, and has to tell what is otherwise.
+ * True if a process could treat the final state as existing before first sight (docs/guarantees.md, first sight). A process that
+ * starts after the stream was stored knows the earlier reports, and must report any difference.
  */
 export function isFirstSight(world: ObservedWorld, { gitRepo, commit, mayBeOld }: FinalState, stream: StreamOfGitRepo): boolean {
   const { tree } = gitRepo.repository.commit(commit);
@@ -20,7 +20,7 @@ export function isFirstSight(world: ObservedWorld, { gitRepo, commit, mayBeOld }
   return mayBeOld && wasThere(world, { ...stream, tree, knownMs: storedFromMs(world, stream) });
 }
 
-/** From when on a process that begins knows what was told, or may have been; Infinity where that was never stored. */
+/** When an acknowledged or possible position of the stream was first stored; Infinity if never. */
 export function storedFromMs(world: ObservedWorld, stream: StreamOfGitRepo): number {
   return world.ledger.of("save").find(({ streams }) => streams.some((it) => tellsOf(it, stream)))?.ms ?? Infinity;
 }

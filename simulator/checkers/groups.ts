@@ -6,19 +6,19 @@ import type { ObservedWorld } from "./observed-world.ts";
 import { claimOf, held } from "./truth.ts";
 import type { Checker, Violation } from "./violation.ts";
 
-/** So long it may take until the product knows that a GitRepo came, went, or follows something else. */
+/** The maximum time until the product knows that a GitRepo was created, deleted, or follows another branch or revision. */
 const unknownMs = 25_000;
 
 /**
- * The one status of all GitRepos of a repository: no success while the truth denies it of one of them; at the quiet end it tells what is so of the commit
- * that they follow, and nothing else is pending.
+ * Checks the group status of a repository's GitRepos. A success must be true of every member. At the quiet end, the status must
+ * show the true state of the commit that they follow, and no other commit may be pending.
  */
 export const groups: Checker = (world) =>
   world.isGrouped ? [...world.ledger.of("status").flatMap((it) => lies(world, it)), ...losses(world), ...leftPending(world)] : [];
 
 /**
- * Those that certainly belonged to it when the message was made: what the others followed nobody can tell any more. One that is held at a revision
- * belongs to the only branch.
+ * Checks only the GitRepos that were certainly members when the message was made; the past branches of the others are not
+ * recorded. A pinned GitRepo is a member if there is only one branch.
  */
 function lies(world: ObservedWorld, status: Status): Violation[] {
   const { context, state, description, sha, repository: name, sinceMs, ms } = status;
@@ -45,7 +45,7 @@ function isSteady({ isThere, movedMs, absences }: GitRepoOfWorld, fromMs: number
   return (isThere || absences.length > 0) && movedMs < fromMs - unknownMs && !isAway;
 }
 
-/** Where one is held at a revision the others may wait for it, and what was replaced with them: such repositories are left out. */
+/** Skips repositories with a pinned GitRepo, because the other members and their replaced commits may wait for it. */
 function losses(world: ObservedWorld): Violation[] {
   if (!isTold(world)) return [];
   return [...free(world)].flatMap(([, states]) => {
@@ -71,7 +71,7 @@ function loss(world: ObservedWorld, { branch, members }: { branch: string; membe
   return [{ promise: "groups", ms: world.nowMs, text: `${context} shows ${said} on ${commit}: ${truth}` }];
 }
 
-/** The group came into being with a GitRepo that came to its branch, and that held what it holds already: first sight (docs/guarantees.md). */
+/** True if the GitRepo already ran the commit when it came to the branch. That is a group's first sight (docs/guarantees.md). */
 function beginsThere(world: ObservedWorld, { gitRepo: { name, movedMs, repository }, commit }: FinalState): boolean {
   return world.truth.wasTrue({ gitRepo: name, tree: repository.commit(commit).tree }, [movedMs, movedMs + 60_000]);
 }
@@ -86,7 +86,7 @@ function leftPending(world: ObservedWorld): Violation[] {
   });
 }
 
-/** Its destination may have been taken out. */
+/** False if the group's destination was removed. */
 function isTold({ notification }: ObservedWorld): boolean {
   return notification.forms.now("group").isThere;
 }

@@ -66,7 +66,7 @@ export function check(world: SimulatedWorld): readonly Violation[] {
   return [...checkVisible(world), ...inside.flatMap((checker) => checker(world))].sort((a, b) => a.ms - b.ms);
 }
 
-/** Every promise that was broken before the receivers' eyes or in what is stored, in a simulated world or in one of real processes, in the order of time. */
+/** The violations that receivers and stored Deliveries show, sorted by time. Works for simulated and for real processes. */
 export function checkVisible(world: ObservedWorld): readonly Violation[] {
   return visible.flatMap((checker) => checker(world)).sort((a, b) => a.ms - b.ms);
 }

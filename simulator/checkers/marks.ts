@@ -11,7 +11,7 @@ export interface Marks {
   readonly namesOf: (gitRepo: string) => readonly string[];
 }
 
-/** The destinations of a Notification that mark commits; those that are gone are left out, and those whose name another one has. */
+/** A Notification's destinations that mark commits, except removed ones and those whose context another destination holds. */
 export function marksOf({ notification }: ObservedWorld, { name, forms }: ObservedNotification): readonly Marks[] {
   const all = Object.entries(name === teamName ? { mark: teamContext } : contexts);
   return all.flatMap(([destination, nameAtFirst]): Marks[] => {

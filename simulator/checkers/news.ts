@@ -6,7 +6,7 @@ import { finalStates } from "./final-state.ts";
 import { repositoryWith } from "./repository-with.ts";
 import type { Checker, Violation } from "./violation.ts";
 
-/** As in truth.ts: so old may be what a message was made from. */
+/** The maximum age of the data behind a message, as in truth.ts. */
 const knownLateMs = 26_500;
 
 /** A message about a GitRepo itself, or about one bundle on one cluster. */
@@ -17,7 +17,7 @@ interface ToldNews {
   readonly gitRepo: string;
   readonly uid: string;
   readonly commit: string;
-  /** "" where it is about the GitRepo itself. */
+  /** "" if the message is about the GitRepo itself. */
   readonly cluster: string;
   readonly path: string;
 }
@@ -86,13 +86,13 @@ function wasSo(world: SimulatedWorld, { hook, type, timestampMs, gitRepo, commit
   });
 }
 
-/** Where a Job has cloned a later commit than it is named after, what fails is that one's content under the earlier name (docs/guarantees.md). */
+/** If a Job cloned a later commit than its own, that content fails under the earlier commit's SHA (docs/guarantees.md). */
 function laterFails({ commits }: RepositoryTruth, { commit, path }: { commit: string; path: string }): boolean {
   const later = [...commits.values()].filter((it) => it.sha !== commit && it.contains.has(commit));
   return later.some(({ tree }) => (tree.get(path)?.outcome.kind ?? "ok") !== "ok");
 }
 
-/** The clusters in the order of what the truth holds of a GitRepo: each one targets them all. */
+/** The clusters in the order that the truth timeline uses. Every GitRepo targets all clusters. */
 function targeted(world: SimulatedWorld): readonly string[] {
   return world.fleet.clusterNames.toSorted((one, other) => (one < other ? -1 : 1));
 }
@@ -112,7 +112,7 @@ function announcements(world: SimulatedWorld, told: readonly ToldNews[]): Violat
 function lastWords(world: SimulatedWorld, told: readonly ToldNews[]): Violation[] {
   return finalStates(world).flatMap(({ gitRepo: { name, repository }, uid, commit }): Violation[] => {
     const { tree } = repository.commit(commit);
-    // Where the Job fails the bundles are still those of an earlier commit.
+    // If the Job fails, the bundles are still those of an earlier commit.
     if ([...tree.values()].some(({ outcome }) => outcome.kind === "jobFails")) return [];
     return [...tree].flatMap(([path, { manifest }]) =>
       targeted(world).flatMap((cluster, index): Violation[] => {

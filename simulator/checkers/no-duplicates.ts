@@ -1,11 +1,11 @@
 import type { Checker, Violation } from "./violation.ts";
 
-/** When a comment's row changed last says nothing by itself. */
+/** The timestamp in a comment's row. A new timestamp alone does not count as a change. */
 const minute = /\d{4}-\d\d-\d\d \d\d:\d\d/g;
 
 /**
- * GitHub never gets the same status twice in a row for a commit and context, or for a check run or a deployment, nor the same text for a comment; a pull
- * request has one comment of each shard, a commit one check run, and a rollout one deployment.
+ * Checks that no commit status, check run, deployment or comment is written twice in a row with the same content. There may be
+ * only one comment per pull request and shard, one check run per commit and round, and one deployment per rollout.
  */
 export const noDuplicates: Checker = (world) => {
   const violations: Violation[] = [];

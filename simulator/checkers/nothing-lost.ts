@@ -9,7 +9,10 @@ import type { Checker, Violation } from "./violation.ts";
 const deployed: ReadonlySet<string> = new Set(["GitRepoReady", "GitRepoRolledBack"]);
 const failed: ReadonlySet<string> = new Set(["GitRepoFailed", "GitRepoDegraded"]);
 
-/** When the world is quiet, the last message of each stream tells what is so, and the status of the commit that Fleet shows does too. Of worlds with targets targets.ts tells. */
+/**
+ * Checks that at the quiet end each stream's last message, and the status of Fleet's commit, show the true state. targets.ts
+ * covers worlds with targets.
+ */
 export const nothingLost: Checker = (world) => {
   if (world.isDivided) return [];
   const { notification, team, marksMore } = world;
@@ -36,9 +39,9 @@ export function streamLoss(
   const told = toldStreams(world.ledger.of("hook")).get(stream);
   const own = told?.findLast((it) => it.uid === uid);
   if (own === undefined && isFirstSight(world, state, { by, destination, gitRepo: gitRepo.name })) return [];
-  // One that was made anew goes on where the former one was told of: what is so was said already.
+  // A recreated GitRepo continues the former one's stream, so its state may have been reported already.
   const last = own ?? told?.at(-1);
-  // Workflows are woken by outcomes, and not by what becomes of them.
+  // Repository dispatches report outcomes, but not a later degradation.
   const isOutcome = destination === "workflows" && last !== undefined && deployed.has(last.type);
   const isRight = last?.at === commit && (isOutcome || (phase === "ready" ? deployed : failed).has(last.type));
   if (isRight) return [];
@@ -52,11 +55,11 @@ function statusLoss(world: ObservedWorld, state: FinalState & { by: ObservedNoti
   const isOurs = (it: { context: string; repository: string }) =>
     names.includes(it.context) && it.repository === gitRepo.repository.name;
   const statuses = world.gitHub.latestStatuses().filter(isOurs);
-  // A commit that had its outcome keeps it where it was told, whatever the marks are called since (docs/guarantees.md).
+  // A commit keeps its outcome under the original context, even if the context changes later (docs/guarantees.md).
   const onCommit = statuses.filter(({ sha, state }) => sha === commit && (names.length === 1 || state !== "error"));
   const expected = phase === "ready" ? "success" : "failure";
   const shown = onCommit.find((it) => it.state === expected) ?? onCommit.at(-1);
-  // A GitRepo that was made anew meanwhile is seen for the first time again.
+  // A recreated GitRepo has a new first sight.
   const isUntold = statuses.length === 0 || (shown === undefined && (world.isDisturbed || by.isChanged));
   const stream = { by: by.name, destination: marks.destination, gitRepo: gitRepo.name };
   if (isUntold && isFirstSight(world, state, stream)) return [];

@@ -26,26 +26,26 @@ export interface ObservedWorld {
   readonly gitRepos: readonly GitRepoOfWorld[];
   find(name: string): GitRepoOfWorld;
   readonly objects: { uidOf(gitRepo: string): string };
-  /** Commits are marked by check runs and deployments too, and workflows are woken. */
+  /** The Notification also has check runs, deployments and repository dispatches. */
   readonly marksMore: boolean;
   /** The Notification has targets, and clusters join, leave and move between them. */
   readonly isDivided: boolean;
-  /** Each has comments of its own. */
+  /** Each shard writes its own comments. */
   readonly shards: readonly unknown[];
   /** GitRepos that changed their shard, by name. */
   readonly given: ReadonlyMap<string, Given>;
-  /** All GitRepos of a repository have one status more. */
+  /** The GitRepos of a repository also share a group status. */
   readonly isGrouped: boolean;
-  /** The one that tells of every GitRepo, and one that tells of some, where there is one. */
+  /** `notification` selects every GitRepo. `team`, if it exists, selects some. */
   readonly notification: ObservedNotification;
   readonly team: ObservedNotification | null;
-  /** A GitRepo, or the Notification that tells of them all, came or went, or was suspended, after the beginning. */
+  /** True if a GitRepo or `notification` was created, deleted or suspended after the start. */
   readonly isDisturbed: boolean;
   /** How often Fleet asks for a branch's head. */
   readonly pollingIntervalMs: number;
   /** How far clocks of processes may be from the world's. */
   readonly skewMs: number;
-  /** How old may be what a message was made from. */
+  /** The maximum age of the data behind a message. */
   readonly staleMaxMs: number;
   /** The time until Fleet's agent notices that a resource is unhealthy or was changed by hand. */
   readonly unseenMs: number;

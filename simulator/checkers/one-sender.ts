@@ -1,10 +1,10 @@
 import type { Violation } from "./violation.ts";
 
-/** Something left a process for GitHub or a receiver. */
+/** A request that a process sent to GitHub or a receiver. */
 export interface Sending {
   readonly ms: number;
   readonly process: string;
-  /** For people. */
+  /** A readable description. */
   readonly what: string;
 }
 
@@ -14,10 +14,12 @@ export interface Holding {
   readonly process: string;
 }
 
-/** A holder may send before those who watch the Lease have heard of it, and what it sent last may be noted after that. */
+/**
+ * A tolerance: a new holder may send before the Lease's watch shows it, and the former holder's last request may be logged late.
+ */
 const noticeMs = 500;
 
-/** At no time do two processes send: whoever sends holds the Lease. */
+/** Checks that only the Lease holder sends, so that two processes never send at once. */
 export function oneSender({ sendings, holdings }: { sendings: readonly Sending[]; holdings: readonly Holding[] }): Violation[] {
   return sendings.flatMap(({ ms, process, what }): Violation[] => {
     const since = holdings.findLastIndex((it) => it.fromMs <= ms - noticeMs);

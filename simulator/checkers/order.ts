@@ -6,9 +6,11 @@ import { type ToldEvent, toldStreams, whoseStream } from "./told-event.ts";
 import type { Checker, Violation } from "./violation.ts";
 
 /**
- * In each stream every message's commit is the one before or descends from it, or the message says that it does not: rolled back, diverged,
- * or that nobody could tell. Repetitions count like any other message: a late retry must not take the receiver back. What a message says of two
- * commits is so in git, and where it says that nobody could tell, GitHub had not told for as long as its Notification waits.
+ * Checks the order of each stream:
+ * - A message's commit equals or descends from the previous one, unless the message says rolled back, diverged or unknown.
+ * - Repetitions count too: a late retry must not take the receiver back.
+ * - The relation that a message claims is true in git.
+ * - "unknown" is allowed only if GitHub refused the question or gave no answer for `maxHold`.
  */
 export const order: Checker = (world) => {
   const hooks = world.ledger.of("hook");
@@ -21,7 +23,7 @@ export const order: Checker = (world) => {
       if (!isSo(world, event)) return violation(`as ${relation}: git denies it`);
       if (relation === "unknown" && !wasUnknowable(world, event)) return violation("as unknown: GitHub had told");
       const before = told[index - 1];
-      // A GitRepo that was made anew begins anew.
+      // The order starts again with a recreated GitRepo.
       if (before === undefined || before.uid !== event.uid || isPointedBack(world, event)) return [];
       if (saysSo(event) || follows(world, before, event)) return [];
       return violation(`after ${before.at}, as if that were older (${relation})`);
@@ -46,7 +48,10 @@ function isSo(world: ObservedWorld, event: ToldEvent): boolean {
   return [...repository.commits.values()].some((it) => it.pushedMs <= hook.ms && repository.relation(it.sha, at) === "diverged");
 }
 
-/** It is decided when the message is made, by the clock of the product's machine; or later, where a former holder's late write goes before it. */
+/**
+ * The relation is decided when the message is made (by the product's clock), or later if a former holder's late write comes
+ * before it.
+ */
 function wasUnknowable({ questions, notification, team, skewMs }: ObservedWorld, event: ToldEvent): boolean {
   const { timestampMs, hook, repository } = event;
   const { maxHoldMs: forMs } = whoseStream(hook.stream).by === team?.name ? team : notification;
@@ -55,7 +60,7 @@ function wasUnknowable({ questions, notification, team, skewMs }: ObservedWorld,
 
 function follows(world: ObservedWorld, before: ToldEvent, event: ToldEvent): boolean {
   const repository = repositoryWith(world.find(event.gitRepo), event.at);
-  // Commits of two repositories are not compared. What was told first of this one need not have arrived.
+  // Commits of two repositories are not compared. The first message about the new repository may not have arrived.
   if (!repository.commits.has(before.at)) return true;
   const relation = repository.relation(before.at, event.at);
   return relation === "same" || relation === "ahead";

@@ -2,14 +2,14 @@ import type { SimulatedWorld } from "../simulation/simulated-world.ts";
 import { gitRepoOf, isOfGroup } from "./contexts.ts";
 import type { Checker, Violation } from "./violation.ts";
 
-/** Fleet has polled after this and a polling interval. */
+/** Fleet has polled after this time plus a polling interval. */
 const knownLateMs = 30_000;
 
-/** A commit that was called deployed is not called pending again, unless its GitRepo was to run another one meanwhile. */
+/** Checks that a deployed commit does not become pending again, unless its GitRepo was meant to run another commit meanwhile. */
 export const outcomeKept: Checker<SimulatedWorld> = (world) => {
   const deployed = new Map<string, { readonly sha: string; readonly ms: number }>();
   return world.ledger.of("status").flatMap(({ ms, repository, sha, context, state, description }): Violation[] => {
-    // One that was made anew begins anew.
+    // A recreated GitRepo starts again, so disturbed worlds are skipped.
     if (isOfGroup(context) || world.isDisturbed) return [];
     const name = `${repository} ${context}`;
     const before = deployed.get(name);

@@ -3,7 +3,7 @@ import { finalStates } from "./final-state.ts";
 import { marksOf } from "./marks.ts";
 import type { Checker, Violation } from "./violation.ts";
 
-/** When the world is quiet, nothing is pending but the commit that Fleet shows now, under the names that its marks have now. */
+/** Checks that at the quiet end only Fleet's current commit is pending, and only under the current names of its marks. */
 export const pendings: Checker = (world) => {
   const notifications = world.team === null ? [world.notification] : [world.notification, world.team];
   const current = new Set(
@@ -15,7 +15,7 @@ export const pendings: Checker = (world) => {
     }),
   );
   const isThere = (name: string) => world.gitRepos.some((it) => it.name === name && it.isThere);
-  // A destination that is gone has nobody to speak for it once its token is revoked (docs/guarantees.md).
+  // A removed destination cannot close its marks once its token is revoked (docs/guarantees.md).
   const hasWriter = (context: string) =>
     writersOf(context).some(({ by, destination }) => {
       const form = notifications.find(({ name }) => name === by)?.forms.now(destination);
@@ -23,7 +23,7 @@ export const pendings: Checker = (world) => {
     });
   return world.gitHub.latestStatuses().flatMap(({ repository, sha, context, state, description }): Violation[] => {
     const isCurrent = current.has([repository, sha, withoutTarget(context)].join(" "));
-    // Deleted before the shard that it was given to had taken it over, it is nobody's (docs/guarantees.md).
+    // No shard owns a GitRepo that was deleted before its new shard took it over (docs/guarantees.md).
     const isNobodys = world.shards.length > 1 && !isThere(gitRepoOf(context));
     if (isOfGroup(context) || state !== "pending" || isCurrent || isNobodys || !hasWriter(context)) return [];
     return [{ promise: "pendings", ms: world.nowMs, text: `${context} of ${sha} is left pending: "${description}"` }];

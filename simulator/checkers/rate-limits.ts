@@ -1,7 +1,7 @@
 import type { SimulatedWorld } from "../simulation/simulated-world.ts";
 import type { Checker } from "./violation.ts";
 
-/** While a limit lasts of which GitHub has told a process, none of its requests leaves for that owner. What was on the wire is excused. */
+/** Checks that a process sends no request for an owner during a rate limit that it knows of. Requests in flight are allowed. */
 export const rateLimits: Checker<SimulatedWorld> = ({ gitHub, skewMs }) =>
   gitHub.rateLimit.overruns
     // A process with a fast clock may ask up to `skewMs` too early.

@@ -5,7 +5,7 @@ import { gitRepoOf, isOfGroup, placeOf, type Writer, writersOf } from "./context
 import { whoseStream } from "./told-event.ts";
 import type { Checker, Violation } from "./violation.ts";
 
-/** Something that was told. */
+/** A webhook, comment or status that was sent. */
 interface Told {
   readonly ms: number;
   readonly sinceMs: number;
@@ -13,7 +13,7 @@ interface Told {
   readonly writers: readonly Writer[];
   readonly gitRepo: string;
   readonly what: string;
-  /** Whether it can come from a destination that is written so. */
+  /** Whether a destination with these settings can have sent the message. */
   readonly isWritten: (form: DestinationForm) => boolean;
 }
 
@@ -21,10 +21,11 @@ interface Told {
 const closings = new Set(["Deployed before the GitRepo was deleted", "No longer deployed"]);
 
 /**
- * While a Notification is suspended, gone, or about other GitRepos, or a GitRepo is muted, nothing begins to be told of it: no webhook and no comment, and of statuses only
- * that nothing is told any more. What was on its way before may arrive. The same holds of a destination that is gone, of the name that its statuses had
- * before, and of the address at which its receiver was. Whoever selects other GitRepos from now on says nothing about one that is gone already: nobody can
- * tell whether it would still be selected, and what is left to be told of it is told. Nor can a process that begins then tell that it was muted.
+ * Checks that no message about a GitRepo is started while it is muted, or while the Notification is suspended, deleted or does
+ * not select it. The same applies to a removed destination, a former context and a former URL. Exceptions:
+ * - Statuses may say that reporting has stopped, and requests in flight may arrive.
+ * - The remaining messages of a deleted GitRepo are sent. A changed selector cannot be matched against it, and a new process
+ *   cannot know that it was muted.
  */
 export const silence: Checker<SimulatedWorld> = ({ notifications, ledger, gitRepos, staleMaxMs }) => {
   const told: readonly Told[] = [
@@ -52,7 +53,7 @@ export const silence: Checker<SimulatedWorld> = ({ notifications, ledger, gitRep
     const goneMs = absences.find((it) => it.fromMs <= ms && ms <= it.toMs + staleMaxMs)?.fromMs ?? Infinity;
     const isSilent = notification
       .silencesOf(gitRepo)
-      // Of a GitRepo's annotation the product hears by its watch.
+      // The product learns of a GitRepo's annotation through its watch, which may lag.
       .filter(({ why, fromMs, toMs }) => fromMs + (why === "muted" ? staleMaxMs : 0) < sinceMs && ms < toMs)
       .some(({ why, fromMs }) => why === "off" || (why === "muted" ? goneMs === Infinity : goneMs > fromMs));
     // Once a GitRepo is being deleted, changes to the destination no longer apply to it.

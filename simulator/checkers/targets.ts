@@ -3,10 +3,10 @@ import { finalStatesOfTargets } from "./final-state.ts";
 import { streamLoss } from "./nothing-lost.ts";
 import type { Checker } from "./violation.ts";
 
-/** Where the Notification has targets, the last message about each one that has clusters tells what is so of these. */
+/** Checks that the last message about each target with clusters reports the true state of those clusters. */
 export const targets: Checker<SimulatedWorld> = (world) => {
   const { isDivided, notification } = world;
-  // Bundles that stayed in another shard are on no cluster of a target's: its GitRepo is told of without one.
+  // Bundles left in another shard belong to no target's cluster, so their GitRepo is reported without a target.
   if (!isDivided || world.shards.length > 1) return [];
   const told = ["chat", "log"].filter((it) => notification.forms.now(it).isThere);
   return finalStatesOfTargets(world).flatMap((state) =>

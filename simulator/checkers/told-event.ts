@@ -20,7 +20,7 @@ export interface ToldEvent {
   readonly relation: string;
   readonly rolledBackFrom: string;
   readonly rolledBackTo: string;
-  /** Their numbers. */
+  /** The pull requests' numbers. */
   readonly pullRequests: readonly number[];
 }
 
@@ -35,12 +35,12 @@ interface EventBody {
     readonly relation: string;
     readonly rolledBackFrom: string;
     readonly rolledBackTo: string;
-    /** No template of a story names them. */
+    /** Absent in the template that stories use. */
     readonly pullRequests?: readonly { readonly number: number }[];
   };
 }
 
-/** Each checker reads all of them. */
+/** A cache, because several checkers read every event. */
 const read = new WeakMap<Hook, ToldEvent>();
 
 export function toldEvent(hook: Hook): ToldEvent {
@@ -72,18 +72,18 @@ function readEvent(hook: Hook): ToldEvent {
 
 const notOfRollouts: ReadonlySet<string> = new Set([receivers.news, receivers.clusters]);
 
-/** True where each message is told in its order, however late: so it was written at some moment between its beginning and its arrival. */
+/** True if the destination had `order: every` at some moment between the start of the send and its arrival. */
 export function isOfEvery(world: ObservedWorld, hook: Hook): boolean {
   return ordersOf(world, hook, hook.sinceMs).includes("every");
 }
 
-/** In which orders its stream was told since then, until it arrived. */
+/** The `order` settings of the hook's destination from `sinceMs` until the hook arrived. */
 export function ordersOf(world: ObservedWorld, { receiver, stream, ms }: Hook, sinceMs: number): readonly ("latest" | "every")[] {
   const atFirst = receiver === receivers.every || receiver === receivers.team ? "every" : "latest";
   return formsOf(world, stream, [sinceMs, ms]).map((it) => it.order ?? atFirst);
 }
 
-/** How a stream's destination was written between the two. */
+/** The settings of a stream's destination during the span. */
 export function formsOf(
   { notification, team }: ObservedWorld,
   stream: string,
@@ -94,7 +94,7 @@ export function formsOf(
   return found.forms.during(destination, span);
 }
 
-/** `Notification/NAMESPACE/NAME/DESTINATION:NAMESPACE/GITREPO:…`; of a cluster there is no GitRepo. */
+/** Parses `Notification/NAMESPACE/NAME/DESTINATION:NAMESPACE/GITREPO:…`. A cluster's stream has no GitRepo. */
 export function whoseStream(stream: string): { by: string; destination: string; gitRepo: string } {
   const [told = "", gitRepo = ""] = stream.split(":");
   const [, , by = "", destination = ""] = told.split("/");

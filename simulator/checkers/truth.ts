@@ -7,9 +7,9 @@ import { isOfEvery, toldEvent } from "./told-event.ts";
 import type { Checker, Violation } from "./violation.ts";
 
 /**
- * No success while the truth denies it: whoever is told that a commit is deployed is told so after the clusters held it, and not on knowledge
- * that is older than what the watches had to offer when the message left. Under `every` a message tells of the time when it was made. After
- * its GitRepo was deleted the last word may still be said: what was so when it was made.
+ * Checks that there is no false success. The clusters must have run the commit, and the message must not rely on older data than
+ * the watches had delivered when it was sent. Under `every`, and after its GitRepo was deleted, a message need only have been
+ * true when it was made.
  */
 export const truth: Checker = (world) => [
   ...world.ledger.of("status").flatMap((status) => statusLie(world, status)),
@@ -40,7 +40,7 @@ function statusLie(world: ObservedWorld, status: Status): Violation[] {
 }
 
 interface Claim {
-  /** One of them is meant. */
+  /** The success must be true of one of these commits. */
   readonly commits: readonly TrueCommit[];
   readonly span: readonly [fromMs: number, toMs: number];
 }
@@ -53,7 +53,7 @@ export function claimOf(world: ObservedWorld, repository: RepositoryTruth, statu
   return { commits: commitsMeant(repository, status), span: [sinceMs - world.unseenMs, ms] };
 }
 
-/** The later commit that it names, on a pull request's head whatever contains it, else the commit itself. */
+/** The later commit that the status names; or, on a pull request's head, all that contain it; or else the commit itself. */
 function commitsMeant(repository: RepositoryTruth, { sha, description }: Status): readonly TrueCommit[] {
   const commits = [...repository.commits.values()];
   const named = /^Deployed with (\w+)/.exec(description)?.[1];
@@ -62,7 +62,7 @@ function commitsMeant(repository: RepositoryTruth, { sha, description }: Status)
   return commits.filter((it) => (isHead ? it.contains.has(sha) : it.sha === sha));
 }
 
-/** True where every cluster held the commit at some moment of the span; of a GitRepo that is gone, before it was. */
+/** True if every cluster ran the commit at some moment of the span, or just before the GitRepo was deleted. */
 export function held(
   world: ObservedWorld,
   {

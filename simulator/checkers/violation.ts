@@ -8,5 +8,5 @@ export interface Violation {
   readonly text: string;
 }
 
-/** Looks at a world that has come to its quiet end. One promise a checker. */
+/** Checks one promise in a world that has reached its quiet end. */
 export type Checker<World extends ObservedWorld = ObservedWorld> = (world: World) => readonly Violation[];

@@ -4,8 +4,8 @@ import type { Hook } from "../simulation/ledger.ts";
 import type { Checker, Violation } from "./violation.ts";
 
 /**
- * A webhook that is seen twice has the same id and body, its place in the sequence is its own, and none comes after a later one but what its sender had
- * given up. Under `every` no place is left out but those that the product declares as dropped.
+ * Checks that a repeated webhook has the same id and body, and that each sequence number belongs to one message. A message may
+ * arrive after a later one only if its sender had given up. Under `every`, the sequence has no gaps.
  */
 export const webhookIdentity: Checker = (world) => {
   const hooks = world.ledger.of("hook");
@@ -17,12 +17,12 @@ export const webhookIdentity: Checker = (world) => {
   return [...differences(hooks), ...twice, ...[...taken].flatMap(([stream, its]) => misplaced(world, { stream, taken: its }))];
 };
 
-/** The same thing said twice with nothing between, under two ids: its receiver cannot tell that it is a repetition. */
+/** Finds consecutive messages with the same content but different ids. A receiver cannot recognise them as repetitions. */
 function saidTwice(world: ObservedWorld, told: readonly ToldEvent[]): Violation[] {
   return told.flatMap((event, index): Violation[] => {
     const before = told[index - 1];
     if (before === undefined || before.hook.id === event.hook.id || before.hook.sequence + 1 !== event.hook.sequence) return [];
-    // One that was pointed to another repository and back begins anew, though nothing was told meanwhile.
+    // A GitRepo that was pointed to another repository and back starts again, even if nothing was sent meanwhile.
     if (event.relation === "first" && world.find(event.gitRepo).formerly !== undefined) return [];
     const says = (it: ToldEvent) => [it.type, it.at, it.commit, it.rolledBackFrom, it.uid].join(" ");
     if (says(before) !== says(event)) return [];
@@ -50,14 +50,15 @@ function misplaced(world: ObservedWorld, { stream, taken }: { stream: string; ta
   for (const [index, hook] of taken.entries()) {
     const { sequence, id, ms } = hook;
     const event = toldEvent(hook);
-    // One that begins, or begins anew with its GitRepo, leaves out what is between.
+    // A gap is allowed before the first message of a new or recreated GitRepo.
     const hasBegun = event.uid !== uid;
     uid = event.uid;
     const known = bySequence.get(sequence);
     const violation = (text: string) => violations.push({ promise: "webhook identity", ms, text: `${stream}: ${text}` });
     if (known !== undefined && known.id !== id && !isRewritten(world, known, hook)) violation(`two ids at ${sequence}`);
     const isGap = !hasBegun && sequence > last + 1 && isOfEvery(world, hook) && !maySkip(world, taken[index - 1], hook);
-    // A shard that took a GitRepo over forgets what it has told of its bundles, and may find it again where the former one stored it (docs/guarantees.md).
+    // After a takeover, a shard may forget a bundle's stream and find it again in the former shard's Delivery
+    // (docs/guarantees.md).
     const isFoundAgain = world.shards.length > 1 && stream.includes("::");
     if (isGap || (sequence < last && !isFoundAgain)) violation(`${sequence} came after ${last}`);
     bySequence.set(sequence, hook);
@@ -66,13 +67,13 @@ function misplaced(world: ObservedWorld, { stream, taken }: { stream: string; ta
   return violations;
 }
 
-/** The same message is another one where its receiver has moved, or its body has changed, since it was sent first. */
+/** A message gets a new id if its URL or body has changed since it was first sent. */
 function isRewritten(world: ObservedWorld, before: Hook, after: Hook): boolean {
   const isSame = before.body === after.body && before.isMoved === after.isMoved;
   return !isSame && formsOf(world, after.stream, [before.sinceMs, after.ms]).length > 1;
 }
 
-/** Under `latest` messages are superseded: so it was for a while since the one before. */
+/** True if the destination had `order: latest` at some time since the previous message, so messages could be superseded. */
 function maySkip(world: ObservedWorld, before: Hook | undefined, after: Hook): boolean {
   return ordersOf(world, after, before?.sinceMs ?? -Infinity).includes("latest");
 }

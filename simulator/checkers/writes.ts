@@ -5,16 +5,16 @@ import type { SimulatedWorld } from "../simulation/simulated-world.ts";
 import type { Checker, Violation } from "./violation.ts";
 
 const windowMs = 10_000;
-/** Writes of one Delivery within a window beside one for each webhook's message: acknowledgements, and what failed and is tried again. */
+/** The writes of one Delivery allowed in a window, beyond one per webhook message. They cover acknowledgements and retries. */
 const savesMax = 20;
 
 /**
- * Writes of a mark or a comment beside one for each thing that happened meanwhile: it begins, is under way, fails on one cluster and on all, and a cluster that
- * fell silent before is offline; at the end of a world all is applied anew.
+ * The writes of a mark or comment allowed beyond one per event in the world. They cover the start, progress, a failure on one
+ * cluster and on all, a silent cluster that becomes offline, and the redeployment at the end of a world.
  */
 const marksMax = 7;
 
-/** Writes stay few: of a Delivery in a span of time, and of what GitHub shows, whose text follows what happens. */
+/** Checks the number of writes: per time window for a Delivery, and per event in the world for marks and comments. */
 export const writes: Checker<SimulatedWorld> = (world) => [...saves(world), ...marks(world)];
 
 function saves(world: SimulatedWorld): Violation[] {
@@ -44,12 +44,12 @@ function receiverOf(delivery: string): string {
   return Object.entries(of).find(([name]) => delivery.startsWith(`${namespace}/${name}-`))?.[1] ?? "";
 }
 
-/** Each row of a comment, of a GitRepo in a target, comes by itself. */
+/** Each row of a comment (one GitRepo in one target) may need its own write. */
 function rowsOf(entry: Comment | Status | undefined): number {
   return entry?.kind === "comment" ? entry.body.split("\n").filter((it) => it.startsWith(`| ${namespace}/`)).length : 0;
 }
 
-/** A mark or a comment is written anew where something happened in the world, and not for each cluster on the way. */
+/** A mark or a comment may be rewritten for each event in the world, but not for each cluster's progress. */
 function marks({ ledger, nowMs }: SimulatedWorld): Violation[] {
   const happened = [...ledger.of("told"), ...ledger.of("look")];
   const statuses = Map.groupBy(ledger.of("status"), (it) => `${it.context} of ${it.sha} (${it.place})`);

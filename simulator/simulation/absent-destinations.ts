@@ -1,13 +1,13 @@
 import { Dice } from "./dice.ts";
 
-/** How often a Notification has each of these from the beginning. */
+/** The probability that a Notification starts with each destination. */
 const shares = { status: 0.6, pr: 0.4, chat: 0.5, check: 0.5, environment: 0.5, workflows: 0.5 } as const;
-/** How often it has `log` beside `chat`. */
+/** The probability that a Notification with `chat` also has `log`. */
 const logShare = 0.4;
 
 /**
- * The destinations that are not there at first; stories may add them later. Each world leaves something out: what is always together hides faults that one
- * of them has alone (this is known as swarm testing), and costs more. One webhook hears of everything.
+ * The destinations that are absent at first; stories may add them later. Each world omits some (swarm testing): running all
+ * together costs more, and hides bugs that one destination shows alone. At least one of `chat` and `log` stays.
  */
 export function absentDestinations(seed: number): readonly string[] {
   const dice = new Dice(seed).fork("absent");

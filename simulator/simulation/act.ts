@@ -49,8 +49,8 @@ const weights = {
 const clusterWeights = { joinCluster: 6, leaveCluster: 4, moveCluster: 10 } as const;
 
 /**
- * Where somebody hears of clusters more of them go offline, whoever hears comes and goes, and after such an act it is quiet for so long, one time in two,
- * that it may be told.
+ * Weights for worlds with cluster events: more clusters go offline, and the Notification is suspended or deleted more often. Half
+ * of the `clusterOffline` acts are followed by a pause (`silenceMs`) in which the event can be reported.
  */
 const offlineWeights = {
   clusterOffline: 50,
@@ -77,10 +77,10 @@ const destinationWeights = {
   changeTiming: 5,
 } as const;
 
-/** Where people point GitRepos to other repositories. */
+/** Acts in worlds that point GitRepos to other repositories. */
 const repositoryWeights = { changeRepository: 40 } as const;
 
-/** Where there are shards. */
+/** Acts in worlds with shards. */
 const shardWeights = { moveGitRepo: 40 } as const;
 
 export type ActKind =
@@ -94,7 +94,7 @@ export type ActKind =
   | keyof typeof teamWeights
   | keyof typeof destinationWeights;
 
-/** One act of a story. `seed`: its own dice, so that a story without one of its acts is otherwise the same. */
+/** One act of a story. Each has its own `seed`, so that removing one act does not change the others. */
 export interface Act {
   readonly atMs: number;
   readonly kind: ActKind;
@@ -107,7 +107,7 @@ export interface StoryKind {
   readonly count: number;
   readonly isDivided: boolean;
   readonly hasClusterNews: boolean;
-  /** Two replicas stand for one product. */
+  /** Two replicas run, with leader election. */
   readonly isElected: boolean;
   readonly hasTeam: boolean;
   readonly changesDestinations: boolean;
@@ -115,7 +115,7 @@ export interface StoryKind {
   readonly hasShards: boolean;
 }
 
-/** Within a Job's clone, within a rollout, or after it. */
+/** Pauses between acts: the next act comes during a Job's clone, during a rollout, or after the rollout. */
 const pausesMs: readonly (readonly [leastMs: number, mostMs: number])[] = [
   [50, 3_000],
   [3_000, 15_000],

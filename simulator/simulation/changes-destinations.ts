@@ -1,6 +1,6 @@
 import { Dice } from "./dice.ts";
 
-/** People change what the Notifications' destinations say, take them away and bring them back. */
+/** True if users edit, remove and restore destinations in this world. */
 export function changesDestinations(seed: number): boolean {
   return new Dice(seed).fork("destinations").chance(0.1);
 }

@@ -4,7 +4,7 @@ import { limits } from "../../src/core/limits.ts";
 export class CheckinTimeline {
   readonly #checkins = new Map<string, number[]>();
 
-  /** Looks at what a cluster's agent wrote last. */
+  /** Records the latest check-in of a cluster's agent. */
   look(cluster: string, seenMs: number): void {
     const seen = this.#checkins.get(cluster) ?? [];
     if (seen.at(-1) === seenMs) return;
@@ -12,7 +12,10 @@ export class CheckinTimeline {
     this.#checkins.set(cluster, seen);
   }
 
-  /** When the agent was silent for as long as makes it offline, if only for a moment, oldest first; `toMs` is Infinity where it still is, or will be unless it checks in. */
+  /**
+   * The spans in which the cluster counted as offline, however short, oldest first. The span after the latest check-in has `toMs:
+   * Infinity` and may begin in the future.
+   */
   silences(cluster: string): readonly { readonly fromMs: number; readonly toMs: number }[] {
     const seen = this.#checkins.get(cluster) ?? [];
     const spans = seen.map((seenMs, index) => ({ fromMs: seenMs + limits.offlineMinMs, toMs: seen[index + 1] ?? Infinity }));

@@ -10,7 +10,7 @@ export function joinCluster({ world, dice }: Scene): void {
   world.addCluster(name, stage);
 }
 
-/** One stays, and one that is offline is not taken away: what it has not reported nobody knows. */
+/** Removes a cluster, but not the last one. An offline cluster stays too, because its unreported state cannot be known. */
 export function leaveCluster({ world, dice }: Scene): void {
   const name = dice.pick(world.fleet.clusterNames);
   if (world.fleet.clusterNames.length === 1 || world.offline.has(name)) return;

@@ -1,7 +1,7 @@
 import type { RateLimits } from "../../src/github/rate-limits.ts";
 import { answer, type Answer } from "./simulated-git-hub-call.ts";
 
-/** The one owner whose repositories there are in a world, and what of GitHub's is asked there. */
+/** The owner of all repositories in a world, and the rate limit resource that requests use. */
 const account = { owner: "acme", resource: "core" } as const;
 
 export interface Asker {
@@ -11,8 +11,8 @@ export interface Asker {
 }
 
 /**
- * Asks GitHub as the product's `fetch` does (github/paced-fetch.ts), which is below the port that is simulated: what GitHub wants to be left alone with
- * is refused here, with the product's own memory of that.
+ * Sends a request to GitHub, unless the product's `RateLimits` refuses it. This repeats the check in the product's `fetch`
+ * (github/paced-fetch.ts), which the simulation does not run.
  */
 export async function askConsiderately(
   { rates, now }: Asker,

@@ -5,7 +5,7 @@ import type { NotificationOfWorld, Rewriting } from "./notification-of-world.ts"
 import { tokenName } from "./simulated-access.ts";
 import type { SimulatedWorld } from "./simulated-world.ts";
 
-/** Which destinations stories change, by what they are. */
+/** The destinations that stories change, by type. */
 interface Changeable {
   readonly status: string;
   readonly webhooks: readonly string[];
@@ -24,7 +24,7 @@ function changeable(world: SimulatedWorld, notification: NotificationOfWorld): C
   return { status: "status", webhooks: ["chat", "log"], others };
 }
 
-/** Its statuses have another name from now on, or one that they had before. Sometimes that comes with another token, and the former one is revoked. */
+/** Gives the statuses a new or a former context. Sometimes also replaces the token and revokes the old one. */
 export function changeContext({ world, dice }: Scene): void {
   const notification = dice.pick(world.notifications);
   const { status } = changeable(world, notification);
@@ -43,14 +43,14 @@ export function returnDestination(scene: Scene): void {
   setThere(scene, true);
 }
 
-/** Its receiver moves, or it gets another body, order or choice of events. */
+/** Changes a webhook's URL, body, order or events. */
 export function rewriteWebhook({ world, dice }: Scene): void {
   const notification = dice.pick(world.notifications);
   const destination = dice.pick(changeable(world, notification).webhooks);
   rewrite(world, notification, { destination, change: otherForm(notification.forms.now(destination), dice) });
 }
 
-/** It waits longer for everything from now on, or as at first again. */
+/** Switches a Notification between its original timing and a longer one. */
 export function changeTiming({ world, dice }: Scene): void {
   const notification = dice.pick(world.notifications);
   rewrite(world, notification, { isPatient: !notification.isPatient });
@@ -70,7 +70,7 @@ function setThere({ world, dice }: Scene, isThere: boolean): void {
   const { status, webhooks, others } = changeable(world, notification);
   const all = [status, ...webhooks, ...others];
   const meant = all.filter((it) => notification.forms.now(it).isThere !== isThere);
-  // One stays: a Notification without a destination is none.
+  // Keep one destination, because a Notification without any is invalid.
   if (meant.length <= (isThere ? 0 : 1)) return;
   rewrite(world, notification, { destination: dice.pick(meant), change: { isThere } });
 }

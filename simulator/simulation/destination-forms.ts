@@ -7,15 +7,15 @@ export interface DestinationForm {
   readonly isThere: boolean;
   /** The word in the names of its marks. */
   readonly place: MarkPlace;
-  /** Which token it speaks to GitHub with; 0: Signalman's own App. Those that it had before are revoked. */
+  /** The number of its GitHub token; 0 means Signalman's own App. Earlier tokens are revoked. */
   readonly token: number;
   /** Its receiver has another address. */
   readonly isMoved: boolean;
-  /** Its body is a template's, and another one than `format: event` makes. */
+  /** Its body comes from a template, and differs from the body of `format: event`. */
   readonly isTemplate: boolean;
-  /** null: as at the beginning. */
+  /** null means the original order. */
   readonly order: "latest" | "every" | null;
-  /** It does not hear that a rollout begins. */
+  /** Its events do not include `GitRepoDeploying`. */
   readonly isBrief: boolean;
 }
 
@@ -42,7 +42,7 @@ interface Written {
 const there: readonly Written[] = [{ fromMs: -Infinity, form: asAtFirst }];
 const absent: readonly Written[] = [{ fromMs: -Infinity, form: { ...asAtFirst, isThere: false } }];
 
-/** How the destinations of one Notification are written, and were, by their names. Those that no story changes are as at the beginning. */
+/** The current and past settings of one Notification's destinations, by name. Unchanged destinations have `asAtFirst`. */
 export class DestinationForms {
   readonly #written: Map<string, readonly Written[]>;
 
@@ -55,13 +55,13 @@ export class DestinationForms {
     return this.#all(destination).at(-1)?.form ?? asAtFirst;
   }
 
-  /** Those that were in force at some moment between the two (both included), oldest first. */
+  /** The forms that applied at some moment of the span (inclusive), oldest first. */
   during(destination: string, [fromMs, toMs]: readonly [fromMs: number, toMs: number]): readonly DestinationForm[] {
     const all = this.#all(destination);
     return all.filter((it, index) => it.fromMs <= toMs && (all[index + 1]?.fromMs ?? Infinity) >= fromMs).map(({ form }) => form);
   }
 
-  /** Every form that it ever had. */
+  /** Every form that the destination ever had. */
   ever(destination: string): readonly DestinationForm[] {
     return this.#all(destination).map(({ form }) => form);
   }

@@ -1,6 +1,6 @@
 import { type Random, seededRandom } from "../world/seeded-random.ts";
 
-/** Draws that follow from a seed. Each purpose has dice of its own (`fork`), so that one more draw here changes nothing there. */
+/** Seeded random numbers. Each purpose has its own dice (`fork`), so an extra draw for one does not affect the others. */
 export class Dice {
   readonly seed: number;
   readonly random: Random;
@@ -32,7 +32,7 @@ export class Dice {
     return item;
   }
 
-  /** One of the keys, each as often as its weight says. */
+  /** Picks a key, with a probability proportional to its weight. */
   weighted<Key extends string>(weights: Readonly<Record<Key, number>>): Key {
     const entries = Object.entries(weights) as [Key, number][];
     let left = this.random() * entries.reduce((sum, [, weight]) => sum + weight, 0);

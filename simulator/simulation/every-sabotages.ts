@@ -5,16 +5,16 @@ import type { Seams } from "./seams.ts";
 
 /** Sabotages of the promises of `order: every`. */
 export const everySabotages: Readonly<Record<string, Sabotage>> = {
-  "waiting-skipped": sabotage("of what waits under `every` the first and the last are told, in places without a gap", {
+  "waiting-skipped": sabotage("under `every`, only the first and last queued messages are sent, renumbered without a gap", {
     clock: (clock, state) => eachTurn(clock, state, skipWaiting),
   }),
-  "every-taken-for-latest": sabotage("who is to hear of everything hears of the newest state alone", {
+  "every-taken-for-latest": sabotage("`order: every` is treated as `order: latest`", {
     notification: ofDestinations((it) => ({ ...it, order: "latest" })),
   }),
-  "degradation-untold": sabotage("who hears of everything is not told that what was deployed fell ill", {
+  "degradation-untold": sabotage("GitRepoDegraded is not sent to destinations that list it", {
     notification: without("GitRepoDegraded"),
   }),
-  "beginning-untold": sabotage("who hears of everything is not told that a rollout has begun", {
+  "beginning-untold": sabotage("GitRepoDeploying is not sent to destinations that list it", {
     notification: without("GitRepoDeploying"),
   }),
 };
@@ -30,7 +30,7 @@ function skipWaiting({ delivery }: CoreState): void {
   }
 }
 
-/** Each destination that names its events does without this one. */
+/** Removes the event from each destination that lists its events. */
 function without(event: EventType): Seams["notification"] {
   return ofDestinations((it) => (it.events ? { ...it, events: it.events.filter((each) => each !== event) } : it));
 }

@@ -1,7 +1,7 @@
 import { limits } from "../../src/core/limits.ts";
 import type { Dice } from "./dice.ts";
 
-/** Where something can go wrong, and what. Each name is one fault; the ports say what it means there. */
+/** The possible faults at each place. The simulated ports define the effect of each fault. */
 export const faults = {
   save: ["refused", "lost", "conflict", "killBefore", "killDuring", "killAfter", "slow"],
   list: ["refused", "slow", "killAfter"],
@@ -25,17 +25,17 @@ export type Fault = FaultAt<FaultPlace>;
 export interface Outage {
   readonly place: FaultPlace;
   readonly fault: Fault;
-  /** Of a receiver; "" for all that is asked there. */
+  /** A receiver's host; "" for all requests at that place. */
   readonly host: string;
 }
 
-/** In such a share of places everything can go wrong; in the others one or two things do, over and over, and so meet each other. */
+/** The share of places that get every kind of fault. The others get one or two kinds, which then repeat and combine often. */
 const allKindsShare = 0.4;
 
-/** Draws faults until they end. `rates` is how often one happens at each place. */
+/** Draws faults until `end` is called. `rates` is the probability of a fault at each place. */
 export class FaultPlan {
   injected = 0;
-  /** Where anything went wrong. */
+  /** The places at which a fault was injected. */
   readonly places = new Set<FaultPlace>();
   readonly #dice: Dice;
   readonly #limitDice: Dice;
@@ -70,13 +70,13 @@ export class FaultPlan {
     this.#isOver = true;
   }
 
-  /** Something is down until the answer is called. */
+  /** Starts an outage. The returned function ends it. */
   takeDown(outage: Outage): () => void {
     this.#outages.add(outage);
     return () => void this.#outages.delete(outage);
   }
 
-  /** `host`: whom a webhook is for. */
+  /** `host` is the receiver, if the request is a webhook. */
   draw<Place extends FaultPlace>(place: Place, host = ""): FaultAt<Place> | null {
     if (this.#isOver) return null;
     for (const outage of this.#outages) {
@@ -94,17 +94,17 @@ export class FaultPlan {
     this.places.add(place);
   }
 
-  /** How long something slow takes (milliseconds); within every time-out of the product. */
+  /** The duration of a slow request, in milliseconds. It is below every timeout of the product. */
   slownessMs(): number {
     return this.#dice.between(50, 8_000);
   }
 
-  /** How long nothing goes through (milliseconds): within a lease's time, or longer. */
+  /** The duration of a network cut, in milliseconds. It may be shorter or longer than the Lease duration. */
   outageMs(): number {
     return this.#dice.between(3_000, 40_000);
   }
 
-  /** How long after its answer was lost a write takes effect (milliseconds): at once, or until GitHub would cut it. */
+  /** The delay until a write whose response was lost takes effect, in milliseconds: from 0 to GitHub's request timeout. */
   latenessMs(): number {
     return this.#lateDice.chance(0.5) ? 0 : this.#lateDice.between(1, limits.gitHubRequestMs - 1);
   }
@@ -114,7 +114,7 @@ export class FaultPlan {
     return this.#limitDice.between(1_000, this.#limitDice.chance(0.1) ? 3_000_000 : 60_000);
   }
 
-  /** How long a receiver asks to be left alone (seconds). */
+  /** A receiver's `Retry-After`, in seconds. */
   restSeconds(): number {
     return this.#dice.between(1, 60);
   }

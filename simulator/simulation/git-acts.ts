@@ -4,7 +4,7 @@ import type { RepositoryTruth, TrueCommit } from "./repository-truth.ts";
 import { namespace, notificationName } from "./simulated-notification.ts";
 import type { GitRepoOfWorld, SimulatedWorld } from "./simulated-world.ts";
 
-/** Every poll (each minute, a part of it random) and the Job that follows it have been within this time of a push, milliseconds. */
+/** The maximum time from a push until every GitRepo has polled (each minute, with jitter) and run its Job. */
 const clonedMs = 90_000;
 
 /** Where an act happens. */
@@ -21,7 +21,7 @@ interface Pushed {
   readonly from?: readonly string[];
   /** The commit whose tree is the starting point, if that is not the first parent. */
   readonly treeOf?: string;
-  /** Another branch than `main`. */
+  /** The branch, if it is not `main`. */
   readonly branch?: string;
   readonly pullRequest?: { readonly number: number; readonly headSha: string };
 }
@@ -66,7 +66,7 @@ export function merge(scene: Scene): void {
   push(scene, { outcome: { kind: "ok" }, from: [onto, headSha], pullRequest: { number, headSha } });
 }
 
-/** Two branches come in at once: a commit with three parents. */
+/** Merges two branches at once, in a commit with three parents. */
 export function octopus(scene: Scene): void {
   const onto = scene.repository.head;
   push(scene, { outcome: { kind: "ok" }, from: [onto, sideBranch(scene), sideBranch(scene)] });
@@ -86,7 +86,7 @@ export function revert(scene: Scene): void {
   push(scene, { outcome: null, treeOf: someCommit(scene) });
 }
 
-/** Others talk too, sometimes at length, and somebody plants our marker. */
+/** Sometimes adds comments of other users: a long conversation, or a comment that copies Signalman's marker. */
 function prepareConversation(world: SimulatedWorld, where: { repository: string; number: number }, dice: Dice): void {
   const planted = `<!-- signalman:v1 simulated//${namespace}:${notificationName}/pr -->\nI was here first`;
   if (dice.chance(0.15)) world.gitHub.chat({ ...where, login: "mallory", body: planted });
@@ -106,7 +106,7 @@ export function pushRelease(scene: Scene): void {
   push(scene, { outcome: { kind: "ok" }, from: [from], branch: otherBranch });
 }
 
-/** Each of the two branches goes into the other one as it was before: neither result contains the other, and they have two best common ancestors. */
+/** Merges the two branches into each other at once. Neither result contains the other, and they have two merge bases. */
 export function crissCross(scene: Scene): void {
   const { repository } = scene;
   if (repository.headOf(otherBranch) === null) pushRelease(scene);
@@ -123,7 +123,7 @@ export function switchBranch({ world, gitRepo, repository }: Scene): void {
   world.fleet.changeGitRepo(gitRepo.name, { branch });
 }
 
-/** `spec.repo` is another one: nothing that was told before means anything there. */
+/** Changes `spec.repo`. Earlier messages do not apply to the new repository. */
 export function changeRepository({ world, dice, gitRepo }: Scene): void {
   const others = world.repositories.filter((it) => it !== gitRepo.repository);
   if (!gitRepo.isThere || others.length === 0) return;
@@ -151,7 +151,7 @@ export function moveTag(scene: Scene): void {
   world.tell(`the tag ${movingTag} of ${repository.name} is at ${sha}`);
 }
 
-/** Its Job begins at once; in some stories the tag moves while it does, and what that clones is another commit than it is named after. */
+/** Pins the GitRepo to the tag. Sometimes the tag moves while the Job starts, so the Job clones a commit other than its own. */
 export function pinTag(scene: Scene): void {
   const { world, dice, gitRepo, repository } = scene;
   if (!gitRepo.isThere) return;
@@ -169,13 +169,13 @@ export function forcePush(scene: Scene): void {
     push(scene, { outcome: { kind: "ok" }, from: [back] });
     return;
   }
-  // A branch that moves on and back before everybody has polled and cloned it nobody can know (docs/guarantees.md).
+  // The product cannot notice a branch that moves on and back before every GitRepo has polled and cloned (docs/guarantees.md).
   if (world.nowMs - (repository.heads.at(-1)?.fromMs ?? 0) < clonedMs) return;
   repository.moveHead(back, world.nowMs);
   world.tell(`${repository.name}'s branch is forced to ${back}`);
 }
 
-/** One of the newest, on whatever branch. */
+/** One of the newest commits, on any branch. */
 function someCommit({ dice, repository }: Scene): string {
   return dice.pick([...repository.commits.keys()].slice(-6));
 }
@@ -195,13 +195,13 @@ function treeAfter(
   return tree;
 }
 
-/** Mostly the host's API shows a commit at once or soon; sometimes later than anybody waits. */
+/** The delay until the host's API shows a commit: usually none or short, sometimes longer than the product waits. */
 function lagMs(dice: Dice): number {
   if (dice.chance(0.6)) return 0;
   return dice.chance(0.9) ? dice.between(100, 40_000) : dice.between(40_000, 500_000);
 }
 
-/** Forty characters, and short ones that people can read: the number comes first. */
+/** A SHA of 40 characters. It begins with the commit's number, so that the short form is readable. */
 function shaOf(repository: RepositoryTruth): string {
   const number = String(repository.commits.size + 1).padStart(3, "0");
   return `${number}${repository.name.at(-1) ?? "0"}${"abcdef0123456789".repeat(3)}`.slice(0, 40);

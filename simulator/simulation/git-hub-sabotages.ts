@@ -14,13 +14,13 @@ export const gitHubSabotages: Readonly<Record<string, Sabotage>> = {
   "status-not-asked": sabotage("GitHub is not asked which status it shows before one is written again", {
     io: (io) => ({ ...io, github: listing(io.github, /\/status$/, () => []) }),
   }),
-  "rate-limits-forgotten": sabotage("what GitHub says of its rate limits is remembered by nobody but who was told", {
+  "rate-limits-forgotten": sabotage("GitHub's rate limits are not remembered for other requests", {
     rates: () => ({ learn: () => {}, refusal: () => null }),
   }),
-  "asked-too-soon": sabotage("after an attempt of unknown result GitHub is asked after a second", {
+  "asked-too-soon": sabotage("an attempt of unknown result is verified on GitHub after only a second", {
     clock: (clock, state) => ({
       ...eachTurn(clock, state, askSoon),
-      // Else there is no turn in which it could ask.
+      // Wake the engine early, or it has no turn in which to ask.
       wakeAt: (atMs, wake) => clock.wakeAt(unsettled(state).length > 0 ? Math.min(atMs, clock.now() + 1_000) : atMs, wake),
     }),
     // The slot's memory also delays the request, so switch that off too.
@@ -29,7 +29,7 @@ export const gitHubSabotages: Readonly<Record<string, Sabotage>> = {
       inSlot: async (slot, work) => await io.inSlot(slot, async (memory) => await work({ ...memory, settledMs: () => 0 })),
     }),
   }),
-  "slots-forgotten": sabotage("what was written into a slot is not remembered, and not asked for", {
+  "slots-forgotten": sabotage("a slot's last write is neither remembered nor read from GitHub", {
     io: (io) => ({
       ...io,
       inSlot: async (slot, work) =>
@@ -45,22 +45,22 @@ export const gitHubSabotages: Readonly<Record<string, Sabotage>> = {
       ),
     }),
   }),
-  "page-1-only": sabotage("a comment is looked for on the first page alone", {
+  "page-1-only": sabotage("only the first page of comments is searched", {
     io: (io) => ({
       ...io,
       github: listing(io.github, /\/comments$/, (entries, page) => (page > 1 ? [] : entries)),
     }),
   }),
-  "comment-written-again": sabotage("a comment is written again though it says the same", {
+  "comment-written-again": sabotage("an unchanged comment is written again", {
     io: (io) => ({ ...io, github: repeating(io.github, /\/issues\/comments\//) }),
   }),
-  "replaced-left-pending": sabotage("what became of a commit that was replaced is not written", {
+  "replaced-left-pending": sabotage("the final status of a replaced commit is not written", {
     io: (io) => ({
       ...io,
       github: swallowing(io.github, ({ description }) => replaced.test(typeof description === "string" ? description : "")),
     }),
   }),
-  "pull-requests-not-rolled-back": sabotage("that a pull request was rolled back is said to be written, and is not", {
+  "pull-requests-not-rolled-back": sabotage("the write of a pull request's rollback is silently dropped", {
     io: (io, { message: { pullRequests } }) => ({
       ...io,
       github: swallowing(io.github, ({ description, body, sha }) => {
@@ -69,16 +69,16 @@ export const gitHubSabotages: Readonly<Record<string, Sabotage>> = {
       }),
     }),
   }),
-  "deployments-not-asked": sabotage("GitHub is not asked which deployments there are before one is made", {
+  "deployments-not-asked": sabotage("existing deployments are not listed before one is created", {
     io: (io) => ({ ...io, github: listing(io.github, /\/deployments$/, () => []) }),
   }),
-  "former-deployment-kept": sabotage("what became of a former deployment is not written", {
+  "former-deployment-kept": sabotage("a former deployment is not marked inactive", {
     io: (io) => ({
       ...io,
       github: swallowing(io.github, (request) => request["state"] === "inactive" && "deployment_id" in request),
     }),
   }),
-  "check-run-left-pending": sabotage("what became of a check run is not written", {
+  "check-run-left-pending": sabotage("a check run is never updated", {
     io: (io) => ({
       ...io,
       github: swallowing(io.github, (request) => "check_run_id" in request),
@@ -86,7 +86,7 @@ export const gitHubSabotages: Readonly<Record<string, Sabotage>> = {
   }),
 };
 
-/** Those whose attempt of unknown result is to be asked for. What GitHub refused has another pause, and another checker. */
+/** The heads that must verify an attempt of unknown result. Refused requests have their own pause and checker. */
 function unsettled({ delivery }: CoreState): readonly Head[] {
   return [...delivery.streams.values()].flatMap(({ head, lastError }) =>
     head.verify && head.phase !== "sending" && head.phase !== "parked" && !lastError.startsWith("GitHub 4") ? [head] : [],
@@ -99,7 +99,7 @@ function askSoon(state: CoreState): void {
 
 type GitHub = DestinationIo["github"];
 
-/** Changes what lists show. */
+/** Changes the entries in list responses. */
 function listing(github: GitHub, path: RegExp, change: (entries: unknown[], page: number) => unknown[]): GitHub {
   return changed(github, ({ hook }) =>
     hook.wrap("request", async (request, options) => {

@@ -1,7 +1,7 @@
 import { Dice } from "./dice.ts";
 import { isDividedWorld } from "./is-divided-world.ts";
 
-/** A second Notification tells of some GitRepos, and comes, goes and changes by itself. */
+/** True if a second Notification selects some GitRepos. It is created, changed and deleted independently. */
 export function hasTeam(seed: number): boolean {
   return !isDividedWorld(seed) && new Dice(seed).fork("team").chance(0.15);
 }

@@ -3,24 +3,24 @@ import { type Sabotage, sabotage, withTiming } from "./sabotage.ts";
 
 /** Sabotages of how the product learns and uses git history. */
 export const historySabotages: Readonly<Record<string, Sabotage>> = {
-  "no-ancestry": sabotage("every commit is taken for newer than every other", {
+  "no-ancestry": sabotage("every commit is treated as newer than every other", {
     host: (host) => ancestry(host, async () => ({ kind: "relation", relation: "ahead", commits: [] })),
   }),
-  "other-line-taken-for-newer": sabotage("a commit on another line is taken for newer (a force-push, another branch)", {
+  "other-line-taken-for-newer": sabotage("a diverged commit (a force-push, another branch) is treated as newer", {
     host: (host) =>
       ancestry(host, async (...question) => {
         const answer = await host.relation(...question);
         return answer.kind === "relation" && answer.relation === "diverged" ? { ...answer, relation: "ahead" } : answer;
       }),
   }),
-  "newer-taken-for-other-line": sabotage("a commit that is newer is taken for one on another line", {
+  "newer-taken-for-other-line": sabotage("a newer commit is treated as diverged", {
     host: (host) =>
       ancestry(host, async (...question) => {
         const answer = await host.relation(...question);
         return answer.kind === "relation" && answer.relation === "ahead" ? { ...answer, relation: "diverged" } : answer;
       }),
   }),
-  "older-taken-for-unknown": sabotage("of an older commit it is said that nobody can tell how it stands to the newer one", {
+  "older-taken-for-unknown": sabotage("the relation of an older commit is reported as unknown", {
     host: (host) =>
       ancestry(host, async (...question) => {
         const answer = await host.relation(...question);
@@ -28,10 +28,10 @@ export const historySabotages: Readonly<Record<string, Sabotage>> = {
         return isOlder ? { kind: "noRepository", reason: "by sabotage" } : answer;
       }),
   }),
-  "history-not-waited-for": sabotage("a webhook goes on after a second without an answer about history", {
+  "history-not-waited-for": sabotage("a webhook waits only a second for an answer about history", {
     notification: withTiming({ maxHold: "1s" }),
   }),
-  "head-not-asked": sabotage("GitHub is believed to show the commit that Fleet names, whatever it shows", { host: agreeing }),
+  "head-not-asked": sabotage("Fleet's commit is assumed to be the branch's head on GitHub", { host: agreeing }),
 };
 
 function ancestry(host: RepositoryHost, relation: RepositoryHost["relation"]): RepositoryHost {
@@ -42,7 +42,7 @@ function ancestry(host: RepositoryHost, relation: RepositoryHost["relation"]): R
   };
 }
 
-/** The last commit that somebody asked about is said to be the branch's head. */
+/** Returns the head of the last comparison as the branch's head. */
 function agreeing(host: RepositoryHost): RepositoryHost {
   let last = "";
   return {

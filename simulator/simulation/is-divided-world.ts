@@ -1,6 +1,6 @@
 import { Dice } from "./dice.ts";
 
-/** The Notification has targets. What a story has in it depends on that. */
+/** True if the Notification has targets. This affects which acts a story has. */
 export function isDividedWorld(seed: number): boolean {
   return new Dice(seed).fork("targets").chance(0.1);
 }

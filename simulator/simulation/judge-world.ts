@@ -4,12 +4,12 @@ import { play, type PlayOptions } from "./play.ts";
 import type { SimulatedWorld } from "./simulated-world.ts";
 
 export interface JudgedWorld {
-  /** As far as it came; null where it could not even begin. */
+  /** The world, as far as it was played; null if it could not be created. */
   readonly world: SimulatedWorld | null;
   readonly violations: readonly Violation[];
 }
 
-/** Plays a world and asks what it broke. One in which something throws has broken a promise too: what it did until then is not judged. */
+/** Plays a world and returns its violations. An exception is a violation too; the checkers are then skipped. */
 export async function judgeWorld(options: PlayOptions): Promise<JudgedWorld> {
   let world: SimulatedWorld | null = null;
   const onWorld = (begun: SimulatedWorld) => {
@@ -25,7 +25,7 @@ export async function judgeWorld(options: PlayOptions): Promise<JudgedWorld> {
   }
 }
 
-/** With the place where it was thrown. */
+/** The error's message and the top of its stack. */
 function textOf(error: unknown): string {
   return error instanceof Error ? (error.stack ?? error.message).split("\n").slice(0, 4).join("\n    ") : String(error);
 }

@@ -5,11 +5,11 @@ import { type Sabotage, sabotage } from "./sabotage.ts";
 
 /** Sabotages of the election. */
 export const leaseSabotages: Readonly<Record<string, Sabotage>> = {
-  "lease-taken-at-once": sabotage("a Lease that another one holds is taken for one that was given back", { lease: givenBack }),
-  "deleted-lease-kept": sabotage("who finds the Lease gone that it holds goes on as if it held it", {
+  "lease-taken-at-once": sabotage("a Lease that another replica holds is treated as released", { lease: givenBack }),
+  "deleted-lease-kept": sabotage("the holder of a deleted Lease continues as if it still held it", {
     lease: renewedAnyway,
   }),
-  "no-fencing": sabotage("a process that has lost its lease goes on", { held: () => new AbortController().signal }),
+  "no-fencing": sabotage("a process continues after losing its Lease", { held: () => new AbortController().signal }),
 };
 
 function givenBack(client: LeaseClient): LeaseClient {

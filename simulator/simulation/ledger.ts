@@ -4,27 +4,27 @@ export type Entry = Hook | Status | Comment | Save | Look | Told;
 interface Happened {
   /** When it took effect. */
   readonly ms: number;
-  /** When the product began the message that it belongs to: what it knew then is what it may say. */
+  /** The time of the product's view of Fleet when it began to send the message. The message is checked against that view. */
   readonly sinceMs: number;
 }
 
 /** Something that a process sent. */
 interface Sent extends Happened {
-  /** Which one: later ones have higher numbers. */
+  /** The process's number. Later processes have higher numbers. */
   readonly process: number;
 }
 
-/** Something that reached whom it was for. */
+/** A request that reached its receiver. */
 interface Arrived extends Sent {
-  /** It arrived after its sender had given it up (a webhook: whoever takes it compares its sequence, docs/guarantees.md) or was dead. */
+  /** It arrived after its sender gave up or died. A webhook's receiver must then compare the sequence (docs/guarantees.md). */
   readonly isLate: boolean;
 }
 
-/** A webhook's request that reached its receiver. `isTaken`: it answered 2xx (whether or not the answer arrived). */
+/** A webhook request that reached its receiver. `isTaken`: the receiver answered 2xx, even if the response was lost. */
 export interface Hook extends Arrived {
   readonly kind: "hook";
   readonly receiver: string;
-  /** It came to where its receiver has moved. */
+  /** The request went to the receiver's new address. */
   readonly isMoved: boolean;
   readonly stream: string;
   readonly sequence: number;
@@ -33,7 +33,7 @@ export interface Hook extends Arrived {
   readonly isTaken: boolean;
 }
 
-/** A commit status that GitHub shows from now on, or what a check run or a deployment does ("check …" and "deployment …" are their contexts). */
+/** A write of a commit status, a check run (context "check …") or a deployment status (context "deployment …"). */
 export interface Status extends Arrived {
   readonly kind: "status";
   readonly repository: string;
@@ -41,7 +41,7 @@ export interface Status extends Arrived {
   readonly context: string;
   readonly state: string;
   readonly description: string;
-  /** Of a check run or a deployment its id; 0 where the context says it all. */
+  /** The id of the check run or deployment; 0 for a commit status. */
   readonly place: number;
   /** A check run's page. */
   readonly page: string;
@@ -69,15 +69,15 @@ export interface Save extends Happened {
   readonly streams: readonly string[];
 }
 
-/** A moment at which the product may take what it sees for old: a process begins, a Notification comes. */
+/** A possible first sight, such as a process start or a new Notification. The product need not report what already runs. */
 export interface Look extends Sent {
   readonly kind: "look";
   readonly why: string;
-  /** The name of the Notification that came; "" where it is all of them. */
+  /** The name of the affected Notification; "" for all. */
   readonly notification: string;
 }
 
-/** For the story only. */
+/** A line of the printed story. */
 export interface Told extends Happened {
   readonly kind: "told";
   readonly text: string;
@@ -85,7 +85,7 @@ export interface Told extends Happened {
 
 export class Ledger {
   readonly entries: Entry[] = [];
-  /** When the last thing happened. */
+  /** The time of the last entry. */
   lastMs = -Infinity;
   /** Called with each entry, for a trace. */
   onEntry: (entry: Entry) => void = () => {};

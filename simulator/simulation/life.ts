@@ -1,6 +1,6 @@
 import type { Clock } from "../../src/clock/clock.ts";
 
-/** One process of the product, from its start until it is killed. What a dead one was doing never goes on. */
+/** The lifetime of one process of the product. The pending work of a dead process never continues. */
 export class Life {
   readonly abort = new AbortController();
   /** One promise per process, so its waiters are freed with the process. A shared promise would keep every world in memory. */
@@ -10,7 +10,7 @@ export class Life {
   readonly #clock: Clock;
   readonly #onDeath: (why: string) => void;
   #isAlive = true;
-  /** It did not end by itself. */
+  /** True if the process was killed, and did not end by itself. */
   isKilled = false;
   /** Infinity while it lives. */
   endedMs = Infinity;
@@ -33,7 +33,7 @@ export class Life {
     this.#onDeath(why);
   }
 
-  /** Its time is over: what is on the wire is aborted, and nothing more is done. */
+  /** Ends the process and aborts its requests in flight. */
   end(): void {
     this.#leave();
     this.abort.abort();
@@ -44,7 +44,7 @@ export class Life {
     this.endedMs = Math.min(this.endedMs, this.#clock.now());
   }
 
-  /** Resolves at once where the process lives, never where it is dead. */
+  /** Resolves at once if the process is alive, and never if it is dead. */
   async goOn(): Promise<void> {
     if (!this.#isAlive) await this.#never;
   }
@@ -54,14 +54,14 @@ export class Life {
     await this.goOn();
   }
 
-  /** No answer comes: rejects when whoever asked gives up. */
+  /** A request without a response. Rejects when the caller aborts. */
   async hang(signal: AbortSignal): Promise<never> {
     if (!signal.aborted) await new Promise<void>((resolve) => signal.addEventListener("abort", () => resolve(), { once: true }));
     await this.goOn();
     throw new Error("given up");
   }
 
-  /** Left its machine: it goes on whatever becomes of the process. */
+  /** A request in flight. It arrives after `ms`, even if the process has ended. */
   onItsWay(ms: number, arrive: () => void): void {
     this.#clock.wakeAt(this.#clock.now() + ms, arrive);
   }

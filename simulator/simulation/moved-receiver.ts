@@ -1,11 +1,11 @@
 const movedHost = "moved.";
 
-/** Where a receiver is once it has moved. */
+/** A receiver's URL after it has moved. */
 export function movedUrl(url: string): string {
   return url.replace("https://", `https://${movedHost}`);
 }
 
-/** Which of the receivers stands at an address, and whether it has moved there. */
+/** The receiver at a URL, and whether the URL is its new address. */
 export function receiverAt(url: string): { receiver: string; isMoved: boolean } {
   const { host } = new URL(url);
   const isMoved = host.startsWith(movedHost);

@@ -1,6 +1,6 @@
 import type { GitRepoOfWorld, SimulatedWorld } from "./simulated-world.ts";
 
-/** Annotates a GitRepo so that nobody hears of it, or takes that back. */
+/** Sets or removes the annotation that mutes a GitRepo. */
 export function muteGitRepo(world: SimulatedWorld, gitRepo: GitRepoOfWorld, isMuted: boolean): void {
   if (!gitRepo.isThere || (gitRepo.isMuted ?? false) === isMuted) return;
   gitRepo.isMuted = isMuted;

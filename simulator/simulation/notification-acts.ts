@@ -2,10 +2,10 @@ import type { Scene } from "./git-acts.ts";
 import type { NotificationOfWorld } from "./notification-of-world.ts";
 import type { SimulatedWorld } from "./simulated-world.ts";
 
-/** null: there is none of that kind in the world. */
+/** null if the world has no such Notification. */
 type Meant = NotificationOfWorld | null;
 
-/** Suspends a Notification, or puts it in force again. */
+/** Suspends or resumes a Notification. */
 export function suspend(world: SimulatedWorld, notification: Meant, isSuspended: boolean): void {
   if (notification === null || !notification.isThere || notification.isSuspended === isSuspended) return;
   notification.isSuspended = isSuspended;
@@ -27,7 +27,7 @@ export function addNotification(world: SimulatedWorld, notification: Meant): voi
   world.putNotification(notification);
 }
 
-/** The team's Notification is about other GitRepos from now on. */
+/** Changes which GitRepos the team's Notification selects. */
 export function changeTeam({ world, gitRepo, dice }: Scene): void {
   const { team } = world;
   if (team === null || !team.isThere) return;

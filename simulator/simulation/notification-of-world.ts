@@ -1,7 +1,7 @@
 import { type DestinationChange, DestinationForms } from "./destination-forms.ts";
 import { rewrittenNotification } from "./rewritten-notification.ts";
 
-/** Makes the object as it is to be now. `names`: which GitRepos it selects. */
+/** Builds the current Notification object. `names` selects the GitRepos. */
 export type NotificationMaker = (change: {
   readonly isSuspended: boolean;
   readonly generation: number;
@@ -12,46 +12,46 @@ export type NotificationMaker = (change: {
 export type Rewriting = DestinationChange | { readonly isPatient: boolean };
 
 interface Silence {
-  /** "muted": the GitRepo says so itself; "others": it is there and in force, but selects other GitRepos. */
+  /** "muted": the GitRepo has the annotation. "others": the Notification is active, but selects other GitRepos. */
   readonly why: "off" | "muted" | "others";
   readonly fromMs: number;
-  /** Infinity where it still is. */
+  /** Infinity while the silence lasts. */
   toMs: number;
 }
 
 export interface NotificationSetting {
   readonly name: string;
   readonly make: NotificationMaker;
-  /** Of all GitRepos of the world. */
+  /** The names of all GitRepos of the world. */
   readonly gitRepos: readonly string[];
-  /** Names, or what they begin with and a `*`. */
+  /** The selected GitRepos: names, or prefixes followed by `*`. */
   readonly names?: readonly string[];
   /** Destinations that it does not have at first. */
   readonly absent?: readonly string[];
-  /** Destinations that tell a receiver of every rollout. */
+  /** Destinations that report every rollout to a receiver. */
   readonly webhooks: readonly string[];
 }
 
-/** A Notification of a world: what is in force of it, and when nothing was to be told. */
+/** A Notification of a world: its current settings, and the spans in which it had to be silent. */
 export class NotificationOfWorld {
   readonly name: string;
   readonly webhooks: readonly string[];
-  /** How long a webhook waits for what GitHub knows of history (`maxHold`) at least: as it is written at first. */
+  /** The original `maxHold`: the minimum time for which a webhook waits for GitHub's answer about history. */
   readonly maxHoldMs: number;
   isThere = true;
   isSuspended = false;
   names: readonly string[];
-  /** It came, went or changed after the beginning. */
+  /** True if it was created, deleted or changed after the start. */
   isChanged = false;
   /** The history of changes to its destinations. */
   readonly forms: DestinationForms;
   /** Its `timing` is longer than at the beginning. */
   isPatient = false;
-  /** When it last came, went or was written anew; -Infinity where it is as at the beginning. */
+  /** When it was last created, deleted or changed; -Infinity if never. */
   changedMs = -Infinity;
   readonly #muted = new Set<string>();
   readonly #make: NotificationMaker;
-  /** "" for what is about no GitRepo. */
+  /** By GitRepo name; "" for messages that are not about a GitRepo. */
   readonly #silences: ReadonlyMap<string, Silence[]>;
   #generation = 1;
 
@@ -68,13 +68,13 @@ export class NotificationOfWorld {
     this.maxHoldMs = Number.parseInt(spec.timing.maxHold, 10) * 60_000;
   }
 
-  /** As it is written now. */
+  /** The current Kubernetes object. */
   get object(): unknown {
     const object = this.#make({ isSuspended: this.isSuspended, generation: this.#generation, names: this.names });
     return rewrittenNotification(object, this);
   }
 
-  /** In which order a destination tells where no story has changed that. */
+  /** A destination's original `order`. */
   orderAtFirst(destination: string): "latest" | "every" {
     const made = this.#make({ isSuspended: false, generation: 1, names: [] }) as {
       spec: { destinations: readonly { name: string; order?: "latest" | "every" }[] };
@@ -86,7 +86,7 @@ export class NotificationOfWorld {
     return this.names.some((it) => it === gitRepo || (it.endsWith("*") && gitRepo.startsWith(it.slice(0, -1))));
   }
 
-  /** It was written anew, or deleted. */
+  /** Records that the Notification was written or deleted. */
   change(nowMs: number): void {
     this.#generation += 1;
     this.isChanged = true;
@@ -94,7 +94,7 @@ export class NotificationOfWorld {
     this.#noteSilences(nowMs);
   }
 
-  /** The GitRepo is to be heard by nobody, or again. */
+  /** Records that a GitRepo was muted or unmuted. */
   mute(gitRepo: string, { isMuted, nowMs }: { isMuted: boolean; nowMs: number }): void {
     if (isMuted) this.#muted.add(gitRepo);
     else this.#muted.delete(gitRepo);
@@ -103,7 +103,7 @@ export class NotificationOfWorld {
     this.#noteSilences(nowMs);
   }
 
-  /** One of its destinations is written anew, or its timing: it goes on where it was. */
+  /** Changes one destination or the timing. The Notification's streams continue. */
   rewrite(change: Rewriting, nowMs: number): void {
     this.#generation += 1;
     this.changedMs = nowMs;
@@ -111,7 +111,7 @@ export class NotificationOfWorld {
     else this.forms.change(change, nowMs);
   }
 
-  /** When it told nothing of a GitRepo: suspended, gone, about others, or the GitRepo is muted. */
+  /** The spans in which the Notification was suspended, deleted or did not select the GitRepo, or the GitRepo was muted. */
   silencesOf(gitRepo: string): readonly Readonly<Silence>[] {
     return this.#silences.get(gitRepo) ?? [];
   }

@@ -17,14 +17,14 @@ export const outages: Readonly<Record<string, Readonly<Partial<Record<FaultPlace
   store: { save: ["refused", "lost"], lease: ["unavailable"] },
 };
 
-/** In so many worlds something is down for long: they last for longer, and cost as much more. */
+/** The share of worlds with a long outage. Such worlds last longer, so they cost more. */
 const share = 0.04;
 const leastMs = 60_000;
 const mostMs = 1_800_000;
 /** The acts during an outage, with their relative frequency. */
 const meanwhile = { push: 10, pushBad: 3, merge: 3, revert: 1, forcePush: 1, pin: 2, unpin: 2, kill: 2 } as const;
 
-/** An outage that begins in the midst of a story, and what is done until it is over; mostly none. */
+/** An outage that begins during a story, and the acts until it ends. Usually empty. */
 export function outageStory(seed: number, startMs: number): readonly Act[] {
   const dice = new Dice(seed).fork("outage");
   if (!dice.chance(share)) return [];
@@ -41,7 +41,7 @@ export function outageStory(seed: number, startMs: number): readonly Act[] {
   return [outage, ...acts];
 }
 
-/** Something is down: GitHub, its API of histories alone, what the App may do there, one receiver, or the API server for who writes. */
+/** Starts an outage of GitHub, only its history API, the App's permission, one receiver, or writes to the API server. */
 export function beginOutage({ world, dice }: Scene): void {
   const name = dice.pick(Object.keys(outages));
   const host = name === "receivers" ? dice.pick(Object.values(receivers)) : "";
@@ -52,7 +52,7 @@ export function beginOutage({ world, dice }: Scene): void {
   }));
   world.tell(`${host || name} is down for ${Math.round(forMs / 1_000)} s: ${failures.map(({ fault }) => fault).join(", ")}`);
   const restores = failures.map((failure) => world.faults.takeDown({ ...failure, host }));
-  // GitHub tells of a permission that is granted; not everybody has its webhooks.
+  // GitHub sends a webhook when a permission is granted, but not every installation receives webhooks.
   const isTold = name === "permission" && dice.chance(0.5);
   world.clock.wakeAt(world.nowMs + forMs, () => {
     for (const restore of restores) restore();
@@ -60,7 +60,7 @@ export function beginOutage({ world, dice }: Scene): void {
   });
 }
 
-/** As the dice were made for the act. */
+/** The outage's duration. It depends only on the act's seed. */
 function lengthMs(dice: Dice): number {
   return dice.fork("length").between(leastMs, mostMs);
 }

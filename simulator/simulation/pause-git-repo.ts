@@ -1,6 +1,6 @@
 import type { GitRepoOfWorld, SimulatedWorld } from "./simulated-world.ts";
 
-/** Fleet leaves the clusters of a GitRepo as they are, whatever is pushed, or goes on. */
+/** Pauses or unpauses a GitRepo. While it is paused, Fleet deploys no pushes to its clusters. */
 export function pauseGitRepo(world: SimulatedWorld, gitRepo: GitRepoOfWorld, isPaused: boolean): void {
   const pauses = gitRepo.pauses ?? [];
   const last = pauses.at(-1);

@@ -29,7 +29,7 @@ import type { GitRepoOfWorld, SimulatedWorld } from "./simulated-world.ts";
 /** An agent reports a change that it applied within this time (`agentReport` in fleet-timings.ts). */
 const reportedMs = 500;
 
-/** Does one act of a story. What makes no sense at its time (a GitRepo that is gone, say) is not done. */
+/** Performs one act of a story. An act that is impossible now, for example on a deleted GitRepo, is skipped. */
 export function perform(world: SimulatedWorld, { kind, seed }: Act): void {
   const dice = new Dice(seed);
   const gitRepo = dice.pick(world.gitRepos);
@@ -124,7 +124,7 @@ const acts: Readonly<Record<ActKind, (scene: Scene) => void>> = {
   rewriteWebhook: (scene) => rewriteWebhook(scene),
   deleteDelivery({ world, dice }) {
     const names = [...world.deliveries.documents.keys()];
-    // A shard that takes over meanwhile finds nothing, and that is not promised.
+    // With shards, one that takes over meanwhile would find no Delivery. The guarantees do not cover that case.
     if (names.length === 0 || world.shards.length > 1) return;
     const name = dice.pick(names);
     world.tell(`the Delivery ${name} is deleted by hand`);
@@ -153,7 +153,7 @@ const acts: Readonly<Record<ActKind, (scene: Scene) => void>> = {
   },
 };
 
-/** Adds a GitRepo that is not there; one that was deleted has to be gone first. */
+/** Adds a GitRepo, unless it exists or is still being deleted. */
 export function addGitRepo(world: SimulatedWorld, gitRepo: GitRepoOfWorld): void {
   if (gitRepo.isThere || isGoing(world, gitRepo)) return;
   gitRepo.isThere = true;
@@ -166,11 +166,11 @@ export function addGitRepo(world: SimulatedWorld, gitRepo: GitRepoOfWorld): void
   const labels = shardLabels(dealt(world, gitRepo));
   const { pollingIntervalMs } = world;
   world.fleet.addGitRepo({ namespace, name: gitRepo.name, repo: gitRepo.repository.url, labels, pollingIntervalMs });
-  // The annotation went with the former one.
+  // The annotation was deleted with the former GitRepo.
   muteGitRepo(world, gitRepo, false);
 }
 
-/** Fleet hears of the first one at once; the second one comes while its Job starts, and is what the Job clones. */
+/** Fleet gets a webhook for the first push. The second push comes while the Job starts, so the Job clones that commit. */
 function pushTwice(scene: Scene): void {
   const { world, dice, repository } = scene;
   push(scene, { outcome: { kind: "ok" } });
@@ -179,13 +179,13 @@ function pushTwice(scene: Scene): void {
   world.clock.wakeAt(world.nowMs + dice.between(200, 2_500), () => push(scene, { outcome: { kind: "ok" } }));
 }
 
-/** Everything that people can put right is put right: what is left at the end is what the last commit brings. */
+/** Fixes everything that users can fix, so that the final state depends only on the last commit. */
 export function putRight(world: SimulatedWorld): void {
   for (const cluster of world.fleet.clusterNames) goOnline(world, cluster);
   putRightAround(world);
 }
 
-/** All but the clusters that are offline. */
+/** Like `putRight`, but offline clusters stay offline. */
 export function putRightAround(world: SimulatedWorld): void {
   for (const gitRepo of world.gitRepos) heal(world, gitRepo);
   for (const gitRepo of world.gitRepos) muteGitRepo(world, gitRepo, false);
@@ -198,8 +198,8 @@ export function putRightAround(world: SimulatedWorld): void {
 }
 
 /**
- * Fleet looks at every Bundle again, as it does some time: its status can stay behind until then (fleet-facts §1.6). Bundles that were left behind in another
- * shard come along with a forced sync.
+ * Runs Fleet's periodic resync of all Bundles. Until then, a Bundle's status can be out of date (fleet-facts §1.6). A forced sync
+ * moves the Bundles that were left in another shard.
  */
 export function resync(world: SimulatedWorld): void {
   world.fleet.resync();
@@ -246,10 +246,10 @@ export function setOnline(world: SimulatedWorld, dice: Dice, isOnline: boolean):
   world.fleet.setClusterOnline(cluster, false);
 }
 
-/** Ill whatever anybody does; a container that crashes soon need not have done so yet. */
+/** Manifests that cannot be made healthy. A `crashesSoon` container may not have crashed yet. */
 const broken = /(neverReady|unhealthyLate|crashesSoon)$/;
 
-/** True where one of the newest commits looks healthy at first. */
+/** True if one of the newest commits looks healthy at first and fails later. */
 function showsLate({ commits }: RepositoryTruth): boolean {
   const trees = [...commits.values()].slice(-3).flatMap(({ tree }) => [...tree.values()]);
   return trees.some(({ outcome }) => outcome.kind === "unhealthyLate" || outcome.kind === "crashesSoon");

@@ -4,22 +4,22 @@ import type { Life } from "./life.ts";
 export interface Question {
   readonly life: Life;
   readonly repository: string;
-  /** Names it among those of its process. */
+  /** Identifies the question within its process. */
   readonly text: string;
 }
 
 interface Wait extends Question {
   readonly fromMs: number;
-  /** Infinity where no answer has come. */
+  /** Infinity until the answer arrives. */
   toMs: number;
-  /** It was told that there is no such repository: nobody waits for another word. */
+  /** GitHub answered that the repository does not exist, so the process does not wait. */
   isRefused: boolean;
 }
 
-/** An answer is thought about before the next question follows from it, milliseconds. */
+/** Questions with at most this gap between them count as one wait, because an answer can lead to the next question. */
 const thoughtMs = 1_000;
 
-/** For how long processes waited for what GitHub knows of repositories' histories: from the first try of each question until it was answered, however often it was tried. */
+/** How long processes waited for GitHub's answers about history: from a question's first try to its answer, across retries. */
 export class QuestionTimeline {
   readonly #waits: Wait[] = [];
   /** Each process's questions that wait for an answer, by their texts. */
@@ -33,7 +33,7 @@ export class QuestionTimeline {
     open.set(text, wait);
   }
 
-  /** "known": it got its answer. */
+  /** Records a response. Only "known" closes the question. */
   answer({ life, text }: Question, answer: "known" | "notYet" | "refused", nowMs: number): void {
     const open = this.#openOf(life);
     const wait = open.get(text);
@@ -45,7 +45,7 @@ export class QuestionTimeline {
     }
   }
 
-  /** True where at some moment of the span a process had waited for so long, or was told that there is nothing to wait for. */
+  /** True if, at some moment of the span, a process had waited for `forMs` or its question had been refused. */
   wasUnknowable(
     { repository, forMs }: { repository: string; forMs: number },
     [fromMs, toMs]: readonly [fromMs: number, toMs: number],
@@ -63,7 +63,7 @@ export class QuestionTimeline {
     });
   }
 
-  /** For how much of the span processes waited for what there is to know of a commit; Infinity where one was told that there is nothing to wait for, and asks again hourly. */
+  /** How long processes waited in the span for answers about a commit. Infinity after a refusal, which is retried hourly. */
   waitedMs(sha: string, [fromMs, toMs]: readonly [fromMs: number, toMs: number]): number {
     let [sumMs, untilMs] = [0, fromMs];
     for (const wait of this.#waits) {
@@ -83,7 +83,10 @@ export class QuestionTimeline {
   }
 }
 
-/** Where nothing was told as deployed the pull requests of a commit begin with those of the first that was seen: a range without a base. */
+/**
+ * A range without a base counts for every commit: until one is reported as deployed, a commit's pull requests begin with those of
+ * the first commit seen.
+ */
 function isAbout({ text }: Wait, sha: string): boolean {
   return text.includes(sha) || text.startsWith("pullRequests  ");
 }

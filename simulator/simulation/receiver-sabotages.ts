@@ -3,13 +3,13 @@ import type { Seams } from "./seams.ts";
 
 /** Sabotages of how the product reads receivers' answers. */
 export const receiverSabotages: Readonly<Record<string, Sabotage>> = {
-  "receivers-error-believed": sabotage("an error of a receiver is taken for delivered", { io: answered(() => 200) }),
-  "receivers-error-parked": sabotage("a receiver that has an error for now is taken for one that refuses for good", {
+  "receivers-error-believed": sabotage("a receiver's error response counts as delivered", { io: answered(() => 200) }),
+  "receivers-error-parked": sabotage("a receiver's temporary error is treated as permanent", {
     io: answered((status) => (status === 503 ? 400 : status)),
   }),
 };
 
-/** Receivers are taken to answer with another status. */
+/** Changes the status code of the receivers' responses. */
 function answered(statusOf: (status: number) => number): Seams["io"] {
   return (io) => ({
     ...io,

@@ -6,10 +6,10 @@ export interface TrueCommit {
   readonly parents: readonly string[];
   readonly tree: FleetTree;
   readonly pushedMs: number;
-  /** From when on the host's API knows it; Infinity where it never will. */
+  /** When the host's API begins to show the commit; Infinity if never. */
   readonly knownMs: number;
   readonly pullRequest: PullRequest | null;
-  /** Itself and everything that it descends from. */
+  /** The commit and all its ancestors. */
   readonly contains: ReadonlySet<string>;
   /** Whether Fleet can deploy it. */
   readonly isGood: boolean;
@@ -18,12 +18,12 @@ export interface TrueCommit {
 /** The branch whose heads are remembered. */
 const mainBranch = "main";
 
-/** The truth about one repository: a graph of commits, its branch, other branches and tags where a story has them, and when the host's API shows what. */
+/** The true state of one repository: its commit graph, branches and tags, and when the host's API shows each commit. */
 export class RepositoryTruth {
   readonly name: string;
   readonly commits = new Map<string, TrueCommit>();
   head = "";
-  /** The branch's heads in the order in which they were. */
+  /** The heads of `main`, oldest first. */
   readonly heads: { readonly sha: string; readonly fromMs: number }[] = [];
   /** Other branches, by name. */
   readonly branches = new Map<string, string>();
@@ -52,7 +52,7 @@ export class RepositoryTruth {
     this.heads.push({ sha, fromMs });
   }
 
-  /** null where there is no such branch. */
+  /** null if there is no such branch. */
   headOf(branch: string): string | null {
     const sha = branch === mainBranch ? this.head : this.branches.get(branch);
     return sha === undefined || sha === "" ? null : sha;
@@ -76,7 +76,7 @@ export class RepositoryTruth {
     return found;
   }
 
-  /** How `head` stands to `base`, in truth. */
+  /** The true relation of `head` to `base`. */
   relation(base: string, head: string): "same" | "ahead" | "behind" | "diverged" {
     if (base === head) return "same";
     if (this.commit(head).contains.has(base)) return "ahead";

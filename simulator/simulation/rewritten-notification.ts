@@ -9,7 +9,7 @@ interface WrittenDestination {
   readonly webhook?: { readonly url: string };
 }
 
-/** As `plainContext` of the product, which is what a status is called where no context is written. */
+/** The default context of a status, equal to the product's `plainContext`. */
 const plainContext = "fleet/{{gitRepo.namespace}}/{{gitRepo.name}}{{#if target.name}} ({{target.name}}){{/if}}";
 
 /** The fields of `format: event` that the checkers read. The template sends them and adds `isTemplate`. */
@@ -18,10 +18,10 @@ const data = ["gitRepo", "target", "commit", "previousCommit", "relation", "roll
 );
 const template = `{"type": {{json type}}, "timestamp": {{json timestamp}}, "isTemplate": true, "data": {${data.join(", ")}} }`;
 
-/** The longest times of all worlds: what holds after shorter ones holds after these. */
+/** The longest timings of any world. A check that is valid for shorter timings is valid for these too. */
 const patientTiming = { settle: "30s", errorGrace: "30s", notReadyDeadline: "2m", maxHold: "5m" };
 
-/** A Notification whose destinations are written as the forms say. `isPatient`: it waits longer for everything. */
+/** Applies `forms` to a Notification's destinations, and `patientTiming` if `isPatient` is set. */
 export function rewrittenNotification(
   object: unknown,
   { forms, isPatient }: { forms: DestinationForms; isPatient: boolean },
@@ -58,7 +58,7 @@ function rewritten(
   };
 }
 
-/** As the checkers' `inPlace`. */
+/** Must match `inPlace` in the checkers. */
 function placed({ context = plainContext }: { readonly context?: string }, place: string): string {
   return context.replace(/^\w+/, `fleet/${place}`);
 }

@@ -12,7 +12,10 @@ export function sabotage(breaks: string, seams: Partial<Seams>): Sabotage {
   return { breaks, seams: { ...noSeams, ...seams } };
 }
 
-/** The engine reads the clock once a turn before the core steps, and its ports now and then: damage done again is no other damage. */
+/**
+ * Calls `damage` on every read of the clock. The engine reads it before each step of the core. The ports read it too, so `damage`
+ * must be idempotent.
+ */
 export function eachTurn(clock: Clock, state: CoreState, damage: (state: CoreState) => void): Clock {
   return {
     now: () => {
@@ -23,7 +26,7 @@ export function eachTurn(clock: Clock, state: CoreState, damage: (state: CoreSta
   };
 }
 
-/** Notifications are taken to say another timing than is written. */
+/** Overrides the timing of every Notification. */
 export function withTiming(timing: Readonly<Record<string, string>>): Seams["notification"] {
   return (object) => {
     const { spec, ...rest } = object as { spec: { timing: object } };

@@ -18,52 +18,46 @@ import type { Seams } from "./seams.ts";
 /** By the name that `npm run simulate -- --sabotage NAME` takes. */
 export const sabotages: Readonly<Record<string, Sabotage>> = {
   ...storeSabotages,
-  "acknowledged-alone": sabotage("a commit is compared with the acknowledged cursor alone", {
+  "acknowledged-alone": sabotage("a commit is compared only with the acknowledged position", {
     clock: (clock, state) => eachTurn(clock, state, forgetPossible),
   }),
-  "streams-never-forgotten": sabotage("what was told of a GitRepo that is gone is remembered for ever", {
+  "streams-never-forgotten": sabotage("the streams of a deleted GitRepo are kept for ever", {
     clock: (clock, state) => eachTurn(clock, state, keepRemoved),
   }),
-  "each-cluster-told": sabotage("a pending status follows each cluster at once", {
+  "each-cluster-told": sabotage("a pending status is rewritten at once for each cluster", {
     clock: (clock, state) => eachTurn(clock, state, forgetLastSent),
   }),
-  "waiting-forgotten": sabotage(
-    "what waits under `every` is said to go on from what had arrived, not from the message before it",
-    {
-      clock: (clock, state) => eachTurn(clock, state, forgetWaiting),
-    },
-  ),
-  "refusals-tried-again": sabotage("what was refused for good is tried again after a minute", {
+  "waiting-forgotten": sabotage("under `every`, `previousCommit` comes from the last delivered message, not the previous one", {
+    clock: (clock, state) => eachTurn(clock, state, forgetWaiting),
+  }),
+  "refusals-tried-again": sabotage("a permanently refused request is retried after a minute", {
     clock: (clock, state) => eachTurn(clock, state, (damaged) => unparkSoon(damaged, clock.now() + 60_000)),
   }),
-  "core-throws": sabotage("the judgement throws at a GitRepo that has a commit", {
+  "core-throws": sabotage("judging a GitRepo that has a commit throws an error", {
     fleet: onRecords((it) => (it.kind === "GitRepo" && it.commit !== "" ? unjudgeable(it) : it)),
   }),
-  "targets-exchanged": sabotage("the clusters of one target are taken for those of another one", {
+  "targets-exchanged": sabotage("the clusters of two targets are swapped", {
     fleet: onRecords((it) => {
       const { stage = "" } = it.kind === "Cluster" ? it.labels : {};
       return it.kind === "Cluster" && stage !== "" ? { ...it, labels: { stage: stage === "prod" ? "dev" : "prod" } } : it;
     }),
   }),
-  "failed-polls-believed": sabotage("a poll that failed is taken for one that has seen the commit", {
+  "failed-polls-believed": sabotage("a failed poll counts as confirming the commit", {
     fleet: onRecords((it) => (it.kind === "GitRepo" ? { ...it, gitPolling: null } : it)),
   }),
-  "settle-ignored": sabotage("a success is said at once", { notification: withTiming({ settle: "0s" }) }),
-  "suspension-ignored": sabotage("a Notification that is suspended is taken for one in force", { notification: inForce }),
-  "annotation-ignored": sabotage("a GitRepo that is muted is taken for one that is to be heard", {
+  "settle-ignored": sabotage("a success is reported at once", { notification: withTiming({ settle: "0s" }) }),
+  "suspension-ignored": sabotage("a suspended Notification is treated as active", { notification: inForce }),
+  "annotation-ignored": sabotage("a muted GitRepo is still reported", {
     fleet: onRecords((it) => (it.kind === "GitRepo" ? { ...it, suspended: false } : it)),
   }),
-  "selection-ignored": sabotage("a Notification is taken for one about every GitRepo", { notification: aboutAll }),
-  "former-context-forgotten": sabotage(
-    "where a status stands is forgotten: what is pending there is left when its context changes",
-    {
-      clock: (clock, state) => eachTurn(clock, state, forgetMarkNames),
-    },
-  ),
-  "removal-ignored": sabotage("a destination that is taken out of its Notification is taken for one that is there", {
+  "selection-ignored": sabotage("every Notification selects every GitRepo", { notification: aboutAll }),
+  "former-context-forgotten": sabotage("a status stays pending under its former context when the context changes", {
+    clock: (clock, state) => eachTurn(clock, state, forgetMarkNames),
+  }),
+  "removal-ignored": sabotage("a destination stays active after it is removed from its Notification", {
     notification: withAll(),
   }),
-  "cluster-applied-ignored": sabotage("what a cluster is to apply is taken for applied (rule C)", {
+  "cluster-applied-ignored": sabotage("a BundleDeployment counts as applied before its cluster applies it (rule C)", {
     fleet: onDeployments((it) => ({
       ...it,
       appliedDeploymentId: it.deploymentId,
@@ -75,18 +69,18 @@ export const sabotages: Readonly<Record<string, Sabotage>> = {
   "cluster-commit-ignored": sabotage("a BundleDeployment of any commit counts for the current one (rule C)", {
     fleet: labelled(),
   }),
-  // Either of the two rules alone denies it: both have to be broken.
-  "health-ignored": sabotage("what is not ready counts as ready, on each cluster and in the Bundle's sums (rules B and C)", {
+  // Either rule alone prevents the false success, so both must be broken.
+  "health-ignored": sabotage("unready resources count as ready, on each cluster and in the Bundle's sums (rules B and C)", {
     fleet: onRecords((it) => {
       if (it.kind === "Bundle") return { ...it, unavailablePartitions: 0, partitionsUnavailable: 0 };
       if (it.kind !== "BundleDeployment") return it;
       return { ...it, isReady: true, resourceMessage: "", ready: it.ready && { ...it.ready, status: "True" } };
     }),
   }),
-  "drift-ignored": sabotage("live resources that differ count as those of the commit (rule C)", {
+  "drift-ignored": sabotage("drifted resources count as matching the commit (rule C)", {
     fleet: onDeployments((it) => ({ ...it, nonModified: true, ready: it.ready && { ...it.ready, status: "True" } })),
   }),
-  "job-ignored": sabotage("a Job counts as complete, whatever became of it (rule A)", {
+  "job-ignored": sabotage("a Job counts as complete, whatever its result (rule A)", {
     fleet: onRecords((it) => {
       if (it.kind === "GitRepo") return { ...it, gitJobStatus: "Current", stalled: null };
       return it.kind === "Job" ? { ...it, outcome: "complete" } : it;
@@ -95,28 +89,28 @@ export const sabotages: Readonly<Record<string, Sabotage>> = {
   "new-id-on-retry": sabotage("every attempt of a webhook has an id of its own", {
     io: (io) => ({ ...io, http: renaming(io.http) }),
   }),
-  "stale-retry": sabotage("a message that failed is tried again after a later one was taken", {
+  "stale-retry": sabotage("a failed message is retried after a later one was accepted", {
     io: (io, send) => ({ ...io, http: keepingStale(io.http, send) }),
   }),
-  "lost-answer-believed": sabotage("a webhook that could not be connected is taken for delivered", {
+  "lost-answer-believed": sabotage("a webhook whose connection failed counts as delivered", {
     io: (io) => ({ ...io, http: trusting(io.http) }),
   }),
-  "bundle-failure-swallowed": sabotage("that a bundle failed on a cluster is said to be told, and is not", {
+  "bundle-failure-swallowed": sabotage("BundleFailed is silently dropped", {
     io: (io) => ({ ...io, http: onType("BundleFailed", io.http, () => null) }),
   }),
-  "bundle-failure-reversed": sabotage("of a bundle that failed on a cluster it is told that it was deployed", {
+  "bundle-failure-reversed": sabotage("BundleFailed is sent as BundleDeployed", {
     io: (io) => ({ ...io, http: onType("BundleFailed", io.http, (body) => body.replaceAll("BundleFailed", "BundleDeployed")) }),
   }),
-  "offline-ignored": sabotage("a cluster's agent is taken for one that has just checked in", {
+  "offline-ignored": sabotage("every agent is treated as if it had just checked in", {
     fleet: onRecords((it) => (it.kind === "Cluster" ? { ...it, lastSeenMs: Infinity } : it)),
   }),
-  "offline-too-early": sabotage("a cluster is taken for offline ten minutes too early", {
+  "offline-too-early": sabotage("a cluster counts as offline ten minutes too early", {
     fleet: onRecords((it) => (it.kind === "Cluster" ? { ...it, lastSeenMs: it.lastSeenMs - 600_000 } : it)),
   }),
-  "online-swallowed": sabotage("that a cluster came back is said to be told, and is not", {
+  "online-swallowed": sabotage("ClusterOnline is silently dropped", {
     io: (io) => ({ ...io, http: onType("ClusterOnline", io.http, () => null) }),
   }),
-  "tag-answered-once": sabotage("a GitRepo that is held at a tag is taken to show its first commit for ever", {
+  "tag-answered-once": sabotage("a GitRepo that is pinned to a tag shows its first commit for ever", {
     fleet: firstOfTag(),
   }),
   ...historySabotages,
@@ -137,7 +131,7 @@ function aboutAll(object: unknown): unknown {
   return { ...rest, spec: { ...spec, gitRepos: {} } };
 }
 
-/** With every destination that it had since it was made. */
+/** Keeps every destination that a Notification has had since it was created. */
 function withAll(): Seams["notification"] {
   const known = new Map<string, Map<string, object>>();
   return (object) => {
@@ -152,7 +146,7 @@ function withAll(): Seams["notification"] {
   };
 }
 
-/** Of single GitRepos: a group has another name on each branch, whatever its destination says. */
+/** Skips groups, because a group has a different name on each branch, whatever its destination says. */
 function forgetMarkNames(state: CoreState): void {
   for (const stream of state.delivery.streams.values()) if (!isOfGroup(stream.identity)) stream.markName = "";
 }
@@ -175,7 +169,7 @@ function unparkSoon({ delivery }: CoreState, latestMs: number): void {
     if (head.phase === "parked") head.notBeforeMs = Math.min(head.notBeforeMs, latestMs);
 }
 
-/** With a field that only the judgement reads. */
+/** Throws on access to a field that only the judgement reads. */
 function unjudgeable(record: GitRepoRecord): GitRepoRecord {
   return Object.defineProperty({ ...record }, "pollingCommit", {
     get: () => {
@@ -200,7 +194,7 @@ function onDeployments(change: (record: BundleDeploymentRecord) => BundleDeploym
   return onRecords((record) => (record.kind === "BundleDeployment" ? change(record) : record));
 }
 
-/** Bundles and BundleDeployments carry the commit that their GitRepo shows when they are told. */
+/** Gives each Bundle and BundleDeployment the commit that its GitRepo shows when the change arrives. */
 function labelled(): Seams["fleet"] {
   const commits = new Map<string, string>();
   return onRecords((record) => {
@@ -210,7 +204,7 @@ function labelled(): Seams["fleet"] {
   });
 }
 
-/** A GitRepo goes on to show the commit that it showed first while it was held at a tag. */
+/** Makes a GitRepo that is pinned to a tag keep the first commit that it showed for that tag. */
 function firstOfTag(): Seams["fleet"] {
   const commits = new Map<string, string>();
   return onRecords((record) => {
@@ -232,7 +226,7 @@ function renaming(http: Http): Http {
   };
 }
 
-/** Changes what is told of one type; null: it is not told. */
+/** Changes the webhook bodies of one event type. If `change` returns null, the request is dropped. */
 function onType(type: EventType, http: Http, change: (body: string) => string | null): Http {
   return async (request, signal) => {
     if (!request.body.startsWith(`{"type":"${type}"`)) return await http(request, signal);

@@ -11,19 +11,19 @@ import type { DeliveryStore, RepositoryHost } from "../../src/ports/ports.ts";
 type RememberedRates = Pick<RateLimits, "learn" | "refusal">;
 type Io = Omit<DestinationIo, "rows" | "now">;
 
-/** Where a sabotage may step in between the product and its world. As they are, nothing is changed. */
+/** The points at which a sabotage can intercept calls between the product and its world. `noSeams` changes nothing. */
 export interface Seams {
   readonly store: (store: DeliveryStore) => DeliveryStore;
   readonly host: (host: RepositoryHost) => RepositoryHost;
   readonly io: (io: Io, send: Send) => Io;
-  /** The engine reads the clock once a turn, before the core steps: whoever damages the state does it here. */
+  /** Sabotages damage the state here, because the engine reads the clock before each step of the core. */
   readonly clock: (clock: Clock, state: CoreState) => Clock;
   readonly notification: (object: unknown) => unknown;
   /** The changes of Fleet's objects that reach the product. */
   readonly fleet: (change: FleetChange) => FleetChange;
   /** A process's memory of GitHub's rate limits. */
   readonly rates: (rates: RememberedRates) => RememberedRates;
-  /** A replica's way to its Lease. */
+  /** A replica's client for its Lease. */
   readonly lease: (client: LeaseClient) => LeaseClient;
   /** How a process learns that its lease is gone. */
   readonly held: (held: AbortSignal) => AbortSignal;

@@ -11,7 +11,7 @@ export function shardLabels(shard: string): Record<string, string> {
   return shard === "" ? {} : { [shardLabel]: shard };
 }
 
-/** Somebody changes its label, and mostly has Fleet bring its bundles along, sooner or later. */
+/** Changes the GitRepo's shard label. Usually a forced sync follows, which makes Fleet move the bundles too. */
 export function moveGitRepo({ world, dice, gitRepo }: Scene): void {
   if (!gitRepo.isThere) return;
   const { name } = gitRepo;

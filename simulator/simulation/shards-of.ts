@@ -1,6 +1,6 @@
 import { Dice } from "./dice.ts";
 
-/** Among which shards the GitRepos of a world are divided, and move: in most worlds there is only the one without a name. */
+/** The shards of a world, between which GitRepos move. Most worlds have only the unnamed shard. */
 export function shardsOf(seed: number): readonly string[] {
   return new Dice(seed).fork("shards").chance(0.06) ? ["", "b"] : [""];
 }

@@ -3,8 +3,8 @@ import { storyOf } from "./play.ts";
 import type { Seams } from "./seams.ts";
 
 /**
- * Leaves out acts of a story one after the other, as long as the same promise is still broken. Returns the places of the acts that are
- * needed. Costs one world for each act.
+ * Removes acts from a story one by one, as long as the same promise is still broken. Returns the indexes of the needed acts.
+ * Plays one world per act.
  */
 export async function shrink({
   seed,

@@ -1,20 +1,20 @@
 import type { Act } from "./act.ts";
 import { Dice } from "./dice.ts";
 
-/** In so many worlds an agent falls silent after an error. */
+/** The share of worlds in which an agent goes silent after an error. */
 const share = 0.04;
-/** It was polled, and refused, mostly. */
+/** Usually long enough for the commit to be polled and refused. */
 const refusedMs: readonly [leastMs: number, mostMs: number] = [75_000, 100_000];
-/** The fix is on the other clusters, and longer than every grace for an error has passed. */
+/** Long enough for the fix to reach the other clusters, and for every `errorGrace` to pass. */
 const silentMs: readonly [leastMs: number, mostMs: number] = [140_000, 200_000];
 
-/** A cluster refuses a commit after the last act of a story, its agent falls silent, and the fix comes before it is back; mostly nothing. */
+/** Extra acts after a story: a cluster refuses a commit, goes offline, and returns after the fix is pushed. Usually empty. */
 export function silenceStory(seed: number, lastMs: number): readonly Act[] {
   const dice = new Dice(seed).fork("silence");
   if (!dice.chance(share)) return [];
   const atMs = lastMs + dice.between(1_000, 60_000);
   const silentFromMs = atMs + dice.between(...refusedMs);
-  // With the same dice all are about the same GitRepo.
+  // The same seed makes all acts pick the same GitRepo.
   const same = dice.fork("act").seed;
   return [
     { atMs, kind: "pushRefused", seed: same },

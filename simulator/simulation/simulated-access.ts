@@ -14,17 +14,17 @@ export function tokenName(destination: string, token: number): string {
  */
 export class SimulatedAccess {
   isInstalled = true;
-  /** "" where the Secret is gone. */
+  /** "" if the Secret is gone. */
   secret = "token-1";
   readonly #revoked = new Set<string>();
   #rotations = 1;
   /** The token that the receiver accepts. It is rotated together with the Secret. */
   #token = "token-1";
-  /** Nobody is behind the receivers' addresses any more. */
+  /** True while the receivers answer 410. */
   isReceiverGone = false;
-  /** Somebody was turned away: what he had to say, or to ask, is parked and tried again hourly. */
+  /** True once a request was refused. Its message or question is parked and retried hourly. */
   hasParked = false;
-  /** Somebody looked for the Secret when it was gone. */
+  /** True once the product tried to read the Secret while it was missing. */
   isMissed = false;
 
   rotate(): void {
@@ -37,19 +37,19 @@ export class SimulatedAccess {
     this.secret = this.#token;
   }
 
-  /** Throws as `readSecret` where it is gone. */
+  /** Throws like `readSecret` if the Secret is missing. */
   read(reference: SecretReference): string {
     if (this.secret !== "") return this.secret;
     this.isMissed = true;
     throw new SecretMissingError(reference);
   }
 
-  /** GitHub takes this token no more. */
+  /** Makes GitHub reject this token. */
   revoke(token: string): void {
     this.#revoked.add(token);
   }
 
-  /** Throws where the App is not installed, or as Octokit where the token is revoked that somebody speaks with in its place. */
+  /** Throws like Octokit if the account's token is revoked. Without a token, throws if the App is not installed. */
   enter(account: GitHubAccount | null = null): void {
     if (account?.credentials.kind === "token") {
       if (!this.#revoked.has(account.credentials.token.name)) return;

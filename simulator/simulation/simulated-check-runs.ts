@@ -11,7 +11,7 @@ interface CheckRun {
   readonly status: string;
   readonly conclusion: string | null;
   readonly output: { readonly title: string; readonly summary: string };
-  /** How often the commit was in progress again before, after an outcome: each time it gets another run. */
+  /** How often the commit went back to in progress after an outcome. Each time it gets a new run. */
   readonly round: number;
 }
 
@@ -28,7 +28,10 @@ const runPath = /^\/repos\/acme\/[^/]+\/check-runs\/(\d+)$/;
 /** The commit status state that matches each conclusion. */
 const states: Readonly<Record<string, string>> = { success: "success", failure: "failure", cancelled: "error" };
 
-/** Check runs of all repositories: made once, changed in place, and never in progress again. Each change is a status in the ledger, whose context begins with "check". */
+/**
+ * Check runs of all repositories. A run is created once, updated in place, and never returns to in progress. The ledger records
+ * each change as a status whose context begins with "check".
+ */
 export class SimulatedCheckRuns {
   readonly #runs = new Map<number, CheckRun>();
   readonly #slug: string;
@@ -48,7 +51,7 @@ export class SimulatedCheckRuns {
     return [...new Map(this.all().map((it) => [`${it.repository} ${it.sha} ${it.context}`, it])).values()];
   }
 
-  /** null where it is no question about check runs. */
+  /** null if the call does not list check runs. */
   list({ path, query }: Call): unknown {
     const [, repository, sha] = listPath.exec(path) ?? [];
     if (sha === undefined) return null;
@@ -59,7 +62,7 @@ export class SimulatedCheckRuns {
     return { total_count: runs.length, check_runs: pageOf(runs.toReversed(), query) };
   }
 
-  /** null where it writes no check run. */
+  /** null if the call does not write a check run. */
   write({ method, path, body }: Call, happened: Happening, ledger: Ledger): Answer | null {
     const [, repository] = newPath.exec(path) ?? [];
     const [, id] = runPath.exec(path) ?? [];

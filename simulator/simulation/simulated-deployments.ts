@@ -15,11 +15,11 @@ interface Deployment {
 const deploymentsPath = /^\/repos\/acme\/([^/]+)\/deployments$/;
 const statusesPath = /^\/repos\/acme\/[^/]+\/deployments\/(\d+)\/statuses$/;
 
-/** Deployments of all repositories, with their statuses: each is a status in the ledger, whose context begins with "deployment". */
+/** Deployments of all repositories. The ledger records their statuses with a context that begins with "deployment". */
 export class SimulatedDeployments {
   readonly #deployments: Deployment[] = [];
 
-  /** Newest first. One without a status is pending. `made`: by what it is told from others. */
+  /** All deployments, newest first. One without a status is pending. `made` distinguishes them. */
   all(): readonly {
     repository: string;
     sha: string;
@@ -36,7 +36,7 @@ export class SimulatedDeployments {
     });
   }
 
-  /** null where it is no question about deployments. */
+  /** null if the call does not list deployments or their statuses. */
   list({ path, query }: Call): unknown {
     const [, id] = statusesPath.exec(path) ?? [];
     if (id !== undefined) return pageOf(this.#deployments.find((it) => it.id === Number(id))?.statuses ?? [], query);
@@ -48,7 +48,7 @@ export class SimulatedDeployments {
     return pageOf(found.toReversed(), query);
   }
 
-  /** null where it writes no deployment. */
+  /** null if the call does not write a deployment or its status. */
   write({ method, path, body }: Call, happened: Happening, ledger: Ledger): Answer | null {
     if (method !== "POST") return null;
     const [, repository] = deploymentsPath.exec(path) ?? [];
@@ -72,7 +72,7 @@ export class SimulatedDeployments {
   }
 }
 
-/** In the words of commit statuses. */
+/** Converts a deployment state to a commit status state. */
 function told(state: string): string {
   return state === "in_progress" ? "pending" : state;
 }

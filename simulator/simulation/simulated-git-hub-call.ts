@@ -1,4 +1,4 @@
-/** One request of Octokit's, taken apart. */
+/** A parsed Octokit request. */
 export interface Call {
   readonly method: string;
   readonly path: string;
@@ -6,14 +6,14 @@ export interface Call {
   readonly body: Readonly<Record<string, unknown>>;
 }
 
-/** Names of headers are in small letters. */
+/** A response. Header names are lowercase. */
 export interface Answer {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
   readonly data: unknown;
 }
 
-/** The way to GitHub. Rejects where no answer comes. */
+/** Sends a request to GitHub. Rejects if no response comes. */
 export type Ask = (call: Call) => Promise<Answer>;
 
 /** When a write took effect, and who sent it (ledger.ts). */

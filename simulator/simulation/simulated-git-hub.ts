@@ -8,7 +8,7 @@ import { SimulatedRateLimit } from "./simulated-rate-limit.ts";
 import { SimulatedRefusals } from "./simulated-refusals.ts";
 import { receivers } from "./simulated-notification.ts";
 
-/** Under which login the product writes. */
+/** The product's login on GitHub. */
 export const botLogin = "signalman[bot]";
 
 interface Entry {
@@ -38,7 +38,7 @@ const commentsPath = /^\/repos\/acme\/([^/]+)\/issues\/(\d+)\/comments$/;
 const commentPath = /^\/repos\/acme\/([^/]+)\/issues\/comments\/(\d+)$/;
 const dispatchesPath = /^\/repos\/acme\/[^/]+\/dispatches$/;
 
-/** GitHub in memory: commit statuses, comments, check runs, deployments and dispatches, with what can go wrong on the way. It outlives every process. */
+/** GitHub in memory, with faults: commit statuses, comments, check runs, deployments, dispatches. It outlives every process. */
 export class SimulatedGitHub {
   /** "statuses repository sha" or "comments repository number" → entries, oldest first. */
   readonly #lists = new Map<string, Entry[]>();
@@ -48,7 +48,7 @@ export class SimulatedGitHub {
   readonly refusals = new SimulatedRefusals();
   readonly #isKnown: (repository: string, sha: string) => boolean;
   #lastId = 0;
-  /** Writes to what others wrote, which GitHub refused. */
+  /** Attempts to edit other users' comments, which GitHub refused. */
   readonly trespasses: { readonly ms: number; readonly repository: string; readonly number: number; readonly login: string }[] =
     [];
 
@@ -57,7 +57,7 @@ export class SimulatedGitHub {
     this.#isKnown = isKnown;
   }
 
-  /** Something that somebody else wrote into a pull request's conversation. */
+  /** Adds another user's comment to a pull request. */
   chat({ repository, number, login, body }: { repository: string; number: number; login: string; body: string }): void {
     this.#add(`comments ${repository} ${number}`, { user: { login }, body });
   }
@@ -73,7 +73,7 @@ export class SimulatedGitHub {
     return [...statuses, ...this.#checkRuns.shown(), ...this.#deployments.all()];
   }
 
-  /** Check runs and deployments, and by what each is told from others: there must be no two of one. */
+  /** The identities of all check runs and deployments. Each must be unique. */
   made(): readonly { repository: string; sha: string; context: string; made: string }[] {
     return [...this.#checkRuns.all().map((it) => ({ ...it, made: String(it.round) })), ...this.#deployments.all()];
   }
@@ -87,7 +87,7 @@ export class SimulatedGitHub {
     });
   }
 
-  /** The way here for one message of one process. */
+  /** The request function for one message of one process. */
   askOf(options: GitHubOptions): Ask {
     const { life, now, stream, about } = options;
     return async (call) => {
@@ -139,14 +139,14 @@ export class SimulatedGitHub {
     return answered;
   }
 
-  /** It is on its way, and takes effect though its process be dead by then. */
+  /** Applies a write after `afterMs`, even if its process is dead by then. */
   async #arrive(options: GitHubOptions, { call, afterMs }: { call: Call; afterMs: number }): Promise<Answer> {
     const arrive = () => this.#unknownCommit(call) ?? this.#perform(options, call);
     if (afterMs === 0) return arrive();
     return await new Promise((resolve) => options.life.onItsWay(afterMs, () => resolve(arrive())));
   }
 
-  /** null where the request names no commit, or one that GitHub knows. */
+  /** null if the request names no commit, or one that GitHub knows. */
   #unknownCommit({ method, path, body }: Call): Answer | null {
     const [, repository = "", rest = ""] = /^\/repos\/acme\/([^/]+)\/(.*)$/.exec(path) ?? [];
     const named =

@@ -29,7 +29,7 @@ interface Range {
 
 type Unavailable = Extract<Awaited<ReturnType<RepositoryHost["relation"]>>, { kind: "unavailable" }>;
 
-/** GitHub's answers about history, as one process gets them: true, but late, or not at all. */
+/** GitHub's answers about history for one process. They are always true, but may be late or missing. */
 export class SimulatedHost implements RepositoryHost {
   readonly #options: HostOptions;
 
@@ -69,7 +69,7 @@ export class SimulatedHost implements RepositoryHost {
     return { kind: "relation", relation: repository.relation(base, head), commits: repository.compared(base, head) };
   }
 
-  /** Always up to date, unlike what is known of new commits: it is what Fleet itself is told by git. */
+  /** The branch head is always up to date, unlike the data of new commits: Fleet gets the same head from git. */
   async branchHead(question: { repository: Repository; branch: string }): ReturnType<RepositoryHost["branchHead"]> {
     const denied = await this.#ask();
     if (denied !== null) return denied;
@@ -94,7 +94,7 @@ export class SimulatedHost implements RepositoryHost {
     };
   }
 
-  /** null where GitHub answers. */
+  /** null if GitHub answers. */
   async #ask(): Promise<Unavailable | null> {
     const { asker } = this.#options;
     const { status, headers } = await askConsiderately(asker, { isQuestion: true, send: async () => await this.#send() });

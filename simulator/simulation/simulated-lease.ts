@@ -11,7 +11,7 @@ export interface LeaseWay {
   readonly now: () => number;
 }
 
-/** The Lease of a world as the API server keeps it, and each replica's way to it. It outlives every replica. */
+/** A world's Lease on the API server, and each replica's client for it. It outlives every replica. */
 export class SimulatedLease {
   #stored: KubernetesObject | null = null;
   #revision = 0;
@@ -19,7 +19,7 @@ export class SimulatedLease {
   /** The time at which the Lease was last created. */
   #createdMs = -Infinity;
 
-  /** The way of one replica, from its start until it is killed; now and then it is cut for longer than a lease lasts. */
+  /** A client for one replica's lifetime. Sometimes its connection is cut for longer than the Lease duration. */
   clientOf({ life, faults, now }: LeaseWay): LeaseClient {
     let cutUntilMs = 0;
     let lookedMs = -Infinity;
@@ -57,8 +57,8 @@ export class SimulatedLease {
   }
 
   /**
-   * Deletes the Lease by hand; false if there is none. A replica that never saw this Lease cannot read until the holder must have
-   * noticed: it cannot know of that holder, and one sender is not promised then (docs/guarantees.md).
+   * Deletes the Lease by hand; false if there is none. A replica that never saw this Lease cannot know of its holder, so a single
+   * sender is not guaranteed (docs/guarantees.md). Its reads therefore fail until the holder must have noticed.
    */
   remove(nowMs: number): boolean {
     const wasThere = this.#stored !== null;
@@ -67,7 +67,7 @@ export class SimulatedLease {
     return wasThere;
   }
 
-  /** Edited by hand, so that it names another holder, who never renews it; false where there is none. */
+  /** Edits the Lease by hand to name another holder, which never renews it; false if there is no Lease. */
   nameHolder(holderIdentity: string): boolean {
     if (this.#stored === null) return false;
     const spec = { ...(this.#stored["spec"] as object), holderIdentity };
@@ -81,7 +81,7 @@ export class SimulatedLease {
     return this.#stored;
   }
 
-  /** Replaces exactly what was read (`before`), or makes what is not there. */
+  /** Replaces the version `before`, or creates the Lease if `before` is null. Anything else is a conflict. */
   #write(object: KubernetesObject, before: KubernetesObject | null): KubernetesObject {
     const isCurrent =
       before === null ? this.#stored === null : object.metadata.resourceVersion === before.metadata.resourceVersion;

@@ -18,7 +18,7 @@ const newsEvents = ["GitRepoAdded", "GitRepoRemoved", "BundleDeployed", "BundleF
 export const stages = ["prod", "dev"] as const;
 const targets = stages.map((name) => ({ name, match: { clusterSelector: { matchLabels: { stage: name } } } }));
 
-/** Of a cluster in that target; "": in none. */
+/** The labels of a cluster in that target; "" means no target. */
 export function labelsOf(stage: string): Readonly<Record<string, string>> {
   return stage === "" ? {} : { stage };
 }

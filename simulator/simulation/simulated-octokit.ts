@@ -2,10 +2,10 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import { Octokit } from "@octokit/rest";
 import type { Answer, Ask, Call } from "./simulated-git-hub-call.ts";
 
-/** Where the requests of a message arrive. It follows all that the message awaits, so that one client serves every message of every world. */
+/** The current message's request function. It follows the async context, so one client serves all messages and worlds. */
 export const askOfMessage = new AsyncLocalStorage<Ask>();
 
-/** An Octokit for messages. It is dear to make, and to use for the first time. */
+/** An Octokit for messages. Its creation and its first use are expensive. */
 export function newOctokit(): Octokit {
   return octokitTo((call) => {
     const ask = askOfMessage.getStore();
@@ -14,7 +14,7 @@ export function newOctokit(): Octokit {
   });
 }
 
-/** Octokit as the product has it, whose requests are handed over before they become HTTP: making that and reading it takes longer than all else that it does. */
+/** The product's Octokit, with requests passed directly to `ask`. Building and parsing HTTP would take most of its time. */
 export function octokitTo(ask: Ask): Octokit {
   const octokit = new Octokit();
   octokit.hook.wrap("request", async (_, options) => {
@@ -46,7 +46,7 @@ function callOf(options: { readonly method: string; readonly url: string; readon
     : { method, path, query: new URLSearchParams(), body: Object.fromEntries(others) };
 }
 
-/** As Octokit's RequestError. */
+/** Imitates Octokit's RequestError. */
 function refusal({ data, ...response }: Answer): Error {
   const { message } = data as { message: string };
   return Object.assign(new Error(message), { status: response.status, response });

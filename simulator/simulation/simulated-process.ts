@@ -35,11 +35,11 @@ export interface Surroundings {
   readonly repositories: readonly RepositoryTruth[];
   readonly questions: QuestionTimeline;
   readonly seams: Seams;
-  /** "" for what has no shard. */
+  /** "" for the unnamed shard. */
   readonly shard: string;
-  /** Takes the turns of its engine. */
+  /** Schedules a turn of the engine. */
   readonly schedule: (turn: () => void) => void;
-  /** Since when the product may not know what is so. */
+  /** The time since which the product's view may be out of date. */
   readonly staleSinceMs: () => number;
   readonly onDeath: (why: string) => void;
   /** The clock of the machine that it runs on. */
@@ -84,20 +84,20 @@ export class SimulatedProcess {
     this.life.die(why);
   }
 
-  /** SIGTERM, as `run` takes it (commands/run/term.ts): what was decided is written, what is on the wire may end, and nothing more is sent. */
+  /** Handles SIGTERM like commands/run/term.ts: stores decisions, lets requests in flight finish, and sends nothing more. */
   async drain(): Promise<void> {
     this.engine.drain();
     await Promise.race([this.engine.idle(), this.life.sleep(limits.shutdownMs)]);
   }
 
-  /** Its lease is gone (commands/run/term.ts). */
+  /** Ends the process when it no longer holds the Lease (commands/run/term.ts). */
   end(): void {
     this.engine.stop();
     this.life.end();
   }
 }
 
-/** The product goes on after a defect; a world does not. */
+/** The product continues after a defect, but a simulation must fail. */
 function throwing(reason: string): () => never {
   return () => {
     throw new Error(reason);

@@ -1,18 +1,18 @@
 import type { Life } from "./life.ts";
 import { answer, type Answer } from "./simulated-git-hub-call.ts";
 
-/** Which of its limits GitHub names: the hour's, or one of those that it does not tell. */
+/** GitHub's hourly limit, or one of the limits whose remaining quota it does not report. */
 export type RateLimitKind = "primary" | "secondary";
 
-/** GitHub's limit for the one owner of a world: once it is used up every request is refused until it is over. */
+/** GitHub's rate limit for a world's only owner. Once it is used up, every request is refused until the reset. */
 export class SimulatedRateLimit {
   #kind: RateLimitKind = "primary";
-  /** When it is over: a whole second, as GitHub tells it. */
+  /** The reset time, rounded up to a whole second as GitHub reports it. */
   untilMs = -Infinity;
   secondaryLimits = 0;
-  /** When each process was told of it last. */
+  /** Each process's last rate limit response. */
   readonly #told = new WeakMap<Life, { readonly ms: number; readonly untilMs: number }>();
-  /** Requests that left a process which had been told to wait. */
+  /** Requests that a process sent although it knew of the limit. */
   readonly overruns: { readonly ms: number; readonly process: number; readonly untilMs: number }[] = [];
 
   use(kind: RateLimitKind, untilMs: number): void {
@@ -21,7 +21,7 @@ export class SimulatedRateLimit {
     this.untilMs = Math.max(this.untilMs, Math.ceil(untilMs / 1_000) * 1_000);
   }
 
-  /** A request has left a process. In the moment in which one is refused others are on the wire. */
+  /** Records a request. One sent at the same moment as a refusal is not an overrun, because it was already in flight. */
   depart(life: Life, ms: number): void {
     const told = this.#told.get(life);
     if (told !== undefined && told.ms < ms && ms < told.untilMs)

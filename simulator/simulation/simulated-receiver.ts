@@ -16,7 +16,7 @@ export interface ReceiverOptions {
   readonly sinceMs: number;
 }
 
-/** Receivers of webhooks, and the way to them: every request that reaches one is in the ledger, whether or not its answer comes back. */
+/** Simulates webhook receivers and the network. The ledger records every request that arrives, even if its response is lost. */
 export async function receive(options: ReceiverOptions, request: HttpRequest): Promise<HttpResponse> {
   const { life, faults } = options;
   await life.goOn();
@@ -57,7 +57,7 @@ export async function receive(options: ReceiverOptions, request: HttpRequest): P
   return { status, headers: {}, body: "" };
 }
 
-/** Held somewhere on the way: its sender gives it up, and may be dead or hold no lease when it arrives. */
+/** Delays a request past its timeout. When it arrives, its sender may be dead or may have lost the Lease. */
 async function arriveLate(options: ReceiverOptions, request: HttpRequest): Promise<never> {
   const { life, faults, access } = options;
   life.onItsWay(request.timeoutMs + faults.outageMs(), () => {

@@ -4,7 +4,7 @@ import type { Answer } from "./simulated-git-hub-call.ts";
 /** A request to GitHub, and the process and stream that made it. */
 export interface Asked {
   readonly ms: number;
-  /** How many changes there had been when it left. */
+  /** The value of `SimulatedRefusals.changes` when the request was sent. */
   readonly changes: number;
   readonly process: number;
   readonly stream: string;
@@ -16,15 +16,15 @@ export interface Asked {
 
 /** Records the requests that GitHub refused permanently, and those that were repeated before a retry could help. */
 export class SimulatedRefusals {
-  /** Until when each request must not be repeated, for what each stream tells: something else may be told at once. */
+  /** Until when each request must not be repeated for a stream's current message. Another message may be sent at once. */
   readonly #streams = new Map<string, { readonly about: string; readonly untilMs: Map<string, number> }>();
-  /** Something was refused: it may be tried again hourly alone, also a commit that GitHub does not know for long. */
+  /** True after any refusal, because the retry may take an hour. That includes a commit that stays unknown to GitHub. */
   hasParked = false;
-  /** Grows with each change that may help: what was asked before it says nothing of what is asked after. */
+  /** Counts the changes that may fix a refusal. Refusals of requests sent before a change are ignored. */
   changes = 0;
   readonly repetitions: { readonly ms: number; readonly earlyMs: number; readonly text: string }[] = [];
 
-  /** Notes an answer where it is a refusal; a rate limit is none. */
+  /** Records the response if it is a refusal. A rate limit does not count. */
   note({ ms, changes, process, stream, about, request }: Asked, { status, headers, data }: Answer): void {
     const isLimit = "retry-after" in headers || "x-ratelimit-reset" in headers;
     if (status < 400 || status >= 500 || isLimit) return;
@@ -38,12 +38,12 @@ export class SimulatedRefusals {
     const refused = message.startsWith("No ref found") ? `${request} ${message}` : request;
     const earlyMs = (untilMs.get(refused) ?? -Infinity) - ms;
     if (earlyMs > 0) this.repetitions.push({ ms, earlyMs, text: `${request} for ${key}, ${about}: ${status} ${message}` });
-    // A commit that GitHub does not know yet it may know soon.
+    // GitHub may soon know a commit that it does not know yet.
     const pauseMs = /^No (commit|ref) found/.test(message) ? limits.askUnknownCommitMs : limits.parkedMs;
     this.#streams.set(key, { about, untilMs: untilMs.set(refused, ms + pauseMs) });
   }
 
-  /** Something has changed that may help. */
+  /** Forgets all refusals, after a change that may fix them. */
   forget(): void {
     this.changes += 1;
     this.#streams.clear();

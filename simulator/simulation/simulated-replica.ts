@@ -6,13 +6,13 @@ import { Life } from "./life.ts";
 import type { Seams } from "./seams.ts";
 import type { SimulatedLease } from "./simulated-lease.ts";
 
-/** One replica of a world: its name, and by how much the clock of its machine is off. */
+/** One replica of a world: its name and its clock skew. */
 export interface ReplicaSetting {
   readonly name: string;
   readonly skewMs: number;
 }
 
-/** By how much the clock of a machine is off at most. */
+/** The maximum clock skew of a machine. */
 export const skewMaxMs = 10_000;
 
 export interface ReplicaSurroundings {
@@ -21,11 +21,11 @@ export interface ReplicaSurroundings {
   readonly lease: SimulatedLease;
   readonly seams: Seams;
   readonly dice: Dice;
-  /** It holds the lease until `held` is aborted. */
+  /** Called when the replica acquires the Lease. It holds the Lease until `held` is aborted. */
   readonly onAcquired: (held: AbortSignal) => void;
 }
 
-/** One replica: takes part in the election (the product's own) from its start until it is killed, and comes back under its name. */
+/** One replica. It runs the product's leader election until it is killed, and restarts under the same name. */
 export class SimulatedReplica {
   readonly #setting: ReplicaSetting;
   readonly #surroundings: ReplicaSurroundings;

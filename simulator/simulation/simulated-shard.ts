@@ -23,13 +23,13 @@ type OfWorld =
 /** The parts of one shard, and those that all shards of a world share. */
 export interface ShardOptions extends Pick<Surroundings, OfWorld> {
   readonly objects: WatchedObjects;
-  /** Nobody's where the product is alone. */
+  /** Unused if there is no election. */
   readonly lease: SimulatedLease;
-  /** Empty: one process alone, which takes part in no election. */
+  /** Empty for a single process without an election. */
   readonly replicas: readonly ReplicaSetting[];
   readonly cuts: WatchCuts;
   readonly dice: Dice;
-  /** Where Fleet's time is: its objects are written before the product's clock has moved. */
+  /** Fleet's current time. Fleet writes its objects before the product's clock advances. */
   readonly fleetMs: () => number;
   readonly notifications: () => readonly CoreInput[];
   /** The number of the next process of the world. */
@@ -37,13 +37,13 @@ export interface ShardOptions extends Pick<Surroundings, OfWorld> {
   readonly onBegun: () => void;
 }
 
-/** The product as it runs for one shard of Fleet's: a process, or replicas that elect one, that dies and comes back. */
+/** The product for one Fleet shard: a single process, or replicas with an election. Dead processes restart. */
 export class SimulatedShard {
-  /** "" for what has no shard. */
+  /** "" for the unnamed shard. */
   readonly name: string;
   process: SimulatedProcess | null = null;
   deaths = 0;
-  /** When a process decided what is told, oldest first; Infinity where it still does. */
+  /** The spans in which a process was active, oldest first. `toMs` is Infinity for the current one. */
   readonly terms: { readonly fromMs: number; toMs: number }[] = [];
   readonly watch: SimulatedWatch;
   readonly #options: ShardOptions;
@@ -61,7 +61,7 @@ export class SimulatedShard {
     this.#replicas = replicas.map((setting) => this.#replicaOf(setting, leaseDice.fork(setting.name)));
   }
 
-  /** At once where the product is alone, else each replica as soon as it holds the lease. */
+  /** Starts a single process at once. With replicas, a process starts when its replica acquires the Lease. */
   start(): void {
     if (this.#replicas.length === 0) this.#begin(null);
     for (const replica of this.#replicas) replica.start();
@@ -111,7 +111,7 @@ export class SimulatedShard {
     return process;
   }
 
-  /** SIGTERM: the process ends in order, and another one follows. */
+  /** SIGTERM: the process shuts down gracefully, and another one follows. */
   async stop(): Promise<void> {
     const { process } = this;
     const replica = this.#holder;
@@ -136,7 +136,7 @@ export class SimulatedShard {
     this.#comeBack(replica);
   }
 
-  /** Another one may have followed already. */
+  /** Ends the process's term, unless another process has replaced it already. */
   #leave(process: SimulatedProcess): void {
     const term = this.terms.at(-1);
     if (this.process !== process || term === undefined) return;

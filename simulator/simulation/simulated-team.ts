@@ -3,7 +3,7 @@ import type { NotificationMaker } from "./notification-of-world.ts";
 
 export const teamName = "team";
 
-/** A second Notification of the namespace: a webhook that hears of everything, and a status under a name of its own. */
+/** A second Notification in the namespace: a webhook for every rollout event, and a status with its own context. */
 export const simulatedTeam: NotificationMaker = ({ isSuspended, generation, names }) => ({
   apiVersion: "signalman.dev/v1alpha1",
   kind: "Notification",

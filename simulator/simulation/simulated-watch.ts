@@ -19,22 +19,24 @@ export interface WatchOptions {
 }
 
 /**
- * One shard's watches on Fleet's objects: in each kind changes arrive in order, each kind with a lag of its own, so that kinds overtake
- * each other; now and then a watch is cut, and what it missed arrives late and all at once: one by one where the watch goes on from where it
- * was, as a list where that is too old (410), which shows nothing of what was in between. As often the last of them arrives twice.
+ * One shard's watches on Fleet's objects. Changes of one kind arrive in order, but each kind has its own lag, so kinds overtake
+ * each other.
+ *
+ * Sometimes a watch is cut, and the missed changes arrive late in one batch. A resumed watch delivers them all. A relist (after
+ * 410) omits the intermediate states. At the same rate as cuts, a batch's last change arrives twice.
  */
 export class SimulatedWatch {
   readonly #pending = new Map<string, Pending[]>();
   readonly #relistDice: Dice;
   readonly #repeatDice: Dice;
-  /** The uids of what the process was told and not told to be gone. */
+  /** The uids of the objects that the process currently knows. */
   readonly #told = new Set<string>();
   readonly #options: WatchOptions;
-  /** Where changes arrive; replaced with each process. */
+  /** Receives the changes; replaced for each process. */
   deliver: (changes: readonly FleetChange[]) => void = () => {};
   /** The number of faults that this watch has had. */
   disturbances = 0;
-  /** When it was cut, and when it was back. */
+  /** The start and end times of all cuts. */
   readonly breaks: number[] = [];
   isCalm = false;
 
@@ -51,7 +53,7 @@ export class SimulatedWatch {
     return this.#selected(listed);
   }
 
-  /** Since when the product may not know what is so: the oldest change that has not arrived. */
+  /** The time of the oldest undelivered change. The product's view may be out of date since then. */
   staleSinceMs(): number {
     const waiting = [...this.#pending.values()].map((it) => it[0]?.writtenMs ?? Infinity);
     return Math.min(this.#options.clock.now(), ...waiting);
@@ -82,14 +84,17 @@ export class SimulatedWatch {
     this.deliver(this.#isDisturbed(this.#repeatDice) ? [...selected, ...selected.slice(-1)] : selected);
   }
 
-  /** As the reflector tells a list after a gap: what is gone first, then the last form of what is there. */
+  /** Imitates the reflector's relist: first the deletions, then the last state of each remaining object. */
   #asListed(changes: readonly RecordChange[]): readonly RecordChange[] {
     const last = [...new Map(changes.map((it) => [uidOf(it), it])).values()];
     const gone = last.filter((it) => it.kind === "remove" && this.#told.has(it.uid));
     return [...gone, ...last.filter((it) => it.kind === "put")];
   }
 
-  /** As a watch by label tells it: what leaves the selection is gone, and of what was never in it nothing is told. GitRepos are seen by all. */
+  /**
+   * Imitates a label selector: an object that stops matching appears deleted, and one that never matched is not delivered. All
+   * shards see all GitRepos.
+   */
   #selected(changes: readonly RecordChange[]): readonly FleetChange[] {
     const { shard } = this.#options;
     return changes.flatMap((change): FleetChange[] => {
@@ -103,7 +108,7 @@ export class SimulatedWatch {
     });
   }
 
-  /** Something goes wrong, as often as the world has it. */
+  /** Draws a fault at the world's rate. */
   #isDisturbed(dice: Dice): boolean {
     const { cuts } = this.#options;
     if (this.isCalm || !dice.chance(cuts.rate)) return false;

@@ -26,12 +26,12 @@ import { type GitRepoOfWorld, randomSetting, type WorldSetting } from "./world-s
 import { worldTimings } from "./world-timings.ts";
 
 export const startMs = Date.UTC(2026, 10, 23, 12);
-/** Turns in one moment: what is on its way there comes to rest within some dozens. */
+/** The limit of engine turns at one instant. Pending work normally ends within a few dozen. */
 const turnsAtOnceMax = 1_000;
 
 /**
- * One world: Fleet and its clusters, repositories, GitHub, receivers, Kubernetes' store, and the product itself in a process that dies and
- * comes back. Everything follows from the seed. Acts are done by `perform` (acts.ts), time passes by `advance`.
+ * One world: Fleet and its clusters, repositories, GitHub, receivers, the Kubernetes store, and the product in a process that
+ * dies and restarts. The seed determines everything. `perform` (perform.ts) runs acts, and `advance` lets time pass.
  */
 export class SimulatedWorld {
   readonly clock = new VirtualClock(startMs);
@@ -46,7 +46,7 @@ export class SimulatedWorld {
   readonly truth = new TruthTimeline();
   readonly wanted = new WantedTimeline();
   readonly questions = new QuestionTimeline();
-  /** Kept where somebody hears of it. */
+  /** Recorded only in worlds with cluster events. */
   readonly checkins = new CheckinTimeline();
   readonly faults: FaultPlan;
   readonly objects: WatchedObjects;
@@ -60,37 +60,37 @@ export class SimulatedWorld {
   readonly marksMore: boolean;
   readonly isDivided: boolean;
   readonly isGrouped: boolean;
-  /** In which target each cluster is, where the Notification has targets. */
+  /** Each cluster's target, if the Notification has targets. */
   readonly stages = new Map<string, string>();
-  /** The one that tells of every GitRepo. */
+  /** The Notification that selects every GitRepo. */
   readonly notification: NotificationOfWorld;
-  /** One that tells of some. */
+  /** A second Notification that selects some GitRepos. */
   readonly team: NotificationOfWorld | null;
-  /** By how much a time that the product writes may be off. */
+  /** The maximum clock skew in the product's timestamps. */
   readonly skewMs: number;
   /** A watch that is cut is back after this time at most. */
   readonly staleMaxMs = 21_000;
   /** fleet-timings.ts, agentNotices. */
   readonly unseenMs = 5_500;
-  /** One, mostly: the product handles every GitRepo. */
+  /** Usually one shard, which handles every GitRepo. */
   readonly shards: readonly SimulatedShard[];
-  /** A GitRepo or the Notification came or went, or was suspended, after the beginning. */
+  /** True if a GitRepo or the Notification was created, deleted or suspended after the start. */
   isDisturbed = false;
   readonly offline = new Set<string>();
-  /** When the faults ended; Infinity where they have not. */
+  /** When the faults ended; Infinity if they have not. */
   calmSinceMs = Infinity;
-  /** When something last fell ill or was changed by hand: until its agent has seen it, it must not go offline. */
+  /** When a bundle last became unhealthy or drifted. Its cluster must not go offline before the agent has noticed. */
   hurtMs = -Infinity;
-  /** When an engine went on turning though nothing happened, and was stopped; Infinity where none did. */
+  /** When an engine was stopped for being in a busy loop; Infinity if none was. */
   restlessMs = Infinity;
-  /** How often time stopped in each ten seconds, by their beginning. */
+  /** The number of clock steps in each 10 s window, by the window's start. */
   readonly steps = new Map<number, number>();
   #seenRevision = "";
-  /** Nobody's where the product is alone. */
+  /** Unused if there is no election. */
   readonly lease = new SimulatedLease();
   /** The shard of each process, in the order in which they began: the first one has the number 1. */
   readonly begun: string[] = [];
-  /** The shard to which somebody gave a GitRepo last, by its name: it is made anew there. */
+  /** The shard to which each GitRepo was last moved, by name. A recreated GitRepo starts in that shard. */
   readonly given = new Map<string, Given>();
 
   constructor({ seed, seams, setting = randomSetting(seed) }: { seed: number; seams: Seams; setting?: WorldSetting }) {
@@ -135,7 +135,7 @@ export class SimulatedWorld {
     return found;
   }
 
-  /** Starts the product: at once where it is alone, else each replica as soon as it holds the lease. */
+  /** Starts the product. With replicas, a process starts when its replica acquires the Lease. */
   async start(): Promise<void> {
     for (const shard of this.shards) shard.start();
     await this.#settle();
@@ -163,7 +163,7 @@ export class SimulatedWorld {
     this.ledger.add({ kind: "look", ms: this.nowMs, sinceMs: this.nowMs, process, why, notification });
   }
 
-  /** `stage`: in a world with targets the one that it is in; "" for none. */
+  /** `stage` is the cluster's target, if the world has targets; "" for none. */
   addCluster(name: string, stage: string): void {
     if (this.isDivided) this.stages.set(name, stage);
     this.fleet.addCluster({ name, labels: labelsOf(this.isDivided ? stage : "") });
@@ -173,12 +173,12 @@ export class SimulatedWorld {
     for (const { process } of this.shards) process?.kill(why);
   }
 
-  /** SIGTERM, as whoever replaces a Pod sends it. */
+  /** Sends SIGTERM, as when a Pod is replaced. */
   stop(): void {
     for (const shard of this.shards) void shard.stop();
   }
 
-  /** Every process is told. */
+  /** Passes the input to every process. */
   feed(input: CoreInput): void {
     this.gitHub.refusals.forget();
     for (const { process } of this.shards) process?.engine.feed(input);
@@ -188,14 +188,14 @@ export class SimulatedWorld {
     return this.team === null ? [this.notification] : [this.notification, this.team];
   }
 
-  /** Writes a Notification anew, as it is meant to be now. */
+  /** Writes a Notification with its current settings. */
   putNotification(notification: NotificationOfWorld): void {
     this.#note(notification);
     this.#look("Notification", notification.name);
     this.#feed(notification);
   }
 
-  /** Writes a part of a Notification anew. */
+  /** Changes one destination or the timing of a Notification. */
   rewriteNotification(notification: NotificationOfWorld, rewriting: Rewriting): void {
     notification.rewrite(rewriting, this.nowMs);
     // A destination that is added has reported nothing yet, so this is its first sight.
@@ -218,7 +218,7 @@ export class SimulatedWorld {
     this.feed({ kind: "notification", change: { kind: "remove", notification: removed } });
   }
 
-  /** An annotation of the GitRepo's mutes it for every Notification. */
+  /** Sets or removes the annotation that mutes a GitRepo for every Notification. */
   muteGitRepo({ name }: GitRepoOfWorld, isMuted: boolean): void {
     this.isDisturbed = true;
     this.fleet.annotateGitRepo(name, isMuted ? { "signalman.dev/suspend": "true" } : {});
@@ -231,7 +231,7 @@ export class SimulatedWorld {
     notification.change(this.nowMs);
   }
 
-  /** Lets time pass until then, one thing after the other. `isQuiet` may end it earlier. */
+  /** Advances the time to `toMs`, event by event. Stops early if `isQuiet` returns true. */
   async advance(toMs: number, isQuiet: () => boolean = () => false): Promise<void> {
     let isWoken = true;
     for (;;) {
@@ -244,9 +244,9 @@ export class SimulatedWorld {
     if (this.#moveTo(toMs)) await this.#settle();
   }
 
-  /** True where somebody waited for that moment: without, nothing goes on in the product. */
+  /** True if a timer fired. Otherwise the product has nothing to do. */
   #moveTo(ms: number): boolean {
-    // Another commit gets a try of its own, and so does the one that comes back after it.
+    // A refused request may be retried for another commit, and also when the former commit returns.
     if (this.wanted.look(this.gitRepos, this.nowMs)) this.gitHub.refusals.forget();
     const span = ms - (ms % 10_000);
     this.steps.set(span, (this.steps.get(span) ?? 0) + 1);
@@ -275,8 +275,8 @@ export class SimulatedWorld {
   }
 
   /**
-   * Until nothing goes on without time: what is on its way has come to rest, and no engine has a turn to take. All of it is promises, and a tick comes after
-   * the last of them: a turn of the event loop would be one more for each moment.
+   * Runs until no work is pending and no engine has a turn due. All work uses promises, and `nextTick` fires after the last of
+   * them. That saves one turn of the event loop per instant.
    */
   async #settle(): Promise<void> {
     let turns = 0;
@@ -287,7 +287,7 @@ export class SimulatedWorld {
     for (const { process } of this.shards) process?.engine.stop();
   }
 
-  /** Those that were due; false where none was. */
+  /** Runs the turns that are due; false if there were none. */
   #takeTurns(): boolean {
     const turns = this.#turns;
     this.#turns = [];

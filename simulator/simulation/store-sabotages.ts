@@ -3,15 +3,15 @@ import { type Sabotage, sabotage } from "./sabotage.ts";
 
 /** Sabotages of how Deliveries are written and read. */
 export const storeSabotages: Readonly<Record<string, Sabotage>> = {
-  "intent-not-stored": sabotage("what is about to be sent is said to be stored, and is not", {
+  "intent-not-stored": sabotage("the intent to send is reported as stored, but is not written", {
     store: (store) => ({ ...store, save: async () => ({ kind: "saved" }) }),
   }),
-  "failed-save-believed": sabotage("a write to Kubernetes that failed is taken for one that succeeded", { store: believing }),
-  "conflict-not-adopted": sabotage("who finds that a former holder wrote since writes over it, and does not read that", {
+  "failed-save-believed": sabotage("a failed write to Kubernetes counts as successful", { store: believing }),
+  "conflict-not-adopted": sabotage("after a conflict, the former holder's write is overwritten without being read", {
     store: overwriting,
   }),
-  "deletion-believed": sabotage("who finds its Delivery deleted does not write it anew", { store: givingUpDeleted }),
-  "deliveries-forgotten": sabotage("a new process does not read what is stored", { loaded: () => [] }),
+  "deletion-believed": sabotage("a deleted Delivery is not written again", { store: givingUpDeleted }),
+  "deliveries-forgotten": sabotage("a new process does not load the stored Deliveries", { loaded: () => [] }),
 };
 
 function believing(store: DeliveryStore): DeliveryStore {

@@ -18,16 +18,16 @@ type Versions = Map<string, number>;
 
 interface Write {
   readonly name: string;
-  /** null: it is deleted. */
+  /** null deletes the Delivery. */
   readonly document: DeliveryDocument | null;
 }
 
-/** The Deliveries of a world. They outlive every process, and what left a process before its end may reach them afterwards. */
+/** The Deliveries of a world. They outlive every process, and a write may arrive after its process has ended. */
 export class StoredDeliveries {
   readonly documents = new Map<string, DeliveryDocument>();
-  /** Grow with every write, a deletion included. */
+  /** The versions increase with every write and deletion. */
   readonly #versions: Versions = new Map();
-  /** By their shards: what arrives only after the next process there has read what is stored. */
+  /** Writes that arrive only after the shard's next process has loaded its Deliveries, by shard. */
   readonly #belated = new Map<string, (() => void)[]>();
   /** The process that last wrote each Delivery. */
   readonly #writers = new Map<string, Life>();
@@ -35,8 +35,8 @@ export class StoredDeliveries {
   readonly #kept = new Map<string, DeliveryDocument>();
 
   /**
-   * Deleted by hand. `isKept`: only where the process that wrote it last still runs, and it is there again for one that begins before that has written it anew:
-   * what is lost otherwise is not promised (docs/guarantees.md).
+   * Deletes a Delivery by hand. `isKept` avoids losses that docs/guarantees.md does not cover: the Delivery is deleted only if
+   * its last writer still runs, and is restored if a new process starts before it is written again.
    */
   delete(name: string, { isKept }: { isKept: boolean }): void {
     const document = this.documents.get(name);
@@ -61,7 +61,7 @@ export class StoredDeliveries {
     return [...this.documents.values()].filter(({ spec }) => spec.shard === shard);
   }
 
-  /** The store as one process sees it, from its start, when it loads them, on. */
+  /** The store as one process sees it, beginning with the versions at its start. */
   storeOf(options: StoreOptions): DeliveryStore {
     const known: Versions = new Map(this.#versions);
     const write = async (name: string, document: DeliveryDocument | null) =>
@@ -74,7 +74,7 @@ export class StoredDeliveries {
     };
   }
 
-  /** Only then does a shard judge what was given to it; what is so by then, and was never told, is there at first sight. */
+  /** A shard judges a moved GitRepo only after this read. So the read is the first sight of any unreported state. */
   async #readOthers({ life, faults, shard, ledger, now }: StoreOptions): Promise<readonly DeliveryDocument[]> {
     await life.goOn();
     const fault = faults.draw("list");
@@ -112,12 +112,12 @@ export class StoredDeliveries {
     return fault === "lost" && answer.kind === "saved" ? { kind: "failed", reason: "no answer" } : answer;
   }
 
-  /** It stays on its way until the next process has read what is stored. */
+  /** Delays a write until the next process has loaded its Deliveries. */
   #leave(shard: string, arrive: () => void): void {
     this.#belated.set(shard, [...(this.#belated.get(shard) ?? []), arrive]);
   }
 
-  /** It is on its way, and arrives though its process be dead or its lease gone by then. */
+  /** A slow write. It arrives even if its process has died or lost the Lease. */
   async #arriveLater(options: StoreOptions, known: Versions, write: Write): Promise<SaveAnswer> {
     const { life, faults } = options;
     const answer = await new Promise<SaveAnswer>((resolve) =>

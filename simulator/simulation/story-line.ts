@@ -3,7 +3,7 @@ import type { Entry, Hook } from "./ledger.ts";
 import { receivers } from "./simulated-notification.ts";
 import { startMs } from "./simulated-world.ts";
 
-/** One entry of a ledger as a line for people; null for what is of no interest to them. SHAs are cut to their number. */
+/** Formats a ledger entry as a readable line; null if it is of no interest. SHAs are cut to their number. */
 export function storyLine(entry: Entry): string | null {
   const text = textOf(entry);
   if (text === null) return null;

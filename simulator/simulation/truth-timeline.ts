@@ -5,36 +5,41 @@ interface Held {
   readonly fromMs: number;
   /** The content of each targeted cluster, as text; null if the GitRepo does not exist. */
   readonly signature: string | null;
-  /** In which target of the Notification each of them is, in the same order; "" where in none. */
+  /** Each cluster's target, in the same order; "" for none. */
   readonly targets: readonly string[];
 }
 
 /** The state of a tree on a GitRepo's clusters, during one time span. */
 export interface Standing {
   readonly fromMs: number;
-  /** Infinity where it is still so. */
+  /** Infinity while the state lasts. */
   readonly toMs: number;
-  /** held: they run it, whole and healthy · drifted: they do, but for what was changed by hand · denied: they do not, or not in health · unknown: one is offline. */
+  /**
+   * - held: the clusters run the tree, healthy and unchanged.
+   * - drifted: they run it, with changes made by hand.
+   * - denied: they do not run it, or it is unhealthy.
+   * - unknown: a cluster is offline.
+   */
   readonly kind: "held" | "drifted" | "denied" | "unknown";
 }
 
 interface Looked {
   readonly gitRepos: ReadonlySet<string>;
   readonly offline: ReadonlySet<string>;
-  /** Which target each cluster is in, where the Notification has targets. */
+  /** Each cluster's target, if the Notification has targets. */
   readonly stages?: ReadonlyMap<string, string>;
 }
 
 /** The true content of the clusters over time, for each GitRepo. */
 export class TruthTimeline {
   readonly #held = new Map<string, Held[]>();
-  /** When it last became another. */
+  /** When the content last changed. */
   lastMs = -Infinity;
 
   /** Looks at the clusters after something may have changed. */
   look(fleet: Fleet, { gitRepos, offline, stages }: Looked, nowMs: number): void {
     for (const name of gitRepos) {
-      // Where it is not there it was deleted, or is yet to come.
+      // A missing GitRepo was deleted, or is not created yet.
       const clusters = fleet.gitRepoNames.includes(name) ? fleet.targets(name) : null;
       const signature = clusters === null ? null : signatureOf(fleet, { gitRepo: name, clusters, offline });
       const targets = clusters?.map((cluster) => stages?.get(cluster) ?? "") ?? [];
@@ -47,7 +52,10 @@ export class TruthTimeline {
     }
   }
 
-  /** True where one targeted cluster, by its place, held what `isSo` asks for (`path=manifest`, with what is wrong behind it) at some moment between the two. */
+  /**
+   * True if the bundles of the cluster with this index satisfied `isSo` at some moment of the span. Each bundle is given as
+   * `path=manifest`, followed by its problems.
+   */
   heldOn(
     {
       gitRepo,
@@ -64,14 +72,14 @@ export class TruthTimeline {
     });
   }
 
-  /** Since when a target has had clusters of a GitRepo without a break; Infinity where it has none. */
+  /** Since when a target has had clusters of a GitRepo without a break; Infinity if it has none. */
   targetSinceMs({ gitRepo, target }: { gitRepo: string; target: string }): number {
     const held = this.#held.get(gitRepo) ?? [];
     const before = held.findLastIndex((it) => !it.targets.includes(target));
     return held[before + 1]?.fromMs ?? Infinity;
   }
 
-  /** How it stood to a tree all the time that the GitRepo was there, oldest first. */
+  /** The states of a tree on the clusters while the GitRepo existed, oldest first. */
   standings({ gitRepo, tree }: { gitRepo: string; tree: FleetTree }): readonly Standing[] {
     const wanted = textOf(tree);
     const held = this.#held.get(gitRepo) ?? [];
@@ -81,7 +89,9 @@ export class TruthTimeline {
     });
   }
 
-  /** True where every cluster (of one target, where that is given) held this tree, whole and healthy, at some moment between the two (both included). */
+  /**
+   * True if every cluster (of `target`, if given) ran this tree, healthy and unchanged, at some moment of the span (inclusive).
+   */
   wasTrue(
     { gitRepo, tree, target }: { gitRepo: string; tree: FleetTree; target?: string },
     [fromMs, toMs]: readonly [fromMs: number, toMs: number],
@@ -111,7 +121,7 @@ function clustersHold(lines: readonly string[], wanted: string): boolean {
   return lines.length > 0 && lines.every((cluster) => cluster === wanted || holdsMore(cluster, wanted));
 }
 
-/** A bundle that was removed while a cluster was offline stays there, and nothing of Fleet's shows it (docs/guarantees.md). */
+/** A bundle that was removed while a cluster was offline stays there, and no Fleet object shows it (docs/guarantees.md). */
 function holdsMore(cluster: string, wanted: string): boolean {
   const held = cluster.split(";");
   return held[0] === offlineMark && wanted.split(";").every((bundle) => held.includes(bundle));
@@ -120,7 +130,7 @@ function holdsMore(cluster: string, wanted: string): boolean {
 const offlineMark = "offline";
 const changedMark = " changed";
 
-/** One line a cluster: its bundles in order of their paths. What is ill or changed by hand is marked. */
+/** One line per cluster, with its bundles sorted by path. Unhealthy and drifted bundles are marked. */
 function signatureOf(
   fleet: Fleet,
   { gitRepo, clusters, offline }: { gitRepo: string; clusters: readonly string[]; offline: ReadonlySet<string> },

@@ -1,21 +1,21 @@
 import type { GitRepoOfWorld } from "./world-setting.ts";
 
-/** A commit that a GitRepo was to run, from then until then (Infinity: it still is). */
+/** A commit that a GitRepo was meant to run in a span. `toMs` is Infinity for the current one. */
 export interface Wanted {
   readonly sha: string;
   readonly fromMs: number;
   readonly toMs: number;
 }
 
-/** Which commit each GitRepo was to run, and since when: its branch's head, its tag, or what it is pinned to. */
+/** The commit that each GitRepo was meant to run over time: its branch's head, its tag, or its pinned commit. */
 export class WantedTimeline {
   readonly #wanted = new Map<string, { readonly sha: string; readonly fromMs: number }[]>();
 
-  /** Looks after something may have changed; true where it has. */
+  /** Records the wanted commits; true if any has changed. */
   look(gitRepos: readonly GitRepoOfWorld[], nowMs: number): boolean {
     let hasChanged = false;
     for (const gitRepo of gitRepos) {
-      // Nobody has pushed yet.
+      // The repository has no commits yet.
       if (gitRepo.repository.head === "") continue;
       const wanted = this.#wanted.get(gitRepo.name) ?? [];
       const sha = gitRepo.repository.wanted(gitRepo);
@@ -27,7 +27,7 @@ export class WantedTimeline {
     return hasChanged;
   }
 
-  /** All commits that it was ever to run. */
+  /** All commits that the GitRepo was ever meant to run. */
   ever(gitRepo: string): readonly string[] {
     return (this.#wanted.get(gitRepo) ?? []).map(({ sha }) => sha);
   }
@@ -38,7 +38,7 @@ export class WantedTimeline {
     return wanted.map((it, index) => ({ ...it, toMs: wanted[index + 1]?.fromMs ?? Infinity }));
   }
 
-  /** True where it was to run that commit at some moment between the two (both included). */
+  /** True if the GitRepo was meant to run the commit at some moment of the span (inclusive). */
   wasWanted(
     { gitRepo, sha }: { gitRepo: string; sha: string },
     [fromMs, toMs]: readonly [fromMs: number, toMs: number],
@@ -46,7 +46,7 @@ export class WantedTimeline {
     return this.#wantedIn(gitRepo, [fromMs, toMs]).includes(sha);
   }
 
-  /** True where it was to run any other commit at some moment between the two. */
+  /** True if the GitRepo was meant to run another commit at some moment of the span. */
   wasAnotherWanted({ gitRepo, sha }: { gitRepo: string; sha: string }, span: readonly [fromMs: number, toMs: number]): boolean {
     return this.#wantedIn(gitRepo, span).some((it) => it !== sha);
   }

@@ -15,7 +15,7 @@ const watchedKinds: readonly string[] = [
   "ClusterGroup",
 ] satisfies FleetKind[];
 
-/** Fleet's objects as they stand at the API server, and who watches them. */
+/** Fleet's objects on the API server, and their watches. */
 export class WatchedObjects implements FleetObjects {
   readonly #objects = new Map<string, KubernetesObject>();
   readonly #watches: SimulatedWatch[] = [];
@@ -26,7 +26,7 @@ export class WatchedObjects implements FleetObjects {
     this.#nowMs = nowMs;
   }
 
-  /** From now on the watch is told of every change. */
+  /** Subscribes the watch to all later changes. */
   join(watch: SimulatedWatch): void {
     this.#watches.push(watch);
   }
@@ -39,12 +39,12 @@ export class WatchedObjects implements FleetObjects {
     });
   }
 
-  /** How often something went wrong on the way to a watch. */
+  /** The number of faults in all watches. */
   get disturbances(): number {
     return this.#watches.reduce((sum, it) => sum + it.disturbances, 0);
   }
 
-  /** The uid of a GitRepo; "" where there is none. */
+  /** The uid of a GitRepo; "" if there is none. */
   uidOf(gitRepo: string): string {
     return [...this.#objects.values()].find((it) => it.kind === "GitRepo" && it.metadata.name === gitRepo)?.metadata.uid ?? "";
   }
@@ -60,7 +60,7 @@ export class WatchedObjects implements FleetObjects {
     const key = keyOf(kind, identity);
     const current = this.#objects.get(key);
     if (current === undefined) throw new Error(`no ${key} to write a status of`);
-    // As at an API server: what changes nothing is no write, and no watch tells of it.
+    // As on an API server, an update that changes nothing causes no write and no watch event.
     if (isSameValue(current.status, status)) return current;
     return this.#write(key, { ...current, status });
   }

@@ -4,7 +4,7 @@ import { hasClusterNews } from "./has-cluster-news.ts";
 
 type Range = readonly [least: number, most: number];
 
-/** How much there may be in a world: the most of each; and how often it is drawn. */
+/** A size class of worlds: the range of each count, and how often the class is drawn. */
 interface Scale {
   readonly weight: number;
   readonly repositories: Range;
@@ -14,9 +14,9 @@ interface Scale {
 }
 
 /**
- * Measured over all sabotages: a world of one GitRepo and some acts costs a quarter of one with a long story, and for two of three sabotages it takes the
- * least time until one is found; what needs several GitRepos or a longer history takes the others. So most worlds are tiny, and each of the others has its
- * share: with fewer of them more worlds are needed until all sabotages are found, and the same time.
+ * Most worlds are tiny. Measured over all sabotages, a tiny world costs a quarter of a long one, and finds two thirds of the
+ * sabotages fastest. The rest need several GitRepos or a longer history. With a lower share of larger worlds, finding all
+ * sabotages takes more worlds and the same time.
  */
 const scales = {
   tiny: { weight: 80, repositories: [1, 1], gitRepos: [1, 1], clusters: [1, 2], acts: [1, 4] },
@@ -25,7 +25,7 @@ const scales = {
   large: { weight: 0.5, repositories: [1, 3], gitRepos: [2, 5], clusters: [5, 30], acts: [3, 8] },
 } as const satisfies Readonly<Record<string, Scale>>;
 
-/** Where somebody waits for clusters to be offline. */
+/** The size of worlds with cluster events. */
 const patient = { repositories: [1, 1], gitRepos: [1, 1], clusters: [1, 3], acts: [3, 7] } as const satisfies Omit<
   Scale,
   "weight"

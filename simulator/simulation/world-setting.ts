@@ -15,25 +15,25 @@ import { worldScale } from "./world-scale.ts";
 export interface GitRepoOfWorld {
   readonly name: string;
   repository: RepositoryTruth;
-  /** Those that it deployed before; absent where it always deployed this one. */
+  /** The GitRepo's former repositories; absent if there are none. */
   formerly?: readonly RepositoryTruth[];
   isThere: boolean;
-  /** When it was deleted and came back, oldest first; Infinity where it has not. */
+  /** The spans in which the GitRepo was deleted, oldest first. `toMs` is Infinity until it is recreated. */
   readonly absences: { readonly fromMs: number; toMs: number }[];
   branch: string;
-  /** When Fleet was told to leave its clusters as they are, oldest first; Infinity where that holds. Absent where it never was. */
+  /** The spans in which the GitRepo was paused, oldest first. `toMs` is Infinity during a pause. Absent if never paused. */
   pauses?: { readonly fromMs: number; toMs: number }[];
-  /** It is annotated so that nobody hears of it; absent where it never was. */
+  /** True while an annotation mutes the GitRepo; absent if it was never muted. */
   isMuted?: boolean;
-  /** When it was made last; absent where that was before the product was there to see. */
+  /** When the GitRepo was last created. If absent, it counts as older than the product's start. */
   addedMs?: number;
-  /** A commit or a tag; "" where it follows its branch. */
+  /** A commit or a tag; "" if it follows its branch. */
   revision: string;
-  /** When it began to follow that. */
+  /** When the GitRepo began to follow its current branch or revision. */
   movedMs: number;
 }
 
-/** How often a watch is cut, of all the changes that it brings, and for how long at most. */
+/** The probability that a watch is cut at a change, and the longest duration of a cut. */
 export interface WatchCuts {
   readonly rate: number;
   readonly mostMs: number;
@@ -46,34 +46,36 @@ export interface WorldSetting {
   readonly repositories: readonly RepositoryTruth[];
   readonly gitRepos: readonly GitRepoOfWorld[];
   readonly clusters: readonly string[];
-  /** How often Fleet asks each repository for its head: by default every 15 s, and as rarely as still confirms a commit (limits.confirmingPollMaxMs). */
+  /** Fleet's polling interval: the default of 15 s, or the longest that still confirms a commit (limits.confirmingPollMaxMs). */
   readonly pollingIntervalMs: number;
-  /** In this share of the intervals one more poll is tried, and the git server does not answer. */
+  /** The share of intervals with an extra poll that the git server does not answer. */
   readonly failedPolls: number;
-  /** Somebody hears of single bundles, and of GitRepos that come and go. */
+  /** A destination receives bundle events, `GitRepoAdded` and `GitRepoRemoved`. */
   readonly hasNews: boolean;
-  /** Somebody hears of clusters that go offline and come back. */
+  /** A destination receives `ClusterOffline` and `ClusterOnline`. */
   readonly hasClusterNews: boolean;
-  /** Commits are marked by check runs and deployments too, and workflows are woken. */
+  /** The Notification also has check runs, deployments and repository dispatches. */
   readonly marksMore: boolean;
   /** The Notification has targets, and clusters join, leave and move between them. */
   readonly isDivided: boolean;
-  /** All GitRepos of a repository have one status more. */
+  /** The GitRepos of a repository also share a group status. */
   readonly isGrouped: boolean;
-  /** A second Notification tells of some GitRepos. */
+  /** A second Notification selects some GitRepos. */
   readonly hasTeam: boolean;
   readonly notification: NotificationMaker;
-  /** Destinations that it does not have at first. */
+  /** Destinations that the Notification does not have at first. */
   readonly absent: readonly string[];
-  /** The names of the shards among which GitRepos are divided: "" alone, mostly. */
+  /** The names of the shards; usually only "". */
   readonly shards: readonly string[];
-  /** Empty: one process alone, which takes part in no election. */
+  /** Empty for a single process without an election. */
   readonly replicas: readonly ReplicaSetting[];
 }
 
 const cutMaxMs = 20_000;
-/** Ill health is reported this much after it began (fleet-timings.ts, agentNotices and agentReport), and arrives a little later: a watch that is cut for longer
- * than the rest of the hold hides it until the hold is over (docs/guarantees.md). */
+/**
+ * The time until an unhealthy bundle is reported (fleet-timings.ts, agentNotices and agentReport). A watch that is cut for longer
+ * than the rest of the hold hides the report until the hold is over (docs/guarantees.md).
+ */
 const seenLateMs = 6_000;
 
 export function randomSetting(seed: number): WorldSetting {
@@ -107,7 +109,7 @@ export function randomSetting(seed: number): WorldSetting {
     repositories,
     gitRepos,
     clusters,
-    // Fleet's own standard is 15 s. Each poll is judged, which takes a tenth of the time where all worlds have that.
+    // Fleet's default is 15 s. If all worlds used it, judging the polls would take a tenth of the run time.
     pollingIntervalMs: dice.fork("polling").pick([15_000, 60_000, 60_000, 60_000]),
     failedPolls: dice.fork("failed polls").pick([0, 0.8]),
     ...kind,
@@ -125,17 +127,17 @@ function firstOf<T>(list: readonly T[]): T {
   return first;
 }
 
-/** In some worlds two replicas stand for one product. */
+/** True if the world has two replicas with leader election. */
 export function isElectedWorld(seed: number): boolean {
   return shardsOf(seed).length === 1 && new Dice(seed).fork("replicas").chance(0.15);
 }
 
-/** On machines whose clocks are up to 20 s apart. */
+/** Two replicas whose clocks are up to 20 s apart. */
 function randomReplicas(dice: Dice): readonly ReplicaSetting[] {
   return ["a", "b"].map((name) => ({ name, skewMs: dice.between(-skewMaxMs, skewMaxMs) }));
 }
 
-/** Some worlds are calm, in some one thing goes wrong often, in some everything does. */
+/** Each place has its own fault rate, so a world may have no faults, many at one place, or many everywhere. */
 function randomRates(dice: Dice): Readonly<Record<FaultPlace, number>> {
   const rate = () => dice.pick([0, 0.02, 0.1, 0.3]);
   const rates = { save: rate(), ask: rate(), read: rate(), write: rate(), hook: rate(), lease: dice.pick([0, 0.02, 0.1]) };
