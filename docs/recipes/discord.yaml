@@ -1,5 +1,5 @@
-# Discord: a webhook of a channel. It asks for a User-Agent of this form, with an address and a version of yours.
-# The Secret "discord" has its address under the key "url". allowed_mentions: nobody is called, whatever a text says.
+# Discord: a channel webhook. Discord requires a User-Agent of this form; use your own URL and version.
+# The Secret "discord" has the webhook URL under the key "url". allowed_mentions disables all mentions.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata:

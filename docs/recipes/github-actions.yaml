@@ -1,5 +1,5 @@
-# Starts a GitHub Actions workflow of the GitRepo's own repository whenever a commit was deployed, with repository_dispatch. The App (or token)
-# needs Contents: read and write. The workflow, on the default branch:
+# GitHub Actions: repository_dispatch starts a workflow in the GitRepo's repository whenever a commit is deployed.
+# The App (or token) needs Contents: read and write. Put this workflow on the default branch:
 #
 #   on:
 #     repository_dispatch:
@@ -13,7 +13,7 @@
 #           with: { ref: "${{ github.event.client_payload.data.commit }}" }
 #         - run: ./smoke-test
 #
-# client_payload is the event (docs/reference/events.md) and its id: where an answer of GitHub's was lost, the same id comes twice.
+# client_payload is the event (docs/reference/events.md) and its id. If GitHub's response is lost, an id may arrive twice.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata:

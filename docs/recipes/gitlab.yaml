@@ -1,5 +1,6 @@
-# GitLab: a status on the commit that was deployed, for the GitRepos of one project (here 42). The Secret "gitlab" has a token with the scope api.
-# GitLab refuses a state that the status has already, as "running" again, so outcomes are all that is sent.
+# GitLab: a status on the deployed commit, for the GitRepos of one project (here 42).
+# The Secret "gitlab" has a token with the scope api.
+# Only outcomes are sent, because GitLab rejects a repeated state, such as a second "running".
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata:

@@ -1,4 +1,5 @@
-# Grafana: an annotation for each outcome. The Secret "grafana" has the token of a service account that may write annotations under the key "token".
+# Grafana: an annotation for each outcome.
+# The Secret "grafana" has a service account token under the key "token". The account must be able to write annotations.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata:

@@ -1,5 +1,5 @@
-# Mattermost: an incoming webhook. "username" counts where the System Console lets integrations override user names.
-# The Secret "mattermost" has its address under the key "url". Its texts are Markdown: md makes them harmless.
+# Mattermost: an incoming webhook. "username" applies only if the System Console lets integrations override user names.
+# The Secret "mattermost" has the webhook URL under the key "url". Mattermost renders Markdown, so md escapes the text.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata:

@@ -1,5 +1,6 @@
-# PagerDuty: an integration of the kind "Events API v2". One alert for each GitRepo and target, resolved when it is deployed again.
-# PagerDuty takes its routing key in the body alone, so it stands here: with it, who may read this Notification may send alerts, and nothing else.
+# PagerDuty: an "Events API v2" integration. One alert for each GitRepo and target, resolved by the next success.
+# The routing key is written here because PagerDuty accepts it only in the body.
+# Anyone who can read this Notification can use the key to send alerts, but for nothing else.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata:

@@ -1,6 +1,7 @@
-# A message in a Slack channel, by Slack's API: one bot writes into every channel that it was invited to. The Secret "slack" holds the bot's token
-# (xoxb-…, with the scope chat:write) under "token". Slack answers 200 to what it refuses too; deliveredWhen tells the two apart, and the
-# condition "Delivering" of the Notification says why: channel_not_found, not_in_channel, invalid_auth.
+# Slack's API: one bot can post in every channel that it was invited to.
+# The Secret "slack" has the bot's token (xoxb-…, with the scope chat:write) under the key "token".
+# Slack responds with 200 even when it rejects a message. deliveredWhen detects this, and the Notification's
+# condition "Delivering" shows the reason: channel_not_found, not_in_channel, invalid_auth.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata:

@@ -1,5 +1,5 @@
-# Slack: an incoming webhook. The Secret "slack" has its address under the key "url".
-# plain_text blocks: what a commit or an error says is never a mention, a link or markup.
+# Slack: an incoming webhook. The Secret "slack" has the webhook URL under the key "url".
+# plain_text blocks stop text from commits and errors from becoming mentions, links or markup.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata:

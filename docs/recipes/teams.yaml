@@ -1,5 +1,6 @@
-# Microsoft Teams: a workflow that starts "when a Teams webhook request is received". The Secret "teams" has its address under the key "url".
-# A TextRun is shown as it is; a TextBlock would take Markdown.
+# Microsoft Teams: a workflow that starts "when a Teams webhook request is received".
+# The Secret "teams" has the workflow's URL under the key "url".
+# A TextRun shows plain text; a TextBlock would render Markdown.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata:
