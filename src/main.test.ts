@@ -24,7 +24,7 @@ test("every verb has its command", () => {
   for (const verb of verbs) expect(existsSync(join(root, `src/commands/${verb}.ts`)), verb).toBe(true);
 });
 
-test("help is printed and is no error; no verb is one", () => {
+test("--help succeeds; a missing or unknown verb is an error", () => {
   expect(signalman(["--help"])).toMatchObject({ status: 0, stderr: "" });
   expect(signalman([])).toMatchObject({ status: 2, stdout: "" });
   expect(signalman(["chekc"]).stderr).toMatch(/^signalman: there is no verb "chekc"\. Did you mean check\?\n/);

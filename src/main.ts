@@ -36,7 +36,7 @@ const commands: Readonly<Record<Verb, () => Promise<Command>>> = {
 };
 
 const signal = stopOnSignals();
-// EPIPE is no failure: the reader closed the pipe, as in `signalman check . | head`.
+// EPIPE is not a failure: the reader closed the pipe, as in `signalman check . | head`.
 process.stdout.on("error", (error: NodeJS.ErrnoException) => process.exit(error.code === "EPIPE" ? 0 : 1));
 
 const { env, stdin, stdout, stderr } = process;

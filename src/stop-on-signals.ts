@@ -1,7 +1,7 @@
-/** One Ctrl-C comes twice where npm or a shell hands it on as well. */
+/** One Ctrl-C arrives twice if npm or a shell also forwards it. */
 const repeatMs = 1_000;
 
-/** Aborted by the first SIGTERM or SIGINT, so that the command ends in good order. Another one, a second later or more, ends the process at once. */
+/** Aborted by the first SIGTERM or SIGINT, for a graceful shutdown. Another signal, at least 1 s later, exits at once. */
 export function stopOnSignals(): AbortSignal {
   const stop = new AbortController();
   let firstMs = 0;
@@ -13,7 +13,7 @@ export function stopOnSignals(): AbortSignal {
       } else if (performance.now() - firstMs >= repeatMs) {
         process.off(name, take);
         process.kill(process.pid, name);
-        // The first process of a container survives that.
+        // PID 1 in a container survives the signal.
         process.exit(1);
       }
     };

@@ -16,24 +16,24 @@ export interface ShownRequest {
   readonly url: string;
   /** Names in lower case, in order; secrets masked. */
   readonly headers: Readonly<Record<string, string>>;
-  /** To the byte; "" for none. */
+  /** The exact body; "" if there is none. */
   readonly body: string;
 }
 
 interface AssumedIoOptions {
   readonly slots: SlotMemories;
   readonly github: AssumedGitHub;
-  /** Where Signalman's own GitHub is. */
+  /** The settings that locate Signalman's own GitHub. */
   readonly settings: GitHubSettings;
-  /** The account that speaks to GitHub; null: Signalman itself. */
+  /** The GitHub account of the destination; null for Signalman's own. */
   readonly account: GitHubAccount | null;
   /** Gets every write before it is answered. */
   readonly onRequest: (request: ShownRequest) => void;
 }
 
 /**
- * The edges that destinations may touch where nothing is sent: GitHub answers as `AssumedGitHub` does, webhooks are acknowledged, every Secret is there and
- * is `maskedSecret`.
+ * I/O for destinations in commands that send nothing. `AssumedGitHub` answers for GitHub, every webhook succeeds, and every
+ * Secret exists with the value `maskedSecret`.
  */
 export function assumedIo({
   slots,

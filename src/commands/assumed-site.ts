@@ -9,15 +9,15 @@ export type GitHubSettings = Pick<Settings, "gheHost" | "gitHubApiUrl">;
 const otherHost = /(?:^|\.)(?:gitlab|bitbucket|azure|visualstudio|gitea|forgejo|codeberg)(?:\.|$)/;
 
 /**
- * The GitHub that `run` would speak to for the repositories of a host, for commands that send nothing. Where the settings name none, a host that
- * is not known to be another one's is taken for the GHES of `run`: who replays a recording need not know how `run` was started.
+ * The GitHub that `run` would use for a host's repositories, for commands that send nothing. If the settings name no GitHub, a
+ * host that does not match `otherHost` counts as a GHES. So a user can replay a recording without knowing the settings of `run`.
  */
 export function assumedSite(settings: GitHubSettings, host: string): GitHubSite {
   if (settings.gheHost !== "" || settings.gitHubApiUrl !== "") return ownSite(settings);
   return otherHost.test(host) ? gitHubCom : siteAtHost(host);
 }
 
-/** A sample's message, with its repository on the GitHub that is written to. */
+/** Moves the repository of a sample message to the GitHub that the destination writes to. */
 export function onItsGitHub(
   message: Message,
   { settings, account }: { settings: GitHubSettings; account: GitHubAccount | null },

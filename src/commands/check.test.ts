@@ -40,7 +40,7 @@ spec:
 `;
 
 describe("exit codes: 0, 1 on any error, 2 on misuse", () => {
-  test("0 and no line for what is right", async () => {
+  test("0 and no findings for a valid file", async () => {
     expect(await run(["-"], good)).toEqual({ code: 0, stdout: "", stderr: "Notifications checked: 1; errors: 0\n" });
   });
 
@@ -59,7 +59,7 @@ describe("exit codes: 0, 1 on any error, 2 on misuse", () => {
   test("the reason for misuse, with what was probably meant", async () => {
     expect((await run(["--hepl"])).stderr).toBe("signalman check: there is no flag --hepl. Did you mean --help? [UnknownFlag]\n");
     expect((await run(["/nowhere/x.yaml"])).stdout).toBe(
-      "/nowhere/x.yaml:1:1: The file cannot be read: it is not there (ENOENT). [UnreadableFile]\n",
+      "/nowhere/x.yaml:1:1: The file cannot be read: it does not exist (ENOENT). [UnreadableFile]\n",
     );
   });
 
@@ -72,7 +72,7 @@ describe("exit codes: 0, 1 on any error, 2 on misuse", () => {
 
 test("on is accepted, and its new name suggested", async () => {
   const former = good.replace("events:", "on:");
-  const message = 'spec.destinations[0].on: "on" is named "events" now. Rename it; the former name goes on working.';
+  const message = 'spec.destinations[0].on: "on" is named "events" now. Rename it; the old name still works.';
   expect(await run(["-"], former)).toEqual({
     code: 0,
     stdout: `-:9:7: ${message} [RenamedField]\n`,
@@ -134,7 +134,7 @@ describe("which objects", () => {
     expect(await run(["-"], others.join("\n---\n"))).toMatchObject({ code: 0, stdout: "" });
   });
 
-  test("what was meant to be a Notification is not passed over", async () => {
+  test("a Notification with a wrong kind or group is not skipped", async () => {
     expect((await run(["-"], good.replace("kind: Notification", "kind: Notifications"))).stdout).toMatch(
       /Did you mean "Notification"\?/,
     );
@@ -149,7 +149,7 @@ describe("which objects", () => {
     expect(await run(["-"], `${override}---\n${platform}`)).toMatchObject({ code: 0, stdout: "" });
   });
 
-  test("a Notification that is in one file twice is told; in two files it may be meant for two clusters", async () => {
+  test("a duplicate Notification in one file is reported, unless the namespace differs", async () => {
     expect((await run(["-"], `${good}---\n${good}`)).stdout).toBe(
       "-:16:9: metadata.name: Notification fleet-default/deployments is in this file twice; only the last one would be kept. Remove one of the two. [DuplicateName]\n",
     );
@@ -157,7 +157,7 @@ describe("which objects", () => {
     expect(await run(["-"], `${good}---\n${other}`)).toMatchObject({ code: 0, stdout: "" });
   });
 
-  test("two destinations of one Notification that write the same are told; what is muted takes no part", async () => {
+  test("conflicting destinations of one Notification are reported, unless one is suspended", async () => {
     const status = "    - name: a\n      github: { commitStatus: {} }\n";
     const two = `${good.replace(/ {4}- name: chat[^]*$/, status)}${status.replace("name: a", "name: b")}`;
     expect((await run(["-"], two)).stdout).toMatchInlineSnapshot(`
@@ -188,7 +188,7 @@ describe("which objects", () => {
   });
 });
 
-test("--output json tells files that cannot be read too, and the exit code stays", async () => {
+test("--output json also reports unreadable files, with the same exit code", async () => {
   const { code, stdout } = await run(["--output=json", "-", "/nowhere/x.yaml"], good.replace("GitRepoReady", "GitRepoReddy"));
   expect(code).toBe(2);
   expect(JSON.parse(stdout)).toMatchObject({
@@ -206,8 +206,8 @@ test("--output github annotates the line in a pull request", async () => {
   expect(stdout).toMatch(/^::error file=-,line=9,col=16,title=UnknownValue::[^\n]+\n$/);
 });
 
-describe("what kubectl reads otherwise", () => {
-  test("bare words of YAML 1.1 are told; on as a name is understood", async () => {
+describe("YAML that kubectl reads differently", () => {
+  test("unquoted YAML 1.1 booleans are reported", async () => {
     const { stdout } = await run(["-"], good.replace("spec:", "spec:\n  suspend: yes"));
     expect(stdout.split("\n")[0]).toBe(
       '-:7:12: kubectl reads "yes" without quotes as true or false. Put it in quotes, or write true or false. [AmbiguousYaml]',

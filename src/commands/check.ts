@@ -7,9 +7,9 @@ import { readSources, type Unreadable } from "./check/source.ts";
 import type { Invocation } from "./invocation.ts";
 
 /**
- * `check FILE…`: says what is wrong with Notifications without a cluster: their schema, URLs, headers, templates, and what a destination lacks.
- * Prints each error, and what it suggests, as `--output` says (see `formatFindings`). Exit code 0 where there is no error, 1 where there is, 2 where the call is wrong or a file
- * cannot be read.
+ * `check FILE…`: validates Notifications without a cluster: schema, URLs, headers, templates and incomplete destinations. Prints
+ * errors and suggestions in the format of `--output` (see `formatFindings`).
+ * Exit codes: 0 no errors; 1 errors; 2 wrong usage or an unreadable file.
  */
 export async function check(invocation: Invocation): Promise<number> {
   const { stdin, stdout, stderr, signal } = invocation;
@@ -27,8 +27,8 @@ export async function check(invocation: Invocation): Promise<number> {
   const suggestions = checked.flatMap((it) => it.suggestions);
   const order = new Map(sources.map((it, index) => [it.file, index]));
   findings.sort((one, other) => compare(one, other, order));
-  const told = [...findings, ...unreadable.map(unreadableFile)];
-  stdout.write(formatFindings(told, { output: read.settings.output, notifications: notifications.length, suggestions }));
+  const reported = [...findings, ...unreadable.map(unreadableFile)];
+  stdout.write(formatFindings(reported, { output: read.settings.output, notifications: notifications.length, suggestions }));
   const suggested = suggestions.length === 0 ? "" : `; suggestions: ${suggestions.length}`;
   stderr.write(`Notifications checked: ${notifications.length}; errors: ${findings.length}${suggested}\n`);
   if (unreadable.length > 0) return 2;

@@ -71,7 +71,7 @@ async function said(gitRepo = "fleet-default/shop"): Promise<string> {
   return told.join("");
 }
 
-describe("what a newcomer meets, and what to do about it", () => {
+describe("common first errors and their remedies", () => {
   test("a kubeconfig that is not there", async () => {
     await cluster();
     await rm(join(folder, "kubeconfig"));
@@ -87,9 +87,9 @@ describe("what a newcomer meets, and what to do about it", () => {
     await cluster();
     await change(({ users }) => users.forEach((it) => (it.user = { token: "old" })));
     expect(await said()).toMatchInlineSnapshot(`
-      "1 signalman explain: the cluster does not take the kubeconfig's credentials (401 Unauthorized). They may have expired: log in again as for kubectl. [ClusterCredentials]
-      1 signalman explain: the cluster does not take the kubeconfig's credentials (401 Unauthorized). They may have expired: log in again as for kubectl. [ClusterCredentials]
-      1 signalman render: the cluster does not take the kubeconfig's credentials (401 Unauthorized). They may have expired: log in again as for kubectl. [ClusterCredentials]
+      "1 signalman explain: the cluster rejected the kubeconfig's credentials (401 Unauthorized). They may have expired. Log in again, as you do for kubectl. [ClusterCredentials]
+      1 signalman explain: the cluster rejected the kubeconfig's credentials (401 Unauthorized). They may have expired. Log in again, as you do for kubectl. [ClusterCredentials]
+      1 signalman render: the cluster rejected the kubeconfig's credentials (401 Unauthorized). They may have expired. Log in again, as you do for kubectl. [ClusterCredentials]
       "
     `);
   });
@@ -98,9 +98,9 @@ describe("what a newcomer meets, and what to do about it", () => {
     await cluster();
     await change(({ users }) => users.forEach((it) => (it.user = {})));
     expect(await said()).toMatchInlineSnapshot(`
-      "1 signalman explain: clusters.fleet.cattle.io is forbidden: User "system:anonymous" cannot list resource "clusters" in API group "fleet.cattle.io" at the cluster scope. Ask whoever runs the cluster for this right, or take another kubeconfig. [ClusterForbidden]
-      1 signalman explain: gitrepos.fleet.cattle.io is forbidden: User "system:anonymous" cannot list resource "gitrepos" in API group "fleet.cattle.io" in the namespace "fleet-default". Ask whoever runs the cluster for this right, or take another kubeconfig. [ClusterForbidden]
-      1 signalman render: clusters.fleet.cattle.io is forbidden: User "system:anonymous" cannot list resource "clusters" in API group "fleet.cattle.io" at the cluster scope. Ask whoever runs the cluster for this right, or take another kubeconfig. [ClusterForbidden]
+      "1 signalman explain: clusters.fleet.cattle.io is forbidden: User "system:anonymous" cannot list resource "clusters" in API group "fleet.cattle.io" at the cluster scope. Ask the cluster admin for this permission, or use another kubeconfig. [ClusterForbidden]
+      1 signalman explain: gitrepos.fleet.cattle.io is forbidden: User "system:anonymous" cannot list resource "gitrepos" in API group "fleet.cattle.io" in the namespace "fleet-default". Ask the cluster admin for this permission, or use another kubeconfig. [ClusterForbidden]
+      1 signalman render: clusters.fleet.cattle.io is forbidden: User "system:anonymous" cannot list resource "clusters" in API group "fleet.cattle.io" at the cluster scope. Ask the cluster admin for this permission, or use another kubeconfig. [ClusterForbidden]
       "
     `);
   });
@@ -121,9 +121,9 @@ describe("what a newcomer meets, and what to do about it", () => {
     await cluster();
     await change(({ clusters }) => clusters.forEach((it) => (it.cluster.server = "https://127.0.0.1:1")));
     expect(await said()).toMatchInlineSnapshot(`
-      "1 signalman explain: the cluster cannot be reached: connect ECONNREFUSED 127.0.0.1:1. Look whether "kubectl get gitrepos -A" works from here, and whether --kubeconfig or KUBECONFIG names the right cluster. [ClusterUnreachable]
-      1 signalman explain: the cluster cannot be reached: connect ECONNREFUSED 127.0.0.1:1. Look whether "kubectl get gitrepos -A" works from here, and whether --kubeconfig or KUBECONFIG names the right cluster. [ClusterUnreachable]
-      1 signalman render: the cluster cannot be reached: connect ECONNREFUSED 127.0.0.1:1. Look whether "kubectl get gitrepos -A" works from here, and whether --kubeconfig or KUBECONFIG names the right cluster. [ClusterUnreachable]
+      "1 signalman explain: the cluster cannot be reached: connect ECONNREFUSED 127.0.0.1:1. Check that "kubectl get gitrepos -A" works from here, and that --kubeconfig or KUBECONFIG names the right cluster. [ClusterUnreachable]
+      1 signalman explain: the cluster cannot be reached: connect ECONNREFUSED 127.0.0.1:1. Check that "kubectl get gitrepos -A" works from here, and that --kubeconfig or KUBECONFIG names the right cluster. [ClusterUnreachable]
+      1 signalman render: the cluster cannot be reached: connect ECONNREFUSED 127.0.0.1:1. Check that "kubectl get gitrepos -A" works from here, and that --kubeconfig or KUBECONFIG names the right cluster. [ClusterUnreachable]
       "
     `);
   });
@@ -131,9 +131,9 @@ describe("what a newcomer meets, and what to do about it", () => {
   test("another cluster than Fleet's", async () => {
     await cluster((group) => group !== "fleet.cattle.io");
     expect(await said()).toMatchInlineSnapshot(`
-      "1 signalman explain: the cluster has no clusters.fleet.cattle.io. Name the cluster in which Fleet's controllers run with --kubeconfig or KUBECONFIG. [KindMissing]
-      1 signalman explain: the cluster has no gitrepos.fleet.cattle.io. Name the cluster in which Fleet's controllers run with --kubeconfig or KUBECONFIG. [KindMissing]
-      1 signalman render: the cluster has no clusters.fleet.cattle.io. Name the cluster in which Fleet's controllers run with --kubeconfig or KUBECONFIG. [KindMissing]
+      "1 signalman explain: the cluster has no clusters.fleet.cattle.io. Point --kubeconfig or KUBECONFIG at the cluster that runs Fleet's controllers. [KindMissing]
+      1 signalman explain: the cluster has no gitrepos.fleet.cattle.io. Point --kubeconfig or KUBECONFIG at the cluster that runs Fleet's controllers. [KindMissing]
+      1 signalman render: the cluster has no clusters.fleet.cattle.io. Point --kubeconfig or KUBECONFIG at the cluster that runs Fleet's controllers. [KindMissing]
       "
     `);
   });
@@ -148,9 +148,9 @@ describe("what a newcomer meets, and what to do about it", () => {
           A  Fleet has not looked at the GitRepo's latest change
           A  the Job that applies the commit was not seen to end
           B  the commit brought no bundles
-      1 signalman explain: the cluster has no clusternotifications.signalman.dev. Install Signalman's kinds: "kubectl apply -k deploy/". [KindMissing]
+      1 signalman explain: the cluster has no clusternotifications.signalman.dev. Install Signalman's CRDs: "kubectl apply -k deploy/". [KindMissing]
       0 signalman render: history and pull requests are left out: Signalman has neither a GitHub App nor a token. Set APP_ID and PRIVATE_KEY, or GITHUB_TOKEN
-      signalman render: Notification fleet-default/deployments, destination "status" sends nothing: fleet-default/shop is on its way, so GitRepoReady is not true of it; "signalman explain fleet-default/shop" says what it waits for
+      signalman render: Notification fleet-default/deployments, destination "status" sends nothing: fleet-default/shop is still deploying, so GitRepoReady does not apply; "signalman explain fleet-default/shop" says what it waits for
       "
     `);
   });
@@ -180,13 +180,13 @@ test("setup says the same of a cluster that it cannot use", async () => {
   expect(stderr).toContain("[ClusterCredentials]");
 });
 
-test("a file without a Notification is no reason to say nothing", async () => {
+test("a file without a Notification is reported", async () => {
   await cluster();
   const { exitCode, stderr } = await runCommand(render, ["-", "--event=GitRepoReady"], "apiVersion: v1\nkind: ConfigMap\n");
   expect({ exitCode, stderr }).toMatchInlineSnapshot(`
     {
       "exitCode": 2,
-      "stderr": "signalman render: -: there is no Notification or ClusterNotification in it. [WrongArguments]
+      "stderr": "signalman render: -: no Notification or ClusterNotification found. [WrongArguments]
     ",
     }
   `);

@@ -2,7 +2,7 @@ import { oneLine } from "../core/template/one-line.ts";
 import { KubernetesError } from "../kubernetes/kubernetes-error.ts";
 import { MissingGitRepoError } from "./missing-git-repo-error.ts";
 
-/** Why a command cannot do with the cluster what it should. Stable; docs/troubleshooting.md explains exactly these. */
+/** Why a command cannot use the cluster. The codes are stable; docs/troubleshooting.md explains exactly these. */
 export const clusterProblemCodes = [
   "ClusterCredentials",
   "ClusterForbidden",
@@ -11,26 +11,26 @@ export const clusterProblemCodes = [
   "KindMissing",
 ] as const;
 
-/** One line for a person at a terminal: the problem, its remedy and its code. An error that is no problem of the cluster is told as it is. */
+/** One line for the terminal: the problem, its remedy and its code. Other errors keep their own message. */
 export function clusterProblem(error: unknown): string {
   if (error instanceof MissingGitRepoError) return coded("GitRepoMissing", error.message);
   if ((error as { name?: unknown }).name === "AbortError") return stopped;
   if (!(error instanceof KubernetesError)) return oneLine(error instanceof Error ? error.message : String(error));
   const { status, reason, message } = error;
   if (reason === "Aborted") return stopped;
-  // It says the remedy already.
+  // The message already includes the remedy.
   if (reason === "NoCredentials") return coded("ClusterCredentials", message);
   if (reason === "KindMissing") return coded("KindMissing", `${message}. ${kindRemedy(message)}`);
   if (status === 401) {
-    const remedy = "They may have expired: log in again as for kubectl.";
-    return coded("ClusterCredentials", `the cluster does not take the kubeconfig's credentials (401 ${message}). ${remedy}`);
+    const remedy = "They may have expired. Log in again, as you do for kubectl.";
+    return coded("ClusterCredentials", `the cluster rejected the kubeconfig's credentials (401 ${message}). ${remedy}`);
   }
   if (status === 403) {
-    return coded("ClusterForbidden", `${message}. Ask whoever runs the cluster for this right, or take another kubeconfig.`);
+    return coded("ClusterForbidden", `${message}. Ask the cluster admin for this permission, or use another kubeconfig.`);
   }
   if (status > 0 && status < 500) return oneLine(message);
   const remedy =
-    'Look whether "kubectl get gitrepos -A" works from here, and whether --kubeconfig or KUBECONFIG names the right cluster.';
+    'Check that "kubectl get gitrepos -A" works from here, and that --kubeconfig or KUBECONFIG names the right cluster.';
   return coded("ClusterUnreachable", `the cluster cannot be reached: ${message.replace(/^[A-Z]+ \S+: /, "")}. ${remedy}`);
 }
 
@@ -42,6 +42,6 @@ function coded(code: (typeof clusterProblemCodes)[number], message: string): str
 
 function kindRemedy(message: string): string {
   return message.includes("signalman.dev")
-    ? 'Install Signalman\'s kinds: "kubectl apply -k deploy/".'
-    : "Name the cluster in which Fleet's controllers run with --kubeconfig or KUBECONFIG.";
+    ? 'Install Signalman\'s CRDs: "kubectl apply -k deploy/".'
+    : "Point --kubeconfig or KUBECONFIG at the cluster that runs Fleet's controllers.";
 }

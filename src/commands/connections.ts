@@ -10,8 +10,8 @@ import type { SecretReader } from "../kubernetes/secret-reader.ts";
 import type { Settings } from "../settings/settings.ts";
 
 /**
- * The world outside for a verb that does one thing and ends. Each connection is made, and its libraries are loaded, when it is first asked for:
- * who shows a sample needs none.
+ * The connections of a short-lived command. Each connection is opened, and its libraries are loaded, on first use, because
+ * rendering a sample needs none.
  */
 export class Connections {
   readonly #settings: Settings;
@@ -26,21 +26,21 @@ export class Connections {
     this.#settings = settings;
   }
 
-  /** Rejects where there are no credentials. */
+  /** Rejects if there are no credentials. */
   async kubernetes(): Promise<KubernetesClient> {
     this.#credentials ??= this.#loadCredentials();
-    // Together: credentials that are refused while the client is loaded would be an error that nobody takes.
+    // Await both together. A credentials error during the import would otherwise be an unhandled rejection.
     const [credentials, { KubernetesClient }] = await Promise.all([this.#credentials, import("../kubernetes/client.ts")]);
     return new KubernetesClient({ credentials, clock: systemClock });
   }
 
-  /** By App, by token, or one that refuses; never listens to hooks. */
+  /** GitHub access by App or by token. Without either, every request fails. Never listens for webhooks. */
   gitHub(): Promise<GitHub> {
     this.#gitHub ??= this.#startGitHub();
     return this.#gitHub;
   }
 
-  /** Everybody that destinations speak as; an account's Secrets are read from the cluster. */
+  /** The clients of all GitHub accounts that destinations use. An account's Secrets are read from the cluster. */
   accounts(signal: AbortSignal): Promise<AccountClients> {
     this.#accounts ??= this.#connectAccounts(signal);
     return this.#accounts;
@@ -80,7 +80,7 @@ export class Connections {
     const { createLog } = await import("../telemetry/log.ts");
     const { createMetrics } = await import("../telemetry/metrics.ts");
     const http = await this.http();
-    const told = (write: GitHubWrite) => this.onGitHubWrite(write);
+    const onWrite = (write: GitHubWrite) => this.onGitHubWrite(write);
     return await startGitHub({
       settings: { ...this.#settings, app: false },
       clock: systemClock,
@@ -88,8 +88,8 @@ export class Connections {
       metrics: await createMetrics(),
       onPushed: () => {},
       onInstalled: () => {},
-      fetch: observedFetch(globalThis.fetch, told),
-      guardedFetch: (ca) => observedFetch(http.fetchTrusting(ca), told),
+      fetch: observedFetch(globalThis.fetch, onWrite),
+      guardedFetch: (ca) => observedFetch(http.fetchTrusting(ca), onWrite),
     });
   }
 }

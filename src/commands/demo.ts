@@ -8,14 +8,14 @@ import { printSettings } from "../settings/print-settings.ts";
 import { type Stage, startStage } from "./demo/start-stage.ts";
 import type { Invocation } from "./invocation.ts";
 
-/** A step of the story takes some 3 s; one that takes this long will not come to its end. */
+/** A step of the story takes about 3 s. A step that takes this long is stuck. */
 const patienceMs = 20_000;
 
 /**
- * `demo`: the whole product, as a process of its own, against a simulated cluster, Fleet and GitHub in this one. Plays the story and tells it on
- * the terminal and on a page in the browser; then it stays, so that people can break things, until SIGINT. With `--once` it serves no page,
- * prints every request that GitHub and the receiver got, and ends. Exit 0 where the story came to its end (or somebody took over) and every
- * promise was kept, else 1.
+ * `demo`: runs Signalman as a child process against a cluster, Fleet and GitHub that this process simulates. Shows the story in
+ * the terminal and on a web page, then keeps running until SIGINT so that the user can experiment. With `--once` it serves no
+ * page, prints every request that GitHub and the receiver got, and exits.
+ * Exit codes: 0 if the story finished with every promise kept, or the user took over; otherwise 1.
  */
 export async function demo(invocation: Invocation): Promise<number> {
   const read = readSettings("demo", invocation);
@@ -23,7 +23,7 @@ export async function demo(invocation: Invocation): Promise<number> {
   try {
     return await play(invocation, read.settings);
   } catch (error) {
-    // Without git on this machine, for instance: the simulated GitHub has a real repository.
+    // For example, git is not installed. The simulated GitHub uses a real repository.
     invocation.stderr.write(`signalman demo: ${error instanceof Error ? error.message : String(error)}\n`);
     return 1;
   }
@@ -41,26 +41,26 @@ async function play(invocation: Invocation, settings: Settings): Promise<number>
     print(`GitHub      ${world.urls.gitHub}`);
     print(`Receiver    ${world.urls.receiver}`);
     print(`Signalman   ${product.opsUrl}/metrics (process ${product.pid})`);
-    return await tell(stage, { print, stdout, signal, once });
+    return await narrate(stage, { print, stdout, signal, once });
   } finally {
     await stage.close();
   }
 }
 
-interface Telling {
+interface Narration {
   readonly print: (line: string) => void;
   readonly stdout: Writable;
   readonly signal: AbortSignal;
   readonly once: boolean;
 }
 
-async function tell(stage: Stage, telling: Telling): Promise<number> {
+async function narrate(stage: Stage, narration: Narration): Promise<number> {
   const { world } = stage;
-  const { print, stdout, signal, once } = telling;
+  const { print, stdout, signal, once } = narration;
   const colours = (stdout as { isTTY?: boolean }).isTTY === true;
   const narrator = new Narrator(world, { print, colours, now: Date.now });
   const promises = new Promises(world);
-  const problems = await playItsStory(stage, narrator, telling);
+  const problems = await playDemoStory(stage, narrator, narration);
   if (signal.aborted) return 0;
   if (problems !== null) problems.push(...promises.broken());
   if (once) {
@@ -70,7 +70,7 @@ async function tell(stage: Stage, telling: Telling): Promise<number> {
   print("");
   print(ending(problems));
   if (once) return problems?.length === 0 ? 0 : 1;
-  print("Everything goes on until you press Ctrl-C: use the page's buttons, or look around with kubectl and curl.");
+  print("The demo runs until you press Ctrl-C. Use the page's buttons, or explore with kubectl and curl.");
   await new Promise<void>((resolve) => {
     if (signal.aborted) resolve();
     signal.addEventListener("abort", () => resolve(), { once: true });
@@ -79,18 +79,18 @@ async function tell(stage: Stage, telling: Telling): Promise<number> {
   return problems === null || problems.length === 0 ? 0 : 1;
 }
 
-/** The problems of the story, a line each; null where somebody took over before its end. */
-async function playItsStory(
+/** Plays the story and returns its problems, one line each; null if the user took over before the end. */
+async function playDemoStory(
   { world, product, page, takenOver }: Stage,
   narrator: Narrator,
-  { signal }: Telling,
+  { signal }: Narration,
 ): Promise<string[] | null> {
   const onStep = (title: string) => {
     narrator.step(title);
     page?.step(title);
   };
   try {
-    // A message that may have been sent is looked at 10 s after a crash (`unknownOutcomeMs`): too long for `--once`.
+    // A message that may have been sent is checked 10 s after a crash (`unknownOutcomeMs`). That is too slow for `--once`.
     const steps = demoStory({ crash: page === null ? null : () => product.crash(Date.now) });
     await playStory(world, steps, { onStep, patienceMs, signal: AbortSignal.any([signal, takenOver]) });
     return [];
@@ -102,7 +102,7 @@ async function playItsStory(
 }
 
 function ending(problems: readonly string[] | null): string {
-  if (problems === null) return "The story ends here: it is yours now.";
+  if (problems === null) return "You took over, so the story stops here.";
   if (problems.length === 0) return "The story came to its end, and every promise was kept.";
   return `Not as promised:\n${problems.join("\n")}`;
 }

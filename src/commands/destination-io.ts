@@ -13,7 +13,7 @@ interface DestinationIoOptions {
   readonly slots: SlotMemories;
 }
 
-/** The edges that destinations of an account may touch where something is sent. Rows and time are known elsewhere. */
+/** The real I/O for the destinations of an account. The caller adds `rows` and `now`. */
 export function destinationIo({
   clients,
   http,

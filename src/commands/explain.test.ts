@@ -105,7 +105,7 @@ targets:
         by default: events GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack; order latest; github.commitStatus.group gitRepo; github.commitStatus.pullRequestHeads true; timing.settle 15s; timing.errorGrace 3m; timing.notReadyDeadline 10m; timing.maxHold 10m; modified failure
 
       Not sent, because something is wrong:
-        Notification fleet-default/broken: spec.destinations[0].webhook.url: This is not a URL. Begin with http:// or https:// and a host, encode what a URL cannot hold, like %20 for a space, and put {{…}} behind the host alone. [InvalidUrl]
+        Notification fleet-default/broken: spec.destinations[0].webhook.url: This is not a URL. Begin with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host. [InvalidUrl]
 
       Not about this GitRepo (spec.gitRepos):
         Notification fleet-default/others
@@ -157,7 +157,7 @@ targets:
     expect(granted).toMatchObject({ exitCode: 0, stdout: expect.stringContaining("1 rule\n") as unknown });
   });
 
-  test("nobody is about it", async () => {
+  test("no Notification selects the GitRepo", async () => {
     addGitRepo("fleet-default");
     expect((await explained("fleet-default/shop", "--notifications")).stdout).toBe(
       "fleet-default/shop: no Notification sends anything for it\n",

@@ -13,11 +13,12 @@ import type { Invocation } from "./invocation.ts";
 import { LiveCluster } from "./live-cluster.ts";
 
 /**
- * `explain NS/GITREPO`, for a HelmOp `explain NS/helmop/NAME`: whether the commit is deployed and, if not, what it waits for: which part of the rule,
- * which bundle, which cluster, since when. By the same judge as `run`, from what the cluster shows now and what `run` stored. Exit 0 deployed, 1 not (yet), 2
- * misuse.
+ * `explain NS/GITREPO`, or `explain NS/helmop/NAME`: shows whether the commit is deployed. If not, shows which part of the rule
+ * is not met, for which bundle and cluster, and since when. Uses the judge of `run`, with the cluster's current state and the
+ * state that `run` stored. Exit codes: 0 deployed; 1 not (yet) deployed; 2 wrong usage.
  *
- * With `--notifications`: what is sent for it, and where each field comes from. Exit 0; 1 where a Notification is wrong, 2 misuse.
+ * With `--notifications`: shows what is sent for the GitRepo, and where each field comes from.
+ * Exit codes: 0 success; 1 a Notification has a problem; 2 wrong usage.
  */
 export async function explain(invocation: Invocation): Promise<number> {
   const { stdout, stderr, signal = new AbortController().signal } = invocation;
@@ -32,9 +33,9 @@ export async function explain(invocation: Invocation): Promise<number> {
   const connections = new Connections(settings);
   const asked = { ...named, settings, connections };
   try {
-    const { text, isWell } = await (settings.explainNotifications ? sendings(asked, signal) : deployment(asked, signal));
+    const { text, isOk } = await (settings.explainNotifications ? sendings(asked, signal) : deployment(asked, signal));
     stdout.write(text);
-    return isWell ? 0 : 1;
+    return isOk ? 0 : 1;
   } catch (error) {
     stderr.write(`signalman explain: ${clusterProblem(error)}\n`);
     return 1;
@@ -52,7 +53,7 @@ interface Asked {
 
 interface Answer {
   readonly text: string;
-  readonly isWell: boolean;
+  readonly isOk: boolean;
 }
 
 /** Is the commit deployed? */
@@ -61,14 +62,14 @@ async function deployment({ namespace, name, settings, connections }: Asked, sig
   const cluster = await LiveCluster.look(client, { checkinIntervalMs: settings.agentCheckinIntervalMs, signal });
   const now = systemClock.now();
   const live = cluster.gitRepo({ namespace, name }, now);
-  // Since when everything holds is not stored: what holds now and has no more to wait for than the hold is deployed.
+  // The start of the hold is not stored, so a rollout that only waits for the hold counts as deployed.
   const timing = { ...timingDefaults, settleMs: 0 };
   const { rollout } = judge({ ...live, timing, modified: "failure" }, now);
   const text =
     settings.explainOutput === "json"
       ? explanationJson(rollout)
       : explanation(rollout, { now, isRemembered: live.isRemembered, hasRun: live.isRemembered && live.memory.hasHeld });
-  return { text, isWell: rollout.phase === "ready" };
+  return { text, isOk: rollout.phase === "ready" };
 }
 
 /** Explains which messages are sent for the GitRepo. */
@@ -76,5 +77,5 @@ async function sendings({ namespace, name, settings, connections }: Asked, signa
   const client = await connections.kubernetes();
   const rules = await explainRules(client, { namespace, name, grants: settings.repositoryPolicy }, signal);
   const text = settings.explainOutput === "json" ? rulesJson(rules) : rulesText(rules);
-  return { text, isWell: rules.problems.length === 0 };
+  return { text, isOk: rules.problems.length === 0 };
 }

@@ -1,6 +1,9 @@
 import type { Readable, Writable } from "node:stream";
 
-/** The arguments, variables and streams that a command is started with. Commands read nothing else of the process, so that tests and `demo` can start them too. */
+/**
+ * The arguments, variables and streams of a command. Commands read nothing else from the process, so tests and `demo` can start
+ * them too.
+ */
 export interface Invocation {
   /** Everything after the verb. */
   readonly args: readonly string[];

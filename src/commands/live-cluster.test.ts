@@ -6,7 +6,7 @@ import { KubernetesClient } from "../kubernetes/client.ts";
 import { loadCredentials } from "../kubernetes/credentials.ts";
 import { LiveCluster } from "./live-cluster.ts";
 
-test("a cluster that never answers is given up at once when the person has had enough", async () => {
+test("an abort ends the wait for an unresponsive cluster at once", async () => {
   const server = createServer((socket) => void socket.on("error", () => {})).listen(0, "127.0.0.1");
   await once(server, "listening");
   const { port } = server.address() as { port: number };

@@ -16,15 +16,15 @@ import { resources } from "../kubernetes/resources.ts";
 import { kindsWithout } from "../kubernetes/watch-fleet.ts";
 import { MissingGitRepoError } from "./missing-git-repo-error.ts";
 
-/** One GitRepo as the cluster shows it, and the memory of its rollout: as `run` stored it, with what is seen now. */
+/** A GitRepo's current state, and the rollout memory that `run` stored, updated with that state. */
 export interface LiveGitRepo {
   readonly view: GitRepoView;
   readonly memory: RolloutMemory;
-  /** False where `run` has stored nothing of it: what happened before this look is not known. */
+  /** False if `run` has stored no memory for the GitRepo, so its past is unknown. */
   readonly isRemembered: boolean;
 }
 
-/** Everything of Fleet's that the cluster holds, read once, and what `run` stored. */
+/** A snapshot of all Fleet objects in the cluster, and of the streams that `run` stored. */
 export class LiveCluster {
   readonly inventory: Inventory;
   /** By key. */
@@ -36,7 +36,7 @@ export class LiveCluster {
     this.#streams = new Map(streams.map((it) => [it.key, it]));
   }
 
-  /** Throws KubernetesError where anything cannot be read. */
+  /** Throws KubernetesError if anything cannot be read. */
   static async look(
     client: KubernetesClient,
     { checkinIntervalMs, signal }: { checkinIntervalMs: number; signal: AbortSignal },
@@ -71,7 +71,7 @@ export class LiveCluster {
     return { view, memory, isRemembered: stored !== null };
   }
 
-  /** The state of a stream that `run` stored; null where there is none. */
+  /** The state of a stream that `run` stored; null if there is none. */
   stream(key: string): StreamState | null {
     return this.#streams.get(key) ?? null;
   }

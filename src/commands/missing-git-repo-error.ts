@@ -6,7 +6,7 @@ interface GitRepoName {
   readonly name: string;
 }
 
-/** There is no GitRepo of that name; the message names the one that was meant, where that can be told. */
+/** No GitRepo has this name. The message suggests a similar name if there is one. */
 export class MissingGitRepoError extends Error {
   override readonly name = "MissingGitRepoError";
 

@@ -51,7 +51,7 @@ async function ended(file: string, options: Options = {}): Promise<{ exitCode: n
   return { exitCode, said: (await text(stderr)).replaceAll(folder, "/home") };
 }
 
-test("what was there at the start is of one moment, and what changes later has its time", async () => {
+test("initial objects have time 0, and later changes have their own time", async () => {
   objects.create(kinds.namespace, { metadata: { name: "fleet-default" } }, { nowMs: 0 });
   const add = (name: string) => objects.create(kinds.gitRepo, { metadata: { name } }, { nowMs: 0, namespace: "fleet-default" });
   add("before");
@@ -70,7 +70,7 @@ test("what was there at the start is of one moment, and what changes later has i
   ]);
 });
 
-test("a kind that may not be read ends it: it would be waited for, and all changes told as one moment's", async () => {
+test("a forbidden kind is an error, because its watch would never sync", async () => {
   const anonymous = { ...(parse(kubernetes.kubeconfig) as { users: object[] }) };
   anonymous.users = anonymous.users.map((it) => ({ ...it, user: {} }));
   const { exitCode, said } = await ended(join(folder, "x.gz"), { kubeconfig: stringify(anonymous) });
@@ -78,11 +78,11 @@ test("a kind that may not be read ends it: it would be waited for, and all chang
   expect(said).toMatch(/^signalman record: .* is forbidden: .* \[ClusterForbidden\]\n$/);
 });
 
-test("a folder that is not there is told in one line", async () => {
+test("a missing folder is reported in one line", async () => {
   expect(await ended(join(folder, "nowhere/x.gz"))).toMatchInlineSnapshot(`
     {
       "exitCode": 1,
-      "said": "signalman record: /home/nowhere/x.gz cannot be written: ENOENT: no such file or directory, open '/home/nowhere/x.gz'. Name a file in a folder that is there and has room.
+      "said": "signalman record: /home/nowhere/x.gz cannot be written: ENOENT: no such file or directory, open '/home/nowhere/x.gz'. Choose a file in an existing, writable folder with free space.
     ",
     }
   `);

@@ -18,8 +18,9 @@ import type { Invocation } from "./invocation.ts";
 import { stripObject } from "./record/strip-object.ts";
 
 /**
- * `record FILE`: writes what the cluster's Fleet objects do, gzipped, until it is stopped (SIGINT, SIGTERM): for a bug report, or for `replay`. No
- * Secrets, no contents of bundles. Exit 0; 1 where the cluster or the file cannot be had; 2 misuse.
+ * `record FILE`: writes the changes of the cluster's Fleet objects to a gzipped file until SIGINT or SIGTERM, for a bug report or
+ * `replay`. Secrets and bundle contents are left out.
+ * Exit codes: 0 success; 1 the cluster cannot be read or the file cannot be written; 2 wrong usage.
  */
 export async function record(invocation: Invocation): Promise<number> {
   const { stderr } = invocation;
@@ -35,7 +36,7 @@ export async function record(invocation: Invocation): Promise<number> {
     const credentials = await loadCredentials(credentialsSource(read.settings.kubeconfig), systemClock);
     try {
       const client = new KubernetesClient({ credentials, clock: systemClock });
-      // A kind that may not be read would be waited for, and every change before it told as if it had been there at the start.
+      // Fail early on a forbidden kind. Its watch would never sync, and every change would be recorded as initial state.
       const kinds = kindsWithout(await missingKinds(client, signal));
       await Promise.all(kinds.map(({ resource }) => tryList(client, resource, signal)));
       const lines = await writeRecording({ client, kinds, file, invocation });
@@ -57,7 +58,7 @@ interface Recorder {
   readonly invocation: Invocation;
 }
 
-/** Returns how many changes there are in the file. Throws as soon as the file takes no more. */
+/** Returns the number of recorded changes. Throws as soon as a write fails. */
 async function writeRecording({ client, kinds, file, invocation }: Recorder): Promise<number> {
   const output = await open(file, "w").catch((error: unknown) => {
     throw unwritable(file, error);
@@ -71,7 +72,7 @@ async function writeRecording({ client, kinds, file, invocation }: Recorder): Pr
   const namespace = client.namespace === "default" ? "fleet-default" : client.namespace;
   write({ meta: { fleet: "", scenario: "recorded", namespace, started: new Date(startedMs).toISOString(), git: [] } });
   let lines = 0;
-  // All objects of the start belong to one moment, however long it took to read them: replay decides nothing before all of it is there.
+  // All initial objects get time 0, however long the listing takes, so that replay has them all before it decides.
   let isSynced = false;
   const reflectors = kinds.map(({ kind, resource }) => {
     const known = new Set<string>();
@@ -111,8 +112,8 @@ async function writeRecording({ client, kinds, file, invocation }: Recorder): Pr
   return lines;
 }
 
-/** No such folder, no right, a full disk. */
+/** The error for a missing folder, a missing permission or a full disk. */
 function unwritable(file: string, error: unknown): Error {
-  const message = `${file} cannot be written: ${(error as Error).message}. Name a file in a folder that is there and has room.`;
+  const message = `${file} cannot be written: ${(error as Error).message}. Choose a file in an existing, writable folder with free space.`;
   return new Error(message, { cause: error });
 }

@@ -72,7 +72,7 @@ test.each([
   ["GitRepoRemoved", "team-shop/shop::gitRepo"],
   ["BundleFailed", "team-shop/shop::bundle/shop-web/team-shop/c7"],
   ["ClusterOffline", "team-shop/::cluster/c7"],
-])("%s is shown in the stream that run tells it in", async (event, stream) => {
+])("%s is shown in the stream that run would use", async (event, stream) => {
   const asking = chat.replace("    - name: chat\n", `    - name: chat\n      events: [${event}]\n`);
   const { stdout } = await runCommand(render, ["-", `--event=${event}`, "--destination=chat"], asking);
   expect(stdout).toContain(`signalman-stream: Notification/team-shop/deployments/chat:${stream}\n`);
@@ -124,8 +124,12 @@ test.each(eventTypes)("%s is rendered, or it is said why nothing is sent", async
 describe("why nothing is sent", () => {
   test.each([
     ["suspended", chat.replace("when:", "suspend: true\n      when:"), "it is suspended"],
-    ["when", chat.replace("> 1", "> 1000"), '"when" is false for it'],
-    ["on", chat.replace("when:", "events: [GitRepoFailed]\n      when:"), "it is not told of GitRepoReady, but of GitRepoFailed"],
+    ["when", chat.replace("> 1", "> 1000"), '"when" is false for this event'],
+    [
+      "on",
+      chat.replace("when:", "events: [GitRepoFailed]\n      when:"),
+      "it does not subscribe to GitRepoReady, only to GitRepoFailed",
+    ],
   ])("%s", async (_, text, why) => {
     const { stdout, stderr } = await runCommand(render, ["-", "--event=GitRepoReady", "--destination=chat"], text);
     expect({ stdout, stderr }).toEqual({
@@ -176,7 +180,7 @@ describe("what is wrong", () => {
       2 signalman render: --event "GitRepoReddy" is not one of GitRepoAdded, GitRepoRemoved, GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded, BundleDeployed, BundleFailed, BundleDrifted, ClusterOffline, ClusterOnline, GitRepoUnreadable, GitRepoReadable. Did you mean "GitRepoReady"? [InvalidSetting]
       2 signalman render: there is no destination "chta". Did you mean chat? [WrongArguments]
       2 signalman render: there is no Notification "other". There are: deployments. [WrongArguments]
-      2 signalman render: /nowhere.yaml cannot be read: it is not there (ENOENT). [WrongArguments]
+      2 signalman render: /nowhere.yaml cannot be read: it does not exist (ENOENT). [WrongArguments]
       "
     `);
   });

@@ -8,9 +8,9 @@ import { titleOf, type Trial } from "./render/trial.ts";
 import { type Found, withTrials } from "./render/with-trials.ts";
 
 /**
- * `render FILE… --event E`: prints the HTTP requests that Notifications would send for a sample rollout, or for that of `--gitrepo`, and sends
- * nothing. Bodies are to the byte, secrets are `***`. Exit 0; 1 where a Notification is wrong or a request cannot be made; 2 where the call is
- * wrong or a file cannot be read.
+ * `render FILE… --event E`: prints the HTTP requests that Notifications would send for a sample rollout, or for the rollout of
+ * `--gitrepo`. Sends nothing. Bodies are exact; secrets are shown as `***`.
+ * Exit codes: 0 success; 1 a Notification is invalid or a request cannot be built; 2 wrong usage or an unreadable file.
  */
 export async function render(invocation: Invocation): Promise<number> {
   const { stdout, stderr } = invocation;

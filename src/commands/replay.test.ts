@@ -31,12 +31,12 @@ spec:
 test("a file without a Notification, or none at all, is misuse", async () => {
   expect(await runCommand(replay, [recording, "--notification", "/nowhere.yaml"])).toMatchObject({
     exitCode: 2,
-    stderr: "signalman replay: /nowhere.yaml cannot be read: it is not there (ENOENT). [WrongArguments]\n",
+    stderr: "signalman replay: /nowhere.yaml cannot be read: it does not exist (ENOENT). [WrongArguments]\n",
   });
   expect(await runCommand(replay, [recording, "--notification", "-"], "kind: ConfigMap\n")).toMatchObject({ exitCode: 2 });
 });
 
-test("what is wrong and therefore not sent is told on standard error, each message once", async () => {
+test("each message that a problem blocks is reported once on standard error", async () => {
   const destinations = `
     - { name: hook, webhook: { url: "https://hooks.example.com/x", format: template, body: '{"next": {{#if previousCommit}}1{{/if}}}' } }
     - { name: when, when: "pullRequests[3].number > 1", webhook: { url: "https://hooks.example.com/y" } }`;
@@ -48,8 +48,8 @@ test("what is wrong and therefore not sent is told on standard error, each messa
   expect(stdout).toBe("");
   expect(exitCode).toBe(1);
   expect(stderr).toMatchInlineSnapshot(`
-    "signalman replay: Notification fleet-default/deployments, destination "when" does not send GitRepoReady of fleet-default/s01: "when" cannot be told: index 3 out of bounds [0, -1) [ConditionFailed]
-    signalman replay: Notification fleet-default/deployments, destination "hook" does not send GitRepoReady of fleet-default/s01: The template of webhook.body failed at line 1, column 1: What the template renders is not JSON: Unexpected token '}', "{"next": }" is not valid JSON [TemplateFailed]
+    "signalman replay: Notification fleet-default/deployments, destination "when" does not send GitRepoReady of fleet-default/s01: "when" cannot be evaluated: index 3 out of bounds [0, -1) [ConditionFailed]
+    signalman replay: Notification fleet-default/deployments, destination "hook" does not send GitRepoReady of fleet-default/s01: The template of webhook.body failed at line 1, column 1: The rendered template is not JSON: Unexpected token '}', "{"next": }" is not valid JSON [TemplateFailed]
     "
   `);
 });
@@ -96,7 +96,7 @@ test("a Notification that is about none of the recording's GitRepos is named", a
   expect(await runCommand(replay, [recording, "--notification", "-"], elsewhere)).toMatchInlineSnapshot(`
     {
       "exitCode": 0,
-      "stderr": "signalman replay: Notification elsewhere/deployments selects no GitRepo of the recording: it is about GitRepos of its own namespace that fit spec.gitRepos, and the recording has fleet-default/s01
+      "stderr": "signalman replay: Notification elsewhere/deployments selects no GitRepo of the recording: it selects GitRepos in its own namespace that match spec.gitRepos, and the recording has fleet-default/s01
     ",
       "stdout": "",
     }

@@ -8,9 +8,11 @@ import { replayRecording } from "./replay/replay-recording.ts";
 import { unselecting } from "./replay/withheld.ts";
 
 /**
- * `replay FILE… --notification N`: plays recordings through the product under a virtual clock and prints every request that would leave, one
- * JSON line each; what is not sent because something is wrong, and Notifications that are about none of the GitRepos, on standard error. Exit 0; 1 where a
- * Notification is wrong, a request cannot be made or a recording cannot be read; 2 where the call is wrong or a Notification cannot be read.
+ * `replay FILE… --notification N`: plays recordings under a virtual clock and prints every request that would be sent, one JSON
+ * line each. Standard error lists messages that a problem blocks, and Notifications that select no GitRepo. Exit codes:
+ * - 0: success
+ * - 1: a Notification is invalid, a request cannot be built, or a recording cannot be read
+ * - 2: wrong usage, or a Notification cannot be read
  */
 export async function replay(invocation: Invocation): Promise<number> {
   const { stdin, stdout, stderr, signal } = invocation;
@@ -58,7 +60,7 @@ export async function replay(invocation: Invocation): Promise<number> {
   }
 }
 
-/** A Notification without a namespace is taken for one of the recording's, as kubectl takes it for the context's. */
+/** A Notification without a namespace gets the recording's namespace, as it gets the context's namespace from kubectl. */
 function withNamespace(object: unknown, namespace: string): unknown {
   const { kind, metadata } = object as { kind?: string; metadata?: { namespace?: string } };
   if (kind !== "Notification" || metadata === undefined || metadata.namespace !== undefined) return object;

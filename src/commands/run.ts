@@ -10,13 +10,13 @@ import { folderChange } from "./run/folder-change.ts";
 import { gitHubAccess } from "./run/git-hub-access.ts";
 import { startSignalman } from "./run/start-signalman.ts";
 
-/** `run`: the watcher and the GitHub App in one process, until SIGTERM. Exit 0; 1 where it cannot start; 2 where the settings are wrong. */
+/** `run`: the watcher and the GitHub App in one process, until SIGTERM. Exit codes: 0; 1 cannot start; 2 invalid settings. */
 export async function run(invocation: Invocation): Promise<number> {
   const read = readSettings("run", invocation);
   if (read.kind !== "settings") return printSettings("run", read, invocation);
   if (generatesCode()) {
     const message =
-      "this process can make code from text. Start it with --disallow-code-generation-from-strings, as `npm start` and the image do.";
+      "this process can generate code from strings. Start it with --disallow-code-generation-from-strings, as `npm start` and the image do.";
     return printSettings("run", { kind: "refused", problems: [{ code: "UnsafeRuntime", message }] }, invocation);
   }
   const log = createLog({ level: read.settings.logLevel });
@@ -35,12 +35,11 @@ export async function run(invocation: Invocation): Promise<number> {
   }
 }
 
-/** Until somebody ends it, or there is a reason to start anew. */
+/** Waits until `signal` is aborted or a file in the folder `restartOn` changes. */
 async function ended(restartOn: string, { signal, log }: { signal: AbortSignal; log: Log }): Promise<void> {
   if (restartOn !== "") {
     const isChanged = await folderChange(restartOn, { clock: systemClock, signal });
-    if (isChanged)
-      log.info({ folder: restartOn }, "the mounted Secret has changed: ending, to be started anew with what it holds now");
+    if (isChanged) log.info({ folder: restartOn }, "the mounted Secret has changed; exiting to restart with the new values");
     return;
   }
   if (signal.aborted) return;

@@ -62,7 +62,7 @@ function addSecret(): void {
 }
 
 describe("what send shows is what the receiver got", () => {
-  test("to the byte, with secrets on the wire and masked on the screen", async () => {
+  test("byte for byte, with secrets sent but masked in the output", async () => {
     addSecret();
     const { exitCode, stdout, stderr } = await sent("--destination=chat");
     expect({ exitCode, stderr }).toMatchInlineSnapshot(`
@@ -109,7 +109,7 @@ describe("what send shows is what the receiver got", () => {
   });
 });
 
-test("it is told apart from what run sends: a stream of its own, sequence 0, and an id that is new each time", async () => {
+test("a trial has its own stream, sequence 0 and a new id each time", async () => {
   await sent("--destination=plain");
   await sent("--destination=plain");
   const [one, other] = receiver.requests.map((it) => it.headers);
@@ -148,12 +148,12 @@ test("what was not delivered: 1, and why", async () => {
   `);
 });
 
-test("a sample is nowhere on GitHub: nothing is sent, and it says what can be", async () => {
+test("a sample for GitHub sends nothing, and the error lists alternatives", async () => {
   const { exitCode, stdout, stderr } = await sent();
   expect({ exitCode, stdout, stderr }).toMatchInlineSnapshot(`
     {
       "exitCode": 2,
-      "stderr": "signalman send: nothing was sent: the commit of a sample is nowhere on GitHub, where "status" would show it. Remedies: send what is true of a real GitRepo with --gitrepo NAMESPACE/NAME; send one webhook alone with --destination (chat, plain); see all of it with "signalman render". [WrongArguments]
+      "stderr": "signalman send: nothing was sent: the sample commit does not exist on GitHub, so "status" cannot report on it. Remedies: send the state of a real GitRepo with --gitrepo NAMESPACE/NAME; send only one webhook with --destination (chat, plain); preview all requests with "signalman render". [WrongArguments]
     ",
       "stdout": "",
     }
@@ -161,12 +161,12 @@ test("a sample is nowhere on GitHub: nothing is sent, and it says what can be", 
   expect(receiver.requests).toEqual([]);
 });
 
-test("a destination that is not told of the event sends nothing, and that is well", async () => {
+test("a destination that does not subscribe to the event sends nothing, with exit code 0", async () => {
   const { exitCode, stdout, stderr } = await sent("--destination=failures");
   expect({ exitCode, stdout, stderr }).toMatchInlineSnapshot(`
     {
       "exitCode": 0,
-      "stderr": "signalman send: Notification fleet-default/deployments, destination "failures" sends nothing: it is not told of GitRepoReady, but of GitRepoFailed
+      "stderr": "signalman send: Notification fleet-default/deployments, destination "failures" sends nothing: it does not subscribe to GitRepoReady, only to GitRepoFailed
     ",
       "stdout": "",
     }
@@ -178,7 +178,7 @@ test("the cluster is not asked where nothing of it is needed", async () => {
   expect(exitCode).toBe(0);
 });
 
-test("Ctrl-C ends it: what is on its way is given up, and nothing else is sent", async () => {
+test("Ctrl-C aborts the request in flight, and nothing else is sent", async () => {
   receiver.behave({ kind: "hang" });
   const stop = new AbortController();
   let stderr = "";

@@ -13,8 +13,9 @@ import { apart } from "./send/apart.ts";
 import { type SentTrial, sendTrial } from "./send/send-trial.ts";
 
 /**
- * `send FILE… --event E`: sends what `render` shows, once each, and says what came of it: to try a receiver, its Secrets and the way to it. Exit 0;
- * 1 where a Notification is wrong or something was not delivered; 2 where the call is wrong or a file cannot be read.
+ * `send FILE… --event E`: sends each request that `render` shows, once, and prints the result. This tests a receiver, its Secrets
+ * and the network path.
+ * Exit codes: 0 success; 1 a Notification is invalid or a message was not delivered; 2 wrong usage or an unreadable file.
  */
 export async function send(invocation: Invocation): Promise<number> {
   const { stdout, stderr } = invocation;
@@ -30,14 +31,14 @@ export async function send(invocation: Invocation): Promise<number> {
       const trial = apart(it, systemClock.now());
       const sent = await sendTrial(trial, options);
       stdout.write(settings.renderOutput === "json" ? asJson(sent, trial) : asText(sent, trial));
-      stderr.write(said(sent, trial));
+      stderr.write(resultLine(sent, trial));
       if (sent.outcome.kind !== "delivered") exitCode = 1;
     }
     return exitCode;
   });
 }
 
-/** Why a sample is not sent; "" where it is. Nothing is sent at all then: half of it would have to be sorted out by hand. */
+/** The error if a sample would go to GitHub, otherwise "". Nothing is sent then: a partial send would need manual cleanup. */
 function sampleOnGitHub(trials: readonly Trial[], { gitRepo, event }: Settings): string {
   if (gitRepo !== null) return "";
   const sending = trials.filter((it) => silenceOf(it) === "");
@@ -45,19 +46,19 @@ function sampleOnGitHub(trials: readonly Trial[], { gitRepo, event }: Settings):
   if (onGitHub.length === 0) return "";
   const elsewhere = namesOf(sending.filter((it) => it.rule.config.type === "webhook"));
   const remedies = [
-    ...(event !== "" && isLiveEvent(event) ? ["send what is true of a real GitRepo with --gitrepo NAMESPACE/NAME"] : []),
-    ...(elsewhere.length === 0 ? [] : [`send one webhook alone with --destination (${elsewhere.join(", ")})`]),
-    'see all of it with "signalman render"',
+    ...(event !== "" && isLiveEvent(event) ? ["send the state of a real GitRepo with --gitrepo NAMESPACE/NAME"] : []),
+    ...(elsewhere.length === 0 ? [] : [`send only one webhook with --destination (${elsewhere.join(", ")})`]),
+    'preview all requests with "signalman render"',
   ];
   const names = onGitHub.map((it) => JSON.stringify(it)).join(", ");
-  return `nothing was sent: the commit of a sample is nowhere on GitHub, where ${names} would show it. Remedies: ${remedies.join("; ")}.`;
+  return `nothing was sent: the sample commit does not exist on GitHub, so ${names} cannot report on it. Remedies: ${remedies.join("; ")}.`;
 }
 
 function namesOf(trials: readonly Trial[]): readonly string[] {
   return [...new Set(trials.map((it) => it.rule.destination))];
 }
 
-/** The result of a trial, as `--output json` says it and as people read it. */
+/** The results of a trial: the value in `--output json`, and the text for users. */
 const verdicts = {
   delivered: "was delivered",
   refused: "was not delivered",
@@ -70,14 +71,14 @@ function verdictOf({ outcome, silence }: SentTrial): keyof typeof verdicts {
   return outcome.kind === "delivered" || outcome.kind === "unknown" ? outcome.kind : "refused";
 }
 
-/** Why it was not delivered, or what else there is to say; "" where nothing. */
+/** Why the message was not delivered, or a remark on its delivery; "" if there is neither. */
 function reasonOf({ outcome, silence }: SentTrial): string {
   if (outcome.kind === "retry") return `${outcome.reason}; run would try again`;
   if (outcome.kind !== "delivered") return outcome.reason;
   return silence === "" ? (outcome.remark ?? "") : silence;
 }
 
-/** The requests as blocks of an `.http` file, what was answered as its comments. */
+/** The requests as blocks of an `.http` file, with each response status as a comment. */
 function asText({ requests }: SentTrial, trial: Trial): string {
   const blocks = requests.map(({ request, status }) => {
     return `${shownRequest(request, trial)}# ${status === null ? "no answer" : `answered ${status}`}\n\n`;
@@ -85,16 +86,16 @@ function asText({ requests }: SentTrial, trial: Trial): string {
   return blocks.join("");
 }
 
-/** One line a destination, those that send nothing included. */
+/** One line per destination, even if it sends nothing. */
 function asJson(sent: SentTrial, { rule: { notification, destination, target }, message: { event } }: Trial): string {
   const { requests, outcome } = sent;
   const code = outcome.kind === "delivered" ? "" : codeOf(outcome);
-  const told = { notification, destination, target, event, outcome: verdictOf(sent), code, reason: reasonOf(sent), requests };
-  return `${JSON.stringify(told)}\n`;
+  const json = { notification, destination, target, event, outcome: verdictOf(sent), code, reason: reasonOf(sent), requests };
+  return `${JSON.stringify(json)}\n`;
 }
 
-/** The lines for a person, beside the requests. */
-function said(sent: SentTrial, trial: Trial): string {
+/** The result of a trial as one line for standard error. */
+function resultLine(sent: SentTrial, trial: Trial): string {
   const { outcome } = sent;
   const reason = oneLine(reasonOf(sent));
   const code = outcome.kind === "delivered" ? "" : ` [${codeOf(outcome)}]`;

@@ -114,12 +114,12 @@ describe("the manifest flow", () => {
       GITHUB_API_URL: github.url,
     });
     expect(stable(terminal.text)).toMatchInlineSnapshot(`
-      "Open http://127.0.0.1 in a browser on this machine, and follow it to GitHub. Ctrl-C ends it.
-      Signalman of acme is registered (https://github.com/apps/signalman), and its keys are in Secret signalman/signalman-github-app. What is left to do:
+      "Open http://127.0.0.1 in a browser on this machine, and continue to GitHub. Press Ctrl-C to cancel.
+      Signalman of acme is registered (https://github.com/apps/signalman), and its keys are in Secret signalman/signalman-github-app. Next steps:
         1. Install it on the repositories that your GitRepos name: https://github.com/apps/signalman/installations/new
-        2. Its webhooks go to https://signalman.acme.example: lead that to the Service signalman in namespace signalman, port 80.
-        3. Where Signalman does not run yet: helm upgrade --install signalman deploy/chart --namespace signalman --create-namespace --set image.repository=YOUR-REGISTRY/signalman --set publicUrl=https://signalman.acme.example
-      Where it runs in namespace signalman, it takes the keys by itself within two minutes.
+        2. Its webhooks go to https://signalman.acme.example. Route that URL to the Service signalman in namespace signalman, port 80.
+        3. If Signalman is not installed yet: helm upgrade --install signalman deploy/chart --namespace signalman --create-namespace --set image.repository=YOUR-REGISTRY/signalman --set publicUrl=https://signalman.acme.example
+      If Signalman already runs in namespace signalman, it loads the keys automatically within two minutes.
       "
     `);
     expect(done).toContain("/apps/signalman/installations/new");
@@ -140,7 +140,7 @@ describe("the manifest flow", () => {
   });
 });
 
-describe("who may answer", () => {
+describe("which requests are accepted", () => {
   test("only what this page asked for: a wrong state, no code, another host name or path are refused, and the flow goes on", async () => {
     const { terminal, exitCode } = started();
     const page = await terminal.page;
@@ -168,8 +168,8 @@ describe("who may answer", () => {
     expect(new Set(answers.map((it) => it.status))).toEqual(new Set([409, 502]));
     expect(await exitCode).toBe(1);
     expect(stable(terminal.text)).toMatchInlineSnapshot(`
-      "Open http://127.0.0.1 in a browser on this machine, and follow it to GitHub. Ctrl-C ends it.
-      signalman setup: GitHub did not hand over the App: GitHub does not know the code: it was used, or is older than an hour. Run setup again; if GitHub lists an App without a key meanwhile, delete it there.
+      "Open http://127.0.0.1 in a browser on this machine, and continue to GitHub. Press Ctrl-C to cancel.
+      signalman setup: GitHub did not return the App's keys: GitHub does not know the code: it was used, or is older than an hour. Run setup again; if GitHub lists an App without a key, delete it there.
       "
     `);
     expect(github.world.requests).toHaveLength(1);
@@ -188,7 +188,7 @@ describe("who may answer", () => {
     stop.abort();
     expect(await exitCode).toBe(1);
     expect(terminal.text).toContain(
-      "ended before anybody came back from GitHub. Run setup again; if GitHub lists an App without a key",
+      "cancelled before the browser returned from GitHub. Run setup again; if GitHub lists an App without a key",
     );
   });
 });
@@ -199,7 +199,7 @@ describe("before anything is registered", () => {
     const { terminal, exitCode } = started();
     expect(await exitCode).toBe(1);
     expect(terminal.text).toMatchInlineSnapshot(`
-      "signalman setup: Secret signalman/signalman-github-app is there already, and its keys may be in use. Keep it, or remove it first: kubectl delete secret signalman-github-app -n signalman
+      "signalman setup: Secret signalman/signalman-github-app already exists, and its keys may be in use. Keep it, or remove it first: kubectl delete secret signalman-github-app -n signalman
       "
     `);
   });
@@ -219,8 +219,8 @@ describe("before anything is registered", () => {
     const operand = started("shop");
     expect(await operand.exitCode).toBe(2);
     expect(tooLong.terminal.text + operand.terminal.text).toMatchInlineSnapshot(`
-      "signalman setup: --app-name "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx" is not a name of a GitHub App: at most 34 characters, none of them invisible. [InvalidSetting]
-      signalman setup: takes flags only, and found "shop". Write the flag again before each further value, or see "signalman setup --help". [WrongArguments]
+      "signalman setup: --app-name "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx" is not a valid GitHub App name. Use at most 34 characters, none of them invisible. [InvalidSetting]
+      signalman setup: takes flags only, and found "shop". Repeat the flag for each value, or see "signalman setup --help". [WrongArguments]
       "
     `);
   });
@@ -236,22 +236,22 @@ test("Ctrl-C while GitHub hands over the App comes too late: it exists, and its 
   expect(await done).toContain("/apps/signalman/installations/new");
   expect(Object.keys(secretData())).toContain("PRIVATE_KEY");
   expect(stable(terminal.text)).toMatchInlineSnapshot(`
-    "Open http://127.0.0.1 in a browser on this machine, and follow it to GitHub. Ctrl-C ends it.
-    signalman setup: the App is registered, and GitHub tells its keys this one time: they are stored first. Ctrl-C once more ends at once; then delete the App on GitHub and run setup again.
-    Signalman is registered (https://github.com/apps/signalman), and its keys are in Secret signalman/signalman-github-app. What is left to do:
+    "Open http://127.0.0.1 in a browser on this machine, and continue to GitHub. Press Ctrl-C to cancel.
+    signalman setup: the App is already registered. Storing its keys first, because GitHub returns them only once. Press Ctrl-C again to exit now; then delete the App on GitHub and run setup again.
+    Signalman is registered (https://github.com/apps/signalman), and its keys are in Secret signalman/signalman-github-app. Next steps:
       1. Install it on the repositories that your GitRepos name: https://github.com/apps/signalman/installations/new
-      2. Where Signalman does not run yet: helm upgrade --install signalman deploy/chart --namespace signalman --create-namespace --set image.repository=YOUR-REGISTRY/signalman
-    Where it runs in namespace signalman, it takes the keys by itself within two minutes.
+      2. If Signalman is not installed yet: helm upgrade --install signalman deploy/chart --namespace signalman --create-namespace --set image.repository=YOUR-REGISTRY/signalman
+    If Signalman already runs in namespace signalman, it loads the keys automatically within two minutes.
     "
   `);
 });
 
-test("GitHub that is down when the code is exchanged: nothing is stored, and the code is told nobody", async () => {
+test("if GitHub is down during the code exchange, nothing is stored and the code is not shown", async () => {
   github.world.fault({ kind: "serverError", status: 502, match: { method: "POST", path: /conversions$/ } });
   const { terminal, exitCode } = started();
   const html = await followManifest(await terminal.page);
   expect(await exitCode).toBe(1);
-  expect(terminal.text).toContain("GitHub did not hand over the App: GitHub 502");
+  expect(terminal.text).toContain("GitHub did not return the App's keys: GitHub 502");
   const [code] = github.world.requests.flatMap(({ path }) => /app-manifests\/([^/]+)\//.exec(path)?.[1] ?? []);
   expect(code).toMatch(/^[0-9a-f]{40}$/);
   expect(terminal.text + html).not.toContain(code);
@@ -265,8 +265,8 @@ test("keys that cannot be stored are kept nowhere, and it says what to do", asyn
   await followManifest(page);
   expect(await exitCode).toBe(1);
   expect(stable(terminal.text)).toMatchInlineSnapshot(`
-    "Open http://127.0.0.1 in a browser on this machine, and follow it to GitHub. Ctrl-C ends it.
-    signalman setup: Signalman is registered (https://github.com/apps/signalman), but its keys could not be stored in Secret signalman/signalman-github-app: secrets "signalman-github-app" already exists. They are kept nowhere. Make a new private key and webhook secret in the App's settings on GitHub and create the Secret by hand (docs/github.md#the-app), or delete the App there and run setup again.
+    "Open http://127.0.0.1 in a browser on this machine, and continue to GitHub. Press Ctrl-C to cancel.
+    signalman setup: Signalman is registered (https://github.com/apps/signalman), but its keys could not be stored in Secret signalman/signalman-github-app: secrets "signalman-github-app" already exists. The keys are lost. Generate a new private key and webhook secret in the App's settings on GitHub and create the Secret by hand (docs/github.md#the-app), or delete the App there and run setup again.
     "
   `);
 });

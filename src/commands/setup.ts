@@ -16,8 +16,8 @@ import { donePage, type Page, refusalPage } from "./setup/pages.ts";
 import { registration } from "./setup/registration.ts";
 
 /**
- * `setup`: registers the GitHub App by GitHub's manifest flow and stores its keys in the Secret that deploy/ reads. Nothing secret is printed, logged or
- * written to a file. Exit 0; 1 where it did not come to that; 2 misuse.
+ * `setup`: registers the GitHub App through GitHub's manifest flow and stores its keys in the Secret that deploy/ reads. No
+ * secret is printed, logged or written to a file. Exit codes: 0 success; 1 failure; 2 wrong usage.
  */
 export async function setup(invocation: Invocation): Promise<number> {
   const { stderr, signal = new AbortController().signal } = invocation;
@@ -55,7 +55,8 @@ async function register({ settings, secret, invocation }: Registering, until: Ab
       port,
       gitHubPage: `${ownSite(settings).webUrl}${owner}/settings/apps/new`,
       manifestFor: (redirectUrl) => appManifest(appYaml, { name: appName, publicUrl, extras, redirectUrl }),
-      onReady: (url) => stdout.write(`Open ${url} in a browser on this machine, and follow it to GitHub. Ctrl-C ends it.\n`),
+      onReady: (url) =>
+        stdout.write(`Open ${url} in a browser on this machine, and continue to GitHub. Press Ctrl-C to cancel.\n`),
       complete: async (code) => {
         const completed = await complete(code, { settings, secret });
         (completed.isDone ? stdout : stderr).write(completed.text);
@@ -68,7 +69,7 @@ async function register({ settings, secret, invocation }: Registering, until: Ab
 }
 
 const tooLate =
-  "signalman setup: the App is registered, and GitHub tells its keys this one time: they are stored first. Ctrl-C once more ends at once; then delete the App on GitHub and run setup again.\n";
+  "signalman setup: the App is already registered. Storing its keys first, because GitHub returns them only once. Press Ctrl-C again to exit now; then delete the App on GitHub and run setup again.\n";
 
 interface Completed {
   readonly page: Page;
@@ -76,7 +77,7 @@ interface Completed {
   readonly text: string;
 }
 
-/** From the code on there is no way back: the App exists, and its keys are told once. */
+/** Exchanges the code and stores the keys. Cannot be cancelled: the App exists, and GitHub returns its keys only once. */
 async function complete(code: string, { settings, secret }: Omit<Registering, "invocation">): Promise<Completed> {
   const failed = (text: string): Completed => {
     return { page: refusalPage(502, text), isDone: false, text: `signalman setup: ${oneLine(text)}\n` };
@@ -85,14 +86,14 @@ async function complete(code: string, { settings, secret }: Omit<Registering, "i
   try {
     app = await convertManifest(code, { apiUrl: ownSite(settings).apiUrl, now: () => systemClock.now() });
   } catch (error) {
-    return failed(`GitHub did not hand over the App: ${problemOf(error)}. ${again}`);
+    return failed(`GitHub did not return the App's keys: ${problemOf(error)}. ${again}`);
   }
   try {
     await secret.store(app, variablesOf(settings));
   } catch (error) {
     return failed(
       `${app.name} is registered (${app.url}), but its keys could not be stored in Secret ${secret.name}: ${problemOf(error)}. ` +
-        "They are kept nowhere. Make a new private key and webhook secret in the App's settings on GitHub and create the Secret by hand (docs/github.md#the-app), " +
+        "The keys are lost. Generate a new private key and webhook secret in the App's settings on GitHub and create the Secret by hand (docs/github.md#the-app), " +
         "or delete the App there and run setup again.",
     );
   }
@@ -113,29 +114,29 @@ function nextSteps(
   const { namespace } = secret;
   const hooks =
     webhookSecret === ""
-      ? "GitHub made no webhook secret: set one in the App's settings, and in the Secret as WEBHOOK_SECRET."
-      : `Its webhooks go to ${publicUrl}: lead that to the Service signalman in namespace ${namespace}, port 80.`;
+      ? "GitHub did not create a webhook secret. Set one in the App's settings, and in the Secret as WEBHOOK_SECRET."
+      : `Its webhooks go to ${publicUrl}. Route that URL to the Service signalman in namespace ${namespace}, port 80.`;
   const install =
     `helm upgrade --install signalman deploy/chart --namespace ${namespace} --create-namespace ` +
     `--set image.repository=YOUR-REGISTRY/signalman${publicUrl === "" ? "" : ` --set publicUrl=${publicUrl}`}`;
   const steps = [
     `Install it on the repositories that your GitRepos name: ${installUrl}`,
     ...(publicUrl === "" ? [] : [hooks]),
-    `Where Signalman does not run yet: ${install}`,
+    `If Signalman is not installed yet: ${install}`,
   ];
   return [
-    `${oneLine(name)} is registered (${url}), and its keys are in Secret ${secret.name}. What is left to do:`,
+    `${oneLine(name)} is registered (${url}), and its keys are in Secret ${secret.name}. Next steps:`,
     ...steps.map((it, index) => `  ${index + 1}. ${it}`),
-    `Where it runs in namespace ${namespace}, it takes the keys by itself within two minutes.`,
+    `If Signalman already runs in namespace ${namespace}, it loads the keys automatically within two minutes.`,
     "",
   ].join("\n");
 }
 
-const again = "Run setup again; if GitHub lists an App without a key meanwhile, delete it there.";
+const again = "Run setup again; if GitHub lists an App without a key, delete it there.";
 
 function problemOf(error: unknown): string {
   const { name } = error as { name?: unknown };
-  if (name === "TimeoutError") return `nobody came back from GitHub within ${formatDuration(limits.setupMs)}. ${again}`;
-  if (name === "AbortError") return `ended before anybody came back from GitHub. ${again}`;
+  if (name === "TimeoutError") return `the browser did not return from GitHub within ${formatDuration(limits.setupMs)}. ${again}`;
+  if (name === "AbortError") return `cancelled before the browser returned from GitHub. ${again}`;
   return clusterProblem(error);
 }

@@ -44,7 +44,7 @@ describe("what happens while it waits", () => {
     return { ...outcome, said, tookS: (nowMs - testStartMs) / 1_000 };
   }
 
-  test("each change is told once, and success ends it", async () => {
+  test("each change is printed once, and success ends the wait", async () => {
     const outcome = await followed({
       15: () => post("pending", "Waiting for Fleet to apply this commit"),
       50: () => post("pending", "1/2 clusters ready, 1 updating"),
@@ -71,7 +71,7 @@ describe("what happens while it waits", () => {
     expect(github.world.rateLimits.state("user ada", "core").remaining).toBe(before - 1);
   });
 
-  test("an outage and a limit are waited for, and nothing is asked while GitHub wants its rest", async () => {
+  test("outages and rate limits are retried, with no request before Retry-After", async () => {
     post("pending", "Waiting for Fleet to apply this commit");
     const outcome = await followed({
       10: () => github.world.fault({ kind: "serverError", status: 503, times: 2 }),
@@ -81,14 +81,14 @@ describe("what happens while it waits", () => {
     expect(outcome).toMatchObject({ kind: "deployed", tookS: 75 });
     expect(outcome.said).toEqual([
       "pending  Waiting for Fleet to apply this commit",
-      "no answer that helps, looking again: GitHub 503: a page instead of an answer",
+      "the request failed, retrying: GitHub 503: a page instead of an answer",
       expect.stringContaining("secondary rate limit"),
       "success  Deployed to 2/2 clusters",
     ]);
     expect(github.world.requests.map((it) => (it.atMs - testStartMs) / 1_000)).toEqual([0, 10, 20, 30, 75]);
   });
 
-  test("a rest that is longer than the time that is left ends it", async () => {
+  test("a rate limit that lasts beyond the timeout ends the wait", async () => {
     github.world.fault({ kind: "secondaryLimit", retryAfterSeconds: 600, times: 1 });
     expect(await followed({})).toMatchObject({ kind: "timeUp", tookS: 0 });
   });
@@ -104,17 +104,17 @@ describe("what happens while it waits", () => {
 
   test("a commit that stays unknown ends it", async () => {
     github.shop.hideCommit(github.first);
-    const reason = `GitHub knows no commit ${github.first} in acme/shop. Was it pushed there?`;
+    const reason = `GitHub cannot find commit ${github.first} in acme/shop. Was it pushed there?`;
     expect(await followed({})).toMatchObject({ kind: "refused", reason, tookS: 30 });
   });
 
-  test("a context that nobody writes is named when the time is up, with those that there are", async () => {
+  test("a timeout names the missing context and the existing ones", async () => {
     post("success", "Deployed to 2/2 clusters", "fleet/fleet-default/shop2");
     const { kind, reason, tookS } = await followed({});
     expect({ kind, tookS }).toEqual({ kind: "timeUp", tookS: 120 });
     expect(reason).toBe(
       `not deployed within 2m. ${github.first.slice(0, 7)} has no status "${context}" yet. Did you mean "fleet/fleet-default/shop2"? ` +
-        "It has fleet/fleet-default/shop2. The context is fleet/NAMESPACE/GITREPO, where a Notification does not say another one",
+        "It has fleet/fleet-default/shop2. The context is fleet/NAMESPACE/GITREPO, unless the Notification sets another one",
     );
   });
 });
@@ -154,9 +154,9 @@ describe("the command", () => {
     expect(await called(upperCase)).toEqual({ exitCode: 0, stdout: "success  Deployed to 2/2 clusters\n", stderr: "" });
   });
 
-  test("a wrong call has exit code 2 and says what to write; nobody is asked", async () => {
+  test("wrong usage gives exit code 2 and a remedy, without calling GitHub", async () => {
     const short =
-      'is not a whole SHA of 40 characters. "git rev-parse" prints that of a branch, a tag or a short SHA. [InvalidSetting]';
+      'is not a full SHA of 40 characters. Use "git rev-parse" to resolve a branch, a tag or a short SHA. [InvalidSetting]';
     const url = await called({ repository: "https://github.com/acme/shop.git" });
     expect(url).toMatchObject({ exitCode: 2, stderr: expect.stringContaining("is not OWNER/NAME, here acme/shop.") as unknown });
     expect(await called({ commit: "4f2a91c" })).toMatchObject({
@@ -170,7 +170,7 @@ describe("the command", () => {
 
   test("GitHub's refusals have exit code 2 and name the remedy", async () => {
     expect((await called({ repository: "acme/shpo" })).stderr).toContain("GitHub has no repository acme/shpo");
-    expect((await called({}, { GITHUB_TOKEN: "old" })).stderr).toContain("GitHub does not take the token (401)");
+    expect((await called({}, { GITHUB_TOKEN: "old" })).stderr).toContain("GitHub rejected the token (401)");
 
     const vault = await github.world.createRepository("acme/vault", { private: true });
     const commit = await vault.git.commit({ "fleet.yaml": "one" }, { message: "Begin" });

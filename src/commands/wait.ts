@@ -11,9 +11,12 @@ import { StatusReader } from "./wait/status-reader.ts";
 const exitCodes: Readonly<Record<Followed["kind"], number>> = { deployed: 0, failed: 1, refused: 2, timeUp: 3 };
 
 /**
- * `wait --repository OWNER/NAME --commit SHA --context NAME`: follows the status that `run` writes on the commit, and prints each change. Asks GitHub
- * alone, with the workflow's token. Exit 0 it runs (also within a newer commit), 1 it failed or was rolled back, 2 the call is wrong or GitHub refuses
- * it, 3 the time is up.
+ * `wait --repository OWNER/NAME --commit SHA --context NAME`: follows the status that `run` writes on the commit, and prints each
+ * change. Only calls GitHub, with the workflow's token. Exit codes:
+ * - 0: deployed, possibly as part of a newer commit
+ * - 1: failed or rolled back
+ * - 2: wrong usage, or GitHub refuses the request
+ * - 3: timed out
  */
 export async function wait(invocation: Invocation): Promise<number> {
   const { stdout, stderr, signal = new AbortController().signal } = invocation;
@@ -46,7 +49,7 @@ export async function wait(invocation: Invocation): Promise<number> {
 function missing({ repository, commit, context, gitHubToken }: Settings): readonly SettingProblem[] {
   const remedies = [
     repository === null && "--repository is missing. Write --repository OWNER/NAME.",
-    commit === "" && "--commit is missing. Write the whole SHA; in a workflow it is ${{ github.sha }}.",
+    commit === "" && "--commit is missing. Write the full SHA; in a workflow it is ${{ github.sha }}.",
     context === "" && "--context is missing. Write the name of the commit's status, as in fleet/fleet-default/shop.",
     gitHubToken === "" && "GITHUB_TOKEN is not set. In a workflow set it to ${{ github.token }}.",
   ];

@@ -1,6 +1,7 @@
 /**
- * True where this process can make code from strings. `run` refuses to start then: templates come from tenants, and none may ever become
- * code (docs/decisions/0006-templates-without-code.md). The flag is Node's `--disallow-code-generation-from-strings`.
+ * True if this process can generate code from strings. `run` then refuses to start, because templates come from tenants and must
+ * never become code (docs/decisions/0006-templates-without-code.md). Node's `--disallow-code-generation-from-strings` turns it
+ * off.
  */
 export function generatesCode(): boolean {
   try {

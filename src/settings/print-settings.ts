@@ -3,14 +3,18 @@ import type { ReadSettings } from "./settings.ts";
 import { helpOf } from "./settings-help.ts";
 import type { Verb } from "./setting.ts";
 
-type Told = Exclude<ReadSettings, { readonly kind: "settings" }>;
+type HelpOrRefusal = Exclude<ReadSettings, { readonly kind: "settings" }>;
 
-/** Prints the help that was asked for (exit code 0), or why the command does not start, one line a reason (exit code 2). */
-export function printSettings(verb: Verb, told: Told, { stdout, stderr }: { stdout: Writable; stderr: Writable }): number {
-  if (told.kind === "help") {
+/** Prints the help (exit code 0), or the reasons why the command does not start, one per line (exit code 2). */
+export function printSettings(
+  verb: Verb,
+  read: HelpOrRefusal,
+  { stdout, stderr }: { stdout: Writable; stderr: Writable },
+): number {
+  if (read.kind === "help") {
     stdout.write(helpOf(verb));
     return 0;
   }
-  for (const { code, message } of told.problems) stderr.write(`signalman ${verb}: ${message} [${code}]\n`);
+  for (const { code, message } of read.problems) stderr.write(`signalman ${verb}: ${message} [${code}]\n`);
   return 2;
 }

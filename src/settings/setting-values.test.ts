@@ -24,7 +24,7 @@ test.each(["team-a", "team-a=shop", "=acme/shop", "Team=acme/shop", "a=b=acme/sh
   "no grant: %s",
   (text) => {
     expect(() => parseRepositoryGrant(text)).toThrow(
-      "is not NAMESPACE=OWNER/NAME, as in team-a=acme/shop; * and ? may stand for letters: team-a=acme/*.",
+      "is not NAMESPACE=OWNER/NAME, as in team-a=acme/shop; * and ? are wildcards, as in team-a=acme/*.",
     );
   },
 );

@@ -4,7 +4,7 @@ import { parseRepository } from "../core/history/parse-repository.ts";
 import type { RepositoryGrant } from "../core/notification/repository-policy.ts";
 import { nearest } from "../core/template/suggest.ts";
 
-/** Readers of values. Each throws an Error whose message is the end of the sentence "PORT "x" …". */
+/** Parsers of setting values. Each throws an Error whose message completes a sentence such as `PORT "x" …`. */
 
 export function parseText(text: string): string {
   return text;
@@ -31,21 +31,23 @@ export function parseOneOf<T extends string>(values: readonly T[]): (text: strin
 export function parseName({ max }: { max: number }): (text: string) => string {
   return (text) => {
     if (text.length <= max && /^[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$/.test(text)) return text;
-    throw new Error(`is not a name: letters, digits, "-", "_" and ".", a letter or digit at both ends, at most ${max}.`);
+    throw new Error(
+      `is not a valid name. Use at most ${max} letters, digits, "-", "_" or ".", with a letter or digit at both ends.`,
+    );
   };
 }
 
 export function parseUrl(text: string): string {
   const url = URL.canParse(text) ? new URL(text) : null;
   if (url === null || !/^https?:$/.test(url.protocol)) throw new Error("is not a URL that begins with https:// or http://.");
-  if (url.username !== "" || url.password !== "") throw new Error("may not have a user name or password in it.");
+  if (url.username !== "" || url.password !== "") throw new Error("must not contain a user name or password.");
   return text.replace(/\/+$/, "");
 }
 
 /** Name of a GitHub App: GitHub takes at most 34 characters. */
 export function parseAppName(text: string): string {
   if (text.length <= 34 && text.trim() === text && !/\p{C}/u.test(text)) return text;
-  throw new Error("is not a name of a GitHub App: at most 34 characters, none of them invisible.");
+  throw new Error("is not a valid GitHub App name. Use at most 34 characters, none of them invisible.");
 }
 
 /** `15m`, `1h30m`: milliseconds. */
@@ -70,29 +72,29 @@ export function parseRepositoryName(text: string): { readonly owner: string; rea
   if (owner !== undefined && name !== undefined && !/^\.\.?$/.test(name)) return { owner, name };
   const meant = parseRepository(text);
   const example = meant === null ? "as in acme/shop" : `here ${meant.owner}/${meant.name}`;
-  throw new Error(`is not OWNER/NAME, ${example}. Where another GitHub than github.com is meant, GITHUB_API_URL says so.`);
+  throw new Error(`is not OWNER/NAME, ${example}. For a host other than github.com, set GITHUB_API_URL.`);
 }
 
-/** A commit's whole SHA, of SHA-1 or SHA-256: what is shorter, or a branch's name, may be another commit tomorrow. */
+/** A full SHA-1 or SHA-256 commit id. A short SHA or a branch name may refer to another commit later. */
 export function parseCommit(text: string): string {
   if (/^([0-9a-f]{40}|[0-9a-f]{64})$/i.test(text)) return text.toLowerCase();
-  throw new Error('is not a whole SHA of 40 characters. "git rev-parse" prints that of a branch, a tag or a short SHA.');
+  throw new Error('is not a full SHA of 40 characters. Use "git rev-parse" to resolve a branch, a tag or a short SHA.');
 }
 
-/** `team-a=acme/shop`, `team-*=acme/*`: who may report to what (`repositoryPolicy`). */
+/** `team-a=acme/shop`, `team-*=acme/*`: which namespaces may report to which repositories (`repositoryPolicy`). */
 export function parseRepositoryGrant(text: string): RepositoryGrant {
   const [, namespace, repository] =
     /^([a-z0-9*?-]{1,63})=([A-Za-z0-9_.*?-]{1,100}(?:\/[A-Za-z0-9_.*?-]{1,100})+)$/.exec(text) ?? [];
   if (namespace !== undefined && repository !== undefined) return { namespace, repository };
-  throw new Error("is not NAMESPACE=OWNER/NAME, as in team-a=acme/shop; * and ? may stand for letters: team-a=acme/*.");
+  throw new Error("is not NAMESPACE=OWNER/NAME, as in team-a=acme/shop; * and ? are wildcards, as in team-a=acme/*.");
 }
 
-/** A proxy's URL; `HOST:PORT` is http. Its path is not looked at. */
+/** A proxy URL. `HOST:PORT` means http. The path is ignored. */
 export function parseProxy(text: string): string {
   const url = URL.parse(text.includes("://") ? text : `http://${text}`);
   const isProxy = url !== null && /^https?:$/.test(url.protocol) && isEncoded(url.username) && isEncoded(url.password);
   if (isProxy) return url.href;
-  throw new Error("is not a proxy: http://HOST:PORT or https://HOST:PORT, user and password percent-encoded.");
+  throw new Error("is not a proxy: use http://HOST:PORT or https://HOST:PORT, and percent-encode the user and password.");
 }
 
 function isEncoded(text: string): boolean {

@@ -8,7 +8,7 @@ const width = 100;
 export const verbTexts: Readonly<Record<Verb, { readonly operands: string; readonly does: string }>> = {
   run: {
     operands: "",
-    does: "Watches Fleet and reports what was deployed where, and answers GitHub's webhooks, until it is told to stop.",
+    does: "Watches Fleet, reports what was deployed where, and receives GitHub's webhooks. Runs until it is stopped.",
   },
   demo: {
     operands: "",
@@ -17,37 +17,37 @@ export const verbTexts: Readonly<Record<Verb, { readonly operands: string; reado
   check: {
     operands: "FILE…",
     does:
-      "Checks Notifications without a cluster: files, folders, or - for the standard input. Prints one line an error, " +
-      "file:line:column: message [code]. Exit code 1 where there is one, 2 where the call is wrong.",
+      "Checks Notifications without a cluster: files, folders, or - for the standard input. Prints one line per error, as " +
+      "file:line:column: message [code]. Exits with 1 if there are errors, 2 for wrong usage or an unreadable file.",
   },
   render: {
     operands: "FILE…",
-    does: "Prints the HTTP requests that Notifications would send for a sample rollout, or for a GitRepo as it is now, to the byte, secrets masked. Sends nothing.",
+    does: "Prints the exact HTTP requests that Notifications would send for a sample rollout, or for a GitRepo's current state. Masks secrets. Sends nothing.",
   },
   send: {
     operands: "FILE…",
     does:
-      "Sends what render shows, to try a receiver: the HTTP requests of Notifications for a sample rollout, or for a GitRepo as it is now. Says what " +
-      "came of each; exit code 1 where one was not delivered. The streams of run go on as if nothing had been sent.",
+      "Tests a receiver by sending the requests that render prints, for a sample rollout or a GitRepo's current state. " +
+      "Prints each result, and exits with 1 if a message was not delivered. Does not affect the streams of signalman run.",
   },
   explain: {
     operands: "NAMESPACE/GITREPO",
     does:
-      "Says whether the commit of a GitRepo is deployed and, if not, what it waits for and since when; exit code 1 then. With --notifications: " +
-      "what is sent for it, and which Notification says so.",
+      "Shows whether a GitRepo's commit is deployed. If not, shows what it waits for and since when, and exits with 1. " +
+      "With --notifications, shows what is sent for the GitRepo, and by which Notification.",
   },
   wait: {
     operands: "",
     does:
-      "Waits until a commit is deployed, without access to the cluster: follows the status that run writes on it, and prints each change. Exit code 0: it " +
-      "runs, also within a newer commit; 1: it failed or was rolled back; 2: the call is wrong, or GitHub refuses it; 3: the time is up.",
+      "Waits until a commit is deployed, without access to the cluster. Follows Signalman's commit status and prints each change. " +
+      "Exit codes: 0 deployed, possibly as part of a newer commit; 1 failed or rolled back; 2 wrong usage, or GitHub refused the request; 3 timed out.",
   },
   record: { operands: "FILE", does: "Writes a recording of the cluster's Fleet objects: no Secrets, no contents of bundles." },
   setup: {
     operands: "",
     does:
-      "Creates the GitHub App and stores its keys in the Secret that deploy/ reads. Serves one page on this machine, on which you send GitHub what the App " +
-      "may do; nothing secret is printed.",
+      "Creates the GitHub App and stores its keys in the Secret that deploy/ reads. Serves a local page where you review " +
+      "the App's permissions and continue to GitHub. Prints no secrets.",
   },
   replay: {
     operands: "FILE…",
@@ -58,14 +58,14 @@ export const verbTexts: Readonly<Record<Verb, { readonly operands: string; reado
 /** `signalman --help`. */
 export function overview(): string {
   const rows = verbs.map((verb) => [`${verb} ${verbTexts[verb].operands}`.trim(), verbTexts[verb].does] as const);
-  return `Usage: signalman VERB [FLAGS] …\n\n${rows.map(row).join("")}\nsignalman VERB --help tells a verb's flags and variables.\n`;
+  return `Usage: signalman VERB [FLAGS] …\n\n${rows.map(row).join("")}\nsignalman VERB --help lists a verb's flags and variables.\n`;
 }
 
 /** `signalman VERB --help`: every flag and variable of the verb. */
 export function helpOf(verb: Verb): string {
   const { operands, does } = verbTexts[verb];
   const rows = entries.filter((it) => it.usedBy.includes(verb)).map((it) => [callOf(it), it.description] as const);
-  const all = [...rows, ["-h, --help", "Shows this."] as const];
+  const all = [...rows, ["-h, --help", "Shows this help."] as const];
   return `Usage: signalman ${verb} [FLAGS] ${operands}`.trimEnd() + `\n\n${wrap(does, 0)}\n\n${all.map(row).join("")}`;
 }
 

@@ -5,7 +5,7 @@ import type { SettingProblem } from "./setting-problem.ts";
 import { trialInstance } from "./trial-instance.ts";
 import type { Settings } from "./settings-table.ts";
 
-/** Why these settings, each valid by itself, are a refusal to start; empty where they are not. */
+/** Problems that prevent the start although each setting is valid by itself. */
 export function refusals(verb: Verb, settings: Settings): readonly SettingProblem[] {
   const ofRun = verb === "run" ? [...partRefusals(settings), ...nameRefusals(settings), ...runtimeRefusals()] : [];
   // Only run answers hooks.
@@ -13,7 +13,7 @@ export function refusals(verb: Verb, settings: Settings): readonly SettingProble
   return [...gitHubRefusals({ ...settings, app }, verb), ...ofRun, ...hostRefusals(settings)];
 }
 
-/** Without an App, and without its WEBHOOK_SECRET, `run` does what can be done (commands/run/git-hub-access.ts): the App may come later. */
+/** `run` may start without an App or WEBHOOK_SECRET, because they can be added later (commands/run/git-hub-access.ts). */
 function gitHubRefusals(settings: Settings, verb: Verb): readonly SettingProblem[] {
   const { app, appId, privateKey, privateKeyPath, webhookSecret, gitHubToken } = settings;
   const problems: SettingProblem[] = [];
@@ -58,13 +58,13 @@ function partRefusals({ app, watcher, webhookSecret }: Settings): readonly Setti
   if (watcher) return [];
   if (!app) return [conflict("--no-app and --no-watcher together leave nothing to run. Remove one of them.")];
   const message =
-    "WEBHOOK_SECRET is not set or empty, so anybody could send hooks in GitHub's name. Set it as in the GitHub App, or remove --no-watcher.";
+    "WEBHOOK_SECRET is not set or empty, so GitHub's webhooks cannot be verified. Set it to the App's webhook secret, or remove --no-watcher.";
   return webhookSecret === "" ? [missing(message)] : [];
 }
 
 function nameRefusals({ name }: Settings): readonly SettingProblem[] {
   if (name !== trialInstance) return [];
-  const message = `SIGNALMAN_NAME (--name) is "${name}", under which "signalman send" writes. Take another name.`;
+  const message = `SIGNALMAN_NAME (--name) is "${name}", which is reserved for "signalman send". Choose another name.`;
   return [{ code: "InvalidSetting", message }];
 }
 
@@ -79,6 +79,6 @@ function conflict(message: string): SettingProblem {
 function runtimeRefusals(): readonly SettingProblem[] {
   if (!generatesCode()) return [];
   const message =
-    "This Node can make code from strings, and templates come from tenants. Start it as bin/signalman, or with --disallow-code-generation-from-strings.";
+    "This Node process can generate code from strings, which is unsafe with templates from tenants. Start it as bin/signalman, or with --disallow-code-generation-from-strings.";
   return [{ code: "UnsafeRuntime", message }];
 }

@@ -19,12 +19,12 @@ const gitHub: readonly Verb[] = ["run", "render", "send"];
 /** The verbs that must know where GitHub is. */
 const gitHubHosts: readonly Verb[] = [...gitHub, "replay", "setup"];
 /** The verbs that send webhooks. */
-const wayOut: readonly Verb[] = ["run", "send"];
+const webhookSenders: readonly Verb[] = ["run", "send"];
 const logLevels = ["trace", "debug", "info", "warn", "error", "fatal"] as const;
 
 /**
- * Every flag and variable of the program, once: parsing, `--help`, docs/reference/settings.md and the refusal to start all read this.
- * `satisfies` keeps each entry's own types, from which `Settings` is made.
+ * The single definition of every flag and variable. Parsing, `--help`, docs/reference/settings.md and the startup checks all use
+ * it. `satisfies` keeps the types of each entry, from which `Settings` is derived.
  */
 export const settingsTable = {
   kubeconfig: {
@@ -43,7 +43,7 @@ export const settingsTable = {
     parse: parseName({ max: 63 }),
     fallback: "",
     usedBy: ["run", "setup"],
-    description: "Namespace of the Lease; of setup: of the Secret. Default: the Pod's own, else signalman.",
+    description: "Namespace of the Lease (run) or of the Secret (setup). Default: the Pod's own (run only), else signalman.",
   },
   name: {
     flag: "name",
@@ -52,7 +52,7 @@ export const settingsTable = {
     parse: parseName({ max: 40 }),
     fallback: "",
     usedBy: ["run", "render"],
-    description: "Tells two installations apart at one repository: goes before status contexts and into comment markers.",
+    description: "Distinguishes installations that share a repository. Added before status contexts and to comment markers.",
   },
   podUid: {
     flag: null,
@@ -61,8 +61,7 @@ export const settingsTable = {
     parse: parseName({ max: 63 }),
     fallback: "",
     usedBy: ["run"],
-    description:
-      "Uid of the Pod: a container that is started again in it takes its own lease over at once, instead of waiting until it expires.",
+    description: "UID of the Pod. Lets a restarted container take over its own Lease without waiting for it to expire.",
   },
   shardId: {
     flag: "shard-id",
@@ -71,7 +70,7 @@ export const settingsTable = {
     parse: parseName({ max: 63 }),
     fallback: "",
     usedBy: ["run"],
-    description: "Handles the GitRepos whose label fleet.cattle.io/shard-ref is this. Default: those without the label.",
+    description: "Handles the GitRepos whose label fleet.cattle.io/shard-ref has this value. Default: those without the label.",
   },
   app: {
     flag: "no-app",
@@ -80,7 +79,7 @@ export const settingsTable = {
     parse: null,
     fallback: true,
     usedBy: ["run"],
-    description: "Leaves out the HTTP endpoint for GitHub's webhooks; no inbound traffic is needed then.",
+    description: "Disables the HTTP endpoint for GitHub's webhooks; no inbound traffic is needed then.",
   },
   restartOn: {
     flag: "restart-on",
@@ -89,7 +88,8 @@ export const settingsTable = {
     parse: parseText,
     fallback: "",
     usedBy: ["run"],
-    description: "Ends when a file in this folder changes, to be started anew: for a mounted Secret that variables come from.",
+    description:
+      "Exits when a file in this folder changes, so that the container restarts. Use it for a mounted Secret that also provides variables.",
   },
   watcher: {
     flag: "no-watcher",
@@ -98,7 +98,7 @@ export const settingsTable = {
     parse: null,
     fallback: true,
     usedBy: ["run"],
-    description: "Leaves out the watcher: only the endpoint for GitHub's webhooks runs.",
+    description: "Disables the watcher: only the endpoint for GitHub's webhooks runs.",
   },
   appId: {
     flag: null,
@@ -136,7 +136,7 @@ export const settingsTable = {
     fallback: "",
     isSecret: true,
     usedBy: ["run"],
-    description: "Secret of the GitHub App's webhooks. Without it they are not listened to.",
+    description: "Secret of the GitHub App's webhooks. Without it, the webhook endpoint is disabled.",
   },
   gitHubToken: {
     flag: null,
@@ -146,7 +146,7 @@ export const settingsTable = {
     fallback: "",
     isSecret: true,
     usedBy: [...gitHub, "wait"],
-    description: "A token in place of a GitHub App; of wait: one that may read commit statuses, such as the workflow's own.",
+    description: "Used instead of a GitHub App. For wait, any token that can read commit statuses, such as the workflow's own.",
   },
   gheHost: {
     flag: null,
@@ -164,7 +164,7 @@ export const settingsTable = {
     parse: parseUrl,
     fallback: "",
     usedBy: [...gitHubHosts, "wait"],
-    description: "Base URL of GitHub's API, where it is neither github.com's nor that of GHE_HOST.",
+    description: "Base URL of GitHub's API, if neither github.com nor GHE_HOST gives the right one.",
   },
   extraAuthorities: {
     flag: null,
@@ -173,8 +173,7 @@ export const settingsTable = {
     parse: parseText,
     fallback: "",
     usedBy: [...gitHub, "setup", "wait"],
-    description:
-      "File with certificates (PEM) of authorities that are trusted beside the known ones, by GitHub's and webhooks' certificates. Read by Node itself when it starts.",
+    description: "PEM file with additional CA certificates to trust for GitHub and webhook receivers. Node reads it at startup.",
   },
   agentCheckinIntervalMs: {
     flag: "agent-checkin-interval",
@@ -184,7 +183,7 @@ export const settingsTable = {
     fallback: limits.checkinIntervalDefaultMs,
     usedBy: ["run", "render", "send", "explain"],
     description:
-      "Fleet's agentCheckinInterval, where it is not 15m: a cluster is offline when its agent was silent for three of them, at least for 45 min.",
+      "Fleet's agentCheckinInterval, if it is not 15m. A cluster is offline after three intervals without a check-in, but at least 45 min.",
   },
   strictEgress: {
     flag: "strict-egress",
@@ -192,7 +191,7 @@ export const settingsTable = {
     placeholder: null,
     parse: null,
     fallback: false,
-    usedBy: wayOut,
+    usedBy: webhookSenders,
     description: "Refuses webhooks to private addresses too; link-local, loopback and metadata addresses are always refused.",
   },
   allowEgress: {
@@ -202,8 +201,9 @@ export const settingsTable = {
     parse: parseAllowedEgress,
     isList: true,
     fallback: [],
-    usedBy: wayOut,
-    description: "Allows webhooks to these addresses and hosts (and all below a host) that would be refused. Several times.",
+    usedBy: webhookSenders,
+    description:
+      "Allows webhooks to addresses and hosts (including subdomains) that would otherwise be refused. Can be repeated.",
   },
   repositoryPolicy: {
     flag: "repository-policy",
@@ -214,7 +214,7 @@ export const settingsTable = {
     fallback: [],
     usedBy: ["run", "render", "send", "explain"],
     description:
-      "Lets GitRepos of the namespace report to the GitHub repository; * and ? stand for letters in both. Needed outside of fleet-default and fleet-local. Several times.",
+      "Lets GitRepos of the namespace report to the GitHub repository; * and ? are wildcards in both. Required outside fleet-default and fleet-local. Can be repeated.",
   },
   httpsProxy: {
     flag: null,
@@ -224,9 +224,9 @@ export const settingsTable = {
     parse: parseProxy,
     fallback: "",
     isSecret: true,
-    usedBy: wayOut,
+    usedBy: webhookSenders,
     description:
-      "Proxy for webhooks to https:// addresses; http://HOST:PORT or https://HOST:PORT, with USER:PASSWORD@ where it wants them.",
+      "Proxy for webhooks to https:// addresses; http://HOST:PORT or https://HOST:PORT, with USER:PASSWORD@ if the proxy needs them.",
   },
   httpProxy: {
     flag: null,
@@ -236,7 +236,7 @@ export const settingsTable = {
     parse: parseProxy,
     fallback: "",
     isSecret: true,
-    usedBy: wayOut,
+    usedBy: webhookSenders,
     description: "Proxy for webhooks to http:// addresses.",
   },
   noProxy: {
@@ -246,8 +246,8 @@ export const settingsTable = {
     placeholder: "HOSTS",
     parse: parseNoProxy,
     fallback: [],
-    usedBy: wayOut,
-    description: "What is reached without a proxy, between commas: hosts (and all below them), addresses, CIDRs, or *.",
+    usedBy: webhookSenders,
+    description: "Comma-separated hosts (including subdomains), addresses and CIDRs to reach without a proxy, or * for all.",
   },
   host: {
     flag: "host",
@@ -256,7 +256,7 @@ export const settingsTable = {
     parse: parseText,
     fallback: "",
     usedBy: ["run"],
-    description: "Address that both servers listen on. Default: all, of IPv4 and of IPv6.",
+    description: "Address that both servers listen on. Default: all IPv4 and IPv6 addresses.",
   },
   port: {
     flag: "port",
@@ -265,7 +265,7 @@ export const settingsTable = {
     parse: parseInteger({ min: 0, max: 65_535 }),
     fallback: 3000,
     usedBy: ["run", "demo", "setup"],
-    description: "Port for GitHub's webhooks; of demo and setup: for the page. 0 takes a free one. Default: 3000.",
+    description: "Port for GitHub's webhooks (run) or for the web page (demo, setup). 0 picks a free port. Default: 3000.",
   },
   opsPort: {
     flag: "ops-port",
@@ -274,7 +274,7 @@ export const settingsTable = {
     parse: parseInteger({ min: 0, max: 65_535 }),
     fallback: 9090,
     usedBy: ["run"],
-    description: "Port of /metrics, /healthz and /readyz. 0 takes a free one. Default: 9090.",
+    description: "Port of /metrics, /healthz and /readyz. 0 picks a free port. Default: 9090.",
   },
   logLevel: {
     flag: "log-level",
@@ -283,7 +283,7 @@ export const settingsTable = {
     parse: parseOneOf(logLevels),
     fallback: "info",
     usedBy: ["run", "demo"],
-    description: `What is logged: ${logLevels.join(", ")}. Default: info.`,
+    description: `Log level: ${logLevels.join(", ")}. Default: info.`,
   },
   ...verbSettings,
 } as const satisfies Readonly<Record<string, Setting>>;
@@ -296,5 +296,5 @@ type ValueOf<S extends Setting> = S extends { readonly parse: (text: string) => 
     : T
   : boolean;
 
-/** Every setting with its value: as given, else by variable, else the default. Switches that begin with "no" are true unless given. */
+/** The value of every setting: from its flag, else its variable, else the default. `--no-x` sets `x` to false. */
 export type Settings = { readonly [Name in SettingName]: ValueOf<(typeof settingsTable)[Name]> };

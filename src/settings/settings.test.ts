@@ -129,7 +129,7 @@ describe("refusal to start", () => {
     const told = refused.map(([title, args, env]) => [`# ${title}`, ...refusedFor(args, env)].join("\n"));
     expect(told.join("\n")).toMatchInlineSnapshot(`
       "# WEBHOOK_SECRET unset, and nothing else to do
-      MissingSetting: WEBHOOK_SECRET is not set or empty, so anybody could send hooks in GitHub's name. Set it as in the GitHub App, or remove --no-watcher.
+      MissingSetting: WEBHOOK_SECRET is not set or empty, so GitHub's webhooks cannot be verified. Set it to the App's webhook secret, or remove --no-watcher.
       # a Secret without APP_ID
       MissingSetting: APP_ID is not set. Set it to the id of the GitHub App, or start with --no-app.
       # a Secret without PRIVATE_KEY
@@ -162,7 +162,7 @@ describe("refusal to start", () => {
       # an API URL that is none
       InvalidSetting: GITHUB_API_URL "api.github.com" is not a URL that begins with https:// or http://.
       # a name that no status context can have
-      InvalidSetting: SIGNALMAN_NAME "prod eu" is not a name: letters, digits, "-", "_" and ".", a letter or digit at both ends, at most 40.
+      InvalidSetting: SIGNALMAN_NAME "prod eu" is not a valid name. Use at most 40 letters, digits, "-", "_" or ".", with a letter or digit at both ends.
       # an unknown flag
       UnknownFlag: there is no flag --no-ap. Did you mean --no-app?
       # a flag of another verb
@@ -206,9 +206,9 @@ describe("refusal to start", () => {
     }
   });
 
-  test("what stands by itself is not passed over by who takes flags alone", () => {
+  test("a verb that takes only flags refuses operands", () => {
     expect(refusedFor(["--no-app", "--allow-egress", "10.0.0.0/8", "fd00::/8"])).toEqual([
-      'WrongArguments: takes flags only, and found "fd00::/8". Write the flag again before each further value, or see "signalman run --help".',
+      'WrongArguments: takes flags only, and found "fd00::/8". Repeat the flag for each value, or see "signalman run --help".',
     ]);
     for (const verb of ["demo", "setup"] as const) {
       expect(readSettings(verb, { args: ["x"], env: {} })).toMatchObject({ problems: [{ code: "WrongArguments" }] });
@@ -217,7 +217,7 @@ describe("refusal to start", () => {
 
   test("run may not have the name under which send writes", () => {
     expect(refusedFor(["--no-app", "--name=trial"])).toEqual([
-      'InvalidSetting: SIGNALMAN_NAME (--name) is "trial", under which "signalman send" writes. Take another name.',
+      'InvalidSetting: SIGNALMAN_NAME (--name) is "trial", which is reserved for "signalman send". Choose another name.',
     ]);
   });
 
@@ -260,7 +260,7 @@ describe("help", () => {
   });
 });
 
-test("what is secret is no flag: everybody sees a process's flags", () => {
+test("secrets have no flags, because all users can see a process's flags", () => {
   const secrets = (Object.values(settingsTable) as readonly Setting[]).filter((it) => it.isSecret === true);
   expect(secrets.map((it) => [it.variable, it.flag])).toEqual([
     ["PRIVATE_KEY", null],
@@ -271,12 +271,12 @@ test("what is secret is no flag: everybody sees a process's flags", () => {
   ]);
 });
 
-test("proxies by environment, in capital or small letters; what is none is refused and not repeated", () => {
+test("proxy variables may be uppercase or lowercase; an invalid proxy is refused and not printed", () => {
   expect(
     refusedFor(["--no-app"], { HTTPS_PROXY: "http://ann:p%40ss@proxy.example:3128", http_proxy: "proxy.example:8080" }),
   ).toEqual([]);
   expect(refusedFor(["--no-app"], { https_proxy: "socks5://ann:hunter2@proxy.example", NO_PROXY: ".svc, a b" })).toEqual([
-    "InvalidSetting: HTTPS_PROXY is not a proxy: http://HOST:PORT or https://HOST:PORT, user and password percent-encoded.",
+    "InvalidSetting: HTTPS_PROXY is not a proxy: use http://HOST:PORT or https://HOST:PORT, and percent-encode the user and password.",
     'InvalidSetting: NO_PROXY ".svc, a b" has "a b" in it, which is neither *, a CIDR, an address nor a host. Allowed: "10.0.0.0/8,.example.com".',
   ]);
 });

@@ -23,8 +23,10 @@ interface Source {
 const entries = Object.entries(settingsTable) as readonly (readonly [SettingName, Setting])[];
 
 /**
- * Reads the settings of a verb from its arguments and the environment. Variables that no setting of the verb has are not looked at; an empty
- * variable counts as unset, and a line end at the end of one is dropped. Flags win over variables. Operands (files, names) are returned as they are, `-` and what follows `--` included.
+ * Reads the settings of a verb from its arguments and the environment.
+ * - Flags win over variables. Variables that the verb does not use are ignored.
+ * - An empty variable counts as unset. A trailing newline in a variable is dropped.
+ * - Operands (files, names) are returned unchanged, including `-` and everything after `--`.
  */
 export function readSettings(verb: Verb, { args, env }: Source): ReadSettings {
   const { flags, operands, wantsHelp, problems } = readFlags(verb, args);
@@ -73,16 +75,16 @@ function readFlags(verb: Verb, args: readonly string[]): ReadFlags {
       problems.push({ code: "InvalidSetting", message: `${token.rawName} takes no value. Write ${token.rawName} alone.` });
     }
   }
-  // The word after an unknown flag was meant as its value.
+  // An argument after an unknown flag is probably its value, so do not report it as well.
   if (problems.length === 0) problems.push(...strays(verb, positionals));
   return { flags: values, operands: positionals, wantsHelp: values["help"] === true, problems };
 }
 
-/** Arguments without a flag, though the verb takes flags alone: mostly a second value, which would be ignored silently. */
+/** Reports operands of a verb that takes only flags. Usually they are a flag's second value, which would be silently ignored. */
 function strays(verb: Verb, operands: readonly string[]): readonly SettingProblem[] {
   if (operands.length === 0 || verbTexts[verb].operands !== "") return [];
   const found = operands.map((it) => JSON.stringify(it.slice(0, 100))).join(", ");
-  const remedy = `Write the flag again before each further value, or see "signalman ${verb} --help".`;
+  const remedy = `Repeat the flag for each value, or see "signalman ${verb} --help".`;
   return [{ code: "WrongArguments", message: `takes flags only, and found ${found}. ${remedy}` }];
 }
 

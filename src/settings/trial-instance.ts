@@ -1,2 +1,2 @@
-/** The name under which `send` reports, in the place of `SIGNALMAN_NAME`: before status contexts and in the markers of comments. `run` may not have it. */
+/** The name that `send` uses instead of `SIGNALMAN_NAME`, in status contexts and comment markers. `run` must not use it. */
 export const trialInstance = "trial";

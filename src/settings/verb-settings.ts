@@ -22,7 +22,7 @@ const trying: readonly Verb[] = ["render", "send"];
 /** "": not given. */
 const parseEvent: (text: string) => EventType | "" = parseOneOf(eventTypes);
 
-/** The settings of single verbs, which `run` does not have: a part of `settingsTable`. */
+/** The part of `settingsTable` that `run` does not use. */
 export const verbSettings = {
   output: {
     flag: "output",
@@ -41,7 +41,7 @@ export const verbSettings = {
     parse: parseEvent,
     fallback: "",
     usedBy: trying,
-    description: `What is told: ${eventTypes.join(", ")}. Needed.`,
+    description: `Event type: ${eventTypes.join(", ")}. Required.`,
   },
   gitRepo: {
     flag: "gitrepo",
@@ -50,7 +50,7 @@ export const verbSettings = {
     parse: parseGitRepoName,
     fallback: null,
     usedBy: trying,
-    description: "Takes this GitRepo as the cluster shows it now in place of the sample. Needs a kubeconfig.",
+    description: "Uses the current state of this GitRepo instead of the sample. Needs a kubeconfig.",
   },
   notificationName: {
     flag: "notification",
@@ -86,7 +86,7 @@ export const verbSettings = {
     parse: parseOneOf(["text", "json"] as const),
     fallback: "text",
     usedBy: ["explain"],
-    description: "How it is told: text, or json (one object). Default: text.",
+    description: "Output format: text or json (one object). Default: text.",
   },
   explainNotifications: {
     flag: "notifications",
@@ -95,7 +95,7 @@ export const verbSettings = {
     parse: null,
     fallback: false,
     usedBy: ["explain"],
-    description: "Says instead what Notifications send for the GitRepo, and where each field comes from.",
+    description: "Shows instead what Notifications send for the GitRepo, and where each field comes from.",
   },
   repository: {
     flag: "repository",
@@ -114,7 +114,7 @@ export const verbSettings = {
     fallback: "",
     usedBy: ["wait"],
     description:
-      "The whole SHA of the commit that is waited for. GitHub Actions sets the variable to what started the workflow: after a push its newest commit.",
+      "Full SHA of the commit to wait for. GitHub Actions sets the variable to the commit that triggered the workflow (for a push, the newest).",
   },
   context: {
     flag: "context",
@@ -123,7 +123,8 @@ export const verbSettings = {
     parse: parseText,
     fallback: "",
     usedBy: ["wait"],
-    description: "Name of the commit's status, as GitHub shows it: fleet/NAMESPACE/GITREPO, with the target in brackets. Needed.",
+    description:
+      "Name of the commit's status, as GitHub shows it: fleet/NAMESPACE/GITREPO, with the target in brackets. Required.",
   },
   waitTimeoutMs: {
     flag: "timeout",
@@ -132,7 +133,7 @@ export const verbSettings = {
     parse: parseDurationWithin({ minMs: 1_000, maxMs: limits.waitMaxMs }),
     fallback: limits.waitDefaultMs,
     usedBy: ["wait"],
-    description: "How long the commit's outcome is waited for; exit code 3 after that. Default: 20m.",
+    description: "How long to wait for a final status before exiting with 3. Default: 20m.",
   },
   organization: {
     flag: "organization",
@@ -141,7 +142,7 @@ export const verbSettings = {
     parse: parseName({ max: 39 }),
     fallback: "",
     usedBy: ["setup"],
-    description: "The organization on GitHub that the App belongs to. Default: whoever is logged in there.",
+    description: "The organization on GitHub that the App belongs to. Default: the user who is logged in to GitHub.",
   },
   appName: {
     flag: "app-name",
@@ -150,7 +151,7 @@ export const verbSettings = {
     parse: parseAppName,
     fallback: "",
     usedBy: ["setup"],
-    description: "Name of the App, which nobody on GitHub may have yet; it can be changed on GitHub's page. Default: Signalman.",
+    description: "Name of the App. It must be unique on GitHub; you can change it on GitHub's page. Default: Signalman.",
   },
   publicUrl: {
     flag: "public-url",
@@ -160,7 +161,7 @@ export const verbSettings = {
     fallback: "",
     usedBy: ["setup"],
     description:
-      "Where GitHub reaches Signalman (your Ingress): its webhooks go to URL/api/github/webhooks. Without it the App has none, and run needs --no-app.",
+      "URL at which GitHub reaches Signalman (your Ingress). Webhooks go to URL/api/github/webhooks. Without it, the App sends no webhooks.",
   },
   appExtras: {
     flag: "with",
@@ -171,7 +172,7 @@ export const verbSettings = {
     fallback: [],
     usedBy: ["setup"],
     description:
-      "checks lets the App write check runs (checkRun). GitHub then opens a check suite on every push, so ask for it only where you want them.",
+      "checks lets the App write check runs (checkRun). GitHub then opens a check suite on every push, so use it only if you want check runs.",
   },
   once: {
     flag: "once",
@@ -190,7 +191,7 @@ export const verbSettings = {
     isList: true,
     fallback: [],
     usedBy: ["replay"],
-    description: "File with the Notifications that say what is sent. Several times.",
+    description: "File with the Notifications to apply. Can be repeated.",
   },
   commits: {
     flag: "commits",
@@ -209,6 +210,6 @@ export const verbSettings = {
     fallback: false,
     usedBy: ["replay"],
     description:
-      "GitHub says where a branch's head is, as run asks it where it can: successes come sooner. Without it later polls of Fleet's confirm a commit.",
+      "Simulates asking GitHub for the branch head, as run does if it can, so successes come sooner. Otherwise a later poll by Fleet confirms a commit.",
   },
 } as const satisfies Readonly<Record<string, Setting>>;

@@ -1,14 +1,14 @@
 import { isScalar, type Node, Scalar, visit } from "yaml";
 import type { PlacedDocument, Position } from "./position.ts";
 
-/** Words that YAML 1.1, and with it kubectl, takes for true or false; this program and YAML 1.2 take them for texts. */
+/** Words that are booleans in YAML 1.1, and so for kubectl, but strings in YAML 1.2 and for Signalman. */
 const words = /^(y|n|yes|no|on|off)$/i;
 
 export interface AmbiguousWord extends Position {
   readonly word: string;
 }
 
-/** Bare words of a node that kubectl reads as something else than they say. The name `on` is understood either way (former-events.ts). */
+/** Finds unquoted words that kubectl reads as booleans. The key `on` works either way (former-events.ts). */
 export function ambiguousWords(node: Node, { lines }: PlacedDocument): readonly AmbiguousWord[] {
   const found: AmbiguousWord[] = [];
   visit(node, {

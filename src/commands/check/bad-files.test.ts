@@ -58,57 +58,57 @@ const badFiles: Readonly<Record<string, string>> = {
 /** How deep is too deep depends on what is on the stack. */
 const placeOf = ({ line, column, message }: Finding) => `${line}:${message.includes("too deep") ? "…" : column}`;
 
-test("every bad file is told where it is wrong, what was found and what to do", () => {
+test("each error has a position, the value found and a remedy", () => {
   const told = Object.entries(badFiles).map(([title, text]) => {
     const { findings } = checkSource({ file: "-", text, isNamed: true });
     return `# ${title}\n${findings.map((it) => `${placeOf(it)}: ${it.message} [${it.code}]`).join("\n")}`;
   });
   expect(told.join("\n\n")).toMatchInlineSnapshot(`
     "# nothing in it
-    1:1: Found nothing; allowed are objects of Kubernetes. See whether this is the file that was meant. [NotAnObject]
+    1:1: Found nothing; expected Kubernetes objects. Check that this is the right file. [NotAnObject]
 
     # only comments
-    1:1: Found nothing; allowed are objects of Kubernetes. See whether this is the file that was meant. [NotAnObject]
+    1:1: Found nothing; expected Kubernetes objects. Check that this is the right file. [NotAnObject]
 
     # only ends of documents
-    1:1: Found nothing; allowed are objects of Kubernetes. See whether this is the file that was meant. [NotAnObject]
+    1:1: Found nothing; expected Kubernetes objects. Check that this is the right file. [NotAnObject]
 
     # a text
-    1:1: Found "hello"; allowed are objects of Kubernetes. See whether this is the file that was meant. [NotAnObject]
+    1:1: Found "hello"; expected Kubernetes objects. Check that this is the right file. [NotAnObject]
 
     # a list
-    1:1: Found a list; allowed are objects of Kubernetes. See whether this is the file that was meant. [NotAnObject]
+    1:1: Found a list; expected Kubernetes objects. Check that this is the right file. [NotAnObject]
 
     # UTF-16
-    1:1: This is not text in UTF-8. Save the file as UTF-8. [InvalidYaml]
+    1:1: This is not UTF-8 text. Save the file as UTF-8. [InvalidYaml]
 
     # UTF-16 without its mark
-    1:2: This is not text in UTF-8. Save the file as UTF-8. [InvalidYaml]
+    1:2: This is not UTF-8 text. Save the file as UTF-8. [InvalidYaml]
 
     # Latin-1
-    6:15: This is not text in UTF-8. Save the file as UTF-8. [InvalidYaml]
+    6:15: This is not UTF-8 text. Save the file as UTF-8. [InvalidYaml]
 
     # a NUL
-    6:16: This is not text in UTF-8. Save the file as UTF-8. [InvalidYaml]
+    6:16: This is not UTF-8 text. Save the file as UTF-8. [InvalidYaml]
 
     # a colour in a comment
     9:3: This is the control character U+001B, which YAML does not allow. Remove it. [InvalidYaml]
 
     # a tab that indents
-    6:1: This is not YAML: a tab cannot indent. Use spaces. [InvalidYaml]
+    6:1: This is not YAML: tabs are not allowed for indentation. Use spaces. [InvalidYaml]
 
     # a no-break space that indents
-    7:6: This is a no-break space, as web pages have it. Write a plain space. [InvalidYaml]
+    7:6: This is a no-break space, perhaps from a web page. Use a normal space. [InvalidYaml]
 
     # a name with a no-break space
-    6:14: spec.destinations[0].name: "name" is required. Add it: a text. [MissingField]
+    6:14: spec.destinations[0].name: "name" is required. Add it: a string. [MissingField]
     6:7: spec.destinations[0]["name\\u{a0}"]: There is no field "name\\u{a0}" here. Did you mean "name"? [UnknownField]
 
     # a no-break space after a colon
-    4:6: This is a no-break space, as web pages have it. Write a plain space. [InvalidYaml]
+    4:6: This is a no-break space, perhaps from a web page. Use a normal space. [InvalidYaml]
 
     # an example with what Markdown has around it
-    1:1: This line is Markdown's, around an example. Remove it, and the one at the end. [InvalidYaml]
+    1:1: This line is a Markdown code fence. Remove it and the closing fence. [InvalidYaml]
 
     # a mark of byte order in the middle
     10:14: apiVersion: "apiVersion" is required. Add it: "signalman.dev/v1alpha1". [MissingField]
@@ -116,13 +116,13 @@ test("every bad file is told where it is wrong, what was found and what to do", 
     12:19: metadata.name: Notification fleet-default/deployments is in this file twice; only the last one would be kept. Remove one of the two. [DuplicateName]
 
     # a field twice
-    7:7: "name" is there twice in one object. Remove one of the two. [InvalidYaml]
+    7:7: "name" appears twice in one object. Remove one of the two. [InvalidYaml]
 
     # a field twice, the other one in JSON
-    1:26: "kind" is there twice in one object. Remove one of the two. [InvalidYaml]
+    1:26: "kind" appears twice in one object. Remove one of the two. [InvalidYaml]
 
     # an alias of nothing
-    8:23: There is no anchor "&nothing" before this alias. A text that begins with * needs quotes. [InvalidYaml]
+    8:23: There is no anchor "&nothing" before this alias. A string that begins with * needs quotes. [InvalidYaml]
 
     # a text that begins with *
     6:13: This is not YAML: Alias cannot be an empty string. [InvalidYaml]
@@ -131,23 +131,23 @@ test("every bad file is told where it is wrong, what was found and what to do", 
     7:7: << takes an object, or an alias of one (*name). Write its fields out. [InvalidYaml]
 
     # a small file that would grow without end
-    2:10: The aliases (*name) of this document make it too large. Write out what they stand for. [InvalidYaml]
+    2:10: The aliases (*name) of this document make it too large. Replace them with their values. [InvalidYaml]
 
     # an object that holds itself
     5:3: spec.timing.timing: There is no field "timing" here. It belongs beside "timing". [UnknownField]
     6:3: spec.timing.destinations: There is no field "destinations" here. It belongs beside "timing". [UnknownField]
 
     # 5,000 brackets
-    9:…: This is nested too deep to be read. No Notification is nested like that. [InvalidYaml]
+    9:…: The nesting is too deep to parse. A Notification needs far fewer levels. [InvalidYaml]
 
     # JSON that ends too early
     1:64: This is not YAML: Flow map must end with a }. [InvalidYaml]
 
     # a list as a key
-    1:1: ["[ a, b ]"]: There is no field "[ a, b ]" here. Allowed are apiVersion, kind, metadata, spec, status. [UnknownField]
+    1:1: ["[ a, b ]"]: There is no field "[ a, b ]" here. Allowed: apiVersion, kind, metadata, spec, status. [UnknownField]
 
     # no key
-    9:1: [""]: There is no field "" here. Allowed are apiVersion, kind, metadata, spec, status. [UnknownField]
+    9:1: [""]: There is no field "" here. Allowed: apiVersion, kind, metadata, spec, status. [UnknownField]
 
     # a broken document between others
     11:1: This is not YAML: Flow sequence in block collection must be sufficiently indented and end with a ]. [InvalidYaml]
@@ -164,7 +164,7 @@ test("every bad file is told where it is wrong, what was found and what to do", 
     10:9: spec.destinations[0].github: github has none of commitStatus, checkRun, pullRequestComment, deployment and repositoryDispatch. Add one of them. [DestinationType]
 
     # a Notification of no group
-    1:13: apiVersion: Found "v1"; allowed is "signalman.dev/v1alpha1". [UnknownValue]"
+    1:13: apiVersion: Found "v1"; expected "signalman.dev/v1alpha1". [UnknownValue]"
   `);
 });
 
@@ -177,7 +177,7 @@ test.each([
   expect(checkSource({ file: "-", text, isNamed: true }).findings).toEqual([]);
 });
 
-test("100,000 fields, entries or names are told within the bounds of one Notification", () => {
+test("30,000 fields, entries or names give a bounded number of errors", () => {
   const many = (entry: (index: number) => string) => Array.from({ length: 30_000 }, (_, index) => entry(index)).join(", ");
   const texts = [
     good.replace("spec:", `spec:\n  timing: { ${many((it) => `f${it}: x`)} }`),
@@ -207,7 +207,7 @@ async function read(...names: readonly string[]): Promise<readonly string[]> {
   return sources.map((it) => `${it.file.replace(folder, ".")}: ${"text" in it ? it.text.length : it.reason}`);
 }
 
-test("links are read, those to folders are not followed, and one that leads nowhere is told", async () => {
+test("links to files are read, links to folders are skipped, and broken links are reported", async () => {
   await mkdir(join(folder, "real"));
   await writeFile(join(folder, "real", "a.yaml"), good);
   await symlink(join(folder, "real", "a.yaml"), join(folder, "link.yaml"));
@@ -218,21 +218,21 @@ test("links are read, those to folders are not followed, and one that leads nowh
   expect(await read()).toEqual([
     "./itself.yaml: it is a link that leads to itself (ELOOP)",
     `./link.yaml: ${good.length}`,
-    "./nowhere.yaml: it is not there (ENOENT)",
+    "./nowhere.yaml: it does not exist (ENOENT)",
     `./real/a.yaml: ${good.length}`,
   ]);
 });
 
-test("a folder without files of Notifications is told: another one was meant", async () => {
+test("a folder without YAML or JSON files is reported", async () => {
   await writeFile(join(folder, "README.md"), "");
   expect(await read()).toEqual([".: the folder has no file that ends with .yaml, .yml or .json"]);
 });
 
-test("what has no end is read to the bound", async () => {
-  expect(await read("/dev/zero")).toEqual(["/dev/zero: it has more than 8 MiB. Split it"]);
+test("an endless file is read only up to the limit", async () => {
+  expect(await read("/dev/zero")).toEqual(["/dev/zero: it is larger than 8 MiB. Split it"]);
 });
 
-test("files and the standard input that were asked for by themselves are known as such, those of folders are not", async () => {
+test("isNamed is set for named files and the standard input, not for files in folders", async () => {
   await writeFile(join(folder, "a.yaml"), good);
   const sources = await readSources([folder, join(folder, "a.yaml"), "-"], { stdin: Readable.from([good]) });
   expect(sources.map((it) => "isNamed" in it)).toEqual([false, true, true]);

@@ -24,22 +24,22 @@ export interface Finding extends Position {
 
 /** A Notification in a file. */
 export interface CheckedNotification {
-  /** As it is written. */
+  /** The object as written in the file. */
   readonly object: unknown;
   readonly parsed: ParsedNotification;
-  /** Says where a problem of it is. */
+  /** Locates a problem of this Notification in the file. */
   readonly place: (problem: Problem) => Finding;
 }
 
 export interface CheckedSource {
   /** Errors. */
   readonly findings: readonly Finding[];
-  /** Forms that work, and have a better one. */
+  /** Syntax that works but has a better alternative. */
   readonly suggestions: readonly Finding[];
   readonly notifications: readonly CheckedNotification[];
 }
 
-/** Everything that is wrong with the Notifications of one text; other kinds of objects are left alone. */
+/** Checks the Notifications in one source. Objects of other kinds are ignored. */
 export function checkSource(source: Source): CheckedSource {
   const { file, text } = source;
   const lines = new LineCounter();
@@ -48,7 +48,7 @@ export function checkSource(source: Source): CheckedSource {
     lines.lineStarts.push(...lineStartsOf(text.slice(0, unreadable.offset)));
     return { findings: [yamlFinding(unreadable, { lines, file })], suggestions: [], notifications: [] };
   }
-  // An error is told once by its place; the parser would print some by itself.
+  // Report each error once, with its position. By default the parser prints some itself.
   const documents = parseAllDocuments(text, {
     lineCounter: lines,
     merge: true,
@@ -77,11 +77,11 @@ export function checkSource(source: Source): CheckedSource {
 }
 
 function newNames({ object, place }: CheckedNotification): readonly Finding[] {
-  const message = '"on" is named "events" now. Rename it; the former name goes on working.';
+  const message = '"on" is named "events" now. Rename it; the old name still works.';
   return formerEventsIn(fieldsOf(object)).map((path) => place({ code: "RenamedField", path, message }));
 }
 
-/** One file that has a Notification twice: the API server keeps the last one. Two files may be meant for two clusters. */
+/** Reports a duplicate within one file: the API server keeps only the last. Two files may be for two different clusters. */
 function repeated({ parsed, place }: CheckedNotification, before: readonly CheckedNotification[]): readonly Finding[] {
   const name = nameOf(identityOf(parsed));
   if (identityOf(parsed).name === "" || !before.some((it) => nameOf(identityOf(it.parsed)) === name)) return [];
@@ -93,11 +93,11 @@ function identityOf(parsed: ParsedNotification): NotificationIdentity {
   return parsed.kind === "valid" ? parsed.notification.identity : parsed.identity;
 }
 
-/** A file that was asked for by itself and has no object at all: another file was meant, or what should have made it has failed. */
+/** Reports an explicitly named file that has no objects. Either it is the wrong file, or its generator failed. */
 function withoutObjects({ file, isNamed = false }: Source, documents: readonly Document[]): readonly Finding[] {
   if (!isNamed || documents.some((it) => isMap(it.contents))) return [];
   const first = documents.find((it) => it.contents !== null)?.toJS() as unknown;
-  const message = `Found ${found(first)}; allowed are objects of Kubernetes. See whether this is the file that was meant.`;
+  const message = `Found ${found(first)}; expected Kubernetes objects. Check that this is the right file.`;
   return [{ file, line: 1, column: 1, code: "NotAnObject", message }];
 }
 
@@ -110,7 +110,7 @@ function lineStartsOf(text: string): readonly number[] {
   return [0, ...Array.from(text.matchAll(/\n/g), (it) => it.index + 1)];
 }
 
-/** Findings of the whole set: what is only seen when ClusterNotifications and Notifications are put together is added by check-together.ts. */
+/** Checks one object. check-together.ts adds the problems that depend on other objects. */
 function checkObject(
   { value, prefix, node }: FoundObject,
   { placed, file }: { placed: PlacedDocument; file: string },
@@ -141,7 +141,7 @@ function objectsOf(document: Document): readonly FoundObject[] {
   return document.contents === null ? [] : withoutLists({ value, prefix: [], node: document.contents });
 }
 
-/** A List may hold Lists, as it may for kubectl; the text's own nesting is the bound. */
+/** Flattens Lists. As for kubectl, a List may contain Lists; the depth of the document limits the recursion. */
 function withoutLists(object: FoundObject): readonly FoundObject[] {
   const { value, prefix, node } = object;
   const { kind, items: values } = fieldsOf(value);
@@ -154,8 +154,8 @@ function withoutLists(object: FoundObject): readonly FoundObject[] {
 }
 
 /**
- * True for Notifications and ClusterNotifications, and for what was meant to be one: a misspelt kind of our group, or our kinds with a
- * misspelt group or none. Other groups may have a kind of that name.
+ * True for Notifications and ClusterNotifications, also with a typo: a misspelt kind in our group, or one of our kinds with a
+ * misspelt or missing group. Other groups may have a kind of the same name.
  */
 function isOurs(value: unknown): boolean {
   const { apiVersion, kind } = fieldsOf(value);
@@ -169,7 +169,7 @@ function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
   return typeof value === "object" && value !== null ? (value as Record<string, unknown>) : {};
 }
 
-/** The valid one, null where it is invalid. */
+/** The parsed Notification; null if it is invalid. */
 export function validOf({ parsed }: CheckedNotification): Notification | null {
   return parsed.kind === "valid" ? parsed.notification : null;
 }

@@ -5,9 +5,11 @@ import { type CheckedNotification, type Finding, validOf } from "./check-source.
 import { tryTemplates } from "./try-templates.ts";
 
 /**
- * Problems that only show with all files at hand: destinations that lack what no ClusterNotification of the same name gives them, and templates that do not
- * render for an event that is asked for. Nothing is said where
- * that ClusterNotification is itself invalid.
+ * Finds the problems that depend on all files:
+ * - a destination lacks a field, and no ClusterNotification of the same name provides it
+ * - a template does not render for one of the destination's events
+ *
+ * A Notification is skipped if the ClusterNotification of the same name is invalid.
  */
 export function checkTogether(checked: readonly CheckedNotification[]): readonly Finding[] {
   const upper = checked
@@ -31,7 +33,10 @@ export function checkTogether(checked: readonly CheckedNotification[]): readonly
   });
 }
 
-/** Destinations of one Notification that write the same, whatever the GitRepo. Two Notifications may select different GitRepos, or be for two clusters. */
+/**
+ * Finds destinations of one Notification that conflict for every GitRepo. Two Notifications are not compared: they may select
+ * different GitRepos, or be for different clusters.
+ */
 function ownConflicts(notification: Notification): readonly Problem[] {
   const { identity, spec } = notification;
   const { gitRepos: _gitRepos, ...all } = spec;

@@ -2,13 +2,13 @@ import type { checkOutputs } from "../../settings/verb-settings.ts";
 import type { Finding } from "./check-source.ts";
 
 /**
- * All findings as one text, `suggestions` (what is no error) after the errors:
+ * Formats all findings, with the errors before the `suggestions`:
  *
  * - `text`: `file:line:column: message [code]`, one line each.
  * - `json`: one object, `{"notifications": n, "findings": [{file, line, column, code, message}], "suggestions": […]}`.
  * - `github`: one workflow command each, `::error …` or `::notice …`, which GitHub Actions shows beside the line of the file.
  *
- * Text from a file, its name or the YAML parser's errors can begin no line and no workflow command of its own.
+ * File contents, file names and parser errors cannot inject a new line or a workflow command.
  */
 export function formatFindings(
   findings: readonly Finding[],
@@ -51,17 +51,17 @@ function workflowCommand(command: "error" | "notice", { file, line, column, code
   return `::${command} ${shown.join(",")}::${escapedData(visible(message))}\n`;
 }
 
-/** As GitHub's runner undoes it: `%` introduces an escape. */
+/** Escapes `%`, which begins an escape sequence for GitHub's runner. */
 function escapedData(text: string): string {
   return text.replaceAll("%", "%25");
 }
 
-/** In a property, `:` and `,` would end it. */
+/** Also escapes `:` and `,`, which would end the property. */
 function escapedProperty(text: string): string {
   return escapedData(text).replaceAll(":", "%3A").replaceAll(",", "%2C");
 }
 
-/** Control, format and line-ending characters as `\u{…}`, so that each finding stays on its line and turns no terminal's colours. */
+/** Escapes control, format and newline characters as `\u{…}`, so a finding stays on one line and cannot colour the terminal. */
 function visible(text: string): string {
   return text.replaceAll(/[\p{Cc}\p{Cf}\p{Cs}\u2028\u2029]/gu, (it) => `\\u{${it.codePointAt(0)?.toString(16)}}`);
 }

@@ -8,14 +8,14 @@ export interface Position {
   readonly column: number;
 }
 
-/** One document of a file, and what its places are in lines. */
+/** One document of a file, with the data that maps its offsets to lines. */
 export interface PlacedDocument {
   readonly document: Document;
   readonly lines: LineCounter;
   readonly text: string;
 }
 
-/** Problems that are about a name and not about what stands after it. */
+/** Problems that concern a key and not its value. */
 const aboutNames = new Set<string>([
   "DuplicateHeader",
   "InvalidHeaderName",
@@ -26,8 +26,10 @@ const aboutNames = new Set<string>([
 ] satisfies readonly ProblemCode[]);
 
 /**
- * Where a problem is: at the value of its path, at the name where it is about the name, inside of a text where it says so, and at the last
- * thing of the path that is there where something is missing.
+ * The position of a problem. This is the value at its path, except:
+ * - the key, if the problem concerns the key
+ * - a position inside the string, if the problem has `at`
+ * - the last existing node of the path, if a field is missing
  */
 export function positionOf({ path, code, at }: Problem, placed: PlacedDocument): Position {
   const { pair, node } = lastOn(path, placed.document);
@@ -64,12 +66,12 @@ function childOf(parent: Node | null, { key, document }: { key: string | number;
   return pair === undefined ? null : { pair, node: nodeOf(pair.value) };
 }
 
-/** The name that a key gets in an object: `[a]: b` has one too. */
+/** The property name of a key. Even a complex key, as in `[a]: b`, has one. */
 function nameOf(key: unknown): string {
   return isScalar(key) && key.value === null ? "" : String(key).trim();
 }
 
-/** A value that was left out has a node too, of no length: the name is the better place. */
+/** An omitted value has a node of length 0. Returns null for it, because the key is the better position. */
 function nodeOf(value: unknown): Node | null {
   const node = value as Node | null;
   return isScalar(node) && node.value === null ? null : node;
@@ -81,8 +83,8 @@ function startOf(node: Node | null, { lines }: PlacedDocument): Position {
 }
 
 /**
- * A place in a text: exact in a block (`|`), and in a text on one line without escapes; else the beginning of the text, since folding and escapes
- * leave no simple way back.
+ * A position inside a string. It is exact for a block (`|`) and for a one-line string without escapes. Otherwise it is the start
+ * of the string, because folding and escapes are hard to map back.
  */
 function inText(node: Node, { at, placed }: { at: Position; placed: PlacedDocument }): Position {
   const start = startOf(node, placed);

@@ -6,14 +6,14 @@ import { formatFindings } from "./format-findings.ts";
 import { readSources } from "./source.ts";
 
 export type ReadNotifications =
-  /** All of them are valid, and there is at least one. */
+  /** There is at least one Notification, and all are valid. */
   | { readonly kind: "notifications"; readonly notifications: readonly CheckedNotification[] }
-  /** The findings about them, as `check` prints them. */
+  /** The errors, as `check` prints them. */
   | { readonly kind: "wrong"; readonly text: string }
   /** A file cannot be read, or none has a Notification. */
   | { readonly kind: "misuse"; readonly message: string };
 
-/** Reads the Notifications of files and folders for a command that works with them: what `check` refuses, it does not begin with. */
+/** Reads Notifications from files and folders for other commands. Rejects the same input as `check`. */
 export async function readNotifications(
   files: readonly string[],
   input: { readonly stdin: Readable; readonly signal?: AbortSignal },
@@ -30,5 +30,5 @@ export async function readNotifications(
   }
   if (notifications.length > 0) return { kind: "notifications", notifications };
   const named = files.map((it) => oneLine(it)).join(", ");
-  return { kind: "misuse", message: `${named}: there is no Notification or ClusterNotification in it.` };
+  return { kind: "misuse", message: `${named}: no Notification or ClusterNotification found.` };
 }

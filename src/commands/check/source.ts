@@ -4,11 +4,11 @@ import { join } from "node:path";
 import { addAbortSignal, type Readable } from "node:stream";
 import { limits } from "../../core/limits.ts";
 
-/** One text to check; `file` is as people know it: `-` is the standard input. */
+/** One input to check. `file` is the name shown to the user; `-` is the standard input. */
 export interface Source {
   readonly file: string;
   readonly text: string;
-  /** True where it was asked for by itself, and not found in a folder among other things: then it has to hold an object. */
+  /** True if the user named the file itself and not its folder. Such a file must contain an object. */
   readonly isNamed?: boolean;
 }
 
@@ -21,8 +21,8 @@ export interface Unreadable {
 const extensions = /\.(ya?ml|json)$/i;
 
 /**
- * The texts of files, of all YAML and JSON files below folders (hidden ones and node_modules left out, links to folders not followed), and of `-`. In
- * order of names. Each is read to `limits.sourceBytesMax`.
+ * Reads files, `-`, and all YAML and JSON files below folders, each up to `limits.sourceBytesMax`. A folder is read in name
+ * order, without hidden entries, node_modules and links to folders.
  */
 export async function readSources(
   operands: readonly string[],
@@ -53,7 +53,7 @@ async function isFolder(path: string): Promise<boolean> {
   );
 }
 
-/** The YAML and JSON files below a folder, and what of it cannot be read. */
+/** The YAML and JSON files below a folder, and the folders that cannot be read. */
 async function filesOf(folder: string): Promise<readonly (string | Unreadable)[]> {
   let entries;
   try {
@@ -84,7 +84,7 @@ async function readSource({ file, stream }: { file: string; stream: Readable }):
       chunks.push(Buffer.from(chunk as Uint8Array | string));
       bytes += chunks.at(-1)?.length ?? 0;
       if (bytes > limits.sourceBytesMax)
-        return { file, reason: `it has more than ${limits.sourceBytesMax / 2 ** 20} MiB. Split it` };
+        return { file, reason: `it is larger than ${limits.sourceBytesMax / 2 ** 20} MiB. Split it` };
     }
   } catch (error) {
     return { file, reason: reasonOf(error) };
@@ -93,10 +93,10 @@ async function readSource({ file, stream }: { file: string; stream: Readable }):
 }
 
 const reasons: Readonly<Record<string, string>> = {
-  EACCES: "it may not be read",
+  EACCES: "permission denied",
   EISDIR: "it is a folder",
   ELOOP: "it is a link that leads to itself",
-  ENOENT: "it is not there",
+  ENOENT: "it does not exist",
 };
 
 function reasonOf(error: unknown): string {

@@ -29,7 +29,7 @@ test("a body that is JSON until a cluster fails is found, with the event and the
   expect(problemOf(failedNames("{{#unless @last}},{{/unless}}"))).toBe("");
 });
 
-test("events that nobody asks for are not tried", () => {
+test("events that the destination does not subscribe to are not tried", () => {
   expect(problemOf(failedNames(","), ["GitRepoReady"])).toBe("");
 });
 

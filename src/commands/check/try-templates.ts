@@ -14,8 +14,8 @@ import type { WrittenSpec } from "../../core/notification/written-target.ts";
 import { TemplateError } from "../../core/template/template-problem.ts";
 
 /**
- * Bodies that do not render for some event that their destination asks for: a template may make JSON of most events and none where a list has two entries.
- * `above` is the ClusterNotification of the same name.
+ * Finds bodies that do not render for one of their destination's events. A template may produce valid JSON for most events, but
+ * not for a list with two entries. `above` is the ClusterNotification of the same name.
  */
 export function tryTemplates({ spec }: Notification, above: Notification | null): readonly Problem[] {
   const levels = { spec, above: above?.spec ?? null };
@@ -60,7 +60,7 @@ function firstProblem({
         const { code, line, column, message: what } = error.problem;
         const remedy =
           code === "TemplateJson"
-            ? ". Between the entries of a list write {{#unless @last}},{{/unless}}, and {{json x}} for what may be missing."
+            ? ". Between the entries of a list write {{#unless @last}},{{/unless}}, and use {{json x}} for a value that may be missing."
             : "";
         return { code, message: `Line ${line}, column ${column}: For ${event}${words}: ${what}${remedy}`, at: { line, column } };
       }
@@ -69,7 +69,7 @@ function firstProblem({
   return null;
 }
 
-/** An event as `render` has it, and with fewer and more entries in its lists. */
+/** The sample that `render` uses for an event, plus variants with shorter and longer lists. */
 function samplesOf(event: EventType): readonly { readonly words: string; readonly message: Message }[] {
   const sample = sampleMessage(event);
   const { pullRequests, rollout } = sample;
@@ -79,7 +79,7 @@ function samplesOf(event: EventType): readonly { readonly words: string; readonl
   return [
     { words: "", message: sample },
     {
-      words: " without pull requests and names of clusters",
+      words: " without pull requests or cluster names",
       message: sampleMessage(event, { pullRequests: [], rollout: { failure, waitingFor: [], clusters: noNames } }),
     },
     {

@@ -14,30 +14,30 @@ import {
 import { limits } from "../../core/limits.ts";
 import { printable } from "../../core/notification/found.ts";
 
-/** An error in a text as YAML; `offset` counts UTF-16 code units from its beginning. */
+/** A YAML error. `offset` counts UTF-16 code units from the start of the file. */
 export interface YamlError {
   readonly offset: number;
   readonly message: string;
 }
 
-/** All but tab, line feed, carriage return and next line: what YAML and kubectl do not read, and what is left of bytes that are no UTF-8. */
+/** Control characters that YAML and kubectl reject (all but tab, LF, CR and NEL), and U+FFFD, which marks invalid UTF-8. */
 const unreadable = /[^\t\n\r\x20-\x7e\x85\xa0-\ufffc\u{10000}-\u{10ffff}]/u;
 
-/** The first character that no YAML may have; null where there is none. */
+/** The first character that YAML does not allow; null if there is none. */
 export function unreadableCharacter(text: string): YamlError | null {
   const found = unreadable.exec(text);
   if (found === null) return null;
   const name = `U+${(found[0].codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}`;
   const isOtherEncoding = /[\0\ufffd]/.test(text);
   const message = isOtherEncoding
-    ? "This is not text in UTF-8. Save the file as UTF-8."
+    ? "This is not UTF-8 text. Save the file as UTF-8."
     : `This is the control character ${name}, which YAML does not allow. Remove it.`;
   return { offset: found.index, message };
 }
 
 /**
- * Everything that is wrong with a document, at most `limits.problemsMax`. It has to be parsed with `uniqueKeys: false`: the parser compares each key
- * with each other one, which takes minutes for 100,000 of them.
+ * The errors of a document, at most `limits.problemsMax`. Parse the document with `uniqueKeys: false`: the parser's own check
+ * compares all pairs of keys, which takes minutes for 100,000 keys.
  */
 export function yamlErrors(document: Document.Parsed, text: string): readonly YamlError[] {
   if (document.errors.length === 0) return [...repeatedKeys(document), ...aliasErrors(document)].slice(0, limits.problemsMax);
@@ -45,19 +45,19 @@ export function yamlErrors(document: Document.Parsed, text: string): readonly Ya
   return copied === null ? causes(document.errors).slice(0, limits.problemsMax) : [copied];
 }
 
-/** Characters that come along when an example is copied from a page, and break the YAML at another place. */
+/** Finds characters that were copied from a web page with an example. The parser reports them at the wrong position. */
 function copiedAlong(text: string): YamlError | null {
   const fence = /^(?:```|~~~)/m.exec(text);
   if (fence !== null) {
-    return { offset: fence.index, message: "This line is Markdown's, around an example. Remove it, and the one at the end." };
+    return { offset: fence.index, message: "This line is a Markdown code fence. Remove it and the closing fence." };
   }
   const space = /(?::|^ *)\u00a0/m.exec(text);
   if (space === null) return null;
-  const message = "This is a no-break space, as web pages have it. Write a plain space.";
+  const message = "This is a no-break space, perhaps from a web page. Use a normal space.";
   return { offset: space.index + space[0].length - 1, message };
 }
 
-/** A tab, or an end of what can be nested, makes an error of all that follows. */
+/** Keeps only the root cause: after a tab or too deep nesting, the parser reports all that follows as errors. */
 function causes(errors: readonly YAMLError[]): readonly YamlError[] {
   const tabs = errors.filter((it) => it.code === "TAB_AS_INDENT");
   const exhausted = errors.filter((it) => it.code === "RESOURCE_EXHAUSTION").slice(0, 1);
@@ -66,8 +66,8 @@ function causes(errors: readonly YAMLError[]): readonly YamlError[] {
 }
 
 function sentenceOf(code: string, message: string): string {
-  if (code === "TAB_AS_INDENT") return "This is not YAML: a tab cannot indent. Use spaces.";
-  if (code === "RESOURCE_EXHAUSTION") return "This is nested too deep to be read. No Notification is nested like that.";
+  if (code === "TAB_AS_INDENT") return "This is not YAML: tabs are not allowed for indentation. Use spaces.";
+  if (code === "RESOURCE_EXHAUSTION") return "The nesting is too deep to parse. A Notification needs far fewer levels.";
   return `This is not YAML: ${message.split("\n", 1)[0] ?? ""}.`;
 }
 
@@ -79,7 +79,7 @@ function repeatedKeys(document: Document.Parsed): readonly YamlError[] {
       for (const { key } of items) {
         if (!isScalar(key)) continue;
         const { value } = key;
-        const message = `${printable(String(value))} is there twice in one object. Remove one of the two.`;
+        const message = `${printable(String(value))} appears twice in one object. Remove one of the two.`;
         if (seen.has(value)) errors.push({ offset: offsetOf(key), message });
         seen.add(value);
       }
@@ -98,7 +98,7 @@ function aliasErrors(document: Document.Parsed): readonly YamlError[] {
     const isMerge = !(error instanceof ReferenceError);
     const message = isMerge
       ? "<< takes an object, or an alias of one (*name). Write its fields out."
-      : "The aliases (*name) of this document make it too large. Write out what they stand for.";
+      : "The aliases (*name) of this document make it too large. Replace them with their values.";
     return [{ offset: offsetOf(firstOf(document, isMerge ? isBadMerge : isAlias)), message }];
   }
 }
@@ -110,7 +110,7 @@ function unknownAliases(document: Document.Parsed): readonly YamlError[] {
     Node(_, node) {
       if (!isAlias(node)) anchors.add(node.anchor ?? "");
       else if (!anchors.has(node.source)) {
-        const message = `There is no anchor ${printable(`&${node.source}`)} before this alias. A text that begins with * needs quotes.`;
+        const message = `There is no anchor ${printable(`&${node.source}`)} before this alias. A string that begins with * needs quotes.`;
         errors.push({ offset: offsetOf(node), message });
       }
     },

@@ -10,7 +10,7 @@ import type { Settings } from "../../settings/settings.ts";
 import { explain } from "../explain.ts";
 
 export interface StageOptions {
-  /** The page's; 0: one that is free, null: there is no page. */
+  /** The port of the page. 0 picks a free port; null serves no page. */
   readonly port: number | null;
   /** The level of the product's log that is written to `stderr`; "info" shows errors alone. */
   readonly logLevel: Settings["logLevel"];
@@ -18,19 +18,19 @@ export interface StageOptions {
   readonly signal: AbortSignal;
 }
 
-/** Everything that the demo plays on. */
+/** The running parts of the demo. */
 export interface Stage {
   readonly world: DemoWorld;
   readonly product: ProductProcess;
   readonly page: DemoPage | null;
   /** The kubeconfig's file. */
   readonly kubeconfig: string;
-  /** Aborted when somebody presses a button of the page: the story ends there. */
+  /** Aborted when the user presses a button on the page, which ends the story. */
   readonly takenOver: AbortSignal;
   close(): Promise<void>;
 }
 
-/** Starts the world, the product as a process of its own, and the page. Rejects where one of them cannot start; nothing is left then. */
+/** Starts the simulators, Signalman as a child process, and the page. If one cannot start, cleans up and rejects. */
 export async function startStage({ port, logLevel, stderr, signal }: StageOptions): Promise<Stage> {
   const world = await startDemoWorld();
   const directory = await mkdtemp(join(tmpdir(), "signalman-demo-"));
@@ -47,7 +47,7 @@ export async function startStage({ port, logLevel, stderr, signal }: StageOption
   try {
     await writeFile(kubeconfig, world.kubeconfig, { mode: 0o600 });
     demoNotification(world);
-    const onAct = () => takenOver.abort(new Error("somebody has taken over"));
+    const onAct = () => takenOver.abort(new Error("the user has taken over"));
     const explaining = () => explainNow(kubeconfig, signal);
     if (port !== null) page = await startDemoPage({ world, product, port, explain: explaining, onAct });
     await product.start();
@@ -60,11 +60,11 @@ export async function startStage({ port, logLevel, stderr, signal }: StageOption
 
 /** The output of `signalman explain` for the demo's GitRepo, whatever its exit code is. */
 async function explainNow(kubeconfig: string, signal: AbortSignal): Promise<string> {
-  const said: string[] = [];
-  const listen = new Writable({ write: (chunk: Buffer, _encoding, done) => (said.push(chunk.toString()), done()) });
+  const output: string[] = [];
+  const listen = new Writable({ write: (chunk: Buffer, _encoding, done) => (output.push(chunk.toString()), done()) });
   const args = [`--kubeconfig=${kubeconfig}`, `${demoNames.namespace}/${demoNames.gitRepo}`];
   await explain({ args, env: {}, stdin: Readable.from([]), stdout: listen, stderr: listen, signal });
-  return said.join("");
+  return output.join("");
 }
 
 interface ProductSurroundings {
@@ -77,9 +77,9 @@ interface ProductSurroundings {
 /** The product's flags and variables. Signalman reaches the simulators on this machine and nothing else. */
 function productOptions({ world, kubeconfig, logLevel, stderr }: ProductSurroundings): ProductProcessOptions {
   const { app, privateKey } = world.gitHub.installations;
-  // The product's log would only disturb the story, unless somebody asks for it.
+  // The log would clutter the story, so only errors are shown by default.
   const shown = levels.indexOf(logLevel === "info" ? "error" : logLevel);
-  const isTold = (line: string) => levels.findIndex((level) => line.startsWith(`{"level":"${level}"`)) >= shown;
+  const isShown = (line: string) => levels.findIndex((level) => line.startsWith(`{"level":"${level}"`)) >= shown;
   return {
     args: [
       "--no-app",
@@ -89,10 +89,10 @@ function productOptions({ world, kubeconfig, logLevel, stderr }: ProductSurround
       `--kubeconfig=${kubeconfig}`,
       `--log-level=${shown < levels.indexOf("info") ? logLevel : "info"}`,
     ],
-    // As in a Pod: a container that is started again takes its own lease over at once.
+    // POD_UID lets a restarted process take over its own Lease at once, as in a Pod.
     env: { APP_ID: String(app.id), PRIVATE_KEY: privateKey, GITHUB_API_URL: world.urls.gitHub, POD_UID: "demo" },
     onLog: (line) => {
-      if (isTold(line)) stderr.write(`${line}\n`);
+      if (isShown(line)) stderr.write(`${line}\n`);
     },
   };
 }

@@ -18,9 +18,9 @@ import { MissingGitRepoError } from "../missing-git-repo-error.ts";
 export interface ExplainedRules {
   readonly gitRepo: GitRepoRecord;
   readonly rules: readonly { readonly rule: Rule; readonly traced: TracedRule }[];
-  /** Of Notifications that are wrong, or have something that is not sent for this GitRepo. */
+  /** Problems that make a Notification invalid, or prevent it from sending for this GitRepo. */
   readonly problems: readonly NotificationProblem[];
-  /** Valid Notifications that could be about the GitRepo, and do not select it. */
+  /** Valid Notifications that are in scope but do not select the GitRepo. */
   readonly notSelecting: readonly NotificationIdentity[];
   readonly remarks: readonly string[];
 }
@@ -28,11 +28,11 @@ export interface ExplainedRules {
 interface Asked {
   readonly namespace: string;
   readonly name: string;
-  /** The settings that `run` was started with, where they are known. */
+  /** The `--repository-policy` of `run`; empty if it is not known. */
   readonly grants: readonly RepositoryGrant[];
 }
 
-/** Reads the GitRepo and the Notifications that may be about it. Throws KubernetesError, MissingGitRepoError. */
+/** Reads the GitRepo and the Notifications that may select it. Throws KubernetesError or MissingGitRepoError. */
 export async function explainRules(client: KubernetesClient, asked: Asked, signal: AbortSignal): Promise<ExplainedRules> {
   const { namespace, name } = asked;
   const gitRepos: GitRepoRecord[] = [];
@@ -85,18 +85,18 @@ function resolved(
     notSelecting: valid.filter((it) => !isSelecting(it)).map((it) => it.identity),
     remarks: needsGrant
       ? [
-          `GitHub destinations of namespace ${gitRepo.namespace} are sent only where run has --repository-policy for it. Give explain the same to see whether they are.`,
+          `GitHub destinations of namespace ${gitRepo.namespace} work only if "signalman run" has a --repository-policy for it. Pass the same flag to explain to check this.`,
         ]
       : [],
   };
 }
 
-/** True where the Notification, of the GitRepo's namespace, changes what the rule's ClusterNotification says. */
+/** True if the Notification, from the GitRepo's namespace, overrides the rule's ClusterNotification. */
 function isOverride({ kind, name }: NotificationIdentity, { notification }: Rule): boolean {
   return kind === "Notification" && notification.kind === "ClusterNotification" && notification.name === name;
 }
 
-/** The Notifications of the rule's name: an overriding one keeps the name of the ClusterNotification that it overrides. */
+/** The Notifications with the rule's name. An override has the same name as its ClusterNotification. */
 function levelsOf({ notification: { name } }: Rule, selecting: readonly Notification[]) {
   const named = (kind: NotificationIdentity["kind"]) => {
     return selecting.find(({ identity }) => identity.kind === kind && identity.name === name) ?? null;

@@ -9,14 +9,14 @@ const commit = "4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f";
 const reason = (code: ReasonCode): Reason => ({ code, bundle: "", cluster: "", message: "", sinceMs: 0 });
 const waiting = (...codes: readonly ReasonCode[]) => sampleRollout(commit, "deploying", { waitingFor: codes.map(reason) });
 
-describe("what only a watcher can know is not taken for what the cluster shows", () => {
-  test("where nothing else is missing and run stored nothing, it says so", () => {
+describe("the hint about missing history", () => {
+  test("appears if only history is missing and run stored none", () => {
     expect(explanation(waiting("JobNotSeen"), { now: 60_000, isRemembered: false, hasRun: false })).toMatchInlineSnapshot(`
       "fleet-default/shop  4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f
         not deployed yet; clusters: 1/3 ready, 2 updating; since 60 s
         waits for (A applied, B every bundle, C every cluster):
           A  the Job that applies the commit was not seen to end (for 60 s)
-        Only who watched knows that, and run has stored nothing of this rollout: ask again once run has followed it.
+        This needs the rollout's history, and "signalman run" has stored none. Try again after it has watched the rollout.
       "
     `);
   });
@@ -26,7 +26,7 @@ describe("what only a watcher can know is not taken for what the cluster shows",
     ["something else is missing as well", waiting("JobNotSeen", "WaitApplied"), false],
     ["it is deployed", sampleRollout(commit, "ready"), false],
   ])("not where %s", (_, rollout, isRemembered) => {
-    expect(explanation(rollout, { now: 60_000, isRemembered, hasRun: false })).not.toContain("Only who watched");
+    expect(explanation(rollout, { now: 60_000, isRemembered, hasRun: false })).not.toContain("needs the rollout's history");
   });
 });
 
@@ -55,21 +55,21 @@ describe("what a person reads", () => {
     ...changes,
   });
 
-  test("an agent that is away is told by its last check-in", () => {
+  test("an offline agent is shown with its last check-in", () => {
     expect(say({ waitingFor: [on("Offline", { sinceMs: 8 * 60_000 })] })).toContain(
       "C  shop-web on c1: its agent is offline; its last check-in was 52 min ago",
     );
     expect(say({ waitingFor: [on("Offline")] })).toContain("it has never checked in");
   });
 
-  test("what drifted, or fell ill later, was deployed", () => {
+  test("a commit that drifted or failed later is shown as deployed", () => {
     const drifted = { waitingFor: [on("Modified", { message: "ConfigMap shop/web differs in data.color" })] };
     expect(say(drifted)).toContain("deployed, and changed on the clusters since;");
     expect(say({ waitingFor: [on("NotReady")] }, "failed", true)).toContain("deployed, and failed since;");
     expect(say({ waitingFor: [on("NotReady")] })).toContain("not deployed yet;");
   });
 
-  test("an error is said once, and a time that nobody knows is not said", () => {
+  test("an error is printed once, and an unknown duration is omitted", () => {
     const message = "field is immutable";
     const failure = { kind: "cluster", message, clusters: [{ cluster: "c1", bundle: "shop-web", message }] } as const;
     const text = say({ failure, startedMs: hourMs, waitingFor: [on("ErrApplied", { message, sinceMs: hourMs })] }, "failed");

@@ -7,15 +7,15 @@ import type { Reason, ReasonCode, Rollout } from "../../core/rollout/rollout.ts"
 /** Facts about the rollout that the judgement does not hold. */
 export interface Explained {
   readonly now: number;
-  /** False where `run` has stored nothing of it. */
+  /** False if `run` has stored no state for the rollout. */
   readonly isRemembered: boolean;
-  /** The commit was deployed, whatever has become of it since. */
+  /** The commit was deployed at some time, even if it is unhealthy now. */
   readonly hasRun: boolean;
 }
 
 /**
- * The judge's derivation as a person reads it: the verdict, the clusters, and each thing that is not so, by the parts of the rule. Each thing is said once: what has
- * failed is not waited for as well.
+ * The judgement as text: the verdict, the cluster counts, and each unmet condition with its part of the rule. A failure is not
+ * repeated under "waits for".
  */
 export function explanation(rollout: Rollout, explained: Explained): string {
   const { gitRepo, key, failure, waitingFor, startedMs } = rollout;
@@ -29,28 +29,30 @@ export function explanation(rollout: Rollout, explained: Explained): string {
   const failed = failure?.clusters ?? [];
   if (failure !== null && failed.length === 0) lines.push(`  because: ${errorLine(failure.message)}`);
   for (const it of failed) lines.push(`    ${it.bundle} on ${it.cluster}: ${errorLine(it.message)}`);
-  const others = waitingFor.filter((it) => !isSaid(it, failure));
+  const others = waitingFor.filter((it) => !isInFailure(it, failure));
   if (others.length > 0) lines.push("  waits for (A applied, B every bundle, C every cluster):");
   for (const reason of others) lines.push(`    ${reasonLine(reason, gitRepo, now)}`);
   if (!isRemembered && waitingFor.length > 0 && waitingFor.every((it) => needsHistory.has(it.code))) {
-    lines.push("  Only who watched knows that, and run has stored nothing of this rollout: ask again once run has followed it.");
+    lines.push(
+      `  This needs the rollout's history, and "signalman run" has stored none. Try again after it has watched the rollout.`,
+    );
   }
   return `${lines.join("\n")}\n`;
 }
 
-/** Without new commits all else can look well for ever. */
+/** Reports a polling error. Without new commits, everything else can look healthy for ever. */
 function unreadable({ gitRepo: { name, gitPolling, gitPollingMs } }: Rollout, now: number): readonly string[] {
   if (gitPolling?.status !== "False") return [];
   const since = gitPollingMs === 0 ? "" : ` (for ${duration(now - gitPollingMs)})`;
-  const said = inItsWords(name, "Fleet cannot read the repository, and sees no new commits");
-  return [`  ${said}: ${errorLine(gitPolling.message)}${since}`];
+  const detail = inItsWords(name, "Fleet cannot read the repository, and sees no new commits");
+  return [`  ${detail}: ${errorLine(gitPolling.message)}${since}`];
 }
 
 function verdict({ phase, waitingFor }: Rollout, { hasRun }: Explained): string {
   if (phase === "ready") return "deployed";
   const hasDrifted = waitingFor.length > 0 && waitingFor.every((it) => it.code === "Modified");
   if (hasDrifted) return "deployed, and changed on the clusters since";
-  if (hasRun) return phase === "failed" ? "deployed, and failed since" : "deployed, and not well at the moment";
+  if (hasRun) return phase === "failed" ? "deployed, and failed since" : "deployed, but currently unhealthy";
   return phase === "failed" ? "failed" : "not deployed yet";
 }
 
@@ -59,7 +61,7 @@ function countsOf({ clusters }: Rollout): string {
   return [`${clusters.ready}/${clusters.total} ready`, ...others.map((it) => `${clusters[it]} ${it}`)].join(", ");
 }
 
-function isSaid({ bundle, cluster, message }: Reason, failure: Rollout["failure"]): boolean {
+function isInFailure({ bundle, cluster, message }: Reason, failure: Rollout["failure"]): boolean {
   if (failure === null) return false;
   if (failure.clusters.length > 0) return failure.clusters.some((it) => it.bundle === bundle && it.cluster === cluster);
   return message !== "" && failure.message.includes(message);
@@ -70,15 +72,15 @@ function reasonLine(reason: Reason, { name }: { readonly name: string }, now: nu
   const sentence = inItsWords(name, reasonSentence(reason));
   const ago = duration(now - sinceMs);
   if (code === "Offline") return `${sentence}; ${sinceMs === 0 ? "it has never checked in" : `its last check-in was ${ago} ago`}`;
-  const said = code === "AwaitingAgent" ? `last error, from before this commit: ${errorLine(message)}` : errorLine(message);
-  // A state that this look saw first may have lasted for long.
-  return `${sentence}${message === "" ? "" : `: ${said}`}${sinceMs < now ? ` (for ${ago})` : ""}`;
+  const detail = code === "AwaitingAgent" ? `last error, from before this commit: ${errorLine(message)}` : errorLine(message);
+  // A state that this command saw first may be much older, so it gets no duration.
+  return `${sentence}${message === "" ? "" : `: ${detail}`}${sinceMs < now ? ` (for ${ago})` : ""}`;
 }
 
-/** Facts that only a process that watched can know. */
+/** Reasons that only a process that watched the rollout can resolve. */
 const needsHistory: ReadonlySet<ReasonCode> = new Set<ReasonCode>(["JobNotSeen", "AwaitingPoll", "AwaitingBranchHead"]);
 
-/** "3 s", "12 min", "5 h", "3 d": the largest unit that tells. */
+/** "3 s", "12 min", "5 h", "3 d": the largest unit that fits at least twice. */
 function duration(ms: number): string {
   const seconds = Math.max(0, Math.round(ms / 1_000));
   if (seconds < 120) return `${seconds} s`;
@@ -86,7 +88,7 @@ function duration(ms: number): string {
   return seconds < 172_800 ? `${Math.round(seconds / 3_600)} h` : `${Math.round(seconds / 86_400)} d`;
 }
 
-/** One object: the same for a program. */
+/** The explanation as one JSON object. */
 export function explanationJson({
   gitRepo: { namespace, name },
   key,
@@ -96,7 +98,7 @@ export function explanationJson({
   waitingFor,
   startedMs,
 }: Rollout): string {
-  const told = {
+  const json = {
     gitRepo: { namespace, name },
     commit: key.commit,
     phase,
@@ -109,5 +111,5 @@ export function explanationJson({
       sinceTime: isoTime(sinceMs),
     })),
   };
-  return `${JSON.stringify(told, null, 2)}\n`;
+  return `${JSON.stringify(json, null, 2)}\n`;
 }

@@ -7,15 +7,18 @@ import { cut } from "../../core/template/cut.ts";
 import { oneLine } from "../../core/template/one-line.ts";
 import type { ExplainedRules } from "./explain-rules.ts";
 
-/** Columns of a value: what is longer stands in the Notification. */
+/** The maximum width of a value. Longer values are cut; the Notification has them in full. */
 const valueMax = 60;
 
-/** As a person reads it: each rule with what is written in three columns and its defaults, then what is wrong, and what is not about the GitRepo. */
+/**
+ * The rules as text: each rule with its explicit fields in three columns and its defaults. Then the problems, and the
+ * Notifications that do not select the GitRepo.
+ */
 export function rulesText({ gitRepo, rules, problems, notSelecting, remarks }: ExplainedRules): string {
   const { namespace, name, suspended } = gitRepo;
   const muted = suspended ? '\n  muted: its annotation signalman.dev/suspend is "true"' : "";
   const isHelmOp = sourceKindOf(name) === "HelmOp";
-  const alone = isHelmOp ? "\n  by webhooks alone: a chart has no commit on GitHub" : "";
+  const alone = isHelmOp ? "\n  webhooks only: a chart has no commit on GitHub" : "";
   const head = `${namespace}/${name}: ${rules.length === 0 ? "no Notification sends anything for it" : counted(rules.length, "rule")}${alone}${muted}\n`;
   return [
     head,
@@ -59,7 +62,7 @@ function shownValue(value: unknown): string {
 }
 
 function shownOrigin(from: Origin): string {
-  // A Notification that mutes as a whole is an invalid one.
+  // An empty path means that the Notification mutes the rule because it is invalid.
   return `${nameOf(from.notification)}${from.path.length === 0 ? ", which is invalid" : `: ${formatPath(from.path)}`}`;
 }
 
@@ -71,12 +74,12 @@ function counted(count: number, what: string): string {
   return `${count} ${what}${count === 1 ? "" : "s"}`;
 }
 
-/** One object: the same for a program. Paths are texts, as in the YAML. */
+/** The rules as one JSON object. Paths are strings that follow the YAML structure. */
 export function rulesJson({ gitRepo, rules, problems, notSelecting, remarks }: ExplainedRules): string {
   const { namespace, name, suspended } = gitRepo;
   const origin = (from: Origin | null) => (from === null ? null : { ...placed(from.notification), path: formatPath(from.path) });
   const field = (it: TracedField) => ({ field: formatPath(it.field), value: it.value, from: origin(it.from) });
-  const told = {
+  const json = {
     gitRepo: { namespace, name, suspended },
     rules: rules.map(({ rule, traced }) => ({
       notification: placed(rule.notification),
@@ -93,7 +96,7 @@ export function rulesJson({ gitRepo, rules, problems, notSelecting, remarks }: E
     notSelecting: notSelecting.map(placed),
     remarks,
   };
-  return `${JSON.stringify(told, null, 2)}\n`;
+  return `${JSON.stringify(json, null, 2)}\n`;
 }
 
 function placed({ kind, namespace, name }: NotificationIdentity): NotificationIdentity {

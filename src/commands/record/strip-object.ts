@@ -1,8 +1,8 @@
 import { addressWithoutCredentials } from "../../core/fleet/without-credentials.ts";
 
 /**
- * Takes out of an object what a recording must not or need not hold (docs/recordings.md#the-format): managedFields, the contents of bundles (a count stays),
- * values that people wrote for templates and Helm, and the Jobs' pod templates with their environment.
+ * Removes the fields that a recording must not or need not contain (docs/recordings.md#the-format): managedFields, bundle
+ * contents (a count stays), template and Helm values, and the Jobs' pod templates with their environment.
  */
 export function stripObject(object: unknown): unknown {
   const { kind, metadata, spec, ...rest } = object as {
@@ -60,14 +60,14 @@ function stripSpec(kind: string | undefined, spec: Record<string, unknown>): Rec
   }
 }
 
-/** Which chart and version: whoever wrote values there did not mean them for others. */
+/** Keeps only the repository, chart and version, because Helm values may be confidential. */
 function chart(helm: unknown): unknown {
   const { repo, chart, version } = (helm ?? {}) as Record<string, unknown>;
   const address = (it: unknown) => (typeof it === "string" ? addressWithoutCredentials(it) : undefined);
   return { repo: address(repo), chart: address(chart), version };
 }
 
-/** Targets may carry Helm values of their own; how clusters are chosen stays. */
+/** Keeps only the name and cluster selection of each target, because targets may have their own Helm values. */
 function names(targets: unknown): unknown {
   if (!Array.isArray(targets)) return targets;
   return targets.map((target: Record<string, unknown>) => {

@@ -1,7 +1,7 @@
 import { groupOf } from "../../core/group/repository-group.ts";
 import type { Message } from "../../core/message/message.ts";
 
-/** The message of a GitRepo as that of its group, where nobody knows the other GitRepos: it is the only one. */
+/** Turns a GitRepo's message into a group message. The other members are unknown, so the group has only this GitRepo. */
 export function asGroup(message: Message): Message {
   const { gitRepo, rollout } = message;
   const names = (isTrue: boolean) => (isTrue ? [gitRepo.name] : []);

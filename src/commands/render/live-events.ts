@@ -2,8 +2,8 @@ import type { EventType } from "../../core/notification/rule.ts";
 import type { RolloutPhase } from "../../core/rollout/rollout.ts";
 
 /**
- * The events that a GitRepo's present state can tell of, and the phase that its rollout must have for them to be true; null: anywhere. A step back and a
- * removal are seen as they happen, and what is about one cluster needs that cluster.
+ * The events that follow from a GitRepo's current state, each with the rollout phase that it requires (null: any phase).
+ * Rollbacks and removals are only visible while they happen, and events about one cluster need that cluster.
  */
 export const phaseOfEvent = {
   GitRepoAdded: null,

@@ -10,11 +10,11 @@ import type { RepositoryHost } from "../../ports/ports.ts";
 import type { LiveEvent } from "./live-events.ts";
 import { streamKeyOf } from "./trial.ts";
 
-interface Telling {
+interface MessageInput {
   readonly rule: Rule;
   readonly rollout: Rollout;
   readonly event: LiveEvent;
-  /** The state of the rule's stream that `run` stored; null where there is none. */
+  /** The state of the rule's stream that `run` stored; null if there is none. */
   readonly stream: StreamState | null;
   readonly host: RepositoryHost;
   readonly now: number;
@@ -22,18 +22,18 @@ interface Telling {
 
 interface LiveMessage {
   readonly message: Message;
-  /** Why history and pull requests are left out; "" where they are not. */
+  /** Why history and pull requests are left out; "" if they are not. */
   readonly unknown: string;
 }
 
 /**
- * The message that would come next in the rule's stream. Of what was told before, the last commit counts; commits that were replaced meanwhile,
- * and a step back, are left out.
+ * The next message of the rule's stream. It builds only on the last acknowledged commit, and ignores replaced commits and
+ * rollbacks.
  */
-export async function liveMessage(telling: Telling, signal: AbortSignal): Promise<LiveMessage> {
-  const { rule, rollout, event, stream, now } = telling;
+export async function liveMessage(input: MessageInput, signal: AbortSignal): Promise<LiveMessage> {
+  const { rule, rollout, event, stream, now } = input;
   const { gitRepo } = rollout;
-  const { saying, unknown } = event === "GitRepoAdded" ? { saying: null, unknown: "" } : await sayingOf(telling, signal);
+  const { saying, unknown } = event === "GitRepoAdded" ? { saying: null, unknown: "" } : await sayingOf(input, signal);
   const composed =
     saying === null
       ? composeNews({ event, target: "", gitRepo, key: null, startedMs: gitRepo.creationMs, failure: "" }, now)
@@ -43,17 +43,17 @@ export async function liveMessage(telling: Telling, signal: AbortSignal): Promis
 }
 
 async function sayingOf(
-  { rule, rollout, event, stream, host }: Telling,
+  { rule, rollout, event, stream, host }: MessageInput,
   signal: AbortSignal,
 ): Promise<{ readonly saying: Saying; readonly unknown: string }> {
   const { branch, repo } = rollout.gitRepo;
   const head = rollout.key.commit;
-  const told = stream?.acknowledged ?? null;
+  const acknowledged = stream?.acknowledged ?? null;
   const first: Saying = {
     event,
-    epoch: told?.epoch ?? 0,
-    relation: told === null ? "first" : told.commit === head ? "same" : "unknownYet",
-    previousCommit: told?.commit ?? "",
+    epoch: acknowledged?.epoch ?? 0,
+    relation: acknowledged === null ? "first" : acknowledged.commit === head ? "same" : "unknownYet",
+    previousCommit: acknowledged?.commit ?? "",
     rolledBackFrom: "",
     pullRequests: [],
     arrivedPullRequests: [],
@@ -63,7 +63,7 @@ async function sayingOf(
     fates: [],
   };
   const repository = parseRepository(repo);
-  if (repository === null) return { saying: first, unknown: "the repository is on no host that GitHub destinations speak to" };
+  if (repository === null) return { saying: first, unknown: "the GitRepo's URL does not name a GitHub repository" };
   const base = stream === null || stream.pullRequestBase === head ? "" : stream.pullRequestBase;
   const accounts = rule.account === null ? [] : [rule.account];
   const [relation, found] = await Promise.all([

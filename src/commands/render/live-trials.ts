@@ -28,8 +28,9 @@ interface Subject {
 }
 
 /**
- * The messages that Notifications would get for a GitRepo as it is now: judged as `run` judges it, after what `run` has told its streams. Only what is true
- * is told: where the rollout is not where the event says, the trial is unfit. Rejects where the cluster cannot be read, or has no such GitRepo.
+ * The messages that Notifications would send for a GitRepo's current state, using the judge and the stored streams of `run`. A
+ * trial is unfit if the event does not match the rollout's phase, so nothing untrue is sent. Rejects if the cluster cannot be
+ * read or has no such GitRepo.
  */
 export async function liveTrials(
   notifications: readonly Notification[],
@@ -51,7 +52,7 @@ export async function liveTrials(
   const remarks = new Set(
     rules.length === 0
       ? [
-          `no Notification of these selects ${namespace}/${name}: each is about GitRepos of its own namespace that fit spec.gitRepos`,
+          `none of these Notifications selects ${namespace}/${name}. A Notification selects GitRepos in its own namespace that match spec.gitRepos`,
         ]
       : [],
   );
@@ -63,7 +64,7 @@ export async function liveTrials(
     const single = await liveMessage({ rule, rollout, event, stream: cluster.stream(key), host, now }, signal);
     if (single.unknown !== "") remarks.add(`history and pull requests are left out: ${single.unknown}`);
     if (isGrouping(rule))
-      remarks.add(`destination "${rule.destination}" is about all GitRepos of the repository: this one is shown as the only one`);
+      remarks.add(`destination "${rule.destination}" covers all GitRepos of the repository, but only this GitRepo is shown`);
     const message = isGrouping(rule) ? asGroup(single.message) : single.message;
     trials.push({ rule, message, stream: streamKeyOf(rule, message), unfit: unfitness(rollout, event) });
   }
@@ -80,25 +81,25 @@ interface Judged {
 function judged({ targets, target }: Rule, { live, cluster, claims, now }: Judged): Rollout {
   const division: Division = {
     ...live,
-    // Since when everything holds is not stored: what has no more to wait for than the hold is deployed.
+    // The start of the hold is not stored, so a rollout that only waits for the hold counts as deployed.
     targets: targets.targets.map(({ name, timing, modified }) => {
       return { target: name, timing: { ...timing, settleMs: 0 }, modified };
     }),
     claimOn: (deployment) => claims.claimOn(targets, { deployment, inventory: cluster.inventory }, now),
   };
   const judgement = judgeTargets(division, now).get(target);
-  if (judgement === undefined) throw new Error(`target "${target}" is none of its own set`);
+  if (judgement === undefined) throw new Error(`target "${target}" is not in the rule's target set`);
   return judgement.rollout;
 }
 
-const shown: Readonly<Record<RolloutPhase, string>> = { ready: "deployed", deploying: "on its way", failed: "failed" };
+const shown: Readonly<Record<RolloutPhase, string>> = { ready: "deployed", deploying: "still deploying", failed: "failed" };
 
-/** Why the event is not true of the rollout; "" where it is. */
+/** Why the event does not apply to the rollout; "" if it applies. */
 function unfitness({ gitRepo: { namespace, name, suspended }, target, phase, clusters }: Rollout, event: LiveEvent): string {
   const wanted = phaseOfEvent[event];
   if (suspended) return `the annotation signalman.dev/suspend of ${namespace}/${name} mutes it`;
-  if (wanted === null) return target === "" ? "" : "what is about the whole GitRepo is told without a target";
-  if (target !== "" && clusters.total === 0) return `${namespace}/${name} is on no cluster of the target`;
+  if (wanted === null) return target === "" ? "" : "events about the whole GitRepo are not sent per target";
+  if (target !== "" && clusters.total === 0) return `${namespace}/${name} has no clusters in this target`;
   const hint = phase === "deploying" ? `; "signalman explain ${namespace}/${name}" says what it waits for` : "";
-  return wanted === phase ? "" : `${namespace}/${name} is ${shown[phase]}, so ${event} is not true of it${hint}`;
+  return wanted === phase ? "" : `${namespace}/${name} is ${shown[phase]}, so ${event} does not apply${hint}`;
 }

@@ -8,11 +8,11 @@ import { assumedIo, type ShownRequest } from "../assumed-io.ts";
 import type { GitHubSettings } from "../assumed-site.ts";
 import { attemptOf, silenceOf, type Trial } from "./trial.ts";
 
-/** The requests that a rule would send; `silence` says why it sends nothing, "" where it does. */
+/** The requests that a rule would send. `silence` is the reason if it sends nothing, otherwise "". */
 export interface RenderedTrial {
   readonly requests: readonly ShownRequest[];
   readonly silence: string;
-  /** Why a request could not be made; null where nothing went wrong. */
+  /** Why a request could not be made; null if nothing went wrong. */
   readonly failure: Extract<Outcome, { kind: "park" | "retry" | "unknown" }> | null;
 }
 
@@ -22,12 +22,12 @@ interface RenderOptions {
   readonly signal: AbortSignal;
 }
 
-/** The code of what went wrong: a park's own. */
+/** The problem code of a failure. Only a `park` outcome has its own code. */
 export function codeOf(failure: NonNullable<RenderedTrial["failure"]>): string {
   return failure.kind === "park" ? failure.code : "Retrying";
 }
 
-/** Brings a message to the rule's destination by the `apply` of `run`; its io shows each write and sends none. */
+/** Passes a message to the same `apply` that `run` uses, with I/O that records each write and sends nothing. */
 export async function renderTrial(trial: Trial, { instance, settings, signal }: RenderOptions): Promise<RenderedTrial> {
   const silence = silenceOf(trial);
   if (silence !== "") return { requests: [], silence, failure: null };
@@ -45,7 +45,7 @@ export async function renderTrial(trial: Trial, { instance, settings, signal }: 
   const isSilent = outcome.kind === "delivered" && requests.length === 0;
   return {
     requests,
-    silence: isSilent ? `there is nothing to write at ${message.event}` : "",
+    silence: isSilent ? `there is nothing to write for ${message.event}` : "",
     failure: outcome.kind === "delivered" ? null : outcome,
   };
 }

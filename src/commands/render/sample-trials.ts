@@ -11,9 +11,9 @@ import { streamKeyOf, type Trials } from "./trial.ts";
 import { withNamespace } from "./with-namespace.ts";
 
 /**
- * The messages that Notifications would get for a sample GitRepo in each of their namespaces, by the levels of `run`. The sample is selected whatever
- * `gitRepos` says: what is asked for is what would be sent, not for which. A Notification without a namespace is taken for one of fleet-default,
- * and so are ClusterNotifications alone.
+ * The messages that Notifications would send for a sample GitRepo in each of their namespaces, with overrides resolved as in
+ * `run`. `gitRepos` is ignored, because the user wants to see the requests and not the selection. The namespace is fleet-default
+ * if a Notification has none, or if there are only ClusterNotifications.
  */
 export function sampleTrials(
   notifications: readonly Notification[],
@@ -57,6 +57,6 @@ function messageOf({ event, namespace, target }: { event: EventType; namespace: 
 function sampleGitRepo(namespace: string) {
   const { uid, name, repo, branch } = sampleMessage("GitRepoReady").gitRepo;
   const record = project({ kind: "GitRepo", metadata: { uid, name, namespace }, spec: { repo, branch } });
-  if (record?.kind !== "GitRepo") throw new Error("the sample GitRepo is none");
+  if (record?.kind !== "GitRepo") throw new Error("the sample is not a valid GitRepo");
   return record;
 }

@@ -8,13 +8,13 @@ import type { NotificationProblem } from "../../core/notification/notification.t
 import type { Rule } from "../../core/notification/rule.ts";
 import type { Attempt, Instance } from "../../destinations/destination.ts";
 
-/** A rule, and what it would be told. */
+/** A rule, and the message that it would send. */
 export interface Trial {
   readonly rule: Rule;
   readonly message: Message;
-  /** The stream in which it would be told. */
+  /** The key of the message's stream. */
   readonly stream: string;
-  /** Why it would not be told that, whatever its `events` and `when`; "" where it would. */
+  /** A reason not to send the message, apart from `events` and `when`; "" if there is none. */
   readonly unfit: string;
 }
 
@@ -24,7 +24,7 @@ export interface Trials {
   readonly problems: readonly NotificationProblem[];
   /** Facts that could not be found out. */
   readonly remarks: readonly string[];
-  /** The mark in comments: the uid of the namespace kube-system, or a word in its place for a sample. */
+  /** For comment markers: the uid of the namespace kube-system, or a placeholder for a sample. */
   readonly clusterUid: string;
 }
 
@@ -33,8 +33,8 @@ export function attemptOf({ rule, message, stream }: Trial, instance: Instance):
   return { rule, message, stream, instance, repository: parseRepository(message.gitRepo.repo), verify: false };
 }
 
-/** The stream in which `run` would tell it; a cluster is taken to be called as it is shown. */
-export function streamKeyOf(rule: Rule, { event, gitRepo, cluster, bundle }: Told): string {
+/** The key of the stream that `run` would use. Assumes that a cluster's display name is its object name. */
+export function streamKeyOf(rule: Rule, { event, gitRepo, cluster, bundle }: MessageSubject): string {
   if (cluster !== undefined && bundle !== undefined) {
     return streamKey(bundleIdentity(rule, { gitRepo, bundleName: bundle.name, cluster }));
   }
@@ -45,18 +45,18 @@ export function streamKeyOf(rule: Rule, { event, gitRepo, cluster, bundle }: Tol
   return streamKey({ notification, destination, target, ...named, subject: "" });
 }
 
-interface Told extends Pick<Message, "event" | "cluster" | "bundle"> {
+interface MessageSubject extends Pick<Message, "event" | "cluster" | "bundle"> {
   readonly gitRepo: Pick<Message["gitRepo"], "namespace" | "name">;
 }
 
-/** Why nothing would be sent; "" where something would. */
+/** Why nothing would be sent; "" if something would. */
 export function silenceOf({ rule, message, unfit }: Trial): string {
   if (rule.suspended) return "it is suspended";
-  if (!rule.events.has(message.event)) return `it is not told of ${message.event}, but of ${[...rule.events].join(", ")}`;
+  if (!rule.events.has(message.event)) return `it does not subscribe to ${message.event}, only to ${[...rule.events].join(", ")}`;
   if (unfit !== "") return unfit;
   const answer = rule.when?.ask(eventDocument(message)) ?? { kind: "yes" };
-  if (answer.kind === "error") return `"when" cannot be answered: ${answer.error}`;
-  return answer.kind === "no" ? '"when" is false for it' : "";
+  if (answer.kind === "error") return `"when" cannot be evaluated: ${answer.error}`;
+  return answer.kind === "no" ? '"when" is false for this event' : "";
 }
 
 /** The name of a trial: its Notification, destination and target. */

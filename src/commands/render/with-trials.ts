@@ -18,16 +18,17 @@ import type { Trial, Trials } from "./trial.ts";
 export interface Found {
   readonly trials: readonly Trial[];
   readonly settings: Settings;
-  /** Which Signalman would tell it. */
+  /** The Signalman instance that would send the messages. */
   readonly instance: Instance;
   readonly connections: Connections;
   readonly signal: AbortSignal;
 }
 
 /**
- * The way of `render` and `send` to their trials: reads the files that were named, checks them as `check` does, and resolves them for a sample
- * or for the GitRepo of `--gitrepo`. Returns the exit code: that of `use`; 1 where a Notification is wrong, or the cluster cannot be read; 2 where
- * the call is wrong or a file cannot be read.
+ * Prepares the trials for `render` and `send`: reads the files, validates them as `check` does, and resolves them for a sample or
+ * for the GitRepo of `--gitrepo`. Returns the exit code of `use`, or:
+ * - 1 if a Notification is invalid or the cluster cannot be read
+ * - 2 for wrong usage or an unreadable file
  */
 export async function withTrials(verb: Verb, invocation: Invocation, use: (found: Found) => Promise<number>): Promise<number> {
   const { stdin, stderr, signal = new AbortController().signal } = invocation;
@@ -70,7 +71,7 @@ function wrongCall({ event, gitRepo }: Settings, operands: readonly string[]): s
   if (event === "") return "--event is missing. Write --event GitRepoReady, for instance.";
   if (gitRepo === null || isLiveEvent(event)) return "";
   const can = liveEvents.join(", ");
-  return `--gitrepo shows a GitRepo as it is now, of which ${event} cannot be made. Leave --gitrepo out for a sample, or ask for one of ${can}.`;
+  return `${event} cannot be built from a GitRepo's current state. Omit --gitrepo to use a sample, or choose one of ${can}.`;
 }
 
 async function trialsOf(
@@ -81,7 +82,7 @@ async function trialsOf(
   const { event, gitRepo } = settings;
   if (event === "") throw new Error("no event was asked for");
   if (gitRepo === null || !isLiveEvent(event)) return sampleTrials(notifications, event, settings);
-  // A sample needs nothing that speaks to Kubernetes.
+  // Imported late, because a sample needs no Kubernetes client.
   const { liveTrials } = await import("./live-trials.ts");
   return await liveTrials(notifications, { gitRepo, event, settings, connections }, signal);
 }
@@ -91,7 +92,7 @@ function isAskedFor({ rule }: Trial, { destination, notificationName }: Settings
   return isNotification && (destination === "" || rule.destination === destination);
 }
 
-/** The error in `--notification` and `--destination`; "" where they name something. */
+/** The error if `--notification` or `--destination` matches nothing; otherwise "". */
 function unknownName(trials: readonly Trial[], { destination, notificationName }: Settings): string {
   const names = [...new Set(trials.map((it) => it.rule.notification.name))];
   if (notificationName !== "" && !names.includes(notificationName))

@@ -1,7 +1,7 @@
 import type { DeliveryDocument } from "../../core/delivery/stream/delivery-document.ts";
 import type { DeliveryStore, SaveAnswer } from "../../ports/ports.ts";
 
-/** Deliveries for a process that keeps nothing: `replay` writes to no cluster. */
+/** Keeps Deliveries in memory, because `replay` does not write to a cluster. */
 export class MemoryDeliveryStore implements DeliveryStore {
   readonly #documents = new Map<string, DeliveryDocument>();
 

@@ -9,7 +9,10 @@ export interface Branch {
   readonly branch: string;
 }
 
-/** Where a branch's head was at that moment: what Fleet's next poll found there, or its last one. null where no GitRepo of the recording follows the branch. */
+/**
+ * The head of a branch at `now`: the commit that Fleet's next poll found, or else its last poll. Returns null if no GitRepo in
+ * the recording follows the branch.
+ */
 export function polledHead({ changes }: Recording, { repository, branch }: Branch, now: number): string | null {
   let head: string | null = null;
   for (const { object } of changes) {

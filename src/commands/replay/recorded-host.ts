@@ -5,10 +5,10 @@ import type { RepositoryHost } from "../../ports/ports.ts";
 import type { Branch } from "./polled-head.ts";
 import type { RecordedCommit } from "./recording.ts";
 
-/** The history that a recording brings along, as the host of its repositories. Where it is not told how to find a branch's head it knows none: later polls confirm instead. */
-/** null where it is not known. */
+/** Returns the head of a branch; null if it is unknown. */
 type HeadOf = (branch: Branch) => string | null;
 
+/** Answers from the git history in a recording. Without `headOf`, branch heads are unknown and later polls confirm a commit. */
 export class RecordedHost implements RepositoryHost {
   readonly #commits = new KnownCommits();
   readonly #bySha: ReadonlyMap<string, RecordedCommit>;
@@ -23,7 +23,7 @@ export class RecordedHost implements RepositoryHost {
 
   async relation({ base, head }: { base: string; head: string }): ReturnType<RepositoryHost["relation"]> {
     if (!this.#bySha.has(base) || !this.#bySha.has(head))
-      return { kind: "noRepository", reason: "the recording does not know the commit" };
+      return { kind: "noRepository", reason: "the commit is not in the recording" };
     const relation = this.#commits.relation({ base, head });
     if (relation === null || relation === "unknownEver")
       return { kind: "noRepository", reason: "the recording's history has gaps" };
@@ -33,7 +33,7 @@ export class RecordedHost implements RepositoryHost {
   async branchHead(branch: Branch): ReturnType<RepositoryHost["branchHead"]> {
     const sha = this.#headOf(branch);
     if (sha !== null) return { kind: "head", sha };
-    return { kind: "noRepository", reason: "a recording does not know where a branch's head is" };
+    return { kind: "noRepository", reason: "a recording does not contain branch heads" };
   }
 
   async pullRequests(question: {

@@ -28,7 +28,7 @@ export interface RecordedChange {
 
 export interface Recording {
   readonly meta: z.infer<typeof meta>;
-  /** When it was started, milliseconds since the epoch; what `ms` is added to. */
+  /** The start of the recording, in milliseconds since the epoch. `ms` is relative to it. */
   readonly startedMs: number;
   readonly changes: readonly RecordedChange[];
 }
@@ -37,10 +37,10 @@ const gunzipAsync = promisify(gunzip);
 const types = new Set(["ADDED", "MODIFIED", "DELETED"]);
 
 /**
- * Reads a recording (docs/recordings.md#the-format): gzipped or plain JSON lines, the first one `{"meta": …}`. Lines of tests (`act`, `truth`) and lines that
- * are none are passed over.
+ * Reads a recording (docs/recordings.md#the-format): gzipped or plain JSON lines, beginning with `{"meta": …}`. Skips lines that
+ * are not changes, such as `act` and `truth` from tests.
  *
- * Throws an Error that names the file and the line where the first line is no meta or a line is no JSON.
+ * Throws an Error with the file and line if the first line has no `meta` or a line is not JSON.
  */
 export async function readRecording(file: string): Promise<Recording> {
   const bytes = await readFile(file);
@@ -74,6 +74,8 @@ function parseLine(file: string, line: string, number: number): unknown {
   try {
     return JSON.parse(line);
   } catch {
-    throw new Error(`${file}:${number}: not JSON: ${JSON.stringify(line.slice(0, 60))}. A recording has one JSON object a line.`);
+    throw new Error(
+      `${file}:${number}: not JSON: ${JSON.stringify(line.slice(0, 60))}. A recording has one JSON object per line.`,
+    );
   }
 }

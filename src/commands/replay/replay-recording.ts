@@ -19,7 +19,7 @@ import { RecordedHost } from "./recorded-host.ts";
 import type { RecordedChange, RecordedCommit, Recording } from "./recording.ts";
 import { withheldBy } from "./withheld.ts";
 
-/** One request that would have left. */
+/** One request that would have been sent. */
 export interface ReplayedRequest {
   readonly ms: number;
   readonly gitRepo: string;
@@ -32,7 +32,7 @@ export interface ReplayedRequest {
   readonly request: AssumedWrite;
 }
 
-/** The objects that were there when the recording began arrive within this time, over several watches; until then the world is half read. */
+/** The initial objects of a recording arrive within this time, over several watches. Until then the state is incomplete. */
 const initialMs = 100;
 /** The clock runs on after the last line until nothing is left to do, but not longer than this. */
 const runOnMs = 86_400_000;
@@ -49,8 +49,8 @@ export interface Replay {
 }
 
 /**
- * Plays a recording through the engine of `run` under a virtual clock and hands out every request that would leave, in order. GitHub's
- * answers are assumed, webhooks are assumed to be acknowledged. `onWithheld` is told why something is not sent.
+ * Plays a recording through the engine of `run` under a virtual clock, and passes each request to `onRequest` in order. GitHub's
+ * responses are assumed, and every webhook succeeds. `onWithheld` receives the reason when a message is not sent.
  */
 export async function replayRecording(
   { recording, commits, notifications, gitHubConfirms = false, settings = { gheHost: "", gitHubApiUrl: "" } }: Replay,
@@ -82,7 +82,7 @@ export async function replayRecording(
   await play({ engine, clock, recording });
   engine.stop();
   abort.abort();
-  if (defects.length > 0) throw new Error(`A defect of Signalman, please report it: ${defects[0]}`);
+  if (defects.length > 0) throw new Error(`This is a bug in Signalman, please report it: ${defects[0]}`);
 }
 
 async function play({ engine, clock, recording }: { engine: Engine; clock: VirtualClock; recording: Recording }): Promise<void> {
@@ -115,7 +115,7 @@ async function play({ engine, clock, recording }: { engine: Engine; clock: Virtu
   }
 }
 
-/** An object that is none of Fleet's is passed over. A DELETED line names its uid; what it held no longer matters. */
+/** Skips objects that do not belong to Fleet. Of a DELETED object, only the kind and uid matter. */
 function fleetChanges(change: RecordedChange): FleetChange[] {
   const record = project(change.object);
   if (change.type !== "DELETED") return record === null ? [] : [{ kind: "put", record }];

@@ -11,7 +11,7 @@ import { project } from "../../core/fleet/project.ts";
 import { titleOf } from "../render/trial.ts";
 import type { Recording } from "./recording.ts";
 
-/** The reasons why something is not sent, as `run` would say them in conditions and events; each with its code. Empty where nothing is. */
+/** The reasons why messages are not sent, each with its code, as `run` would report them in conditions and events. */
 export function withheldBy(effect: Extract<CoreEffect, { kind: "note" | "report" | "warn" }>): readonly string[] {
   if (effect.kind === "report") {
     const { notification, problems } = effect.report;
@@ -20,7 +20,7 @@ export function withheldBy(effect: Extract<CoreEffect, { kind: "note" | "report"
   if (effect.kind !== "note") return [];
   const { note } = effect;
   if (note.kind === "parked") return [unsent(note, `${note.reason} [${note.code}]`)];
-  return note.kind === "undecided" ? [unsent(note, `"when" cannot be told: ${note.reason} [ConditionFailed]`)] : [];
+  return note.kind === "undecided" ? [unsent(note, `"when" cannot be evaluated: ${note.reason} [ConditionFailed]`)] : [];
 }
 
 function unsent({ rule, message }: { rule: Rule; message: Message }, why: string): string {
@@ -29,7 +29,7 @@ function unsent({ rule, message }: { rule: Rule; message: Message }, why: string
   return `${titleOf({ rule })} does not send ${event} of ${namespace}/${name}: ${why}`;
 }
 
-/** Which Notifications are about none of the recording's GitRepos: nothing is sent of these. `notifications` are raw objects that are valid. */
+/** One remark for each Notification that selects no GitRepo of the recording. `notifications` are valid raw objects. */
 export function unselecting({
   recording,
   notifications,
@@ -44,10 +44,10 @@ export function unselecting({
     if (parsed.kind === "invalid" || records.some(compileMatcher(parsed.notification))) return [];
     const { identity, spec } = parsed.notification;
     const isHelmOpThere = records.some(({ name }) => sourceKindOf(name) === "HelmOp");
-    const hint = isHelmOpThere && spec.helmOps === undefined ? '. It asks for HelmOps with "helmOps: {}" in its spec' : "";
-    const where = `GitRepos ${identity.kind === "Notification" ? "of its own namespace " : ""}that fit spec.gitRepos`;
+    const hint = isHelmOpThere && spec.helmOps === undefined ? '. To select HelmOps, add "helmOps: {}" to its spec' : "";
+    const where = `GitRepos ${identity.kind === "Notification" ? "in its own namespace " : ""}that match spec.gitRepos`;
     return [
-      `${nameOf(identity)} selects no GitRepo of the recording: it is about ${where}, and the recording has ${listNames(names, 0) || "none"}${hint}`,
+      `${nameOf(identity)} selects no GitRepo of the recording: it selects ${where}, and the recording has ${listNames(names, 0) || "none"}${hint}`,
     ];
   });
 }

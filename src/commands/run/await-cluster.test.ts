@@ -9,7 +9,7 @@ import { awaitCluster } from "./await-cluster.ts";
 
 const statusReasons: Readonly<Record<number, string>> = { 0: "Disconnected", 403: "Forbidden", 404: "NotFound" };
 
-/** A cluster that refuses what `refused` has, by the end of the path or `verb resource`, and looks at it in turns of the clock. */
+/** Runs `awaitCluster` under a virtual clock. The cluster refuses the path suffixes and `verb resource` pairs in `refused`. */
 function setting({ minor = "34", from = {} }: { minor?: string; from?: Readonly<Record<string, number>> } = {}) {
   const refused = new Map(Object.entries(from));
   const answer = (path: string): KubernetesObject => {
@@ -54,8 +54,8 @@ test("a replica is ready, and stands for the Lease, once the cluster has all tha
   const reason =
     "This cluster has no gitrepos.fleet.cattle.io. Install Fleet, or run Signalman in the cluster that Fleet's controllers run in. " +
     "This cluster has no notifications.signalman.dev. Install them: kubectl apply -f deploy/crds/ " +
-    "Signalman may not list bundles.fleet.cattle.io, create deliveries.signalman.dev. " +
-    "Grant it: the roles of Signalman's chart, and of deploy/signalman.yaml, have all that it needs.";
+    "Signalman lacks permission to list bundles.fleet.cattle.io, create deliveries.signalman.dev. " +
+    "Apply the roles from Signalman's chart or from deploy/signalman.yaml.";
   expect(health.ready()).toEqual({ status: 503, body: `waiting for: cluster\n${reason}\n` });
   await pass(limits.requirementsRetryMs);
   expect(lines).toEqual([reason]);
@@ -63,10 +63,10 @@ test("a replica is ready, and stands for the Lease, once the cluster has all tha
   await pass(limits.requirementsRetryMs);
   expect(await uid).toBe("uid-of-cluster");
   expect(health.ready().status).toBe(200);
-  expect(lines).toEqual([reason, "the cluster has what was missing"]);
+  expect(lines).toEqual([reason, "the cluster now meets all requirements"]);
 });
 
-test("one that could not take over any more is not ready; an API server that is away changes nothing", async () => {
+test("a replica that loses a permission becomes unready; an API server outage changes nothing", async () => {
   const { refused, health, uid, pass } = setting();
   await pass(0);
   await uid;
@@ -76,17 +76,20 @@ test("one that could not take over any more is not ready; an API server that is 
   refused.clear();
   refused.set("/clusters", 403);
   await pass(limits.requirementsCheckMs);
-  expect(health.ready()).toMatchObject({ status: 503, body: expect.stringContaining("may not list clusters.fleet.cattle.io") });
+  expect(health.ready()).toMatchObject({
+    status: 503,
+    body: expect.stringContaining("lacks permission to list clusters.fleet.cattle.io"),
+  });
   refused.clear();
   await pass(limits.requirementsRetryMs);
   expect(health.ready().status).toBe(200);
 });
 
-test("an API server that is away at the start is waited for, and told of once", async () => {
+test("an API server outage at startup is retried, and logged once", async () => {
   const { lines, stopping, uid, pass } = setting({ from: { all: 0 } });
   await pass(0);
   await pass(limits.requirementsRetryMs);
-  expect(lines).toEqual([expect.stringMatching(/^The API server cannot be asked: /)]);
+  expect(lines).toEqual([expect.stringMatching(/^A request to the API server failed: /)]);
   stopping.abort();
   expect(await uid).toBeNull();
 });

@@ -17,37 +17,39 @@ interface AwaitClusterOptions {
 }
 
 /**
- * Resolves with the cluster's uid once this replica could do the work, with null where it is stopped before: until then it does not stand for the Lease, and a rollout keeps the Pods before
- * it. Goes on looking after that, so that a standby which could no longer take over is not ready either. An API server that is away for a while changes
- * nothing then.
+ * Resolves with the cluster's uid once the cluster meets all requirements, or with null if stopped first. Until then the replica
+ * does not compete for the Lease, and a rolling update keeps the old Pods.
+ *
+ * The checks continue afterwards, so a standby that can no longer take over becomes unready. An unreachable API server does not
+ * change readiness then.
  */
 export function awaitCluster(options: AwaitClusterOptions): Promise<string | null> {
   const { promise, resolve } = Promise.withResolvers<string | null>();
-  void keepLooking(options, resolve);
+  void keepChecking(options, resolve);
   return promise;
 }
 
-async function keepLooking(
+async function keepChecking(
   { client, namespace, clock, health, log, signal }: AwaitClusterOptions,
   onFulfilled: (clusterUid: string | null) => void,
 ): Promise<void> {
   let isFulfilled = false;
-  let told = "";
+  let lastReason = "";
   while (!signal.aborted) {
     const { refused, unreachable, clusterUid } = await findLacks(client, { namespace, signal });
     if (signal.aborted) break;
     const reason = [...refused, ...(isFulfilled ? [] : unreachable)].join(" ");
     if (reason !== "") {
       health.wait("cluster", reason);
-      if (reason !== told) log.error({ code: "NotReady" }, reason);
+      if (reason !== lastReason) log.error({ code: "NotReady" }, reason);
     } else if (unreachable.length === 0) {
       health.done("cluster");
-      if (told !== "") log.info("the cluster has what was missing");
+      if (lastReason !== "") log.info("the cluster now meets all requirements");
       if (!isFulfilled) await warnOfVersion({ client, log, signal });
       isFulfilled = true;
       onFulfilled(clusterUid);
     }
-    told = reason;
+    lastReason = reason;
     await pause({ clock, ms: reason === "" ? limits.requirementsCheckMs : limits.requirementsRetryMs, signal });
   }
   onFulfilled(null);

@@ -38,7 +38,7 @@ async function isChangeSeen(path: string, change: () => Promise<void>): Promise<
   return await changed;
 }
 
-test("new keys in a mounted Secret are seen, and the same ones mounted again are none", async () => {
+test("new keys in a mounted Secret are a change; remounting the same keys is not", async () => {
   await mount("1", { APP_ID: "1", PRIVATE_KEY: "a" });
   expect(await isChangeSeen(folder, () => mount("2", { APP_ID: "1", PRIVATE_KEY: "a" }))).toBe(false);
   expect(await isChangeSeen(folder, () => mount("3", { APP_ID: "2", PRIVATE_KEY: "b" }))).toBe(true);

@@ -6,8 +6,8 @@ import type { Clock } from "../../clock/clock.ts";
 import { pause } from "../../clock/pause.ts";
 
 /**
- * Resolves with true once a file of the folder is another one than at the call, has come or gone; with false where `signal` is aborted before. The
- * kubelet replaces a mounted Secret by a link, which events of files do not tell reliably: so it looks.
+ * Resolves with true once a file in the folder is changed, added or removed; with false if `signal` is aborted first. Polls,
+ * because the kubelet updates a mounted Secret by swapping a symlink, which file events do not report reliably.
  */
 export async function folderChange(folder: string, { clock, signal }: { clock: Clock; signal: AbortSignal }): Promise<boolean> {
   const before = await fingerprintOf(folder);
@@ -18,7 +18,7 @@ export async function folderChange(folder: string, { clock, signal }: { clock: C
   return false;
 }
 
-/** A folder that is not there, as where the Secret is optional, is as good as an empty one. */
+/** A missing folder, as for an optional Secret, counts as empty. */
 async function fingerprintOf(folder: string): Promise<string> {
   const names = await readdir(folder).catch(() => []);
   const hash = createHash("sha256");

@@ -1,13 +1,13 @@
 import type { Settings } from "../../settings/settings.ts";
 
 interface GitHubAccess {
-  /** With `app` only where GitHub's webhooks can be told from anybody else's. */
+  /** `app` is true only if there is a secret to verify GitHub's webhooks. */
   readonly settings: Settings;
-  /** A sentence on what is not done with GitHub, and what to do where that was not meant; "" where all is. */
+  /** A warning that names a disabled GitHub feature and how to enable it; "" if there is none. */
   readonly remark: string;
 }
 
-/** The access to GitHub that the settings allow. An App, or a part of it, may come after the first start: that is no reason not to start. */
+/** The GitHub access that the settings allow. Signalman starts without an App or its webhook secret: both may be added later. */
 export function gitHubAccess(settings: Settings): GitHubAccess {
   const { app, appId, gitHubToken, webhookSecret } = settings;
   const access = { ...settings, app: app && webhookSecret !== "" };
@@ -18,4 +18,4 @@ export function gitHubAccess(settings: Settings): GitHubAccess {
 const noAccount =
   'Nothing is written to GitHub: there is neither an App nor a token. "signalman setup" registers an App and stores its keys in the Secret signalman-github-app.';
 const noHooks =
-  "GitHub's webhooks are not listened to, which is only slower: WEBHOOK_SECRET is not set. Set it as in the GitHub App where that sends webhooks.";
+  "The endpoint for GitHub's webhooks is off because WEBHOOK_SECRET is not set. Reports are only slower. If the App sends webhooks, set it to the App's webhook secret.";

@@ -26,8 +26,8 @@ interface Writing {
 }
 
 /**
- * Brings reports into the Notifications' statuses, one write at a time for each Notification and always the newest report; what is wrong is a
- * Warning event too. A write that fails is tried again, since a report that does not change is not made again.
+ * Writes reports to the status of Notifications: one write at a time per Notification, always with the newest report. Problems
+ * also become Warning events. A failed write is retried, because the core does not repeat an unchanged report.
  */
 export class Reporter {
   readonly #options: ReporterOptions;
@@ -51,7 +51,7 @@ export class Reporter {
 
   /** Returns at once. */
   warn({ notification, uid, code, message }: NotificationWarning): void {
-    void this.#tell({ notification, uid, type: "Warning", reason: code, action: "Deliver", note: message });
+    void this.#writeEvent({ notification, uid, type: "Warning", reason: code, action: "Deliver", note: message });
   }
 
   async #write(key: string, first: NotificationReport): Promise<void> {
@@ -62,7 +62,7 @@ export class Reporter {
     for (let report: NotificationReport | null = first; report !== null && !signal.aborted;) {
       const isWritten = await this.#try(report);
       failures = isWritten ? 0 : failures + 1;
-      if (!isWritten && writing.next === null) await this.#rest(writing, { key, failures });
+      if (!isWritten && writing.next === null) await this.#waitForRetry(writing, { key, failures });
       report = writing.next ?? (isWritten ? null : report);
       writing.next = null;
     }
@@ -76,13 +76,13 @@ export class Reporter {
       await this.#warn(report);
       return true;
     } catch (error) {
-      log.warn({ error, notification: report.notification }, "the Notification's status could not be written; it is tried again");
+      log.warn({ error, notification: report.notification }, "the Notification's status could not be written; retrying");
       return false;
     }
   }
 
-  /** Until it is time to try again, something newer is to be told, or the term is over. */
-  async #rest(writing: Writing, { key, failures }: { key: string; failures: number }): Promise<void> {
+  /** Waits until the retry is due, a newer report arrives, or the term ends. */
+  async #waitForRetry(writing: Writing, { key, failures }: { key: string; failures: number }): Promise<void> {
     const { clock, signal } = this.#options;
     const superseded = new AbortController();
     writing.endPause = () => superseded.abort();
@@ -94,14 +94,21 @@ export class Reporter {
     const [problem] = problems;
     if (problem !== undefined) {
       const note = formatProblem(problem);
-      await this.#tell({ notification, uid, type: "Warning", reason: problem.code, action: "Validate", note });
+      await this.#writeEvent({ notification, uid, type: "Warning", reason: problem.code, action: "Validate", note });
     }
     if (failing !== null && failing.code !== "Retrying") {
-      await this.#tell({ notification, uid, type: "Warning", reason: failing.code, action: "Deliver", note: failing.message });
+      await this.#writeEvent({
+        notification,
+        uid,
+        type: "Warning",
+        reason: failing.code,
+        action: "Deliver",
+        note: failing.message,
+      });
     }
   }
 
-  async #tell(event: KubernetesEventInput): Promise<void> {
+  async #writeEvent(event: KubernetesEventInput): Promise<void> {
     const { events, metrics, signal } = this.#options;
     const failedBefore = events.failed;
     const isWritten = await events.write(event, signal);

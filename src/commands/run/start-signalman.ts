@@ -23,11 +23,11 @@ export interface Signalman {
   readonly opsUrl: string;
   /** Where GitHub's webhooks go; "" without the App's endpoint. */
   readonly appUrl: string;
-  /** Stops taking work, finishes or abandons what is on the wire, writes the cursors, gives the lease back. Never rejects. */
+  /** Stops taking work, finishes or abandons requests in flight, stores the streams and releases the Lease. Never rejects. */
   stop(): Promise<void>;
 }
 
-/** Starts the product: the watcher and GitHub's endpoint, as the settings say. Rejects where it cannot start at all. */
+/** Starts the product: the watcher and GitHub's endpoint, as the settings say. Rejects if it cannot start at all. */
 export async function startSignalman(settings: Settings, log: Log): Promise<Signalman> {
   const clock = systemClock;
   const abort = new AbortController();
@@ -35,7 +35,7 @@ export async function startSignalman(settings: Settings, log: Log): Promise<Sign
   const health = new Health(settings.watcher ? undefined : []);
   let lease: Lease | null = null;
   const onDeparture = () => lease?.expire();
-  // GitHub's library hands a request on before there is a connection for it.
+  // GitHub's library dispatches a request before it has a connection, so check the Lease again on connect.
   const ignoreConnections = onConnection(onDeparture);
   const http = startHttpClient(settings, onDeparture);
   let term: Term | null = null;
@@ -82,10 +82,10 @@ export async function startSignalman(settings: Settings, log: Log): Promise<Sign
         held.addEventListener("abort", () => {
           // A standby need not remember what the holder knew.
           term = null;
-          if (!isStopping) log.warn("the lease is gone: nothing is sent any more");
+          if (!isStopping) log.warn("lost the lease; this replica stops sending");
         });
       },
-      onProblem: (problem) => log.warn(problem, "the lease"),
+      onProblem: (problem) => log.warn(problem, "a problem with the lease"),
     });
     lease = elected;
     followLease(elected, { clock, health, metrics, shard: settings.shardId, signal });
@@ -102,7 +102,7 @@ export async function startSignalman(settings: Settings, log: Log): Promise<Sign
   }
 }
 
-/** News from GitHub's webhooks goes to the term that this replica has; a standby has none. */
+/** Passes GitHub's webhooks to this replica's current term. A standby has no term. */
 function hookHandlers(term: () => Term | null): Pick<StartGitHubOptions, HookedUp> {
   return {
     isWorking: () => term() !== null,
@@ -117,7 +117,7 @@ async function kubernetesOf({ kubeconfig }: Settings, clock: Clock): Promise<Kub
   return new KubernetesClient({ credentials: await loadCredentials(credentialsSource(kubeconfig), clock), clock });
 }
 
-/** In a Pod one container follows the other: the former one is dead when this one starts. Elsewhere nobody can know. */
+/** A restarted container can reuse the Pod's identity, because the previous one has exited. Outside a Pod that is unknown. */
 function identityOf({ podUid }: Settings): string {
   return `${hostname()}-${podUid || randomUUID()}`;
 }
@@ -130,7 +130,7 @@ interface LeaseFollower {
   readonly signal: AbortSignal;
 }
 
-/** A standby is ready once it knows who holds the lease, and has nothing to fill its caches for until it is its turn. */
+/** A standby is ready once it knows the Lease holder. It needs no caches until it takes the Lease. */
 function followLease(lease: Lease, { clock, health, metrics, shard, signal }: LeaseFollower): void {
   metrics.beforeScrape((set) => set("signalman_lease_held", { shard }, lease.isHeld ? 1 : 0), signal);
   const look = () => {

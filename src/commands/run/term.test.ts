@@ -39,7 +39,7 @@ async function startTerm() {
   return { metrics, health, held, end };
 }
 
-test("a term that is over says nothing in the metrics any more: its watches are silent on purpose", async () => {
+test("a finished term removes its gauges, because its watches stopped on purpose", async () => {
   writeBundle(cluster().objects, "a");
   const { metrics, health, held, end } = await startTerm();
   try {
@@ -56,7 +56,7 @@ test("a term that is over says nothing in the metrics any more: its watches are 
   }
 });
 
-test("a term that cannot read the Deliveries knows of no streams: an alert tells it by that", async () => {
+test("a term that cannot read the Deliveries exports no stream metric, which an alert detects", async () => {
   const { api } = cluster();
   let refusals = 0;
   api.faults.add({

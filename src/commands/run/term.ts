@@ -48,8 +48,8 @@ export interface TermOptions {
 }
 
 /**
- * One term as the holder of the lease: loads what was stored, follows the cluster, tells. Everything ends when `held` is aborted: what was
- * decided is forgotten, and the next term starts from what was stored.
+ * One term as the Lease holder: loads the stored state, watches the cluster and sends messages. Everything ends when `held` is
+ * aborted. The state in memory is dropped, and the next term starts from the stored state.
  */
 export class Term {
   readonly engine: Engine;
@@ -72,7 +72,7 @@ export class Term {
     void this.#begin();
   }
 
-  /** Decisions made before are written, nothing new is sent; resolves when it is, or after `limits.shutdownMs`. */
+  /** Stores the decisions made so far and sends nothing new. Resolves when done, or after `limits.shutdownMs`. */
   async drain(): Promise<void> {
     const { clock } = this.#options;
     await this.#watch?.stop();
@@ -81,7 +81,7 @@ export class Term {
     this.#end();
   }
 
-  /** Somebody pressed "Re-run" on a check. Never throws. */
+  /** Handles a click on "Re-run" of a check. Never throws. */
   rerunChecks(repository: Repository, sha: string): void {
     const { clock, log } = this.#options;
     const io = { ...this.#ownIo, now: () => clock.now(), rows: () => null };
@@ -102,7 +102,7 @@ export class Term {
       try {
         const documents = await this.#store.load(this.#held);
         this.engine.feed({ kind: "loaded", documents });
-        log.info({ deliveries: documents.length }, "took the lease; what was stored is loaded");
+        log.info({ deliveries: documents.length }, "took the lease and loaded the stored Deliveries");
         break;
       } catch (error) {
         log.error({ error }, "the Deliveries cannot be read; trying again");
@@ -112,7 +112,7 @@ export class Term {
     }
     if (this.#held.aborted) return;
     const without = await missingKinds(kubernetes, this.#held);
-    for (const [kind, reason] of without) log.info({ kind, reason }, "goes on without a kind that cannot be read here");
+    for (const [kind, reason] of without) log.info({ kind, reason }, "continuing without an optional kind that cannot be read");
     if (this.#held.aborted) return;
     this.#watch = watchFleet({
       client: kubernetes,
@@ -133,7 +133,7 @@ export class Term {
     if (!(await this.#watch.synced)) return;
     health.done("caches");
     this.engine.feed({ kind: "synced", seesHelmOps: !without.has("HelmOp") });
-    log.info("the caches are filled: telling what is so from now on");
+    log.info("the caches are filled; reporting starts now");
   }
 
   get #store(): KubernetesDeliveryStore {

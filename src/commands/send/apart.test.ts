@@ -3,7 +3,7 @@ import { checkSource, validOf } from "../check/check-source.ts";
 import { sampleTrials } from "../render/sample-trials.ts";
 import { apart } from "./apart.ts";
 
-test("a deployment is one of an environment of its own: the newest one of an environment is what GitHub shows as running there", () => {
+test("a trial deployment has its own environment, because GitHub shows the newest deployment as active", () => {
   const text = `apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata: { name: deployments, namespace: fleet-default }

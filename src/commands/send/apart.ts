@@ -4,8 +4,8 @@ import { trialInstance } from "../../settings/trial-instance.ts";
 import type { Trial } from "../render/trial.ts";
 
 /**
- * The trial as it may be sent beside `run`: in a stream of its own, with `sequence` 0 and an id that no receiver has seen, and about an environment
- * of its own, so that nothing of what `run` keeps on GitHub or counts at a receiver is taken for it.
+ * Makes a trial safe to send while `run` is running. It gets its own stream and environment, `sequence` 0 and a new id, so that
+ * neither GitHub nor a receiver confuses it with a message from `run`.
  */
 export function apart({ rule, message, stream, unfit }: Trial, now: number): Trial {
   const id = `msg_${randomBytes(20).toString("base64url")}`;

@@ -11,7 +11,7 @@ import { destinationIo } from "../destination-io.ts";
 import { renderTrial } from "../render/render-trial.ts";
 import { attemptOf, type Trial } from "../render/trial.ts";
 
-/** A request that was sent, and the status of its answer; null where none came. */
+/** A request that was sent, and the status of its answer; null if none came. */
 export interface SentRequest {
   readonly request: ShownRequest;
   readonly status: number | null;
@@ -19,7 +19,7 @@ export interface SentRequest {
 
 export interface SentTrial {
   readonly requests: readonly SentRequest[];
-  /** Why nothing was sent, though nothing is wrong; "" where something was. */
+  /** Why nothing was sent although there was no error; otherwise "". */
   readonly silence: string;
   readonly outcome: Outcome;
 }
@@ -32,8 +32,8 @@ interface SendOptions {
 }
 
 /**
- * Sends a trial, once. It is rendered first: what cannot be made is not sent, and a webhook is shown as it was rendered, by code that never had its
- * secrets. Writes to GitHub are shown as they were made, since what is there already decides which ones they are.
+ * Sends a trial once. It is rendered first, and not sent if that fails. Webhooks are shown as rendered, because the renderer
+ * never sees secrets. GitHub writes are shown as sent, because they depend on what GitHub already has.
  */
 export async function sendTrial(trial: Trial, { instance, settings, connections, signal }: SendOptions): Promise<SentTrial> {
   const rendered = await renderTrial(trial, { instance, settings, signal });
@@ -49,7 +49,7 @@ export async function sendTrial(trial: Trial, { instance, settings, connections,
   };
   const http: DestinationIo["http"] = async (request, abort) => {
     const { value } = webhooks.next();
-    if (value === undefined) throw new Error("more is sent than was rendered");
+    if (value === undefined) throw new Error("the destination sends more requests than were rendered");
     try {
       const answer = await io.http(request, abort);
       requests.push({ request: value, status: answer.status });
@@ -64,10 +64,10 @@ export async function sendTrial(trial: Trial, { instance, settings, connections,
   };
   const outcome = await applyTo(attemptOf(trial, instance), { ...io, http }, signal);
   const isSilent = outcome.kind === "delivered" && requests.length === 0;
-  return { requests, outcome, silence: isSilent ? "what it says is there already" : "" };
+  return { requests, outcome, silence: isSilent ? "GitHub is already up to date" : "" };
 }
 
-/** Speaks to GitHub, and to the cluster for its Secrets, only where the destination asks for it. */
+/** Connects to GitHub, and to the cluster for Secrets, only if the destination needs them. */
 async function wireIo({ connections, signal }: Pick<SendOptions, "connections" | "signal">) {
   return destinationIo({
     clients: async (account, abort) => (await connections.accounts(signal)).of(account, abort),

@@ -16,9 +16,9 @@ const appFile = z.object({
 export type AppExtra = (typeof appExtras)[number];
 
 interface ManifestOptions {
-  /** "": as in app.yml. */
+  /** The App's name; "" uses the name in app.yml. */
   readonly name: string;
-  /** Where GitHub reaches Signalman; "": nowhere. */
+  /** The URL at which GitHub reaches Signalman; "" if there is none. */
   readonly publicUrl: string;
   /** The optional permissions that the App asks for. */
   readonly extras: readonly AppExtra[];
@@ -26,9 +26,9 @@ interface ManifestOptions {
 }
 
 /**
- * The manifest of the App that GitHub is asked to register: app.yml's permissions and events
- * (https://docs.github.com/en/apps/sharing-github-apps/registering-a-github-app-from-a-manifest). Without a public URL its webhook is off and no event
- * is asked for. Throws where `appYaml` is none.
+ * The manifest of the App to register, with the permissions and events of app.yml
+ * (https://docs.github.com/en/apps/sharing-github-apps/registering-a-github-app-from-a-manifest). Without a public URL, the
+ * webhook is off and the App subscribes to no events. Throws if `appYaml` is invalid.
  */
 export function appManifest(
   appYaml: string,
@@ -36,7 +36,7 @@ export function appManifest(
 ): Readonly<Record<string, unknown>> {
   const { default_events, default_permissions, ...app } = appFile.parse(parse(appYaml));
   const isWriting = extras.includes("checks");
-  // "Re-run" on a check comes as one of these.
+  // "Re-run" on a check arrives as a check_run or check_suite event.
   const events = isWriting ? [...default_events, "check_run", "check_suite"] : default_events;
   const permissions = { ...default_permissions, ...(isWriting && { checks: "write" }) };
   const hook =

@@ -30,7 +30,7 @@ export class AppSecret {
     return `${this.#options.namespace}/${secretName}`;
   }
 
-  /** Throws where the Secret could not be created now: to be known before GitHub tells keys that it tells once. */
+  /** Throws if a dry run cannot create the Secret. Call it before registering, because GitHub returns the keys only once. */
   async check(signal: AbortSignal): Promise<void> {
     try {
       await this.#create({ APP_ID: "0" }, { signal, query: { dryRun: "All" } });
@@ -40,7 +40,10 @@ export class AppSecret {
     }
   }
 
-  /** Creates it, and is not to be stopped: the keys are nowhere else. Tried again where it is open whether it was: then it may be there already, and is ours. Throws KubernetesError. */
+  /**
+   * Creates the Secret. Cannot be aborted, because there is no other copy of the keys. Retries if the outcome is unknown; a
+   * conflict on a retry means that an earlier try succeeded. Throws KubernetesError.
+   */
   async store(app: RegisteredApp, variables: Readonly<Record<string, string>>): Promise<void> {
     const { id, privateKey, webhookSecret } = app;
     const keys = { APP_ID: String(id), PRIVATE_KEY: privateKey, ...(webhookSecret !== "" && { WEBHOOK_SECRET: webhookSecret }) };
@@ -72,13 +75,13 @@ export class AppSecret {
     await client.create(resourcePath(resources.secrets, { namespace }), secret, options);
   }
 
-  /** "" for what is not about the Secret. */
+  /** The message for an error that concerns the Secret; "" for other errors. */
   #refusal(error: unknown): string {
     const { namespace } = this.#options;
     const status = error instanceof KubernetesError ? error.status : 0;
     if (status === 409) {
       return (
-        `Secret ${this.name} is there already, and its keys may be in use. Keep it, or remove it first: ` +
+        `Secret ${this.name} already exists, and its keys may be in use. Keep it, or remove it first: ` +
         `kubectl delete secret ${secretName} -n ${namespace}`
       );
     }

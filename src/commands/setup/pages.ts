@@ -1,6 +1,6 @@
 import { escapeHtml } from "../../core/template/escape-html.ts";
 
-/** A page of `setup`: no script, nothing from elsewhere. */
+/** A page of `setup`. It has no scripts and no external resources. */
 export interface Page {
   readonly status: number;
   readonly title: string;
@@ -9,12 +9,12 @@ export interface Page {
 }
 
 interface Beginning {
-  /** GitHub's page for it, with the state. */
+  /** GitHub's registration page, with the `state` parameter. */
   readonly registerUrl: string;
   readonly manifest: Readonly<Record<string, unknown>>;
 }
 
-/** The page with the request to GitHub, and the button that sends it: a manifest can only be posted by a browser that is logged in there. */
+/** The page with the form that posts the manifest. Only a browser that is logged in to GitHub can post it. */
 export function startPage({ registerUrl, manifest }: Beginning): Page {
   const permissions = Object.entries(manifest["default_permissions"] as Readonly<Record<string, string>>);
   const rows = permissions.map(([name, level]) => `<li>${escapeHtml(name)}: ${escapeHtml(level)}</li>`);
@@ -34,7 +34,7 @@ export function donePage({ name, installUrl }: { readonly name: string; readonly
   return {
     status: 200,
     title: `${name} is registered, and its keys are stored`,
-    body: `<p><a href="${escapeHtml(installUrl)}">Install it on your repositories</a>. The terminal says what else there is to do.</p>`,
+    body: `<p><a href="${escapeHtml(installUrl)}">Install it on your repositories</a>. See the terminal for the next steps.</p>`,
   };
 }
 

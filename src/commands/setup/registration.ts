@@ -8,22 +8,23 @@ export interface RegistrationOptions {
   /** GitHub's page on which Apps are registered. */
   readonly gitHubPage: string;
   readonly manifestFor: (redirectUrl: string) => Readonly<Record<string, unknown>>;
-  /** Where a person begins. Told once the page is served. */
+  /** Called with the URL of the start page, once the server listens. */
   readonly onReady: (url: string) => void;
-  /** Called with GitHub's code, once. Its page is shown; `isDone` false is a failure. */
+  /** Called once, with GitHub's code. The returned page is shown; `isDone` is false on failure. */
   readonly complete: (code: string) => Promise<{ readonly page: Page; readonly isDone: boolean }>;
-  /** The signal was aborted after that: `complete` is waited for. */
+  /** Called if the signal is aborted after the code has arrived. `complete` still runs to its end. */
   readonly onTooLate: () => void;
 }
 
 /**
- * Serves the page on which a person hands the manifest to GitHub, and takes the code that GitHub sends the browser back with. Resolves with whether
- * `complete` succeeded; rejects where the port cannot be had, and with the signal's reason when that is aborted before GitHub's
- * code has come: from then on the App exists.
+ * Serves the page from which the user posts the manifest to GitHub, and receives the code from GitHub's redirect. Resolves with
+ * whether `complete` succeeded. Rejects if the port is unavailable, or with the signal's reason if it is aborted before the code
+ * arrives. After that, the App exists.
  *
- * On 127.0.0.1 alone, and under a path that only the terminal shows: nobody else on the machine can begin. What comes back must carry the state, which
- * only that page holds, so no other site can slip in an App of its own; requests under another host name (DNS rebinding) are refused. One code is
- * taken.
+ * - The page is on 127.0.0.1, at a path that only the terminal shows, so other local users cannot start the flow.
+ * - The redirect must carry the `state` from that page, so another site cannot inject its own App.
+ * - Requests with another host name are refused (DNS rebinding).
+ * - Only one code is accepted.
  */
 export async function registration(options: RegistrationOptions, signal: AbortSignal): Promise<boolean> {
   const ended = Promise.withResolvers<boolean>();
@@ -32,8 +33,8 @@ export async function registration(options: RegistrationOptions, signal: AbortSi
   let isTaken = false;
   const pageFor = async (request: IncomingMessage): Promise<Page> => {
     const url = URL.parse(request.url ?? "", base);
-    if (request.headers.host !== new URL(base).host) return refusalPage(421, `Open ${base} by this address.`);
-    if (request.method !== "GET" || url === null) return refusalPage(405, "This page is only looked at.");
+    if (request.headers.host !== new URL(base).host) return refusalPage(421, `Wrong host name. Use ${base}.`);
+    if (request.method !== "GET" || url === null) return refusalPage(405, "Only GET requests are allowed.");
     if (url.pathname === secretPath) {
       const registerUrl = `${options.gitHubPage}?state=${state}`;
       return startPage({ registerUrl, manifest: options.manifestFor(`${base}/registered`) });
@@ -41,11 +42,14 @@ export async function registration(options: RegistrationOptions, signal: AbortSi
     if (url.pathname !== "/registered") return refusalPage(404, "Open the address that the terminal shows.");
     const code = url.searchParams.get("code") ?? "";
     if (!isSame(url.searchParams.get("state") ?? "", state)) {
-      return refusalPage(403, "This answer was not asked for from here. Begin again at the address that the terminal shows.");
+      return refusalPage(
+        403,
+        "This request does not belong to the running setup. Begin again at the address that the terminal shows.",
+      );
     }
     if (!/^[\w-]{1,200}$/.test(code))
       return refusalPage(400, "GitHub sent no code. Begin again at the address that the terminal shows.");
-    if (isTaken) return refusalPage(409, "The code was used already. The terminal says what came of it.");
+    if (isTaken) return refusalPage(409, "The code was used already. See the terminal for the result.");
     isTaken = true;
     const { page, isDone } = await options.complete(code);
     ended.resolve(isDone);
@@ -55,24 +59,24 @@ export async function registration(options: RegistrationOptions, signal: AbortSi
     request.resume();
     pageFor(request).then((page) => answer(response, { page, gitHubPage: options.gitHubPage }), ended.reject);
   });
-  const give = () => {
+  const onAbort = () => {
     if (isTaken) options.onTooLate();
     else ended.reject(signal.reason instanceof Error ? signal.reason : new Error("ended"));
   };
   await listen(server, { host: "127.0.0.1", port: options.port }).catch((error: unknown) => {
     if ((error as NodeJS.ErrnoException).code !== "EADDRINUSE") throw error;
-    throw new Error(`port ${options.port} of 127.0.0.1 is taken. Name another one with --port; 0 takes a free one`, {
+    throw new Error(`port ${options.port} of 127.0.0.1 is in use. Choose another with --port; 0 picks a free port`, {
       cause: error,
     });
   });
   base = urlOf(server);
-  signal.addEventListener("abort", give, { once: true });
+  signal.addEventListener("abort", onAbort, { once: true });
   try {
-    if (signal.aborted) give();
+    if (signal.aborted) onAbort();
     else options.onReady(`${base}${secretPath}`);
     return await ended.promise;
   } finally {
-    signal.removeEventListener("abort", give);
+    signal.removeEventListener("abort", onAbort);
     await closed(server);
   }
 }
@@ -82,7 +86,7 @@ function isSame(one: string, other: string): boolean {
 }
 
 function answer(response: ServerResponse, { page, gitHubPage }: { page: Page; gitHubPage: string }): void {
-  // A page's policy for forms counts for every redirect after the form too, and GitHub's leads back here.
+  // `form-action` also applies to redirects after the form, and GitHub redirects back here.
   const policy = `default-src 'none'; form-action 'self' ${new URL(gitHubPage).origin}; frame-ancestors 'none'; base-uri 'none'`;
   response.writeHead(page.status, {
     "content-type": "text/html; charset=utf-8",

@@ -17,17 +17,17 @@ export interface Following {
   readonly onRemark: (text: string) => void;
 }
 
-/** `reason`: "" where the status itself has said it. */
+/** The result of waiting. `reason` is "" if the printed status already explains it. */
 export interface Followed {
   readonly kind: "deployed" | "failed" | "refused" | "timeUp";
   readonly reason: string;
 }
 
-/** Follows a commit's status until it says success, failure or error, GitHub refuses for good, or the time is up. */
+/** Polls a commit's status until it is success, failure or error, GitHub refuses permanently, or the timeout passes. */
 export async function followStatus(following: Following, signal: AbortSignal): Promise<Followed> {
   const { place, clock, timeoutMs, look } = following;
-  const tellStatus = onChange(following.onStatus);
-  const tellRemark = onChange(following.onRemark);
+  const printStatus = onChange(following.onStatus);
+  const printRemark = onChange(following.onRemark);
   const startMs = clock.now();
   const endMs = startMs + timeoutMs;
   for (;;) {
@@ -38,24 +38,24 @@ export async function followStatus(following: Following, signal: AbortSignal): P
       return { kind: "refused", reason: text };
     }
     if (found.kind === "shown") {
-      tellStatus(text);
+      printStatus(text);
       if (found.state !== "pending") return { kind: found.state === "success" ? "deployed" : "failed", reason: "" };
-    } else if (!signal.aborted) tellRemark(text);
-    // The last look is at the very end, unless GitHub wants to be left alone for longer.
+    } else if (!signal.aborted) printRemark(text);
+    // The last poll is at the deadline, unless GitHub's rate limit lasts longer.
     const nextMs = Math.max(Math.min(now + limits.waitLookMs, endMs), found.kind === "later" ? found.untilMs : 0);
     if (now >= endMs || nextMs > endMs) {
-      return { kind: "timeUp", reason: `not deployed within ${formatDuration(timeoutMs)}. ${lastWord(found, text)}` };
+      return { kind: "timeUp", reason: `not deployed within ${formatDuration(timeoutMs)}. ${timeoutHint(found, text)}` };
     }
     await pause({ clock, ms: nextMs - now, signal });
-    if (signal.aborted) return { kind: "timeUp", reason: "stopped before the commit had its outcome" };
+    if (signal.aborted) return { kind: "timeUp", reason: "stopped before the commit had a final status" };
   }
 }
 
-/** Hands on each text that is not the one before. */
-function onChange(tell: (text: string) => void): (text: string) => void {
+/** Wraps `print` so that it skips a text that equals the previous one. */
+function onChange(print: (text: string) => void): (text: string) => void {
   let last = "";
   return (text) => {
-    if (text !== last) tell(text);
+    if (text !== last) print(text);
     last = text;
   };
 }
@@ -70,16 +70,16 @@ function textOf(found: Look, { context, commit, owner, repository }: StatusPlace
       return `${shortSha(commit)} has no status "${context}" yet.${hint}`;
     }
     case "commitUnknown":
-      return `GitHub knows no commit ${commit} in ${owner}/${repository}. Was it pushed there?`;
+      return `GitHub cannot find commit ${commit} in ${owner}/${repository}. Was it pushed there?`;
     case "later":
-      return `no answer that helps, looking again: ${found.reason}`;
+      return `the request failed, retrying: ${found.reason}`;
     case "refused":
       return found.reason;
   }
 }
 
-/** The next place for a person to look when the time is up. */
-function lastWord(found: Look, text: string): string {
+/** A hint for the user after a timeout. */
+function timeoutHint(found: Look, text: string): string {
   if (found.kind === "shown") return `The status still says: ${text}`;
   if (found.kind !== "missing") return text;
   const { others } = found;
@@ -87,5 +87,5 @@ function lastWord(found: Look, text: string): string {
     others.length === 0
       ? "It has no other status either"
       : `It has ${listNames(others, others.length, limits.listedClustersMax)}`;
-  return `${text} ${there}. The context is fleet/NAMESPACE/GITREPO, where a Notification does not say another one`;
+  return `${text} ${there}. The context is fleet/NAMESPACE/GITREPO, unless the Notification sets another one`;
 }

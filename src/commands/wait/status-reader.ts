@@ -4,7 +4,7 @@ import { oneLine } from "../../core/template/one-line.ts";
 import { type GitHubFailure, gitHubFailure } from "../../github/failure.ts";
 import { wholeList } from "../../github/whole-list.ts";
 
-/** A commit's status of one name on GitHub. */
+/** Identifies one commit status on GitHub. */
 export interface StatusPlace {
   readonly owner: string;
   readonly repository: string;
@@ -13,13 +13,13 @@ export interface StatusPlace {
 }
 
 /**
- * One answer about the status:
+ * The result of one poll:
  *
- * - shown: GitHub shows it.
- * - missing: nobody has written it; `others` are the contexts that the commit has.
- * - commitUnknown: the repository is there, and the commit is not in it (yet).
- * - later: no answer, or one that asks for a rest until `untilMs`.
- * - refused: an answer that stays the same.
+ * - shown: the status exists.
+ * - missing: the status does not exist; `others` are the commit's other contexts.
+ * - commitUnknown: the repository exists but does not have the commit (yet).
+ * - later: a temporary failure, or a rate limit until `untilMs`.
+ * - refused: a permanent error.
  */
 export type Look =
   | { readonly kind: "shown"; readonly state: string; readonly description: string }
@@ -34,7 +34,7 @@ interface Status {
   readonly description: string | null;
 }
 
-/** Reads a commit's status. Each page is asked for by its ETag: what is unchanged costs nothing of GitHub's hourly limit (github-facts §1.7). */
+/** Reads a commit's status. Uses ETags, so unchanged pages do not count against GitHub's hourly limit (github-facts §1.7). */
 export class StatusReader {
   readonly #octokit: Octokit;
   readonly #place: StatusPlace;
@@ -89,7 +89,7 @@ export class StatusReader {
     }
   }
 
-  /** GitHub says "not found" of a commit, of a repository, and of one that the token may not see. */
+  /** GitHub answers "not found" for a missing commit, a missing repository, and a repository that the token cannot access. */
   async #notFound(now: number, signal: AbortSignal): Promise<Look> {
     const { owner, repository: repo } = this.#place;
     try {
@@ -122,10 +122,7 @@ function lookOf(failure: GitHubFailure): Look {
 }
 
 const remedies: ReadonlyMap<number, string> = new Map([
-  [
-    401,
-    "GitHub does not take the token (401). Set GITHUB_TOKEN to one that has not expired; in a workflow to ${{ github.token }}",
-  ],
+  [401, "GitHub rejected the token (401). Set GITHUB_TOKEN to one that has not expired; in a workflow to ${{ github.token }}"],
   [
     403,
     'The token may not read commit statuses (403). In a workflow give the job "permissions: { statuses: read }"; a fine-grained token needs Commit statuses (read)',
