@@ -1,7 +1,7 @@
-# Signalman's image: Node, and what `scripts/build.ts` makes of the sources and their packages. No package lies beside it.
+# Signalman's image: Node, and the bundle that `scripts/build.ts` builds. It needs no node_modules.
 FROM node:24.21.0-slim AS build
 WORKDIR /signalman
-# The demo's simulated GitHub has a real repository: one program of the package `git` is enough for that, without the Perl that comes with it.
+# The demo's simulated GitHub uses a real repository. It needs only the `git` binary, so the package is extracted without Perl.
 RUN apt-get update -qq && apt-get download -qq git && dpkg-deb --extract git_*.deb git
 COPY package.json package-lock.json ./
 # Install scripts stay off: they would fetch the npm package `node`'s own copy of Node, and the image has one.
@@ -10,18 +10,19 @@ COPY app.yml ./
 COPY scripts/ scripts/
 COPY src/ src/
 COPY simulator/ simulator/
-# The name that the program had in images without a build step: manifests that were applied then start it by that.
+# The link src/main.ts keeps older manifests working, which start the program by that name.
 RUN node scripts/build.ts && ln -s main.js dist/src/main.ts
 
 FROM node:24.21.0-slim
 WORKDIR /signalman
-# Half of the threads look names up, and a look-up that no name server answers keeps its thread for some 20 s: with Node's 4 two such receivers would stop everybody.
+# DNS lookups may use half of the thread pool, and an unanswered lookup blocks its thread for about 20 s.
+# With Node's default of 4 threads, two such receivers would block all others.
 ENV NODE_ENV=production UV_THREADPOOL_SIZE=64
 COPY --from=build /signalman/git/usr/bin/git /usr/bin/
 COPY --from=build /signalman/git/usr/share/doc/git/copyright /usr/share/doc/git/
 COPY package.json LICENSE ./
 COPY --from=build /signalman/dist/ ./
-# Nobody, by number, so that `runAsNonRoot` can see it.
+# The user is numeric so that `runAsNonRoot` can verify it.
 USER 65532:65532
 # 3000: GitHub's webhooks. 9090: metrics, health, readiness.
 EXPOSE 3000 9090

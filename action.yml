@@ -1,11 +1,11 @@
 name: Check Signalman's Notifications
-description: Shows beside the lines of a pull request what is wrong with its Notifications. Needs no cluster and no secret.
+description: Annotates a pull request with the problems in its Notifications. Needs no cluster and no secret.
 branding:
   icon: check-circle
   color: green
 inputs:
   files:
-    description: Files and folders with Notifications, separated by spaces or lines. They may have * and ?.
+    description: Files and folders with Notifications, separated by spaces or newlines. The wildcards * and ? are allowed.
     required: true
 runs:
   using: composite
@@ -13,5 +13,5 @@ runs:
     - shell: bash
       env:
         FILES: ${{ inputs.files }}
-      # Without quotes, so that the shell separates the names and fills in * and ?.
+      # $FILES is unquoted so that the shell splits the names and expands * and ?.
       run: '"$GITHUB_ACTION_PATH/scripts/action.sh" check --output github -- $FILES'

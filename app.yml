@@ -1,16 +1,16 @@
-# GitHub App manifest (docs: github.com/settings/apps/new?manifest). Least rights for what Signalman does.
+# GitHub App manifest (docs: github.com/settings/apps/new?manifest). It requests only the permissions that Signalman needs.
 name: Signalman
-description: Says what Rancher Fleet deployed where, as commit statuses and pull-request comments.
+description: Reports what Rancher Fleet deployed where, as commit statuses and pull-request comments.
 url: https://github.com/signalman-dev/signalman
 public: false
 default_permissions:
   # Commit statuses on deployed commits and on the heads of merged pull requests.
   statuses: write
-  # For destinations of this name; without it they say Unauthorized, and all others work.
+  # For `deployment` destinations. Without this permission they fail with Refused; other destinations still work.
   deployments: write
-  # One comment for each pull request, and which pull requests came in with a commit.
+  # To comment on pull requests, and to find the pull requests of a commit.
   pull_requests: write
-  # Which commit is newer, and where a branch's head is.
+  # To compare commits, and to read a branch's head.
   contents: read
   metadata: read
 default_events:

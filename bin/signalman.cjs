@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-// Starts the Signalman that npm installed (bin/signalman starts the one of a clone). Every Node can read this file, so that one that is
-// too old says so, instead of telling of syntax that it does not know.
+// Starts Signalman from the npm package (bin/signalman starts it from a clone). Old Node versions can parse this file, so they
+// print the required version instead of a syntax error.
 "use strict";
 
 const needed = require("../package.json").engines.node.replace(">=", "");

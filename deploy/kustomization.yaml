@@ -1,4 +1,4 @@
-# Made for `kubectl apply -k deploy/`. What differs for you, your registry for instance, goes into a folder of your own: docs/install.md#with-kubectl.
+# For `kubectl apply -k deploy/`. Put your changes, such as your registry, in your own overlay: docs/install.md#with-kubectl.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -1,8 +1,8 @@
 /**
- * The house's own lint rules (oxlint JS plugin). They hold the layout (docs/code-map.md#who-may-import-whom):
+ * The project's own lint rules (oxlint JS plugin). They enforce the layout (docs/code-map.md#who-may-import-whom):
  *
  * - `core-is-pure`: under `src/core/` there is no await, clock, randomness, log, metric, network or file.
- * - `rooms`: a room imports only from the rooms that it may know.
+ * - `rooms`: a folder ("room") imports only from the rooms before it.
  *
  * Every message ends with the remedy.
  */
@@ -50,7 +50,7 @@ const impureGlobals = new Map([
   ["setInterval", "return when to wake (`wakeAt`) and let the engine set the timer"],
   ["setImmediate", "return when to wake (`wakeAt`) and let the engine set the timer"],
   ["queueMicrotask", "return an effect and let the engine perform it"],
-  ["fetch", "describe the request as an effect; http/client is the only way out"],
+  ["fetch", "describe the request as an effect; the edges send it through http/client"],
   ["process", "take the value as a parameter; settings.ts reads the environment"],
   ["console", "return a decision with its reason; the engine turns reasons into logs"],
   ["performance", "take `now` (milliseconds) as a parameter"],
@@ -82,12 +82,10 @@ const coreIsPure = {
     const report = (node, what, remedy) =>
       context.report({ node, message: `core is values in, values out: ${what}. Remedy: ${remedy}.` });
     const asynchronous = (node) => {
-      if (node.async)
-        report(node, "no async functions", "return an effect; the engine performs it and feeds back what came of it");
+      if (node.async) report(node, "no async functions", "return an effect; the engine performs it and feeds back the result");
     };
     return {
-      AwaitExpression: (node) =>
-        report(node, "no await", "return an effect; the engine performs it and feeds back what came of it"),
+      AwaitExpression: (node) => report(node, "no await", "return an effect; the engine performs it and feeds back the result"),
       FunctionDeclaration: asynchronous,
       FunctionExpression: asynchronous,
       ArrowFunctionExpression: asynchronous,
@@ -125,7 +123,7 @@ const coreIsPure = {
   },
 };
 
-/** What a file in the first room may not import, and why. */
+/** Returns the reason why `path` may not import `target`, or null if it may. */
 function forbidden(path, target) {
   const room = path.split("/")[1];
   const targetRoom = target.split("/")[1];
@@ -157,7 +155,7 @@ function forbiddenInCore(room, targetRoom) {
     : null;
 }
 
-/** A room that has no place in the order is refused too: else it could import anything. */
+/** A room that is missing from `edgeRooms` is refused too, because it could otherwise import anything. */
 function forbiddenEdge(room, targetRoom) {
   if (room.endsWith(".ts") || targetRoom === "core") return null;
   const from = edgeRooms.indexOf(room);

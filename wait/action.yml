@@ -1,20 +1,20 @@
 name: Wait until Fleet has deployed a commit
-description: Follows the commit's status that Signalman writes, and goes on when the clusters run the commit. Needs no access to them.
+description: Waits until Signalman's commit status shows that the clusters run the commit. Needs no access to the clusters.
 branding:
   icon: clock
   color: green
 inputs:
   context:
-    description: Name of the commit's status, as GitHub shows it. fleet/NAMESPACE/GITREPO, with the target in brackets.
+    description: The commit status's name on GitHub, such as fleet/NAMESPACE/GITREPO or fleet/NAMESPACE/GITREPO (TARGET).
     required: true
   commit:
-    description: The commit's whole SHA.
+    description: The full SHA of the commit.
     default: ${{ github.sha }}
   repository:
     description: The repository on GitHub that has the commit, as OWNER/NAME.
     default: ${{ github.repository }}
   timeout:
-    description: How long to wait, as in 20m or 1h30m.
+    description: How long to wait, such as 20m or 1h30m.
     default: 20m
   token:
     description: A token that may read the repository's commit statuses.

@@ -1,8 +1,8 @@
 apiVersion: v2
 name: signalman
-description: Tells GitHub and webhooks what Rancher Fleet deployed where.
+description: Reports Rancher Fleet deployments to GitHub and webhooks.
 type: application
-# The chart and the program have one version: that of package.json.
+# The chart and the program both use the version in package.json.
 version: 0.1.0
 appVersion: 0.1.0
 kubeVersion: ">= 1.30.0-0"

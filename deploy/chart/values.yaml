@@ -1,7 +1,7 @@
-# What can be set, with its defaults. values.schema.json refuses what is not here.
+# All values, with their defaults. values.schema.json rejects any other value.
 
 image:
-  # Where you pushed the image: there is no published one.
+  # The repository that you pushed the image to. There is no published image.
   repository: signalman
   # Default: the chart's appVersion.
   tag: ""
@@ -10,52 +10,55 @@ image:
   pullSecrets: []
 
 github:
-  # false: webhooks alone, GitHub is never asked.
+  # false: Signalman gets no GitHub credentials of its own. For installations that only send webhooks.
   enabled: true
-  # Secret in the release's namespace with what `signalman setup` stores (APP_ID, PRIVATE_KEY, WEBHOOK_SECRET), or with a GITHUB_TOKEN.
+  # A Secret in the release's namespace, with APP_ID, PRIVATE_KEY and WEBHOOK_SECRET (from `signalman setup`) or GITHUB_TOKEN.
   secretName: signalman-github-app
 
-# Where GitHub reaches Signalman, for instance https://signalman.example.com. Empty: there is no Ingress, and no inbound traffic is needed.
+# The URL at which GitHub reaches Signalman, such as https://signalman.example.com.
+# Empty: no Ingress is created, and no inbound traffic is needed.
 publicUrl: ""
 
 ingress:
-  # false: something else leads publicUrl to the Service `signalman`, port 80.
+  # false: you route publicUrl to the Service `signalman`, port 80.
   enabled: true
   className: ""
   annotations: {}
   # The certificate's Secret. Empty: the controller's own certificate.
   tlsSecretName: ""
 
-# Which GitRepos may report to which repositories of GitHub, like team-a=acme/shop or team-*=acme/*.
-# Those of fleet-default and fleet-local report to all.
+# Which namespaces may report to which GitHub repositories, such as team-a=acme/shop or team-*=acme/*.
+# fleet-default and fleet-local may report to all repositories, unless an entry matches them.
 repositoryPolicy: []
 
 secrets:
-  # Namespaces whose Secrets Notifications may name; ["*"]: all.
+  # Namespaces in which Signalman may read the Secrets that Notifications refer to. ["*"]: all.
   namespaces: ["*"]
 
 egress:
   # true: webhooks to private addresses are refused too.
   strict: false
-  # Addresses, ranges and hosts that are allowed though they would be refused.
+  # Addresses, ranges and hosts to allow that would otherwise be refused.
   allow: []
 
 proxy:
-  # For https:// and http://, like http://proxy.example.com:3128. With a password in them they belong into github.secretName, as HTTPS_PROXY and HTTP_PROXY.
+  # The proxies for https:// and http:// requests, such as http://proxy.example.com:3128.
+  # If a proxy URL has a password, put it in the Secret github.secretName instead, as HTTPS_PROXY or HTTP_PROXY.
   https: ""
   http: ""
-  # Hosts, addresses and ranges that are reached without it.
+  # Hosts, addresses and ranges that bypass the proxy.
   exclude: []
 
-# Certificate authorities that are trusted beside the usual ones: a ConfigMap in the release's namespace, and its key.
+# Additional certificate authorities to trust: a ConfigMap in the release's namespace, and its key.
 certificateAuthorities:
   configMapName: ""
   key: ca.crt
 
-# Each works for the GitRepos whose label fleet.cattle.io/shard-ref names it, in a Deployment of its own. Those without the label are always worked for.
+# Shard names. Each shard gets its own Deployment for the GitRepos with that name in the label fleet.cattle.io/shard-ref.
+# The Deployment for GitRepos without the label always exists.
 shards: []
 
-# One of them works, the others stand by.
+# One replica is active, the others stand by.
 replicas: 2
 
 resources:
@@ -65,27 +68,27 @@ resources:
   limits:
     memory: 512Mi
 
-# A drain takes one replica at a time.
+# A node drain evicts one replica at a time.
 disruptionBudget:
   enabled: true
 
-# Whether replicas on one node are avoided (ScheduleAnyway), forbidden (DoNotSchedule) or all the same ("").
+# Whether replicas on one node are avoided (ScheduleAnyway), forbidden (DoNotSchedule) or allowed ("").
 spreadOverNodes: ScheduleAnyway
 
 nodeSelector: {}
 tolerations: []
 priorityClassName: ""
 
-# Goes before the names of commit statuses, where two clusters report to the same repositories.
+# A prefix for the names of commit statuses. Set it if two management clusters report to the same repositories.
 name: ""
 logLevel: info
-# Further variables of `run`, by name: docs/reference/settings.md.
+# More environment variables for `run`, by name: docs/reference/settings.md.
 env: {}
 
 networkPolicy:
-  # Lets in GitHub's webhooks and whoever asks for metrics, and everything out.
+  # Allows inbound GitHub webhooks and metrics requests, and all outbound traffic.
   enabled: false
-  # Who may ask for metrics, as a NetworkPolicy's `from`. Empty: everybody.
+  # The sources that may scrape metrics, as a NetworkPolicy's `from`. Empty: all sources.
   metricsFrom: []
 
 # These need the Prometheus operator. Its Prometheus may select by labels, like release: kube-prometheus-stack.
@@ -104,8 +107,9 @@ dashboard:
   labels:
     grafana_dashboard: "1"
 
-# A first ClusterNotification: commit statuses and pull-request comments for every GitRepo of the cluster. Its kind comes with the first install,
-# which has to wait for it (`--wait`). It stays when the release goes, or when this is false again: `kubectl delete clusternotification NAME`.
+# A first ClusterNotification: commit statuses and pull-request comments for every GitRepo of the cluster.
+# The first install also creates its CRD, so use `--wait`. The object is kept if you uninstall or set this to false again.
+# To remove it: `kubectl delete clusternotification NAME`.
 clusterNotification:
   enabled: false
   name: deployments

@@ -9,7 +9,7 @@ metadata:
   labels:
     {{- include "signalman.labels" .root | nindent 4 }}
 spec:
-  # One works, the others are hot standbys behind the Lease.
+  # The replica that holds the Lease is active. The others are hot standbys.
   replicas: {{ $values.replicas }}
   selector:
     matchLabels:
@@ -35,7 +35,7 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       {{- with $values.spreadOverNodes }}
-      # A node that goes takes one replica along and not all.
+      # Replicas are spread so that one failed node does not stop them all.
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -90,10 +90,10 @@ spec:
           envFrom:
             - secretRef:
                 name: {{ $values.github.secretName }}
-                # With webhooks alone there may be none, and it may come later.
+                # The Secret may be created later, and is not needed if you only send webhooks.
                 optional: true
           {{- end }}
-          # Why it ended stands in `kubectl describe pod` too.
+          # The reason for an exit then also appears in `kubectl describe pod`.
           terminationMessagePolicy: FallbackToLogsOnError
           ports:
             - name: hooks
@@ -104,7 +104,7 @@ spec:
             httpGet:
               path: /healthz
               port: ops
-            # Node has started by then: a probe that comes too early leaves a Warning.
+            # The delay lets Node.js start. An earlier probe would cause a Warning event.
             initialDelaySeconds: 5
             periodSeconds: 2
             failureThreshold: 30
@@ -130,7 +130,7 @@ spec:
           {{- if or $values.github.enabled $values.certificateAuthorities.configMapName }}
           volumeMounts:
             {{- if $values.github.enabled }}
-            # Where it changes, `run` ends and is started anew: its variables stay as they were when the container started.
+            # If this Secret changes, `run` exits and is restarted, because a container gets its variables only at startup.
             - name: github
               mountPath: /etc/signalman/github
               readOnly: true

@@ -1,9 +1,9 @@
-{{/* On every object. */}}
+{{/* The labels of every object. */}}
 {{- define "signalman.labels" -}}
 app.kubernetes.io/name: signalman
 {{- end }}
 
-{{/* The Pods of one Deployment: "" is the one without a shard. What selects cannot be changed later. */}}
+{{/* The Pods of one Deployment: "" means no shard. A Deployment's selector is immutable. */}}
 {{- define "signalman.selector" -}}
 {{- if . -}}
 app.kubernetes.io/name: signalman-shard

@@ -7,11 +7,12 @@ metadata:
     {{- include "signalman.labels" . | nindent 4 }}
     app.kubernetes.io/managed-by: {{ .Release.Service }}
   annotations:
-    # It stays where the release, or the value that it came by, goes: as all Notifications do, and as one that a rollback does not know must.
+    # Like all Notifications, this object is kept after an uninstall or if its value is disabled.
+    # It must also survive a rollback to a revision that does not contain it.
     helm.sh/resource-policy: keep
     {{- if not (.Capabilities.APIVersions.Has "signalman.dev/v1alpha1/ClusterNotification") }}
-    # Helm refuses a whole release for one object of an unknown kind. With the first install the kind comes along: this one follows when
-    # the others are there, marked as the release's own, so that the next upgrade takes it over.
+    # Helm refuses a release that has an object of an unknown kind, and the first install is what creates the CRD. So a hook
+    # creates this object afterwards. It is marked as owned by the release, so that the next upgrade adopts it.
     helm.sh/hook: post-install,post-upgrade
     meta.helm.sh/release-name: {{ .Release.Name }}
     meta.helm.sh/release-namespace: {{ .Release.Namespace }}

@@ -1,4 +1,4 @@
-{{- /* Not in Helm's own crds/ folder: what is there is never updated. They are kept when the release goes. */}}
+{{- /* The CRDs are not in Helm's crds/ folder, because Helm never upgrades those. They are kept after an uninstall. */}}
 {{- range $path, $_ := .Files.Glob "files/crds/*.yaml" }}
 ---
 {{ $.Files.Get $path }}

@@ -3,7 +3,7 @@
 {{- if $index }}
 ---
 {{- end }}
-# A drain takes one replica at a time, so that the other one has the Lease before it goes too.
+# A node drain evicts one replica at a time, so that another replica can take over the Lease.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -13,7 +13,7 @@ metadata:
     {{- include "signalman.labels" $ | nindent 4 }}
 spec:
   maxUnavailable: 1
-  # A Pod that is not ready holds no drain up.
+  # A Pod that is not ready does not block a drain.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels:

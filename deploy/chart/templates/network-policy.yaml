@@ -21,7 +21,7 @@ spec:
       from:
         {{- toYaml . | nindent 8 }}
       {{- end }}
-  # Where webhooks may go is Signalman's own matter (`egress`): it looks at every address before it connects.
+  # All egress is allowed, because Signalman checks each webhook address itself before it connects (see the value `egress`).
   egress:
     - {}
 {{- end }}

@@ -7,7 +7,7 @@ metadata:
   labels:
     {{- include "signalman.labels" . | nindent 4 }}
 ---
-# What Signalman reads and writes anywhere. Secrets are not in it: they have roles of their own.
+# Signalman's cluster-wide permissions. Secrets have separate roles.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -27,14 +27,14 @@ rules:
   - apiGroups: [signalman.dev]
     resources: [notifications/status, clusternotifications/status]
     verbs: [patch]
-  # Where streams' cursors, and what is still to be sent, are stored.
+  # Deliveries store the streams' cursors and unsent messages.
   - apiGroups: [signalman.dev]
     resources: [deliveries]
     verbs: [get, list, create, update, delete]
   - apiGroups: [events.k8s.io]
     resources: [events]
     verbs: [create]
-  # Its uid tells clusters apart in the markers of comments.
+  # The uid of kube-system identifies this cluster in the markers of pull-request comments.
   - apiGroups: [""]
     resources: [namespaces]
     resourceNames: [kube-system]
