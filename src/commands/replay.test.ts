@@ -73,7 +73,7 @@ test.each(["https://gitlab.com/group/sub/s01", "https://gitlab.com/acme/s01", "h
     const file = await movedTo(repository);
     const { exitCode, stdout, stderr } = await runCommand(replay, [file, "--notification", "-"], notification("", status));
     expect({ exitCode, stdout }).toEqual({ exitCode: 1, stdout: "" });
-    expect(stderr).toContain(`Signalman speaks to GitHub on github.com, not to ${new URL(repository).host}`);
+    expect(stderr).toContain(`Signalman connects to GitHub on github.com, not to ${new URL(repository).host}`);
     expect(stderr).toContain("[NotInstalled]");
   },
 );

@@ -81,7 +81,7 @@ describe("what happens while it waits", () => {
     expect(outcome).toMatchObject({ kind: "deployed", tookS: 75 });
     expect(outcome.said).toEqual([
       "pending  Waiting for Fleet to apply this commit",
-      "the request failed, retrying: GitHub 503: a page instead of an answer",
+      "the request failed, retrying: GitHub 503: an HTML page instead of an API response",
       expect.stringContaining("secondary rate limit"),
       "success  Deployed to 2/2 clusters",
     ]);
