@@ -2,7 +2,7 @@
 export interface Clock {
   /** Milliseconds since the epoch. */
   now(): number;
-  /** How far that is ahead of the date, where somebody has set the date back; absent where nobody can. */
+  /** How far `now()` is ahead of the system time after that was set back. Absent for clocks that cannot be set. */
   aheadMs?(): number;
   /** Calls once, at or after `atMs`; the returned function cancels. */
   wakeAt(atMs: number, wake: () => void): () => void;

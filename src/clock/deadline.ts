@@ -1,8 +1,8 @@
 import type { Clock } from "./clock.ts";
 
 /**
- * Ends one piece of work: when its caller says so, or when its time is over. `release` must be called once the work is done; until then
- * the caller's signal holds a listener.
+ * Aborts a task when the caller's signal is aborted or the time is over. Call `release` when the task is done, to remove the
+ * listener from the caller's signal.
  */
 export class Deadline {
   readonly #controller = new AbortController();
@@ -23,12 +23,12 @@ export class Deadline {
     return this.#controller.signal;
   }
 
-  /** True where the time was over before the caller gave up. */
+  /** True if the time was over before the caller gave up. */
   get isOver(): boolean {
     return this.#isOver;
   }
 
-  /** The result of `work`, or a rejection once the work is ended: for what cannot be aborted itself. */
+  /** Returns the result of `work`, or rejects when `signal` is aborted. For work that cannot be aborted itself. */
   async race<T>(work: Promise<T>): Promise<T> {
     const { signal } = this.#controller;
     const { promise: ended, reject } = Promise.withResolvers<never>();

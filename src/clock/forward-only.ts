@@ -1,8 +1,8 @@
 /**
- * The date, for whoever waits until a moment of it: it never goes back. Where somebody sets it back, by an hour, what was to be tried in a second would else be
- * tried in an hour. It goes on at half of its speed then, until the date has caught up: a pause is twice as long, and no longer.
+ * Wall-clock time that never goes back. Otherwise, setting the system time back by an hour would delay every retry by an hour.
+ * This clock runs at half speed until the system time catches up, so a pause takes at most twice as long.
  *
- * `dateMs` and `steadyMs` tell milliseconds; the second one is set by nobody.
+ * `dateMs` (system time) and `steadyMs` (monotonic) return milliseconds.
  */
 export function forwardOnly({ dateMs, steadyMs }: { dateMs: () => number; steadyMs: () => number }): () => number {
   let last = { nowMs: dateMs(), steadyMs: steadyMs() };

@@ -1,11 +1,11 @@
 /**
- * Runs pieces of work one at a time for each key, in the order in which they came: a slot has one write at a time. Different keys do not
- * wait for each other. Bounded by its callers: each piece of work belongs to a send, and those are bounded by endpoint.
+ * Runs tasks one at a time for each key, in order of arrival, so a slot has one write at a time. Different keys do not wait for
+ * each other. The callers bound the queue: each task belongs to a send, and sends are limited for each endpoint.
  */
 export class KeyedQueue {
   readonly #tails = new Map<string, Promise<void>>();
 
-  /** Resolves or rejects with what `work` does, once it is its turn. */
+  /** Runs `work` in its turn and returns its result. */
   async run<T>(key: string, work: () => Promise<T>): Promise<T> {
     const before = this.#tails.get(key) ?? Promise.resolve();
     const { promise: tail, resolve: release } = Promise.withResolvers<void>();

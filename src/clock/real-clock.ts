@@ -3,7 +3,7 @@ import type { Clock } from "./clock.ts";
 /** setTimeout's bound; a later wake-up is split. */
 const timeoutMaxMs = 2 ** 31 - 1;
 
-/** A clock that goes on by itself. A pending wake-up keeps the process alive: main.ts ends it. */
+/** A clock with real timers. A pending timer keeps the process alive, so main.ts exits explicitly. */
 export function realClock(now: () => number): Clock {
   return {
     now,

@@ -1,4 +1,4 @@
 import { realClock } from "./real-clock.ts";
 
-/** Since the process began: nobody sets it, and it says nothing of the date. For what must last as long as it says. */
+/** Monotonic time since the process started. For durations that a change of the system time must not affect. */
 export const steadyClock = realClock(() => performance.now());

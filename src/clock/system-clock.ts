@@ -4,5 +4,5 @@ import { realClock } from "./real-clock.ts";
 
 const now = forwardOnly({ dateMs: () => Date.now(), steadyMs: () => performance.now() });
 
-/** The date and time. Somebody may set it: forwards it follows at once, backwards it never goes (`forwardOnly`). */
+/** Wall-clock time. It follows at once if the system time is set forward, but never goes back (`forwardOnly`). */
 export const systemClock: Clock = { ...realClock(now), aheadMs: () => Math.max(0, now() - Date.now()) };

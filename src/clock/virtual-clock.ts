@@ -1,9 +1,9 @@
 import type { Clock } from "./clock.ts";
 
-/** A clock that stands still until it is told to move: for `replay`, tests and the simulation. */
+/** A clock that advances only with `moveTo`. For `replay`, tests and the simulation. */
 export class VirtualClock implements Clock {
   #nowMs: number;
-  /** The next one first; of one moment those that were asked for first. */
+  /** Sorted by due time, then by order of registration. */
   readonly #wakes: { readonly atMs: number; readonly wake: () => void }[] = [];
 
   constructor(startMs: number) {
@@ -23,12 +23,12 @@ export class VirtualClock implements Clock {
     };
   }
 
-  /** When the next wake-up is due; Infinity where none is. */
+  /** When the next wake-up is due; Infinity if none is. */
   nextMs(): number {
     return this.#wakes[0]?.atMs ?? Infinity;
   }
 
-  /** Moves to a moment and calls, in order, what is due by then. True where something was. */
+  /** Advances to `ms` and calls the due callbacks in order. Returns true if there were any. */
   moveTo(ms: number): boolean {
     this.#nowMs = Math.max(this.#nowMs, ms);
     if (this.nextMs() > this.#nowMs) return false;

@@ -211,5 +211,5 @@ function ofThisCommit(error: unknown, outcome: Outcome, { message, now }: { mess
 }
 
 export function notOnGitHub(repo: string): Outcome {
-  return { kind: "park", code: "NotOnGitHub", reason: `"${repo.slice(0, 200)}" names no repository on a GitHub host` };
+  return { kind: "park", code: "NotOnGitHub", reason: `"${repo.slice(0, 200)}" is not a repository on a GitHub host` };
 }

@@ -21,7 +21,7 @@ export const commitStatus: Destination<CommitStatusConfig> = {
   async apply(attempt, io, signal): Promise<Outcome> {
     const { message, stream, config, instance } = attempt;
     const place = placeName(config, message);
-    if (place === "") return templateFailed("commitStatus.context", "makes no name");
+    if (place === "") return templateFailed("commitStatus.context", "produces an empty name");
     const context = templateContext(message, stream);
     const targetUrl = rendered("commitStatus.targetUrl", () => renderUrl(config, { source: config.targetUrl, context }));
     if (typeof targetUrl !== "string") return targetUrl;

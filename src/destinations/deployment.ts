@@ -87,7 +87,7 @@ function environmentOf({ message, stream, config, instance }: Attempt<Deployment
   });
   if (typeof text !== "string") return text;
   const name = oneLine(text).trim();
-  return name === "" ? templateFailed("deployment.environment", "makes an empty name") : cut(name, limits.environmentMax);
+  return name === "" ? templateFailed("deployment.environment", "produces an empty name") : cut(name, limits.environmentMax);
 }
 
 function deploymentMark(marked: Marked): CommitMark {
@@ -250,7 +250,7 @@ async function create(
     ...(headers && { headers }),
     request: { signal },
   });
-  if (!("id" in data)) throw new Error("GitHub answered a deployment without an id");
+  if (!("id" in data)) throw new Error("GitHub returned a deployment without an id");
   return data.id;
 }
 

@@ -79,7 +79,7 @@ async function put(place: Place, io: DestinationIo, signal: AbortSignal): Promis
   return await inSettledSlot(io, slot, async (memory) => {
     const rows = io.rows(pullRequest);
     if (rows === null) {
-      const reason = "which GitRepos have this pull request is being asked";
+      const reason = "waiting for GitHub's commit history, to find the GitRepos that include this pull request";
       // Double the wait each time: the answer may take a second, or an hour if GitHub's rate limit is nearly used up.
       const waitedMs = io.now() - attempt.message.createdMs;
       const pauseMs = Math.min(Math.max(waitedMs, limits.askRetryMinMs), limits.askRetryMaxMs);

@@ -9,7 +9,7 @@ const answer = (body: unknown, more: Partial<HttpResponse> = {}): HttpResponse =
 const refused = (reason: string, condition = deliveredWhen) => ({
   kind: "park",
   code: "Refused",
-  reason: `hooks.example.com answered 200 and refused the message: ${reason}. webhook.deliveredWhen is not true of it: ${condition}`,
+  reason: `hooks.example.com answered 200 and refused the message: ${reason}. The response does not satisfy webhook.deliveredWhen: ${condition}`,
 });
 
 describe("a destination that says which answer is a yes", () => {
@@ -24,12 +24,12 @@ describe("a destination that says which answer is a yes", () => {
     [{ errcode: 310_000, errmsg: "keywords not in content" }, "answer.errcode == 0", "keywords not in content"],
     [{ code: 19_001, msg: "param invalid" }, "answer.code == 0", "param invalid"],
     [{ error: { code: 400, message: "Invalid thread" } }, "!has(answer.error)", "Invalid thread"],
-    [{ ok: false, inside: "of a server that answers Signalman alone" }, deliveredWhen, "it names no reason"],
-    ["<html>Log in</html>", deliveredWhen, "the answer is no JSON"],
-    ["", deliveredWhen, "the answer is no JSON"],
-    ["Webhook message delivery failed with error 413", '!answer.contains("failed")', "it names no reason"],
-    [{ result: "fine" }, deliveredWhen, "the answer has other fields"],
-    [null, deliveredWhen, "the answer has other fields"],
+    [{ ok: false, inside: "of a server that answers Signalman alone" }, deliveredWhen, "no reason given"],
+    ["<html>Log in</html>", deliveredWhen, "the response is not JSON"],
+    ["", deliveredWhen, "the response is not JSON"],
+    ["Webhook message delivery failed with error 413", '!answer.contains("failed")', "no reason given"],
+    [{ result: "fine" }, deliveredWhen, "the response does not have the expected fields"],
+    [null, deliveredWhen, "the response does not have the expected fields"],
   ])("%j is no yes for %s", async (body, condition, reason) => {
     expect(await outcomeOf({ deliveredWhen: condition }, { answer: answer(body) })).toEqual(refused(reason, condition));
   });

@@ -19,16 +19,16 @@ export function answerOutcome(config: WebhookConfig, response: HttpResponse, { r
   const { deliveredWhen } = config;
   if (deliveredWhen === "" || response.isAssumed === true) return { kind: "delivered" };
   const answered = `${receiver} answered ${response.status}`;
-  if (response.isBrokenOff === true) return { kind: "unknown", reason: `${answered}, and the rest of the answer did not come` };
+  if (response.isBrokenOff === true) return { kind: "unknown", reason: `${answered}, but the response body is incomplete` };
   const answer = answerIn(response.body);
   const said = conditionOf(config).ask({ answer });
   if (said.kind === "yes") return { kind: "delivered" };
   const reason = cut(withoutSecrets(oneLine(reasonIn(answer)), secrets), limits.receiverReasonMax);
-  const lacking = typeof answer === "string" ? "the answer is no JSON" : "the answer has other fields";
+  const lacking = typeof answer === "string" ? "the response is not JSON" : "the response does not have the expected fields";
   return {
     kind: "park",
     code: "Refused",
-    reason: `${answered} and refused the message: ${reason || (said.kind === "no" ? "it names no reason" : lacking)}. webhook.deliveredWhen is not true of it: ${deliveredWhen}`,
+    reason: `${answered} and refused the message: ${reason || (said.kind === "no" ? "no reason given" : lacking)}. The response does not satisfy webhook.deliveredWhen: ${deliveredWhen}`,
   };
 }
 

@@ -25,17 +25,17 @@ async function basic(
   const [user, pass] = [await secrets.text(username), await secrets.text(password)];
   if (user === maskedSecret) return maskedSecret;
   // RFC 7617: the first colon ends the user name.
-  if (user.includes(":")) throw new UnusableSecretError(username, "a colon, which no user name may have");
+  if (user.includes(":")) throw new UnusableSecretError(username, "a colon, which is not allowed in a user name");
   return Buffer.from(`${user}:${pass}`).toString("base64");
 }
 
 function token(value: string, refuse: (why: string) => never): string {
   const text = headerValue(value, refuse);
-  return text.includes(" ") ? refuse("a space, which no token may have") : text;
+  return text.includes(" ") ? refuse("a space, which is not allowed in a token") : text;
 }
 
 function headerValue(value: string, refuse: (why: string) => never): string {
-  if (value === "") refuse("nothing in it");
-  if (!/^[\x20-\x7e]+$/.test(value) || value.trim() !== value) refuse("characters that no header may have");
+  if (value === "") refuse("an empty value");
+  if (!/^[\x20-\x7e]+$/.test(value) || value.trim() !== value) refuse("characters that are not allowed in a header");
   return value;
 }

@@ -53,7 +53,7 @@ describe("requests are signed as Standard Webhooks 1.0 says (oracle: the package
         code: "SecretMissing",
         reason:
           'Secret fleet-default/hook has no signing secret (whsec_ and the base64 of 24 to 64 bytes), under the key "token". ' +
-          "Change it; it is looked at again every 5 minutes.",
+          "Fix the value; Signalman checks again every 5 minutes.",
       });
       expect(sent).toEqual([]);
     },

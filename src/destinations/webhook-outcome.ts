@@ -8,10 +8,10 @@ const passing = new Set([408, 425, 429]);
 const parkCodes: Readonly<Record<number, ParkCode>> = { 401: "Unauthorized", 403: "Unauthorized", 404: "NotFound", 410: "Gone" };
 
 const remedies: Readonly<Record<ParkCode, string>> = {
-  Unauthorized: "Look at auth and its Secret.",
-  NotFound: "Look at the path of the URL.",
-  Gone: "The receiver is gone for good: remove the destination or change its URL.",
-  Refused: "Look at the body and the headers that it expects.",
+  Unauthorized: "Check auth and its Secret.",
+  NotFound: "Check the path of the URL.",
+  Gone: "The receiver is permanently gone: remove the destination or change its URL.",
+  Refused: "Check which body and headers the receiver expects.",
   SecretMissing: "",
   NotInstalled: "",
   TemplateFailed: "",
@@ -31,7 +31,11 @@ export function webhookOutcome({ status, headers }: HttpResponse, { receiver, no
     return { kind: "retry", reason: answered, notBeforeMs: until, endpointUntilMs: until };
   }
   if (status >= 300 && status < 400) {
-    return { kind: "park", code: "Refused", reason: `${answered}: redirects are not followed. Write the URL that it leads to.` };
+    return {
+      kind: "park",
+      code: "Refused",
+      reason: `${answered}: redirects are not followed. Use the URL that the receiver redirects to.`,
+    };
   }
   const code = parkCodes[status] ?? "Refused";
   return { kind: "park", code, reason: `${answered}. ${remedies[code]}` };

@@ -126,11 +126,11 @@ describe("what is no certificate or key parks the stream, and is not repeated", 
     ["ca", pem, "no certificate (PEM)"],
     ["cert", pem, "no certificate (PEM)"],
     ["key", "hunter2", "no private key without a passphrase (PEM)"],
-    ["key", "", 'a key that is not that of the certificate under "cert"'],
+    ["key", "", 'a private key that does not match the certificate under "cert"'],
   ])("%s: %j", async (key, value, why) => {
     const secrets = { ca: authority.certificate, cert: client.certificate, key: client.key, [key]: value || server.key };
     const outcome = await outcomeOf({ tls: showing }, { secrets });
-    const reason = `Secret fleet-default/hook has ${why}, under the key "${key}". Change it; it is looked at again every 5 minutes.`;
+    const reason = `Secret fleet-default/hook has ${why}, under the key "${key}". Fix the value; Signalman checks again every 5 minutes.`;
     expect(outcome).toEqual({ kind: "park", code: "SecretMissing", reason });
     expect(JSON.stringify(outcome)).not.toContain("hunter2");
   });

@@ -122,22 +122,22 @@ describe("credentials come from Secrets, when they are used", () => {
     [
       "a Secret that is missing",
       new SecretMissingError(token),
-      'Secret fleet-default/hook does not exist. Create it with the key "token"; it is looked for again every 5 minutes.',
+      'Secret fleet-default/hook does not exist. Create it with the key "token"; Signalman checks again every 5 minutes.',
     ],
     [
       "a key that is missing",
       new SecretMissingError(token, "key"),
-      'Secret fleet-default/hook has no key "token". Add the key; it is looked for again every 5 minutes.',
+      'Secret fleet-default/hook has no key "token". Add the key; Signalman checks again every 5 minutes.',
     ],
     [
       "an empty one",
       "\n",
-      'Secret fleet-default/hook has nothing in it, under the key "token". Change it; it is looked at again every 5 minutes.',
+      'Secret fleet-default/hook has an empty value, under the key "token". Fix the value; Signalman checks again every 5 minutes.',
     ],
     [
       "one with a line end inside",
       "hunter2\r\nx: y",
-      'Secret fleet-default/hook has characters that no header may have, under the key "token". Change it; it is looked at again every 5 minutes.',
+      'Secret fleet-default/hook has characters that are not allowed in a header, under the key "token". Fix the value; Signalman checks again every 5 minutes.',
     ],
   ])("%s parks the stream, and nothing is sent", async (_, value, reason) => {
     const { outcome, sent } = await send({ auth: { kind: "bearer", secret: token } }, { secrets: { token: value } });
@@ -185,8 +185,8 @@ describe("without an answer", () => {
 describe("a template that fails parks the stream with line and column, and nothing is sent", () => {
   test.each([
     ['{"a": {{json comit}}}', 'The template of webhook.body failed at line 1, column 14: There is no field "comit" here.'],
-    ['{"a": ', "The template of webhook.body failed at line 1, column 1: What the template renders is not JSON: "],
-    ["{{#if}}", "The template of webhook.body failed at line 1, column 8: The template ends where something is still open"],
+    ['{"a": ', "The template of webhook.body failed at line 1, column 1: The rendered template is not JSON: "],
+    ["{{#if}}", "The template of webhook.body failed at line 1, column 8: The template ends too early"],
   ])("%s", async (body, reason) => {
     const { outcome, sent } = await send({ format: "template", body });
     expect(outcome).toEqual({ kind: "park", code: "TemplateFailed", reason: expect.stringContaining(reason) as string });

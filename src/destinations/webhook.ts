@@ -95,7 +95,7 @@ function usableUrl(value: string, refuse: (why: string) => never): string {
   const url = URL.parse(value);
   if (url === null || !/^https?:\/\/[^/?#]/.test(value) || value.length > limits.urlMax) return refuse("no http or https URL");
   if (url.username !== "" || url.password !== "")
-    return refuse("a URL with a user name or password in it, which belongs into auth.basic");
+    return refuse("a URL with a user name or password in it, which belongs in auth.basic");
   return value;
 }
 

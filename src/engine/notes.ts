@@ -29,7 +29,7 @@ function take(note: Note, { log, metrics, now }: NotesOptions): void {
       metrics.count("signalman_messages_withheld_total", { reason: "dropped" });
       log.info(
         { stream: note.stream, commit: note.commit, reason: note.reason },
-        "held back: older than what was told, and not known to be wanted",
+        "held back: the commit is older than a reported commit, and is not a confirmed rollback",
       );
       return;
     case "superseded":
@@ -38,7 +38,7 @@ function take(note: Note, { log, metrics, now }: NotesOptions): void {
       log.debug({ stream: note.stream, count: note.count }, note.kind);
       return;
     case "undecided":
-      log.warn({ stream: note.stream, event: note.message.event, reason: note.reason }, "not sent: `when` cannot be told");
+      log.warn({ stream: note.stream, event: note.message.event, reason: note.reason }, "not sent: `when` cannot be evaluated");
       return;
     case "handover":
       log[note.outcome === "taken" ? "info" : "warn"]({ gitRepo: note.gitRepo, reason: note.reason }, handovers[note.outcome]);
@@ -47,7 +47,7 @@ function take(note: Note, { log, metrics, now }: NotesOptions): void {
       metrics.count("signalman_defects_total", {});
       log.error(
         { gitRepo: note.gitRepo, reason: note.reason },
-        "a defect of Signalman keeps it from judging this GitRepo, and no other: please report it",
+        "cannot evaluate this GitRepo because of a bug in Signalman; other GitRepos are not affected. Please report the bug",
       );
       return;
     case "saved":
@@ -67,10 +67,10 @@ function take(note: Note, { log, metrics, now }: NotesOptions): void {
 }
 
 const handovers: Readonly<Record<Extract<Note, { kind: "handover" }>["outcome"], string>> = {
-  taken: "came from another shard: going on with what that one told",
-  awaited: "came from another shard, which has not given it up yet: waiting",
-  forced: "came from another shard, which does not give it up: going on without its last word",
-  unread: "what other shards told of the GitRepo cannot be read: waiting",
+  taken: "the GitRepo moved from another shard: continuing from that shard's state",
+  awaited: "the GitRepo moved from another shard: waiting for that shard to release it",
+  forced: "the GitRepo moved from another shard, which did not release it: continuing without that shard's final state",
+  unread: "cannot read the GitRepo's state from other shards: waiting",
 };
 
 type MessageNote = Extract<Note, { message: unknown }>;
@@ -83,7 +83,7 @@ function takeMessage(note: MessageNote, { log, metrics, now }: Pick<NotesOptions
   if (kind === "delivered") {
     metrics.observe("signalman_delivery_seconds", { destination }, (now() - message.createdMs) / 1_000);
     if (note.remark === undefined) log.info(fields, "told");
-    else log.warn({ ...fields, reason: note.remark }, "told, but not everywhere");
+    else log.warn({ ...fields, reason: note.remark }, "delivered only in part");
     return;
   }
   const level = kind === "parked" || kind === "abandoned" ? "warn" : "info";

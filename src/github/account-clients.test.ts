@@ -120,7 +120,7 @@ describe("what keeps an account from writing", () => {
     ["no Secret", {}, byToken("https://x", "none"), "SecretMissing", "Secret fleet-default/none does not exist"],
     ["an empty token", { "ghes/token": "" }, byToken("https://x"), "SecretMissing", "has no token"],
     ["a token of two lines", { "ghes/token": "a\nb: c" }, byToken("https://x"), "SecretMissing", "has no token"],
-    ["an App's id that is its name", { "app/appId": "signalman" }, byApp("https://x"), "SecretMissing", "has no id of an App"],
+    ["an App's id that is its name", { "app/appId": "signalman" }, byApp("https://x"), "SecretMissing", "has no numeric App ID"],
     ["no key", { "app/appId": "1", "app/privateKey": "hunter2" }, byApp("https://x"), "SecretMissing", "has no private key"],
   ] as const)("%s", async (_, content, account, code, reason) => {
     for (const [key, value] of Object.entries(content)) secrets.set(key, value);
@@ -133,7 +133,7 @@ describe("what keeps an account from writing", () => {
     expect(await parkOf(await accounts(), byToken(ghesUrl()), repository)).toMatchObject({
       kind: "park",
       code: "NotInstalled",
-      reason: expect.stringContaining("speaks to GitHub on localhost, not to github.com") as unknown,
+      reason: expect.stringContaining("connects to GitHub on localhost, not to github.com") as unknown,
     });
     expect(ghes.world.requests).toEqual([]);
   });

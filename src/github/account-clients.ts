@@ -12,22 +12,22 @@ export type ReadCredentials =
   | { readonly kind: "token"; readonly token: string }
   | { readonly kind: "app"; readonly appId: number; readonly privateKey: string };
 
-/** The account to speak as, and the GitHub to speak to. */
+/** The account to authenticate as, and the GitHub instance to connect to. */
 export interface Connection {
   readonly apiUrl: string;
-  /** Certificates of the authorities that are trusted there (PEM); null: the system's. */
+  /** Trusted CA certificates (PEM); null for the system's. */
   readonly ca: string | null;
   readonly credentials: ReadCredentials;
-  /** Its name in metrics, beside the owner; "" for Signalman itself. */
+  /** The account's name in metrics, next to the owner; "" for Signalman itself. */
   readonly name: string;
 }
 
 export type Connect = (connection: Connection) => Promise<GitHubClients>;
 
 /**
- * Clients for everybody that destinations speak as: Signalman itself, and the accounts that Notifications name. An account's Secret is read each
- * time; its clients, with their limits and tokens, are kept until there is something else in it. At most `limits.gitHubAccountsMax`, the one
- * that was used least recently goes.
+ * Clients for Signalman itself and for the accounts that Notifications name. An account's Secret is read on every call. Its
+ * clients, with their rate limits and tokens, are cached until the Secret changes. Above `limits.gitHubAccountsMax` accounts, the
+ * least recently used is evicted.
  */
 export class AccountClients {
   readonly #own: GitHubClients;
@@ -80,5 +80,5 @@ function tokenOf(value: string, refuse: (why: string) => never): string {
 
 function appIdOf(value: string, refuse: (why: string) => never): number {
   const id = Number(value);
-  return /^\d+$/.test(value) && Number.isSafeInteger(id) && id > 0 ? id : refuse("no id of an App, which is a number");
+  return /^\d+$/.test(value) && Number.isSafeInteger(id) && id > 0 ? id : refuse("no numeric App ID");
 }

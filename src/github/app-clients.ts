@@ -7,19 +7,22 @@ import type { GitHubClients } from "./clients.ts";
 import { NotInstalledError } from "./not-installed-error.ts";
 
 /**
- * A GitHub App's installations. Probot signs, asks for tokens and keeps them; which installation has a repository is asked once, and again where
- * GitHub refuses something: without webhooks nobody says that an installation is gone.
+ * Clients for a GitHub App's installations. Probot signs, requests tokens and caches them. A repository's installation is looked
+ * up once, and again after GitHub refuses a request. Without webhooks, that is the only sign that an installation was removed.
  */
 export class AppClients implements GitHubClients {
   readonly #probot: Probot;
-  /** Repository → the question for its installation; at most `limits.installationsKnownMax`. */
+  /** Repository → the lookup of its installation id; at most `limits.installationsKnownMax`. */
   readonly #installations = new Map<string, Promise<number>>();
   /** Installation → its client. */
   readonly #octokits = new Map<number, Promise<Octokit>>();
   readonly #onMissing: (repository: Repository) => void;
   #login: Promise<string> | null = null;
 
-  /** `probot` must be ready: its log is null before (github-facts §2.1). `onMissing`: the App is not installed on what somebody asked for. */
+  /**
+   * `probot` must be ready, or its log is null (github-facts §2.1). `onMissing` is called if the App is not installed on a
+   * requested repository.
+   */
   constructor(probot: Probot, onMissing: (repository: Repository) => void = () => {}) {
     this.#probot = probot;
     this.#onMissing = onMissing;
@@ -65,17 +68,18 @@ export class AppClients implements GitHubClients {
   async #askLogin(signal: AbortSignal): Promise<string> {
     const app = await this.#probot.auth();
     const { data } = await app.rest.apps.getAuthenticated({ request: { signal } });
-    if (data?.slug === undefined) throw new Error("GitHub did not say the App's name");
+    if (data?.slug === undefined) throw new Error("GitHub did not return the App's name");
     return `${data.slug}[bot]`;
   }
 
-  /** Its id. Throws NotInstalledError, or Octokit's RequestError. */
+  /** Returns the installation id. Throws NotInstalledError, or Octokit's RequestError. */
   async findInstallation({ owner, name }: Repository, signal: AbortSignal): Promise<number> {
     const app = await this.#probot.auth();
     try {
       const { data } = await app.rest.apps.getRepoInstallation({ owner, repo: name, request: { signal } });
       // `auth(0)` and `auth(undefined)` would silently be the App itself (github-facts §2.1).
-      if (!Number.isSafeInteger(data.id) || data.id <= 0) throw new Error(`GitHub named no installation of ${owner}/${name}`);
+      if (!Number.isSafeInteger(data.id) || data.id <= 0)
+        throw new Error(`GitHub returned no installation id for ${owner}/${name}`);
       return data.id;
     } catch (error) {
       if (statusOf(error) !== 404) throw error;
@@ -91,11 +95,11 @@ export class AppClients implements GitHubClients {
         return await request(options);
       } catch (error) {
         const status = statusOf(error);
-        // Mostly a commit that is not there; or the App was taken off this repository.
+        // A 404 usually means an unknown commit, but the App may also have been removed from the repository.
         if (status === 404) this.#forgetRepository(options as { owner?: unknown; repo?: unknown });
         if (status === 403 && isAboutAccess(error)) this.#forgetInstallation(id);
         if (status !== 401) throw error;
-        // A token that GitHub takes no longer, though its hour is not over: nothing was done with it, so another one may try.
+        // GitHub rejected the token before its hour was over. The request had no effect, so retry with a new token.
         this.#forgetInstallation(id);
         await octokit.auth({ type: "installation", installationId: id, refresh: true });
         return await request(options);
@@ -119,7 +123,7 @@ export class AppClients implements GitHubClients {
   }
 }
 
-/** The App was taken off the repository, or its installation was suspended: no rate limit. */
+/** True if a 403 is not a rate limit: the App was removed from the repository, or its installation was suspended. */
 function isAboutAccess(error: unknown): boolean {
   return /not accessible|suspended/i.test(error instanceof Error ? error.message : "");
 }

@@ -1,8 +1,8 @@
 import { internalHeaders } from "./paced-fetch.ts";
 
 /**
- * GitHub as `replay` and `render` assume it: every write succeeds, ids are invented, lists hold what was written before. A `fetch` for
- * Octokit; nothing leaves the process.
+ * GitHub as `replay` and `render` assume it: every write succeeds, ids are invented, lists hold what was written before. A
+ * `fetch` for Octokit; nothing leaves the process.
  */
 export interface AssumedWrite {
   readonly method: string;
@@ -20,14 +20,14 @@ interface Entry {
 }
 
 /**
- * Things that are made with POST and listed: the path and the body name the list of an entry. `entryPath`: where one is changed. In place of the
- * names of a path stand groups, `list` and `of`.
+ * Entries that are created with POST and can be listed. The path and the body identify an entry's list. The path patterns capture
+ * the repository and, as `of`, the list's parent. `entryPath` is the path for editing an entry.
  */
 interface Collection {
   readonly postPath: RegExp;
   readonly listPath: RegExp;
   readonly entryPath?: RegExp;
-  /** The field of an entry's body that names its list: the SHA, where the path has none. */
+  /** The field of an entry's body that names its list: the SHA, if the path has none. */
   readonly listedBy?: string;
   readonly newestFirst: boolean;
   /** The field of the answer that holds the list; absent: the list is the answer. */
@@ -158,7 +158,7 @@ function listOf({
   return `${kind} ${match[1]} ${typeof named === "string" ? named : ""}`;
 }
 
-/** True where the entry passes the filters in the list's query. */
+/** True if the entry passes the filters in the list's query. */
 function isAsked(entry: Entry, { searchParams }: URL): boolean {
   const asked = { sha: entry["ref"], environment: entry["environment"], task: entry["task"], check_name: entry["name"] };
   return Object.entries(asked).every(([name, value]) => !searchParams.has(name) || searchParams.get(name) === value);

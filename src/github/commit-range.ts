@@ -2,7 +2,7 @@ import type { Octokit } from "@octokit/rest";
 import type { CommitNode, Repository } from "../core/history/relation.ts";
 import { limits } from "../core/limits.ts";
 
-/** GitHub's page of a comparison: more are not given (github-facts §1.6). */
+/** GitHub's maximum page size for a comparison (github-facts §1.6). */
 const commitsInPage = 100;
 
 interface Comparison {
@@ -13,8 +13,8 @@ interface Comparison {
 }
 
 /**
- * The commits that head has and base has not, with their parents, oldest first; of more than `limits.rangeCommitsMax` the newest. A range that GitHub
- * cannot compare at all (rewritten from its root, or too long for it) is the head alone: its own pull request is better than none.
+ * The commits in base..head with their parents, oldest first. Keeps the newest `limits.rangeCommitsMax`. If GitHub cannot compare
+ * the range (no common ancestor, or too long), returns only the head, so that at least its pull request is found.
  */
 export async function commitRange(comparison: Comparison, signal: AbortSignal): Promise<readonly CommitNode[]> {
   try {
@@ -35,7 +35,7 @@ export function hasNoCommonAncestor(error: unknown): boolean {
   return (error as { status?: unknown } | null)?.status === 404 && /no common ancestor/i.test(messageOf(error));
 }
 
-/** A comparison's commits that carry their parents, whatever else GitHub answered: facts for the known graph. */
+/** Converts a comparison's commits to nodes of the commit graph. Skips commits that have no `parents` field. */
 export function nodesOf(commits: readonly (ComparedCommit | undefined)[]): readonly CommitNode[] {
   const known = commits.filter((it) => it !== undefined && Array.isArray(it.parents)) as readonly ComparedCommit[];
   return known.map((it) => ({ sha: it.sha, parents: it.parents.flatMap((parent) => parent.sha ?? []) }));

@@ -1,5 +1,5 @@
 import type { Resource } from "./rate-limits.ts";
-import { tellsOfLimit } from "./rest-until.ts";
+import { mentionsRateLimit } from "./rest-until.ts";
 
 /** One of the errors that GraphQL answers with. */
 export interface GraphqlError {
@@ -7,14 +7,14 @@ export interface GraphqlError {
   readonly message?: unknown;
 }
 
-/** True where GraphQL's errors tell of a limit, primary or secondary: HTTP says 200 (github-facts §1.7). */
-export function tellOfLimit(errors: readonly GraphqlError[]): boolean {
-  return errors.some(({ type, message }) => type === "RATE_LIMITED" || tellsOfLimit(String(message)));
+/** True if GraphQL errors report a primary or secondary rate limit. The HTTP status is 200 even then (github-facts §1.7). */
+export function hasRateLimitError(errors: readonly GraphqlError[]): boolean {
+  return errors.some(({ type, message }) => type === "RATE_LIMITED" || mentionsRateLimit(String(message)));
 }
 
 /**
- * An answer's status, and GitHub's words where these alone tell of a limit: some secondary ones are a 403 or 422 as other refusals are. Where GraphQL says 200 and
- * tells of a limit, the status is 429. The body can still be read.
+ * The status of a response, with GitHub's message if only that can reveal a rate limit: some secondary limits use 403 or 422,
+ * like other errors. A GraphQL 200 that reports a rate limit becomes 429. The body stays readable.
  */
 export async function complaintOf(response: Response, resource: Resource): Promise<{ status: number; reason: string }> {
   const { status } = response;
@@ -26,7 +26,7 @@ export async function complaintOf(response: Response, resource: Resource): Promi
     .json()
     .catch(() => null);
   const { message = "", errors = [] } = (body ?? {}) as { message?: unknown; errors?: readonly GraphqlError[] };
-  return isGraphql && tellOfLimit(errors)
+  return isGraphql && hasRateLimitError(errors)
     ? { status: 429, reason: "" }
     : { status, reason: `${String(message)} ${JSON.stringify(errors)}` };
 }

@@ -4,7 +4,7 @@ import { gitHubFailure } from "./failure.ts";
 import { silent } from "./token-clients.ts";
 import { versionedFetch } from "./versioned-fetch.ts";
 
-/** A GitHub App as GitHub tells it once, at its registration. */
+/** A GitHub App's details, which GitHub returns only once, at registration. */
 export interface RegisteredApp {
   readonly id: number;
   readonly name: string;
@@ -12,13 +12,13 @@ export interface RegisteredApp {
   readonly url: string;
   /** PEM. */
   readonly privateKey: string;
-  /** "" where the App has no webhook. */
+  /** "" if the App has no webhook. */
   readonly webhookSecret: string;
 }
 
 /**
- * Exchanges the code of a manifest for the App (POST /app-manifests/{code}/conversions): once, and GitHub tells its keys this one time. Throws an Error
- * whose message holds neither the code nor anything of the answer. Not to be stopped: the App exists by then.
+ * Exchanges a manifest code for the App (POST /app-manifests/{code}/conversions). This works only once, and GitHub never returns
+ * the keys again. Error messages contain neither the code nor the keys. The caller cannot abort, because the App already exists.
  */
 export async function convertManifest(
   code: string,
@@ -36,6 +36,6 @@ export async function convertManifest(
   }
   const { id, name, html_url: url, pem: privateKey, webhook_secret: webhookSecret } = data;
   const isApp = Number.isSafeInteger(id) && id > 0 && typeof privateKey === "string" && privateKey.includes("PRIVATE KEY-----");
-  if (!isApp || !URL.canParse(url)) throw new Error("GitHub's answer holds no App and key");
+  if (!isApp || !URL.canParse(url)) throw new Error("GitHub's response does not contain an App and its private key");
   return { id, name, url, privateKey, webhookSecret: webhookSecret ?? "" };
 }

@@ -7,15 +7,15 @@ export interface CreateProbotOptions {
   readonly appId: number;
   /** PEM. */
   readonly privateKey: string;
-  /** "" where no webhooks are taken. */
+  /** "" if no webhooks are received. */
   readonly webhookSecret: string;
-  /** Of the REST API. */
+  /** The base URL of the REST API. */
   readonly baseUrl: string;
   readonly fetch: Fetch;
   readonly log: Log;
 }
 
-/** A GitHub App, ready to be asked. Probot is loaded only where there is one. */
+/** Creates a GitHub App that is ready for requests. Probot is loaded only if an App is used. */
 export async function createProbot(options: CreateProbotOptions): Promise<Probot> {
   const { appId, privateKey, webhookSecret, baseUrl, fetch, log } = options;
   const { Probot, ProbotOctokit } = await import("probot");
@@ -33,7 +33,7 @@ export async function createProbot(options: CreateProbotOptions): Promise<Probot
       throttle: { enabled: false },
       request,
     })),
-    // Its errors carry the bodies of hooks, signed or not, and each is logged three times: `listenToHooks` tells them.
+    // Probot logs each error three times, with the webhook's body, signed or not. `listenToHooks` logs the errors instead.
     log: log.child({}, { level: "fatal" }),
     request,
   });
@@ -41,7 +41,7 @@ export async function createProbot(options: CreateProbotOptions): Promise<Probot
   return probot;
 }
 
-/** Probot's own way to ask for a token knows no base: where one is renewed, the App's JWT would go to github.com. */
+/** Probot's token request ignores the base URL. Without this, renewing a token would send the App's JWT to github.com. */
 function authFrom(auth: unknown, baseUrl: string): { auth?: unknown } {
   const { request } = (auth ?? {}) as { request?: { defaults(options: object): unknown } };
   return request === undefined ? {} : { auth: { ...(auth as object), request: request.defaults({ baseUrl }) } };

@@ -5,19 +5,21 @@ import { SecretMissingError } from "../secrets/secret-missing-error.ts";
 import { UnusableSecretError } from "../secrets/unusable-secret-error.ts";
 import { EgressRefusedError } from "../http/egress.ts";
 import { KubernetesError } from "../kubernetes/kubernetes-error.ts";
-import { type GraphqlError, tellOfLimit } from "./complaint.ts";
+import { type GraphqlError, hasRateLimitError } from "./complaint.ts";
 import { NotInstalledError } from "./not-installed-error.ts";
 import { noRoomHeader } from "./paced-fetch.ts";
 import { type AnswerHeaders, restUntil } from "./rest-until.ts";
 
 /**
- * The kinds of error that a request to GitHub can end with (github-facts §1.7):
+ * The ways in which a request to GitHub can fail (github-facts §1.7):
  *
- * - noAccess: nobody to ask as, or no way there. `code` says what is missing.
- * - limited: a primary or secondary rate limit; GitHub wants to be left alone until `untilMs`. `hasNoRoom`: it was not asked, and other writes may go on.
- * - lost: no answer, or one of a 5xx. `mayHaveArrived` is false where the connection was never made; `settledMs` is when the request cannot
- *   take effect any more: GitHub cuts requests after 10 s. `isUntrusted`: its certificate comes from an authority that nobody named; waiting heals nothing.
- * - refused: an answer that will be the same next time. `status` is HTTP's, also for what GraphQL says with 200.
+ * - noAccess: there are no usable credentials, or egress is refused. `code` says which.
+ * - limited: a primary or secondary rate limit; wait until `untilMs`. With `hasNoRoom`, our own write budget held the request
+ *   back, and other writes may continue.
+ * - lost: no response, or a 5xx. `mayHaveArrived` is false if no connection was made. After `settledMs` the request can no longer
+ *   take effect, because GitHub ends requests after 10 s. With `isUntrusted`, the certificate's CA is unknown, and waiting does
+ *   not help.
+ * - refused: a retry would get the same response. `status` is an HTTP status; GraphQL errors are mapped to one.
  */
 export type GitHubFailure =
   | { readonly kind: "noAccess"; readonly code: "NotInstalled" | "SecretMissing" | "EgressRefused"; readonly reason: string }
@@ -35,16 +37,16 @@ export type GitHubFailure =
 interface OctokitError {
   readonly status?: unknown;
   readonly response?: { readonly headers?: AnswerHeaders };
-  /** Of a GraphqlResponseError: HTTP says 200. */
+  /** Set in a GraphqlResponseError, whose HTTP status is 200. */
   readonly headers?: AnswerHeaders;
   readonly errors?: readonly GraphqlError[];
 }
 
-/** Tells what went wrong with a request of Octokit's; `now` is when that was found out, milliseconds. */
+/** Classifies the error of an Octokit request. `now` is when the error was seen, in milliseconds. */
 export function gitHubFailure(error: unknown, now: number): GitHubFailure {
   const unreached = noAccess(error);
   if (unreached !== null) return unreached;
-  // An account's Secret could not be read: Kubernetes' status is not GitHub's.
+  // An account's Secret could not be read. Do not mistake the API server's HTTP status for GitHub's.
   if (error instanceof KubernetesError) return { kind: "lost", mayHaveArrived: false, settledMs: now, reason: error.message };
   const distrust = distrustOf(error);
   if (distrust !== null) return { kind: "lost", mayHaveArrived: false, settledMs: now, isUntrusted: true, reason: distrust };
@@ -53,7 +55,7 @@ export function gitHubFailure(error: unknown, now: number): GitHubFailure {
   const answered = response?.headers ?? {};
   if (typeof status !== "number" || status >= 500) {
     const reason = typeof status === "number" && response !== undefined ? `GitHub ${status}: ${textOf(error)}` : textOf(error);
-    // Also after our own time-out: the connection may have taken long, and GitHub counts from when the request arrived.
+    // Wait even after our own timeout: connecting may have been slow, and GitHub counts from when the request arrived.
     return { kind: "lost", mayHaveArrived: !isNeverSent(error), settledMs: now + limits.unknownOutcomeMs, reason };
   }
   const reason = `GitHub ${status}: ${textOf(error)}`;
@@ -80,7 +82,7 @@ function graphqlFailure(
 ): GitHubFailure {
   const reason = `GitHub's GraphQL: ${textOf(error)}`;
   const types = new Set(errors.map((it) => it.type));
-  if (tellOfLimit(errors)) return { kind: "limited", untilMs: restUntil({ status: 429, headers, reason }, now), reason };
+  if (hasRateLimitError(errors)) return { kind: "limited", untilMs: restUntil({ status: 429, headers, reason }, now), reason };
   if (types.has("FORBIDDEN") || types.has("INSUFFICIENT_SCOPES")) return refusedQuery(403, { reason, headers });
   if (types.has("NOT_FOUND")) return refusedQuery(404, { reason, headers });
   return { kind: "lost", mayHaveArrived: true, settledMs: now, reason };
@@ -95,14 +97,14 @@ function withRemedy(reason: string, { status, answered }: { status: number; answ
   if (status === 401) return `${reason}. Check the App's key and id, or the token`;
   if (status === 403 && /not accessible by/i.test(reason)) {
     return typeof needed === "string" && needed !== ""
-      ? `${reason}. Grant it: ${needed}`
+      ? `${reason}. Grant these permissions: ${needed}`
       : `${reason}. Grant the App the permissions of app.yml`;
   }
-  if (status === 404) return `${reason}. Check that it is there, and that the App or the token may use the repository`;
+  if (status === 404) return `${reason}. Check that the repository exists, and that the App or the token has access to it`;
   return reason;
 }
 
-/** An authority that is not known (Node's names of OpenSSL's errors). */
+/** Node's codes for OpenSSL errors that mean an unknown CA. */
 const untrusted = new Set([
   "DEPTH_ZERO_SELF_SIGNED_CERT",
   "SELF_SIGNED_CERT_IN_CHAIN",
@@ -111,13 +113,13 @@ const untrusted = new Set([
   "UNABLE_TO_GET_ISSUER_CERT_LOCALLY",
 ]);
 
-/** null where it is something else that went wrong. */
+/** The message for an untrusted certificate; null for any other error. */
 function distrustOf(error: unknown): string | null {
   const code = causes(error)
     .map((it) => String((it as { code?: unknown }).code))
     .find((it) => untrusted.has(it));
   if (code === undefined) return null;
-  return `GitHub's certificate is from an authority that is not trusted (${code}). Name that one: in github.tls.caSecretRef beside apiUrl, in NODE_EXTRA_CA_CERTS for Signalman's own GitHub`;
+  return `GitHub's certificate is from an authority that is not trusted (${code}). Set the CA in github.tls.caSecretRef next to apiUrl, or in NODE_EXTRA_CA_CERTS for Signalman's own GitHub`;
 }
 
 /** Errors of a connection that was never made, or whose certificate was refused: nothing was sent. */
@@ -143,8 +145,8 @@ function causes(error: unknown): readonly Error[] {
   return found;
 }
 
-/** One line. What stands in front of GitHub answers with a page: that says nothing. */
+/** The error as one line. An HTML error page from a proxy in front of GitHub is not useful, so it is not quoted. */
 function textOf(error: unknown): string {
   const text = oneLine(error instanceof Error ? error.message : String(error));
-  return text.startsWith("<") ? "a page instead of an answer" : cut(text, limits.gitHubReasonMax);
+  return text.startsWith("<") ? "an HTML page instead of an API response" : cut(text, limits.gitHubReasonMax);
 }

@@ -2,7 +2,7 @@ import { limits } from "../core/limits.ts";
 import type { Clock } from "../clock/clock.ts";
 import type { Fetch } from "./clients.ts";
 
-/** Where a repository is now: its address by id, which keeps through every renaming. */
+/** The path of a renamed repository by id, which stays the same through every rename. */
 interface KnownRename {
   readonly path: string;
   readonly untilMs: number;
@@ -19,9 +19,9 @@ interface Address {
 }
 
 /**
- * A `fetch` that follows a renamed repository: GitHub redirects its old name to its address by id, on the same host. That is followed
- * once, and remembered where it is for good, so that everything after it speaks to the id (github-facts §1.12). No other redirect is followed: it would carry the request, and with another
- * host perhaps the token, to where nobody meant it to go; it is answered with 421.
+ * A `fetch` that follows repository renames. GitHub redirects the old name to the repository's id, on the same host. That
+ * redirect is followed once. If it is permanent, it is cached and later requests use the id (github-facts §1.12). Any other
+ * redirect becomes a 421, because following it could send the request and the token to an unintended address.
  */
 export function followedFetch({ fetch, clock }: { fetch: Fetch; clock: Clock }): Fetch {
   const renames = new Map<string, KnownRename>();
@@ -34,7 +34,7 @@ export function followedFetch({ fetch, clock }: { fetch: Fetch; clock: Clock }):
     const known = renames.get(key);
     if (known !== undefined && known.untilMs > clock.now()) {
       const answer = await fetch(`${address.origin}${known.path}${address.rest}`, manual);
-      // The repository is gone: somebody else may have the name now.
+      // The repository is gone, and another repository may have the name now.
       if (answer.status === 404) renames.delete(key);
       return notFollowed(answer);
     }
@@ -43,7 +43,7 @@ export function followedFetch({ fetch, clock }: { fetch: Fetch; clock: Clock }):
     if (path === null) return notFollowed(answer);
     await answer.body?.cancel();
     renames.delete(key);
-    if (isForGood(answer)) renames.set(key, { path, untilMs: clock.now() + limits.renameKnownMs });
+    if (isPermanent(answer)) renames.set(key, { path, untilMs: clock.now() + limits.renameKnownMs });
     const [oldest] = renames.keys();
     if (renames.size > limits.renamesKnownMax && oldest !== undefined) renames.delete(oldest);
     return notFollowed(await fetch(`${address.origin}${path}${address.rest}`, manual));
@@ -57,7 +57,7 @@ function addressOf(url: string): Address | null {
   return { origin: parsed.origin, prefix, repository, rest: `${rest ?? ""}${parsed.search}` };
 }
 
-/** "/repositories/123" where the answer sends us there, on the same host and below the same base. */
+/** "/repositories/123" if the answer sends us there, on the same host and below the same base. */
 function renamedPath(answer: Response, { origin, prefix }: Address): string | null {
   const to = isRedirect(answer) ? URL.parse(answer.headers.get("location") ?? "", origin) : null;
   if (to === null || to.origin !== origin || !to.pathname.startsWith(`${prefix}/repositories/`)) return null;
@@ -65,16 +65,16 @@ function renamedPath(answer: Response, { origin, prefix }: Address): string | nu
   return id === null ? null : `${prefix}${id[0]}`;
 }
 
-/** Octokit takes a redirect that it is shown for a success. */
+/** Turns a redirect into an error, because Octokit would treat it as a success. */
 async function notFollowed(answer: Response): Promise<Response> {
   if (!isRedirect(answer)) return answer;
   await answer.body?.cancel();
   const host = URL.parse(answer.headers.get("location") ?? "")?.host ?? "another address";
-  const message = `GitHub redirects to ${host}, which is not followed. Name the repository by its present address`;
+  const message = `GitHub redirects to ${host}, which is not followed. Use the repository's current URL`;
   return Response.json({ message }, { status: 421 });
 }
 
-function isForGood({ status }: Response): boolean {
+function isPermanent({ status }: Response): boolean {
   return status === 301 || status === 308;
 }
 

@@ -12,22 +12,22 @@ export interface HookHandlers {
   readonly metrics: Metrics;
   /** Commits that a push brought, oldest first, chained by their parents. */
   readonly onPushed: (repository: Repository, commits: readonly CommitNode[]) => void;
-  /** An installation came, went or changed: what was parked for it may heal. */
+  /** An installation was added, removed or changed, so parked messages may succeed now. */
   readonly onInstalled: () => void;
-  /** Somebody wants the checks on a commit to run again. */
+  /** A user asked to re-run the checks on a commit. */
   readonly onRerequested?: (repository: Repository, sha: string) => void;
 }
 
 /**
- * Listens to GitHub's webhooks. They are hints only, in any order and possibly never (github-facts §1.9). A push warms the history, an installation
- * takes up what was parked, "Re-run" writes checks once more. A delivery that was handled is not handled again.
+ * Listens to GitHub's webhooks. They are only hints, and may arrive in any order or never (github-facts §1.9). A push adds to the
+ * known history, an installation event retries parked messages, and "Re-run" writes checks again. Each delivery is handled once.
  */
 export function listenToHooks(
   probot: Probot,
   { log, metrics, onPushed, onInstalled, onRerequested = () => {} }: HookHandlers,
 ): void {
   const handled = new Set<string>();
-  /** Marked when it is done, not when it is seen: GitHub redelivers a failed one under the same id (github-facts §1.9). */
+  /** Records the id only after success, because a redelivery of a failed webhook has the same id (github-facts §1.9). */
   const once = (id: string, handle: () => void) => {
     if (handled.has(id)) return;
     handle();
@@ -56,11 +56,11 @@ export function listenToHooks(
   });
   probot.onError((error) => {
     metrics.count("signalman_hooks_total", { event: "error", outcome: "failed" });
-    log.warn({ reasons: reasonsOf(error) }, "a hook was refused, or could not be handled");
+    log.warn({ reasons: reasonsOf(error) }, "a GitHub webhook was refused, or could not be handled");
   });
 }
 
-/** The errors' messages alone: the errors themselves carry the whole body, and that may be from anybody. */
+/** Only the errors' messages, because the errors contain the whole request body, which is untrusted. */
 function reasonsOf(error: Error): readonly string[] {
   const errors = error instanceof AggregateError ? (error.errors as readonly Error[]) : [error];
   return errors.slice(0, 3).map((it) => cut(oneLine(it.message), limits.gitHubReasonMax));
@@ -73,8 +73,8 @@ interface Push {
 }
 
 /**
- * A push lists its commits without their parents, and merges bring others in between: of several nobody can say whose children they are. Of a
- * single one that was not forced it is certain, since all of its ancestors were there before: it is the child of what was the head.
+ * A push lists commits without their parents. With several commits the parents are unknown, because of merges. A single commit
+ * that was not force-pushed is certainly a child of the previous head, because all its ancestors were already there.
  */
 function chain({ before, after, commits }: Push): readonly CommitNode[] {
   const [only] = commits;

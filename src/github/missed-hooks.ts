@@ -5,18 +5,18 @@ import type { Clock } from "../clock/clock.ts";
 interface MissedHooksOptions {
   readonly probot: Probot;
   readonly clock: Clock;
-  /** False where another replica does the work: that one looks. */
+  /** False if another replica holds the Lease. That replica polls instead. */
   readonly isWorking: () => boolean;
   readonly onProblem: (error: unknown) => void;
 }
 
 /**
- * Fetches from GitHub the hooks that somebody waits for ("Re-run" on a check), whether they arrived here or not: GitHub repeats none (github-facts §1.9), many
- * clusters let none in, and of several replicas one that does no work may have got them. Those of the last hour are handled, each once; after a start some
- * of them a second time, which writes the same again.
+ * Polls GitHub for the webhooks that a user waits for ("Re-run" on a check), whether or not they arrived here. GitHub does not
+ * retry webhooks (github-facts §1.9), many clusters block them, and a standby may have received them. Each webhook of the last
+ * hour is handled once. After a restart some are handled again, which only repeats the same write.
  */
 export function fetchMissedHooks({ probot, clock, isWorking, onProblem }: MissedHooksOptions): void {
-  /** Ids of the events that were handled; those of the last look are enough. */
+  /** Ids of the handled events. Those of the last poll are enough. */
   let handled: ReadonlySet<string> = new Set();
   const look = async () => {
     const app = await probot.auth();

@@ -5,19 +5,22 @@ import type { Clock } from "../clock/clock.ts";
 
 export interface MissingInstallationsOptions {
   readonly clock: Clock;
-  /** Asks GitHub; rejects where the App is not there, or nobody knows. */
+  /** Looks up the installation. Rejects if the App is not installed or the request fails. */
   readonly find: (repository: Repository, signal: AbortSignal) => Promise<unknown>;
-  /** The App is on one of them now. */
+  /** Called when the App is found on one of the repositories. */
   readonly onFound: () => void;
 }
 
 /**
- * Repositories that the App was not found on. GitHub's webhooks tell when it is, but many clusters let none in, and of two replicas the one that holds the Lease
- * may not get them. So one repository is asked for each minute, in turn: that costs the same however many there are.
+ * Polls the repositories on which the App is not installed. GitHub announces an installation by webhook, but many clusters block
+ * webhooks, or a standby may receive them. One repository is checked each minute, in turn, so the cost is constant.
  */
 export class MissingInstallations {
   readonly #options: MissingInstallationsOptions;
-  /** By their keys, and when they were missed last: whoever waits for one misses it again within the hour. At most `limits.installationsKnownMax`. */
+  /**
+   * By repository key, with the time of the last miss. A waiting message causes a new miss within an hour. At most
+   * `limits.installationsKnownMax`.
+   */
   readonly #missed = new Map<string, { readonly repository: Repository; readonly missedMs: number }>();
   #isWaking = false;
 

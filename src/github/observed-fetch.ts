@@ -1,6 +1,6 @@
 import type { Fetch } from "./clients.ts";
 
-/** A write to GitHub, and the status of its answer; null where none came. */
+/** A write to GitHub, and the status of its answer; null if none came. */
 export interface GitHubWrite {
   readonly method: string;
   readonly url: string;
@@ -9,21 +9,21 @@ export interface GitHubWrite {
   readonly status: number | null;
 }
 
-/** Calls `onWrite` for every write that reached the wire. Questions are no writes, nor is asking for an installation's token, whose answer is a secret. */
+/** Calls `onWrite` for every write that was sent. Skips queries, and requests for installation tokens, which return a secret. */
 export function observedFetch(fetch: Fetch, onWrite: (write: GitHubWrite) => void): Fetch {
   return async (input, init = {}) => {
     const url = typeof input === "string" ? input : input instanceof URL ? input.href : input.url;
     const { method = "GET", headers, body } = init;
     const isWrite = method !== "GET" && !url.endsWith("/graphql") && !url.endsWith("/access_tokens");
-    const tell = (status: number | null) => {
+    const report = (status: number | null) => {
       if (isWrite) onWrite({ method, url, headers, body: typeof body === "string" ? body : "", status });
     };
     try {
       const response = await fetch(input, init);
-      tell(response.status);
+      report(response.status);
       return response;
     } catch (error) {
-      tell(null);
+      report(null);
       throw error;
     }
   };

@@ -1,11 +1,11 @@
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
 
-/** Node tells of each connection of its `fetch` here, before anything is written to it. */
+/** Node publishes each new `fetch` connection on this channel, before anything is written to it. */
 const channel = "undici:client:connected";
 
 /**
- * Calls `listener` whenever a connection was made and what waits for it is about to leave: `fetch` took that over earlier, and the machine may have stood
- * still since. What the listener aborts is not written. The returned function ends it.
+ * Calls `listener` after a connection is made, just before the waiting request is sent. The machine may have been suspended since
+ * `fetch` was called. A request that the listener aborts is not sent. The returned function unsubscribes.
  */
 export function onConnection(listener: () => void): () => void {
   const connected = () => listener();

@@ -4,8 +4,8 @@ import type { GitHubClients } from "./clients.ts";
 import { NotInstalledError } from "./not-installed-error.ts";
 
 /**
- * Clients for the repositories of GitHub's own hosts only. A GitRepo names any host, and whoever may write GitRepos is a tenant: neither a token
- * nor a look-up of "acme/shop" may go where it says.
+ * Restricts clients to repositories on the given GitHub hosts. A tenant can name any host in a GitRepo, and that must not decide
+ * where a token or a lookup of "acme/shop" goes.
  */
 export function onHosts(clients: GitHubClients, hosts: ReadonlySet<string>): GitHubClients {
   const check = (repository: Repository) => checkHost(repository, hosts);
@@ -22,11 +22,11 @@ export function onHosts(clients: GitHubClients, hosts: ReadonlySet<string>): Git
   };
 }
 
-/** Throws NotInstalledError where the repository is on none of the hosts. */
+/** Throws NotInstalledError if the repository is on none of the hosts. */
 export function checkHost({ host }: Repository, hosts: ReadonlySet<string>): void {
   if (hosts.has(host)) return;
   const known = [...hosts].join(", ");
   throw new NotInstalledError(
-    `Signalman speaks to GitHub on ${known}, not to ${host}. Use a webhook destination for other hosts`,
+    `Signalman connects to GitHub on ${known}, not to ${host}. Use a webhook destination for other hosts`,
   );
 }

@@ -85,7 +85,7 @@ describe("no answer", () => {
   test.each([500, 502, 503, 504])("%i leaves open whether a write took effect; a read is tried again", async (code) => {
     const page = "<!DOCTYPE html><html><title>Unicorn!</title></html>";
     answerWrite(code, page);
-    const reason = `GitHub ${code}: a page instead of an answer`;
+    const reason = `GitHub ${code}: an HTML page instead of an API response`;
     expect(await write()).toEqual({ kind: "unknown", reason, settledMs: now + limits.unknownOutcomeMs });
     answerRead(code, page);
     expect(await read()).toEqual({ kind: "retry", reason, notBeforeMs: 0, endpointUntilMs: 0 });
@@ -127,9 +127,9 @@ describe("no answer", () => {
 describe("what cannot heal by trying is parked, and says the remedy", () => {
   test.each([
     [401, "Bad credentials", "Unauthorized", "Check the App's key and id, or the token"],
-    [403, "Resource not accessible by integration", "Refused", "Grant it: statuses=write"],
+    [403, "Resource not accessible by integration", "Refused", "Grant these permissions: statuses=write"],
     [403, "Unable to create comment because issue is locked.", "Refused", "locked"],
-    [404, "Not Found", "NotFound", "the App or the token may use the repository"],
+    [404, "Not Found", "NotFound", "the repository exists, and that the App or the token has access to it"],
     [410, "This issue was deleted", "Gone", "deleted"],
     [422, "No commit found for SHA: aaa", "Refused", "No commit found"],
     [400, "Problems parsing JSON", "Refused", "Problems parsing JSON"],

@@ -2,8 +2,8 @@ import type { Outcome, ParkCode } from "../core/delivery/stream/outcome.ts";
 import { gitHubFailure } from "./failure.ts";
 
 /**
- * The outcome of a message whose request ended with an error (github-facts §1.7). For a write an answer that is missing or says 5xx leaves open whether it took effect;
- * a read can simply be tried again. `now`: milliseconds.
+ * The outcome of a message whose request failed (github-facts §1.7). After a 5xx or no response, a write may have taken effect,
+ * while a read can simply be retried. `now` is in milliseconds.
  */
 export function gitHubOutcome(error: unknown, { isWrite, now }: { isWrite: boolean; now: number }): Outcome {
   const failure = gitHubFailure(error, now);

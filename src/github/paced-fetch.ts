@@ -12,7 +12,7 @@ export interface Pace {
   readonly writeGapMs: number;
   /** From one question about history to the next one. */
   readonly questionGapMs: number;
-  /** Writes in an hour; absent where there is no limit. */
+  /** Writes in an hour; absent if there is no limit. */
   readonly writesHourly?: number;
 }
 
@@ -20,21 +20,24 @@ export interface PacedFetchOptions {
   readonly clock: Clock;
   readonly fetch: Fetch;
   readonly pace: Pace;
-  /** The owner of the limits: an App has its own for each installation, so for each owner; a token has one for all that it is used for. */
+  /** The scope of the rate limits. An App has limits for each installation, so for each owner. A token has one set of limits. */
   readonly limited?: "owner" | "token";
-  /** Called right before a request is handed on: where that aborts the request's signal, it goes no further. */
+  /** Called just before a request is passed to `fetch`. If it aborts the request's signal, the request is not sent. */
   readonly onDeparture?: () => void;
   readonly onResponse?: (response: Response) => void;
 }
 
 const writes = new Set(["POST", "PATCH", "PUT", "DELETE"]);
-/** Questions about a repository's history (repository-host.ts); every other read is a destination's, which looks before it writes. */
+/** Matches history queries (repository-host.ts). Every other read comes from a destination that checks before it writes. */
 const questionPath = /\/repos\/[^/]+\/[^/]+\/(compare\/|commits\/[^/?]+(\?|$))/;
 
 /**
- * A `fetch` with GitHub's manners (github-facts §1.7): every request ends within `limits.gitHubRequestMs`; writes for one owner go one at a time with a pause
- * in between, no more in an hour than GitHub takes, and nothing else holds them up; questions about history are spread, and leave to writes what these need of the hourly limit; while GitHub
- * wants to be left alone nothing leaves, and is answered here as GitHub would. GraphQL is asked questions alone; who asks says for whom (`countedFor`).
+ * A `fetch` that respects GitHub's rate limits (github-facts §1.7):
+ * - Every request ends within `limits.gitHubRequestMs`.
+ * - Writes for one owner run one at a time, with a pause between them, within GitHub's hourly limit. They never wait for reads.
+ * - History queries are spaced out, and leave enough of the hourly limit for writes.
+ * - While a rate limit applies, requests are not sent. They get a local 429 like GitHub's.
+ * - GraphQL is used only for queries. The caller names the owner with `countedFor`.
  */
 export function pacedFetch({ clock, fetch, pace, limited = "owner", onDeparture, onResponse }: PacedFetchOptions): Fetch {
   const rates = new RateLimits();
@@ -73,17 +76,17 @@ export function pacedFetch({ clock, fetch, pace, limited = "owner", onDeparture,
       rates.learn(account, { ...complaint, headers: response.headers }, clock.now());
       return response;
     };
-    // Requests of a minute are counted for each of the two.
+    // GitHub counts requests per minute separately for REST and GraphQL.
     if (isQuestion) await asking.run({ owner: `${owner} ${resource}`, signal }, async () => {});
-    // An owner without room does not hold up the others.
+    // A write that is over the budget fails before it is queued, so it does not delay other writes.
     else if (isWrite) return noRoom() ?? (await writing.run({ owner, signal }, send));
     return await send();
   };
 }
 
 /**
- * The pace for an API base. GitHub's secondary limits ask for a second between writes, and count the requests of a minute (github-facts
- * §1.7); a GHES has none by default (github-facts §1.10), nor has a simulator.
+ * The pace for an API base. GitHub's secondary limits ask for a second between writes, and count the requests of a minute
+ * (github-facts §1.7); a GHES has none by default (github-facts §1.10), nor has a simulator.
  */
 export function paceOf(baseUrl: string): Pace {
   const isGitHubs = /(^|\.)(github\.com|ghe\.com)$/.test(new URL(baseUrl).hostname);
@@ -94,31 +97,31 @@ export function paceOf(baseUrl: string): Pace {
 
 const ownerHeader = "x-signalman-owner";
 const worthHeader = "x-signalman-worth";
-/** These say something to `pacedFetch`, and do not leave. */
+/** Headers for `pacedFetch` only. They are not sent to GitHub. */
 export const internalHeaders = [ownerHeader, worthHeader];
 
-/** A header by which a write says how much people wait for it. */
+/** The header that sets the priority of a write. */
 export function worth(of: Worth): Readonly<Record<string, string>> {
   return { [worthHeader]: of };
 }
 
-/** On an answer of our own: nothing was asked, and whoever is worth more may go on. */
+/** Marks a local response: the write was over the budget and was not sent. Writes with a higher priority may continue. */
 export const noRoomHeader = "x-signalman-no-room";
 
-/** The answer to a write that has no room now; null where it has. */
+/** The local response to a write that is over the budget; null if the write may be sent. */
 function withoutRoom(owner: string, pauseMs: number): Response | null {
   if (pauseMs <= 0) return null;
-  const message = `${owner} has had the writes that GitHub takes in an hour, and what is left is for outcomes and newer commits`;
+  const message = `${owner} is at or near GitHub's hourly write limit; any remaining writes are reserved for outcomes and newer commits`;
   const seconds = Math.ceil(Math.min(pauseMs, limits.gitHubRoomAskedMs) / 1_000);
   return Response.json({ message }, { status: 429, headers: { "retry-after": String(seconds), [noRoomHeader]: "1" } });
 }
 
-/** Headers by which a GraphQL query says whose limits it counts against: its path names nobody. They do not leave. */
+/** The internal header that names the owner whose limits a GraphQL query uses, because its path names no owner. */
 export function countedFor(owner: string): Readonly<Record<string, string>> {
   return { [ownerHeader]: owner };
 }
 
-/** null for what has limits of its own: the App itself, which asks for its installation. */
+/** Returns null for requests of the App itself, such as an installation lookup. They have separate limits. */
 function accountOf(url: string, headers: Headers): Account | null {
   const asking = headers.get(ownerHeader);
   if (asking !== null) return { owner: asking.toLowerCase(), resource: "graphql" };
@@ -126,7 +129,7 @@ function accountOf(url: string, headers: Headers): Account | null {
   return owner === null ? null : { owner, resource: "core" };
 }
 
-/** "…/repos/acme/shop/statuses/…" → "acme"; null for what is no repository's. */
+/** "…/repos/acme/shop/statuses/…" → "acme"; null if the URL is not below a repository. */
 export function ownerOf(url: string): string | null {
   return /\/repos\/([^/]+)\//.exec(url)?.[1]?.toLowerCase() ?? null;
 }

@@ -14,7 +14,7 @@ interface Node {
   readonly baseRefName: string;
   readonly baseRepository: { readonly nameWithOwner: string } | null;
   readonly headRefOid: string;
-  /** null where the account is gone. */
+  /** null if the account is gone. */
   readonly author: { readonly login: string } | null;
 }
 
@@ -22,7 +22,7 @@ interface Answer {
   readonly nameWithOwner: string;
   readonly [commit: `c${number}`]: {
     readonly associatedPullRequests?: { readonly nodes: readonly (Node | null)[] };
-    /** Of the last commit alone. */
+    /** Requested only for the last commit. */
     readonly message?: string;
     readonly author?: { readonly name: string | null } | null;
   } | null;
@@ -34,10 +34,12 @@ const fields =
   "number title url merged mergedAt mergeCommit{oid} baseRefName baseRepository{nameWithOwner} headRefOid author{login}";
 
 /**
- * The pull requests by which commits came in, oldest merge first, each once, at most `limits.pullRequestsMax`. A commit is also "associated"
- * with pull requests that it merely passes through (stacked ones, release branches, another repository's of the same forks): one counts where it
- * was merged here, and its merge commit is the commit itself or it was merged into the branch that Fleet follows; of several the one that was
- * merged first. With them comes what a person knows the last commit by.
+ * The pull requests that introduced the commits: oldest merge first, no duplicates, at most `limits.pullRequestsMax`. Also
+ * returns the author and the subject line of the last commit.
+ *
+ * GitHub also "associates" a commit with pull requests that only contain it (stacks, release branches, forks). A pull request
+ * counts if it was merged in this repository, and either the commit is its merge commit or its base is the branch that Fleet
+ * follows. If several count, the first one merged wins.
  */
 export async function pullRequestsOf(
   { octokit, repository, shas, branch }: { octokit: Octokit; repository: Repository; shas: readonly string[]; branch: string },

@@ -77,7 +77,7 @@ describe("an hourly limit that runs low (github-facts §1.7)", () => {
       kind: "unavailable",
       // Writes may need 50 an hour, so one of them for each 72 s.
       retryAtMs: clock.now() + 72_000,
-      reason: "GitHub 429: GitHub's rate limit of acme runs low, and the rest is for writes",
+      reason: "GitHub 429: GitHub's rate limit of acme runs low, and the remaining requests are reserved for writes",
     });
   });
 

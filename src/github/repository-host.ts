@@ -11,7 +11,7 @@ import { commitRange, hasNoCommonAncestor, nodesOf } from "./commit-range.ts";
 import { gitHubFailure } from "./failure.ts";
 import { pullRequestsOf } from "./pull-requests.ts";
 
-/** The same words mean the same in all three answers. */
+/** The failures that all three kinds of answer share. */
 type Failed = HostAnswer<never>;
 
 const relations = new Map([
@@ -21,7 +21,7 @@ const relations = new Map([
   ["diverged", "diverged"],
 ] as const);
 
-/** Fleet's default where a GitRepo names no branch (fleet-facts §1.1). */
+/** Fleet's default if a GitRepo names no branch (fleet-facts §1.1). */
 const defaultBranch = "master";
 
 /** null: Signalman itself. */
@@ -39,7 +39,7 @@ export class GitHubRepositoryHost implements RepositoryHost {
   readonly #log: Log | null;
   /** Last head by branch, with its ETag: a 304 costs nothing of the limit. Bounded by `limits.inquiriesMax`. */
   readonly #heads = new Map<string, { readonly etag: string; readonly sha: string }>();
-  /** The warnings that were logged, and when: the same is said hourly at most. Bounded by `limits.installationsKnownMax`. */
+  /** When each warning was logged, so that it repeats at most hourly. Bounded by `limits.installationsKnownMax`. */
   readonly #warned = new Map<string, number>();
 
   constructor({ clientsOf, clock, log }: { clientsOf: ClientsOf; clock: Clock; log?: Log }) {
@@ -111,7 +111,7 @@ export class GitHubRepositoryHost implements RepositoryHost {
     });
   }
 
-  /** Those who report the repository go first, then Signalman itself: the next is asked where one has no access to it. */
+  /** Tries the accounts that report on the repository, then Signalman's own, until one of them gets an answer. */
   async #ask<Answer extends { readonly kind: string }>(
     { question: { repository, accounts = [] }, signal }: { question: Question; signal: AbortSignal },
     ask: (octokit: Octokit) => Promise<Answer>,
@@ -125,7 +125,7 @@ export class GitHubRepositoryHost implements RepositoryHost {
       else answer ??= next;
       if (answer.kind !== "noRepository" && answer.kind !== "unavailable") return answer;
     }
-    return answer ?? { kind: "noRepository", reason: "nobody was asked" };
+    return answer ?? { kind: "noRepository", reason: "no account was tried" };
   }
 
   async #askAs<Answer>(
@@ -161,21 +161,21 @@ export class GitHubRepositoryHost implements RepositoryHost {
       case "limited":
         return { kind: "unavailable", retryAtMs: failure.untilMs, reason };
       case "lost":
-        // A write has to show people what is wrong: it would wait for an answer here that cannot come.
+        // Waiting cannot fix an untrusted certificate. Let the write go ahead, so that its failure shows users the problem.
         return failure.isUntrusted === true ? { kind: "noRepository", reason } : { kind: "unavailable", retryAtMs: 0, reason };
       case "refused":
         break;
     }
-    // GitHub answers 404 or 422 for a commit or branch that it does not know, 409 for a repository without any commit; and 404 for a repository
-    // that is not there, or that we may not see. A commit may come soon: that is waited for.
+    // GitHub answers 404 or 422 for an unknown commit or branch, and 409 for an empty repository. The commit may appear soon, so
+    // wait for it. But 404 can also mean that the repository does not exist or is hidden from us.
     const isCommit = [404, 409, 422].includes(failure.status);
     if (isCommit && (failure.status !== 404 || !(await this.#isMissing(asker, signal)))) return { kind: "commitNotKnown" };
     this.#warn(repository, reason);
-    // With other keys it can be told: until then it is waited for. Without a permission it never can.
+    // After a 401, wait for new credentials. A missing permission counts as permanent.
     return failure.status === 401 ? { kind: "unavailable", retryAtMs: 0, reason } : { kind: "noRepository", reason };
   }
 
-  /** True where GitHub says that there is no such repository; false where it is there, or does not say. */
+  /** True if GitHub says that there is no such repository; false if it is there, or does not say. */
   async #isMissing(asker: Asker, signal: AbortSignal): Promise<boolean> {
     try {
       const octokit = await this.#octokit(asker, signal);
@@ -193,7 +193,10 @@ export class GitHubRepositoryHost implements RepositoryHost {
     this.#warned.delete(key);
     this.#warned.set(key, now);
     forgetOldest(this.#warned, limits.installationsKnownMax);
-    this.#log?.warn({ repository: `${repository.owner}/${repository.name}`, reason }, "GitHub does not tell the history");
+    this.#log?.warn(
+      { repository: `${repository.owner}/${repository.name}`, reason },
+      "cannot read the commit history from GitHub",
+    );
   }
 
   #rememberHead(key: string, head: { etag: string; sha: string }): void {
@@ -207,7 +210,7 @@ export class GitHubRepositoryHost implements RepositoryHost {
 function shaOf(data: unknown): string {
   const text = data instanceof ArrayBuffer ? new TextDecoder().decode(data) : data;
   const sha = typeof text === "string" ? text.trim() : (text as { sha?: unknown } | null)?.sha;
-  if (typeof sha !== "string" || !/^[0-9a-f]{40,64}$/.test(sha)) throw new Error("GitHub's answer is no commit");
+  if (typeof sha !== "string" || !/^[0-9a-f]{40,64}$/.test(sha)) throw new Error("GitHub's response is not a commit SHA");
   return sha;
 }
 

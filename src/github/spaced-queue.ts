@@ -3,12 +3,12 @@ import { KeyedQueue } from "../clock/keyed-queue.ts";
 import type { Clock } from "../clock/clock.ts";
 import { pause } from "../clock/pause.ts";
 
-/** Runs pieces of work one at a time for each owner, with a pause between the end of one and the next. Bounded as KeyedQueue is. */
+/** Runs tasks one at a time for each owner, with a pause between them. Bounded like KeyedQueue. */
 export class SpacedQueue {
   readonly #clock: Clock;
   readonly #gapMs: number;
   readonly #queue = new KeyedQueue();
-  /** Owner → when his last one ended; at most `limits.installationsKnownMax`: the pause after the oldest is long over. */
+  /** Owner → when its last task ended. Above `limits.installationsKnownMax` the oldest is evicted; its pause is long over. */
   readonly #endedMs = new Map<string, number>();
 
   constructor({ clock, gapMs }: { clock: Clock; gapMs: number }) {
@@ -16,7 +16,7 @@ export class SpacedQueue {
     this.#gapMs = gapMs;
   }
 
-  /** Resolves or rejects with what `work` does, once it is its turn; where `signal` is aborted, that is at once when the one before has ended. */
+  /** Runs `work` in its turn and returns its result. An aborted `signal` skips the pause, but not the previous task. */
   async run<T>({ owner, signal }: { owner: string; signal: AbortSignal }, work: () => Promise<T>): Promise<T> {
     return await this.#queue.run(owner, async () => {
       const nextMs = (this.#endedMs.get(owner) ?? -Infinity) + this.#gapMs;

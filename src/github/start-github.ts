@@ -34,13 +34,13 @@ export interface StartGitHubOptions extends HookHandlers {
   readonly settings: Settings;
   readonly clock: Clock;
   readonly metrics: Metrics;
-  /** True while this replica does the work; absent for verbs that wait for no hooks. */
+  /** True while this replica holds the Lease. Absent for commands that need no webhooks. */
   readonly isWorking?: () => boolean;
   /** See PacedFetchOptions. */
   readonly onDeparture?: () => void;
-  /** To the GitHub that the settings name; the global fetch by default. */
+  /** For the GitHub instance in the settings; the global fetch by default. */
   readonly fetch?: Fetch;
-  /** To a GitHub that a Notification names: it may refuse addresses (http/client). */
+  /** For a GitHub instance that a Notification names. It may refuse addresses (http/client). */
   readonly guardedFetch: GuardedFetch["fetchTrusting"];
 }
 
@@ -59,7 +59,7 @@ export async function startGitHub(options: StartGitHubOptions): Promise<GitHub> 
   return { clients: await connect(own), isOwnHost, connect, hooks: null };
 }
 
-/** The GitHub that is meant, and the way there, with manners of its own for each account: GitHub's limits are each one's own. */
+/** The base URL, hosts and `fetch` of a connection. Each account is paced separately, because it has its own rate limits. */
 function wayTo(
   { apiUrl, ca, name, limited }: Pick<Connection, "apiUrl" | "ca" | "name"> & Required<Pick<PacedFetchOptions, "limited">>,
   options: StartGitHubOptions,
@@ -99,7 +99,7 @@ function countResponse(metrics: Metrics, { response, name }: { response: Respons
 async function startApp(options: StartGitHubOptions): Promise<Pick<GitHub, "clients" | "hooks">> {
   const { settings, log } = options;
   const { appId, app, webhookSecret } = settings;
-  // Probot would take a secret of its own then, which everybody knows.
+  // Without a secret, Probot would use its default secret, which is public.
   if (app && webhookSecret === "") throw new Error("WEBHOOK_SECRET is empty. Set it, or start with --no-app");
   const { baseUrl, hosts, fetch } = wayTo({ apiUrl: "", ca: null, name: "", limited: "owner" }, options);
   const probot = await createProbot({ appId, privateKey: ownPrivateKey(settings), webhookSecret, baseUrl, fetch, log });
@@ -118,7 +118,7 @@ async function startApp(options: StartGitHubOptions): Promise<Pick<GitHub, "clie
   listenToHooks(probot, { ...options, onInstalled });
   const { clock, isWorking } = options;
   const onProblem = (error: unknown) =>
-    log.debug({ reason: gitHubFailure(error, clock.now()).reason }, "GitHub does not tell its hooks");
+    log.debug({ reason: gitHubFailure(error, clock.now()).reason }, "cannot read webhook deliveries from GitHub");
   if (isWorking !== undefined) fetchMissedHooks({ probot, clock, isWorking, onProblem });
   const middleware = app ? await probot.getNodeMiddleware({ path: hooksPath }) : null;
   return {

@@ -6,7 +6,7 @@ import { versionedFetch } from "./versioned-fetch.ts";
 
 export interface TokenClientsOptions {
   readonly token: string;
-  /** Of the REST API. */
+  /** The base URL of the REST API. */
   readonly baseUrl: string;
   readonly fetch: Fetch;
 }
@@ -31,7 +31,7 @@ export class TokenClients implements GitHubClients {
   async botLogin(repository: Repository, signal: AbortSignal): Promise<string> {
     if (this.#login !== "") return this.#login;
     const octokit = await this.forRepository();
-    // Not GET /user: it answers people's tokens only, and a workflow or another App may have given us its installation's.
+    // GET /user works only with user tokens, and this may be an installation token of a workflow or another App.
     const { viewer } = await octokit.graphql<{ viewer: { login: string } }>("query{viewer{login}}", {
       headers: countedFor(repository.owner),
       request: { signal },

@@ -1,6 +1,6 @@
 import type { Fetch } from "./clients.ts";
 
-/** The version of the REST API that the code was written for; without a word GitHub takes one of its own choice (github-facts §1.12). */
+/** The REST API version that the code was written for. Without the header, GitHub chooses a version (github-facts §1.12). */
 const apiVersion = "2022-11-28";
 
 /** A `fetch` that says which version of GitHub's API is meant. */

@@ -1,6 +1,6 @@
 /**
- * A list that GitHub answered. Where its body was cut off Octokit gives what there was of it, as text: that must not pass for an empty list, which
- * would say that nothing of ours is there. Throws then.
+ * Throws if a list from GitHub is incomplete. Octokit returns a truncated body as a string. Treating that as an empty list would
+ * wrongly suggest that we have written nothing there.
  */
 export function wholeList<Item>(data: readonly Item[]): readonly Item[] {
   if (!Array.isArray(data)) throw new Error("GitHub's answer was cut off");

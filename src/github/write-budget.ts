@@ -1,29 +1,26 @@
 import { limits } from "../core/limits.ts";
 
-/**
- * How much people wait for a write: for what became of a commit most, less for an older commit that only shares it, least for a word
- * about something that is still on its way.
- */
+/** The priority of a write, highest first: a commit's outcome, the same outcome on an older commit, a pending status. */
 export type Worth = "outcome" | "older" | "pending";
 
-/** Up to which part of an hour's writes each kind may go: the rest is left to what is worth more. */
+/** The share of the hourly budget up to which each priority may write. The rest is reserved for higher priorities. */
 const shares: Readonly<Record<Worth, number>> = { outcome: 1, older: 0.8, pending: 0.6 };
 const hourMs = 3_600_000;
 
 /**
- * Counts the writes of the last hour for each owner, and keeps them below what GitHub takes (github-facts §1.7). Knows this process alone: a new one begins
- * at none, and what it writes too much GitHub answers with a secondary limit.
+ * Counts each owner's writes of the last hour, and keeps them within GitHub's limit (github-facts §1.7). The count is in memory,
+ * so a new process starts at zero. If it then writes too much, GitHub answers with a secondary limit.
  */
 export class WriteBudget {
   readonly #hourly: number;
-  /** When each write of the last hour left, the oldest first; at most `hourly` for each of `limits.installationsKnownMax` owners. */
+  /** The times of the last hour's writes, oldest first; at most `hourly` for each of `limits.installationsKnownMax` owners. */
   readonly #writes = new Map<string, number[]>();
 
   constructor(hourly: number) {
     this.#hourly = hourly;
   }
 
-  /** Milliseconds until a write of this worth may leave; 0: now. */
+  /** Milliseconds until a write of this priority may be sent; 0 means now. */
   pauseOf({ owner, worth }: { owner: string; worth: Worth }, now: number): number {
     if (this.#hourly === Infinity) return 0;
     const writes = this.#ofLastHour(owner, now);

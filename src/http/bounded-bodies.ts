@@ -1,21 +1,21 @@
 import type { IncomingMessage } from "node:http";
 
 export interface BoundedBodiesOptions {
-  /** Of one body. */
+  /** The limit for one body. */
   readonly bytesMax: number;
-  /** Of all bodies that are being read at once. */
+  /** The limit for all bodies that are being read at once. */
   readonly allBytesMax: number;
 }
 
-/** refused: 413, it is too large by itself; 503, too much is being read already. gone: the sender hung up. */
+/** "refused" has 413 if this body is too large, and 503 if all bodies together are. "gone": the sender disconnected. */
 export type ReadBody =
   | { readonly kind: "body"; readonly text: string }
   | { readonly kind: "refused"; readonly status: 413 | 503 }
   | { readonly kind: "gone" };
 
 /**
- * Reads bodies of requests, one bound for each and one for all: whoever can reach the port can send bodies, and who he is is known only when all of
- * his is read. What is declared too large is refused before a byte is read.
+ * Reads request bodies, with a size limit for each and for all together. Any client that reaches the port can send a body, and it
+ * can be authenticated only after the whole body is read. A Content-Length above the limit is refused before reading.
  */
 export class BoundedBodies {
   readonly #options: BoundedBodiesOptions;

@@ -4,8 +4,8 @@ import type { Resolve } from "./resolve.ts";
 import { shareLookups } from "./share-lookups.ts";
 
 /**
- * Looks a name up once, and refuses it where ANY of its addresses is refused. Whoever connects dials what comes of this and looks nothing up again:
- * DNS that changes between look-up and connect has no gap to use. There is at least one address where there is no error.
+ * Resolves a name once, and refuses it if ANY of its addresses is refused. The caller connects to the returned addresses without
+ * another lookup, which prevents DNS rebinding. On success there is at least one address.
  */
 export function checkedLookup(guard: EgressGuard, resolve: Resolve = systemLookups): Resolve {
   return (hostname, callback) =>
@@ -22,5 +22,5 @@ export function checkedLookup(guard: EgressGuard, resolve: Resolve = systemLooku
     });
 }
 
-/** The process's: so are the threads that look up. */
+/** Shared by the whole process, like the threads that run the lookups. */
 const systemLookups = shareLookups((hostname, callback) => systemLookup(hostname, { all: true }, callback));

@@ -13,22 +13,22 @@ export interface HttpClientOptions {
   readonly egress: EgressSettings;
   /** None by default. */
   readonly proxies?: ProxySettings;
-  /** Called right before a request is written to its connection: where that aborts the request's signal, nothing is written. */
+  /** Called right before a request is written to its connection: if that aborts the request's signal, nothing is written. */
   readonly onDeparture?: () => void;
   /** For tests: how names become addresses; `dns.lookup` by default. */
   readonly resolve?: Resolve;
 }
 
-/** The only way out: every request to an address that a Notification names leaves through one of these. */
+/** The client for every request to an address that a Notification names. */
 export interface HttpClient {
   /**
-   * Sends one request and reads the answer, whatever its status; follows no redirect. `timeoutMs` is for all of it. Where the status has come
-   * but the body does not end, the answer is what has come.
+   * Sends one request and reads the response, whatever its status. Follows no redirect. `timeoutMs` covers the whole exchange. If
+   * the status arrives but the body does not end, returns the partial response.
    *
-   * @throws EgressRefusedError where the guard refuses the address; HttpError where no answer came.
+   * @throws EgressRefusedError if the guard refuses the address; HttpError if there is no response.
    */
   request(request: HttpRequest, signal: AbortSignal): Promise<HttpResponse>;
-  /** The same way out for GitHub's library, where a Notification names the host: see GuardedFetch. */
+  /** A `fetch` with the same guard, for Octokit, if a Notification names the host. See GuardedFetch. */
   readonly fetchTrusting: (ca: string | null) => Fetch;
   /** Closes every connection at once. */
   close(): Promise<void>;
@@ -43,7 +43,7 @@ export function createHttpClient({ egress, proxies = noProxies, onDeparture, res
   };
   const pools = new ConnectionPools(connector, {
     connections: limits.hostInFlightMax,
-    // The timer of each exchange covers all of it.
+    // The timer of each exchange covers headers and body.
     headersTimeout: 0,
     bodyTimeout: 0,
   });
@@ -65,7 +65,7 @@ export function createHttpClient({ egress, proxies = noProxies, onDeparture, res
   };
 }
 
-/** Says nothing of the URL but its host: paths of webhooks are secrets often enough. */
+/** Errors never quote the URL's path, because webhook paths are often secret. */
 function parseUrl(text: string, receiver: string): URL {
   const url = URL.parse(text);
   if (url === null) throw invalid("The URL cannot be parsed. Allowed: https://host/path.");

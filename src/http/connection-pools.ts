@@ -8,9 +8,8 @@ import type { ConnectorOptions } from "./guarded-connector.ts";
 export type MakeConnector = (tls: ConnectorOptions["tls"]) => buildConnector.connector;
 
 /**
- * Connections to receivers, reused between requests of the same TLS identity and never between two: who trusts other authorities, or shows another
- * certificate, must not send over a connection that was made for somebody else. A rotated Secret is another identity. At most
- * `limits.tlsIdentitiesMax` identities; the one that was used least recently goes.
+ * One connection pool for each TLS identity. Requests with different CAs or client certificates must never share a connection. A
+ * rotated Secret is a new identity. Above `limits.tlsIdentitiesMax` identities, the least recently used is evicted.
  */
 export class ConnectionPools {
   readonly #connector: MakeConnector;
@@ -27,7 +26,7 @@ export class ConnectionPools {
     this.#system = this.#newAgent({});
   }
 
-  /** @throws where the identity is none that TLS can use. */
+  /** @throws if TLS cannot use the identity. */
   of(identity: TlsIdentity | undefined): Agent {
     if (identity === undefined) return this.#system;
     const key = keyOf(identity);
@@ -48,7 +47,7 @@ export class ConnectionPools {
   #newAgent(tls: ConnectorOptions["tls"]): Agent {
     return new Agent({
       connect: this.#connector(tls),
-      // One request at a time on a connection: which one a broken connection may have carried is then known.
+      // One request at a time on a connection, so that we know which request a broken connection may have carried.
       allowH2: false,
       pipelining: 1,
       keepAliveTimeout: limits.keepAliveMs,
@@ -69,7 +68,7 @@ function tlsOptions({ ca, client }: TlsIdentity): ConnectorOptions["tls"] {
   return { ...(ca !== null && { ca }), ...(client !== null && { cert: client.certificate, key: client.key }) };
 }
 
-/** A hash: keys of maps are seen in heap dumps sooner than what hangs on them. */
+/** A hash, because the keys of a map are more visible in heap dumps than its values. */
 function keyOf(identity: TlsIdentity): string {
   return createHash("sha256")
     .update(JSON.stringify([identity.ca, identity.client?.certificate, identity.client?.key]))

@@ -5,7 +5,10 @@ import ipaddr from "ipaddr.js";
 export interface EgressSettings {
   /** True: private ranges are refused too (`--strict-egress`). */
   readonly strict: boolean;
-  /** `--allow-egress`: CIDRs or addresses ("10.0.0.0/8", "::1") and host suffixes ("corp.example.com": that host and all below it). */
+  /**
+   * `--allow-egress`: CIDRs or addresses ("10.0.0.0/8", "::1") and host suffixes ("corp.example.com": that host and all below
+   * it).
+   */
   readonly allow: readonly string[];
 }
 
@@ -25,29 +28,29 @@ export class EgressRefusedError extends Error {
 export interface EgressGuard {
   /** Why an address is refused, or null. `host` is the name that was asked for, or the address itself. */
   refusal(host: string, address: string): string | null;
-  /** True where the administrator allows the name itself (a host suffix of `--allow-egress`), so that a proxy may look it up. */
+  /** True if the administrator allows the name itself (a host suffix of `--allow-egress`), so that a proxy may look it up. */
   trustsName(host: string): boolean;
 }
 
 type Cidr = readonly [ipaddr.IPv4 | ipaddr.IPv6, number];
 
 /**
- * Addresses of cloud metadata services that lie outside of link-local: AWS over IPv6, Alibaba Cloud, Oracle Cloud (classic) and Azure's
- * WireServer. Their providers document them as reachable from every machine.
+ * Addresses of cloud metadata services that lie outside of link-local: AWS over IPv6, Alibaba Cloud, Oracle Cloud (classic) and
+ * Azure's WireServer. Their providers document them as reachable from every machine.
  */
 const metadataAddresses = new Set(["fd00:ec2::254", "fd20:ce::254", "100.100.100.200", "192.0.0.192", "168.63.129.16"]);
 
 /**
- * NAT64 of a network's own (RFC 8215). Where in it the IPv4 address stands (RFC 6052 §2.2) is known to that network alone, so nobody else can say
- * where it leads.
+ * The local-use NAT64 prefix (RFC 8215). Only the local network knows the position of the embedded IPv4 address (RFC 6052 §2.2),
+ * so the guard cannot check the real destination.
  */
 const localNat64 = ipaddr.IPv6.parse("64:ff9b:1::");
 
-/** Ranges of ipaddr.js that are somebody's ordinary host; "private" ones are refused by `strict`. Everything else is always refused. */
+/** The ipaddr.js ranges of ordinary hosts. `strict` refuses the private ranges. All other ranges are refused in both modes. */
 const publicRanges = new Set(["unicast"]);
 const privateRanges = new Set(["private", "uniqueLocal", "carrierGradeNat", "benchmarking"]);
 
-/** Takes an entry of `allow` as it is; throws an Error whose message is the end of the sentence "--allow-egress "x" …" where it can be none. */
+/** Returns a valid `allow` entry unchanged. Otherwise throws an Error whose message completes "--allow-egress "x" …". */
 export function parseAllowedEgress(entry: string): string {
   if (parseCidr(entry) === null && suffixOf(entry) === null) throw new Error(notAllowable);
   return entry;
@@ -87,7 +90,9 @@ function rangeOf(address: ipaddr.IPv4 | ipaddr.IPv6): string {
   return address.kind() === "ipv6" && address.match(localNat64, 48) ? "localNat64" : address.range();
 }
 
-/** The IPv4 address that an IPv6 one stands for (IPv4-mapped, -compatible and -translated, NAT64, 6to4), or the address itself. */
+/**
+ * The IPv4 address that an IPv6 one stands for (IPv4-mapped, -compatible and -translated, NAT64, 6to4), or the address itself.
+ */
 function embeddedAddress(address: ipaddr.IPv4 | ipaddr.IPv6): ipaddr.IPv4 | ipaddr.IPv6 {
   if (address.kind() === "ipv4") return address;
   const bytes = address.toByteArray();

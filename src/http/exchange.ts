@@ -8,8 +8,8 @@ import { HttpError, type HttpErrorCode } from "./http-error.ts";
 type Controller = Dispatcher.DispatchController;
 
 /**
- * One request and its answer, as undici's dispatcher tells of them. Knows whether a byte of the request may have left: from
- * `onRequestStart`, which undici calls right before it writes to an open connection.
+ * Handles undici's events for one request and its response. The request counts as possibly sent from `onRequestStart` on, which
+ * undici calls just before it writes to an open connection.
  */
 export class Exchange implements Dispatcher.DispatchHandler {
   readonly #receiver: string;
@@ -22,7 +22,7 @@ export class Exchange implements Dispatcher.DispatchHandler {
   #controller: Controller | null = null;
   #isSettled = false;
 
-  /** `receiver` is what texts call it; `onDeparture` is called before the first byte leaves. */
+  /** `receiver` is the name used in error messages. `onDeparture` is called before the first byte is sent. */
   constructor(receiver: string, onDeparture: () => void = () => {}) {
     this.#receiver = receiver;
     this.#onDeparture = onDeparture;
@@ -48,7 +48,7 @@ export class Exchange implements Dispatcher.DispatchHandler {
 
   onRequestStart(controller: Controller): void {
     this.#onDeparture();
-    // It was given up while the connection was being made: nothing is written.
+    // If the request was aborted while connecting, write nothing.
     if (this.#isSettled) controller.abort(new Error("given up"));
     else this.#controller = controller;
   }
@@ -83,7 +83,7 @@ export class Exchange implements Dispatcher.DispatchHandler {
     this.#done.resolve({ status: this.#status, headers: this.#headers, body, ...broken });
   }
 
-  /** A status that has come is the answer, even where the body breaks off. */
+  /** Once the status has arrived, it counts as the response, even if the body is incomplete. */
   #fail(error: unknown): void {
     if (this.#status > 0) this.#answer({ isBrokenOff: true });
     this.#isSettled = true;
@@ -103,7 +103,7 @@ export class Exchange implements Dispatcher.DispatchHandler {
     const mayHaveArrived = this.#controller !== null;
     if (code === "UND_ERR_INVALID_ARG") {
       // undici's own text could quote a header's value.
-      const message = `the request to ${this.#receiver} is not valid HTTP: look at its headers and method`;
+      const message = `the request to ${this.#receiver} is not valid HTTP: check its headers and method`;
       return new HttpError("InvalidRequest", { message, mayHaveArrived: false });
     }
     const what = mayHaveArrived ? lostText(error, this.#receiver) : connectText(code, this.#receiver);
@@ -122,7 +122,7 @@ function codeOf(error: unknown): string {
 
 function lostText(error: unknown, receiver: string): string {
   const isAnswer = error instanceof Error && error.name === "HTTPParserError";
-  return isAnswer ? `${receiver} answered what is no HTTP` : `lost the connection to ${receiver}`;
+  return isAnswer ? `${receiver} sent a response that is not valid HTTP` : `lost the connection to ${receiver}`;
 }
 
 function connectText(code: string, host: string): string {
@@ -136,11 +136,11 @@ function connectText(code: string, host: string): string {
     case "ETIMEDOUT":
       return `${host} did not accept a connection in time`;
     case "ERR_PROXY_UNREACHABLE":
-      return `the proxy on the way to ${host} cannot be reached`;
+      return `the proxy for ${host} cannot be reached`;
     case "ERR_PROXY_REFUSED":
-      return `the proxy refuses the way to ${host}`;
+      return `the proxy refused to connect to ${host}`;
     case "ERR_PROXY_LOOKUP":
-      return `${host} could not be resolved here; --allow-egress HOST leaves that to the proxy`;
+      return `${host} could not be resolved here; --allow-egress HOST lets the proxy resolve it`;
     case "CERT_HAS_EXPIRED":
       return `the certificate of ${host} has expired`;
     case "ERR_TLS_CERT_ALTNAME_INVALID":
@@ -151,7 +151,7 @@ function connectText(code: string, host: string): string {
       return `${host} does not speak TLS`;
     default:
       return /CERT|SELF_SIGNED|TLS|SSL|ISSUER|SIGNATURE/.test(code)
-        ? `the certificate of ${host} is not trusted; tls.caSecretRef can name its authority`
+        ? `the certificate of ${host} is not trusted; set its CA in tls.caSecretRef`
         : `no connection to ${host}`;
   }
 }

@@ -180,7 +180,7 @@ describe("through a proxy the guard stands as well (docs/decisions/0009)", () =>
     expect(await failure(post(`http://hooks.corp.example:${port}`, options))).toMatchObject({
       code: "ConnectFailed",
       mayHaveArrived: false,
-      message: expect.stringContaining("--allow-egress HOST leaves that to the proxy") as string,
+      message: expect.stringContaining("--allow-egress HOST lets the proxy resolve it") as string,
     });
     const allowed = { ...options, egress: { strict: true, allow: ["corp.example"] } };
     expect(await post(`http://hooks.corp.example:${port}`, allowed)).toMatchObject({ status: 204 });
@@ -203,7 +203,7 @@ describe("through a proxy the guard stands as well (docs/decisions/0009)", () =>
     const error = await failure(post("http://127.0.0.1:9", { proxies: proxy.settings }));
     expect(proxy.headers).toMatchObject([{ "proxy-authorization": `Basic ${Buffer.from("ann:p@ss").toString("base64")}` }]);
     expect(error).toMatchObject({ code: "ConnectFailed", mayHaveArrived: false });
-    expect(error.message).toBe("the proxy refuses the way to 127.0.0.1:9 (ERR_PROXY_REFUSED)");
+    expect(error.message).toBe("the proxy refused to connect to 127.0.0.1:9 (ERR_PROXY_REFUSED)");
   });
 
   test("a proxy that is down, or speaks first: nothing was sent", async () => {
@@ -211,7 +211,7 @@ describe("through a proxy the guard stands as well (docs/decisions/0009)", () =>
     const down = { https: "", http: "http://127.0.0.1:1", except: [] };
     expect(await failure(post(`http://127.0.0.1:${port}`, { proxies: down }))).toMatchObject({
       mayHaveArrived: false,
-      message: `the proxy on the way to 127.0.0.1:${port} cannot be reached (ERR_PROXY_UNREACHABLE)`,
+      message: `the proxy for 127.0.0.1:${port} cannot be reached (ERR_PROXY_UNREACHABLE)`,
     });
     const chatty = await startProxy({ head: "HTTP/1.1 200 OK\r\n\r\n" });
     expect(await failure(post(`http://127.0.0.1:${port}`, { proxies: chatty.settings }))).toMatchObject({

@@ -15,9 +15,9 @@ export interface ConnectorOptions {
 }
 
 /**
- * An undici connector that refuses before it connects, with and without a proxy (docs/decisions/0009). undici does not call `lookup` for IP literals
- * (github-facts §6.3), so those are checked here; names are looked up once, and what was checked is what is dialled: by this process, or, through
- * a proxy, by the proxy, which is given the address and not the name.
+ * An undici connector that checks the address before it connects, with or without a proxy (docs/decisions/0009). undici does not
+ * call `lookup` for IP literals (github-facts §6.3), so those are checked here. A name is resolved once, and the connection uses
+ * the checked address. A proxy also gets that address, unless `--allow-egress` allows the name.
  */
 export function createGuardedConnector(guard: EgressGuard, options: ConnectorOptions): buildConnector.connector {
   const { tls, timeoutMs, proxies } = options;
@@ -46,7 +46,7 @@ export function createGuardedConnector(guard: EgressGuard, options: ConnectorOpt
   };
 }
 
-/** As Node wants a look-up. */
+/** Adapts `lookup` to Node's LookupFunction. */
 function asNodes(lookup: Resolve): LookupFunction {
   return (hostname, { all }, callback) =>
     lookup(hostname, (error, addresses) => {

@@ -2,11 +2,14 @@ import { fetch as undiciFetch } from "undici";
 import { limits } from "../core/limits.ts";
 import { ConnectionPools, type MakeConnector } from "./connection-pools.ts";
 
-/** As the global one. */
+/** The signature of the global `fetch`. */
 export type Fetch = (input: string | URL | Request, init?: RequestInit) => Promise<Response>;
 
 export interface GuardedFetch {
-  /** For libraries that ask for a `fetch` (Octokit). Follows no redirect; time-outs are the caller's. `ca`: certificates of the authorities that are trusted; null: the system's. */
+  /**
+   * For libraries that need a `fetch` (Octokit). Follows no redirect; the caller handles timeouts. `ca` has the trusted CA
+   * certificates, or is null for the system's.
+   */
   readonly fetchTrusting: (ca: string | null) => Fetch;
   /** Closes every connection at once. */
   close(): Promise<void>;

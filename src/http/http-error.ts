@@ -1,9 +1,9 @@
-/** Why no answer came. Stable; texts are for people. */
+/** Why there was no response. The codes are stable, but the messages may change. */
 export type HttpErrorCode = "InvalidRequest" | "ConnectFailed" | "TimedOut" | "Aborted" | "ConnectionLost";
 
 /**
- * A request without an answer. `mayHaveArrived` is what the sender must know: false where no byte of the request can have left this process
- * (refused, DNS, TLS, a time-out while connecting), true from the moment on at which it was handed to an open connection.
+ * A request without a response. `mayHaveArrived` is false if no byte can have been sent (connection refused, DNS, TLS, connect
+ * timeout). It is true once the request was passed to an open connection.
  */
 export class HttpError extends Error {
   override readonly name = "HttpError";

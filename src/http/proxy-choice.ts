@@ -1,7 +1,7 @@
 import { isIP } from "node:net";
 import ipaddr from "ipaddr.js";
 
-/** HTTPS_PROXY, HTTP_PROXY and NO_PROXY; "" and [] where unset. */
+/** HTTPS_PROXY, HTTP_PROXY and NO_PROXY; "" and [] if unset. */
 export interface ProxySettings {
   readonly https: string;
   readonly http: string;
@@ -23,17 +23,20 @@ export interface ProxyTarget {
   readonly port: string;
 }
 
-/** The proxy for a request; null: none, it goes straight. As curl and Go's programs (kubectl, Fleet) read the variables. */
+/** The proxy for a request; null for a direct connection. Reads the variables as curl and Go programs (kubectl, Fleet) do. */
 export function proxyFor({ https, http, except }: ProxySettings, target: ProxyTarget): URL | null {
   const proxy = target.protocol === "https:" ? https : http;
   return proxy === "" || except.some((it) => isExcepted(it, target)) ? null : new URL(proxy);
 }
 
 /**
- * NO_PROXY: entries between commas. `*` is everything, an address or CIDR is requests to a literal address, `example.com` is that host and all below
- * it, `.example.com` and `*.example.com` are those below it alone; a host may end with a port.
+ * Parses the comma-separated entries of NO_PROXY. A host may end with a port.
+ * - `*` matches everything.
+ * - An address or CIDR matches requests to an IP literal.
+ * - `example.com` matches that host and its subdomains.
+ * - `.example.com` and `*.example.com` match only the subdomains.
  *
- * @throws Error whose message is the end of the sentence "NO_PROXY "x" …".
+ * @throws Error whose message completes "NO_PROXY "x" …".
  */
 export function parseNoProxy(text: string): readonly ProxyException[] {
   return text

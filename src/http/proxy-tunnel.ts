@@ -2,7 +2,7 @@ import { type ClientRequestArgs, request as requestPlain } from "node:http";
 import { request as requestTls } from "node:https";
 import type { Socket } from "node:net";
 
-/** Why there is no tunnel. `code` is one of connectText's (exchange.ts); says nothing of the proxy's credentials. */
+/** Why a tunnel failed. `connectText` (exchange.ts) explains each `code`. Never contains the proxy's credentials. */
 export class ProxyError extends Error {
   override readonly name = "ProxyError";
   readonly code: "ERR_PROXY_UNREACHABLE" | "ERR_PROXY_REFUSED" | "ERR_PROXY_LOOKUP";
@@ -15,15 +15,15 @@ export class ProxyError extends Error {
 
 interface Tunnel {
   readonly proxy: URL;
-  /** The target that the proxy is asked to connect to: an address, or a name where it is trusted to look it up. */
+  /** The target that the proxy connects to: an address, or a name that the proxy is trusted to resolve. */
   readonly host: string;
   readonly port: string;
   readonly timeoutMs: number;
 }
 
 /**
- * Asks a proxy for a tunnel (CONNECT, RFC 9110 §9.3.6). The callback is called once, with a socket on whose other end the target is. The proxy is the
- * administrator's: its own address is not guarded.
+ * Asks a proxy for a tunnel (CONNECT, RFC 9110 §9.3.6). Calls the callback once, with an error or a socket to the target. The
+ * proxy's own address is not guarded, because the administrator configures it.
  */
 export function openTunnel(
   { proxy, host, port, timeoutMs }: Tunnel,
@@ -51,7 +51,7 @@ export function openTunnel(
   const refused = (status = 0) => done(new ProxyError("ERR_PROXY_REFUSED", `the proxy answered ${status}`), null);
   const timer = setTimeout(() => unreachable("the proxy did not answer in time"), timeoutMs);
   request.once("connect", ({ statusCode = 0 }, socket: Socket, head) => {
-    // Bytes that come before we have said anything are not from the target.
+    // Bytes that arrive before we have sent anything are not from the target.
     const isOpen = statusCode >= 200 && statusCode < 300 && head.length === 0 && !isDone;
     if (isOpen) return done(null, socket);
     socket.destroy();

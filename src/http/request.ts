@@ -8,7 +8,7 @@ export interface HttpRequest {
   readonly headers: Readonly<Record<string, string>>;
   /** "": none. */
   readonly body: string;
-  /** Absent: the system's authorities, and no certificate of ours. */
+  /** If absent, the system's CAs are used, without a client certificate. */
   readonly tls?: TlsIdentity;
   readonly timeoutMs: number;
 }
@@ -18,8 +18,8 @@ export interface HttpResponse {
   readonly headers: Readonly<Record<string, string>>;
   /** Cut at `limits.responseBytesMax`. */
   readonly body: string;
-  /** Set where the body broke off, or did not end in time: `body` is what had come. */
+  /** Set if the body was interrupted or timed out. `body` is the part that arrived. */
   readonly isBrokenOff?: true;
-  /** Set where nothing was sent (`render`, `replay`): the receiver is taken to have said yes. */
+  /** Set if nothing was sent (`render`, `replay`). The receiver is assumed to accept the message. */
   readonly isAssumed?: true;
 }

@@ -1,8 +1,8 @@
 import { limits } from "../core/limits.ts";
 
 /**
- * Until when a receiver wants to be left alone, in milliseconds since the epoch; 0 where it does not say. Takes both forms of RFC 9110 §10.2.3,
- * seconds and an HTTP date; no rest is longer than `limits.retryAfterMaxMs`.
+ * The time until which a receiver asks us to wait, in milliseconds since the epoch; 0 if it does not ask. Accepts seconds or an
+ * HTTP date (RFC 9110 §10.2.3). The wait is at most `limits.retryAfterMaxMs`.
  */
 export function retryAfterUntil(value: string | undefined, now: number): number {
   const text = value?.trim() ?? "";

@@ -6,11 +6,11 @@ import type { Metrics } from "../telemetry/metrics.ts";
 import { BoundedBodies } from "./bounded-bodies.ts";
 import { closed, listen, urlOf } from "./listening.ts";
 
-/** Handles a request of GitHub's webhooks; false where it was for another path. */
+/** Handles a request of GitHub's webhooks; false if it was for another path. */
 export type HookHandler = (request: IncomingMessage, response: ServerResponse) => Promise<boolean>;
 
 export interface ServerOptions {
-  /** "": all addresses, of IPv4 and, where the machine has it, of IPv6. */
+  /** "": all addresses, of IPv4 and, if the machine has it, of IPv6. */
   readonly host: string;
   /** For GitHub's webhooks; null: that server is not started. */
   readonly port: number | null;
@@ -24,13 +24,13 @@ export interface ServerOptions {
 
 export interface RunningServer {
   readonly opsUrl: string;
-  /** "" where GitHub's webhooks are not listened to. */
+  /** "" if GitHub's webhooks are not listened to. */
   readonly appUrl: string;
-  /** Takes no new connection, lets requests end, cuts what is left. */
+  /** Stops accepting connections, gives requests time to finish, then closes the remaining connections. */
   close(): Promise<void>;
 }
 
-/** The only way in: one server for GitHub's webhooks, one for operation. Rejects where a port cannot be had, and then holds neither. */
+/** Starts the only two servers: for GitHub's webhooks and for operations. If a port cannot be bound, frees both and rejects. */
 export async function startServer(options: ServerOptions): Promise<RunningServer> {
   const { host, port, opsPort, hooks, log } = options;
   const ops = await listen(
@@ -70,7 +70,7 @@ interface Answering {
   readonly log: Log;
 }
 
-/** Whatever goes wrong with one request is an answer, and one line without anything of its body; it takes nothing else down. */
+/** Turns an error into a 500 and one log line, without the request body. Other requests are not affected. */
 async function answered({ request, response, log }: Answering, answer: () => Promise<void>): Promise<void> {
   try {
     await answer();
@@ -99,8 +99,8 @@ async function answerOps({ health, metrics }: ServerOptions, request: IncomingMe
 }
 
 /**
- * The body is read here and bounded, since Probot has no bound of its own (github-facts §2.6); it checks the signature on it. Nothing of a body is
- * ever logged.
+ * Reads the body with a size limit, because Probot has none (github-facts §2.6). Probot then checks the signature. The body is
+ * never logged.
  */
 async function answerHook(
   { hooks, bodies }: { hooks: HookHandler; bodies: BoundedBodies },
@@ -114,9 +114,7 @@ async function answerHook(
   if (!isHandled && !response.headersSent) end(response, { status: 404, body: "not found\n" });
 }
 
-/**
- * The rest of the body is read and thrown away for a while: a connection that is cut with bytes unread resets, and takes the answer along.
- */
+/** Discards the rest of the body for a while. Closing a connection with unread bytes resets it, which loses the response. */
 function refuse(status: 413 | 503, request: IncomingMessage, response: ServerResponse): void {
   const cut = setTimeout(() => request.destroy(), limits.refusedBodyMs);
   request.once("close", () => clearTimeout(cut));

@@ -1,8 +1,8 @@
 import type { Resolve } from "./resolve.ts";
 
 /**
- * Looks each name up once at a time, whoever waits for it (as many as requests are under way). Node has few threads for look-ups, none of which can be ended: a receiver
- * whose name servers are silent would take them all, and nobody could connect anywhere.
+ * Shares one lookup among all concurrent requests for a name; the requests in flight bound the list. Node has few threads for
+ * lookups and cannot cancel them. One receiver with unresponsive name servers could otherwise block all new connections.
  */
 export function shareLookups(resolve: Resolve): Resolve {
   const waiting = new Map<string, Parameters<Resolve>[1][]>();

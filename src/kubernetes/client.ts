@@ -18,18 +18,18 @@ export interface RequestOptions {
   /** `limits.kubernetesRequestMs` by default. */
   readonly timeoutMs?: number;
   readonly query?: Query;
-  /** Asks for the object's metadata alone, so that a large object is not sent back and parsed. A server may still send all. */
+  /** Asks for metadata only, so that a large object is not sent back and parsed. A server may still send the whole object. */
   readonly isMetadataEnough?: boolean;
 }
 
 export interface ListOptions extends RequestOptions {
-  /** Each object as soon as it is there; it is not kept. */
+  /** Called with each object as soon as it is decoded. The object is not kept. */
   readonly onItem: (object: unknown) => void;
-  /** Told for each object above `limits.kubernetesObjectBytesMax`; it is left out. */
+  /** Called for each object that is skipped because it exceeds `limits.kubernetesObjectBytesMax`. */
   readonly onOversized: () => void;
 }
 
-/** The fields of a list's page beside its items. */
+/** The fields of a list page, other than its items. */
 export interface ListPage {
   readonly resourceVersion: string;
   /** "" on the last page. */
@@ -39,10 +39,10 @@ export interface ListPage {
 export interface WatchOptions {
   readonly signal: AbortSignal;
   readonly query?: Query;
-  /** Each event as it is decoded; `object` is a KubernetesObject, or a Status where `type` is ERROR. */
+  /** Each event as it is decoded; `object` is a KubernetesObject, or a Status if `type` is ERROR. */
   readonly onEvent: (type: string, object: unknown) => void;
   readonly onOversized: () => void;
-  /** The answer's head, or any byte: the connection lives. */
+  /** Called when the response headers or any data arrive, which shows that the connection is alive. */
   readonly onAlive: () => void;
 }
 
@@ -56,15 +56,16 @@ interface Call extends RequestOptions {
 type Answer = Dispatcher.ResponseData;
 
 /**
- * One connection for each request that is under way: over HTTP/2 all would share one, and where that has died silently (a load balancer forgot it, a node lost its
- * power) a time-out would end the request alone, and the next ones would go the same way. undici takes this for each request; its types do not name it.
+ * HTTP/1.1 gives each request in flight its own connection. With HTTP/2 all requests share one. If that connection dies silently
+ * (a load balancer drops it, a node loses power), a timeout ends only one request, and later requests hang too. undici accepts
+ * this option per request, although its types omit it.
  */
 const protocol = { allowH2: false };
 const metadataOnly = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1";
 
 /**
- * Speaks HTTP and JSON with one API server. Every call ends: with its answer, by its signal, or when its time is over. Every failure is a
- * KubernetesError; `status` 0 says that no answer came. Nothing is tried again here: who calls knows what another try means.
+ * An HTTP and JSON client for one API server. Every call ends with a response, an abort or a timeout. Every failure is a
+ * KubernetesError; `status` 0 means no response. The client never retries: only the caller knows whether a retry is safe.
  */
 export class KubernetesClient {
   readonly #credentials: Credentials;
@@ -88,7 +89,7 @@ export class KubernetesClient {
     return this.#object({ ...options, method: "POST", path, body: object });
   }
 
-  /** PUT: with `metadata.resourceVersion` it is refused with 409 where the object was written since. */
+  /** PUT. With `metadata.resourceVersion`, fails with 409 if the object has changed since that version. */
   replace(path: string, object: unknown, options: RequestOptions): Promise<KubernetesObject> {
     return this.#object({ ...options, method: "PUT", path, body: object });
   }
@@ -98,7 +99,7 @@ export class KubernetesClient {
     return this.#object({ ...options, method: "PATCH", path, body, contentType: "application/merge-patch+json" });
   }
 
-  /** DELETE; `preconditions` (uid, resourceVersion) make it refused with 409 where the object is another one by now. */
+  /** DELETE. Fails with 409 if the object no longer matches `preconditions` (uid, resourceVersion). */
   async delete(
     path: string,
     options: RequestOptions & { readonly preconditions?: { readonly uid?: string; readonly resourceVersion?: string } },
@@ -124,8 +125,8 @@ export class KubernetesClient {
   }
 
   /**
-   * Opens a watch and tells its events until the server ends it; then resolves. Has no time-out of its own: `onAlive` lets the caller
-   * judge whether it still lives.
+   * Opens a watch and reports its events. Resolves when the server ends it. There is no timeout: the caller uses `onAlive` to
+   * detect a dead connection.
    */
   watch(path: string, { onEvent, onOversized, onAlive, ...options }: WatchOptions): Promise<void> {
     const query = { ...options.query, watch: true };
@@ -146,7 +147,7 @@ export class KubernetesClient {
     });
   }
 
-  /** Cuts all connections. */
+  /** Closes all connections. */
   close(): Promise<void> {
     return this.#credentials.close();
   }
@@ -155,14 +156,14 @@ export class KubernetesClient {
     return this.#call(call, async ({ body }) => parsed(await readText(body)) as KubernetesObject);
   }
 
-  /** Sends, refuses what is not 2xx, lets `read` take the body, and turns whatever goes wrong into a KubernetesError. */
+  /** Sends the request and passes a 2xx response to `read`. Any other status or error becomes a KubernetesError. */
   async #call<T>(call: Call, read: (answer: Answer) => Promise<T>): Promise<T> {
     const afterMs = call.timeoutMs ?? limits.kubernetesRequestMs;
     const deadline = new Deadline({ clock: this.#clock, parent: call.signal, afterMs });
     try {
       // An exec plugin may hang, and cannot be aborted.
       const authorization = await deadline.race(this.#credentials.authorize());
-      // Nor does undici look at the signal while a request waits for its connection.
+      // undici also ignores the signal while a request waits for its connection.
       const answer = await deadline.race(this.#send(call, authorization, deadline.signal));
       if (answer.statusCode < 200 || answer.statusCode > 299) throw await this.#refused(answer);
       return await read(answer);
@@ -189,7 +190,7 @@ export class KubernetesClient {
         ...headers,
       },
       ...(body === undefined ? {} : { body: JSON.stringify(body) }),
-      // The deadline holds for both; undici's own time-outs would end a quiet watch.
+      // The deadline covers headers and body. undici's own timeouts would end a quiet watch.
       headersTimeout: 0,
       bodyTimeout: 0,
     });
@@ -211,7 +212,7 @@ export class KubernetesClient {
     const what = `${call.method} ${call.path}`;
     if (deadline.isOver)
       return new KubernetesError({ status: 0, reason: "Timeout", message: `${what}: no answer within ${afterMs} ms` });
-    if (deadline.signal.aborted) return new KubernetesError({ status: 0, reason: "Aborted", message: `${what}: given up` });
+    if (deadline.signal.aborted) return new KubernetesError({ status: 0, reason: "Aborted", message: `${what}: aborted` });
     if (error instanceof KubernetesError) return error;
     return new KubernetesError({ status: 0, reason: "Disconnected", message: `${what}: ${causeOf(error)}` });
   }
@@ -234,7 +235,7 @@ function pageOf(decoder: ListDecoder): ListPage {
   try {
     envelope = decoder.end();
   } catch {
-    throw invalidAnswer("the list is no JSON");
+    throw invalidAnswer("the list is not valid JSON");
   }
   const { resourceVersion = "", continue: continueToken = "" } =
     (envelope as { metadata?: { resourceVersion?: string; continue?: string } }).metadata ?? {};
@@ -244,7 +245,7 @@ function pageOf(decoder: ListDecoder): ListPage {
 /** JSON that should be an object. The text is not quoted in the error: it may be a Secret. */
 function parsed(json: string): unknown {
   const value = jsonOrText(json);
-  if (typeof value !== "object" || value === null) throw invalidAnswer("what came is no JSON object");
+  if (typeof value !== "object" || value === null) throw invalidAnswer("the response is not a JSON object");
   return value;
 }
 
@@ -260,7 +261,7 @@ function invalidAnswer(message: string): KubernetesError {
   return new KubernetesError({ status: 0, reason: "InvalidAnswer", message });
 }
 
-/** undici wraps what the socket said. */
+/** The error's message with its causes, because undici wraps socket errors. */
 function causeOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const { code } = error as { code?: string };

@@ -14,30 +14,30 @@ export function credentialsSource(kubeconfig: string): CredentialsSource {
 /** The credentials of one request. */
 export interface Authorization {
   readonly headers: Readonly<Record<string, string>>;
-  /** Carries the certificates; the same one for as long as they do not change, so that connections are kept. */
+  /** Carries the certificates. It is reused until they change, so that connections stay open. */
   readonly dispatcher: Dispatcher;
 }
 
 export interface Credentials {
   /** Base address of the API server, without a slash at its end. */
   readonly server: string;
-  /** The context's namespace; "default" where it has none. */
+  /** The context's namespace; "default" if it has none. */
   readonly namespace: string;
   /** Reads tokens and certificates again at most every `limits.credentialsMs`. Throws KubernetesError "NoCredentials". */
   authorize(): Promise<Authorization>;
-  /** Makes the next `authorize` read anew: after a 401. */
+  /** Makes the next `authorize` read the credentials again. Called after a 401. */
   invalidate(): void;
-  /** Cuts all connections. */
+  /** Closes all connections. */
   close(): Promise<void>;
 }
 
 type RequestContext = Parameters<KubeConfig["applySecurityAuthentication"]>[0];
 
 /**
- * Reads a kubeconfig with client-node, which knows every form of authentication (certificates, tokens, token files, exec plugins, OIDC,
- * proxies).
+ * Reads a kubeconfig with client-node, which supports every form of authentication (certificates, tokens, token files, exec
+ * plugins, OIDC, proxies).
  *
- * Throws KubernetesError "NoCredentials" where there is no cluster to speak to, or the kubeconfig cannot be read.
+ * Throws KubernetesError "NoCredentials" if no cluster is configured, or the kubeconfig cannot be read.
  */
 export async function loadCredentials(source: CredentialsSource, clock: Clock): Promise<Credentials> {
   let config: KubeConfig;
@@ -102,7 +102,7 @@ class KubeConfigCredentials implements Credentials {
   async #read(): Promise<Authorization> {
     const headers: Record<string, string> = {};
     let made: Dispatcher | null = null;
-    // All that client-node calls of a RequestContext here (held by a test on the real one's output).
+    // The only methods of RequestContext that client-node calls here. A test with the real library checks this.
     const context = {
       setHeaderParam: (name: string, value: string) => {
         headers[name.toLowerCase()] = value.trim();
@@ -121,8 +121,7 @@ class KubeConfigCredentials implements Credentials {
   }
 
   /**
-   * client-node makes a dispatcher, and with it new connections, each time it is asked. Where nothing changed since the last one, it is
-   * told to make none.
+   * client-node creates a dispatcher, with new connections, on every call. This prevents that while the options are unchanged.
    */
   #makeOneDispatcher(): void {
     const make = this.#config.createDispatcherOptions.bind(this.#config);
@@ -135,7 +134,7 @@ class KubeConfigCredentials implements Credentials {
     };
   }
 
-  /** The old one finishes what is on it, and ends: a rotated certificate cuts no watch. */
+  /** The old dispatcher finishes its requests before it closes, so rotating a certificate does not interrupt a watch. */
   #replaceDispatcher(made: Dispatcher): void {
     const old = this.#made;
     this.#made = made;
@@ -143,7 +142,7 @@ class KubeConfigCredentials implements Credentials {
   }
 }
 
-/** client-node refuses plain HTTP unless told otherwise, which is right but for a server on the same machine: `kubectl proxy`, tests. */
+/** client-node refuses plain HTTP by default. Allow it for a server on this machine (`kubectl proxy`, tests). */
 function allowLoopback(cluster: { readonly server: string; skipTLSVerify?: boolean }): void {
   const { protocol, hostname } = new URL(cluster.server);
   if (protocol === "http:" && ["127.0.0.1", "localhost", "[::1]"].includes(hostname)) cluster.skipTLSVerify = true;

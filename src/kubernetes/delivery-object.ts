@@ -1,11 +1,11 @@
 import type { DeliveryDocument, DeliverySpec } from "../core/delivery/stream/delivery-document.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
 
-/** Which write made what is stored. */
+/** Holds the nonce of the write that produced the stored object. */
 const writeAnnotation = "signalman.dev/write";
 const shardLabel = "signalman.dev/shard";
 
-/** For a list: what one shard has stored. */
+/** Selects the Deliveries of one shard. */
 export function deliverySelector(shard: string): string {
   return `${shardLabel}=${shard}`;
 }
@@ -16,13 +16,13 @@ export function othersSelector(shard: string): string {
 }
 
 export interface DeliveryWrite {
-  /** Different for every write: tells after a lost answer whether it took effect. */
+  /** Unique for each write. If the response is lost, the nonce shows whether the write took effect. */
   readonly nonce: string;
   /** The version that is to be replaced; "" for a new object. */
   readonly resourceVersion: string;
 }
 
-/** A document as the CRD `deliveries.signalman.dev` has it. */
+/** Converts a document to an object of the CRD `deliveries.signalman.dev`. */
 export function toDeliveryObject({ namespace, name, spec }: DeliveryDocument, { nonce, resourceVersion }: DeliveryWrite) {
   return {
     apiVersion: "signalman.dev/v1alpha1",
@@ -43,8 +43,8 @@ export function nonceOf({ metadata }: KubernetesObject): string {
 }
 
 /**
- * The document in an object. What somebody has edited into it wrongly counts as empty: a Delivery is bookkeeping, and one that cannot be read
- * resets its streams' baseline as if it had been deleted.
+ * Reads the document from an object. Invalid fields, for example after a manual edit, count as empty. A Delivery is only
+ * bookkeeping: an unreadable Delivery resets the baseline of its streams, as deleting it would.
  */
 export function fromDeliveryObject({ metadata, spec }: KubernetesObject): DeliveryDocument {
   const fields = asRecord(spec);

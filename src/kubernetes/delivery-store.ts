@@ -22,19 +22,19 @@ interface Identity {
 
 /** The facts that this process knows of one stored Delivery. */
 interface Known {
-  /** "": it is not there, as far as we know. */
+  /** "" if the Delivery does not exist, as far as this process knows. */
   resourceVersion: string;
-  /** Writes of ours whose fate could not be found out: they may still take effect, and are not somebody else's then. */
+  /** Nonces of our writes with an unknown outcome. They may still take effect, and must not count as conflicts then. */
   readonly open: Set<string>;
 }
 
-/** More than one at a time comes only of an API server that is down; the oldest are forgotten. */
+/** Several writes are open only while the API server is down. Above this limit, the oldest are forgotten. */
 const openWritesMax = 10;
 
 /**
- * Deliveries as objects of `deliveries.signalman.dev`. Writes say which version they replace, so that nobody's write is lost; each carries a
- * nonce, so that a write whose answer was lost is recognised when it is read back. One write at a time for each Delivery, as core/delivery
- * hands them out.
+ * Stores Deliveries as objects of `deliveries.signalman.dev`. Each write names the version that it replaces, so no update is
+ * lost. It also carries a nonce, so it can be recognised in the stored object if the response is lost. core/delivery issues one
+ * write at a time for each Delivery.
  */
 export class KubernetesDeliveryStore implements DeliveryStore {
   readonly #options: KubernetesDeliveryStoreOptions;
@@ -71,7 +71,7 @@ export class KubernetesDeliveryStore implements DeliveryStore {
       return { kind: "saved" };
     } catch (error) {
       const refusal = asKubernetesError(error);
-      // A deleted namespace keeps nothing, and nobody waits for that: what is left to be told of its GitRepos is told from memory.
+      // Nothing can be stored in a deleted namespace, so do not wait. The last messages about its GitRepos are sent from memory.
       if (refusal.isNamespaceGone) return { kind: "saved" };
       if (refusal.status === 409) return this.#settleConflict(document, refusal, signal);
       if (refusal.status === 404) return this.#gone(document, known, refusal);
@@ -115,8 +115,8 @@ export class KubernetesDeliveryStore implements DeliveryStore {
   }
 
   /**
-   * Somebody wrote since. Where that was a write of ours whose answer was lost, this one goes on top of it; once, for between the two
-   * nobody else can have written.
+   * Handles a 409. If the conflicting write was our own, with a lost response, saves again on top of it. This happens at most
+   * once, because `#learn` clears the open writes.
    */
   async #settleConflict(document: DeliveryDocument, refusal: KubernetesError, signal: AbortSignal): Promise<SaveAnswer> {
     const stored = await this.#read(document, signal);
@@ -127,7 +127,7 @@ export class KubernetesDeliveryStore implements DeliveryStore {
     return isOurs ? this.save(document, signal) : { kind: "conflict", stored: found };
   }
 
-  /** A replace finds nothing: deleted. A create finds no such kind. */
+  /** Handles a 404. For a replace, the Delivery was deleted. For a create, the CRD is missing. */
   #gone(document: DeliveryDocument, known: Known, refusal: KubernetesError): SaveAnswer {
     const wasThere = known.resourceVersion !== "";
     this.#known.delete(keyOf(document));
@@ -167,7 +167,7 @@ export class KubernetesDeliveryStore implements DeliveryStore {
     }
   }
 
-  /** True where a write of ours took effect after we had given up on it. */
+  /** True if a write of ours took effect after we had given up on it. */
   #isOurs(stored: KubernetesObject): boolean {
     const { open } = this.#knownOf({ namespace: stored.metadata.namespace ?? "", name: stored.metadata.name });
     return open.has(nonceOf(stored));

@@ -1,17 +1,17 @@
 /** The facts about a request that failed. */
 export interface KubernetesFailure {
-  /** The HTTP status; 0 where no answer came, and then nobody knows whether a write took effect. */
+  /** The HTTP status. 0 means no response, so it is unknown whether a write took effect. */
   readonly status: number;
   /**
-   * `reason` of the server's Status object ("NotFound", "Conflict", "Expired", …), or one of ours where no answer came: "Timeout",
+   * `reason` of the server's Status object ("NotFound", "Conflict", "Expired", …), or one of ours if no answer came: "Timeout",
    * "Disconnected", "Aborted", "InvalidAnswer", "NoCredentials".
    */
   readonly reason: string;
   /** The server's message, or what happened; never a body as a whole, never a credential. */
   readonly message: string;
-  /** How long the server asked to be left alone; 0 where it did not. */
+  /** How long the server asked us to wait before a retry; 0 if it did not ask. */
   readonly retryAfterMs?: number;
-  /** Something was to be made in a namespace that is deleted or being deleted. */
+  /** The request tried to create an object in a namespace that is deleted or terminating. */
   readonly isNamespaceGone?: boolean;
 }
 
@@ -33,7 +33,7 @@ export class KubernetesError extends Error {
     this.isNamespaceGone = isNamespaceGone;
   }
 
-  /** True where the request may have taken effect though it failed: no answer, or one that a server or proxy gives when it gave up. */
+  /** True if the failed request may still have taken effect: there was no response, or a 5xx from a server or proxy. */
   get isUnknown(): boolean {
     return this.status === 0 ? this.reason !== "NoCredentials" : this.status >= 500;
   }

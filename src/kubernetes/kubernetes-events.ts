@@ -10,7 +10,7 @@ import { resources } from "./resources.ts";
 /** Something about a Notification that `kubectl describe` should show. */
 export interface KubernetesEventInput {
   readonly notification: NotificationIdentity;
-  /** Of the Notification: an event about one that was deleted and made again belongs to the one it was about. */
+  /** The Notification's uid, so that a recreated Notification does not show the events of the deleted one. */
   readonly uid: string;
   readonly type: "Normal" | "Warning";
   /** CamelCase, stable: "ContextConflict". */
@@ -25,20 +25,20 @@ export interface KubernetesEventsOptions {
   readonly clock: Clock;
   /** Which process this is, for `reportingInstance`: the pod's name. */
   readonly instance: string;
-  /** Different for every event: its name is made of it. */
+  /** Returns a unique suffix for each event's name. */
   readonly nonce: () => string;
 }
 
-/** events.k8s.io/v1 refuses longer ones. */
-const wordMax = 128;
+/** The maximum length of `action`, `reason` and `reportingInstance` in events.k8s.io/v1. */
+const fieldLengthMax = 128;
 
 /**
- * Writes Kubernetes events. They are a courtesy: the same one is written once an hour at most, and one that cannot be written is counted and
- * forgotten.
+ * Writes Kubernetes events, best effort. The same event is written at most once an hour. A failed write is counted and not
+ * retried.
  */
 export class KubernetesEvents {
   readonly #options: KubernetesEventsOptions;
-  /** When each was written last, the latest at the end. */
+  /** When each event was last written, oldest first. */
   readonly #written = new Map<string, number>();
   written = 0;
   failed = 0;
@@ -47,13 +47,13 @@ export class KubernetesEvents {
     this.#options = options;
   }
 
-  /** Never rejects. False where it was not written: told before, or refused. */
+  /** Never rejects. Returns false if the event is a recent duplicate or the write failed. */
   async write(input: KubernetesEventInput, signal: AbortSignal): Promise<boolean> {
     const { client, clock } = this.#options;
     const note = cutToBytes(oneLine(withoutSecrets(input.note)), limits.kubernetesEventNoteBytesMax);
     const key = JSON.stringify([input.uid, input.type, input.reason, note]);
     if (!this.#isNew(key, clock.now())) return false;
-    // Cluster-scoped objects have their events in "default", as all of Kubernetes does it.
+    // By Kubernetes convention, events of cluster-scoped objects go to the namespace "default".
     const namespace = input.notification.namespace === "" ? "default" : input.notification.namespace;
     try {
       const path = resourcePath(resources.kubernetesEvents, { namespace });
@@ -83,14 +83,14 @@ export class KubernetesEvents {
     return {
       apiVersion: "events.k8s.io/v1",
       kind: "Event",
-      // Notifications' names have up to 253 characters, and so have events'.
+      // Leave room for the suffix: the names of Notifications and of events both have at most 253 characters.
       metadata: { namespace, name: `${notification.name.slice(0, 200)}.${nonce()}` },
       // MicroTime: six digits.
       eventTime: new Date(clock.now()).toISOString().replace("Z", "000Z"),
       reportingController: "signalman.dev/signalman",
-      reportingInstance: instance.slice(0, wordMax) || "signalman",
-      action: action.slice(0, wordMax),
-      reason: reason.slice(0, wordMax),
+      reportingInstance: instance.slice(0, fieldLengthMax) || "signalman",
+      action: action.slice(0, fieldLengthMax),
+      reason: reason.slice(0, fieldLengthMax),
       regarding: {
         apiVersion: "signalman.dev/v1alpha1",
         kind: notification.kind,
@@ -104,7 +104,7 @@ export class KubernetesEvents {
   }
 }
 
-/** At most so many bytes of UTF-8, no character split, with "…" where something was cut. */
+/** Truncates to `bytesMax` bytes of UTF-8 without splitting a character. A truncated string ends with "…". */
 function cutToBytes(text: string, bytesMax: number): string {
   const bytes = Buffer.from(text);
   if (bytes.length <= bytesMax) return text;

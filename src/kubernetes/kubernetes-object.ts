@@ -1,6 +1,6 @@
 /**
- * An object as the API server sends it. Only what every object has is typed; `spec`, `status` and the like are `unknown` until somebody
- * reads them, since they were written by others.
+ * An object as the API server sends it. Only the common fields are typed. `spec`, `status` and `data` are `unknown`, because
+ * other programs write them and the reader must check them.
  */
 export interface KubernetesObject {
   readonly apiVersion?: string;
@@ -16,7 +16,7 @@ export interface KubernetesMetadata {
   /** Absent for cluster-scoped kinds. */
   readonly namespace?: string;
   readonly uid: string;
-  /** Opaque, but that newer ones are greater where both are numbers. */
+  /** Opaque, except that the newer of two numeric versions is greater. */
   readonly resourceVersion: string;
   readonly generation?: number;
   readonly labels?: Readonly<Record<string, string>>;

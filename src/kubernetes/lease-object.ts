@@ -10,7 +10,7 @@ export interface LeaseObject extends KubernetesObject {
 interface LeaseSpec {
   readonly holderIdentity?: string;
   readonly leaseDurationSeconds?: number;
-  /** RFC 3339 with microseconds: when it was taken, and when renewed last, by the holder's clock. Never compared with ours. */
+  /** RFC 3339 with microseconds, by the holder's clock, like `renewTime`. Neither is ever compared with our clock. */
   readonly acquireTime?: string;
   readonly renewTime?: string;
   readonly leaseTransitions?: number;
@@ -22,17 +22,19 @@ export interface ObservedLease {
   readonly holder: string;
   readonly durationMs: number;
   readonly sinceMs: number;
-  /** When we looked last. */
+  /** When we last read the Lease. */
   readonly lookedMs: number;
 }
 
-/** In place of a version, of a lease that was there and was deleted. */
+/** Stands for the resourceVersion of a Lease that was deleted. */
 const gone = "";
 
 /**
- * The lease as we know it after `stored` was asked for at `askedMs` and read at `nowMs`; null: there is none. A lease that somebody deletes is still its holder's until its time
- * is over, counted from when it was found gone: the holder does not know yet, and may have renewed it since we looked last. Where we could
- * not look for a while that begins anew: another one may have been made and deleted meanwhile.
+ * Updates our view of the Lease. `stored` was requested at `askedMs` and received at `nowMs`; null means that there is no Lease.
+ *
+ * A deleted Lease stays with its holder for its full duration, counted from when we found it missing. The holder does not know of
+ * the deletion yet, and may have renewed since our last read. After a gap in our reads the count restarts, because another Lease
+ * may have been created and deleted meanwhile.
  */
 export function observe(
   before: ObservedLease | null,
@@ -41,7 +43,7 @@ export function observe(
 ): ObservedLease | null {
   if (stored === null) {
     if (before === null) return null;
-    // An answer that takes seconds is a look all the same: else nobody could take it while the API server is slow.
+    // A slow response does not count as a gap. Otherwise no replica could acquire the Lease while the API server is slow.
     const isWatched = before.resourceVersion === gone && askedMs - before.lookedMs <= limits.leaseUnwatchedMs;
     return { ...before, resourceVersion: gone, sinceMs: isWatched ? before.sinceMs : nowMs, lookedMs: nowMs };
   }
@@ -51,7 +53,7 @@ export function observe(
   return { resourceVersion, holder, durationMs: leaseDurationSeconds * 1_000, sinceMs: nowMs, lookedMs: nowMs };
 }
 
-/** True where nobody holds it: given back, or not renewed for its whole duration while we looked. */
+/** True if the Lease has no holder: it was released, or we saw no renewal for its whole duration. */
 export function isFree(observed: ObservedLease | null, nowMs: number): boolean {
   return observed === null || observed.holder === "" || nowMs - observed.sinceMs >= observed.durationMs;
 }

@@ -13,11 +13,11 @@ export type LeaseClient = Pick<KubernetesClient, "get" | "create" | "replace">;
 
 export interface LeaseOptions {
   readonly client: LeaseClient;
-  /** One that nobody sets (`steadyClock`): a standby whose date was put forward would take the lease too early. */
+  /** A monotonic clock (`steadyClock`). Otherwise a standby would acquire the Lease too early if its time is set forward. */
   readonly clock: Clock;
   /**
-   * Milliseconds since the epoch, `clock`'s by default: written for people to read, and what a machine that was suspended knows of the time that its
-   * steady clock did not count.
+   * Wall-clock time in milliseconds since the epoch; `clock` by default. It is written into the Lease for people to read. It also
+   * counts the time that a machine was suspended, which the monotonic clock does not.
    */
   readonly dateMs?: () => number;
   /** Uniform in [0, 1). */
@@ -25,11 +25,11 @@ export interface LeaseOptions {
   readonly namespace: string;
   /** One for each shard. */
   readonly name: string;
-  /** Of this process, and of no other one ever: the host's name and a random part. */
+  /** Unique to this process: the host name and a random part. */
   readonly identity: string;
-  /** The lease is ours. `held` is aborted when it is lost; until then, and no longer, we may write and send. */
+  /** Called when we acquire the Lease. We may write and send only until it is lost, which aborts `held`. */
   readonly onAcquired: (held: AbortSignal) => void;
-  /** Something keeps us from taking part: once, until it works again. */
+  /** Called when a problem keeps us out of the election. Not repeated for the same problem until a round succeeds. */
   readonly onProblem: (problem: { readonly code: string; readonly message: string }) => void;
   /** For tests; `limits` by default. */
   readonly durations?: LeaseDurations;
@@ -48,9 +48,10 @@ const defaultDurations: LeaseDurations = {
 };
 
 /**
- * Takes part in the election of one holder by a Lease, by client-go's rules: whoever sees a lease unchanged for its whole duration, by its
- * own clock, may take it; the holder counts its time from before it sent its renewal, and gives up well before the duration is over, also
- * where a renewal hangs. Clocks of different machines are never compared.
+ * Leader election with a Lease, by client-go's rules:
+ * - A replica may acquire a Lease that it has seen unchanged for the whole duration, by its own clock.
+ * - The holder counts from before it sent its renewal. It gives up well before the duration ends, even if a renewal hangs.
+ * - Clocks of different machines are never compared.
  */
 export class Lease {
   readonly #options: LeaseOptions;
@@ -58,18 +59,18 @@ export class Lease {
   readonly #path: string;
   readonly #stopping = new AbortController();
   readonly #ended: Promise<void>;
-  /** As it was read or written last; null: it is not there, or it is to be read again. */
+  /** The Lease as last read or written; null if it does not exist or must be read again. */
   #stored: LeaseObject | null = null;
   #observed: ObservedLease | null = null;
   #held: AbortController | null = null;
   #heldUntilMs = 0;
-  /** The same moment by the date. */
+  /** `#heldUntilMs` in wall-clock time. */
   #heldUntilDateMs = 0;
   #cancelExpiry: () => void = () => {};
   #trouble = "";
   #isKnown = false;
 
-  /** Takes part at once. */
+  /** Joins the election immediately. */
   constructor(options: LeaseOptions) {
     this.#options = options;
     this.#durations = options.durations ?? defaultDurations;
@@ -77,35 +78,35 @@ export class Lease {
     this.#ended = this.#run();
   }
 
-  /** True once it is known who holds the lease, be it us or another. */
+  /** True once the holder is known, whether it is this process or another. */
   get isKnown(): boolean {
     return this.#isKnown;
   }
 
-  /** Also false where the time is over and the timer that says so has not run yet: after the process was stopped for a while. */
+  /** Also false if the Lease has expired but the expiry timer has not run yet, as happens after the process was suspended. */
   get isHeld(): boolean {
     return this.#held !== null && this.#options.clock.now() < this.#heldUntilMs && this.#dateMs() < this.#heldUntilDateMs;
   }
 
-  /** Until when we may write, by our clock; 0 where we do not hold it. */
+  /** Until when we may write, by our clock; 0 if we do not hold it. */
   get heldUntilMs(): number {
     return this.#held === null ? 0 : this.#heldUntilMs;
   }
 
-  /** The holder as far as we know; "" for nobody. */
+  /** The last known holder; "" if there is none. */
   get holder(): string {
     return this.#observed?.holder ?? "";
   }
 
   /**
-   * Gives the lease up where its time is over. A timer does the same, but when a machine has stood still, what came meanwhile is handled before any
-   * timer: whoever is about to send asks first.
+   * Gives up the Lease if it has expired. Call this before sending. A timer does the same, but after a machine was suspended,
+   * waiting I/O is handled before any timer.
    */
   expire(): void {
     if (this.#held !== null && !this.isHeld) this.#lose();
   }
 
-  /** Aborts `held`, gives the lease back, so that the next one need not wait, and takes no further part. Never rejects. */
+  /** Aborts `held`, leaves the election and releases the Lease, so that the next holder need not wait. Never rejects. */
   async stop(): Promise<void> {
     const wasHeld = this.isHeld;
     this.#stopping.abort();
@@ -119,18 +120,18 @@ export class Lease {
     const { signal } = this.#stopping;
     while (!signal.aborted) {
       await this.#round();
-      // Some jitter, so that two that wait for a lease do not meet at it again and again.
+      // Jitter keeps two waiting replicas from colliding in every round.
       await pause({ clock, ms: this.#durations.retryMs * (1 + random() * 0.2), signal });
     }
   }
 
-  /** Looks, and takes or renews where that is allowed. Never rejects. */
+  /** Reads the Lease, and acquires or renews it if that is allowed. Never rejects. */
   async #round(): Promise<void> {
     const { clock } = this.#options;
     const afterMs = this.#roundMs();
     const deadline = new Deadline({ clock, parent: this.#stopping.signal, afterMs });
     try {
-      // The holder writes what it knows. Where that is refused, a renewal that was given up may have taken effect since: look at once.
+      // The holder renews without reading first. On a conflict it reads at once: an aborted renewal may have taken effect.
       const isWritten = this.isHeld && this.#stored !== null && (await this.#take(deadline.signal));
       if (!isWritten) await this.#look(deadline.signal);
       this.#isKnown = true;
@@ -145,13 +146,13 @@ export class Lease {
   async #look(signal: AbortSignal): Promise<void> {
     const askedMs = this.#options.clock.now();
     this.#see(await this.#read(signal), askedMs);
-    // One that is gone may have been somebody else's since it was ours.
+    // A deleted Lease may have had another holder since our term ended.
     const isOurs = this.#observed?.holder === this.#options.identity && (this.#stored !== null || this.isHeld);
     if (isOurs || isFree(this.#observed, this.#options.clock.now())) await this.#take(signal);
     else this.#lose();
   }
 
-  /** Half of the deadline, so that there is time for another try on another connection where one hangs. */
+  /** A round gets half of the renew deadline. If a connection hangs, there is time to retry on another. */
   #roundMs(): number {
     const leftMs = this.#heldUntilMs - this.#options.clock.now();
     const halfMs = this.#durations.renewDeadlineMs / 2;
@@ -172,7 +173,7 @@ export class Lease {
     this.#observed = observe(this.#observed, stored, { askedMs, nowMs: this.#options.clock.now() });
   }
 
-  /** False where it was refused: another one was faster, or somebody edits the lease. */
+  /** Returns false on a conflict: another replica was faster, or the Lease was edited. */
   async #take(signal: AbortSignal): Promise<boolean> {
     const { client, clock, namespace, name, identity } = this.#options;
     const stored = this.#stored;
@@ -198,12 +199,12 @@ export class Lease {
     return this.#options.dateMs?.() ?? this.#options.clock.now();
   }
 
-  /** From when the request left that took it. */
+  /** Holds the Lease until the renew deadline, counted from when the request was sent. */
   #hold({ sentMs, sentDateMs }: { sentMs: number; sentDateMs: number }): void {
     const { clock, onAcquired } = this.#options;
     const untilMs = sentMs + this.#durations.renewDeadlineMs;
     if (this.#stopping.signal.aborted || clock.now() >= untilMs) return;
-    // A lease that ran out while the answer was on its way is lost, also where its timer has not run yet.
+    // A Lease that expired while the request was in flight is lost, even if its timer has not run yet.
     this.expire();
     this.#heldUntilMs = untilMs;
     this.#heldUntilDateMs = sentDateMs + this.#durations.renewDeadlineMs;

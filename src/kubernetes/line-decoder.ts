@@ -3,14 +3,14 @@ const newline = 0x0a;
 export interface LineDecoderOptions {
   readonly lineBytesMax: number;
   readonly onLine: (line: string) => void;
-  /** Told once for each line that is longer than the bound; its bytes are dropped up to the next newline. */
+  /** Called once for each line above `lineBytesMax`. Its bytes are dropped up to the next newline. */
   readonly onOversized: () => void;
 }
 
 /**
- * Cuts a stream of bytes into lines as they come. Holds at most one unfinished line of at most `lineBytesMax` bytes, and never splits a
- * character: a line is decoded as a whole. Empty lines are left out, and so is what comes after the last newline: a watch that is cut in
- * the middle of an event has not told it.
+ * Splits a byte stream into lines. Buffers at most one unfinished line of at most `lineBytesMax` bytes. Each line is decoded as a
+ * whole, so no character is split. Skips empty lines, and the bytes after the last newline: those are an incomplete event of an
+ * interrupted watch.
  */
 export class LineDecoder {
   readonly #options: LineDecoderOptions;

@@ -9,17 +9,17 @@ export interface ListDecoderOptions {
   readonly itemBytesMax: number;
   /** Each item's JSON text, in order, as soon as its last byte is there. */
   readonly onItem: (json: string) => void;
-  /** Told once for each item that is longer than the bound; it is dropped. */
+  /** Called once for each item above `itemBytesMax`. The item is dropped. */
   readonly onOversized: () => void;
 }
 
-/** Where an item stands in the document: the list is depth 1, its `items` depth 2, an item 3. */
+/** The nesting depth of an item. The list has depth 1, and its `items` depth 2. */
 const itemDepth = 3;
 
 /**
- * Takes the JSON text of a Kubernetes list apart as it comes, so that a page is never in memory as a whole: Bundles carry their content,
- * and a page of them may be 100 MB. Only braces, brackets and strings are told apart; what is malformed shows when an item or the
- * envelope is parsed. Multi-byte characters need no care: their bytes are all ≥ 0x80.
+ * Splits the JSON of a Kubernetes list while it streams in, so that a whole page is never in memory. Bundles include their
+ * content, so a page of them may be 100 MB. Only braces, brackets and strings are recognised. Malformed JSON is detected when an
+ * item or the envelope is parsed. Multi-byte characters are safe, because all their bytes are ≥ 0x80.
  */
 export class ListDecoder {
   readonly #options: ListDecoderOptions;
@@ -56,12 +56,12 @@ export class ListDecoder {
     this.#keep(chunk.subarray(from));
   }
 
-  /** The list without its items. Throws a SyntaxError where the document is cut or no JSON. */
+  /** The list without its items. Throws a SyntaxError if the document is truncated or is not JSON. */
   end(): unknown {
     return JSON.parse(Buffer.concat(this.#envelope).toString());
   }
 
-  /** Moves to behind the string's closing quote, or to the chunk's end. Most bytes pass through here: nothing but locals in the loop. */
+  /** Returns the index after the closing quote, or the chunk's end. This is the hot loop, so it reads only local variables. */
   #endOfString(chunk: Buffer, start: number): number {
     const { length } = chunk;
     let index = this.#isEscaped ? start + 1 : start;
@@ -79,7 +79,7 @@ export class ListDecoder {
     return length;
   }
 
-  /** True where what follows belongs elsewhere than what came before: the items begin, or an item does. */
+  /** True if the `items` array or an item begins. */
   #open(byte: number): boolean {
     this.#depth += 1;
     if (this.#depth === itemDepth - 1) {
@@ -89,7 +89,7 @@ export class ListDecoder {
     return this.#isInItems && this.#depth === itemDepth;
   }
 
-  /** True where an item or the items end. */
+  /** True if an item or the items end. */
   #close(): boolean {
     this.#depth -= 1;
     return this.#isInItems && this.#depth < itemDepth && this.#depth >= itemDepth - 2;

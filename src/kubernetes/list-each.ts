@@ -8,11 +8,14 @@ interface Collection {
   /** Absent: all namespaces. */
   readonly namespace?: string;
   readonly labelSelector?: string;
-  /** Each object as soon as it is there; those above `limits.kubernetesObjectBytesMax` are left out. */
+  /** Called with each object as soon as it is decoded. Objects above `limits.kubernetesObjectBytesMax` are skipped. */
   readonly onItem: (object: unknown) => void;
 }
 
-/** Reads a collection once, page by page. Throws KubernetesError; its reason is "KindMissing" where the cluster does not know the kind. */
+/**
+ * Reads a collection once, page by page. Throws KubernetesError; its reason is "KindMissing" if the cluster does not know the
+ * kind.
+ */
 export async function listEach(
   client: KubernetesClient,
   { resource, namespace = "", labelSelector, onItem }: Collection,
@@ -34,7 +37,7 @@ export async function listEach(
   }
 }
 
-/** Throws as `listEach` would where a collection may not be read, or is not there. Asks for one object. */
+/** Requests one object. Throws like `listEach` if the collection is forbidden or does not exist. */
 export async function tryList(
   client: Pick<KubernetesClient, "list">,
   resource: KubernetesResource,
@@ -48,7 +51,7 @@ export async function tryList(
   }
 }
 
-/** A namespace that is not there has an empty list: it is the kind that is not found. */
+/** A 404 means that the kind is missing, because listing a missing namespace returns an empty list. */
 function asKindMissing(error: unknown, { plural, group }: KubernetesResource): unknown {
   if (!(error instanceof KubernetesError) || error.status !== 404) return error;
   return new KubernetesError({ status: 404, reason: "KindMissing", message: `the cluster has no ${plural}.${group}` });

@@ -1,13 +1,13 @@
 import { registerHooks } from "node:module";
 import type { KubeConfig } from "@kubernetes/client-node/dist/config.js";
 
-/** The names that config.js takes from the generated API; only its makeApiClient uses it, and nobody calls that here. */
+/** Stubs for what config.js imports from the generated API. Only `makeApiClient` uses them, and Signalman never calls it. */
 export const notLoaded = "export const createConfiguration = undefined; export const ServerConfiguration = undefined;";
 export const generatedApi = "/client-node/dist/gen/index.js";
 
 /**
- * client-node's reader of kubeconfigs, without the models of all of Kubernetes' APIs that its module imports as well: those are nine tenths of
- * what it takes to load (measured: 400 ms and 44 MB with them, 90 ms and 6 MB without).
+ * Loads client-node's kubeconfig reader without the Kubernetes API models that it imports. The models cause most of the loading
+ * cost (measured: 400 ms and 44 MB with them, 90 ms and 6 MB without).
  */
 export async function loadKubeConfig(): Promise<typeof KubeConfig> {
   const hooks = registerHooks({

@@ -5,8 +5,8 @@ import { tryList } from "./list-each.ts";
 import { kindsWithout } from "./watch-fleet.ts";
 
 /**
- * The kinds that Signalman does without here, each with the reason: they are not installed, or it may not read them. Only of those that it can do without; a
- * server that cannot be asked has all of them. Never rejects.
+ * The optional kinds that are not installed or that Signalman may not read, each with the reason. If the server is unreachable,
+ * no kind counts as missing. Never rejects.
  */
 export async function missingKinds(
   client: Pick<KubernetesClient, "list">,

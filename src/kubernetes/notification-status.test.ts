@@ -81,10 +81,14 @@ describe("a Notification's status", () => {
     const writer = newWriter();
     const problem = { code: "ContextConflict", path: ["spec", "destinations"], message: 'Destination "status" is not sent' };
     await writer.write({ ...good, problems: [problem] }, signal);
-    const kept = "What the condition Ready names is not sent.";
-    expect(condition("Delivering")).toMatchObject({ status: "False", reason: "Invalid", message: `${kept} Everything else is.` });
+    const kept = "Nothing is sent for the invalid parts: see the condition Ready.";
+    expect(condition("Delivering")).toMatchObject({
+      status: "False",
+      reason: "Invalid",
+      message: `${kept} All other parts are delivered.`,
+    });
     await writer.write({ ...good, problems: [problem], failing: { code: "Gone", message: "410 Gone" } }, signal);
-    expect(condition("Delivering")).toMatchObject({ message: `${kept} Of everything else: 410 Gone` });
+    expect(condition("Delivering")).toMatchObject({ message: `${kept} Another part also fails: 410 Gone` });
   });
 
   test("says why nothing arrives, without the secret parts of a text", async () => {

@@ -26,10 +26,10 @@ export interface NotificationStatus {
   readonly observedGeneration: number;
   readonly conditions: readonly Condition[];
   readonly streams: NotificationReport["streams"];
-  /** RFC 3339; absent where nothing was sent, since kubectl shows an empty time as `<unknown>`. */
+  /** RFC 3339; absent if nothing was sent, since kubectl shows an empty time as `<unknown>`. */
   readonly lastSentTime?: string;
   readonly lastError: string;
-  /** Where there are several shards: what each of them tells, by its name. The rest is what they tell together. */
+  /** With several shards, the status of each, by shard name. The other fields combine all shards. */
   readonly shards?: ShardStatuses;
 }
 
@@ -39,17 +39,17 @@ export type StatusAnswer = "written" | "unchanged" | "gone";
 const reasonFormat = /^[A-Za-z](?:[A-Za-z0-9_,:]*[A-Za-z0-9_])?$/;
 
 /**
- * Writes what became of a Notification into its status: `Ready` says whether it can be used, `Delivering` whether what it asks for arrives.
- * A status that says already what is to be said is left alone; when a condition has changed is kept where it has not. How often this is
- * called is the caller's to bound.
+ * Writes the status of a Notification. `Ready` says whether it is valid, `Delivering` whether its messages arrive. An unchanged
+ * status is not written, and a condition keeps its `lastTransitionTime` until its status changes. The caller must limit the rate
+ * of calls.
  *
- * Each shard writes its own part, and what all of them tell together. The answer to a write shows what the others have written meanwhile.
+ * Each shard writes its own part and the combined status. The response shows what other shards have written meanwhile.
  */
 export class NotificationStatusWriter {
   readonly #client: KubernetesClient;
   readonly #clock: Clock;
   readonly #shard: string;
-  /** The last status that was read or written, by path, with whose it is: one read for each Notification and process. */
+  /** The last status read or written and the Notification's uid, by path. So a process reads each Notification only once. */
   readonly #last = new Map<string, { readonly uid: string; readonly status: Partial<NotificationStatus> }>();
 
   constructor({ client, clock, shard }: { client: KubernetesClient; clock: Clock; shard: string }) {
@@ -64,7 +64,7 @@ export class NotificationStatusWriter {
     const path = resourcePath(address.resource, address);
     try {
       const last = this.#last.get(path);
-      // One that was deleted and applied again has no status yet.
+      // A recreated Notification has a new uid and no status yet.
       let before = last?.uid === report.uid ? last.status : statusOf(await this.#client.get(path, { signal }));
       let answer: StatusAnswer = "unchanged";
       for (let writes = 0; writes < limits.statusWritesMax; writes += 1) {
@@ -84,7 +84,7 @@ export class NotificationStatusWriter {
     }
   }
 
-  /** Those of Notifications that are gone are the first to be forgotten: nothing is written about them. */
+  /** Evicts the least recently used entry. Deleted Notifications go first, because they get no more writes. */
   #keep(path: string, last: { readonly uid: string; readonly status: Partial<NotificationStatus> }): void {
     this.#last.delete(path);
     this.#last.set(path, last);
@@ -114,14 +114,14 @@ function statusFrom(report: NotificationReport, { before, now, shard }: Writing 
   const others = othersOf({ before, shard });
   const isAlone = shard === "" && before.shards === undefined;
   const { streams, lastSentTime, lastError, ...failing } = joinShards(part, others);
-  const own = [ready(report), delivering(report, failing)].map((told) => {
-    const earlier = known.find(({ type }) => type === told.type);
-    const since = earlier?.status === told.status ? earlier.lastTransitionTime : undefined;
-    return condition(told, { generation: report.generation, lastTransitionTime: since ?? seconds(now) });
+  const own = [ready(report), delivering(report, failing)].map((state) => {
+    const earlier = known.find(({ type }) => type === state.type);
+    const since = earlier?.status === state.status ? earlier.lastTransitionTime : undefined;
+    return condition(state, { generation: report.generation, lastTransitionTime: since ?? seconds(now) });
   });
   return {
     observedGeneration: report.generation,
-    // Somebody else's conditions are kept: a merge patch replaces the list as a whole.
+    // Keep the conditions of other controllers, because a merge patch replaces the whole list.
     conditions: [...known.filter(({ type }) => own.every((it) => it.type !== type)), ...own],
     streams,
     ...(lastSentTime !== "" && { lastSentTime }),
@@ -140,21 +140,21 @@ function partOf({ streams, lastSentMs, lastError, failing }: NotificationReport,
     streams,
     lastSentTime: lastSentMs === 0 ? earlier : seconds(lastSentMs),
     lastError: textOf(lastError),
-    reason: failing === null ? "" : wordOf(failing.code),
+    reason: failing === null ? "" : validReason(failing.code),
     message: textOf(failing?.message ?? ""),
   };
 }
 
-/** The parts of other shards. A status without parts is of the process without a shard, which did not know of others. */
+/** The parts of other shards. A status without parts was written by the unsharded process before it knew of other shards. */
 function othersOf({ before, shard }: Writing): ShardStatuses {
   if (before.shards !== undefined) return Object.fromEntries(Object.entries(before.shards).filter(([name]) => name !== shard));
   if (shard === "" || before.streams === undefined) return {};
-  const told = conditionsOf(before).find((it) => it.type === "Delivering" && it.status === "False" && it.reason !== "Invalid");
+  const state = conditionsOf(before).find((it) => it.type === "Delivering" && it.status === "False" && it.reason !== "Invalid");
   const { streams, lastSentTime = "", lastError = "" } = before;
-  return { "": { streams, lastSentTime, lastError, reason: told?.reason ?? "", message: told?.message ?? "" } };
+  return { "": { streams, lastSentTime, lastError, reason: state?.reason ?? "", message: state?.message ?? "" } };
 }
 
-/** Of the parts only those that are not there yet, and the own one: the others may have changed since. Null takes away what was there. */
+/** Patches only this shard's part and new parts, because the others may have changed since. null removes a field. */
 function patchOf(status: NotificationStatus, { before, shard }: Writing): object {
   const patch = { ...status, lastSentTime: status.lastSentTime ?? null };
   if (status.shards === undefined) return patch;
@@ -162,23 +162,23 @@ function patchOf(status: NotificationStatus, { before, shard }: Writing): object
   return { ...patch, shards: Object.fromEntries(fresh) };
 }
 
-type Told = Pick<Condition, "type" | "status" | "reason" | "message">;
+type ConditionState = Pick<Condition, "type" | "status" | "reason" | "message">;
 
 function condition(
-  { type, status, reason, message }: Told,
+  { type, status, reason, message }: ConditionState,
   { generation, lastTransitionTime }: { generation: number; lastTransitionTime: string },
 ): Condition {
   return {
     type,
     status,
-    reason: wordOf(reason),
+    reason: validReason(reason),
     message: withoutSecrets(message).slice(0, limits.conditionMessageMax),
     lastTransitionTime,
     observedGeneration: generation,
   };
 }
 
-function ready({ problems }: NotificationReport): Told {
+function ready({ problems }: NotificationReport): ConditionState {
   const [first] = problems;
   if (first === undefined) return { type: "Ready", status: "True", reason: "Valid", message: "" };
   const message = problems.map((it) => oneLine(formatProblem(it))).join("\n");
@@ -188,10 +188,12 @@ function ready({ problems }: NotificationReport): Told {
 function delivering(
   { problems, isRefused }: NotificationReport,
   { reason, message }: Pick<ShardStatus, "reason" | "message">,
-): Told {
+): ConditionState {
   if (problems.length > 0) {
-    const rest = reason === "" ? "Everything else is." : `Of everything else: ${message}`;
-    const kept = isRefused ? "Nothing is sent: see the condition Ready." : `What the condition Ready names is not sent. ${rest}`;
+    const rest = reason === "" ? "All other parts are delivered." : `Another part also fails: ${message}`;
+    const kept = isRefused
+      ? "Nothing is sent: see the condition Ready."
+      : `Nothing is sent for the invalid parts: see the condition Ready. ${rest}`;
     return { type: "Delivering", status: "False", reason: "Invalid", message: kept };
   }
   if (reason === "") return { type: "Delivering", status: "True", reason: "Delivering", message: "" };
@@ -199,7 +201,7 @@ function delivering(
 }
 
 /** The API server refuses reasons of another form. */
-function wordOf(reason: string): string {
+function validReason(reason: string): string {
   return reasonFormat.test(reason) ? reason : "Unknown";
 }
 
@@ -212,10 +214,10 @@ function seconds(ms: number): string {
   return `${new Date(ms).toISOString().slice(0, 19)}Z`;
 }
 
-/** Compares what we write; the order of fields is not the API server's to keep. */
+/** Compares only the fields that we write. Ignores their order, which the API server does not preserve. */
 function isSame(before: Partial<NotificationStatus>, status: NotificationStatus): boolean {
   const { observedGeneration, conditions, streams, lastSentTime, lastError, shards } = before;
   const optional = { ...(lastSentTime !== undefined && { lastSentTime }), ...(shards !== undefined && { shards }) };
-  const told = { observedGeneration, conditions, streams, lastError, ...optional };
-  return isDeepStrictEqual(told, status);
+  const state = { observedGeneration, conditions, streams, lastError, ...optional };
+  return isDeepStrictEqual(state, status);
 }

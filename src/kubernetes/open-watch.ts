@@ -8,32 +8,32 @@ export interface OpenWatchOptions {
   /** Uniform in [0, 1). */
   readonly random: () => number;
   readonly parent: AbortSignal;
-  /** When the watch is to make room for a list. */
+  /** When the watch must end because a list is due. */
   readonly endMs: number;
 }
 
 /**
- * The life of one watch: ended when it has been silent for too long (a half-open connection says nothing for ever), or when a list is due.
- * `release` must be called when it is over.
+ * The lifetime of one watch. It ends when a list is due, or after too long without data, because a half-open connection stays
+ * silent for ever. Call `release` afterwards.
  */
 export class OpenWatch {
-  /** The side that ended it: the server, unless told otherwise. */
+  /** Why the watch ended: "server", unless this class ended it. */
   end: "server" | "silent" | "due" = "server";
   readonly openedMs: number;
-  /** How the server is asked to serve it. */
+  /** The query parameters of the watch request. */
   readonly query: Query;
   readonly #clock: Clock;
   readonly #deadline: Deadline;
   readonly #idleMs: number;
   readonly #cancelEnd: () => void;
-  #heardMs: number;
+  #lastDataMs: number;
   #cancelIdle: () => void = () => {};
 
   constructor({ clock, random, parent, endMs }: OpenWatchOptions) {
     const between = (min: number, max: number) => min + random() * (max - min);
     this.#clock = clock;
     this.openedMs = clock.now();
-    this.#heardMs = this.openedMs;
+    this.#lastDataMs = this.openedMs;
     this.#idleMs = between(limits.watchIdleMinMs, limits.watchIdleMaxMs);
     this.#deadline = new Deadline({ clock, parent, afterMs: Infinity });
     this.query = {
@@ -53,9 +53,9 @@ export class OpenWatch {
     return this.#clock.now() - this.openedMs;
   }
 
-  /** The connection has shown that it lives. Cheap: called for each chunk. */
-  hear(): void {
-    this.#heardMs = this.#clock.now();
+  /** Records that the connection is alive. Must be cheap, because it is called for each chunk. */
+  markAlive(): void {
+    this.#lastDataMs = this.#clock.now();
   }
 
   release(): void {
@@ -65,7 +65,7 @@ export class OpenWatch {
   }
 
   #checkIdle(): void {
-    const dueMs = this.#heardMs + this.#idleMs;
+    const dueMs = this.#lastDataMs + this.#idleMs;
     if (this.#clock.now() >= dueMs) this.#finish("silent");
     else this.#cancelIdle = this.#clock.wakeAt(dueMs, () => this.#checkIdle());
   }

@@ -7,11 +7,11 @@ import { loadKubeConfig } from "./load-kube-config.ts";
 export type CredentialsSource =
   /** `KUBECONFIG`, else `~/.kube/config`, else the ServiceAccount of the pod: as kubectl looks for it. */
   | { readonly kind: "default" }
-  /** One path, or several as in `KUBECONFIG`: of what two of them name, the first one's counts. */
+  /** One path, or several as in `KUBECONFIG`. If two files define the same name, the first file wins. */
   | { readonly kind: "file"; readonly path: string }
   | { readonly kind: "text"; readonly kubeconfig: string };
 
-/** Reads a kubeconfig as kubectl does, which client-node alone does not in all. Throws what keeps it from being read. */
+/** Reads a kubeconfig as kubectl does; client-node alone differs in some details. Throws if it cannot be read. */
 export async function readKubeconfig(source: CredentialsSource): Promise<KubeConfig> {
   const Config = await loadKubeConfig();
   const config = new Config();
@@ -37,14 +37,14 @@ export async function readKubeconfig(source: CredentialsSource): Promise<KubeCon
   return config;
 }
 
-/** Of several files some may be missing; where all are, the first one is named. */
+/** Skips missing files. If all are missing, returns the first, so that the error names it. */
 function filesOf(path: string): readonly string[] {
   const paths = path.split(delimiter).filter((it) => it !== "");
   const present = paths.filter((it) => existsSync(it));
   return present.length > 0 ? present : paths.slice(0, 1);
 }
 
-/** client-node refuses two files that name the same; `default` is the name of many a cluster and user. */
+/** client-node refuses to merge files that define the same name, but many clusters and users are named `default`. */
 function merge(config: KubeConfig, part: KubeConfig): void {
   const isNew = (known: readonly { readonly name: string }[]) => (it: { readonly name: string }) =>
     !known.some(({ name }) => name === it.name);
@@ -58,7 +58,7 @@ interface WrittenUsers {
   readonly users?: readonly { readonly name?: string; readonly user?: { readonly tokenFile?: unknown } | null }[] | null;
 }
 
-/** client-node passes `tokenFile` over. It is read each time that the token is asked for: whoever writes it changes it before it expires. */
+/** client-node ignores `tokenFile`. The file is read on each use of the token, because it is rotated before it expires. */
 async function readTokenFiles(
   config: KubeConfig,
   { text, folder }: { readonly text: string; readonly folder: string },

@@ -7,10 +7,10 @@ import { resourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
 
 /**
- * The value of one key of one Secret, read when it is used: a rotated Secret is used from the next call on, and nothing is kept.
+ * Reads one key of a Secret. Nothing is cached, so a rotated Secret is used from the next call on.
  *
- * Throws SecretMissingError where the Secret or the key is not there, KubernetesError for every other failure; 403 says which right is
- * missing. No error holds a value.
+ * Throws SecretMissingError if the Secret or the key does not exist, and KubernetesError for any other failure. A 403 names the
+ * missing permission. No error contains a value.
  */
 export function readSecret(client: KubernetesClient, reference: SecretReference, signal: AbortSignal): Promise<string> {
   return secretValue(reference, getSecret(client, reference, signal));

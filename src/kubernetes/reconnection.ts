@@ -1,18 +1,18 @@
 import { limits } from "../core/limits.ts";
 
-/** How a try to list and watch ended. */
+/** How an attempt to list and watch ended. */
 export interface AttemptEnd {
   readonly lastedMs: number;
-  /** How long its watch was open; 0 where it came to none. */
+  /** How long the watch was open; 0 if none was opened. */
   readonly watchedMs: number;
-  /** True where the server refused or broke its word; false where the watch ended or was cut, as all of them do some time. */
+  /** True if a request failed or a response was invalid. False if the watch ended or was disconnected, which is normal. */
   readonly isRefusal: boolean;
   readonly retryAfterMs: number;
 }
 
 /**
- * How long to wait before the next try. The wait doubles from failure to failure with jitter and counts from when the try began, so that
- * what lasted long enough is tried again at once: a load balancer that cuts every connection after some seconds costs no blind time.
+ * The backoff before the next attempt. It doubles with each failure, has jitter, and counts from the start of the last attempt.
+ * So a long attempt is retried at once, and a load balancer that closes connections after a few seconds causes no gap.
  */
 export class Reconnection {
   readonly #random: () => number;

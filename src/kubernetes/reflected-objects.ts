@@ -3,13 +3,13 @@ import { limits } from "../core/limits.ts";
 import type { KubernetesMetadata } from "./kubernetes-object.ts";
 import type { ReflectorStats } from "./reflector-stats.ts";
 
-/** The change of one object. An object that was deleted and made again under its name is another one: remove, then put. */
+/** A change of one object. An object that is recreated with the same name is a new object: remove, then put. */
 export type ReflectedChange<Record> =
   | { readonly kind: "put"; readonly uid: string; readonly record: Record }
   | { readonly kind: "remove"; readonly uid: string };
 
 export interface ReflectedObjectsOptions<Record> {
-  /** The whole object as it was decoded, never kept. null: it does not concern us (any more). */
+  /** Reduces a decoded object, which is not kept, to a record. Returns null if the object is not (or no longer) relevant. */
   readonly project: (object: unknown) => Record | null;
   readonly onChange: (change: ReflectedChange<Record>) => void;
   readonly stats: ReflectorStats;
@@ -17,12 +17,12 @@ export interface ReflectedObjectsOptions<Record> {
   readonly onDefect: (code: "ProjectionFailed" | "ChangeRefused", error: unknown) => void;
 }
 
-/** Stands for "told, but not taken": the next list tells it again. No server uses it. */
+/** Marks an object for which `onChange` threw, so that the next list reports it again. No server uses this version. */
 const refusedVersion = "";
 
 /**
- * Which objects were told, by uid, and in which version: no more is needed to find in a list what changed and what is gone. A callback that
- * throws changes nothing here but its own object's version.
+ * Tracks the uid and version of each reported object. That is enough to find the changed and deleted objects in a list. If a
+ * callback throws, only the version of that object is affected.
  */
 export class ReflectedObjects<Record> {
   readonly #options: ReflectedObjectsOptions<Record>;
@@ -37,35 +37,35 @@ export class ReflectedObjects<Record> {
     return this.#versions.size;
   }
 
-  /** From now on nothing is told. */
+  /** Stops reporting changes. */
   stop(): void {
     this.#isStopped = true;
   }
 
-  /** An object as a watch tells it; what was told before in the same version is left out. */
+  /** Handles an added or modified object from a watch. Skips a version that was already reported. */
   put(object: unknown): void {
     const found = this.#read(object);
     if (found === null) return;
     if (this.#versions.get(found.uid) === found.version) this.#options.stats.duplicates += 1;
-    else this.#tellProjected(found, this.#project(object));
+    else this.#reportProjected(found, this.#project(object));
   }
 
-  /** An object that a watch tells to be gone. */
+  /** Handles a deleted object from a watch. */
   remove(object: unknown): void {
     const found = this.#read(object);
-    if (found !== null && this.#versions.has(found.uid)) this.#tellRemoved(found.uid);
+    if (found !== null && this.#versions.has(found.uid)) this.#reportRemoved(found.uid);
   }
 
   /**
-   * Takes a list. The first one is told as it comes; a later one at its end, what is gone before what is new, so that a list which fails
-   * half-way changes nothing.
+   * Starts processing a list. The first list is reported item by item. A later list is reported at its end, removals first, so a
+   * list that fails halfway changes nothing.
    *
-   * `toldUpTo`: the resourceVersion up to which a healthy watch has told everything, where this list is to check it; "" else.
+   * `reportedUpTo`: if this list checks a healthy watch, the resourceVersion that the watch has reached; otherwise "".
    */
-  beginList(toldUpTo: string): ListSession {
+  beginList(reportedUpTo: string): ListSession {
     const seen = new Set<string>();
     const changed: { readonly found: Found; readonly record: Record | null }[] = [];
-    const isFirst = toldUpTo === "" && this.#versions.size === 0;
+    const isFirst = reportedUpTo === "" && this.#versions.size === 0;
     return {
       item: (object) => {
         const found = this.#read(object);
@@ -74,31 +74,31 @@ export class ReflectedObjects<Record> {
         if (this.#versions.get(found.uid) === found.version) return;
         const record = this.#project(object);
         if (record === undefined) return;
-        if (isFirst) this.#tellProjected(found, record);
+        if (isFirst) this.#reportProjected(found, record);
         else changed.push({ found, record });
       },
       finish: async () => {
         const gone = isFirst ? [] : [...this.#versions.keys()].filter((uid) => !seen.has(uid));
         const news = changed.filter(({ found, record }) => record !== null || this.#versions.has(found.uid));
-        if (toldUpTo !== "") this.#options.stats.missed += gone.length + this.#missed(news, toldUpTo);
-        await this.#inTurns(gone, (uid) => this.#tellRemoved(uid));
-        await this.#inTurns(news, ({ found, record }) => this.#tellProjected(found, record));
+        if (reportedUpTo !== "") this.#options.stats.missed += gone.length + this.#missed(news, reportedUpTo);
+        await this.#inTurns(gone, (uid) => this.#reportRemoved(uid));
+        await this.#inTurns(news, ({ found, record }) => this.#reportProjected(found, record));
       },
     };
   }
 
-  /** How many of them a watch that has told everything up to there should have told. */
-  #missed(news: readonly { readonly found: Found }[], toldUpTo: string): number {
+  /** Counts the changes up to `reportedUpTo`, which the watch should have reported. */
+  #missed(news: readonly { readonly found: Found }[], reportedUpTo: string): number {
     return news.filter(({ found: { uid, version } }) => {
-      return this.#versions.get(uid) !== refusedVersion && isUpTo(version, toldUpTo);
+      return this.#versions.get(uid) !== refusedVersion && isUpTo(version, reportedUpTo);
     }).length;
   }
 
-  /** Leaves the event loop to others now and then: after a long cut everything may have changed. */
-  async #inTurns<T>(items: readonly T[], tell: (item: T) => void): Promise<void> {
+  /** Yields to the event loop regularly, because after a long outage every object may have changed. */
+  async #inTurns<T>(items: readonly T[], report: (item: T) => void): Promise<void> {
     for (const [index, item] of items.entries()) {
       if (index > 0 && index % limits.changesInTurnMax === 0) await nextTurn();
-      tell(item);
+      report(item);
     }
   }
 
@@ -111,7 +111,7 @@ export class ReflectedObjects<Record> {
     return { uid, version: resourceVersion };
   }
 
-  /** undefined: the projection threw; what was told before stays, and the next version is another chance. */
+  /** Returns undefined if the projection threw. The last reported record stays, and the next version is tried as usual. */
   #project(object: unknown): Record | null | undefined {
     try {
       return this.#options.project(object);
@@ -122,22 +122,22 @@ export class ReflectedObjects<Record> {
     }
   }
 
-  #tellProjected({ uid, version }: Found, record: Record | null | undefined): void {
+  #reportProjected({ uid, version }: Found, record: Record | null | undefined): void {
     if (record === undefined) return;
     if (record === null) {
-      if (this.#versions.has(uid)) this.#tellRemoved(uid);
+      if (this.#versions.has(uid)) this.#reportRemoved(uid);
       return;
     }
-    this.#versions.set(uid, this.#tell({ kind: "put", uid, record }) ? version : refusedVersion);
+    this.#versions.set(uid, this.#report({ kind: "put", uid, record }) ? version : refusedVersion);
   }
 
-  #tellRemoved(uid: string): void {
-    if (this.#tell({ kind: "remove", uid })) this.#versions.delete(uid);
+  #reportRemoved(uid: string): void {
+    if (this.#report({ kind: "remove", uid })) this.#versions.delete(uid);
     else this.#versions.set(uid, refusedVersion);
   }
 
-  /** False where the callback threw. */
-  #tell(change: ReflectedChange<Record>): boolean {
+  /** False if the callback threw. */
+  #report(change: ReflectedChange<Record>): boolean {
     if (this.#isStopped) return true;
     this.#options.stats.changes += 1;
     try {
@@ -158,11 +158,11 @@ interface Found {
 
 export interface ListSession {
   readonly item: (object: unknown) => void;
-  /** All pages are read: tells what changed. */
+  /** Reports the changes. Call it after the last page. */
   readonly finish: () => Promise<void>;
 }
 
-/** Versions that are no numbers cannot be compared: then nothing is counted as missed. */
-function isUpTo(version: string, toldUpTo: string): boolean {
-  return /^\d+$/.test(version) && /^\d+$/.test(toldUpTo) && BigInt(version) <= BigInt(toldUpTo);
+/** Non-numeric versions cannot be compared, so they never count as missed. */
+function isUpTo(version: string, reportedUpTo: string): boolean {
+  return /^\d+$/.test(version) && /^\d+$/.test(reportedUpTo) && BigInt(version) <= BigInt(reportedUpTo);
 }

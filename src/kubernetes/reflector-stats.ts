@@ -2,32 +2,32 @@
 export interface ReflectorStats {
   /** Lists that were read to their end. */
   lists: number;
-  /** Those of them that were made to check a healthy watch. */
+  /** Lists that were made to check a healthy watch. */
   checks: number;
-  /** Differences that those checks found and the watch had not told (an object that was deleted in the moment between watch and list is counted too). */
+  /** Changes that those checks found and the watch had missed. Includes objects deleted between the watch and the list. */
   missed: number;
   /** Watches that were opened. */
   watches: number;
-  /** Events of watches, bookmarks left out. */
+  /** Watch events, excluding bookmarks. */
   events: number;
   bookmarks: number;
-  /** Events that told what was known. */
+  /** Events for a version that was already known. */
   duplicates: number;
-  /** Changes that were told. */
+  /** Changes that were reported. */
   changes: number;
   /** Lists and watches that failed. */
   failures: number;
-  /** Watches that fell silent and were given up. */
+  /** Watches that were closed because no data arrived. */
   silences: number;
-  /** Times that the server had forgotten where we stood (410). */
+  /** Times that our resourceVersion had expired (410). */
   expirations: number;
   /** Objects without uid or resourceVersion, and unknown types of events. */
   unreadable: number;
-  /** Objects above the bound. */
+  /** Objects above the size limit. */
   oversized: number;
   projectionFailures: number;
   changesRefused: number;
-  /** When the server was heard last, in ms since the epoch; 0 before. */
+  /** When data last arrived from the server, in ms since the epoch; 0 if none has. */
   lastHeardMs: number;
 }
 

@@ -14,17 +14,17 @@ export interface ReflectorOptions<Record> {
   readonly clock: Clock;
   /** Uniform in [0, 1). */
   readonly random: () => number;
-  /** Of the collection, over all namespaces or in one: resource-path.ts. */
+  /** The collection's path, for one namespace or for all (resource-path.ts). */
   readonly path: string;
-  /** As the API server reads it; absent: all. */
+  /** In the API server's syntax. If absent, all objects are selected. */
   readonly labelSelector?: string;
   /** `limits.kubernetesPageItemsMax` by default. */
   readonly pageItemsMax?: number;
-  /** Takes what is needed out of a whole object, which is not kept; null: this one does not concern us. */
+  /** Reduces an object, which is not kept, to a record. Returns null if the object is not relevant. */
   readonly project: (object: unknown) => Record | null;
-  /** Called in order, never after `stop`. What throws is told again by the next list. */
+  /** Called in order, never after `stop`. If it throws, the next list reports the change again. */
   readonly onChange: (change: ReflectedChange<Record>) => void;
-  /** Something keeps the reflector from being up to date, or an object could not be taken: once until `onRecovered`. */
+  /** Called if the reflector cannot stay up to date (once until `onRecovered`), or cannot process an object. */
   readonly onProblem: (problem: ReflectorProblem) => void;
   readonly onRecovered: () => void;
 }
@@ -41,13 +41,13 @@ const watchFailuresMax = 3;
 const defectsMax = 100;
 
 /**
- * Keeps telling what the API server holds: lists in pages, watches from there, and begins again whenever either ends, for whatever reason,
- * until `stop`. A change is told once; an outage ends in a list that tells what changed meanwhile. From time to time a list checks that the
- * watch has missed nothing.
+ * Reports the changes of a collection. Lists in pages, watches from the list's version, and restarts after any interruption,
+ * until `stop`. Each change is reported once. If the watch cannot resume after an outage, a list reports what changed. A periodic
+ * list checks that the watch has missed nothing.
  */
 export class Reflector<Record> {
   readonly stats: ReflectorStats = newReflectorStats();
-  /** True once the first list is told; false where `stop` came first. Never rejects. */
+  /** True once the first list is reported; false if `stop` came first. Never rejects. */
   readonly synced: Promise<boolean>;
   readonly #options: ReflectorOptions<Record>;
   readonly #objects: ReflectedObjects<Record>;
@@ -56,14 +56,14 @@ export class Reflector<Record> {
   readonly #ended: Promise<void>;
   readonly #query: Query;
   #resolveSynced: (isSynced: boolean) => void = () => {};
-  /** The resourceVersion up to which all is told; "" before the first list, and after what can only be healed by one. */
-  #toldUpTo = "";
+  /** The resourceVersion up to which all changes are reported; "" if a list is needed, at the start or after an error. */
+  #reportedUpTo = "";
   #listDueMs = 0;
   #isCheckDue = false;
   /** Checks that failed in a row. */
   #checkFailures = 0;
   #watchedMs = 0;
-  /** The problem that was reported last as keeping us from being up to date; "" where nothing does. */
+  /** The last reported problem that keeps the reflector from being up to date; "" if there is none. */
   #trouble = "";
   readonly #defects = new Set<string>();
 
@@ -89,7 +89,7 @@ export class Reflector<Record> {
     return this.#objects.size;
   }
 
-  /** Ends everything, also in the midst of a list; nothing is told any more. Resolves when no request is out. */
+  /** Stops all requests and reports, even during a list. Resolves when no request is in flight. */
   async stop(): Promise<void> {
     this.#objects.stop();
     this.#stopping.abort();
@@ -112,10 +112,10 @@ export class Reflector<Record> {
     }
   }
 
-  /** Lists where that is due, and watches until the watch ends. Never rejects. */
+  /** Lists if that is due, and watches until the watch ends. Never rejects. */
   async #attempt(): Promise<unknown> {
     try {
-      if (this.#toldUpTo === "") await this.#list();
+      if (this.#reportedUpTo === "") await this.#list();
       else if (this.#isCheckDue) await this.#check();
       if (!this.#stopping.signal.aborted) await this.#watch();
       return null;
@@ -124,7 +124,10 @@ export class Reflector<Record> {
     }
   }
 
-  /** A list that fails says nothing against the watch before it, which goes on where it stood; the check comes later. Rejects where the server has forgotten that place. */
+  /**
+   * Checks the watch with a list. If the list fails, the watch resumes from its last version and the check is postponed. Rejects
+   * if the server answers that the version has expired.
+   */
   async #check(): Promise<void> {
     try {
       await this.#list();
@@ -141,7 +144,7 @@ export class Reflector<Record> {
 
   async #list(): Promise<void> {
     const { client, clock, path, pageItemsMax } = this.#options;
-    const session = this.#objects.beginList(this.#isCheckDue ? this.#toldUpTo : "");
+    const session = this.#objects.beginList(this.#isCheckDue ? this.#reportedUpTo : "");
     const { signal } = this.#stopping;
     let resourceVersion = "";
     let continueToken = "";
@@ -155,21 +158,21 @@ export class Reflector<Record> {
     await session.finish();
     if (signal.aborted) return;
     this.stats.lists += 1;
-    if (this.#isCheckDue && this.#toldUpTo !== "") this.stats.checks += 1;
+    if (this.#isCheckDue && this.#reportedUpTo !== "") this.stats.checks += 1;
     this.stats.lastHeardMs = clock.now();
     this.#isCheckDue = false;
     this.#checkFailures = 0;
-    this.#toldUpTo = resourceVersion;
+    this.#reportedUpTo = resourceVersion;
     this.#listDueMs = clock.now() + this.#spread(limits.relistMs);
     this.#resolveSynced(true);
   }
 
-  /** ±20 %, so that many do not list at once. */
+  /** Adds ±20 % of jitter, so that the reflectors do not all list at once. */
   #spread(ms: number): number {
     return ms * (0.8 + this.#options.random() * 0.4);
   }
 
-  /** Rejects where the server refused or the connection was cut; resolves for every other end. */
+  /** Rejects if the server refused or the connection was cut; resolves for every other end. */
   async #watch(): Promise<void> {
     const { client, clock, path, random } = this.#options;
     const watch = new OpenWatch({ clock, random, parent: this.#stopping.signal, endMs: this.#listDueMs });
@@ -177,10 +180,10 @@ export class Reflector<Record> {
     try {
       await client.watch(path, {
         signal: watch.signal,
-        query: { ...this.#query, ...watch.query, resourceVersion: this.#toldUpTo },
+        query: { ...this.#query, ...watch.query, resourceVersion: this.#reportedUpTo },
         onEvent: (type, object) => this.#take(type, object),
         onOversized: () => this.#oversized(),
-        onAlive: () => this.#hear(watch),
+        onAlive: () => this.#markAlive(watch),
       });
     } catch (error) {
       if (watch.end === "server") throw error;
@@ -192,15 +195,15 @@ export class Reflector<Record> {
     }
   }
 
-  #hear(watch: OpenWatch): void {
-    watch.hear();
+  #markAlive(watch: OpenWatch): void {
+    watch.markAlive();
     this.stats.lastHeardMs = this.#options.clock.now();
     if (this.#trouble === "" || watch.ageMs < limits.watchShortMs) return;
     this.#trouble = "";
     this.#guard(() => this.#options.onRecovered());
   }
 
-  /** One event of a watch. Throws what an ERROR event says. */
+  /** Handles one watch event. Throws for an ERROR event. */
   #take(type: string, object: unknown): void {
     if (type === "ERROR") throw statusError({ status: 0, body: object, nowMs: this.#options.clock.now() });
     if (type === "BOOKMARK") this.stats.bookmarks += 1;
@@ -211,10 +214,10 @@ export class Reflector<Record> {
       else this.stats.unreadable += 1;
     }
     const resourceVersion = (object as { metadata?: { resourceVersion?: unknown } } | null)?.metadata?.resourceVersion;
-    if (typeof resourceVersion === "string" && resourceVersion !== "") this.#toldUpTo = resourceVersion;
+    if (typeof resourceVersion === "string" && resourceVersion !== "") this.#reportedUpTo = resourceVersion;
   }
 
-  /** Draws from the end of an attempt where the next one begins, and how much of a failure it was. */
+  /** Classifies how an attempt ended, and decides whether the next attempt must begin with a list. */
   #judge(error: unknown): { readonly isRefusal: boolean; readonly retryAfterMs: number } {
     if (error === null) return { isRefusal: false, retryAfterMs: 0 };
     const failure = asKubernetesError(error);
@@ -224,7 +227,7 @@ export class Reflector<Record> {
     const isForgotten = isExpired(failure);
     const isStuck = this.#reconnection.failures + 1 >= watchFailuresMax;
     if (isForgotten) this.stats.expirations += 1;
-    if (isForgotten || reason === "InvalidAnswer" || (isStuck && status >= 400 && status !== 429)) this.#toldUpTo = "";
+    if (isForgotten || reason === "InvalidAnswer" || (isStuck && status >= 400 && status !== 429)) this.#reportedUpTo = "";
     if (!isForgotten || isStuck) this.#reportTrouble({ code, path: this.#options.path, message: `${message}${remedy(status)}` });
     return { isRefusal: true, retryAfterMs };
   }
@@ -241,7 +244,7 @@ export class Reflector<Record> {
     this.#guard(() => this.#options.onProblem(problem));
   }
 
-  /** Each once: what is wrong with one object comes again with each of its versions. */
+  /** Reports each defect once, because it would repeat with every version of the object. */
   #reportDefect(code: ReflectorProblem["code"], message: string): void {
     const text = `${code} ${message}`;
     if (this.#defects.has(text)) return;
@@ -251,10 +254,10 @@ export class Reflector<Record> {
   }
 
   /** Calls `onProblem` or `onRecovered`. An error in the callback must not stop the reflector. */
-  #guard(tell: () => void): void {
+  #guard(callback: () => void): void {
     if (this.#stopping.signal.aborted) return;
     try {
-      tell();
+      callback();
     } catch {
       this.stats.changesRefused += 1;
     }
@@ -267,7 +270,7 @@ function asKubernetesError(error: unknown): KubernetesError {
   return new KubernetesError({ status: 0, reason: "Defect", message });
 }
 
-/** True where the server no longer knows the place from which it was asked. */
+/** True if the requested resourceVersion or continue token has expired. */
 function isExpired({ status, reason }: KubernetesError): boolean {
   return status === 410 || reason === "Expired" || reason === "Gone";
 }

@@ -9,11 +9,11 @@ type Client = Pick<KubernetesClient, "get" | "list" | "create">;
 
 /** The problems that keep a replica from its work, each as a sentence with its remedy. */
 export interface Lacks {
-  /** Kinds that are not there, and rights that are not granted: they stay so until somebody acts. */
+  /** Missing kinds and permissions. An administrator must fix these. */
   readonly refused: readonly string[];
-  /** The API server could not be asked. */
+  /** Requests to the API server that failed for another reason. */
   readonly unreachable: readonly string[];
-  /** "" where it could not be read. */
+  /** "" if it could not be read. */
   readonly clusterUid: string;
 }
 
@@ -25,8 +25,8 @@ const read: readonly KubernetesResource[] = [
 ];
 
 /**
- * Tries whatever a holder of the Lease needs: reads one object of each kind, and asks for the rights without which nothing can be stored, and so nothing
- * sent. Never rejects.
+ * Checks what a Lease holder needs. Reads one object of each kind, and checks the write permissions: without them nothing can be
+ * stored, and so nothing is sent. Never rejects.
  */
 export async function findLacks(
   client: Client,
@@ -56,25 +56,25 @@ export async function findLacks(
         missing.filter((it) => it.group === resources.notifications.group),
         ownRemedy,
       ),
-      ...(forbidden.length === 0 ? [] : [`Signalman may not ${listed(forbidden)}. ${rightsRemedy}`]),
+      ...(forbidden.length === 0 ? [] : [`Signalman lacks permission to ${listed(forbidden)}. ${rightsRemedy}`]),
     ],
-    unreachable: other === undefined || other === null ? [] : [`The API server cannot be asked: ${other.message}.`],
+    unreachable: other === undefined || other === null ? [] : [`A request to the API server failed: ${other.message}.`],
   };
 }
 
 const fleetRemedy = "Install Fleet, or run Signalman in the cluster that Fleet's controllers run in.";
 const ownRemedy = "Install them: kubectl apply -f deploy/crds/";
-const rightsRemedy = "Grant it: the roles of Signalman's chart, and of deploy/signalman.yaml, have all that it needs.";
+const rightsRemedy = "Apply the roles from Signalman's chart or from deploy/signalman.yaml.";
 
 function missingKinds(kinds: readonly KubernetesResource[], remedy: string): readonly string[] {
   if (kinds.length === 0) return [];
   return [`This cluster has no ${kinds.map(nameOf).join(", ")}. ${remedy}`];
 }
 
-/** Where a whole role is missing, a few examples say so. */
+/** Lists only the first few permissions, because a whole role may be missing. */
 function listed(rights: readonly string[]): string {
   const shown = rights.slice(0, rightsShownMax).join(", ");
-  return rights.length > rightsShownMax ? `${shown} and ${rights.length - rightsShownMax} things more` : shown;
+  return rights.length > rightsShownMax ? `${shown} and ${rights.length - rightsShownMax} more` : shown;
 }
 
 const rightsShownMax = 4;
@@ -122,7 +122,7 @@ async function deniedWrites(
 
 const oldestMinor = 30;
 
-/** A sentence about a Kubernetes that is older than the oldest one that Signalman is made for; "" where it is not, and where nobody knows. */
+/** A warning if Kubernetes is older than the oldest supported version; "" if it is not, or if the version is unknown. */
 export async function complainOfVersion(client: Client, signal: AbortSignal): Promise<string> {
   const version = await client.get("/version", { signal }).catch(() => ({}));
   const { major, minor, gitVersion } = version as { major?: unknown; minor?: unknown; gitVersion?: unknown };

@@ -54,6 +54,6 @@ describe("Secrets of many messages", () => {
     const term = new AbortController();
     const reading = newReader(term.signal).read(token);
     term.abort();
-    await expect(reading).rejects.toThrow("given up");
+    await expect(reading).rejects.toThrow(": aborted");
   });
 });

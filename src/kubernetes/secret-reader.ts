@@ -4,14 +4,14 @@ import type { KubernetesObject } from "./kubernetes-object.ts";
 import { getSecret, secretValue } from "./read-secret.ts";
 
 /**
- * Reads Secrets for many messages at once: whoever needs one that is just being read shares the answer, so that a burst of a thousand messages with
- * the same credentials is a few requests. Nothing is kept: a rotated Secret is used from the next message on.
+ * Reads Secrets for many messages at once. Concurrent reads of one Secret share a request, so a burst of a thousand messages
+ * needs only a few requests. Nothing is cached, so a rotated Secret is used from the next message on.
  */
 export class SecretReader {
   readonly #client: KubernetesClient;
-  /** Of everything that is read here. */
+  /** Aborts all reads. */
   readonly #signal: AbortSignal;
-  /** By Secret; at most one for each that a destination names. */
+  /** The requests in flight; at most one for each Secret that a destination names. */
   readonly #underWay = new Map<string, Promise<KubernetesObject>>();
 
   constructor({ client, signal }: { client: KubernetesClient; signal: AbortSignal }) {

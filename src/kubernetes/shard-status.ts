@@ -3,18 +3,18 @@ import type { NotificationReport } from "../core/state/core-effect.ts";
 /** The status of a Notification in one shard. */
 export interface ShardStatus {
   readonly streams: NotificationReport["streams"];
-  /** RFC 3339, "" where nothing was sent. */
+  /** RFC 3339, "" if nothing was sent. */
   readonly lastSentTime: string;
   readonly lastError: string;
-  /** Why something does not arrive: one word, and a sentence; "" where all does. */
+  /** Why delivery fails, as a code; `message` has the explanation. Both are "" if nothing fails. */
   readonly reason: string;
   readonly message: string;
 }
 
-/** By the shard's name; "" for the one without. */
+/** By shard name; "" is the unsharded process. */
 export type ShardStatuses = Readonly<Record<string, ShardStatus>>;
 
-/** The status of all shards together: their streams, the last that was sent, and what is wrong in any of them, the own one first. */
+/** Combines all shards: the sum of their streams, the latest send time, and the first error, starting with this shard. */
 export function joinShards(own: ShardStatus, others: ShardStatuses): ShardStatus {
   const named = Object.entries(others).map(([shard, it]) => ({ ...it, message: `${nameOf(shard)}: ${it.message}` }));
   const all = [own, ...named];

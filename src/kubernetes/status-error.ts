@@ -3,9 +3,9 @@ import { KubernetesError } from "./kubernetes-error.ts";
 
 interface StatusAnswer {
   readonly status: number;
-  /** Parsed where it was JSON, else the text. */
+  /** Parsed if it was JSON, else the text. */
   readonly body: unknown;
-  /** The header, where there is one. */
+  /** The header, if there is one. */
   readonly retryAfter?: string | undefined;
   /** For `Retry-After` as a date. */
   readonly nowMs: number;
@@ -17,10 +17,10 @@ interface Details {
   readonly causes?: unknown;
 }
 
-/** The answer of a server that refuses, as an error: its Status object, or whatever a proxy before it sent instead. */
+/** Converts an error response to a KubernetesError. The body is a Status object, or whatever a proxy sent instead. */
 export function statusError({ status, body, retryAfter, nowMs }: StatusAnswer): KubernetesError {
-  const said = (typeof body === "object" && body !== null ? body : {}) as Readonly<Record<string, unknown>>;
-  const { reason, message, code, details } = said as { reason?: unknown; message?: unknown; code?: unknown; details?: unknown };
+  const fields = (typeof body === "object" && body !== null ? body : {}) as Readonly<Record<string, unknown>>;
+  const { reason, message, code, details } = fields as { reason?: unknown; message?: unknown; code?: unknown; details?: unknown };
   const { retryAfterSeconds: seconds, kind, causes }: Details = details ?? {};
   return new KubernetesError({
     status: status === 0 && typeof code === "number" ? code : status,
@@ -45,7 +45,7 @@ function plainText(body: unknown, status: number): string {
   return typeof body === "string" && body.trim() !== "" ? body.trim() : `the API server answered ${status}`;
 }
 
-/** Seconds or an HTTP date; 0 for anything else and for what is past. */
+/** Parses seconds or an HTTP date. Returns 0 for anything else, and for a date in the past. */
 function retryAfterMs(header: string | undefined, nowMs: number): number {
   if (header === undefined) return 0;
   const ms = /^\d+$/.test(header) ? Number(header) * 1_000 : Date.parse(header) - nowMs;

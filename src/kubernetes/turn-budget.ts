@@ -2,8 +2,8 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { limits } from "../core/limits.ts";
 
 /**
- * Keeps a stream that comes faster than it is decoded from holding the event loop: a socket hands over up to 2 MB in one turn, and what waits
- * behind it may be the renewal of the lease.
+ * Keeps a fast stream from blocking the event loop. A socket delivers up to 2 MB in one turn, and decoding that much could delay
+ * the renewal of the Lease.
  */
 export class TurnBudget {
   #beganMs = performance.now();

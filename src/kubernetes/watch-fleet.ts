@@ -18,11 +18,11 @@ export interface WatchFleetOptions {
   /** Uniform in [0, 1). */
   readonly random: () => number;
   /**
-   * The id of Fleet's shard that is followed; "": what has no shard (fleet-facts §4); null: everything. GitRepos, Clusters, ClusterGroups and
-   * Notifications are seen by all.
+   * The id of the Fleet shard to watch. "" selects objects without a shard (fleet-facts §4), and null selects all objects. Every
+   * shard sees all GitRepos, Clusters, ClusterGroups and Notifications.
    */
   readonly shard: string | null;
-  /** Fleet's `agentCheckinInterval`, which no object tells. */
+  /** Fleet's `agentCheckinInterval`, which is not in any watched object. */
   readonly checkinIntervalMs?: number;
   /** Kinds that cannot be read here (missing-kinds.ts): they are not followed. */
   readonly without?: ReadonlyMap<FleetObjectKind, unknown>;
@@ -34,11 +34,11 @@ export interface WatchFleetOptions {
 }
 
 export interface FleetWatch {
-  /** True once all that was there at the start is told; false where `stop` came first. Never rejects. */
+  /** True once all initial objects are reported; false if `stop` came first. Never rejects. */
   readonly synced: Promise<boolean>;
   /** By plural, for metrics. */
   readonly reflectors: readonly { readonly plural: string; readonly stats: ReflectorStats; readonly size: () => number }[];
-  /** Nothing is told any more from the moment of the call; resolves when no request is out. */
+  /** Stops reporting immediately. Resolves when no request is in flight. */
   stop(): Promise<void>;
 }
 
@@ -47,7 +47,7 @@ const shardLabel = "fleet.cattle.io/shard-ref";
 interface FollowedKind {
   readonly resource: KubernetesResource;
   readonly isSharded: boolean;
-  /** True where all else goes on without it. */
+  /** True if Signalman can work without this kind. */
   readonly isOptional?: true;
 }
 
@@ -78,7 +78,7 @@ export function kindsWithout(
   return all.filter(([kind]) => !without.has(kind)).map(([kind, followed]) => ({ kind, ...followed }));
 }
 
-/** Follows everything that Signalman decides from, and tells it as changes, whole objects of Fleet reduced to records. Starts at once. */
+/** Watches all objects that Signalman needs and reports their changes. Fleet objects are reduced to records. Starts at once. */
 export function watchFleet(options: WatchFleetOptions): FleetWatch {
   const started = [
     ...kindsWithout(options.without).map((it) => ({
@@ -104,13 +104,13 @@ function reflectFleetKind(
   options: WatchFleetOptions,
 ): Reflector<FleetRecord> {
   const { shard, checkinIntervalMs, onFleetChange } = options;
-  const tell = (change: RecordChange) => onFleetChange(shard === null ? change : forShard(change, shard));
+  const report = (change: RecordChange) => onFleetChange(shard === null ? change : forShard(change, shard));
   return new Reflector<FleetRecord>({
     ...shared(resource, options),
     ...(isSharded && shard !== null ? { labelSelector: shard === "" ? `!${shardLabel}` : `${shardLabel}=${shard}` } : {}),
     project: (object) => project(object, { kind, checkinIntervalMs }),
     onChange: (change) =>
-      tell(
+      report(
         change.kind === "put"
           ? { kind: "put", record: change.record }
           : { kind: "remove", recordKind: recordKindOf(kind), uid: change.uid },
@@ -119,29 +119,29 @@ function reflectFleetKind(
 }
 
 /**
- * Notifications are few and small: they are handed on whole. What is kept of one is its name, so that a removal can say who is gone, and its
- * generation, so that updates of the status alone are ignored.
+ * Notifications are few and small, so they are passed on whole. The name is kept to identify a removed Notification. The
+ * generation is kept to ignore updates that change only the status.
  */
 function reflectNotifications(
   kind: NotificationIdentity["kind"],
   resource: KubernetesResource,
   options: WatchFleetOptions,
 ): Reflector<KubernetesObject> {
-  const told = new Map<string, { readonly notification: NotificationIdentity; readonly generation: number | undefined }>();
+  const reported = new Map<string, { readonly notification: NotificationIdentity; readonly generation: number | undefined }>();
   return new Reflector<KubernetesObject>({
     ...shared(resource, options),
     project: (object) => ({ ...(object as KubernetesObject), kind }),
     onChange: (change) => {
-      const before = told.get(change.uid);
+      const before = reported.get(change.uid);
       if (change.kind === "remove") {
-        told.delete(change.uid);
+        reported.delete(change.uid);
         if (before !== undefined) options.onNotificationChange({ kind: "remove", notification: before.notification });
         return;
       }
       const { namespace = "", name, generation } = change.record.metadata;
       if (generation !== undefined && before?.generation === generation) return;
       options.onNotificationChange({ kind: "put", object: change.record });
-      told.set(change.uid, { notification: { kind, namespace, name }, generation });
+      reported.set(change.uid, { notification: { kind, namespace, name }, generation });
     },
   });
 }

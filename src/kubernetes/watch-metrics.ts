@@ -1,13 +1,13 @@
 import type { FleetWatch } from "./watch-fleet.ts";
 import type { Metrics } from "../telemetry/metrics.ts";
 
-/** Reads the reflectors' counters off before each scrape, until `until` is aborted. */
+/** Copies the reflectors' counters to the metrics before each scrape, until `until` is aborted. */
 export function watchMetrics(metrics: Metrics, watch: FleetWatch, until: AbortSignal): void {
-  const told = new Map<string, number>();
-  /** Counters of the reflectors only grow; those of Prometheus are told what came since. */
+  const counted = new Map<string, number>();
+  /** The increase since the last scrape. Reflectors keep totals, but Prometheus counters take increments. */
   const since = (name: string, value: number): number => {
-    const before = told.get(name) ?? 0;
-    told.set(name, value);
+    const before = counted.get(name) ?? 0;
+    counted.set(name, value);
     return value - before;
   };
   metrics.beforeScrape((set) => {

@@ -11,17 +11,19 @@ export type HostAnswer<Kind extends InquiryAnswer["kind"]> = Extract<
 
 export interface Question {
   readonly repository: Repository;
-  /** The accounts that report the repository, if any but Signalman itself: they are asked first. */
+  /** The accounts other than Signalman's own that report on the repository. They are tried first. */
   readonly accounts?: readonly GitHubAccount[];
 }
 
 /** Questions to the host of a repository. Never throws: every failure is an answer. */
 export interface RepositoryHost {
-  /** How `head` stands to `base`. */
+  /** The relation of `head` to `base` in git history. */
   relation(question: Question & { base: string; head: string }, signal: AbortSignal): Promise<HostAnswer<"relation">>;
   /** The head of a branch ("" = the default branch that Fleet uses, "master"). */
   branchHead(question: Question & { branch: string }, signal: AbortSignal): Promise<HostAnswer<"head">>;
-  /** The pull requests that came in with base..head; base "" = with head alone. At most `limits.pullRequestsMax`, oldest first. */
+  /**
+   * The pull requests that came in with base..head; base "" = with head alone. At most `limits.pullRequestsMax`, oldest first.
+   */
   pullRequests(
     question: Question & { base: string; head: string; branch: string },
     signal: AbortSignal,
@@ -29,15 +31,16 @@ export interface RepositoryHost {
 }
 
 /**
- * saved: it is stored (also where the answer was lost and reading back showed it) · conflict: somebody else wrote or deleted it since;
- * `stored` is what is there now (null: gone) · failed: it is known not to be stored, or could not be found out.
+ * - saved: the Delivery is stored. If the response was lost, reading it back confirmed this.
+ * - conflict: another writer changed or deleted the Delivery. `stored` is its current content, or null if deleted.
+ * - failed: the Delivery was not stored, or the outcome is unknown.
  */
 export type SaveAnswer =
   | { readonly kind: "saved" }
   | { readonly kind: "conflict"; readonly stored: DeliveryDocument | null }
   | { readonly kind: "failed"; readonly reason: string };
 
-/** Where Deliveries live. Knows each document's resourceVersion by itself. Never throws but where it loads. */
+/** Stores Deliveries and tracks their resourceVersions. Only `load` and `loadOthers` throw. */
 export interface DeliveryStore {
   load(signal: AbortSignal): Promise<readonly DeliveryDocument[]>;
   /** The Deliveries that the other shards have stored. */

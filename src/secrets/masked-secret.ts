@@ -1,2 +1,2 @@
-/** Stands for every secret where requests are shown and not sent (`render`, `replay`), and for what would be made of it. */
+/** Replaces every secret, and every value derived from one, when requests are shown and not sent (`render`, `replay`). */
 export const maskedSecret = "***";

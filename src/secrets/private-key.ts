@@ -1,7 +1,7 @@
 import { createPrivateKey } from "node:crypto";
 import { readFileSync } from "node:fs";
 
-/** A GitHub App's private key as PEM, from PEM, PEM with \n for line ends, or base64 of it, in quotes or not; null where the text is none of these. */
+/** Returns an App's private key as PEM, or null if invalid. Accepts PEM, PEM with a literal \n, or base64, quoted or not. */
 export function privateKeyOf(text: string): string | null {
   const unquoted = /^\s*(["'])([\s\S]*)\1\s*$/.exec(text)?.[2] ?? text;
   const lines = unquoted.replaceAll("\\n", "\n").trim();
@@ -10,12 +10,12 @@ export function privateKeyOf(text: string): string | null {
     createPrivateKey(pem);
     return pem;
   } catch {
-    // The error's own words could repeat a part of the key.
+    // The error message could quote a part of the key.
     return null;
   }
 }
 
-/** The key that the settings name. Throws where it is none: every request would fail later, and say less. */
+/** The key from the settings. Throws if it is invalid, because every request would later fail with a less helpful error. */
 export function ownPrivateKey(settings: { readonly privateKey: string; readonly privateKeyPath: string }): string {
   const { privateKey, privateKeyPath } = settings;
   const source = privateKeyPath === "" ? "PRIVATE_KEY" : "PRIVATE_KEY_PATH";

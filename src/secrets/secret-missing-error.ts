@@ -1,6 +1,6 @@
 import type { SecretReference } from "../core/notification/rule.ts";
 
-/** A Secret that a destination needs, or a key of it, is not there. Says which; never what is in it. */
+/** A Secret or a key that a destination needs does not exist. The message names it, and never contains a value. */
 export class SecretMissingError extends Error {
   override readonly name = "SecretMissingError";
   readonly code = "SecretMissing";
@@ -10,8 +10,8 @@ export class SecretMissingError extends Error {
     const { namespace, name, key } = reference;
     super(
       what === "secret"
-        ? `Secret ${namespace}/${name} does not exist. Create it with the key "${key}"; it is looked for again every 5 minutes.`
-        : `Secret ${namespace}/${name} has no key "${key}". Add the key; it is looked for again every 5 minutes.`,
+        ? `Secret ${namespace}/${name} does not exist. Create it with the key "${key}"; Signalman checks again every 5 minutes.`
+        : `Secret ${namespace}/${name} has no key "${key}". Add the key; Signalman checks again every 5 minutes.`,
     );
     this.reference = reference;
   }

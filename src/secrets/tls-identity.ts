@@ -3,9 +3,9 @@ import type { SecretReference } from "../core/notification/rule.ts";
 import type { WebhookTls } from "../core/notification/webhook-config.ts";
 import type { UsableSecrets } from "./usable-secrets.ts";
 
-/** In PEM, and readable. */
+/** Validated certificates and key, as PEM. */
 export interface TlsIdentity {
-  /** The authorities that are trusted in place of the system's; null: those. */
+  /** The CAs to trust instead of the system's; null for the system's. */
   readonly ca: string | null;
   readonly client: { readonly certificate: string; readonly key: string } | null;
 }
@@ -25,9 +25,9 @@ async function clientIdentity(
   const shown = await secrets.read(certificate, certificates);
   const secret = await secrets.read(key, (value, refuse) => {
     const parsed = parse(() => createPrivateKey(value)) ?? refuse("no private key without a passphrase (PEM)");
-    // Where certificates are masked, so are keys.
+    // `shown` is not masked here: if it were, the key would be masked too, and this callback would not run.
     const isPair = new X509Certificate(shown).checkPrivateKey(parsed);
-    return isPair ? value : refuse(`a key that is not that of the certificate under "${certificate.key}"`);
+    return isPair ? value : refuse(`a private key that does not match the certificate under "${certificate.key}"`);
   });
   return { certificate: shown, key: secret };
 }
@@ -39,7 +39,7 @@ export function certificates(value: string, refuse: (why: string) => never): str
   return isRead ? value : refuse("no certificate (PEM)");
 }
 
-/** null for what cannot be read; why is not said, since errors could quote it. */
+/** Returns null if `read` throws. The error is dropped, because it could quote the secret. */
 function parse<Parsed>(read: () => Parsed): Parsed | null {
   try {
     return read();

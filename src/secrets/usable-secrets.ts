@@ -8,7 +8,7 @@ export interface SecretSource {
   secret(reference: SecretReference, signal: AbortSignal): Promise<string>;
 }
 
-/** Reads Secrets and says of each what can be made of it. Every method throws UnusableSecretError, and what `io.secret` throws. */
+/** Reads and validates Secrets. The methods throw UnusableSecretError, and the errors of `io.secret`. */
 export class UsableSecrets {
   readonly #io: SecretSource;
   readonly #signal: AbortSignal;
@@ -21,8 +21,8 @@ export class UsableSecrets {
   }
 
   /**
-   * The value of a Secret, or what `make` makes of it; `make` calls `refuse` with what is wrong with it. Where Secrets are masked (`render`,
-   * `replay`), nothing can be made of them: the mask stands for what would be.
+   * Reads a value and converts it with `make`, which calls `refuse` if the value is invalid. If Secrets are masked (`render`,
+   * `replay`), returns the mask without calling `make`.
    */
   async read<Made>(
     reference: SecretReference,
@@ -35,7 +35,7 @@ export class UsableSecrets {
     });
   }
 
-  /** As it is, but for line ends at its end. */
+  /** The value without trailing newlines. */
   async text(reference: SecretReference): Promise<string> {
     const value = withoutLastLineEnd(await this.#io.secret(reference, this.#signal));
     this.values.add(value);

@@ -1,4 +1,4 @@
-/** Without line ends at its end: files and commands that Secrets are made from mostly end with one that was not meant. */
+/** Removes trailing newlines. The files and commands that Secrets are created from often add one by accident. */
 export function withoutLastLineEnd(text: string): string {
   return text.replace(/(?:\r?\n)+$/, "");
 }

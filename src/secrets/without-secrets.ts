@@ -1,8 +1,8 @@
 import { withoutCredentials } from "../core/fleet/without-credentials.ts";
 
 /**
- * A text from outside (an error of a receiver, of a library) without what might be a credential in it, for logs, conditions and Kubernetes
- * events. URLs keep their scheme and host: for many receivers the path is the secret. Control characters become spaces.
+ * Redacts possible credentials in external text (an error of a receiver or a library), for logs, conditions and Kubernetes
+ * events. URLs keep only their scheme and host, because the path is often the secret. Control characters become spaces.
  */
 export function withoutSecrets(text: string): string {
   return (
@@ -14,7 +14,7 @@ export function withoutSecrets(text: string): string {
         "***",
       )
       .replace(/-----BEGIN [A-Z ]+-----[\s\S]*?(?:-----END [A-Z ]+-----|$)/g, "***")
-      // oxlint-disable-next-line no-control-regex -- these are what is to go
+      // oxlint-disable-next-line no-control-regex -- the purpose is to remove control characters
       .replace(/[\u0000-\u0009\u000b-\u001f\u007f-\u009f]+/g, " ")
   );
 }

@@ -1,4 +1,4 @@
-/** The facts that must be known before a replica is of use: the cluster has what it needs, the caches are filled, and who holds the lease is known. */
+/** A replica is ready when the cluster meets the requirements, the caches are filled and the Lease holder is known. */
 export const readinessParts = ["cluster", "caches", "lease"] as const;
 export type ReadinessPart = (typeof readinessParts)[number];
 
@@ -9,7 +9,7 @@ export interface HealthAnswer {
 
 /** Answers `/healthz` and `/readyz`. A standby that waits for the lease is ready: it can take over at once. */
 export class Health {
-  /** With the reason, "" where it is only a matter of time. */
+  /** The parts that are not ready, each with a reason; "" if the part only needs time. */
   readonly #waiting: Map<ReadinessPart, string>;
   #isStopping = false;
 
@@ -32,7 +32,7 @@ export class Health {
     this.#isStopping = true;
   }
 
-  /** That this is answered at all says that the event loop runs. */
+  /** Always 200, because any response proves that the event loop runs. */
   live(): HealthAnswer {
     return { status: 200, body: "ok\n" };
   }

@@ -21,19 +21,20 @@ const secretFields = new Set([
   "cookie",
   "set-cookie",
 ]);
-/** How deep they are looked for: `{request: {headers: {authorization}}}`. */
+/** How deep to search for secret fields: `{request: {headers: {authorization}}}`. */
 const secretDepth = 3;
 
 /**
- * The log: one JSON line each, so that no text can forge a line or move a terminal's cursor. Nothing secret is given to it; should a library
- * do so in an error or in headers, the known places are blotted out. Use `child` for a part of the program: `log.child({ part: "kubernetes" })`.
+ * Creates the log. Each entry is one JSON line, so no text can forge a line or move a terminal's cursor. Never log a secret. In
+ * case a library does, in an error or in headers, the known fields are redacted. Use `child` for a part of the program:
+ * `log.child({ part: "kubernetes" })`.
  */
 export function createLog({ level, destination }: LogOptions): Log {
   const options = {
     level,
     base: null,
     timestamp: () => `,"time":"${new Date().toISOString()}"`,
-    formatters: { level: (label: string) => ({ level: label }), log: (fields: Record<string, unknown>) => blotted(fields) },
+    formatters: { level: (label: string) => ({ level: label }), log: (fields: Record<string, unknown>) => redacted(fields) },
     serializers: {
       err: serializeError,
       error: serializeError,
@@ -43,19 +44,19 @@ export function createLog({ level, destination }: LogOptions): Log {
   return destination === undefined ? pino(options) : pino(options, destination);
 }
 
-/** The fields without what secret ones hold. pino's own `redact` takes as long for a line as all the rest of it. */
-function blotted(fields: Record<string, unknown>, depth = secretDepth): Record<string, unknown> {
+/** Redacts the secret fields. pino's own `redact` would double the time to log a line. */
+function redacted(fields: Record<string, unknown>, depth = secretDepth): Record<string, unknown> {
   const shown: Record<string, unknown> = {};
   for (const [name, value] of Object.entries(fields)) {
     const isPlain =
       typeof value === "object" && value !== null && !(value instanceof Error) && !Array.isArray(value) && !("toJSON" in value);
     if (secretFields.has(name.toLowerCase())) shown[name] = "***";
-    else shown[name] = isPlain && depth > 1 ? blotted(value as Record<string, unknown>, depth - 1) : value;
+    else shown[name] = isPlain && depth > 1 ? redacted(value as Record<string, unknown>, depth - 1) : value;
   }
   return shown;
 }
 
-/** Type, code, message and stack; nothing else that a library hangs onto its errors: requests, headers, bodies. */
+/** Keeps type, code, status, message and stack. Drops the requests, headers and bodies that libraries attach to errors. */
 function serializeError(error: unknown): unknown {
   if (!(error instanceof Error)) return typeof error === "string" ? withoutSecrets(error) : error;
   const { type, message, stack } = stdSerializers.err(error);

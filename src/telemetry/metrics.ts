@@ -16,8 +16,8 @@ export interface Metrics {
   set<Name extends NameOf<"gauge">>(name: Name, labels: LabelsOf<Name>, value: number): void;
   observe<Name extends NameOf<"histogram">>(name: Name, labels: LabelsOf<Name>, value: number): void;
   /**
-   * Called before each scrape, and a last time when `until` is aborted. What it sets through `set` is read off rather than counted: the next scrape does
-   * not say it any more.
+   * Calls `read` before each scrape, and a last time when `until` is aborted. Gauges that it sets through `set` are reset before
+   * the next scrape.
    */
   beforeScrape(read: (set: Metrics["set"]) => void, until: AbortSignal): void;
   /** The answer of `/metrics`. */
@@ -66,7 +66,7 @@ export async function createMetrics(): Promise<Metrics> {
   };
 }
 
-/** Prometheus' `increase()` does not see a series that is born at 1: what is worth an alert stands at 0 before it happens. */
+/** Initialises the series used in alerts to 0, because Prometheus' `increase()` misses a series that starts at 1. */
 function startMessages(count: Metrics["count"]): void {
   const destinations = [["webhook", webhookEvents], ...gitHubTypeNames.map((it) => [it, gitHubEvents] as const)] as const;
   for (const [destination, events] of destinations) {
