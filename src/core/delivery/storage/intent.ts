@@ -6,9 +6,9 @@ import type { StreamState } from "../stream/stream.ts";
 import { isSamePosition, positionOf } from "../stream/receiver-position.ts";
 
 /**
- * Notes, for the next write, that the receiver may soon see the message. Within an epoch each commit descends from the one before, so the latest
- * entry per epoch is enough to detect a stale commit or a rollback. If that entry replaces a different one, the receiver may have
- * either. Its event is then "any", and no outcome counts as reported.
+ * Notes, for the next write, that the receiver may soon see the message. Within an epoch each commit descends from the one
+ * before, so the latest entry per epoch is enough to detect a stale commit or a rollback. If that entry replaces a different one,
+ * the receiver may have either. Its event is then "any", and no outcome counts as reported.
  *
  * If the receiver's state can be read back, the intent is coarse: "deploying X" is stored as "X, with any outcome". The outcome
  * can then be sent without another write.
@@ -20,13 +20,18 @@ export function intend(stream: StreamState, message: Message): void {
   const earlier = stream.possible.find((it) => it.epoch === told.epoch);
   const isAlone = earlier === undefined || (isSamePosition(earlier, told) && earlier.event === told.event);
   const event = isCoarse || !isAlone ? "any" : told.event;
-  // Pull requests that said "deployed" may say "failed" from now on, so the next success must name them again.
-  const before = deployedBefore(stream.history, told.commit);
-  const hasRun = told.commit === stream.pullRequestBase || (told.commit === stream.history.runs && before !== "");
-  const fellIll = message.event === "GitRepoFailed" && hasRun && stream.history.readyMs > 0;
-  if (fellIll && message.pullRequests.length > 0 && !repeatsMessage) stream.pullRequestBase = before;
+  if (message.event === "GitRepoFailed" && message.pullRequests.length > 0 && !repeatsMessage)
+    reopenPullRequests(stream, told.commit);
   stream.history = intended(stream.history, told.commit, message);
   stream.possible = [...stream.possible.filter((it) => it.epoch !== told.epoch), { ...told, event }].slice(-limits.possibleMax);
+}
+
+/** If a commit fails after it ran, its pull requests change from "deployed" to "failed". The next success must name them again. */
+function reopenPullRequests(stream: StreamState, failedCommit: string): void {
+  const { history, pullRequestBase } = stream;
+  const before = deployedBefore(history, failedCommit);
+  const hasRun = failedCommit === pullRequestBase || (failedCommit === history.runs && before !== "");
+  if (hasRun && history.readyMs > 0) stream.pullRequestBase = before;
 }
 
 /** A message may be sent only if a stored intent covers it (docs/decisions/0002-possible-is-stored-before-the-send.md). */
