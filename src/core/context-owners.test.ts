@@ -16,7 +16,7 @@ function told(commitStatus: string, gitRepos: GitRepos) {
   const spec = `destinations: [{ name: status, github: { commitStatus: ${commitStatus} } }]`;
   state.notifications.resolution = resolveRules([notification(spec)]);
   const records = gitRepos.map((it) => sampleGitRepo({ repo, uid: it?.name ?? "", ...it }));
-  for (const record of records) state.inventory.apply({ kind: "put", record });
+  for (const record of records) step(state, [{ kind: "fleet", change: { kind: "put", record } }], 0);
   return { state, records };
 }
 

@@ -8,45 +8,39 @@ import type { ContextOwner, ContextOwners } from "./notification/context-owner.t
 import type { Rule } from "./notification/rule.ts";
 
 /**
- * Finds the owner of each context that several GitRepos of one repository claim: their streams would overwrite each other. The
+ * Finds the owner of each context that several GitRepos of the repository claim: their streams would overwrite each other. The
  * oldest Notification wins, and within it the first GitRepo by namespace and name. Returns only contested contexts, usually none.
- * O(GitRepos × rules).
  */
-export function findContextOwners(state: CoreState): ContextOwners {
+function findContextOwners(state: CoreState, repository: string): ContextOwners {
+  const gitRepos = state.gitRepos.of(repository).filter((it) => !it.suspended && !it.deleting);
   const holders = new Map<string, ContextOwner>();
   const contested = new Set<string>();
-  const { resolution } = state.notifications;
+  if (gitRepos.length < 2) return holders;
   const ownerOf = owners(state);
-  for (const [repository, gitRepos] of Map.groupBy(state.inventory.gitRepos(), ({ repo }) => repositoryKeyOf(repo))) {
-    if (gitRepos.length === 1) continue;
-    for (const gitRepo of gitRepos) {
-      if (gitRepo.suspended || gitRepo.deleting) continue;
-      for (const rule of resolution.rulesOf(gitRepo).rules) {
-        const place = claimedNameOf(rule, gitRepo, state.isOwnHost);
-        if (place === "") continue;
-        const key = `${repository} ${place.toLowerCase()}`;
-        const holder = { owner: ownerOf(rule, gitRepo), rule, gitRepo };
-        const before = holders.get(key);
-        if (before !== undefined && before.owner !== holder.owner) contested.add(key);
-        if (before === undefined || goesBefore(holder, before)) holders.set(key, holder);
-      }
+  for (const gitRepo of gitRepos) {
+    for (const rule of state.notifications.resolution.rulesOf(gitRepo).rules) {
+      const name = claimedNameOf(rule, gitRepo, state.isOwnHost).toLowerCase();
+      if (name === "") continue;
+      const holder = { owner: ownerOf(rule, gitRepo), rule, gitRepo };
+      const before = holders.get(name);
+      if (before !== undefined && before.owner !== holder.owner) contested.add(name);
+      if (before === undefined || goesBefore(holder, before)) holders.set(name, holder);
     }
   }
-  return new Map([...holders].filter(([key]) => contested.has(key)));
+  return new Map([...holders].filter(([name]) => contested.has(name)));
 }
 
 /** Drops the rules whose context is owned by another GitRepo or group of the repository. */
-export function withoutLostContexts(
-  state: CoreState,
-  { rules, gitRepo, holders }: { rules: readonly Rule[]; gitRepo: GitRepoRecord; holders: ContextOwners },
-): Settled {
+export function withoutLostContexts(state: CoreState, gitRepo: GitRepoRecord, rules: readonly Rule[]): Settled {
+  const { contextOwners } = state.notifications;
+  const repository = repositoryKeyOf(gitRepo.repo);
+  const holders = contextOwners.get(repository) ?? findContextOwners(state, repository);
+  contextOwners.set(repository, holders);
   if (holders.size === 0) return { rules, problems: [] };
   const ownerOf = owners(state);
-  const repository = repositoryKeyOf(gitRepo.repo);
   const lost = new Map<Rule, ContextOwner>();
   for (const rule of rules) {
-    const place = claimedNameOf(rule, gitRepo, state.isOwnHost);
-    const holder = place === "" ? undefined : holders.get(`${repository} ${place.toLowerCase()}`);
+    const holder = holders.get(claimedNameOf(rule, gitRepo, state.isOwnHost).toLowerCase());
     if (holder !== undefined && holder.owner !== ownerOf(rule, gitRepo)) lost.set(rule, holder);
   }
   if (lost.size === 0) return { rules, problems: [] };

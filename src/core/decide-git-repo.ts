@@ -9,9 +9,8 @@ import { groupsIn } from "./state/groups-in.ts";
 import { isGrouping } from "./group/repository-group.ts";
 import type { JudgedMember } from "./group/repository-groups.ts";
 import { tellAdded } from "./news/git-repo-news.ts";
-import { parseRepository, repositoryKey } from "./history/parse-repository.ts";
+import { parseRepository } from "./history/parse-repository.ts";
 import { limits } from "./limits.ts";
-import type { Repository } from "./history/relation.ts";
 import type { Rule, TargetSet } from "./notification/rule.ts";
 import { noteConflicts, rulesOf } from "./notifications.ts";
 import { occupancyOf } from "./occupancy.ts";
@@ -53,7 +52,6 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
     return [];
   }
   state.decided.set(uid, now);
-  const repository = locate(state, gitRepo);
   const rules = rulesOf(state, gitRepo).filter((rule) => !rule.suspended && !gitRepo.suspended);
   const memory = remember(state, gitRepo);
   track(memory, view, now);
@@ -67,7 +65,7 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
   let wakeAtMs = rules.length === 0 ? Infinity : stored.changesMs;
   for (const rule of rules) {
     const { key } = rule.targets;
-    const judgements = judged.get(key) ?? judgeWithHead(state, { view, memory, targets: rule.targets, repository }, now);
+    const judgements = judged.get(key) ?? judgeWithHead(state, { view, memory, targets: rule.targets }, now);
     judged.set(key, judgements);
     const judgement = judgements.get(rule.target);
     if (judgement === undefined) throw new Error(`target "${rule.target}" is missing from the rule's target set`);
@@ -134,12 +132,7 @@ function takeMember(state: CoreState, gitRepo: GitRepoRecord, judged: readonly J
  */
 function judgeWithHead(
   state: CoreState,
-  {
-    view,
-    memory,
-    targets,
-    repository,
-  }: { view: GitRepoView; memory: RolloutMemory; targets: TargetSet; repository: Repository | null },
+  { view, memory, targets }: { view: GitRepoView; memory: RolloutMemory; targets: TargetSet },
   now: number,
 ): ReadonlyMap<string, Judgement> {
   const division = divisionOf(state, { view, memory, targets }, now);
@@ -148,7 +141,8 @@ function judgeWithHead(
   // The question is the same for all targets of the GitRepo.
   const wantsBranchHeadAfterMs = first?.wantsBranchHeadAfterMs ?? null;
   if (wantsBranchHeadAfterMs === null) return judgements;
-  const { branch } = view.gitRepo;
+  const { repo, branch } = view.gitRepo;
+  const repository = parseRepository(repo);
   const head = state.history.branchHead({ repository, branch }, { now, notBeforeMs: wantsBranchHeadAfterMs });
   if (head === null) return judgements;
   answerBranchHead(memory, head);
@@ -176,29 +170,7 @@ function remember(state: CoreState, gitRepo: GitRepoRecord): RolloutMemory {
   return memory;
 }
 
-function locate(state: CoreState, { uid, repo }: GitRepoRecord): Repository | null {
-  const repository = parseRepository(repo);
-  const key = repository === null ? "" : repositoryKey(repository);
-  const before = state.repositoryOf.get(uid);
-  if (before === key) return repository;
-  unlocate(state, uid);
-  state.repositoryOf.set(uid, key);
-  const others = state.gitReposOf.get(key) ?? new Set();
-  state.gitReposOf.set(key, others.add(uid));
-  return repository;
-}
-
-function unlocate({ repositoryOf, gitReposOf }: CoreState, uid: string): void {
-  const key = repositoryOf.get(uid);
-  if (key === undefined) return;
-  repositoryOf.delete(uid);
-  const others = gitReposOf.get(key);
-  others?.delete(uid);
-  if (others?.size === 0) gitReposOf.delete(key);
-}
-
 function forget(state: CoreState, uid: string): void {
-  unlocate(state, uid);
   state.memories.delete(uid);
   state.toldBundles.delete(uid);
   state.decided.delete(uid);

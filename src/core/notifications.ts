@@ -1,6 +1,6 @@
 import { touchClusters } from "./news/cluster-news.ts";
 import type { CoreEffect, NotificationReport } from "./state/core-effect.ts";
-import { findContextOwners, withoutLostContexts } from "./context-owners.ts";
+import { withoutLostContexts } from "./context-owners.ts";
 import type { CoreState } from "./state/core-state.ts";
 import type { Note } from "./delivery/stream/effect.ts";
 import { refusedWriteOf, reportedFailureOf } from "./delivery/storage/reported-failure.ts";
@@ -36,9 +36,9 @@ export function changeNotification(state: CoreState, change: NotificationChange,
   const valid = all.flatMap((it) => it.notification ?? []);
   const invalid = all.filter((it) => it.notification === null).map((it) => it.identity);
   state.notifications.resolution = resolveRules(valid, { policy: state.repositoryPolicy, isOwnHost: state.isOwnHost }, invalid);
-  state.notifications.contextOwners = null;
+  state.notifications.contextOwners.clear();
   state.clusterClaims.forget();
-  state.isStructureChanged = true;
+  state.checksAllForOrphans = true;
   touchClusters(state);
   for (const { uid } of state.inventory.gitRepos()) state.toJudge.add(uid);
   const changed = known.get(keyOf(identity))?.notification ?? null;
@@ -62,12 +62,7 @@ function namesAccount({ spec }: Notification): boolean {
 /** The rules of one GitRepo, suspended ones included. */
 export function rulesOf(state: CoreState, gitRepo: GitRepoRecord): readonly Rule[] {
   const own = state.notifications.resolution.rulesOf(gitRepo);
-  state.notifications.contextOwners ??= findContextOwners(state);
-  const { rules, problems: lost } = withoutLostContexts(state, {
-    rules: own.rules,
-    gitRepo,
-    holders: state.notifications.contextOwners,
-  });
+  const { rules, problems: lost } = withoutLostContexts(state, gitRepo, own.rules);
   const problems = [...own.problems, ...lost];
   noteConflicts(state, gitRepo.uid, problems);
   return rules;
@@ -86,10 +81,8 @@ export function noteConflicts(state: CoreState, uid: string, problems: readonly 
 /** The distinct accounts that the repository's rules use instead of Signalman's own; at most `limits.accountsAskedMax`. */
 export function accountsFor(state: CoreState, repository: Repository): readonly GitHubAccount[] {
   const accounts = new Map<string, GitHubAccount>();
-  for (const uid of state.gitReposOf.get(repositoryKey(repository)) ?? []) {
-    const view = state.inventory.view(uid);
-    if (view === null) continue;
-    for (const { account } of state.notifications.resolution.rulesOf(view.gitRepo).rules) {
+  for (const gitRepo of state.gitRepos.of(repositoryKey(repository))) {
+    for (const { account } of state.notifications.resolution.rulesOf(gitRepo).rules) {
       if (account !== null) accounts.set(accountKey(account), account);
       if (accounts.size === limits.accountsAskedMax) return [...accounts.values()];
     }

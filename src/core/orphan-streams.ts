@@ -8,56 +8,80 @@ import { setFinalRule, orphan, resume } from "./delivery/deciding/orphan.ts";
 import { takeBackWaiting } from "./delivery/stream/queue.ts";
 import { isLeftover } from "./delivery/stream/leftover-identity.ts";
 import { gitRepoSubject, pollingSubject } from "./news/news-identity.ts";
-import { type Orphaned, type StreamState, streamKey } from "./delivery/stream/stream.ts";
+import { type Orphaned, type StreamState, gitRepoNameOf, streamKey } from "./delivery/stream/stream.ts";
 import { helmOpNameOf } from "./fleet/helm-op.ts";
-import type { GitRepoRecord } from "./fleet/record.ts";
+import type { GitRepoRecord, GitRepoReference } from "./fleet/record.ts";
+import { repositoryKeyOf } from "./history/parse-repository.ts";
+import { streamsOf } from "./state/streams-of.ts";
 import { asksForGitRepos, tellRemoved } from "./news/git-repo-news.ts";
 import { groupsIn } from "./state/groups-in.ts";
-import { isGrouping, isOfGroup, placeOfRepository, repositoryOfGroup } from "./group/repository-group.ts";
-import { gitRepoNameOf, hasMoved } from "./shards/handover.ts";
+import { isGrouping, isOfGroup } from "./group/repository-group.ts";
+import { hasMoved } from "./shards/handover.ts";
 import { asksForPolling } from "./news/polling-news.ts";
 import type { NotificationIdentity, Rule } from "./notification/rule.ts";
 import { keyOf } from "./state/notification-set.ts";
 import { rulesOf } from "./notifications.ts";
 import { isRuleOf, ruleForDeletedGitRepo } from "./state/rule-for-deleted-git-repo.ts";
 
-/** Orphans the streams whose GitRepo or rule is gone or muted, and closes their pending marks. Costs O(streams). */
+/**
+ * Orphans the streams whose GitRepo or rule is gone or muted, and closes their pending marks. A changed GitRepo costs O(streams
+ * of its repository), a changed Notification O(streams).
+ */
 export function orphanStreams(state: CoreState, now: number): void {
-  const all = [...state.inventory.gitRepos()];
-  const gitRepos = new Map(all.map((it) => [`${it.namespace}/${it.name}`, [it]]));
-  const groupOf = groupsIn(state);
-  const groups = Map.groupBy(all, (it) => `${it.namespace}/${groupOf(it).name}`);
-  const { arrivals, elsewhere } = state.handover;
-  const repositories = new Set([...groups.keys()].map(repositoryOfGroup));
-  for (const gitRepo of elsewhere.values()) repositories.add(placeOfRepository(gitRepo));
-  const look = (stream: StreamState) => {
-    if (isOfCluster(stream.identity) || arrivals.has(stream.gitRepoUid)) return;
-    if (!state.seesHelmOps && helmOpNameOf(stream.identity.gitRepoName) !== null) return;
-    const name = gitRepoNameOf(stream);
-    const isThere =
-      repositories.has(repositoryOfGroup(name)) || stream.memberUids.some((uid) => state.inventory.view(uid) !== null);
-    const isLeft = isOfGroup(stream.identity) && !groups.has(name) && isThere;
-    const own = (isOfGroup(stream.identity) ? groups : gitRepos).get(name) ?? [];
-    // `isLeft`: no GitRepo follows the group's branch or repository any more.
-    const reason = isLeft ? "unreported" : orphanedFor(state, stream, own);
-    if (reason === "removed") {
-      const isUnwanted = hadNoListener(stream);
-      const isNews = stream.orphanedFor !== "removed" && !isUnwanted;
-      if (isUnwanted) takeBackWaiting(stream);
-      setFinalRule(ruleForDeletedGitRepo(state, stream), stream);
-      if (isNews) tellRemoved(state, stream, now);
-    }
-    if (reason !== null) orphan(state.delivery, { stream, reason, knowledge: knowledgeIn(state, stream, now) }, now);
-    // A GitRepo of this name exists again but is not judged yet. Keep the stream's pending marks and messages until then.
-    else if (stream.identity.subject === gitRepoSubject && stream.orphanedFor !== "") {
-      const rule = ruleForDeletedGitRepo(state, stream);
-      if (rule !== null) takeRule(state.delivery, { stream, rule }, now);
-    } else if (stream.orphanedFor === "removed") resume(state.delivery, stream, now);
-  };
+  const { delivery, checksAllForOrphans, toCheckForOrphans } = state;
+  if (!checksAllForOrphans && toCheckForOrphans.length === 0) return;
+  const gitRepos = withSiblings(state, toCheckForOrphans.splice(0));
+  state.checksAllForOrphans = false;
+  state.isReportDue = true;
+  const streams = () => (checksAllForOrphans ? delivery.streams.values() : streamsOf(delivery, gitRepos));
+  const gitReposOf = gitReposOfStreams(state);
   // Rollout streams go first: `tellRemoved` may open a stream for `GitRepoRemoved`, which the second loop must orphan too.
-  const { streams } = state.delivery;
-  for (const stream of streams.values()) if (stream.identity.subject === "") look(stream);
-  for (const stream of streams.values()) if (stream.identity.subject !== "") look(stream);
+  for (const stream of streams()) if (stream.identity.subject === "") check(state, { stream, gitRepos: gitReposOf(stream) }, now);
+  for (const stream of streams()) if (stream.identity.subject !== "") check(state, { stream, gitRepos: gitReposOf(stream) }, now);
+}
+
+/** Adds the other GitRepos of the same repositories, which may have lost a context. */
+function withSiblings(state: CoreState, gitRepos: readonly GitRepoReference[]): readonly GitRepoReference[] {
+  const repositories = new Set(gitRepos.map(({ repo }) => repositoryKeyOf(repo)));
+  return [...gitRepos, ...[...repositories].flatMap((it) => state.gitRepos.of(it))];
+}
+
+/** Returns a function that finds a stream's GitRepo, or the members of its group. Each repository is grouped once. */
+function gitReposOfStreams(state: CoreState): (stream: StreamState) => readonly GitRepoRecord[] {
+  const groupOf = groupsIn(state);
+  const known = new Map<string, ReadonlyMap<string, readonly GitRepoRecord[]>>();
+  return (stream) => {
+    const name = gitRepoNameOf(stream);
+    if (!isOfGroup(stream.identity)) return [state.gitRepos.named(name)].filter((it) => it !== null);
+    const repository = repositoryKeyOf(stream.repo);
+    const groups =
+      known.get(repository) ?? Map.groupBy(state.gitRepos.of(repository), (it) => `${it.namespace}/${groupOf(it).name}`);
+    known.set(repository, groups);
+    return groups.get(name) ?? [];
+  };
+}
+
+function check(
+  state: CoreState,
+  { stream, gitRepos }: { stream: StreamState; gitRepos: readonly GitRepoRecord[] },
+  now: number,
+): void {
+  if (isOfCluster(stream.identity) || state.handover.arrivals.has(stream.gitRepoUid)) return;
+  if (!state.seesHelmOps && helmOpNameOf(stream.identity.gitRepoName) !== null) return;
+  const reason = orphanedFor(state, stream, gitRepos);
+  if (reason === "removed") {
+    const isUnwanted = hadNoListener(stream);
+    const isNews = stream.orphanedFor !== "removed" && !isUnwanted;
+    if (isUnwanted) takeBackWaiting(stream);
+    setFinalRule(ruleForDeletedGitRepo(state, stream), stream);
+    if (isNews) tellRemoved(state, stream, now);
+  }
+  if (reason !== null) orphan(state.delivery, { stream, reason, knowledge: knowledgeIn(state, stream, now) }, now);
+  // A GitRepo of this name exists again but is not judged yet. Keep the stream's pending marks and messages until then.
+  else if (stream.identity.subject === gitRepoSubject && stream.orphanedFor !== "") {
+    const rule = ruleForDeletedGitRepo(state, stream);
+    if (rule !== null) takeRule(state.delivery, { stream, rule }, now);
+  } else if (stream.orphanedFor === "removed") resume(state.delivery, stream, now);
 }
 
 /**
@@ -82,6 +106,7 @@ function knowledgeIn(state: CoreState, { repo }: StreamState, now: number): Know
 /** `gitRepos`: the stream's GitRepo, or the members of its group. */
 function orphanedFor(state: CoreState, stream: StreamState, gitRepos: readonly GitRepoRecord[]): Orphaned | null {
   const { identity } = stream;
+  if (gitRepos.length === 0 && isOfGroup(identity) && haveMembersLeft(state, stream)) return "unreported";
   if (gitRepos.length === 0 && hasMoved(state.handover, stream)) return "moved";
   if (isLeftover(identity)) return "unreported";
   if (gitRepos.length === 0) return "removed";
@@ -94,6 +119,15 @@ function orphanedFor(state: CoreState, stream: StreamState, gitRepos: readonly G
   if (fed.length === 0) return isInvalid(state, identity.notification) ? "muted" : "unreported";
   if (fed.every(({ gitRepo }) => gitRepo.suspended)) return "suspended";
   return fed.every(({ rule, gitRepo }) => rule.suspended || gitRepo.suspended) ? "muted" : null;
+}
+
+/** True if the members of an empty group may still exist: on another branch, in another repository, or in another shard. */
+function haveMembersLeft({ gitRepos, inventory, handover }: CoreState, { identity, repo, memberUids }: StreamState): boolean {
+  const repository = repositoryKeyOf(repo);
+  const isSibling = (it: Omit<GitRepoReference, "name">) =>
+    it.namespace === identity.gitRepoNamespace && repositoryKeyOf(it.repo) === repository;
+  if (memberUids.some((uid) => inventory.view(uid) !== null)) return true;
+  return gitRepos.of(repository).some(isSibling) || [...handover.elsewhere.values()].some(isSibling);
 }
 
 /**

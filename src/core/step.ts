@@ -13,8 +13,7 @@ import { parseRepository, repositoryKey, repositoryKeyOf } from "./history/parse
 import { limits } from "./limits.ts";
 import { isSelectedAlike } from "./notification/match.ts";
 import type { CommitNode, PullRequest, Repository } from "./history/relation.ts";
-import type { GitRepoView } from "./fleet/inventory.ts";
-import type { FleetChange, RecordChange } from "./fleet/record.ts";
+import type { FleetChange, GitRepoRecord, RecordChange } from "./fleet/record.ts";
 import { isSameRecord } from "./fleet/same-record.ts";
 import { handoverDueMs, isInAnotherShard } from "./shards/handover.ts";
 import { type OthersDocuments, arrive, askForArrivals, forgetGitRepo, leave, takeOver } from "./shards/take-over.ts";
@@ -63,11 +62,7 @@ export function step(state: CoreState, inputs: readonly CoreInput[], now: number
   for (const uid of state.wakes.due(now)) state.toJudge.add(uid);
   effects.push(...askForArrivals(state, now));
   effects.push(...decideTouched(state, now));
-  if (state.isStructureChanged) {
-    state.isStructureChanged = false;
-    state.isReportDue = true;
-    orphanStreams(state, now);
-  }
+  orphanStreams(state, now);
   effects.push(...tellClusters(state, now));
   effects.push(...sweepOrphans(state.delivery, (it) => isInAnotherShard(state.handover, it), now));
   effects.push(...handOut(state.delivery, now));
@@ -118,7 +113,7 @@ function take(state: CoreState, input: CoreInput, now: number): CoreEffect[] {
       state.seesHelmOps &&= input.seesHelmOps ?? true;
       state.clusterWatch.syncedMs = now;
       touchClusters(state);
-      state.isStructureChanged = true;
+      state.checksAllForOrphans = true;
       return [];
     case "sent":
       touchAfter(state, input);
@@ -130,7 +125,7 @@ function take(state: CoreState, input: CoreInput, now: number): CoreEffect[] {
       return [];
     case "pushed":
       // An App hears of every repository that it is installed on. A GitRepo that names this one later asks GitHub instead.
-      if (!state.gitReposOf.has(repositoryKey(input.repository))) return [];
+      if (state.gitRepos.of(repositoryKey(input.repository)).length === 0) return [];
       state.history.learn(input.repository, input.commits);
       touchRepository(state, input.repository);
       return [];
@@ -152,7 +147,7 @@ function take(state: CoreState, input: CoreInput, now: number): CoreEffect[] {
 
 /** Another process may have stored streams whose GitRepo or rule is gone, or whose bundle or cluster was never reported here. */
 function takeConflict(state: CoreState, input: Extract<CoreInput, { kind: "saveConflicted" }>, now: number): CoreEffect[] {
-  state.isStructureChanged = true;
+  state.checksAllForOrphans = true;
   const effects = takeDelivery(state.delivery, input, now);
   takeOpenBundles(state);
   touchClusters(state);
@@ -169,46 +164,46 @@ function takeFleetChange(state: CoreState, change: FleetChange): void {
 }
 
 function takeRecordChange(state: CoreState, change: RecordChange): void {
-  const { kind, uid } = change.kind === "put" ? change.record : { kind: change.recordKind, uid: change.uid };
-  const before = kind === "GitRepo" ? state.inventory.view(uid) : null;
-  const touched = state.inventory.apply(change);
-  const after = kind === "GitRepo" ? state.inventory.view(uid) : null;
-  if (isIdlePoll(state, before, after)) return;
-  for (const it of touched) state.toJudge.add(it);
-  if (before === null && after !== null) arrive(state, after.gitRepo);
-  if (!feedsTheSame(before, after)) changeStructure(state, [before, after]);
+  const kind = change.kind === "put" ? change.record.kind : change.recordKind;
+  for (const uid of state.inventory.apply(change)) {
+    if (kind === "GitRepo") takeGitRepo(state, uid);
+    else state.toJudge.add(uid);
+  }
   if (kind === "Cluster" || kind === "ClusterGroup") touchClusters(state);
 }
 
-/** True if the GitRepo was only polled again and shows nothing new. */
-function isIdlePoll({ memories }: CoreState, before: GitRepoView | null, after: GitRepoView | null): boolean {
-  if (before === null || after === null) return false;
-  const memory = memories.get(after.gitRepo.uid);
-  const { lastPollingMs } = after.gitRepo;
-  return (
-    memory !== undefined && isSameRecord({ ...before.gitRepo, lastPollingMs }, after.gitRepo) && passPoll(memory, after.gitRepo)
-  );
+/** Follows a GitRepo that was created, changed or deleted. Its siblings may gain or lose a context that it claims. */
+function takeGitRepo(state: CoreState, uid: string): void {
+  const after = state.inventory.view(uid)?.gitRepo ?? null;
+  const before = state.gitRepos.replace(uid, after);
+  if (isIdlePoll(state, before, after)) return;
+  state.toJudge.add(uid);
+  if (before === null && after !== null) arrive(state, after);
+  if (!state.isSynced || hasSameRules(before, after)) return;
+  for (const gitRepo of [before, after].filter((it) => it !== null)) {
+    const repository = repositoryKeyOf(gitRepo.repo);
+    state.toCheckForOrphans.push(gitRepo);
+    state.notifications.contextOwners.delete(repository);
+    touchGitRepos(state, repository);
+  }
 }
 
-/** Touches all GitRepos of the repository: they may gain or lose a context that the changed GitRepo claims. */
-function changeStructure(state: CoreState, views: readonly (GitRepoView | null)[]): void {
-  state.isStructureChanged = true;
-  state.notifications.contextOwners = null;
-  if (!state.isSynced) return;
-  for (const view of views) {
-    const repository = view === null ? null : parseRepository(view.gitRepo.repo);
-    if (repository !== null) touchRepository(state, repository);
-  }
+/** True if the GitRepo was only polled again and shows nothing new. */
+function isIdlePoll({ memories }: CoreState, before: GitRepoRecord | null, after: GitRepoRecord | null): boolean {
+  if (before === null || after === null) return false;
+  const memory = memories.get(after.uid);
+  return (
+    memory !== undefined && isSameRecord({ ...before, lastPollingMs: after.lastPollingMs }, after) && passPoll(memory, after)
+  );
 }
 
 /**
  * True if no stream gains or loses its rule or GitRepo. Rules depend on a GitRepo's name, labels and repository, and groups on
  * its branch or revision. A poll changes none of these.
  */
-function feedsTheSame(before: GitRepoView | null, after: GitRepoView | null): boolean {
+function hasSameRules(before: GitRepoRecord | null, after: GitRepoRecord | null): boolean {
   if (before === null || after === null) return before === after;
-  const [one, other] = [before.gitRepo, after.gitRepo];
-  return one.suspended === other.suspended && isSelectedAlike(one, other);
+  return before.suspended === after.suspended && isSelectedAlike(before, after);
 }
 
 /**
@@ -228,12 +223,20 @@ function touchAfter(state: CoreState, { stream: key, outcome }: Extract<CoreInpu
   else state.toJudge.add(stream.gitRepoUid);
 }
 
-/** Touches the repository's GitRepos and groups. Its orphans may also wait for history, to close their pending marks. */
+/** Touches all that may wait for the repository's history: its GitRepos, and orphans that have pending marks to close. */
 function touchRepository(state: CoreState, repository: Repository): void {
   const key = repositoryKey(repository);
-  if ([...state.delivery.orphans].some((it) => closingWaits(it) && repositoryKeyOf(it.repo) === key))
-    state.isStructureChanged = true;
-  for (const uid of state.gitReposOf.get(key) ?? []) {
+  touchGitRepos(state, key);
+  for (const stream of state.delivery.orphans) {
+    if (!closingWaits(stream) || repositoryKeyOf(stream.repo) !== key) continue;
+    const { gitRepoNamespace: namespace, gitRepoName: name } = stream.identity;
+    state.toCheckForOrphans.push({ namespace, name, repo: stream.repo });
+  }
+}
+
+/** Has the GitRepos and groups of a repository judged again. */
+function touchGitRepos(state: CoreState, repository: string): void {
+  for (const { uid } of state.gitRepos.of(repository)) {
     state.toJudge.add(uid);
     const group = state.repositoryGroups.groupUidOf(uid);
     if (group !== null) state.toJudge.add(group);

@@ -59,6 +59,9 @@ export interface GitRepoRecord {
   readonly ready: ConditionRecord | null;
 }
 
+/** The fields by which the streams and the siblings of a GitRepo are found, also after its deletion. */
+export type GitRepoReference = Pick<GitRepoRecord, "namespace" | "name" | "repo">;
+
 export interface JobRecord {
   readonly kind: "Job";
   readonly uid: string;

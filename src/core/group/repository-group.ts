@@ -17,7 +17,7 @@ export interface RepositoryGroup {
 type GroupedGitRepo = Pick<GitRepoRecord, "namespace" | "repo" | "branch" | "revision" | "shard">;
 
 /**
- * The group that a GitRepo belongs to. A GitRepo that is pinned to a `revision` names no branch (Fleet refuses both together). If
+ * The group that a GitRepo belongs to. A GitRepo that is pinned to a `revision` follows no branch. If
  * `branches` returns exactly one branch of its repository, it joins that group. Otherwise its group is named after the revision.
  */
 export function groupOf(gitRepo: GroupedGitRepo, branches: (repository: string) => readonly string[]): RepositoryGroup {
@@ -50,11 +50,6 @@ export function isGroupUid(uid: string): boolean {
 /** True for the identity of a group's stream. */
 export function isOfGroup({ gitRepoName }: { readonly gitRepoName: string }): boolean {
   return gitRepoName.includes("@");
-}
-
-/** `placeOfRepository` in a group's name: "fleet-default/github.com/acme/shop" of "fleet-default/github.com/acme/shop@main". */
-export function repositoryOfGroup(name: string): string {
-  return name.slice(0, name.indexOf("@"));
 }
 
 /** True for a rule that reports on all GitRepos of a repository together. */

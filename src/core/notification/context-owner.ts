@@ -9,5 +9,5 @@ export interface ContextOwner {
   readonly gitRepo: GitRepoRecord;
 }
 
-/** The owners of contested names only, keyed by repository and name in lower case. */
+/** The owners of one repository's contested names, by the name in lower case. */
 export type ContextOwners = ReadonlyMap<string, ContextOwner>;

@@ -1,5 +1,5 @@
-import type { StreamState } from "../delivery/stream/stream.ts";
-import type { GitRepoRecord } from "../fleet/record.ts";
+import { type StreamState, gitRepoNameOf } from "../delivery/stream/stream.ts";
+import type { GitRepoRecord, GitRepoReference } from "../fleet/record.ts";
 
 /**
  * A GitRepo moves between shards when its shard label changes (docs/decisions/0013-a-git-repo-takes-its-streams-along.md).
@@ -22,8 +22,7 @@ export interface Handover {
 }
 
 export interface Arrival {
-  /** `namespace/name`. */
-  readonly gitRepo: string;
+  readonly gitRepo: GitRepoReference;
   /** The time of the first `takeOver` effect for this GitRepo; Infinity before. */
   sinceMs: number;
   askAtMs: number;
@@ -47,11 +46,6 @@ export function isInAnotherShard(handover: Handover, stream: StreamState): boole
 
 function isElsewhere({ elsewhere }: Handover, stream: StreamState): boolean {
   return elsewhere.get(gitRepoNameOf(stream))?.uid === stream.gitRepoUid;
-}
-
-/** `namespace/name` of the GitRepo that the stream is about. */
-export function gitRepoNameOf({ identity }: Pick<StreamState, "identity">): string {
-  return `${identity.gitRepoNamespace}/${identity.gitRepoName}`;
 }
 
 export function handoverDueMs({ arrivals, isAsked }: Handover): number {

@@ -1,11 +1,11 @@
 import type { DeliveryDocument } from "../delivery/stream/delivery-document.ts";
 import type { Note } from "../delivery/stream/effect.ts";
 import { resume } from "../delivery/deciding/orphan.ts";
-import { type DeliveryState, closeStream, receiveStream } from "../delivery/stream/state.ts";
+import { type DeliveryState, closeStream, receiveStream, streamsNamed } from "../delivery/stream/state.ts";
 import { restoreStream } from "../delivery/storage/stored-stream.ts";
 import { type StreamState, isLater } from "../delivery/stream/stream.ts";
-import type { GitRepoRecord } from "../fleet/record.ts";
-import { type Arrival, type Handover, gitRepoNameOf } from "./handover.ts";
+import type { GitRepoRecord, GitRepoReference } from "../fleet/record.ts";
+import type { Arrival, Handover } from "./handover.ts";
 import { limits } from "../limits.ts";
 
 /** The part of the core's state that a hand-over reads and changes. */
@@ -13,7 +13,7 @@ interface ShardState {
   readonly handover: Handover;
   readonly delivery: DeliveryState;
   readonly toJudge: Set<string>;
-  isStructureChanged: boolean;
+  readonly toCheckForOrphans: GitRepoReference[];
 }
 
 export type HandoverEffect =
@@ -30,10 +30,9 @@ export function leave({ handover }: ShardState, { uid, namespace, name, repo }: 
 }
 
 /** The GitRepo has come into this shard: made, moved, or listed at the start. */
-export function arrive({ handover }: ShardState, { uid, namespace, name }: GitRepoRecord): void {
-  const gitRepo = `${namespace}/${name}`;
-  handover.elsewhere.delete(gitRepo);
-  handover.arrivals.set(uid, { gitRepo, sinceMs: Infinity, askAtMs: 0, outcome: "" });
+export function arrive({ handover }: ShardState, gitRepo: GitRepoRecord): void {
+  handover.elsewhere.delete(nameOf(gitRepo));
+  handover.arrivals.set(gitRepo.uid, { gitRepo, sinceMs: Infinity, askAtMs: 0, outcome: "" });
 }
 
 /** Forgets a deleted GitRepo. A pending take-over still goes on, because this shard must send the last messages. */
@@ -79,26 +78,26 @@ export function takeOver(
     const outcome = others.kind === "read" ? receive(state, { arrival, streams: streams?.get(uid) ?? [] }, now) : "unread";
     const reason = others.kind === "read" ? "" : others.reason;
     if (outcome !== "new" && outcome !== arrival.outcome)
-      effects.push({ kind: "note", note: { kind: "handover", gitRepo: arrival.gitRepo, outcome, reason } });
+      effects.push({ kind: "note", note: { kind: "handover", gitRepo: nameOf(arrival.gitRepo), outcome, reason } });
     arrival.outcome = outcome;
     if (outcome === "awaited" || outcome === "unread") {
       arrival.askAtMs = now + limits.handoverRetryMs;
       continue;
     }
     handover.arrivals.delete(uid);
-    taken.set(arrival.gitRepo, uid);
+    taken.set(nameOf(arrival.gitRepo), uid);
     hasStreams ||= outcome !== "new";
     toJudge.add(uid);
-    state.isStructureChanged = true;
+    state.toCheckForOrphans.push(arrival.gitRepo);
   }
   if (hasStreams) {
     effects.push({ kind: "forgetSlots" });
     // GitHub may show part of a waiting message, or of one that it replaced. `forgetSlots` forgets that too, so verify first.
     for (const { head, queue } of delivery.streams.values()) head.verify ||= queue.length > 0;
   }
-  for (const stream of delivery.streams.values()) {
-    const uid = stream.orphanedFor === "moved" ? taken.get(gitRepoNameOf(stream)) : undefined;
-    if (uid !== undefined) reclaim(delivery, { stream, uid }, now);
+  for (const [name, uid] of taken) {
+    for (const stream of streamsNamed(delivery, name))
+      if (stream.orphanedFor === "moved") reclaim(delivery, { stream, uid }, now);
   }
   return effects;
 }
@@ -117,7 +116,7 @@ function receive(
   now: number,
 ): Outcome {
   if (streams.length === 0) return "new";
-  const isKnown = [...delivery.streams.values()].some(
+  const isKnown = streamsNamed(delivery, nameOf(arrival.gitRepo)).some(
     (it) => it.gitRepoUid === streams[0]?.gitRepoUid && it.orphanedFor !== "moved",
   );
   const later = streams.filter((it) => {
@@ -144,6 +143,10 @@ function streamsOf(documents: readonly DeliveryDocument[], uids: ReadonlySet<str
     texts.flatMap((text) => restoreStream(text) ?? []),
     (it) => it.gitRepoUid,
   );
+}
+
+function nameOf({ namespace, name }: GitRepoReference): string {
+  return `${namespace}/${name}`;
 }
 
 function uidIn(text: string): string {

@@ -3,6 +3,8 @@ import type { ClusterWatch } from "./cluster-watch.ts";
 import { type DeliveryState, newDeliveryState } from "../delivery/stream/state.ts";
 import { RepositoryGroups } from "../group/repository-groups.ts";
 import { Inventory } from "../fleet/inventory.ts";
+import type { GitRepoReference } from "../fleet/record.ts";
+import { GitRepoIndex } from "./git-repo-index.ts";
 import { type Handover, newHandover } from "../shards/handover.ts";
 import { History } from "../history/history.ts";
 import type { IsOwnHost } from "../notification/git-hub-site.ts";
@@ -17,9 +19,7 @@ export interface CoreState {
   readonly inventory: Inventory;
   /** The memory of each GitRepo's current rollout, by uid. */
   readonly memories: Map<string, RolloutMemory>;
-  /** Repository key → GitRepo uids, so that an answer touches the right GitRepos. No entry: no GitRepo deploys the repository. */
-  readonly gitReposOf: Map<string, Set<string>>;
-  readonly repositoryOf: Map<string, string>;
+  readonly gitRepos: GitRepoIndex;
   readonly notifications: NotificationSet;
   readonly repositoryPolicy: RepositoryPolicy;
   readonly isOwnHost: IsOwnHost;
@@ -40,8 +40,10 @@ export interface CoreState {
   isSynced: boolean;
   /** False if HelmOps cannot be read here: then it is unknown which of them are deleted. */
   seesHelmOps: boolean;
-  /** True if a Notification or GitRepo came, went or changed: streams may have lost their rule or GitRepo. */
-  isStructureChanged: boolean;
+  /** The GitRepos whose streams may have lost their rule or their GitRepo. `orphanStreams` checks them in this step. */
+  readonly toCheckForOrphans: GitRepoReference[];
+  /** True if every stream must be checked: at the start, and after a Notification has changed or a write has conflicted. */
+  checksAllForOrphans: boolean;
   /** The earliest time of the next report on Notifications, which is made only if `isReportDue`. */
   reportAtMs: number;
   isReportDue: boolean;
@@ -57,8 +59,7 @@ export function newCoreState({
   return {
     inventory: new Inventory(),
     memories: new Map(),
-    gitReposOf: new Map(),
-    repositoryOf: new Map(),
+    gitRepos: new GitRepoIndex(),
     notifications: newNotificationSet(),
     repositoryPolicy,
     isOwnHost,
@@ -74,7 +75,8 @@ export function newCoreState({
     decided: new Map(),
     isSynced: false,
     seesHelmOps: true,
-    isStructureChanged: false,
+    toCheckForOrphans: [],
+    checksAllForOrphans: false,
     reportAtMs: 0,
     isReportDue: false,
   };

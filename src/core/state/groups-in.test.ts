@@ -13,7 +13,7 @@ function branchOfHeld({ followed, told }: { followed: readonly string[]; told: r
   const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
   const put = (name: string, follows: Partial<GitRepoRecord>): GitRepoRecord => {
     const record: GitRepoRecord = { ...sampleGitRepo({ commit: "a" }), uid: name, name, ...follows };
-    state.inventory.apply({ kind: "put", record });
+    state.gitRepos.replace(record.uid, record);
     return record;
   };
   const held = put("held", { branch: "", revision: "stable" });

@@ -19,14 +19,14 @@ export interface NotificationSet {
   /** By `keyOf`. */
   readonly known: Map<string, KnownNotification>;
   resolution: Resolution;
-  /** The cached owners of contested contexts; null after a GitRepo or a Notification has changed. */
-  contextOwners: ContextOwners | null;
+  /** A cache by repository key. An entry is dropped when one of its GitRepos, or any Notification, changes. */
+  readonly contextOwners: Map<string, ContextOwners>;
   /** The conflicts that GitRepos' rules have with each other, by GitRepo uid. */
   readonly conflicts: Map<string, readonly { notification: NotificationIdentity; problem: Problem }[]>;
 }
 
 export function newNotificationSet(): NotificationSet {
-  return { known: new Map(), resolution: resolveRules([]), contextOwners: null, conflicts: new Map() };
+  return { known: new Map(), resolution: resolveRules([]), contextOwners: new Map(), conflicts: new Map() };
 }
 
 export function keyOf({ kind, namespace, name }: NotificationIdentity): string {

@@ -1,10 +1,11 @@
 import type { CoreState } from "./core-state.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 import { memoryIn } from "../group/member-memories.ts";
-import { isOfGroup, placeOfRepository } from "../group/repository-group.ts";
+import { isOfGroup } from "../group/repository-group.ts";
 import { repositoryKeyOf } from "../history/parse-repository.ts";
 import { restoreMemory } from "../rollout/stored-memory.ts";
 import type { RolloutMemory } from "../rollout/track.ts";
+import { streamsOf } from "./streams-of.ts";
 
 /**
  * The stored memory of a GitRepo's rollout, even of a deleted GitRepo. An orphan's copy may be older, so it is the last choice.
@@ -14,10 +15,9 @@ export function restoredMemory(
   gitRepo: Pick<GitRepoRecord, "uid" | "namespace" | "name" | "repo">,
 ): RolloutMemory | null {
   const { uid } = gitRepo;
-  const about = [`${gitRepo.namespace}/${gitRepo.name}`, placeOfRepository(gitRepo)];
-  const streams = about
-    .flatMap((it) => [...(state.delivery.streamsAbout.get(it) ?? [])])
-    .filter(({ rolloutMemory, gitRepoUid, identity }) => rolloutMemory !== "" && (gitRepoUid === uid || isOfGroup(identity)));
+  const streams = streamsOf(state.delivery, [gitRepo]).filter(
+    ({ rolloutMemory, gitRepoUid, identity }) => rolloutMemory !== "" && (gitRepoUid === uid || isOfGroup(identity)),
+  );
   const found = streams.flatMap(({ gitRepoUid, rolloutMemory, repo, orphanedFor }) => {
     const memory = gitRepoUid === uid ? restoreMemory(rolloutMemory) : memoryIn(rolloutMemory, uid);
     return memory === null ? [] : [{ memory, repo, isFed: orphanedFor === "" }];

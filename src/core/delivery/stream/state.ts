@@ -2,7 +2,7 @@ import { limits } from "../../limits.ts";
 import { type Address, Endpoints } from "./endpoint.ts";
 import { type Part, type PartGroup, hasSpace, markDirty, newPart, partGroup } from "./part.ts";
 import { setPhase } from "./head.ts";
-import { type StreamIdentity, type StreamState, postponeGivingUp, newStream, streamKey } from "./stream.ts";
+import { type StreamIdentity, type StreamState, gitRepoNameOf, postponeGivingUp, newStream, streamKey } from "./stream.ts";
 
 /** The whole state of core/delivery. Only `step` and the functions that it calls mutate it. */
 export interface DeliveryState {
@@ -66,7 +66,7 @@ export function openStream(state: DeliveryState, identity: StreamIdentity): Stre
 
 export function addStream(state: DeliveryState, stream: StreamState, part: Part): void {
   state.streams.set(stream.key, stream);
-  const about = aboutOf(stream.identity);
+  const about = aboutOf(gitRepoNameOf(stream));
   state.streamsAbout.set(about, (state.streamsAbout.get(about) ?? new Set()).add(stream));
   if (stream.orphanedFor !== "") state.orphans.add(stream);
   state.partOf.set(stream.key, part);
@@ -75,8 +75,13 @@ export function addStream(state: DeliveryState, stream: StreamState, part: Part)
 }
 
 /** Groups of one repository differ in what follows the "@". */
-function aboutOf({ gitRepoNamespace, gitRepoName }: StreamIdentity): string {
-  return `${gitRepoNamespace}/${gitRepoName.split("@", 1)[0]}`;
+function aboutOf(name: string): string {
+  return name.replace(/@.*/s, "");
+}
+
+/** The streams of the GitRepo "namespace/name", or of all groups of "namespace/repository". */
+export function streamsNamed(state: DeliveryState, name: string): StreamState[] {
+  return [...(state.streamsAbout.get(aboutOf(name)) ?? [])];
 }
 
 /** Adds a stored stream. If a request may have been in flight, the stream waits for it to end before it sends again. */
@@ -98,7 +103,7 @@ export function receiveStream(state: DeliveryState, stream: StreamState, now: nu
 export function closeStream(state: DeliveryState, stream: StreamState, now: number): void {
   const part = state.partOf.get(stream.key);
   state.streams.delete(stream.key);
-  const about = aboutOf(stream.identity);
+  const about = aboutOf(gitRepoNameOf(stream));
   const others = state.streamsAbout.get(about);
   others?.delete(stream);
   if (others?.size === 0) state.streamsAbout.delete(about);

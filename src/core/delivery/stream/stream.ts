@@ -174,3 +174,8 @@ export function postponeGivingUp(stream: StreamState, now: number): void {
 export function isLater(one: StreamState, other: StreamState): boolean {
   return one.sequence === other.sequence ? one.revision > other.revision : one.sequence > other.sequence;
 }
+
+/** `namespace/name` of the GitRepo that the stream is about. */
+export function gitRepoNameOf({ identity }: Pick<StreamState, "identity">): string {
+  return `${identity.gitRepoNamespace}/${identity.gitRepoName}`;
+}
