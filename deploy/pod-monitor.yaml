@@ -1,6 +1,6 @@
 # Made by `npm run generate` from deploy/chart. Do not edit.
 #
-# Has the Prometheus operator scrape every replica: the alerts in alerts.yaml need all of them.
+# Makes the Prometheus operator scrape every replica: the alerts in alerts.yaml need all of them.
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:

@@ -1,7 +1,7 @@
 # Made by `npm run generate` from deploy/chart. Do not edit.
 #
 # Lets Signalman read the Secrets that Notifications name, in any namespace: by name, one at a time, never listed or watched.
-# Where that is too much, leave this file out of kustomization.yaml and apply secrets-one-namespace.yaml for each namespace.
+# To limit this access, leave this file out of kustomization.yaml and apply secrets-one-namespace.yaml for each namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

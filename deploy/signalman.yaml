@@ -1,10 +1,11 @@
 # Made by `npm run generate` from deploy/chart. Do not edit.
 #
-# Signalman in the management cluster, beside Fleet, for those who do without Helm.
+# Installs Signalman in Fleet's management cluster, without Helm.
 #
-#   kubectl apply -k deploy        # the kinds, and everything in this file and in secrets-all-namespaces.yaml
+#   kubectl apply -k deploy        # the CRDs, and everything in this file and in secrets-all-namespaces.yaml
 #
-# The GitHub App's keys come from the Secret `signalman-github-app` (APP_ID, PRIVATE_KEY, WEBHOOK_SECRET), before or after.
+# The GitHub App's keys come from the Secret `signalman-github-app` (APP_ID, PRIVATE_KEY, WEBHOOK_SECRET).
+# Create it before or after you apply this file.
 # Without WEBHOOK_SECRET no inbound traffic is needed.
 apiVersion: v1
 kind: Namespace
@@ -22,7 +23,7 @@ metadata:
   labels:
     app.kubernetes.io/name: signalman
 ---
-# What Signalman reads and writes anywhere. Secrets are not in it: they have roles of their own.
+# Signalman's cluster-wide permissions. Secrets have separate roles.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -42,14 +43,14 @@ rules:
   - apiGroups: [signalman.dev]
     resources: [notifications/status, clusternotifications/status]
     verbs: [patch]
-  # Where streams' cursors, and what is still to be sent, are stored.
+  # Deliveries store the streams' cursors and unsent messages.
   - apiGroups: [signalman.dev]
     resources: [deliveries]
     verbs: [get, list, create, update, delete]
   - apiGroups: [events.k8s.io]
     resources: [events]
     verbs: [create]
-  # Its uid tells clusters apart in the markers of comments.
+  # The uid of kube-system identifies this cluster in the markers of pull-request comments.
   - apiGroups: [""]
     resources: [namespaces]
     resourceNames: [kube-system]
@@ -107,7 +108,7 @@ metadata:
   labels:
     app.kubernetes.io/name: signalman
 spec:
-  # One works, the others are hot standbys behind the Lease.
+  # The replica that holds the Lease is active. The others are hot standbys.
   replicas: 2
   selector:
     matchLabels:
@@ -126,7 +127,7 @@ spec:
         runAsGroup: 65532
         seccompProfile:
           type: RuntimeDefault
-      # A node that goes takes one replica along and not all.
+      # Replicas are spread so that one failed node does not stop them all.
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -163,9 +164,9 @@ spec:
           envFrom:
             - secretRef:
                 name: signalman-github-app
-                # With webhooks alone there may be none, and it may come later.
+                # The Secret may be created later, and is not needed if you only send webhooks.
                 optional: true
-          # Why it ended stands in `kubectl describe pod` too.
+          # The reason for an exit then also appears in `kubectl describe pod`.
           terminationMessagePolicy: FallbackToLogsOnError
           ports:
             - name: hooks
@@ -176,7 +177,7 @@ spec:
             httpGet:
               path: /healthz
               port: ops
-            # Node has started by then: a probe that comes too early leaves a Warning.
+            # The delay lets Node.js start. An earlier probe would cause a Warning event.
             initialDelaySeconds: 5
             periodSeconds: 2
             failureThreshold: 30
@@ -204,7 +205,7 @@ spec:
             capabilities:
               drop: [ALL]
           volumeMounts:
-            # Where it changes, `run` ends and is started anew: its variables stay as they were when the container started.
+            # If this Secret changes, `run` exits and is restarted, because a container gets its variables only at startup.
             - name: github
               mountPath: /etc/signalman/github
               readOnly: true
@@ -214,7 +215,7 @@ spec:
             secretName: signalman-github-app
             optional: true
 ---
-# A drain takes one replica at a time, so that the other one has the Lease before it goes too.
+# A node drain evicts one replica at a time, so that another replica can take over the Lease.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -224,7 +225,7 @@ metadata:
     app.kubernetes.io/name: signalman
 spec:
   maxUnavailable: 1
-  # A Pod that is not ready holds no drain up.
+  # A Pod that is not ready does not block a drain.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels:

@@ -20,8 +20,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: "What Signalman remembers of the streams of one destination: the only place where state lives. Written by Signalman
-            alone."
+          description: The stored state of one destination's streams. Signalman stores state nowhere else. Only Signalman writes it.
           required:
             - spec
           properties:
@@ -32,7 +31,7 @@ spec:
             metadata:
               type: object
             spec:
-              description: "Where streams are. Deleting a Delivery resets them: what was reported before is not reported again."
+              description: Identifies the streams stored here. Deleting a Delivery resets them; earlier events are not reported again.
               type: object
               required:
                 - notification
@@ -47,7 +46,7 @@ spec:
                 - streams
               properties:
                 notification:
-                  description: Whose destination it is.
+                  description: The Notification that defines the destination.
                   type: object
                   required:
                     - kind
@@ -72,26 +71,26 @@ spec:
                   type: string
                   maxLength: 253
                 shard:
-                  description: The shard that writes it; "" for the GitRepos without the label fleet.cattle.io/shard-ref.
+                  description: The shard that writes this Delivery; "" for the GitRepos without the label fleet.cattle.io/shard-ref.
                   type: string
                   maxLength: 253
                 part:
-                  description: One part of at most 64 KiB; where it is full, another one follows.
+                  description: The number of this part. A part holds at most 64 KiB; more streams go into another part.
                   type: integer
                   minimum: 0
                   maximum: 9007199254740991
                 pending:
-                  description: Streams with something still to be sent.
+                  description: Streams with messages still to send.
                   type: integer
                   minimum: 0
                   maximum: 9007199254740991
                 failing:
-                  description: Streams that have something to say and cannot.
+                  description: Streams that cannot send their messages.
                   type: integer
                   minimum: 0
                   maximum: 9007199254740991
                 abandoned:
-                  description: "Messages of these streams that were given up: tried for 72 h, or fallen off a full queue."
+                  description: "Messages of these streams that were given up: retried for 72 h, or dropped from a full queue."
                   type: integer
                   minimum: 0
                   maximum: 9007199254740991
@@ -101,16 +100,16 @@ spec:
                   minimum: 0
                   maximum: 9007199254740991
                 lastSentTime:
-                  description: When something was sent last, ISO 8601; "" where nothing was.
+                  description: When the last message was sent, ISO 8601; "" if none was sent.
                   type: string
                   maxLength: 40
                 lastError:
-                  description: Why one of the streams fails; "" where none does.
+                  description: The error of one failing stream; "" if no stream fails.
                   type: string
                   maxLength: 32768
                 streams:
-                  description: "One JSON text for each stream: what its receiver is known to have seen, what it may have seen, and what is still to
-                    be sent."
+                  description: "One JSON string for each stream: what its receiver is known to have seen, what it may have seen, and what is still
+                    to be sent."
                   type: array
                   maxItems: 1000
                   items:

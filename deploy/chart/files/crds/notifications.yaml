@@ -20,7 +20,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Says which events of the GitRepos of its namespace go where.
+          description: Defines which events of the GitRepos in its namespace are sent to which destinations.
           required:
             - spec
           properties:
@@ -50,7 +50,7 @@ spec:
                       maxLength: 20
                       x-kubernetes-validations:
                         - rule: duration(self) >= duration('0s') && duration(self) <= duration('10m')
-                          message: allowed are 0s to 10m
+                          message: expected 0s to 10m
                     errorGrace:
                       description: How long an error on a cluster may last before it counts as a failure. Fleet recovers from many errors by itself.
                         Values below 10s count as 10s. Default 3m.
@@ -60,7 +60,7 @@ spec:
                       maxLength: 20
                       x-kubernetes-validations:
                         - rule: duration(self) >= duration('0s') && duration(self) <= duration('168h')
-                          message: allowed are 0s to 168h
+                          message: expected 0s to 168h
                     notReadyDeadline:
                       description: How long a bundle may stay not ready, or a rollout make no progress, before it counts as a failure. Default 10m.
                       type: string
@@ -69,7 +69,7 @@ spec:
                       maxLength: 20
                       x-kubernetes-validations:
                         - rule: duration(self) >= duration('1s') && duration(self) <= duration('168h')
-                          message: allowed are 1s to 168h
+                          message: expected 1s to 168h
                     maxHold:
                       description: How long a webhook message waits if GitHub cannot be asked which commit is newer. Default 10m.
                       type: string
@@ -78,7 +78,7 @@ spec:
                       maxLength: 20
                       x-kubernetes-validations:
                         - rule: duration(self) >= duration('0s') && duration(self) <= duration('168h')
-                          message: allowed are 0s to 168h
+                          message: expected 0s to 168h
                 modified:
                   description: "How to treat live resources that differ from the commit: report a failure after errorGrace, or ignore the
                     difference. Default failure."
@@ -111,7 +111,7 @@ spec:
                           maxProperties: 20
                           x-kubernetes-validations:
                             - rule: self.all(key, key.matches('^([a-z0-9][-a-z0-9.]{0,252}/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
-                              message: the key of a label is letters, digits, -, _ and .
+                              message: a label key may contain only letters, digits, -, _ and ., after an optional prefix/
                           additionalProperties:
                             type: string
                             pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
@@ -179,7 +179,7 @@ spec:
                           maxProperties: 20
                           x-kubernetes-validations:
                             - rule: self.all(key, key.matches('^([a-z0-9][-a-z0-9.]{0,252}/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
-                              message: the key of a label is letters, digits, -, _ and .
+                              message: a label key may contain only letters, digits, -, _ and ., after an optional prefix/
                           additionalProperties:
                             type: string
                             pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
@@ -236,23 +236,23 @@ spec:
                       - name
                     x-kubernetes-validations:
                       - rule: "!has(self.github) || !has(self.webhook)"
-                        message: github and webhook are both there; make one destination for each
+                        message: github and webhook are both set; make one destination for each
                       - rule: has(self.github) || has(self.webhook) || has(self.events) || has(self.on) || has(self.__true__) || has(self.when) ||
                           has(self.order) || has(self.suspend)
-                        message: a destination needs github or webhook, or something that it changes of the destination that it overrides
+                        message: a destination needs github, webhook, or a field that overrides an inherited destination
                       - rule: "!has(self.github) || !has(self.events) || self.events.all(it, it in ['GitRepoDeploying', 'GitRepoReady', 'GitRepoFailed',
                           'GitRepoRolledBack'])"
-                        message: a github destination can report GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack alone
+                        message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack
                         fieldPath: .events
                       - rule: "!has(self.github) || !has(self.on) || self.on.all(it, it in ['GitRepoDeploying', 'GitRepoReady', 'GitRepoFailed',
                           'GitRepoRolledBack'])"
-                        message: a github destination can report GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack alone
+                        message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack
                         fieldPath: .on
                       - rule: "!has(self.github) || !has(self.__true__) || self.__true__.all(it, it in ['GitRepoDeploying', 'GitRepoReady',
                           'GitRepoFailed', 'GitRepoRolledBack'])"
-                        message: a github destination can report GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack alone
+                        message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack
                       - rule: "[has(self.events), has(self.on), has(self.__true__)].filter(it, it).size() < 2"
-                        message: "events is there twice: on is its former name. Keep events"
+                        message: events and its former name, on, are both set. Keep events
                     properties:
                       name:
                         description: The destination's name, unique in the Notification. Its streams are stored under this name.
@@ -512,7 +512,7 @@ spec:
                             message: GET and HEAD send no body
                             fieldPath: .body
                           - rule: "!has(self.url) || !has(self.urlSecretRef)"
-                            message: url and urlSecretRef are both there
+                            message: url and urlSecretRef are both set
                             fieldPath: .urlSecretRef
                           - rule: "!has(self.url) || !has(self.tls) || !self.url.startsWith('http://')"
                             message: http:// does not use tls
@@ -522,10 +522,10 @@ spec:
                             message: auth.header sends this header too
                             fieldPath: .headers
                           - rule: "!has(self.format) || self.format == 'template' || !has(self.body)"
-                            message: body is used with format template alone
+                            message: body is used only with format template
                             fieldPath: .body
                           - rule: "!has(self.format) || self.format == 'template' || !has(self.contentType)"
-                            message: contentType is used with format template alone
+                            message: contentType is used only with format template
                             fieldPath: .contentType
                         properties:
                           url:
@@ -575,10 +575,10 @@ spec:
                             maxProperties: 20
                             x-kubernetes-validations:
                               - rule: self.all(name, name.size() <= 100 && name.matches(r"^[-A-Za-z0-9!#$%&'*+.^_`|~]+$"))
-                                message: the name of a header is letters, digits and -
+                                message: a header name may contain only letters, digits and -
                               - rule: self.all(name,
                                   !name.matches('(?i)^(webhook-|signalman-|(connection|content-encoding|content-length|expect|host|http2-settings|keep-alive|proxy-authenticate|proxy-authorization|proxy-connection|te|trailer|transfer-encoding|upgrade|content-type|authorization|cookie)$)'))
-                                message: this header is set by Signalman or belongs to the connection; use contentType and auth
+                                message: this header is set by Signalman or its HTTP client; use contentType and auth
                             additionalProperties:
                               type: string
                               pattern: ^([!-~]([ -~]*[!-~])?)?$
@@ -698,7 +698,7 @@ spec:
                                       - rule: "!self.matches('(?i)^(webhook-|signalman-|(connection|content-encoding|content-length|expect|host|http2-settings|keep-alive\
                                           |proxy-authenticate|proxy-authorization|proxy-connection|te|trailer|transfer-encoding|u\
                                           pgrade|content-type)$)')"
-                                        message: this header is set by Signalman or belongs to the connection
+                                        message: this header is set by Signalman or its HTTP client
                                   secretRef:
                                     description: The header's whole value.
                                     type: object
@@ -814,7 +814,7 @@ spec:
                             maxLength: 20
                             x-kubernetes-validations:
                               - rule: duration(self) >= duration('1s') && duration(self) <= duration('30s')
-                                message: allowed are 1s to 30s
+                                message: expected 1s to 30s
                       "on":
                         description: The former name of events. Write events.
                         type: array
@@ -897,7 +897,7 @@ spec:
                             maxLength: 20
                             x-kubernetes-validations:
                               - rule: duration(self) >= duration('0s') && duration(self) <= duration('10m')
-                                message: allowed are 0s to 10m
+                                message: expected 0s to 10m
                           errorGrace:
                             description: How long an error on a cluster may last before it counts as a failure. Fleet recovers from many errors by itself.
                               Values below 10s count as 10s. Default 3m.
@@ -907,7 +907,7 @@ spec:
                             maxLength: 20
                             x-kubernetes-validations:
                               - rule: duration(self) >= duration('0s') && duration(self) <= duration('168h')
-                                message: allowed are 0s to 168h
+                                message: expected 0s to 168h
                           notReadyDeadline:
                             description: How long a bundle may stay not ready, or a rollout make no progress, before it counts as a failure. Default 10m.
                             type: string
@@ -916,7 +916,7 @@ spec:
                             maxLength: 20
                             x-kubernetes-validations:
                               - rule: duration(self) >= duration('1s') && duration(self) <= duration('168h')
-                                message: allowed are 1s to 168h
+                                message: expected 1s to 168h
                           maxHold:
                             description: How long a webhook message waits if GitHub cannot be asked which commit is newer. Default 10m.
                             type: string
@@ -925,7 +925,7 @@ spec:
                             maxLength: 20
                             x-kubernetes-validations:
                               - rule: duration(self) >= duration('0s') && duration(self) <= duration('168h')
-                                message: allowed are 0s to 168h
+                                message: expected 0s to 168h
                       modified:
                         description: Overrides spec.modified for this target.
                         type: string
@@ -962,7 +962,7 @@ spec:
                                 maxProperties: 20
                                 x-kubernetes-validations:
                                   - rule: self.all(key, key.matches('^([a-z0-9][-a-z0-9.]{0,252}/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
-                                    message: the key of a label is letters, digits, -, _ and .
+                                    message: a label key may contain only letters, digits, -, _ and ., after an optional prefix/
                                 additionalProperties:
                                   type: string
                                   pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
@@ -1020,23 +1020,23 @@ spec:
                             - name
                           x-kubernetes-validations:
                             - rule: "!has(self.github) || !has(self.webhook)"
-                              message: github and webhook are both there; make one destination for each
+                              message: github and webhook are both set; make one destination for each
                             - rule: has(self.github) || has(self.webhook) || has(self.events) || has(self.on) || has(self.__true__) || has(self.when) ||
                                 has(self.order) || has(self.suspend)
-                              message: a destination needs github or webhook, or something that it changes of the destination that it overrides
+                              message: a destination needs github, webhook, or a field that overrides an inherited destination
                             - rule: "!has(self.github) || !has(self.events) || self.events.all(it, it in ['GitRepoDeploying', 'GitRepoReady', 'GitRepoFailed',
                                 'GitRepoRolledBack'])"
-                              message: a github destination can report GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack alone
+                              message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack
                               fieldPath: .events
                             - rule: "!has(self.github) || !has(self.on) || self.on.all(it, it in ['GitRepoDeploying', 'GitRepoReady', 'GitRepoFailed',
                                 'GitRepoRolledBack'])"
-                              message: a github destination can report GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack alone
+                              message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack
                               fieldPath: .on
                             - rule: "!has(self.github) || !has(self.__true__) || self.__true__.all(it, it in ['GitRepoDeploying', 'GitRepoReady',
                                 'GitRepoFailed', 'GitRepoRolledBack'])"
-                              message: a github destination can report GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack alone
+                              message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack
                             - rule: "[has(self.events), has(self.on), has(self.__true__)].filter(it, it).size() < 2"
-                              message: "events is there twice: on is its former name. Keep events"
+                              message: events and its former name, on, are both set. Keep events
                           properties:
                             name:
                               description: The destination's name, unique in the Notification. Its streams are stored under this name.
@@ -1296,7 +1296,7 @@ spec:
                                   message: GET and HEAD send no body
                                   fieldPath: .body
                                 - rule: "!has(self.url) || !has(self.urlSecretRef)"
-                                  message: url and urlSecretRef are both there
+                                  message: url and urlSecretRef are both set
                                   fieldPath: .urlSecretRef
                                 - rule: "!has(self.url) || !has(self.tls) || !self.url.startsWith('http://')"
                                   message: http:// does not use tls
@@ -1306,10 +1306,10 @@ spec:
                                   message: auth.header sends this header too
                                   fieldPath: .headers
                                 - rule: "!has(self.format) || self.format == 'template' || !has(self.body)"
-                                  message: body is used with format template alone
+                                  message: body is used only with format template
                                   fieldPath: .body
                                 - rule: "!has(self.format) || self.format == 'template' || !has(self.contentType)"
-                                  message: contentType is used with format template alone
+                                  message: contentType is used only with format template
                                   fieldPath: .contentType
                               properties:
                                 url:
@@ -1359,10 +1359,10 @@ spec:
                                   maxProperties: 20
                                   x-kubernetes-validations:
                                     - rule: self.all(name, name.size() <= 100 && name.matches(r"^[-A-Za-z0-9!#$%&'*+.^_`|~]+$"))
-                                      message: the name of a header is letters, digits and -
+                                      message: a header name may contain only letters, digits and -
                                     - rule: self.all(name,
                                         !name.matches('(?i)^(webhook-|signalman-|(connection|content-encoding|content-length|expect|host|http2-settings|keep-alive|proxy-authenticate|proxy-authorization|proxy-connection|te|trailer|transfer-encoding|upgrade|content-type|authorization|cookie)$)'))
-                                      message: this header is set by Signalman or belongs to the connection; use contentType and auth
+                                      message: this header is set by Signalman or its HTTP client; use contentType and auth
                                   additionalProperties:
                                     type: string
                                     pattern: ^([!-~]([ -~]*[!-~])?)?$
@@ -1482,7 +1482,7 @@ spec:
                                             - rule: "!self.matches('(?i)^(webhook-|signalman-|(connection|content-encoding|content-length|expect|host|http2-settings|keep-alive\
                                                 |proxy-authenticate|proxy-authorization|proxy-connection|te|trailer|transfer-enco\
                                                 ding|upgrade|content-type)$)')"
-                                              message: this header is set by Signalman or belongs to the connection
+                                              message: this header is set by Signalman or its HTTP client
                                         secretRef:
                                           description: The header's whole value.
                                           type: object
@@ -1598,7 +1598,7 @@ spec:
                                   maxLength: 20
                                   x-kubernetes-validations:
                                     - rule: duration(self) >= duration('1s') && duration(self) <= duration('30s')
-                                      message: allowed are 1s to 30s
+                                      message: expected 1s to 30s
                             "on":
                               description: The former name of events. Write events.
                               type: array
@@ -1650,7 +1650,7 @@ spec:
               type: object
               properties:
                 observedGeneration:
-                  description: The generation of the spec that the rest is about.
+                  description: The generation of the spec that this status describes.
                   type: integer
                   minimum: -9007199254740991
                   maximum: 9007199254740991
@@ -1671,7 +1671,7 @@ spec:
                       - lastTransitionTime
                     properties:
                       type:
-                        description: "Ready: the Notification can be used. Delivering: what it asks for arrives."
+                        description: "Ready: the Notification can be used. Delivering: its messages arrive."
                         type: string
                         maxLength: 316
                       status:
@@ -1689,16 +1689,16 @@ spec:
                         type: string
                         maxLength: 32768
                       lastTransitionTime:
-                        description: When status changed last.
+                        description: When status last changed.
                         type: string
                         format: date-time
                       observedGeneration:
-                        description: The generation of the spec that this is about.
+                        description: The generation of the spec that this condition describes.
                         type: integer
                         minimum: -9007199254740991
                         maximum: 9007199254740991
                 streams:
-                  description: How many streams there are, and how they are.
+                  description: The number of streams, and their state.
                   type: object
                   required:
                     - total
@@ -1706,30 +1706,30 @@ spec:
                     - failing
                   properties:
                     total:
-                      description: "Streams: one for each destination and GitRepo."
+                      description: "The number of streams: one for each destination, target and GitRepo."
                       type: integer
                       minimum: 0
                       maximum: 9007199254740991
                     pending:
-                      description: Streams with something still to be sent.
+                      description: Streams with messages still to send.
                       type: integer
                       minimum: 0
                       maximum: 9007199254740991
                     failing:
-                      description: Streams that have something to say and cannot.
+                      description: Streams that cannot send their messages.
                       type: integer
                       minimum: 0
                       maximum: 9007199254740991
                 lastSentTime:
-                  description: When something was sent last, RFC 3339; absent where nothing was.
+                  description: When the last message was sent, RFC 3339; absent if none was sent.
                   type: string
                 lastError:
-                  description: Why one of the streams fails; "" where none does.
+                  description: The error of one failing stream; "" if no stream fails.
                   type: string
                   maxLength: 32768
                 shards:
-                  description: 'Where GitRepos are divided among shards: what each of them tells, by its name ("" for the one without); the rest is
-                    of all.'
+                  description: If GitRepos are sharded, the status of each shard by name ("" for the default shard). The other fields cover all
+                    shards.
                   type: object
                   additionalProperties:
                     type: object
@@ -1741,7 +1741,7 @@ spec:
                       - message
                     properties:
                       streams:
-                        description: Its streams.
+                        description: The shard's stream counts.
                         type: object
                         required:
                           - total
@@ -1749,33 +1749,33 @@ spec:
                           - failing
                         properties:
                           total:
-                            description: "Streams: one for each destination and GitRepo."
+                            description: "The number of streams: one for each destination, target and GitRepo."
                             type: integer
                             minimum: 0
                             maximum: 9007199254740991
                           pending:
-                            description: Streams with something still to be sent.
+                            description: Streams with messages still to send.
                             type: integer
                             minimum: 0
                             maximum: 9007199254740991
                           failing:
-                            description: Streams that have something to say and cannot.
+                            description: Streams that cannot send their messages.
                             type: integer
                             minimum: 0
                             maximum: 9007199254740991
                       lastSentTime:
-                        description: When it sent something last, RFC 3339; "" where nothing was.
+                        description: When the shard last sent a message, RFC 3339; "" if it sent none.
                         type: string
                       lastError:
-                        description: Why one of the streams fails; "" where none does.
+                        description: The error of one failing stream; "" if no stream fails.
                         type: string
                         maxLength: 32768
                       reason:
-                        description: Why something does not arrive, in one word; "" where all does.
+                        description: A code for why messages do not arrive; "" if all arrive.
                         type: string
                         maxLength: 1024
                       message:
-                        description: The same as a sentence.
+                        description: The reason as a sentence.
                         type: string
                         maxLength: 32768
       subresources:
