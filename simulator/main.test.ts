@@ -48,7 +48,7 @@ afterAll(async () => {
   await rm(directory, { recursive: true, force: true });
 });
 
-/** `git` as a person uses it. */
+/** Runs the `git` command as the user Ada. */
 async function git(args: readonly string[]): Promise<string> {
   const person = ["-c", "user.name=Ada", "-c", "user.email=ada@example.com"];
   return (await promisify(execFile)("git", [...person, ...args])).stdout.trim();
@@ -62,7 +62,7 @@ const shown = async () => {
   return `${status.commit} ${ready} ${status.display?.readyBundleDeployments}`;
 };
 
-test("GitHub and the receiver are found by what is printed, and what they are asked is printed too", async () => {
+test("GitHub and the receiver are reachable at the printed addresses, and their requests are printed", async () => {
   const auth = { appId: printed(/APP_ID=(\d+)/), privateKey: await readFile(printed(/PRIVATE_KEY_PATH=(\S+),/), "utf8") };
   const octokit = new Octokit({ baseUrl: printed(/GITHUB_API_URL=(\S+)/), authStrategy: createAppAuth, auth });
   expect((await octokit.rest.apps.getAuthenticated()).data?.slug).toBe("signalman");
@@ -72,7 +72,7 @@ test("GitHub and the receiver are found by what is printed, and what they are as
 });
 
 test(
-  "Fleet deploys a GitRepo that a client creates, follows a push and a changed spec, and takes all down with it",
+  "Fleet deploys a GitRepo that a client creates, follows a push and a changed spec, and cleans up after deletion",
   async () => {
     const metadata = { name: "pay", namespace: "fleet-default", annotations: { who: "ada" } };
     const spec = {
@@ -109,7 +109,7 @@ test(
   storyMs,
 );
 
-test("SIGTERM ends it, and nothing is left of it", async () => {
+test("SIGTERM stops the program and removes its files", async () => {
   const paths = [printed(/KUBECONFIG=(\S+)/), printed(/PRIVATE_KEY_PATH=(\S+),/), printed(/acme\/shop: (\S+)/)];
   const ended = once(program, "exit");
   program.kill("SIGTERM");

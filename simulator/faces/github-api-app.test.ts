@@ -12,7 +12,7 @@ afterEach(async () => {
   expect(github.world.violations).toEqual([]);
 });
 
-/** As Probot does it: a JWT of the App's own key, or installation tokens that the strategy fetches by it. */
+/** Authenticates as Probot does: with a JWT signed by the App's key, or with installation tokens fetched with that JWT. */
 function appOctokit(installationId?: number): Octokit {
   const { app, privateKey } = github.world.installations;
   const auth = { appId: app.id, privateKey, ...(installationId === undefined ? {} : { installationId }) };
@@ -73,7 +73,7 @@ describe("the App", () => {
 });
 
 describe("installations", () => {
-  test("a repository that the App is not installed on is not there; once it is, it is", async () => {
+  test("a repository is 404 until the App is installed on it", async () => {
     const { world, first } = github;
     await world.createRepository("acme/other");
     const { id } = world.install("acme/other");
@@ -85,7 +85,7 @@ describe("installations", () => {
     expect(data.repositories.map(({ name }) => name).toSorted()).toEqual(["other", "shop"]);
   });
 
-  test("a token lives an hour, and dies with its installation or while that is suspended", async () => {
+  test("a token lasts an hour and fails during a suspension; a removed installation gets no new token", async () => {
     const { world, first } = github;
     const { id, account } = world.install("acme");
     const { data } = await appOctokit().rest.apps.createInstallationAccessToken({ installation_id: id });
@@ -103,7 +103,7 @@ describe("installations", () => {
     expect(await statusOf(appOctokit().rest.apps.createInstallationAccessToken({ installation_id: id }))).toBe(404);
   });
 
-  test("a repository can be taken out of an installation of all", async () => {
+  test("a repository can be removed from an installation on all repositories", async () => {
     const { world, first } = github;
     const { id } = world.install("acme");
     const { data } = await appOctokit().rest.apps.createInstallationAccessToken({ installation_id: id });
@@ -123,7 +123,7 @@ describe("installations", () => {
     await appOctokit(id).rest.repos.listCommitStatusesForRef({ ...shopParameters, ref: first });
   });
 
-  test("a token can be asked for that reaches less", async () => {
+  test("a token can be limited to fewer repositories and permissions", async () => {
     const { world, first } = github;
     const { id } = world.install("acme");
     await world.createRepository("acme/other");

@@ -27,7 +27,7 @@ async function refusal(request: Promise<unknown>): Promise<Refusal> {
 }
 
 describe("faults", () => {
-  test("a reset before the effect leaves nothing; a reset after it leaves the status, and the client knows of neither", async () => {
+  test("resetBefore stores no status, resetAfter stores it, and neither sends a response", async () => {
     github.world.fault({ kind: "resetBefore", times: 1 });
     const before = await refusal(postStatus());
     expect([before.response, shown()]).toEqual([undefined, 0]);
@@ -38,7 +38,7 @@ describe("faults", () => {
     expect((await postStatus()).status).toBe(201);
   });
 
-  test("a primary limit says when it ends, and has no effect", async () => {
+  test("a primary limit gives its reset time, and the write has no effect", async () => {
     github.world.fault({ kind: "primaryLimit", resetInSeconds: 90, times: 1 });
     const { status, response } = await refusal(postStatus());
     expect([status, shown()]).toEqual([403, 0]);
@@ -48,7 +48,7 @@ describe("faults", () => {
     expect(response?.data.message).toBe("API rate limit exceeded for user ada.");
   });
 
-  test("a budget that is used up is the same, and comes back after an hour; GraphQL has its own and says so with 200", async () => {
+  test("an exhausted rate limit resets after an hour; GraphQL has its own limit and reports it with 200", async () => {
     github.world.rateLimits.limit = 2;
     await postStatus();
     await postStatus();
@@ -62,7 +62,7 @@ describe("faults", () => {
     expect((await postStatus()).headers["x-ratelimit-remaining"]).toBe("1");
   });
 
-  test("a secondary limit says how long to wait, or nothing", async () => {
+  test("a secondary limit comes with or without Retry-After", async () => {
     github.world.fault({ kind: "secondaryLimit", retryAfterSeconds: 60, times: 1 });
     const told = await refusal(postStatus());
     expect([told.status, told.response?.headers["retry-after"]]).toEqual([403, "60"]);
@@ -72,7 +72,7 @@ describe("faults", () => {
     expect([untold.status, untold.response?.headers["retry-after"], shown()]).toEqual([429, undefined, 0]);
   });
 
-  test("hit only what they are for, as often and as long as they say", async () => {
+  test("apply only to matching requests, until they expire or are removed", async () => {
     const { world, octokit } = github;
     world.fault({
       kind: "serverError",
@@ -98,7 +98,7 @@ describe("faults", () => {
     expect(await refusal(compare)).toMatchObject({ status: 500, response: { data: { errors: [{ resource: "Comparison" }] } } });
   });
 
-  test("latency takes effect at once and answers late; a client that went away cannot know", async () => {
+  test("with latency a write takes effect at once, and a client that aborts gets no response", async () => {
     github.world.fault({ kind: "latency", latencyMs: 60_000 });
     const leaving = new AbortController();
     const posted = github.octokit().rest.repos.createCommitStatus({
@@ -139,7 +139,7 @@ describe("outages", () => {
     expect([status, shown(), response?.headers["content-type"]]).toEqual([503, 0, "text/html; charset=utf-8"]);
   });
 
-  test("closing while it is refused leaves nothing that listens", async () => {
+  test("closing the API during a refused outage leaves its port free", async () => {
     const api = await startGitHubApi(github.world, { validate: false });
     github.world.setOutage("refused");
     await api.close();

@@ -101,7 +101,7 @@ describe("compare", () => {
     expect(second.headers.link).toMatch(/page=3>; rel="next", .*page=3>; rel="last"/);
   });
 
-  test("an unknown side is 404 Not Found, no common history is 404 in other words", async () => {
+  test("an unknown commit is 404 Not Found, and unrelated histories are 404 with another message", async () => {
     const root = await github.shop.git.commit({ alone: "1" }, { branch: "alone" });
     expect((await refusal(compare(github.first, "0".repeat(40)))).response.data.message).toBe("Not Found");
     const { status, response } = await refusal(compare(github.first, root));
@@ -121,7 +121,7 @@ describe("commits and branches", () => {
     expect((await octokit.rest.repos.getBranch({ ...shopParameters, branch: "feature/x" })).data.commit.sha).toBe(github.first);
   });
 
-  test("what is not there is 422 as a commit, and 404 as a reference or a branch", async () => {
+  test("an unknown name is 422 as a commit, and 404 as a reference or a branch", async () => {
     const commit = await refusal(octokit.rest.repos.getCommit({ ...shopParameters, ref: "nowhere" }));
     expect([commit.status, commit.response.data.message]).toEqual([422, "No commit found for SHA: nowhere"]);
     expect((await refusal(octokit.rest.git.getRef({ ...shopParameters, ref: "heads/nowhere" }))).status).toBe(404);
@@ -147,7 +147,7 @@ describe("commits and branches", () => {
     expect((await octokit.rest.repos.getBranch({ ...shopParameters, branch: "late" })).data.commit.sha).toBe(late);
   });
 
-  test("an unchanged answer is 304 and costs nothing of the limit; a changed one is sent", async () => {
+  test("an unchanged response is 304 and uses no rate limit; a changed response is 200", async () => {
     const { shop, first, world } = github;
     await shop.git.createBranch("etag", first);
     const ask = (etag?: string) =>
@@ -202,7 +202,7 @@ describe("pull requests and their comments", () => {
     expect((await octokit.rest.issues.getComment({ ...shopParameters, comment_id: last.id })).data.user?.login).toBe("ada");
   });
 
-  test("a locked conversation is 403, one that is gone 410, one that never was 404", async () => {
+  test("a locked conversation is 403, a deleted one 410, an unknown one 404", async () => {
     const { shop } = github;
     const { number } = await shop.openPullRequest({ title: "Locked" }, { locked: "1" });
     const comment = (issueNumber: number) =>
@@ -241,8 +241,8 @@ describe("renamed repositories", () => {
   });
 });
 
-describe("the frame of every answer", () => {
-  test("carries the limits, a request id and the needed permission", async () => {
+describe("behaviour common to all requests", () => {
+  test("a response has the rate limits, a request id and the needed permission", async () => {
     const { headers } = await octokit.rest.repos.getBranch({ ...shopParameters, branch: "main" });
     expect(headers).toMatchObject({ "x-ratelimit-limit": "5000", "x-ratelimit-resource": "core" });
     expect(headers["x-accepted-github-permissions"]).toBe("contents=read");
@@ -258,7 +258,7 @@ describe("the frame of every answer", () => {
     expect(data.url).toBe(`${github.url}/api/v3/repos/acme/shop`);
   });
 
-  test("nothing is known of a private repository without a token, and a wrong one is 401", async () => {
+  test("a private repository is 404 without a token, and 401 with a wrong token", async () => {
     expect((await refusal(github.octokit(null).rest.repos.get(shopParameters))).status).toBe(404);
     const { status, response } = await refusal(github.octokit("wrong").rest.repos.get(shopParameters));
     expect([status, response.data.message]).toEqual([401, "Bad credentials"]);

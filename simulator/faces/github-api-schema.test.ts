@@ -23,7 +23,7 @@ async function send(method: string, path: string, body?: unknown): Promise<{ sta
 }
 
 describe("a request that GitHub's OpenAPI does not allow", () => {
-  test("is answered with 422 and counted: a state that does not exist, a body that is missing, a number that is none", async () => {
+  test("is answered with 422 and counted: an unknown state, a missing body, an invalid number", async () => {
     const statuses = `/repos/acme/shop/statuses/${github.first}`;
     const wrong = await send("POST", statuses, { state: "done" });
     expect(wrong.status).toBe(422);
@@ -35,13 +35,13 @@ describe("a request that GitHub's OpenAPI does not allow", () => {
     expect(github.world.statuses("acme/shop", github.first)).toEqual([]);
   });
 
-  test("is counted as well where there is no such operation", async () => {
+  test("is also counted if the operation does not exist", async () => {
     expect(await send("DELETE", "/repos/acme/shop")).toMatchObject({ status: 404 });
     expect(await send("GET", "/repos/acme/shop/nothing")).toMatchObject({ status: 404 });
     expect(github.world.violations).toHaveLength(2);
   });
 
-  test("what is no JSON, or no object, is 400", async () => {
+  test("is answered with 400 if the body is not a JSON object", async () => {
     expect(await send("POST", `/repos/acme/shop/statuses/${github.first}`, "{")).toEqual({
       status: 400,
       message: "Problems parsing JSON",
@@ -49,7 +49,7 @@ describe("a request that GitHub's OpenAPI does not allow", () => {
     expect((await send("POST", "/graphql", "[]")).status).toBe(400);
   });
 
-  test("no User-Agent is 403, as GitHub has it", async () => {
+  test("is answered with 403 if it has no User-Agent, as on GitHub", async () => {
     const response = await fetch(`${github.url}/rate_limit`, { headers: { "user-agent": "" } });
     expect(response.status).toBe(403);
   });
@@ -59,7 +59,7 @@ describe("the vendored description", () => {
   const schema = loadGitHubSchema();
   const operation = (key: string): GitHubOperation => githubOperations.find((each) => operationKey(each) === key)!;
 
-  test("finds an answer that GitHub would not give", () => {
+  test("detects a response that GitHub would not send", () => {
     const status = operation("POST /repos/{owner}/{repo}/statuses/{sha}");
     expect(schema.responseProblems(status, { status: 201, body: { state: "success" } })).toContainEqual(
       expect.stringContaining("must have required property 'context'"),
@@ -68,7 +68,7 @@ describe("the vendored description", () => {
     expect(schema.responseProblems(compare, { status: 200, body: { status: "sideways" } })).not.toEqual([]);
   });
 
-  test("has every operation that the simulator has, and takes null where GitHub does", () => {
+  test("has every operation of the simulator, and accepts a valid request for each", () => {
     for (const each of githubOperations) {
       const parameters = {
         owner: "acme",

@@ -5,13 +5,13 @@ const schema = loadGitHubGraphqlSchema();
 const commit = (name: string) => ({ typeName: "Commit", name });
 
 describe("GitHub's own GraphQL schema", () => {
-  test("refuses a query that GitHub would: a field, an argument or a value that is none", () => {
+  test("refuses a query with an unknown field, a missing argument or a value of the wrong type", () => {
     expect(schema.queryProblems(`{ repository(owner: "a", name: "b") { id } }`)).toEqual([]);
     const wrong = [`{ viewer { colour } }`, `{ repository(owner: "a") { id } }`, `{ repository(owner: 1, name: "b") { id } }`];
     for (const query of wrong) expect(schema.queryProblems(query), query).not.toEqual([]);
   });
 
-  test("finds an answer that GitHub would not give: null, another form, another word", () => {
+  test("detects an invalid response: a forbidden null, a wrong type, an unknown field or enum value", () => {
     expect(schema.fieldProblems(commit("oid"), "a".repeat(40))).toEqual([]);
     expect(schema.fieldProblems(commit("oid"), null)).toEqual(["Commit.oid is null and must not be"]);
     expect(schema.fieldProblems(commit("oid"), 1)).toEqual(["Commit.oid is a number, not a string"]);

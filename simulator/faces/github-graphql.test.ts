@@ -73,7 +73,7 @@ describe("GraphQL", () => {
     expect(repository["nowhere"]).toBeNull();
   });
 
-  test("a repository that is not there, or not seen, is NOT_FOUND with null data", async () => {
+  test("a missing repository is NOT_FOUND with null data", async () => {
     const query = `{ repository(owner: "acme", name: "nothing") { id } }`;
     await expect(ask(query)).rejects.toMatchObject({
       data: { repository: null },
@@ -102,7 +102,7 @@ describe("GraphQL", () => {
     await expect(ask(query("(first: 101)"))).rejects.toMatchObject({ errors: [{ type: "EXCESSIVE_PAGINATION" }] });
   });
 
-  test("what GitHub's schema does not have is refused whole, and counted", async () => {
+  test("an invalid query is refused entirely, and counted as a violation", async () => {
     await expect(ask(`{ repository(owner: "acme", name: "shop") { colour } }`)).rejects.toMatchObject({
       errors: [{ message: "Field 'colour' doesn't exist on type 'Repository'" }],
     });
@@ -117,7 +117,7 @@ describe("GraphQL", () => {
     expect(github.world.violations).toHaveLength(4);
   });
 
-  test("nobody asks without a token", async () => {
+  test("a query without a token is 401", async () => {
     await expect(github.octokit(null).graphql("{ viewer { login } }")).rejects.toMatchObject({ status: 401 });
   });
 });
@@ -133,7 +133,7 @@ describe("the query reader", () => {
     ]);
   });
 
-  test("refuses what it does not read: mutations, directives, two operations, odd characters", () => {
+  test("refuses unsupported syntax: mutations, directives, two operations, invalid characters", () => {
     for (const source of ["mutation { x }", "{ a @skip(if: true) }", "{ a } { b }", "{ a ~ }", "{ a(b: ) }", "{ ... }"]) {
       expect(() => parseGraphql(source, {}), source).toThrow();
     }

@@ -46,7 +46,7 @@ describe("KubernetesApi", () => {
 
   const opened = (count = 1) => expect.poll(() => api.faults.openWatches).toBe(count);
 
-  test("429 has Retry-After and no Status, as the server's own limits send it; then it is over", async () => {
+  test("a 429 has Retry-After and no Status, as on a real server, and the next request succeeds", async () => {
     api.faults.add({ fault: { kind: "tooManyRequests", retryAfterSeconds: 7 }, times: 1 });
     const answer = await client.get(path);
     expect(answer).toMatchObject({ code: 429, headers: { "retry-after": "7" } });
@@ -54,7 +54,7 @@ describe("KubernetesApi", () => {
     expect((await client.get(path)).code).toBe(200);
   });
 
-  test("an answer that is swallowed has taken effect all the same", async () => {
+  test("a write whose response is never sent still takes effect", async () => {
     api.faults.add({ fault: { kind: "swallowAnswer" }, times: 1 });
     const signal = AbortSignal.timeout(100);
     const body = { apiVersion: "fleet.cattle.io/v1alpha1", kind: "Bundle", metadata: { name: "a" } };
@@ -62,7 +62,7 @@ describe("KubernetesApi", () => {
     expect((await client.get(`${path}/a`)).code).toBe(200);
   });
 
-  test("a rule holds for the requests that it names, until it is taken away", async () => {
+  test("a fault applies to the matching requests until it is removed", async () => {
     const fault = { kind: "status", code: 503, reason: "ServiceUnavailable", message: "no" } as const;
     const remove = api.faults.add({ fault, when: ({ verb }) => verb === "create" });
     expect((await post("a")).body).toMatchObject({ kind: "Status", code: 503, reason: "ServiceUnavailable" });
@@ -82,7 +82,7 @@ describe("KubernetesApi", () => {
     expect(api.requests.map(({ verb, code }) => `${verb} ${code}`)).toEqual(["create 0", "create 0", "list 200"]);
   });
 
-  test("410 at will is a Status for a list and an ERROR event for a watch", async () => {
+  test("an injected 410 is a Status for a list and an ERROR event for a watch", async () => {
     api.faults.add({ fault: { kind: "gone" }, times: 2 });
     expect(await client.get(path)).toMatchObject({ code: 410, body: { reason: "Expired" } });
     const { lines, ended } = watch();
@@ -115,7 +115,7 @@ describe("KubernetesApi", () => {
     await Promise.all([silent.ended, speaking.ended]);
   });
 
-  test("a silent request is taken and never answered", async () => {
+  test("the silence fault accepts a request and never answers", async () => {
     api.faults.add({ fault: { kind: "silence" }, times: 1 });
     const impatient = new AbortController();
     const answer = client.request("GET", path, { signal: impatient.signal });
@@ -126,7 +126,7 @@ describe("KubernetesApi", () => {
     expect(api.requests[0]).toMatchObject({ verb: "list", plural: "bundles", code: 0 });
   });
 
-  test("a late answer is carried out when it is given, not when it was asked", async () => {
+  test("a delayed request is executed after the delay, not on arrival", async () => {
     api.faults.add({ fault: { kind: "latency", ms: 50 }, times: 1 });
     const late = client.get(path);
     await expect.poll(() => api.requests.length).toBe(1);

@@ -30,7 +30,7 @@ describe("a receiver", () => {
     expect([seen, world.accepted().length]).toEqual([[204], 1]);
   });
 
-  test("answers what it is told to: 503, 429 with Retry-After, 410, a redirect", async () => {
+  test("sends the configured response: 503, 429 with Retry-After, 410, a redirect", async () => {
     world.behave({ kind: "status", status: 503 });
     expect((await post()).status).toBe(503);
     world.behave({ kind: "status", status: 429, retryAfterSeconds: 7 });
@@ -55,14 +55,14 @@ describe("a receiver", () => {
     expect(world.requests).toHaveLength(1);
   });
 
-  test("a reset after reading has the message; a reset before has nothing", async () => {
+  test("records the request if it resets the connection after reading, but not before reading", async () => {
     world.behaveNext({ kind: "resetAfter" }, { kind: "resetBefore" });
     await expect(post()).rejects.toThrow();
     await expect(post()).rejects.toThrow();
     expect(world.requests.map(({ body, status }) => [body, status])).toEqual([["text", 0]]);
   });
 
-  test("what is no HTTP, and a body that does not end", async () => {
+  test("can send a response that is not HTTP, or an endless body", async () => {
     world.behaveNext({ kind: "garbage" }, { kind: "endless" });
     await expect(post()).rejects.toThrow();
     const answer = await post();

@@ -29,7 +29,7 @@ describe("a comment's Markdown becomes elements", () => {
     );
   });
 
-  test("other HTML stays the text that it is; a link is its text; entities are the signs that they name", () => {
+  test("other HTML stays plain text, a link becomes its text, and entities are decoded", () => {
     expect(written(commentNodes("a <img src=x onerror=alert(1)> [link](javascript:alert(1)) &lt;&#124;&amp;&nosuch;"))).toBe(
       '<p>"a ""<img src=x onerror=alert(1)>"" ""link"" <|&&nosuch;"</p>',
     );
@@ -39,11 +39,11 @@ describe("a comment's Markdown becomes elements", () => {
     expect(written(commentNodes(`Rolled back to ${"0123456789".repeat(4)}.`))).toBe('<p>"Rolled back to 0123456."</p>');
   });
 
-  test("details that nobody closes are closed at the end, and a closing tag without partner vanishes", () => {
+  test("unclosed details are closed at the end, and an unmatched closing tag is dropped", () => {
     expect(written(commentNodes("x</sub> <details><summary>y"))).toBe('<p>"x"" "<details><summary>"y"</summary></details></p>');
   });
 
-  test("whatever it says, there are no tags but the known ones", () => {
+  test("any input produces only the allowed tags", () => {
     const known = /^(h[34]|p|ul|ol|li|blockquote|hr|br|strong|em|del|code|pre|table|thead|tbody|tr|th|td|details|summary|sub)$/;
     const tags = (nodes: readonly MarkdownNode[]): string[] =>
       nodes.flatMap((it) => (typeof it === "string" ? [] : [it.tag, ...tags(it.children)]));

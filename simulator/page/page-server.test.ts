@@ -26,7 +26,7 @@ beforeEach(async () => {
 });
 afterEach(() => server.close());
 
-/** One request with these headers; status, headers and text of the answer. */
+/** Sends one request, and returns the response's status, headers and text. */
 async function ask(method: string, path: string, headers: Record<string, string> = {}) {
   const asked = request(`${server.url}${path}`, { method, headers }).end();
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
@@ -62,7 +62,7 @@ describe("the page's server", () => {
     }
   });
 
-  test("acts for its own page alone: not for another origin, none, or another name of this machine", async () => {
+  test("accepts actions only from its own page, and refuses a foreign or missing Origin and a foreign Host", async () => {
     const { host } = new URL(server.url);
     expect(await ask("POST", "/acts/merge", { origin: "http://evil.example" })).toMatchObject({ status: 403 });
     expect(await ask("POST", "/acts/merge")).toMatchObject({ status: 403 });
@@ -73,20 +73,20 @@ describe("the page's server", () => {
     expect(pressed).toEqual(["taken over", "merge"]);
   });
 
-  test("says why something cannot be done now, and goes on", async () => {
+  test("returns the reason when an action fails, and keeps running", async () => {
     const headers = { origin: server.url };
     expect(await ask("POST", "/acts/refused", headers)).toMatchObject({ status: 200, text: "GitHub is offline." });
     expect(await ask("POST", "/acts/nosuch", headers)).toMatchObject({ status: 404 });
     expect(await ask("POST", "/acts/merge", headers)).toMatchObject({ status: 204 });
   });
 
-  test("says what to do where its port is taken", async () => {
+  test("reports the remedy if its port is taken", async () => {
     const port = Number(new URL(server.url).port);
     const second = startPageServer({ port, view: () => ({}) as DemoView, acts: new Map(), onAct: () => {} });
     await expect(second).rejects.toThrow(`Port ${port}, the page's, is taken. Remedy: --port=0 takes a free one.`);
   });
 
-  test("tells who looks what is so, and again what has changed", async () => {
+  test("sends a viewer the current view, and the new view after a change", async () => {
     const response = await fetch(`${server.url}/events`, { signal: AbortSignal.timeout(5_000) });
     const reader = (response.body as ReadableStream<Uint8Array>).pipeThrough(new TextDecoderStream()).getReader();
     let told = "";

@@ -36,7 +36,7 @@ function deliver(id: string, sequence: number): void {
 }
 
 describe("the world of the demo", () => {
-  test("Fleet runs by itself with the clock: a GitRepo's commit comes to all clusters, and a pushed one after it", async () => {
+  test("Fleet runs in real time, and deploys the first commit and then a pushed commit to all clusters", async () => {
     const titles: string[] = [];
     await playStory(
       world,
@@ -50,7 +50,7 @@ describe("the world of the demo", () => {
     expect(shownByFleet(world)?.commit).toBe(head());
   });
 
-  test("the narrator shows the moment at which Fleet says Ready and no cluster has it", async () => {
+  test("the narrator shows the moment when Fleet reports Ready and no cluster runs the commit", async () => {
     const lines: string[] = [];
     const narrator = new Narrator(world, { print: (line) => lines.push(line), colours: false, now: () => 0 });
     addGitRepo();
@@ -69,13 +69,13 @@ describe("the world of the demo", () => {
 });
 
 describe("a story", () => {
-  test("that is not seen through ends, and says which step lacked what", async () => {
+  test("that times out fails, and names the step and the unmet expectation", async () => {
     const step = { title: "Something", act: async () => [expectStatus(head(), "success", /Deployed/)] };
     const playing = playStory(world, [step], { onStep: () => {}, patienceMs: 20, signal: never });
     await expect(playing).rejects.toThrow(/"Something" was not seen through in 20 ms[^]*the status of .* is success, Deployed/);
   });
 
-  test("that is called off ends at once", async () => {
+  test("that is aborted ends at once", async () => {
     const stop = new AbortController();
     const step = { title: "Something", act: async () => [expectStatus(head(), "success", /./)] };
     const playing = playStory(world, [step], { onStep: () => {}, patienceMs: 60_000, signal: stop.signal });
@@ -107,7 +107,7 @@ describe("the demo's promises are broken by", () => {
     expect(promises.broken()).toEqual([`${head().slice(0, 7)} is left pending: said`]);
   });
 
-  test("nothing, where all is well", async () => {
+  test("nothing in a correct run", async () => {
     const promises = new Promises(world);
     addGitRepo();
     await playStory(world, [{ title: "", act: async () => [expectClusters(head(), 3)] }], {

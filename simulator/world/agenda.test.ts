@@ -7,7 +7,7 @@ function agenda(seed = 1): Agenda {
 }
 
 describe("an agenda", () => {
-  test("lets happen what is due, in order of time, and at one time in order of planning", () => {
+  test("runs due tasks in time order, and tasks with the same time in scheduling order", () => {
     const times = agenda();
     const told: string[] = [];
     times.after(20, () => told.push("c"));
@@ -39,7 +39,7 @@ describe("an agenda", () => {
     expect(times.nextMs).toBe(Infinity);
   });
 
-  test("what happens can plan more, which happens in the same advance where it is due", () => {
+  test("runs a task that another task schedules in the same advance, if it is due", () => {
     const times = agenda();
     const told: number[] = [];
     times.after(5, () => void times.after(5, () => told.push(times.nowMs)));

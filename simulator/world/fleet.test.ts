@@ -31,7 +31,7 @@ function deployed(options: Parameters<typeof fleetUnderTest>[0] = {}): FleetUnde
   return under;
 }
 
-describe("the windows in which Fleet says what is not so (fleet-facts §1.2)", () => {
+describe("the windows in which Fleet's status is wrong (fleet-facts §1.2)", () => {
   test("W1: it shows the new commit and Ready while every cluster runs the old one", () => {
     const under = deployed();
     under.git.commit(sha("b"), treeOf({ web: "2" }));
@@ -44,7 +44,7 @@ describe("the windows in which Fleet says what is not so (fleet-facts §1.2)", (
     expect(live - shown).toBeGreaterThan(1_500);
   });
 
-  test("W2: after a failed Job it goes on saying Ready, with the commit that is nowhere", () => {
+  test("W2: after a failed Job it still shows Ready, with a commit that no cluster runs", () => {
     const under = deployed();
     under.git.commit(sha("b"), treeOf({ web: "2" }, { kind: "jobFails", message: "bad fleet.yaml" }));
     under.until(() => status(under).gitJobStatus === "Failed");
@@ -67,7 +67,7 @@ describe("the windows in which Fleet says what is not so (fleet-facts §1.2)", (
     expect(status(under).summary).toEqual({ desiredReady: 0, ready: 0 });
   });
 
-  test("W8: what falls ill at once is reported Ready first, and NotReady 5 s later", () => {
+  test("W8: a bundle that becomes unhealthy at once is reported Ready first, and NotReady 5 s later", () => {
     const under = deployed();
     under.git.commit(sha("b"), treeOf({ web: "2" }, { kind: "unhealthyLate", message: "not reconciled" }));
     const bundleDeployment = () =>
@@ -156,7 +156,7 @@ describe("clusters", () => {
     under.until(() => under.fleet.isTrue("shop", treeOf({ api: "1" })));
   });
 
-  test("a bundle that falls ill on one cluster makes the GitRepo not ready, and ready again when it recovers", () => {
+  test("a bundle that is unhealthy on one cluster makes the GitRepo not ready until it recovers", () => {
     const under = deployed();
     under.fleet.setHealthy({ gitRepo: "shop", path: "web", cluster: "c1" }, false);
     under.until(() => ready(under) === "False");
@@ -165,7 +165,7 @@ describe("clusters", () => {
     under.until(() => ready(under) === "True");
   });
 
-  test("a cluster that is labelled later gets the commit; one that loses its label loses it", () => {
+  test("a cluster gets the deployment when it gains the target's label, and loses it with the label", () => {
     const under = fleetUnderTest();
     under.git.commit(sha("a"), treeOf({ web: "1" }));
     const targets = [{ name: "prod", matchLabels: { env: "prod" } }];
@@ -190,7 +190,7 @@ describe("webhooks", () => {
     under.until(() => status(under).commit === sha("c"), 1_000);
   });
 
-  test("one that comes while the git server is down is lost; the next poll finds the commit", () => {
+  test("a webhook is lost while the git server is down, and the next poll finds the commit", () => {
     const under = deployed();
     under.git.isDown = true;
     under.git.commit(sha("b"), treeOf({ web: "2" }));
@@ -202,7 +202,7 @@ describe("webhooks", () => {
     under.until(() => status(under).commit === sha("b"));
   });
 
-  test("one for an older commit comes late: webhookCommit shows it for a while, and nothing else happens", () => {
+  test("a late webhook for an older commit only changes webhookCommit for a while", () => {
     const under = deployed();
     under.fleet.webhook("shop", sha("f"));
     under.pass(10_000);
@@ -212,7 +212,7 @@ describe("webhooks", () => {
   });
 });
 
-test("the same seed makes the same story, to the last byte", () => {
+test("the same seed produces identical GitRepos", () => {
   const [one, other, third] = [7, 7, 8].map((seed) => {
     const under = deployed({ seed });
     return under.world.list(under.world.kindAt({ group: "fleet.cattle.io", version: "v1alpha1", plural: "gitrepos" })!);
@@ -221,7 +221,7 @@ test("the same seed makes the same story, to the last byte", () => {
   expect(JSON.stringify(one)).not.toBe(JSON.stringify(third));
 });
 
-test("a GitRepo that is removed takes its bundles and what is on the clusters with it", () => {
+test("deleting a GitRepo deletes its Bundles and BundleDeployments", () => {
   const under = deployed();
   under.fleet.removeGitRepo("shop");
   expect(under.find("GitRepo", "shop")?.metadata.deletionTimestamp).toBeDefined();

@@ -46,37 +46,33 @@ describe("relations, on random graphs", () => {
     return shas;
   }
 
-  test(
-    "a real repository and a recorded history say what git merge-base says, and list what rev-list lists",
-    { timeout: 60_000 },
-    async () => {
-      let run = 0;
-      const property = fc.asyncProperty(graphs, fc.nat(), fc.nat(), async (parentsOf, one, other) => {
-        run += 1;
-        const shas = await grow(parentsOf, run);
-        const base = shas[one % shas.length]!;
-        const head = shas[other % shas.length]!;
-        const recorded = new RecordedHistory(
-          shas.map((sha) => repository.lookup(sha)!),
-          {},
-        );
-        const expected = relationByMergeBase(repository.directory, base, head);
-        const listed = git(repository.directory, "rev-list", `${base}..${head}`).split("\n").filter(Boolean);
-        for (const history of [repository, recorded] satisfies GitHistory[]) {
-          const { status, aheadBy, mergeBase } = await history.compare(base, head);
-          expect(status).toBe(expected);
-          expect(aheadBy).toBe(listed.length);
-          const range = await history.range(base, head);
-          expect(range.toSorted()).toEqual(listed.toSorted());
-          expectParentsFirst(history, range);
-          expect(await history.contains(head, base)).toBe(expected === "identical" || expected === "ahead");
-          if (mergeBase !== null) expect(git(repository.directory, "merge-base", "--all", base, head)).toContain(mergeBase);
-          else expect(() => git(repository.directory, "merge-base", base, head)).toThrow();
-        }
-      });
-      await fc.assert(property, { numRuns: 25 });
-    },
-  );
+  test("a real repository and a recorded history agree with git merge-base and git rev-list", { timeout: 60_000 }, async () => {
+    let run = 0;
+    const property = fc.asyncProperty(graphs, fc.nat(), fc.nat(), async (parentsOf, one, other) => {
+      run += 1;
+      const shas = await grow(parentsOf, run);
+      const base = shas[one % shas.length]!;
+      const head = shas[other % shas.length]!;
+      const recorded = new RecordedHistory(
+        shas.map((sha) => repository.lookup(sha)!),
+        {},
+      );
+      const expected = relationByMergeBase(repository.directory, base, head);
+      const listed = git(repository.directory, "rev-list", `${base}..${head}`).split("\n").filter(Boolean);
+      for (const history of [repository, recorded] satisfies GitHistory[]) {
+        const { status, aheadBy, mergeBase } = await history.compare(base, head);
+        expect(status).toBe(expected);
+        expect(aheadBy).toBe(listed.length);
+        const range = await history.range(base, head);
+        expect(range.toSorted()).toEqual(listed.toSorted());
+        expectParentsFirst(history, range);
+        expect(await history.contains(head, base)).toBe(expected === "identical" || expected === "ahead");
+        if (mergeBase !== null) expect(git(repository.directory, "merge-base", "--all", base, head)).toContain(mergeBase);
+        else expect(() => git(repository.directory, "merge-base", base, head)).toThrow();
+      }
+    });
+    await fc.assert(property, { numRuns: 25 });
+  });
 
   function expectParentsFirst(history: GitHistory, range: readonly string[]): void {
     for (const [index, sha] of range.entries()) {

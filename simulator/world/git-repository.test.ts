@@ -18,7 +18,7 @@ describe("a git repository", () => {
     return Object.fromEntries(await repository.files(sha));
   }
 
-  test("is one that git itself finds sound", () => {
+  test("passes git fsck", () => {
     expect(
       execFileSync("git", ["--git-dir", repository.directory, "fsck", "--strict"], { encoding: "utf8", stdio: "pipe" }),
     ).toBe("");
@@ -70,7 +70,7 @@ describe("a git repository", () => {
     expect(repository.lookup(rebase)!.tree).toBe(repository.lookup(merge)!.tree);
   });
 
-  test("a revert gives back what was there before, and keeps what came after", async () => {
+  test("a revert restores the earlier content, and keeps later changes", async () => {
     await repository.createBranch("revert", root);
     const bad = await repository.commit({ "fleet.yaml": "bad", extra: "1" }, { branch: "revert", message: "Break it" });
     await repository.commit({ later: "stays" }, { branch: "revert" });
@@ -80,14 +80,14 @@ describe("a git repository", () => {
     expect(repository.lookup(revert)!.message).toContain('Revert "Break it"');
   });
 
-  test("a commit that was pushed away is still there", async () => {
+  test("a commit still exists after a force-push removes it from its branch", async () => {
     const lost = await repository.commit({ lost: "1" }, { branch: "away", parents: [root] });
     await repository.forcePush("away", root);
     expect(repository.head("away")).toBe(root);
     expect(await repository.compare(root, lost)).toMatchObject({ status: "ahead" });
   });
 
-  test("changes that are asked for at once come one after another", async () => {
+  test("concurrent commits are applied in order", async () => {
     await repository.createBranch("busy", root);
     const shas = await Promise.all(
       [1, 2, 3, 4].map((number) => repository.commit({ number: String(number) }, { branch: "busy" })),
@@ -102,13 +102,13 @@ describe("a git repository", () => {
     expect(repository.resolve("0".repeat(40))).toBeNull();
   });
 
-  test("says what it cannot do", async () => {
+  test("rejects an impossible operation with the reason", async () => {
     await expect(repository.forcePush("main", "0".repeat(40))).rejects.toThrow(`No commit ${"0".repeat(40)}`);
     await expect(repository.revert(root)).rejects.toThrow("root commit");
     await expect(repository.merge("nowhere")).rejects.toThrow("no such branch or commit");
   });
 
-  test("leaves nothing behind", async () => {
+  test("removes its directory when it is closed", async () => {
     const other = await createGitRepository({ now: () => now });
     await other.close();
     expect(existsSync(other.directory)).toBe(false);

@@ -58,7 +58,7 @@ describe("commit statuses (github-facts §1.1)", () => {
     shop.postStatus(first, { state: "pending", context: "another" }, bot);
   });
 
-  test("a commit that the API does not know is refused, for good or for now", () => {
+  test("a status is refused for an unknown commit, and for a hidden commit until it is visible", () => {
     const unknown = "0".repeat(40);
     expect(refusal(() => shop.postStatus(unknown, { state: "success" }, bot)).message).toBe(
       `No commit found for SHA: ${unknown}`,
@@ -69,13 +69,13 @@ describe("commit statuses (github-facts §1.1)", () => {
     shop.postStatus(first, { state: "success" }, bot);
   });
 
-  test("a branch's name is no SHA to post to", () => {
+  test("a branch name is refused in place of a SHA", () => {
     expect(refusal(() => shop.postStatus("main", { state: "success" }, bot)).status).toBe(422);
   });
 });
 
 describe("pull requests", () => {
-  test("merged in each way, belong to the commits that they brought in", async () => {
+  test("are associated with the commits that they added, for each merge method", async () => {
     for (const method of ["merge", "squash", "rebase"] as const) {
       const { number } = await shop.openPullRequest({ title: `By ${method}` }, { [method]: "1" });
       await shop.pushToPullRequest(number, { [method]: "2" });
@@ -89,7 +89,7 @@ describe("pull requests", () => {
     expect(await shop.associatedPullRequests(first)).toEqual([]);
   });
 
-  test("that are open belong to their commits; what came in through two belongs to both", async () => {
+  test("that are open are associated with their head commits", async () => {
     const outer = await shop.openPullRequest({ title: "Outer", branch: "outer" }, { outer: "1" });
     const inner = await shop.openPullRequest({ title: "Inner", branch: "inner", base: "outer" }, { inner: "1" });
     expect((await shop.associatedPullRequests(inner.headSha)).map(({ number }) => number)).toEqual([inner.number]);
@@ -165,7 +165,7 @@ describe("a repository with a recorded history", () => {
 });
 
 describe("repositories", () => {
-  test("keep their id under a new name; the old name is a former one until it is taken again", async () => {
+  test("keep their id when renamed, and the old name redirects until it is reused", async () => {
     world.renameRepository("acme/shop", "acme/store");
     expect(world.repository("ACME/Store").id).toBe(shop.id);
     expect(world.findRepository("acme/shop")).toBeNull();
@@ -174,7 +174,7 @@ describe("repositories", () => {
     expect(world.repository("acme/shop").id).toBe(other.id);
   });
 
-  test("one that is not there is named with those that are", () => {
+  test("the error for an unknown repository lists the existing ones", () => {
     expect(() => world.repository("acme/nothing")).toThrow(
       'No repository "acme/nothing" in the simulated GitHub. There is: acme/shop.',
     );

@@ -69,7 +69,7 @@ describe("KubernetesObjects", () => {
     );
   });
 
-  test("a list and the changes since it make the world of now, each change once and in the order of versions", () => {
+  test("a list plus the later changes gives the current state, with each change once and in version order", () => {
     fc.assert(
       fc.property(steps, steps, (before, after) => {
         const objects = world();
@@ -90,7 +90,7 @@ describe("KubernetesObjects", () => {
     );
   });
 
-  test("a history that grows too long is forgotten from its beginning, and asking for it is 410", () => {
+  test("the oldest changes of a long history are dropped, and requesting them gives 410", () => {
     const objects = world(10);
     const { resourceVersion } = objects.list(kinds.bundle);
     for (let size = 1; size <= 30; size += 1) put(objects, "a", size);
@@ -99,7 +99,7 @@ describe("KubernetesObjects", () => {
     expect(recent.map(({ object }) => (object.spec as { size: number }).size)).toEqual([28, 29, 30]);
   });
 
-  test("a write that a listener makes is told after the change that it was told of, to everybody", () => {
+  test("a listener's write reaches all listeners after the change that caused it", () => {
     const objects = world();
     const told: string[] = [];
     objects.subscribe(({ object }) => {
@@ -110,7 +110,7 @@ describe("KubernetesObjects", () => {
     expect(told).toEqual(["cause", "effect"]);
   });
 
-  test("a listener that throws does not keep later changes from being told", () => {
+  test("a listener that throws does not block later changes", () => {
     const objects = world();
     const told: string[] = [];
     const unsubscribe = objects.subscribe(() => {
@@ -123,7 +123,7 @@ describe("KubernetesObjects", () => {
     expect(told).toEqual(["b"]);
   });
 
-  test("what is handed in may be changed afterwards without changing the world", () => {
+  test("changing an object after create() does not change the stored copy", () => {
     const objects = world();
     const spec = { list: [1] };
     objects.create(kinds.bundle, { metadata: { name: "a", namespace }, spec }, { nowMs });

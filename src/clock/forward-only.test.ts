@@ -7,7 +7,7 @@ function clocks(): { date: number; steady: number; now: () => number } {
   return at;
 }
 
-test("is the date, also where that is put forward", () => {
+test("follows the wall clock, including jumps forward", () => {
   const at = clocks();
   expect(at.now()).toBe(1_000_000);
   at.date += 7;
@@ -17,7 +17,7 @@ test("is the date, also where that is put forward", () => {
   expect(at.now()).toBe(4_600_007);
 });
 
-test("goes on at half of its speed where the date was set back, however often it is asked, until that has caught up", () => {
+test("runs at half speed until a wall clock that was set back catches up, however often it is read", () => {
   const at = clocks();
   at.date -= 1_000;
   for (let ms = 1; ms <= 1_000; ms += 1) {

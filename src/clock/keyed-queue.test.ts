@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { KeyedQueue } from "./keyed-queue.ts";
 
-/** Work that ends when it is told to. */
+/** Work that ends when `open` is called. */
 function gated<T>(value: T): { work: () => Promise<T>; open: () => void; started: () => boolean } {
   const gate = Promise.withResolvers<void>();
   let isStarted = false;

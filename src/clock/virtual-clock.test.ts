@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { VirtualClock } from "./virtual-clock.ts";
 
-test("wakes in the order of time, and only what is due", () => {
+test("runs only the timers that are due, in time order", () => {
   const clock = new VirtualClock(1_000);
   const woken: string[] = [];
   clock.wakeAt(1_300, () => woken.push("late"));
@@ -13,7 +13,7 @@ test("wakes in the order of time, and only what is due", () => {
   expect(clock.now()).toBe(1_500);
 });
 
-test("a wake-up that was taken back does not come", () => {
+test("a cancelled timer does not run", () => {
   const clock = new VirtualClock(0);
   const cancel = clock.wakeAt(10, () => expect.unreachable());
   cancel();

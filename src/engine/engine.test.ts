@@ -65,12 +65,12 @@ const document: DeliveryDocument = {
 };
 
 describe("Actor: every effect is answered by exactly one input, whatever happens", () => {
-  test("a send's outcome", async () => {
+  test("a send is answered with its outcome", async () => {
     const answer = await new Actor(ports()).perform({ kind: "send", send }, state());
     expect(answer).toEqual({ kind: "sent", stream: "s", outcome: { kind: "delivered" } });
   });
 
-  test("a destination that throws leaves open what it wrote", async () => {
+  test("a destination that throws gives an unknown outcome", async () => {
     const io = { ...ports().io(send), inSlot: unexpected, http: unexpected };
     const broken = { ...send, rule: { ...sampleRule("webhook"), config: null as never } };
     const answer = await new Actor(ports({ io: () => io })).perform({ kind: "send", send: broken }, state());
@@ -86,12 +86,12 @@ describe("Actor: every effect is answered by exactly one input, whatever happens
     expect(await new Actor(ports({ store })).perform({ kind: "save", document }, state())).toMatchObject({ kind, name: "d-1" });
   });
 
-  test("a store that throws has not saved", async () => {
+  test("a store that throws gives saveFailed", async () => {
     const store = { ...ports().store, save: unexpected };
     expect(await new Actor(ports({ store })).perform({ kind: "save", document }, state())).toMatchObject({ kind: "saveFailed" });
   });
 
-  test("a host that throws could not be asked", async () => {
+  test("a repository host that throws gives unavailable", async () => {
     const host = { ...ports().host, relation: unexpected };
     const inquiry = {
       kind: "relation",
@@ -123,7 +123,7 @@ const refusedGitRepo = {
 };
 
 describe("Engine", () => {
-  /** An engine that has seen a GitRepo whose Job failed, and a receiver that answers `status` after `answering`; what was stored, and reported. */
+  /** Starts an engine with a GitRepo whose Job failed. The receiver responds with `status` once `answering` resolves. */
   async function failing({
     status = 204,
     answering = Promise.resolve(),
@@ -175,7 +175,7 @@ describe("Engine", () => {
     expect(requests).toEqual([]);
   });
 
-  test("draining writes what was decided and sends nothing new", async () => {
+  test("draining stores the decisions and sends nothing new", async () => {
     const { engine, clock, requests, saves } = await failing();
     const next = project({ ...refusedGitRepo, status: { ...refusedGitRepo.status, commit: "d".repeat(40) } });
     if (next !== null) engine.feed({ kind: "fleet", change: { kind: "put", record: next } });
@@ -189,7 +189,7 @@ describe("Engine", () => {
     engine.stop();
   });
 
-  test("a message that was taken back fails no more: not for the metric, nor in the Delivery, nor for the Notification", async () => {
+  test("a withdrawn message no longer counts as failing in the metric, the Delivery or the Notification", async () => {
     const { engine, clock, saves, reports } = await failing({
       status: 404,
       // The first destination's Delivery holds the rollout's memory, so it is written at each step of the rollout.
@@ -206,7 +206,7 @@ describe("Engine", () => {
       [1, 1],
       [2, 2],
     ]);
-    // Nobody asked for the start of the next commit's rollout.
+    // No destination subscribes to the start of the next commit's rollout.
     const status = { ...refusedGitRepo.status, commit: "d".repeat(40), gitJobStatus: "Current", conditions: [] };
     const next = project({ ...refusedGitRepo, status });
     if (next !== null) engine.feed({ kind: "fleet", change: { kind: "put", record: next } });
@@ -222,7 +222,7 @@ describe("Engine", () => {
     engine.stop();
   });
 
-  test("draining finishes what is on the wire, and writes what came of it", async () => {
+  test("draining finishes the requests in flight, and stores their outcomes", async () => {
     const { promise: answering, resolve: answer } = Promise.withResolvers<void>();
     const { engine, clock, requests, saves } = await failing({ answering });
     clock.moveTo(1_010_000);

@@ -30,7 +30,7 @@ afterEach(async () => {
 });
 
 const onGhes = { host: "localhost", owner: "acme", name: "shop" } as const;
-/** Another host than that of Signalman's own. */
+/** A host name that differs from that of Signalman's own GitHub. */
 const ghesUrl = () => ghes.url.replace("127.0.0.1", "localhost");
 const reference = (name: string, key: string): SecretReference => ({ namespace: "fleet-default", name, key });
 const byToken = (apiUrl: string, name = "ghes"): GitHubAccount => ({
@@ -60,7 +60,7 @@ async function accounts(guardedFetch = http.fetchTrusting): Promise<AccountClien
   return new AccountClients({ own: clients, connect, secret });
 }
 
-/** Writes a status as an account, and says as whom. */
+/** Writes a status with an account, and returns the login of its creator. */
 async function write(
   known: AccountClients,
   account: GitHubAccount | null,
@@ -100,13 +100,13 @@ test("another App writes as its own bot", async () => {
   expect(await write(await accounts(), byApp(ghesUrl()), onGhes)).toBe("signalman[bot]");
 });
 
-test("another token on Signalman's own GitHub", async () => {
+test("an account without apiUrl uses its token on Signalman's own GitHub", async () => {
   own.world.addToken("eve-token", "eve");
   secrets.set("other/token", "eve-token");
   expect(await write(await accounts(), byToken("", "other"), repository)).toBe("eve");
 });
 
-test("a Secret that is changed is used from the next request on, and the same one keeps its connection", async () => {
+test("a changed Secret is used from the next request on, and an unchanged Secret reuses its clients", async () => {
   const known = await accounts();
   const first = await known.of(byToken(ghesUrl()), signal);
   expect(await known.of(byToken(ghesUrl()), signal)).toBe(first);
@@ -115,13 +115,13 @@ test("a Secret that is changed is used from the next request on, and the same on
   expect(await write(known, byToken(ghesUrl()), onGhes)).toBe("eve");
 });
 
-describe("what keeps an account from writing", () => {
+describe("an account's write is parked for", () => {
   test.each([
     ["no Secret", {}, byToken("https://x", "none"), "SecretMissing", "Secret fleet-default/none does not exist"],
     ["an empty token", { "ghes/token": "" }, byToken("https://x"), "SecretMissing", "has no token"],
     ["a token of two lines", { "ghes/token": "a\nb: c" }, byToken("https://x"), "SecretMissing", "has no token"],
-    ["an App's id that is its name", { "app/appId": "signalman" }, byApp("https://x"), "SecretMissing", "has no numeric App ID"],
-    ["no key", { "app/appId": "1", "app/privateKey": "hunter2" }, byApp("https://x"), "SecretMissing", "has no private key"],
+    ["a non-numeric App ID", { "app/appId": "signalman" }, byApp("https://x"), "SecretMissing", "has no numeric App ID"],
+    ["a bad key", { "app/appId": "1", "app/privateKey": "hunter2" }, byApp("https://x"), "SecretMissing", "has no private key"],
   ] as const)("%s", async (_, content, account, code, reason) => {
     for (const [key, value] of Object.entries(content)) secrets.set(key, value);
     const outcome = await parkOf(await accounts(), account);
@@ -129,7 +129,7 @@ describe("what keeps an account from writing", () => {
     expect(JSON.stringify(outcome)).not.toContain("hunter2");
   });
 
-  test("a repository that is on another host: its token goes nowhere", async () => {
+  test("a repository on another host, and the token is not sent", async () => {
     expect(await parkOf(await accounts(), byToken(ghesUrl()), repository)).toMatchObject({
       kind: "park",
       code: "NotInstalled",
@@ -138,7 +138,7 @@ describe("what keeps an account from writing", () => {
     expect(ghes.world.requests).toEqual([]);
   });
 
-  test("an address that may not be reached (egress guard): nothing leaves", async () => {
+  test("an address that the egress guard refuses, and nothing is sent", async () => {
     const strict = createHttpClient({ egress: { strict: false, allow: [] } });
     const outcome = await parkOf(await accounts(strict.fetchTrusting), byToken(ghesUrl()));
     await strict.close();
@@ -152,13 +152,13 @@ describe("what keeps an account from writing", () => {
   });
 });
 
-describe("history is read by those who report the repository", () => {
+describe("history is read with the accounts that report on the repository", () => {
   const host = async () => {
     const known = await accounts();
     return new GitHubRepositoryHost({ clientsOf: (account, abort) => known.of(account, abort), clock: systemClock });
   };
 
-  test("on a GitHub that Signalman itself does not speak to", async () => {
+  test("an account can read from a GitHub other than Signalman's own", async () => {
     const second = await ghes.shop.git.commit({ "fleet.yaml": "two" }, { message: "Go on" });
     const question = { repository: onGhes, base: ghes.first, head: second };
     const asked = await host();
@@ -166,7 +166,7 @@ describe("history is read by those who report the repository", () => {
     expect(await asked.relation(question, signal)).toMatchObject({ kind: "noRepository" });
   });
 
-  test("who has no access is followed by the next, and by Signalman itself", async () => {
+  test("an account without access is skipped", async () => {
     own.world.addToken("eve-token", "eve");
     secrets.set("other/token", "eve-token");
     const elsewhere = [byToken(ghesUrl()), byToken("", "other")];
@@ -174,7 +174,7 @@ describe("history is read by those who report the repository", () => {
     expect(answer).toEqual({ kind: "head", sha: own.first });
   });
 
-  test("a Secret that is missing may come: it is asked again, and not given up", async () => {
+  test("a missing Secret gives unavailable, so the query is retried", async () => {
     const answer = await (
       await host()
     ).branchHead({ repository: onGhes, branch: "main", accounts: [byToken(ghesUrl(), "none")] }, signal);

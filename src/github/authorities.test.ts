@@ -59,7 +59,7 @@ async function statusAs(ca: string): Promise<unknown> {
   }
 }
 
-test("a GHES whose authority the account names is written to; where nobody names it, the reason has the remedy", async () => {
+test("a write to a GHES succeeds if the account names its CA; otherwise the reason includes the remedy", async () => {
   expect(await statusAs("ca.crt")).toBe(201);
   expect(await statusAs("")).toMatchObject({
     kind: "retry",
@@ -68,7 +68,7 @@ test("a GHES whose authority the account names is written to; where nobody names
   expect(await statusAs("other.crt")).toMatchObject({ kind: "park", code: "SecretMissing" });
 });
 
-test("history is not waited for where the certificate is not trusted: a write has to show what is wrong", async () => {
+test("an untrusted certificate causes no wait for history, so that a write can report the problem", async () => {
   const host = new GitHubRepositoryHost({ clientsOf: (it, abort) => accounts.of(it, abort), clock: systemClock });
   const headAs = (ca: string) => host.branchHead({ repository: onGhes, branch: "main", accounts: [account(ca)] }, signal);
   expect(await headAs("ca.crt")).toEqual({ kind: "head", sha: ghes.first });

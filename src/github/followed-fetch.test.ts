@@ -22,7 +22,7 @@ const status = () => ({ ...shopParameters, sha: github.first, state: "success" }
 const paths = () => github.world.requests.map(({ method, path }) => `${method} ${path.replace(/(?<=repositories\/)\d+/, "ID")}`);
 
 describe("a renamed repository", () => {
-  test("is resolved once, and then spoken to by its id", async () => {
+  test("is resolved once, and then addressed by its id", async () => {
     github.world.renameRepository("acme/shop", "acme/store");
     const octokit = client();
     await octokit.rest.repos.listCommitStatusesForRef({ ...shopParameters, ref: github.first, per_page: 5 });
@@ -36,7 +36,7 @@ describe("a renamed repository", () => {
     expect(github.world.requests[1]?.query).toContain("per_page=5");
   });
 
-  test("also on a GHES, below its own base", async () => {
+  test("is also followed on a GHES, under its base path", async () => {
     github.world.renameRepository("acme/shop", "acme/store");
     const request = { fetch: followedFetch({ fetch: globalThis.fetch, clock }) };
     const octokit = new Octokit({ auth: "ada-token", baseUrl: `${github.url}/api/v3`, request, log: silent });
@@ -44,7 +44,7 @@ describe("a renamed repository", () => {
     expect(github.world.statuses("acme/store", github.first)).toHaveLength(1);
   });
 
-  test("is looked up anew after an hour: somebody may have taken the old name", async () => {
+  test("is looked up again after an hour, because another repository may have the old name", async () => {
     github.world.renameRepository("acme/shop", "acme/store");
     const octokit = client();
     await octokit.rest.repos.get(shopParameters);
@@ -53,7 +53,7 @@ describe("a renamed repository", () => {
     expect((await octokit.rest.repos.get(shopParameters)).data.id).toBe(other.id);
   });
 
-  test("is looked up anew where what has its id is gone", async () => {
+  test("is looked up again if the repository with its id was deleted", async () => {
     github.world.renameRepository("acme/shop", "acme/store");
     const octokit = client();
     await octokit.rest.repos.get(shopParameters);
@@ -68,7 +68,7 @@ test.each([
   [301, ["/repos/acme/shop", "/repositories/1", "/repositories/1"]],
   [302, ["/repos/acme/shop", "/repositories/1", "/repos/acme/shop", "/repositories/1"]],
   [307, ["/repos/acme/shop", "/repositories/1", "/repos/acme/shop", "/repositories/1"]],
-])("a %i is followed; only what is for good is remembered", async (status, expected) => {
+])("a %i is followed, and only a permanent redirect is remembered", async (status, expected) => {
   const asked: string[] = [];
   const octokit = client(async (url) => {
     const { pathname } = new URL(url instanceof Request ? url.url : url);
@@ -88,8 +88,8 @@ describe("no other redirect is followed", () => {
     ["to another host", "https://evil.example.com/repositories/1"],
     ["to another scheme", "ftp://api.github.com/repositories/1"],
     ["to another path", "/repos/acme/other"],
-    ["to what only looks like an id", "/repositories/1x/y"],
-    ["without an address", ""],
+    ["to a malformed repository id", "/repositories/1x/y"],
+    ["without a Location header", ""],
   ])("%s", async (_, location) => {
     const asked: string[] = [];
     const redirecting = async (url: string | URL | Request) => {
@@ -101,7 +101,7 @@ describe("no other redirect is followed", () => {
     expect(asked).toHaveLength(1);
   });
 
-  test("nor a second one", async () => {
+  test("a second redirect in a row", async () => {
     let asked = 0;
     const location = `${github.url}/repositories/1`;
     const octokit = client(async () => {
@@ -112,7 +112,7 @@ describe("no other redirect is followed", () => {
     expect(asked).toBe(2);
   });
 
-  test("nor for what is no repository's", async () => {
+  test("for a request that is not about a repository", async () => {
     const octokit = client(async () => new Response(null, { status: 302, headers: { location: "https://evil.example.com/" } }));
     await expect(octokit.rest.users.getAuthenticated()).rejects.toMatchObject({ status: 421 });
   });

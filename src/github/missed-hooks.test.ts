@@ -64,7 +64,7 @@ async function started(isWorking: () => boolean) {
   return { asked, rerun, minute };
 }
 
-test('"Re-run" reaches who lets no webhook in: each once, the oldest first, and none that is long ago', async () => {
+test('"Re-run" requests are found by polling: each once, oldest first, and only recent ones', async () => {
   const { asked, rerun, minute } = await started(() => true);
   await minute();
   expect(rerun).toEqual(["shop a", "shop b"]);
@@ -73,7 +73,7 @@ test('"Re-run" reaches who lets no webhook in: each once, the oldest first, and 
   expect(asked).toEqual(["/app/hook/deliveries", "/app/hook/deliveries/3", "/app/hook/deliveries/4", "/app/hook/deliveries"]);
 });
 
-test("a replica that does no work asks for none", async () => {
+test("a standby replica does not poll for webhook deliveries", async () => {
   const { asked, minute } = await started(() => false);
   await minute();
   expect(asked).toEqual([]);

@@ -15,7 +15,7 @@ afterEach(async () => {
   await github.close();
 });
 
-test("installed without a webhook: it is found by asking for one repository a minute, in turn, and then asked for no more", async () => {
+test("a new installation is found without a webhook by polling one repository a minute, and polling then stops", async () => {
   const clock = new VirtualClock(0);
   let found = 0;
   const { app, privateKey } = github.world.installations;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { observedFetch } from "./observed-fetch.ts";
 
-test("writes are told with their answers; questions and the tokens of installations are not", async () => {
+test("writes are reported with their status; reads, GraphQL queries and token requests are not", async () => {
   const told: string[] = [];
   const fetch = observedFetch(
     async (input) => {

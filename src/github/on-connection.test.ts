@@ -4,7 +4,7 @@ import type { AddressInfo } from "node:net";
 import { expect, test } from "vitest";
 import { onConnection } from "./on-connection.ts";
 
-test("what is aborted when its connection is there is not written", async () => {
+test("a request that is aborted when its connection is ready is not sent", async () => {
   let requests = 0;
   const server = createServer((_, response) => {
     requests += 1;

@@ -6,7 +6,7 @@ import { onHosts } from "./one-host.ts";
 const signal = new AbortController().signal;
 const repository = (host: string) => ({ host, owner: "acme", name: "shop" });
 
-/** Says for which host it was asked: whoever is asked would be given the token. */
+/** Records the hosts that a client is requested for. Each of them would receive the token. */
 function asking(): { clients: GitHubClients; asked: string[] } {
   const asked: string[] = [];
   const clients: GitHubClients = {
@@ -29,7 +29,7 @@ describe("a GitRepo cannot have the token sent to a host of its own", () => {
     expect(asked).toEqual([]);
   });
 
-  test("github.com's repositories, and with GHE_HOST that host's alone", async () => {
+  test("only github.com is allowed by default, and only GHE_HOST if it is set", async () => {
     const { clients, asked } = asking();
     await onHosts(clients, ownSite({ gheHost: "", gitHubApiUrl: "" }).hosts).forRepository(repository("github.com"), signal);
     const ghes = onHosts(clients, ownSite({ gheHost: "GHE.acme.test:8443", gitHubApiUrl: "" }).hosts);

@@ -36,7 +36,7 @@ const answerWrite = (code: number, body: object | string, headers: Record<string
 const answerRead = (code: number, body: object | string, headers: Record<string, string> = {}) =>
   nock("https://api.github.com").get("/repos/acme/shop").reply(code, body, headers);
 
-describe("rate limits rest the endpoint until GitHub says (github-facts §1.7)", () => {
+describe("a rate limit pauses the endpoint until the time that GitHub gives (github-facts §1.7)", () => {
   const resting = (ms: number) => ({ kind: "retry", notBeforeMs: now + ms, endpointUntilMs: now + ms });
   const secondary = { message: "You have exceeded a secondary rate limit." };
 
@@ -55,7 +55,7 @@ describe("rate limits rest the endpoint until GitHub says (github-facts §1.7)",
     expect(await read()).toMatchObject(resting(limits.secondaryLimitMs));
   });
 
-  test("too much was written at once: an abuse, with 403 or 422", async () => {
+  test("an abuse error with 403 or 422 counts as a secondary limit", async () => {
     answerWrite(403, { message: "You have triggered an abuse detection mechanism. Please retry your request again later." });
     expect(await write()).toMatchObject(resting(limits.secondaryLimitMs));
     answerWrite(422, { message: "Validation Failed", errors: [{ resource: "IssueComment", code: "abuse", field: "base" }] });
@@ -64,7 +64,7 @@ describe("rate limits rest the endpoint until GitHub says (github-facts §1.7)",
     expect(await write()).toMatchObject({ kind: "park", code: "Refused" });
   });
 
-  test("a reset beyond the longest window, or one that is over, is not believed", async () => {
+  test("a reset time that is too far ahead or in the past is clamped", async () => {
     const at = (ms: number) => ({ "x-ratelimit-remaining": "0", "x-ratelimit-reset": String(ms / 1_000) });
     answerRead(403, {}, at(now + 1e12));
     expect(await read()).toMatchObject(resting(limits.retryAfterMaxMs));
@@ -72,7 +72,7 @@ describe("rate limits rest the endpoint until GitHub says (github-facts §1.7)",
     expect(await read()).toMatchObject(resting(1_000));
   });
 
-  test("GraphQL says so with 200", async () => {
+  test("a GraphQL rate limit is recognized despite status 200", async () => {
     const headers = { "x-ratelimit-remaining": "0", "x-ratelimit-reset": String(now / 1_000 + 60) };
     nock("https://api.github.com")
       .post("/graphql")
@@ -82,7 +82,7 @@ describe("rate limits rest the endpoint until GitHub says (github-facts §1.7)",
 });
 
 describe("no answer", () => {
-  test.each([500, 502, 503, 504])("%i leaves open whether a write took effect; a read is tried again", async (code) => {
+  test.each([500, 502, 503, 504])("after a %i the outcome of a write is unknown, and a read is retried", async (code) => {
     const page = "<!DOCTYPE html><html><title>Unicorn!</title></html>";
     answerWrite(code, page);
     const reason = `GitHub ${code}: an HTML page instead of an API response`;
@@ -91,7 +91,7 @@ describe("no answer", () => {
     expect(await read()).toEqual({ kind: "retry", reason, notBeforeMs: 0, endpointUntilMs: 0 });
   });
 
-  test("a connection that is cut leaves it open too", async () => {
+  test("after a cut connection the outcome of a write is unknown", async () => {
     const server = createServer((socket) => socket.once("data", () => socket.destroy()));
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
     nock.enableNetConnect("127.0.0.1");
@@ -101,7 +101,7 @@ describe("no answer", () => {
     await new Promise((resolve) => server.close(resolve));
   });
 
-  test("our own time-out may come before GitHub's: it counts from when the request arrived", async () => {
+  test("after a client timeout the outcome is unknown, because GitHub may still process the write", async () => {
     const fetch = () => Promise.reject(new DOMException("The operation was aborted due to timeout", "TimeoutError"));
     const outcome = await outcomeOf(octokit({ request: { fetch } }).rest.repos.createCommitStatus(status), true);
     expect(outcome).toMatchObject({ kind: "unknown", settledMs: now + limits.unknownOutcomeMs });
@@ -124,7 +124,7 @@ describe("no answer", () => {
   });
 });
 
-describe("what cannot heal by trying is parked, and says the remedy", () => {
+describe("a failure that a retry cannot fix is parked, with the remedy", () => {
   test.each([
     [401, "Bad credentials", "Unauthorized", "Check the App's key and id, or the token"],
     [403, "Resource not accessible by integration", "Refused", "Grant these permissions: statuses=write"],
@@ -140,12 +140,12 @@ describe("what cannot heal by trying is parked, and says the remedy", () => {
     expect((outcome as { reason: string }).reason).toContain(remedy);
   });
 
-  test("a locked conversation is no missing permission", async () => {
+  test("a locked conversation is not reported as a missing permission", async () => {
     answerWrite(403, { message: "issue is locked" }, { "x-accepted-github-permissions": "pull_requests=write" });
     expect(await write()).toMatchObject({ reason: "GitHub 403: issue is locked" });
   });
 
-  test("GraphQL's refusals are HTTP's", async () => {
+  test("a GraphQL FORBIDDEN error is treated like a 403", async () => {
     nock("https://api.github.com")
       .post("/graphql")
       .reply(200, {
@@ -165,7 +165,7 @@ describe("what cannot heal by trying is parked, and says the remedy", () => {
     });
   });
 
-  test("a long text of GitHub's is one line, and cut", async () => {
+  test("a long error message from GitHub is truncated to one line", async () => {
     answerWrite(422, { message: `Bad\n\u0007${"x".repeat(5_000)}` });
     const { reason } = (await write()) as { reason: string };
     expect(reason.length).toBeLessThan(limits.gitHubReasonMax + 20);

@@ -25,10 +25,10 @@ function underTest(pace: Pace = noPace, onDeparture = () => {}) {
   return { clock, sent, fetch };
 }
 
-/** Lets everything happen that needs no time. */
+/** Runs all pending work that does not wait for the clock. */
 const settle = async () => await new Promise((resolve) => setImmediate(resolve));
 
-describe("GitHub's manners (github-facts §1.7)", () => {
+describe("pacing of GitHub requests (github-facts §1.7)", () => {
   test("a second between two writes for one owner; other owners and reads do not wait", async () => {
     const { clock, sent, fetch } = underTest(paceOf("https://api.github.com"));
     clock.moveTo(5_000);
@@ -47,7 +47,7 @@ describe("GitHub's manners (github-facts §1.7)", () => {
     expect(sent.at(-1)).toBe(`6000 PATCH ${url("Acme")}`);
   });
 
-  test("a token has one limit, whoever's repositories it is used for", async () => {
+  test("a token has one rate limit for the repositories of all owners", async () => {
     const clock = new VirtualClock(0);
     let sent = 0;
     const fetch = pacedFetch({
@@ -61,7 +61,7 @@ describe("GitHub's manners (github-facts §1.7)", () => {
       },
     });
     const answers = [await fetch(url("one"), { method: "POST" }), await fetch(url("other"), { method: "POST" })];
-    // The second one is answered here.
+    // The second response is generated locally.
     expect(answers.map(({ status }) => status)).toEqual([403, 429]);
     expect(sent).toBe(1);
   });
@@ -72,11 +72,11 @@ describe("GitHub's manners (github-facts §1.7)", () => {
     ["https://github.acme.com/api/v3", 0],
     ["https://notgithub.com", 0],
     ["http://127.0.0.1:3000", 0],
-  ])("%o: a second on github.com and its data residency alone", (baseUrl, gapMs) => {
+  ])("%o: writes are a second apart only on github.com and ghe.com", (baseUrl, gapMs) => {
     expect(paceOf(baseUrl).writeGapMs).toBe(gapMs);
   });
 
-  test("questions about history are spread over the minute, and hold up neither writes nor what is read before them", async () => {
+  test("history queries are spaced out, and delay neither writes nor the reads before writes", async () => {
     const { clock, sent, fetch } = underTest(paceOf("https://api.github.com"));
     const path = (rest: string) => `https://api.github.com/repos/acme/shop/${rest}`;
     const asked = ["compare/a...b?per_page=1", "commits/heads%2Fmain", "compare/b...c"].map((it) => fetch(path(it)));
@@ -90,7 +90,7 @@ describe("GitHub's manners (github-facts §1.7)", () => {
     expect(sent.slice(3)).toEqual([`125 GET ${path("commits/heads%2Fmain")}`, `250 GET ${path("compare/b...c")}`]);
   });
 
-  test("GraphQL's questions are spread by themselves, and for whom they are does not leave", async () => {
+  test("GraphQL queries are paced separately for each owner, and the internal owner header is not sent", async () => {
     const { clock, sent, fetch } = underTest(paceOf("https://api.github.com"));
     const graphql = "https://api.github.com/graphql";
     const ask = async (owner: string) => await fetch(graphql, { method: "POST", headers: { a: "b", ...countedFor(owner) } });
@@ -107,7 +107,7 @@ describe("GitHub's manners (github-facts §1.7)", () => {
     ]);
   });
 
-  test("a secondary limit that GraphQL tells of with 200 is REST's too", async () => {
+  test("a secondary limit that GraphQL reports with 200 also blocks REST", async () => {
     const sent: string[] = [];
     const fetch = pacedFetch({
       clock: new VirtualClock(0),
@@ -123,7 +123,7 @@ describe("GitHub's manners (github-facts §1.7)", () => {
     expect(sent).toHaveLength(1);
   });
 
-  test("tokens and GraphQL questions are no writes", async () => {
+  test("token requests and GraphQL queries are not paced as writes", async () => {
     const { sent, fetch } = underTest(paceOf("https://api.github.com"));
     for (const path of ["/app/installations/7/access_tokens", "/graphql", "/graphql"])
       await fetch(`https://api.github.com${path}`, { method: "POST" });
@@ -149,7 +149,7 @@ describe("GitHub's manners (github-facts §1.7)", () => {
   });
 
   test.each([undefined, new AbortController().signal])(
-    "every request ends after 10 s, whoever may also end it",
+    "every request times out after 10 s, with or without a caller's signal",
     async (signal) => {
       const timeout = new AbortController();
       const timeouts = vi.spyOn(AbortSignal, "timeout").mockReturnValue(timeout.signal);
@@ -166,7 +166,7 @@ describe("GitHub's manners (github-facts §1.7)", () => {
     },
   );
 
-  test("who waits for his turn is let go when the lease is lost, and sends nothing", async () => {
+  test("a waiting write is aborted when the Lease is lost, and is not sent", async () => {
     const { sent, fetch } = underTest(paceOf("https://api.github.com"));
     await fetch(url("acme"), { method: "POST" });
     const abort = new AbortController();
@@ -177,7 +177,7 @@ describe("GitHub's manners (github-facts §1.7)", () => {
     expect(sent).toHaveLength(1);
   });
 
-  test("a lease whose time turns out to be over keeps back what is about to leave", async () => {
+  test("a request is not sent if the Lease is found expired right before sending", async () => {
     const abort = new AbortController();
     const { sent, fetch } = underTest(noPace, () => abort.abort());
     await expect(fetch(url("acme"), { method: "POST", signal: abort.signal })).rejects.toThrow();
@@ -185,7 +185,7 @@ describe("GitHub's manners (github-facts §1.7)", () => {
   });
 });
 
-test("of an hour's writes some are kept for outcomes: a pending has no room then, is told when to look again, and holds up nobody", async () => {
+test("part of the hourly writes is reserved for outcomes: a pending write gets a retry time and blocks nothing", async () => {
   const { clock, sent, fetch } = underTest({ ...noPace, writesHourly: 10 });
   const write = async (of: Worth) => await fetch(url("acme"), { method: "POST", headers: worth(of) });
   for (let count = 0; count < 6; count += 1) expect((await write("pending")).status).toBe(200);

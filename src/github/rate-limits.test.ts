@@ -20,7 +20,7 @@ afterEach(async () => {
 
 const minuteMs = 60_000;
 
-/** Signalman's own way to GitHub, as a token's user; `base`: of a GHES. */
+/** Connects with Signalman's own clients and a user's token. `base` is the API path of a GHES. */
 async function connect(base = ""): Promise<{ octokit: Octokit; host: GitHubRepositoryHost }> {
   const baseUrl = `${github.url}${base}`;
   const clients = new TokenClients({ token: "ada-token", baseUrl, fetch: pacedFetch({ clock, fetch, pace: paceOf(baseUrl) }) });
@@ -46,7 +46,7 @@ const write = async (octokit: Octokit) =>
   await octokit.rest.repos.createCommitStatus({ ...shopParameters, sha: github.first, state: "success" });
 
 describe("an hourly limit that runs low (github-facts §1.7)", () => {
-  test("questions about history leave half of a small one to writes, which go on", async () => {
+  test("history queries leave half of a small limit for writes, which continue", async () => {
     github.world.rateLimits.limit = 100;
     const { octokit, host } = await connect();
     expect(await askAll(host, 200)).toBe(50);
@@ -54,7 +54,7 @@ describe("an hourly limit that runs low (github-facts §1.7)", () => {
     await expect(write(octokit)).rejects.toMatchObject({ status: 403 });
   });
 
-  test("questions are slowed down, and not held back for the whole hour: writes need less the less of it is left", async () => {
+  test("queries are slowed but not blocked, because the reserve for writes shrinks during the hour", async () => {
     github.world.rateLimits.limit = 100;
     const { octokit, host } = await connect();
     const answered: number[] = [];
@@ -63,25 +63,25 @@ describe("an hourly limit that runs low (github-facts §1.7)", () => {
     await write(octokit);
   });
 
-  test("of a usual one 1,500 requests are kept", async () => {
+  test("1,500 requests of the usual limit are reserved for writes", async () => {
     const { host } = await connect();
     github.world.rateLimits.use("user ada", "core", 3_490);
     expect(await askAll(host, 200)).toBe(10);
   });
 
-  test("says why, and when to ask again", async () => {
+  test("a deferred query returns the reason and the retry time", async () => {
     github.world.rateLimits.limit = 100;
     const { host } = await connect();
     await askAll(host, 200);
     expect(await host.relation({ repository, base: github.first, head: github.first }, signal)).toEqual({
       kind: "unavailable",
-      // Writes may need 50 an hour, so one of them for each 72 s.
+      // The reserve is 50 requests an hour, so one is released every 72 s.
       retryAtMs: clock.now() + 72_000,
       reason: "GitHub 429: GitHub's rate limit of acme runs low, and the remaining requests are reserved for writes",
     });
   });
 
-  test("every question that costs something of it waits, and nothing that a destination looks at before it writes", async () => {
+  test("all history queries that use the limit wait, but a destination's reads before a write do not", async () => {
     const second = await github.shop.git.commit({ two: "two" }, { message: "two" });
     github.world.rateLimits.limit = 100;
     const { octokit, host } = await connect();
@@ -97,14 +97,14 @@ describe("an hourly limit that runs low (github-facts §1.7)", () => {
     await octokit.rest.repos.listDeployments(shopParameters);
   });
 
-  test("a GHES without limits says nothing, and nothing is kept", async () => {
+  test("nothing is reserved on a GHES that sends no rate limit headers", async () => {
     const { host } = await connect("/api/v3");
     github.world.rateLimits.limit = 100;
     expect(await askAll(host, 90)).toBe(90);
   });
 });
 
-describe("a limit that one request has met is everybody's", () => {
+describe("a rate limit that one request hits applies to other requests too", () => {
   const requests = () => github.world.requests.length;
 
   test.each([
@@ -124,7 +124,7 @@ describe("a limit that one request has met is everybody's", () => {
   });
 
   test.each([{ kind: "secondaryLimit", retryAfterSeconds: 120 }, { kind: "secondaryLimit" }] as const)(
-    "%j: REST's and GraphQL's together, whichever met it",
+    "%j: blocks both REST and GraphQL, whichever hit it",
     async (fault) => {
       const { octokit, host } = await connect();
       const askGraphql = async () =>
@@ -138,13 +138,13 @@ describe("a limit that one request has met is everybody's", () => {
       await expect(write(octokit)).rejects.toMatchObject({ status: 403 });
       expect(await askGraphql()).toBe("unavailable");
       expect(requests()).toBe(2);
-      // The second rest is twice as long.
+      // The second pause is twice as long.
       advance(4 * minuteMs);
       expect(await askGraphql()).toBe("pullRequests");
     },
   );
 
-  test("who meets secondary limits again rests twice as long each time, up to an hour; after a quiet hour it begins anew", async () => {
+  test("the pause doubles with each secondary limit, up to an hour, and resets after a quiet hour", async () => {
     const { octokit } = await connect();
     const rests: number[] = [];
     const meet = async () => {
@@ -165,7 +165,7 @@ describe("a limit that one request has met is everybody's", () => {
     expect(rests).toEqual([1, 2, 4, 8, 16, 32, 60, 60, 1]);
   });
 
-  test("but for the hourly one, which REST and GraphQL have each for itself", async () => {
+  test("REST and GraphQL have separate hourly limits", async () => {
     const { octokit, host } = await connect();
     const askGraphql = async () =>
       (await host.pullRequests({ repository, base: "", head: github.first, branch: "main" }, signal)).kind;
@@ -180,7 +180,7 @@ describe("a limit that one request has met is everybody's", () => {
     await expect(write(octokit)).rejects.toMatchObject({ status: 429 });
   });
 
-  test("of this owner: another one has limits of his own", async () => {
+  test("one owner's limit does not block another owner", async () => {
     await github.world.createRepository("other/shop");
     const { octokit } = await connect();
     github.world.fault({ kind: "secondaryLimit", times: 1, retryAfterSeconds: 120 });

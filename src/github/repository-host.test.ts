@@ -34,7 +34,7 @@ const host = () => hostWith(github.octokit());
 const commit = async (name: string) => await github.shop.git.commit({ [name]: name }, { message: name });
 const queries = () => github.world.requests.map(({ path, query }) => `${path}${query}`);
 
-describe("how one commit stands to another", () => {
+describe("the relation between two commits", () => {
   const relation = async (base: string, head: string) => await host().relation({ repository, base, head }, signal);
 
   test("ahead, behind, same", async () => {
@@ -44,14 +44,14 @@ describe("how one commit stands to another", () => {
     expect(await relation(second, second)).toMatchObject({ kind: "relation", relation: "same" });
   });
 
-  test("asks for no file, and gives the parents that came with the answer", async () => {
+  test("requests no files, and returns the parents from the response", async () => {
     const second = await commit("two");
     const third = await commit("three");
     expect(await relation(second, third)).toMatchObject({ commits: [{ sha: second, parents: [github.first] }, { sha: second }] });
     expect(queries()).toEqual([`/repos/acme/shop/compare/${second}...${third}?per_page=1&page=2`]);
   });
 
-  test("diverged, and diverged where GitHub finds no common ancestor", async () => {
+  test("is diverged for two branches, and also if GitHub finds no common ancestor", async () => {
     const second = await commit("two");
     await github.shop.git.createBranch("other", github.first);
     const other = await github.shop.git.commit({ x: "x" }, { branch: "other" });
@@ -69,7 +69,7 @@ describe("how one commit stands to another", () => {
     expect(await relation(github.first, second)).toEqual({ kind: "commitNotKnown" });
   });
 
-  test("a repository that is not on GitHub, or not for us to see, is not waited for", async () => {
+  test("a missing or inaccessible repository gives noRepository, so nothing waits for it", async () => {
     const elsewhere = { ...repository, name: "nowhere" };
     const [base, head] = ["a".repeat(40), "b".repeat(40)];
     expect(await host().relation({ repository: elsewhere, base, head }, signal)).toMatchObject({ kind: "noRepository" });
@@ -77,7 +77,7 @@ describe("how one commit stands to another", () => {
     expect(await host().pullRequests(range, signal)).toMatchObject({ kind: "noRepository" });
   });
 
-  test("a limit says until when; no answer and a wrong key are tried again", async () => {
+  test("a rate limit gives a retry time; a server error and wrong credentials can be retried", async () => {
     github.world.fault({ kind: "primaryLimit", resetInSeconds: 90, times: 1 });
     expect(await relation(github.first, "a".repeat(40))).toMatchObject({
       kind: "unavailable",
@@ -89,7 +89,7 @@ describe("how one commit stands to another", () => {
     expect(answer).toMatchObject({ kind: "unavailable", reason: expect.stringContaining("Check the App's key") as string });
   });
 
-  test("an answer that was cut off is no answer", async () => {
+  test("a truncated response gives unavailable", async () => {
     nock(github.url)
       .get(/compare/)
       .reply(200, '{"status":"ah', { "content-type": "application/json" });
@@ -97,7 +97,7 @@ describe("how one commit stands to another", () => {
     nock.cleanAll();
   });
 
-  test("without the permission it can never be told: that is said once, and holds up nothing", async () => {
+  test("a missing permission gives noRepository, and is logged once", async () => {
     const { id } = github.world.install("acme/shop", { metadata: "read" });
     const octokit = github.octokit(github.world.installations.createToken(id).token);
     const asked = hostWith(octokit);
@@ -108,7 +108,7 @@ describe("how one commit stands to another", () => {
     expect(warnings[0]).toContain("Grant the App the permissions of app.yml");
   });
 
-  test("given up with the lease, before or on the way: an answer too, never an exception", async () => {
+  test("a query that is aborted before or during the request gives unavailable and does not throw", async () => {
     github.world.fault({ kind: "hang", times: 1 });
     const abort = new AbortController();
     const question = { repository, base: github.first, head: github.first };
@@ -120,7 +120,7 @@ describe("how one commit stands to another", () => {
     expect(await host().pullRequests({ ...question, branch: "" }, abort.signal)).toMatchObject({ kind: "unavailable" });
   });
 
-  test("not installed", async () => {
+  test("an App that is not installed gives noRepository", async () => {
     const clients = { ...clientsOf(github.octokit()), forRepository: () => Promise.reject(new NotInstalledError("Install it")) };
     const asked = new GitHubRepositoryHost({ clientsOf: async () => clients, clock: new VirtualClock(0) });
     const answer = await asked.relation({ repository, base: "a", head: "b" }, signal);
@@ -128,8 +128,8 @@ describe("how one commit stands to another", () => {
   });
 });
 
-describe("where a branch is", () => {
-  test("the head, and a 304 while it stays there, which costs nothing of the limit", async () => {
+describe("the head of a branch", () => {
+  test("is returned, with a 304 that uses no rate limit while it is unchanged", async () => {
     const asked = host();
     const question = { repository, branch: "main" };
     expect(await asked.branchHead(question, signal)).toEqual({ kind: "head", sha: github.first });
@@ -139,7 +139,7 @@ describe("where a branch is", () => {
     expect(await asked.branchHead(question, signal)).toEqual({ kind: "head", sha: second });
   });
 
-  test("a branch with a slash; no branch is master, as for Fleet", async () => {
+  test("is found for a name with a slash; an empty name means master, as in Fleet", async () => {
     await github.shop.git.createBranch("release/1.0", github.first);
     expect(await host().branchHead({ repository, branch: "release/1.0" }, signal)).toMatchObject({ sha: github.first });
     expect(await host().branchHead({ repository, branch: "" }, signal)).toEqual({ kind: "commitNotKnown" });
@@ -159,7 +159,7 @@ describe("the pull requests that came in with a range of commits", () => {
     return answer;
   };
 
-  test("merged, squashed and rebased, oldest first, each once, and the range's parents with them", async () => {
+  test("include merged, squashed and rebased ones, oldest first and once each, with the commits' parents", async () => {
     const pullRequests = [];
     for (const method of ["merge", "squash", "rebase"] as const) {
       github.advance(60_000);
@@ -174,7 +174,7 @@ describe("the pull requests that came in with a range of commits", () => {
     expect(answer.commits.every((it) => it.parents.length > 0)).toBe(true);
   });
 
-  test("open ones and those that the commits merely pass through do not count", async () => {
+  test("exclude open pull requests and those merged into another branch", async () => {
     await github.shop.git.createBranch("release", github.first);
     const toRelease = await merged("merge", "release");
     await github.shop.openPullRequest({ title: "Open" }, { open: "x" });
@@ -182,7 +182,7 @@ describe("the pull requests that came in with a range of commits", () => {
     expect(answer.pullRequests).toEqual([]);
   });
 
-  test("without a base those of the one commit", async () => {
+  test("are those of the head commit alone if there is no base", async () => {
     const one = await merged("squash");
     const two = await merged("squash");
     expect((await inRange("", two.mergeCommitSha ?? "")).pullRequests.map((it) => it.number)).toEqual([two.number]);
@@ -205,7 +205,7 @@ describe("the pull requests that came in with a range of commits", () => {
     expect(nock.isDone()).toBe(true);
   });
 
-  test("of a range beyond the bound the newest pages are read", async () => {
+  test("are read from the newest pages if the range exceeds the limit", async () => {
     const base = "b".repeat(40);
     const head = "c".repeat(40);
     const pages: number[] = [];
@@ -224,13 +224,13 @@ describe("the pull requests that came in with a range of commits", () => {
     expect(nock.isDone()).toBe(true);
   });
 
-  test("a range that GitHub cannot compare is its head alone", async () => {
+  test("are those of the head commit alone if GitHub cannot compare the range", async () => {
     const { mergeCommitSha, number } = await merged("squash");
     github.world.fault({ kind: "compareTooLong", times: 1 });
     expect((await inRange(github.first, mergeCommitSha ?? "")).pullRequests.map((it) => it.number)).toEqual([number]);
   });
 
-  test("without the permission there are none to be told, which holds up nothing", async () => {
+  test("a missing permission gives noRepository, so nothing waits", async () => {
     const { id } = github.world.install("acme/shop", { metadata: "read", contents: "read" });
     const octokit = github.octokit(github.world.installations.createToken(id).token);
     const { mergeCommitSha } = await merged("squash");
@@ -241,13 +241,13 @@ describe("the pull requests that came in with a range of commits", () => {
     expect(answer).toMatchObject({ kind: "noRepository", reason: expect.stringContaining("not accessible") as string });
   });
 
-  test("GraphQL's limit, said with 200, is waited for", async () => {
+  test("a GraphQL rate limit with status 200 gives a retry time", async () => {
     github.world.fault({ kind: "primaryLimit", resetInSeconds: 60, match: { path: "/graphql" }, times: 1 });
     const answer = await host().pullRequests({ repository, base: "", head: github.first, branch: "main" }, signal);
     expect(answer).toMatchObject({ kind: "unavailable", retryAtMs: github.world.now() + 60_000 });
   });
 
-  test("on a GHES too, whose GraphQL is at /api/graphql", async () => {
+  test("are found on a GHES too, whose GraphQL is at /api/graphql", async () => {
     const { mergeCommitSha } = await merged("squash");
     const octokit = new Octokit({ auth: "ada-token", baseUrl: `${github.url}/api/v3`, log: silent });
     const answer = await hostWith(octokit).pullRequests(
@@ -257,7 +257,7 @@ describe("the pull requests that came in with a range of commits", () => {
     expect(answer).toMatchObject({ pullRequests: [{ mergeCommit: mergeCommitSha }] });
   });
 
-  test("a commit that GitHub forgot: not known, so that it is given up in time", async () => {
+  test("a base that GitHub does not have gives commitNotKnown, so the query is eventually abandoned", async () => {
     const answer = await host().pullRequests({ repository, base: "d".repeat(40), head: github.first, branch: "main" }, signal);
     expect(answer).toEqual({ kind: "commitNotKnown" });
   });

@@ -73,7 +73,7 @@ describe("the App", () => {
     expect([asked(/\/installation$/), asked(/access_tokens$/)]).toEqual([1, 1]);
   });
 
-  test("not installed: says so and the remedy, and asks again", async () => {
+  test("reports a missing installation with the remedy, and looks it up again", async () => {
     const { clients, host } = await start();
     await expect(clients.forRepository(repository, signal)).rejects.toThrow("not installed on acme/shop. Install it there");
     expect(await host.branchHead({ repository, branch: "main" }, signal)).toMatchObject({ kind: "noRepository" });
@@ -81,7 +81,7 @@ describe("the App", () => {
     await (await clients.forRepository(repository, signal)).rest.repos.createCommitStatus(status());
   });
 
-  test("uninstalled without a webhook: the next refusal makes it ask again", async () => {
+  test("looks up the installation again after a 404, if it was uninstalled without a webhook", async () => {
     github.world.install("acme/shop");
     const { clients } = await start();
     await clients.forRepository(repository, signal);
@@ -91,7 +91,7 @@ describe("the App", () => {
     await expect(clients.forRepository(repository, signal)).rejects.toThrow("not installed");
   });
 
-  test("a commit that is not there makes it ask again for that repository alone", async () => {
+  test("looks up only that repository's installation again after a 404 for a commit", async () => {
     github.world.install("acme");
     await github.world.createRepository("acme/other");
     const { clients, host } = await start();
@@ -104,14 +104,14 @@ describe("the App", () => {
     expect([asked(/acme\/shop\/installation$/), asked(/acme\/other\/installation$/)]).toEqual([2, 1]);
   });
 
-  test("a token that GitHub takes no longer is replaced by another, and nothing is lost", async () => {
+  test("replaces an expired token without losing the write", async () => {
     github.world.install("acme/shop");
     const { clients } = await start();
     const octokit = await clients.forRepository(repository, signal);
     await octokit.rest.repos.createCommitStatus(status());
     github.world.installations.expireTokens();
     github.advance(60_000);
-    // For a token that is some seconds old Octokit waits: GitHub's own servers may not know it yet.
+    // Octokit waits and retries if a token is only seconds old, because GitHub's servers may not know it yet.
     vi.useFakeTimers({ toFake: ["Date"], now: Date.now() + 60_000 });
     await octokit.rest.repos.createCommitStatus(status());
     expect(github.world.statuses("acme/shop", github.first)).toHaveLength(2);
@@ -135,7 +135,7 @@ describe("the App", () => {
     expect(performance.now() - startedMs).toBeLessThan(2_000);
   });
 
-  test("a request that waits for nothing is given up with the lease", async () => {
+  test("aborts a hanging request when the Lease is lost", async () => {
     github.world.install("acme/shop");
     const { clients } = await start();
     const octokit = await clients.forRepository(repository, signal);
@@ -147,7 +147,7 @@ describe("the App", () => {
     await expect(hanging).rejects.toThrow();
   });
 
-  test("on a GHES everything goes below its own base: REST, tokens, GraphQL", async () => {
+  test("uses the GHES's URL for REST, tokens and GraphQL", async () => {
     github.world.install("acme/shop");
     const { clients, host } = await start({ gitHubApiUrl: `${github.url}/api/v3` });
     await (await clients.forRepository(onGhes, signal)).rest.repos.createCommitStatus(status());
@@ -161,7 +161,7 @@ describe("the App", () => {
     ]);
   });
 
-  test("of other hosts nothing is asked", async () => {
+  test("sends no request for a repository on another host", async () => {
     const { clients } = await start();
     await expect(clients.forRepository({ ...repository, host: "evil.example.com" }, signal)).rejects.toThrow(
       "not to evil.example.com",
@@ -169,7 +169,7 @@ describe("the App", () => {
     expect(github.world.requests).toEqual([]);
   });
 
-  test("a key in any form that a variable may have it in; what is none refuses to start without repeating it", async () => {
+  test("accepts an escaped or base64 key; an invalid key fails the start and is not quoted", async () => {
     github.world.install("acme/shop");
     const pem = github.world.installations.privateKey;
     for (const privateKey of [pem.replaceAll("\n", "\\n"), Buffer.from(pem).toString("base64")]) {
@@ -184,7 +184,7 @@ describe("the App", () => {
     );
   });
 
-  test("without a webhook secret it does not start: Probot would take one that everybody knows", async () => {
+  test("does not start without a webhook secret, because Probot would use a well-known default", async () => {
     await expect(start({ webhookSecret: "" })).rejects.toThrow("WEBHOOK_SECRET is empty");
     expect((await start({ webhookSecret: "", app: false })).hooks).toBeNull();
   });
@@ -198,7 +198,7 @@ describe("a token instead of an App", () => {
     expect(hooks).toBeNull();
   });
 
-  test("neither: GitHub destinations park with the remedy", async () => {
+  test("with neither a token nor an App, GitHub destinations park with the remedy", async () => {
     const { clients, host } = await start({ appId: 0, app: false });
     await expect(clients.forRepository(repository, signal)).rejects.toThrow("Set APP_ID and PRIVATE_KEY, or GITHUB_TOKEN");
     const answer = await host.relation({ repository, base: "a", head: "b" }, signal);
@@ -251,7 +251,7 @@ describe("GitHub's webhooks", () => {
     return await startServer(options);
   }
 
-  test("a push of one commit tells whose child it is; a redelivery is done already", async () => {
+  test("a push of one commit reports its parent, and a redelivery is ignored", async () => {
     expect(await deliver("push", push())).toBe(200);
     expect(await deliver("push", push())).toBe(200);
     expect(pushed).toEqual([{ repository, commits: [{ sha: "b".repeat(40), parents: ["a".repeat(40)] }] }]);
@@ -262,13 +262,13 @@ describe("GitHub's webhooks", () => {
     ["that was forced", { forced: true }],
     ["of a new branch", { before: "0".repeat(40) }],
     ["that deleted a branch", { after: "0".repeat(40), commits: [] }],
-    ["of what is no repository", { repository: { clone_url: "nonsense" } }],
-  ])("a push %s says nothing for certain", async (_, fields) => {
+    ["with an invalid repository URL", { repository: { clone_url: "nonsense" } }],
+  ])("a push %s reports no parent", async (_, fields) => {
     expect(await deliver("push", push(fields))).toBe(200);
     expect(pushed).toEqual([]);
   });
 
-  test("an installation takes up what is parked, and is asked for anew", async () => {
+  test("installation events call onInstalled, so that parked messages are retried", async () => {
     const payload = { action: "created", installation: { id: 7 } };
     expect(await deliver("installation", payload)).toBe(200);
     expect(await deliver("installation_repositories", { ...payload, action: "added" })).toBe(200);
@@ -278,7 +278,7 @@ describe("GitHub's webhooks", () => {
   test.each([
     ["wrong", { "x-hub-signature-256": `sha256=${"0".repeat(64)}` }],
     [
-      "of another secret",
+      "made with another secret",
       { "x-hub-signature-256": `sha256=${createHmac("sha256", "development").update(JSON.stringify(push())).digest("hex")}` },
     ],
     ["empty", { "x-hub-signature-256": "" }],
@@ -288,7 +288,7 @@ describe("GitHub's webhooks", () => {
     expect(lines.join("")).not.toContain("not for the log");
   });
 
-  test("nothing of a good one is logged either", async () => {
+  test("neither the body of a valid webhook nor the secret is logged", async () => {
     await deliver("push", push());
     expect(lines.join("")).not.toContain("not for the log");
     expect(lines.join("")).not.toContain(webhookSecret);

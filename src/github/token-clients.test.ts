@@ -31,8 +31,8 @@ describe("which API a repository's host has", () => {
   });
 });
 
-describe("the login under which comments stand", () => {
-  test("is asked once for a host, and anew where it may be another", async () => {
+describe("the login of the comments' author", () => {
+  test("is requested once for a host, and again after forget()", async () => {
     const scope = nock("https://api.github.com").post("/graphql").times(2).reply(200, viewer);
     const asked = clients();
     await asked.botLogin(repository("github.com"), signal);
@@ -43,7 +43,7 @@ describe("the login under which comments stand", () => {
     expect(scope.isDone()).toBe(true);
   });
 
-  test("a question that failed is not remembered", async () => {
+  test("is requested again after a failed request", async () => {
     nock("https://api.github.com").post("/graphql").reply(502, "").post("/graphql").reply(200, viewer);
     const asked = clients();
     await expect(asked.botLogin(repository("github.com"), signal)).rejects.toMatchObject({ status: 502 });

@@ -3,19 +3,19 @@ import { type Worth, WriteBudget } from "./write-budget.ts";
 
 const minuteMs = 60_000;
 
-/** How many writes of a kind leave at once. */
+/** Returns how many writes of one kind are allowed without a pause. */
 function spendAll(budget: WriteBudget, worth: Worth, now: number): number {
   let count = 0;
   for (; budget.pauseOf({ owner: "acme", worth }, now) === 0; count += 1) budget.spend("acme", now);
   return count;
 }
 
-test("pendings leave room for outcomes, and older commits for the newest ones", () => {
+test("pending writes and writes for older commits leave budget for the newest outcomes", () => {
   const budget = new WriteBudget(100);
   expect([spendAll(budget, "pending", 0), spendAll(budget, "older", 0), spendAll(budget, "outcome", 0)]).toEqual([60, 20, 20]);
 });
 
-test("each write is free again an hour later, and an owner has a budget of his own", () => {
+test("each write returns to the budget after an hour, and each owner has a separate budget", () => {
   const budget = new WriteBudget(2);
   budget.spend("acme", 0);
   budget.spend("acme", 10 * minuteMs);
@@ -24,7 +24,7 @@ test("each write is free again an hour later, and an owner has a budget of his o
   expect(budget.pauseOf({ owner: "acme", worth: "pending" }, 60 * minuteMs)).toBe(10 * minuteMs);
 });
 
-test("a GHES has no such limit", () => {
+test("a GHES has no hourly write budget", () => {
   const budget = new WriteBudget(Infinity);
   for (let written = 0; written < 1_000; written += 1) budget.spend("acme", 0);
   expect(budget.pauseOf({ owner: "acme", worth: "pending" }, 0)).toBe(0);

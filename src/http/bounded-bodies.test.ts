@@ -8,10 +8,10 @@ function sending(headers: Record<string, string> = {}): IncomingMessage & PassTh
   return Object.assign(new PassThrough(), { headers }) as unknown as IncomingMessage & PassThrough;
 }
 
-/** Lets what was written be read. */
+/** Waits until the written data has been read. */
 const settle = async () => await new Promise((resolve) => setImmediate(resolve));
 
-describe("a bound for each body and one for all", () => {
+describe("size limits for each body and for all bodies together", () => {
   test("a body of the limit is read, one byte more is refused as too large", async () => {
     const bodies = new BoundedBodies({ bytesMax: 4, allBytesMax: 100 });
     const request = sending();
@@ -24,12 +24,12 @@ describe("a bound for each body and one for all", () => {
     expect(larger.destroyed).toBe(false);
   });
 
-  test("what is declared too large is refused before a byte is read", async () => {
+  test("a Content-Length above the limit is refused before a byte is read", async () => {
     const bodies = new BoundedBodies({ bytesMax: 4, allBytesMax: 100 });
     expect(await bodies.read(sending({ "content-length": "5" }))).toEqual({ kind: "refused", status: 413 });
   });
 
-  test("a character that was cut between two pieces is whole", async () => {
+  test("a character that is split between two chunks stays intact", async () => {
     const bodies = new BoundedBodies({ bytesMax: 10, allBytesMax: 100 });
     const request = sending();
     const [first, second] = [Buffer.from("ä").subarray(0, 1), Buffer.from("ä").subarray(1)];
@@ -38,7 +38,7 @@ describe("a bound for each body and one for all", () => {
     expect(await bodies.read(request)).toEqual({ kind: "body", text: "ä" });
   });
 
-  test("many at once that stay below their own bound are busy together; what ends makes room", async () => {
+  test("a body that exceeds the shared limit gets 503, and a finished body frees its share", async () => {
     const bodies = new BoundedBodies({ bytesMax: 4, allBytesMax: 6 });
     const slow = sending();
     slow.write("1234");
@@ -54,7 +54,7 @@ describe("a bound for each body and one for all", () => {
     expect(await bodies.read(again)).toEqual({ kind: "body", text: "567" });
   });
 
-  test("who hangs up makes room too", async () => {
+  test("a client that disconnects frees its share of the limit", async () => {
     const bodies = new BoundedBodies({ bytesMax: 4, allBytesMax: 4 });
     const gone = sending();
     gone.write("1234");

@@ -40,7 +40,7 @@ async function receiver(listener: RequestListener): Promise<string> {
   return listen(server);
 }
 
-/** A server that does with each connection what it is told, and speaks no HTTP of its own. */
+/** A plain TCP server that passes each connection to `onConnection`. */
 async function rawServer(onConnection: (socket: Socket) => void): Promise<string> {
   const sockets = new Set<Socket>();
   const server = createTcpServer((socket) => {
@@ -82,7 +82,7 @@ async function failure(promise: Promise<unknown>): Promise<HttpError | EgressRef
   throw new Error("it was answered");
 }
 
-describe("an answer is an answer, whatever its status", () => {
+describe("a response is returned whatever its status", () => {
   test("method, path, headers and body arrive; status, headers and body come back", async () => {
     const seen: unknown[] = [];
     const url = await receiver((request, response) => {
@@ -118,7 +118,7 @@ describe("an answer is an answer, whatever its status", () => {
     expect(body).toHaveLength(65_536);
   });
 
-  test("a body that breaks off or does not end leaves the status that has come", async () => {
+  test("the status is returned even if the body is truncated or never ends", async () => {
     const url = await receiver((_, response) => {
       response.writeHead(200, { "content-length": "100" });
       response.write("part");
@@ -130,7 +130,7 @@ describe("an answer is an answer, whatever its status", () => {
     expect(await client().request(post(cut), never)).toMatchObject({ status: 204 });
   });
 
-  test("an interim answer is not the answer", async () => {
+  test("an interim 1xx response is skipped", async () => {
     const url = await rawServer((socket) =>
       socket.once("data", () =>
         socket.write("HTTP/1.1 103 Early Hints\r\n\r\nHTTP/1.1 201 Created\r\ncontent-length: 0\r\n\r\n"),
@@ -151,7 +151,7 @@ describe("an answer is an answer, whatever its status", () => {
   });
 });
 
-describe("without an answer, what may have arrived is told from what cannot have", () => {
+describe("without a response, the error says whether the request may have arrived", () => {
   test("a refused connection: nothing arrived", async () => {
     const server = createTcpServer();
     const url = await listen(server);
@@ -171,7 +171,7 @@ describe("without an answer, what may have arrived is told from what cannot have
     });
   });
 
-  test("TLS that is none: nothing arrived", async () => {
+  test("a failed TLS handshake: nothing arrived", async () => {
     const url = await rawServer((socket) => socket.end("HTTP/1.1 400 Bad Request\r\n\r\n"));
     const error = await failure(client().request(post(url.replace("http:", "https:")), never));
     expect(error).toMatchObject({ code: "ConnectFailed", mayHaveArrived: false });
@@ -214,7 +214,7 @@ describe("without an answer, what may have arrived is told from what cannot have
     expect(requests).toBe(1);
   });
 
-  test("the caller's signal stops it: before the start nothing is sent", async () => {
+  test("the caller's signal aborts the request, and nothing is sent if it was aborted already", async () => {
     const url = await receiver(() => undefined);
     const controller = new AbortController();
     const running = failure(client().request(post(url), controller.signal));
@@ -227,7 +227,7 @@ describe("without an answer, what may have arrived is told from what cannot have
   });
 });
 
-test("what aborts the request right before it is written keeps it back", async () => {
+test("a request that is aborted right before it is written is not sent", async () => {
   let requests = 0;
   const url = await receiver((_, response) => {
     requests += 1;
@@ -241,14 +241,14 @@ test("what aborts the request right before it is written keeps it back", async (
   expect(requests).toBe(1);
 });
 
-describe("a request that is not HTTP is refused, and its secrets are not quoted", () => {
+describe("an invalid request is refused, and its secrets are not quoted", () => {
   test.each<[string, Partial<HttpRequest> & { url: string }]>([
-    ["a URL that is none", { url: "hooks" }],
+    ["an invalid URL", { url: "hooks" }],
     ["another scheme", { url: "file:///etc/passwd" }],
     ["credentials in the URL", { url: "https://user:hunter2@example.com/" }],
-    ["a header line in a header", { url: "http://127.0.0.1:9", headers: { "x-a": "hunter2\r\nx-b: 1" } }],
-    ["a header name that is none", { url: "http://127.0.0.1:9", headers: { "x a": "hunter2" } }],
-    ["a method that is none", { url: "http://127.0.0.1:9", method: "PO ST" }],
+    ["a line break in a header value", { url: "http://127.0.0.1:9", headers: { "x-a": "hunter2\r\nx-b: 1" } }],
+    ["an invalid header name", { url: "http://127.0.0.1:9", headers: { "x a": "hunter2" } }],
+    ["an invalid method", { url: "http://127.0.0.1:9", method: "PO ST" }],
   ])("%s", async (_, request) => {
     const error = await failure(client().request(post(request.url, request), never));
     expect(error).toMatchObject({ code: "InvalidRequest", mayHaveArrived: false });

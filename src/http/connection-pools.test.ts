@@ -35,7 +35,7 @@ async function post(identity: number): Promise<number> {
   return (await http.request(request, never)).status;
 }
 
-test("more TLS identities than are kept: the oldest goes, what it has begun is finished, and it can come back", async () => {
+test("with too many TLS identities the oldest is evicted, finishes its requests, and can be used again", async () => {
   world.behaveNext({ kind: "slow", latencyMs: 300 });
   const slow = post(0);
   await expect.poll(() => world.requests.length).toBe(1);

@@ -58,7 +58,7 @@ describe("refused always: link-local, metadata, loopback, unspecified", () => {
 });
 
 test.each(["93.184.216.34", "2606:2800:220:1:248:1893:25c8:1946", "64:ff9b::8.8.8.8", "2002:808:808::1", "::ffff:8.8.8.8"])(
-  "%s is somebody's public address",
+  "the public address %s is allowed",
   (address) => {
     expect(refused(address)).toBe(false);
     expect(refused(address, { strict: true })).toBe(false);
@@ -74,7 +74,7 @@ test.each(["10.0.0.1", "172.16.5.4", "192.168.1.1", "fd12:3456::1", "100.64.0.1"
 );
 
 describe("--allow-egress", () => {
-  test("a CIDR or address allows what lies in it, loopback too, in every notation", () => {
+  test("a CIDR or an address allows the matching addresses in every notation, including loopback", () => {
     expect(refused("127.0.0.1", { allow: ["127.0.0.0/8"] })).toBe(false);
     expect(refused("::ffff:127.0.0.1", { allow: ["127.0.0.0/8"] })).toBe(false);
     expect(refused("::1", { allow: ["::1"] })).toBe(false);
@@ -82,7 +82,7 @@ describe("--allow-egress", () => {
     expect(refused("10.2.2.3", { strict: true, allow: ["10.1.0.0/16"] })).toBe(true);
   });
 
-  test("a host suffix allows private addresses to that host and those below it, and nothing that is always refused", () => {
+  test("a host suffix allows private addresses for that host and its subdomains, but not loopback or link-local", () => {
     const settings = { strict: true, allow: ["corp.example.com"] };
     expect(refused("10.0.0.1", settings, "corp.example.com")).toBe(false);
     expect(refused("10.0.0.1", settings, "HOOKS.corp.example.com.")).toBe(false);
@@ -91,7 +91,7 @@ describe("--allow-egress", () => {
     expect(refused("127.0.0.1", settings, "corp.example.com")).toBe(true);
   });
 
-  test.each(["10.0.0.0/33", "300.0.0.1", "a b", "", "https://x.example"])("%j is refused with what is allowed", (entry) => {
+  test.each(["10.0.0.0/33", "300.0.0.1", "a b", "", "https://x.example"])("%j is refused with the allowed forms", (entry) => {
     expect(() => createEgressGuard({ strict: false, allow: [entry] })).toThrow(
       /is neither a CIDR, an address nor a host suffix\. Allowed:/,
     );

@@ -52,7 +52,7 @@ async function receiver(tls?: { certificate: string; key: string }): Promise<{ w
 const toLoopback: Resolve = (_, callback) => callback(null, [{ address: "127.0.0.1", family: 4 }]);
 const nothingAllowed = { egress: { strict: false, allow: [] } };
 
-describe("the egress guard stands at the connection", () => {
+describe("the egress guard checks each connection", () => {
   test.each([
     "http://127.0.0.1",
     "http://2130706433",
@@ -86,7 +86,7 @@ describe("the egress guard stands at the connection", () => {
     "http://0xa9fea9fe",
     "http://100.100.100.200",
     "https://localhost",
-  ])("%s, straight and through a proxy that would go there", async (url) => {
+  ])("%s is refused, both directly and through a proxy", async (url) => {
     const proxy = await startProxy();
     for (const proxies of [{ https: "", http: "", except: [] }, proxy.settings]) {
       const error = await failure(post(url, { ...nothingAllowed, proxies }));
@@ -96,7 +96,7 @@ describe("the egress guard stands at the connection", () => {
     expect(proxy.asked).toEqual([]);
   });
 
-  test("a name is refused where ANY of its addresses is", async () => {
+  test("a name is refused if any of its addresses is refused", async () => {
     const resolve: Resolve = (_, callback) =>
       callback(null, [
         { address: "93.184.216.34", family: 4 },
@@ -108,7 +108,7 @@ describe("the egress guard stands at the connection", () => {
     );
   });
 
-  test("what was looked up is what is dialled: a name that changes afterwards gains nothing", async () => {
+  test("the connection uses the checked address, so DNS rebinding has no effect", async () => {
     const { port, world } = await receiver();
     let lookups = 0;
     const resolve: Resolve = (_, callback) => {
@@ -135,7 +135,7 @@ describe("the egress guard stands at the connection", () => {
   });
 });
 
-describe("through a proxy the guard stands as well (docs/decisions/0009)", () => {
+describe("the egress guard also applies through a proxy (docs/decisions/0009)", () => {
   let authority: Authority;
   beforeAll(() => {
     authority = createAuthority("receivers");
@@ -149,14 +149,14 @@ describe("through a proxy the guard stands as well (docs/decisions/0009)", () =>
     expect(proxy.asked).toEqual([`127.0.0.1:${port}`]);
     expect(world.requests).toMatchObject([{ path: "/a", headers: { host: `hooks.example:${port}` } }]);
     expect(JSON.stringify(proxy.headers)).not.toContain("hunter2");
-    // Not for another name: what the proxy leads to has to prove that it is the receiver.
+    // Another name fails, because the certificate behind the proxy must match the receiver's name.
     expect(await failure(post(`https://other.example:${port}`, options, authority.certificate))).toMatchObject({
       code: "ConnectFailed",
       message: expect.stringContaining("is for another name") as string,
     });
   });
 
-  test("http: a tunnel too", async () => {
+  test("http: the request is tunnelled too", async () => {
     const { port, world } = await receiver();
     const proxy = await startProxy();
     expect(await post(`http://hooks.example:${port}`, { proxies: proxy.settings, resolve: toLoopback })).toMatchObject({
@@ -165,14 +165,14 @@ describe("through a proxy the guard stands as well (docs/decisions/0009)", () =>
     expect([proxy.asked, world.requests.length]).toEqual([[`127.0.0.1:${port}`], 1]);
   });
 
-  test("a name that leads where nobody may go is refused, and the proxy is not asked", async () => {
+  test("a name that resolves to a forbidden address is refused without contacting the proxy", async () => {
     const proxy = await startProxy();
     const resolve: Resolve = (_, callback) => callback(null, [{ address: "169.254.169.254", family: 4 }]);
     expect(await failure(post("https://meta.example", { proxies: proxy.settings, resolve }))).toBeInstanceOf(EgressRefusedError);
     expect(proxy.asked).toEqual([]);
   });
 
-  test("a name that is allowed by itself is left to the proxy, which may be the only one that knows it", async () => {
+  test("an explicitly allowed name is resolved by the proxy, because local DNS may not know it", async () => {
     const { port, world } = await receiver();
     const proxy = await startProxy();
     const unknown: Resolve = (_, callback) => callback(Object.assign(new Error("no"), { code: "ENOTFOUND" }), []);
@@ -187,7 +187,7 @@ describe("through a proxy the guard stands as well (docs/decisions/0009)", () =>
     expect([proxy.asked, world.requests.length]).toEqual([[`hooks.corp.example:${port}`], 1]);
   });
 
-  test("NO_PROXY goes straight, and the guard stands there", async () => {
+  test("a NO_PROXY host is reached directly, and the guard still applies", async () => {
     const { port } = await receiver();
     const proxy = await startProxy();
     const proxies = { ...proxy.settings, except: parseNoProxy("hooks.example") };
@@ -198,7 +198,7 @@ describe("through a proxy the guard stands as well (docs/decisions/0009)", () =>
     expect(proxy.asked).toEqual([]);
   });
 
-  test("who the proxy is told that we are is in no error", async () => {
+  test("the proxy's credentials do not appear in the error", async () => {
     const proxy = await startProxy({ status: 407 });
     const error = await failure(post("http://127.0.0.1:9", { proxies: proxy.settings }));
     expect(proxy.headers).toMatchObject([{ "proxy-authorization": `Basic ${Buffer.from("ann:p@ss").toString("base64")}` }]);
@@ -206,7 +206,7 @@ describe("through a proxy the guard stands as well (docs/decisions/0009)", () =>
     expect(error.message).toBe("the proxy refused to connect to 127.0.0.1:9 (ERR_PROXY_REFUSED)");
   });
 
-  test("a proxy that is down, or speaks first: nothing was sent", async () => {
+  test("nothing is sent if the proxy is down or sends unexpected data first", async () => {
     const { port } = await receiver();
     const down = { https: "", http: "http://127.0.0.1:1", except: [] };
     expect(await failure(post(`http://127.0.0.1:${port}`, { proxies: down }))).toMatchObject({

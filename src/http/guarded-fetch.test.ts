@@ -22,7 +22,7 @@ async function fetched(listener: RequestListener, allow: readonly string[] = ["1
   return await http.fetchTrusting(null)(`http://127.0.0.1:${(server.address() as AddressInfo).port}/repos/acme/shop`);
 }
 
-test("an answer, as of the global fetch", async () => {
+test("returns a response like the global fetch", async () => {
   const answer = await fetched((_, response) => response.setHeader("content-type", "application/json").end('{"id":1}'));
   expect([answer.status, await answer.json()]).toEqual([200, { id: 1 }]);
 });
@@ -34,12 +34,12 @@ test("the egress guard refuses before a connection is made", async () => {
   expect(count).toBe(0);
 });
 
-test("a redirect is shown and not followed", async () => {
+test("a redirect is returned and not followed", async () => {
   const answer = await fetched((_, response) => response.writeHead(302, { location: "http://169.254.169.254/" }).end());
   expect([answer.status, answer.headers.get("location")]).toEqual([302, "http://169.254.169.254/"]);
 });
 
-test("an answer without an end is an error: nobody's memory is filled by who names the host", async () => {
+test("an endless response is an error, so a user's host cannot exhaust the memory", async () => {
   const chunk = Buffer.alloc(2 ** 20, "x");
   const answer = await fetched((_, response) => {
     const more = () => {

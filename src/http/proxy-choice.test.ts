@@ -13,7 +13,7 @@ function chosen(url: string, noProxy = ""): string | null {
   return proxyFor({ ...proxies, except: parseNoProxy(noProxy) }, target)?.host ?? null;
 }
 
-test("HTTPS_PROXY is for https, HTTP_PROXY for http; what is unset is none", () => {
+test("HTTPS_PROXY is for https and HTTP_PROXY for http; an unset variable means no proxy", () => {
   expect(chosen("https://hooks.example.com/x")).toBe("secure.example:3128");
   expect(chosen("http://hooks.example.com/x")).toBe("plain.example:3128");
   expect(proxyFor({ https: "", http: "", except: [] }, { protocol: "https:", hostname: "a", port: "443" })).toBeNull();
@@ -41,7 +41,7 @@ describe("NO_PROXY, as curl and Go's programs read it", () => {
     ["[fd00::1]", "http://[fd00::1]", true],
     [" , a.example , .b.example,", "https://x.b.example", true],
     ["", "https://example.com", false],
-  ])("%j: %s goes straight: %s", (noProxy, url, isStraight) => {
+  ])("%j: %s bypasses the proxy: %s", (noProxy, url, isStraight) => {
     expect(chosen(url, noProxy) === null).toBe(isStraight);
   });
 });

@@ -9,9 +9,9 @@ test.each([
   ["zero", "0", 0],
   ["a date that has passed", "Mon, 23 Nov 2026 11:00:00 GMT", 0],
   ["more than an hour", "86400", now + 3_600_000],
-  ["more than a number holds", "9".repeat(400), now + 3_600_000],
-  ["neither", "soon", 0],
-  ["nothing", undefined, 0],
+  ["a number that overflows", "9".repeat(400), now + 3_600_000],
+  ["neither a number nor a date", "soon", 0],
+  ["no header", undefined, 0],
   ["an empty value", " ", 0],
   ["a negative number", "-5", 0],
 ])("Retry-After: %s", (_, value, until) => {

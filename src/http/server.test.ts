@@ -44,8 +44,8 @@ function handler(): { bodies: string[]; hooks: NonNullable<ServerOptions["hooks"
   };
 }
 
-describe("operation", () => {
-  test("/healthz, /readyz that is false until everything is known, /metrics", async () => {
+describe("the operations port", () => {
+  test("serves /healthz, /metrics, and /readyz, which is 503 until startup is complete", async () => {
     const { opsUrl, health } = await start();
     expect((await fetch(`${opsUrl}/healthz`)).status).toBe(200);
     expect((await fetch(`${opsUrl}/readyz`)).status).toBe(503);
@@ -66,14 +66,14 @@ describe("operation", () => {
     for (const address of ["127.0.0.1", "[::1]"]) expect((await fetch(`http://${address}:${port}/healthz`)).status).toBe(200);
   });
 
-  test("nothing else, and nothing but GET", async () => {
+  test("answers 404 to other paths and 405 to a POST", async () => {
     const { opsUrl, appUrl } = await start();
     expect((await fetch(`${opsUrl}/admin`)).status).toBe(404);
     expect((await fetch(`${opsUrl}/metrics`, { method: "POST", body: "x" })).status).toBe(405);
     expect(appUrl).toBe("");
   });
 
-  test.each(["//", "http://[", "/%"])("a request for %s is an answer, and takes nothing down", async (path) => {
+  test.each(["//", "http://[", "/%"])("answers 404 to a request for %s, and keeps running", async (path) => {
     const { opsUrl } = await start();
     const { port } = new URL(opsUrl);
     const answer = await raw(Number(port), `GET ${path} HTTP/1.1\r\nhost: x\r\nconnection: close\r\n\r\n`);
@@ -81,7 +81,7 @@ describe("operation", () => {
     expect((await fetch(`${opsUrl}/healthz`)).status).toBe(200);
   });
 
-  test("a scrape that fails is a 500 and a line", async () => {
+  test("answers 500 and logs one line if a scrape fails", async () => {
     const failing = { scrape: () => Promise.reject(new Error("no metrics")) } as unknown as Metrics;
     const { opsUrl, lines } = await start({ metrics: failing });
     expect((await fetch(`${opsUrl}/metrics`)).status).toBe(500);
@@ -90,7 +90,7 @@ describe("operation", () => {
 });
 
 describe("GitHub's webhooks", () => {
-  test("the handler gets the body that was sent, also in pieces", async () => {
+  test("the handler gets the body that was sent, even if it is chunked", async () => {
     const { bodies, hooks } = handler();
     const { appUrl } = await start({ hooks });
     expect(await (await fetch(`${appUrl}/hooks`, { method: "POST", body: '{"ä":1}' })).text()).toBe("ok\n");
@@ -102,7 +102,7 @@ describe("GitHub's webhooks", () => {
     expect(bodies).toEqual(['{"ä":1}', "ab"]);
   });
 
-  test("another path is not found; a handler that throws is a 500, and its line has nothing of the body", async () => {
+  test("another path gives 404; a handler that throws gives 500, and the body is not logged", async () => {
     const { appUrl, lines } = await start({
       hooks: async (request) => {
         if (request.url === "/hooks") throw new Error("broken");
@@ -115,7 +115,7 @@ describe("GitHub's webhooks", () => {
     expect(lines.join("")).not.toContain("hush");
   });
 
-  test("who hangs up in the middle of a body is no work and no line", async () => {
+  test("a request whose client disconnects during the body is neither handled nor logged", async () => {
     const { bodies, hooks } = handler();
     const { appUrl, lines } = await start({ hooks });
     const socket = connect(Number(new URL(appUrl).port), "127.0.0.1");
@@ -148,7 +148,7 @@ describe("GitHub's webhooks", () => {
     expect(bodies).toEqual([]);
   });
 
-  test("one that grows larger while it is read is cut there", async () => {
+  test("a body that exceeds the limit while it is read is refused with 413", async () => {
     const { bodies, hooks } = handler();
     const { appUrl } = await start({ hooks });
     expect(await status413(appUrl)).toBe(413);
@@ -158,7 +158,7 @@ describe("GitHub's webhooks", () => {
 });
 
 describe("closing", () => {
-  test("a port that is taken: rejects, and holds no other", async () => {
+  test("the start fails if a port is taken, and the other port is released", async () => {
     const { hooks } = handler();
     const first = await start({ hooks });
     const taken = Number(new URL(first.appUrl).port);
@@ -169,7 +169,7 @@ describe("closing", () => {
     await start({ opsPort });
   });
 
-  test("a request that is being answered ends, idle connections are cut", async () => {
+  test("a request in progress is completed, and idle connections are closed", async () => {
     let answer: () => void = () => {};
     const entered = Promise.withResolvers<void>();
     const server = await start({
@@ -191,7 +191,7 @@ describe("closing", () => {
     await expect(fetch(server.appUrl)).rejects.toThrow();
   });
 
-  test("what never ends is cut: a request that is not answered, a connection that keeps silent", async () => {
+  test("an unanswered request and a silent connection are closed by force", async () => {
     const entered = Promise.withResolvers<void>();
     const server = await start({
       hooks: async () => {

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { Resolve } from "./resolve.ts";
 import { shareLookups } from "./share-lookups.ts";
 
-test("a name is looked up once at a time, and each who waits is told; who comes later asks anew", () => {
+test("concurrent lookups of a name share one query, and a later lookup starts a new query", () => {
   const asked: [hostname: string, answer: Parameters<Resolve>[1]][] = [];
   const resolve = shareLookups((hostname, answer) => asked.push([hostname, answer]));
   const told: string[] = [];

@@ -55,7 +55,7 @@ describe("the client", () => {
     });
   });
 
-  test("says of each failure what is known: refused, unanswered, given up", async () => {
+  test("reports whether a failed request was refused, was disconnected, timed out or was aborted", async () => {
     const { client, api, clock } = cluster();
     api.faults.add({ fault: { kind: "tooManyRequests", retryAfterSeconds: 3 }, times: 1 });
     expect(await failureOf(client.get(bundle("a"), { signal }))).toMatchObject({
@@ -88,13 +88,13 @@ describe("the client", () => {
     expect(clock.nextMs()).toBe(Infinity);
   });
 
-  test("does nothing after its signal", async () => {
+  test("sends nothing if the signal is already aborted", async () => {
     const { client, api } = cluster();
     expect(await failureOf(client.get(bundle("a"), { signal: AbortSignal.abort() }))).toMatchObject({ reason: "Aborted" });
     expect(api.requests).toEqual([]);
   });
 
-  test("does not repeat in an error what a broken answer holds: it may be a Secret", async () => {
+  test("does not quote a malformed response in the error, because it may be a Secret", async () => {
     const clock = new VirtualClock(startMs);
     const { kubeconfig } = await startScriptedServer({ lists: [(response) => response.end('{"data":"c2VjcmV0"')], watches: [] });
     const client = new KubernetesClient({ credentials: await loadCredentials({ kind: "text", kubeconfig }, clock), clock });
@@ -104,7 +104,7 @@ describe("the client", () => {
     expect(failure.message).not.toContain("c2VjcmV0");
   });
 
-  test("gives up on an answer without end", async () => {
+  test("rejects an endless response", async () => {
     const clock = new VirtualClock(startMs);
     const { kubeconfig } = await startScriptedServer({
       lists: [
@@ -128,13 +128,13 @@ describe("the client", () => {
   });
 });
 
-test("the cluster is known by the uid of kube-system", async () => {
+test("the cluster is identified by the uid of kube-system", async () => {
   const { objects, client } = cluster();
   const found = objects.find(kinds.namespace, { namespace: "", name: "kube-system" });
   expect(await clusterUid(client, signal)).toBe(found?.metadata.uid);
 });
 
-test("a token that is refused is read anew for the next request", async () => {
+test("a refused token is read again for the next request", async () => {
   const { api, clock } = cluster();
   const token = (value: string) => ({ headers: { authorization: `Bearer ${value}` }, dispatcher: new Agent() });
   let current = token("old");
@@ -162,7 +162,7 @@ test("a token that is refused is read anew for the next request", async () => {
 describe("a Secret", () => {
   const reference = { namespace: "default", name: "hook", key: "token" };
 
-  test("is read each time that it is used: a rotated one is used from the next time on", async () => {
+  test("is read at each use, so a rotated value is used at once", async () => {
     const { objects, client } = cluster();
     const data = (text: string) => ({ data: { token: Buffer.from(text).toString("base64") } });
     write(objects, kinds.secret, { metadata: { namespace: "default", name: "hook" }, ...data("größer") });
@@ -171,7 +171,7 @@ describe("a Secret", () => {
     expect(await readSecret(client, reference, signal)).toBe("new");
   });
 
-  test("that is not there, or has no such key, says so", async () => {
+  test("that is missing, or lacks the key, gives an error that says which", async () => {
     const { objects, client } = cluster();
     await expect(readSecret(client, reference, signal)).rejects.toThrow("Secret default/hook does not exist");
     write(objects, kinds.secret, { metadata: { namespace: "default", name: "hook" } });
@@ -180,7 +180,7 @@ describe("a Secret", () => {
     await expect(readSecret(client, inherited, signal)).rejects.toThrow('has no key "constructor"');
   });
 
-  test("that may not be read names the right that is missing", async () => {
+  test("that may not be read gives an error that names the missing permission", async () => {
     cluster().api.faults.add({ fault: { kind: "status", code: 403, reason: "Forbidden", message: "no" } });
     await expect(readSecret(cluster().client, reference, signal)).rejects.toThrow('Grant "get" on it');
   });
@@ -202,7 +202,7 @@ describe("credentials", () => {
     await credentials.close();
   });
 
-  test("that nobody gave say what to do", async () => {
+  test("that are missing give an error with the remedy", async () => {
     vi.stubEnv("KUBECONFIG", "");
     vi.stubEnv("HOME", "/nonexistent");
     const failure = await failureOf(loadCredentials({ kind: "default" }, cluster().clock));
@@ -210,7 +210,7 @@ describe("credentials", () => {
     expect(failure.message).toContain("Set KUBECONFIG to a file that kubectl can use");
   });
 
-  test("that are no kubeconfig say where they fail", async () => {
+  test("from an invalid or missing kubeconfig are rejected, and a missing file is named", async () => {
     for (const kubeconfig of ["{", "[]", '{"clusters":[]}', "42", ""]) {
       const failure = await failureOf(loadCredentials({ kind: "text", kubeconfig }, cluster().clock));
       expect(failure.code).toBe("KubernetesNoCredentials");
@@ -219,7 +219,7 @@ describe("credentials", () => {
     expect(missing.message).toContain("/nonexistent/config");
   });
 
-  test("go over plain HTTP to this machine only", async () => {
+  test("are sent over plain HTTP only to the local machine", async () => {
     const kubeconfig = cluster().api.kubeconfig.replace(',"insecure-skip-tls-verify":true', "");
     const local = await loadCredentials({ kind: "text", kubeconfig }, cluster().clock);
     expect((await local.authorize()).headers).toHaveProperty("authorization");

@@ -33,11 +33,11 @@ async function clientOf(port: number) {
   return { client, clock };
 }
 
-test("a connection that died silently costs one request and not all that come after it, though the API server speaks HTTP/2", async () => {
+test("a connection that died silently fails only one request, even if the API server supports HTTP/2", async () => {
   const { certificate: cert, key } = authority.issue("api", { hosts: ["127.0.0.1"] });
   const api = createSecureServer({ cert, key, allowHTTP1: true }, (_, response) => response.end('{"metadata":{"name":"it"}}'));
   const apiPort = await listen(api);
-  // A load balancer that forgets its connections: neither end hears of it.
+  // A load balancer that drops its connections without notifying either end.
   const alive = new Set<Socket>();
   let dropped = 0;
   const balancer = createServer((inward) => {
@@ -72,7 +72,7 @@ test("a connection that died silently costs one request and not all that come af
 });
 
 // undici gives up by itself after 10 s.
-test("a call ends when its time is over also where nobody answers the connection", { timeout: 5_000 }, async () => {
+test("a request times out even if the TLS handshake is never answered", { timeout: 5_000 }, async () => {
   let connections = 0;
   const sockets = new Set<Socket>();
   const silent = createServer((socket) => {

@@ -18,7 +18,7 @@ const stored = () => (cluster().objects.find(kinds.delivery, identity)?.["spec"]
 const isWrite = ({ verb }: { verb: string }) => verb === "create" || verb === "update" || verb === "delete";
 
 describe("a write whose answer was lost", () => {
-  test("is saved where reading back shows that it took effect: created, replaced and removed", async () => {
+  test("is saved if reading back shows that it took effect, for create, replace and remove", async () => {
     const { faults } = cluster().api;
     const store = newStore();
     faults.add({ fault: { kind: "loseAnswer" }, when: isWrite });
@@ -29,7 +29,7 @@ describe("a write whose answer was lost", () => {
     expect(stored()).toBeUndefined();
   });
 
-  test("has failed where it did not, and is repeated under the version that is there", async () => {
+  test("has failed if it did not take effect, and can be retried with the stored version", async () => {
     const { faults } = cluster().api;
     const store = newStore();
     for (const streams of [["1"], ["2"]]) {
@@ -40,7 +40,7 @@ describe("a write whose answer was lost", () => {
     }
   });
 
-  test("and cannot be read back has failed; that it took effect after all is seen at the next one, and is no conflict", async () => {
+  test("has failed if it cannot be read back, and causes no conflict for the next write if it took effect", async () => {
     const { faults } = cluster().api;
     const store = newStore();
     for (const { first, second } of [
@@ -61,7 +61,7 @@ describe("a write whose answer was lost", () => {
     expect(stored()).toBeUndefined();
   });
 
-  test("and was overwritten by somebody else since is a conflict", async () => {
+  test("is a conflict if another writer has overwritten it since", async () => {
     const { faults, requests } = cluster().api;
     const { objects } = cluster();
     const store = newStore();
@@ -76,8 +76,8 @@ describe("a write whose answer was lost", () => {
   });
 });
 
-describe("a server that does not store", () => {
-  test("because it is busy, forbids it or finds it invalid: failed, with the server's reason, and nothing is read", async () => {
+describe("a save fails", () => {
+  test("with the server's reason and without reading back after a 429, 403 or 422", async () => {
     const { faults, requests } = cluster().api;
     const store = newStore();
     for (const [code, reason] of [
@@ -91,7 +91,7 @@ describe("a server that does not store", () => {
     expect(requests.map(({ verb }) => verb)).toEqual(["create", "create", "create"]);
   });
 
-  test("because it does not answer: failed after 10 s each for the write and for reading it back", async () => {
+  test("after 10 s for the write and 10 s for reading back if the server does not answer", async () => {
     const { api, clock } = cluster();
     api.faults.add({ fault: { kind: "silence" } });
     const answer = newStore().save(say("1"), signal);
@@ -102,7 +102,7 @@ describe("a server that does not store", () => {
     expect(await answer).toMatchObject({ kind: "failed", reason: expect.stringContaining("KubernetesTimeout") as string });
   });
 
-  test("is no longer waited for once the signal is aborted", async () => {
+  test("at once when the signal is aborted", async () => {
     const { api } = cluster();
     api.faults.add({ fault: { kind: "silence" } });
     const controller = new AbortController();
@@ -113,14 +113,14 @@ describe("a server that does not store", () => {
   });
 });
 
-test("a Delivery that somebody edited into nonsense loads as an empty one", async () => {
+test("a Delivery with invalid fields loads with defaults for those fields, and keeps its valid parts", async () => {
   const metadata = { ...identity, labels: { "signalman.dev/shard": "" } };
   write(cluster().objects, kinds.delivery, { metadata, spec: { part: "three", streams: [7, "kept"], notification: null } });
   const [document] = await newStore().load(signal);
   expect(document).toMatchObject({ ...identity, spec: { part: 0, streams: ["kept"], destination: "" } });
 });
 
-test("loading throws where the server cannot be read: nothing is decided on a state that is not known", async () => {
+test("loading throws if the server cannot be read, so that nothing is decided on an unknown state", async () => {
   cluster().api.faults.add({ fault: { kind: "status", code: 500, reason: "InternalError", message: "broken" } });
   await expect(newStore().load(signal)).rejects.toThrow("broken");
 });

@@ -54,7 +54,7 @@ describe("a Kubernetes event", () => {
     expect(stored()[0]?.["regarding"]).not.toHaveProperty("namespace");
   });
 
-  test("is written once an hour, however often it is told", async () => {
+  test("is written once an hour, however often it is reported", async () => {
     const events = newEvents();
     expect(await events.write(warning, signal)).toBe(true);
     expect(await events.write(warning, signal)).toBe(false);
@@ -77,7 +77,7 @@ describe("a Kubernetes event", () => {
     expect(stored()[0]).toMatchObject({ note: "x Warning Forged [2J" });
   });
 
-  test("that cannot be written is counted, disturbs nobody, and is tried again when it is told again", async () => {
+  test("that cannot be written is counted, does not throw, and is retried at the next report", async () => {
     const events = newEvents();
     cluster().api.faults.add({ fault: { kind: "status", code: 403, reason: "Forbidden", message: "no" }, times: 1 });
     expect(await events.write(warning, signal)).toBe(false);

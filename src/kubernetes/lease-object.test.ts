@@ -6,7 +6,7 @@ const lease = {
   spec: { holderIdentity: "them", leaseDurationSeconds: 15 },
 };
 
-/** Looks every two seconds, of which each takes so long, and every other one in vain, after the lease was deleted; returns when it is free. */
+/** Polls a deleted Lease every 2 s and returns when it is free. If `inVainMs` is set, every other poll fails after that time. */
 function freeAfterMs(answerMs: number, inVainMs = 0): number {
   let observed: ObservedLease | null = observe(null, lease, { askedMs: 0, nowMs: 0 });
   let nowMs = 0;
@@ -18,7 +18,7 @@ function freeAfterMs(answerMs: number, inVainMs = 0): number {
   return nowMs;
 }
 
-test("a lease that was deleted is free after its duration, also where the API server takes seconds to answer, or does not each time", () => {
+test("a deleted Lease is free after its duration, even if the API server is slow or some requests fail", () => {
   expect(freeAfterMs(0)).toBe(18_000);
   expect(freeAfterMs(4_000)).toBe(24_000);
   expect(freeAfterMs(0, 5_000)).toBe(27_000);

@@ -12,11 +12,11 @@ interface Taking {
   readonly held: AbortSignal[];
   readonly problems: { readonly code: string; readonly message: string }[];
   readonly clock: VirtualClock;
-  /** By how much the date is ahead of the clock: more, after the machine was suspended. */
+  /** How far the wall clock is ahead of the monotonic clock. The gap grows while the machine is suspended. */
   readonly date: { aheadMs: number };
 }
 
-/** Takes part with the default durations (15 s, 10 s, 2 s) and a clock of its own; ends with `work`. */
+/** Competes for the Lease while `work` runs, with the default durations (15 s, 10 s, 2 s) and its own clock. */
 async function taking(name: string, work: (it: Taking) => Promise<void>): Promise<void> {
   const clock = new VirtualClock(startMs);
   const date = { aheadMs: 0 };
@@ -56,8 +56,8 @@ async function rounds(clock: VirtualClock, count: number): Promise<void> {
 
 const theirLease = (spec: object) => write(cluster().objects, kinds.lease, { metadata: identity, spec });
 
-describe("who holds the lease", () => {
-  test("has it for 10 s from before the request that renewed it was sent, and renews it with one write every 2 s", async () => {
+describe("the Lease holder", () => {
+  test("holds the Lease for 10 s from the start of the last renewal, and renews it with one write every 2 s", async () => {
     await taking("us", async ({ lease, held, clock }) => {
       expect(lease.isKnown).toBe(false);
       await until(() => lease.isHeld);
@@ -75,12 +75,12 @@ describe("who holds the lease", () => {
     });
   });
 
-  test("loses it when a renewal hangs past the deadline, and takes it again once that is over", async () => {
+  test("loses the Lease when renewals hang past the deadline, and acquires it again when the server recovers", async () => {
     await taking("us", async ({ lease, held, problems, clock }) => {
       await until(() => lease.isHeld);
       const takeAway = cluster().api.faults.add({ fault: { kind: "silence" } });
       await rounds(clock, 1);
-      // The first try hangs for 5 s, the second one until the time is over.
+      // The first attempt hangs for 5 s, the second until the deadline.
       clock.moveTo(startMs + 7_000);
       await until(() => problems.length === 1);
       await rounds(clock, 1);
@@ -98,7 +98,7 @@ describe("who holds the lease", () => {
     });
   });
 
-  test("keeps it through short failures, and loses it after 10 s of them", async () => {
+  test("keeps the Lease through short failures, and loses it after 10 s of failures", async () => {
     await taking("us", async ({ lease, held, clock }) => {
       await until(() => lease.isHeld);
       const refused = { kind: "status", code: 500, reason: "InternalError", message: "broken" } as const;
@@ -115,19 +115,19 @@ describe("who holds the lease", () => {
     });
   });
 
-  test("does not hold it after it was stopped for a while, also before its timer runs", async () => {
+  test("does not hold the Lease after a long freeze, even before its expiry timer runs", async () => {
     await taking("us", async ({ lease, clock }) => {
       await until(() => lease.isHeld);
       const untilMs = lease.heldUntilMs;
       let wasHeld = true;
       clock.wakeAt(untilMs - 1, () => (wasHeld = lease.isHeld));
-      // One jump over everything that is due: the first timer to run finds the time over.
+      // One jump past all timers, so the deadline has passed when the first timer runs.
       clock.moveTo(untilMs + 60_000);
       expect(wasHeld).toBe(false);
     });
   });
 
-  test("whoever is about to send after a standstill finds it given up before its timer runs", async () => {
+  test("ends its term when expire() is called after a freeze, before its expiry timer runs", async () => {
     await taking("us", async ({ lease, held, clock }) => {
       await until(() => lease.isHeld);
       const untilMs = lease.heldUntilMs;
@@ -144,7 +144,7 @@ describe("who holds the lease", () => {
     });
   });
 
-  test("gives it up after the machine was suspended, of which its steady clock knows nothing, and goes on where nobody has taken it", async () => {
+  test("loses the Lease after a suspend that only the wall clock shows, and acquires it again if it was not taken", async () => {
     await taking("us", async ({ lease, held, clock, date }) => {
       await until(() => lease.isHeld);
       date.aheadMs = 9_999;
@@ -159,7 +159,7 @@ describe("who holds the lease", () => {
     });
   });
 
-  test("keeps it when one renewal hangs: there is time for another one", async () => {
+  test("keeps the Lease when one renewal hangs, because there is time for another", async () => {
     await taking("us", async ({ lease, held, clock }) => {
       await until(() => lease.isHeld);
       cluster().api.faults.add({ fault: { kind: "silence" }, times: 1 });
@@ -172,7 +172,7 @@ describe("who holds the lease", () => {
     });
   });
 
-  test("whose renewal took effect without an answer goes on", async () => {
+  test("keeps the Lease when a renewal took effect but its response was lost", async () => {
     await taking("us", async ({ lease, held, clock }) => {
       await until(() => lease.isHeld);
       cluster().api.faults.add({ fault: { kind: "loseAnswer" }, when: ({ verb }) => verb === "update", times: 1 });
@@ -183,7 +183,7 @@ describe("who holds the lease", () => {
     });
   });
 
-  test("gives it back when it stops, after what it held is aborted", async () => {
+  test("aborts its work and releases the Lease when it stops", async () => {
     await taking("us", async ({ lease, held }) => {
       await until(() => lease.isHeld);
       await lease.stop();
@@ -193,8 +193,8 @@ describe("who holds the lease", () => {
   });
 });
 
-describe("who waits for the lease", () => {
-  test("takes it once it saw it unchanged for its whole duration by its own clock", async () => {
+describe("a replica that waits for the Lease", () => {
+  test("acquires the Lease after seeing it unchanged for its whole duration, by the replica's own clock", async () => {
     theirLease({ holderIdentity: "them", leaseDurationSeconds: 15, renewTime: "2020-01-01T00:00:00.000000Z" });
     await taking("us", async ({ lease, clock }) => {
       await until(() => lease.isKnown);
@@ -207,7 +207,7 @@ describe("who waits for the lease", () => {
     });
   });
 
-  test("leaves it alone for as long as it is renewed", async () => {
+  test("does not acquire the Lease while the holder renews it", async () => {
     theirLease({ holderIdentity: "them", leaseDurationSeconds: 15 });
     await taking("us", async ({ lease, clock }) => {
       await until(() => lease.isKnown);
@@ -221,7 +221,7 @@ describe("who waits for the lease", () => {
     });
   });
 
-  test("does not take a lease that somebody deleted before its holder's time is over", async () => {
+  test("does not acquire a deleted Lease before the holder's time is over", async () => {
     theirLease({ holderIdentity: "them", leaseDurationSeconds: 15 });
     await taking("us", async ({ lease, clock }) => {
       await until(() => lease.isKnown);
@@ -233,7 +233,7 @@ describe("who waits for the lease", () => {
     });
   });
 
-  test("waits as long where it was its own, and it was cut off since: another one may have had it meanwhile", async () => {
+  test("also waits for its own deleted Lease after a disconnection, because another replica may have held it", async () => {
     await taking("us", async ({ lease, held, clock }) => {
       await until(() => lease.isHeld);
       const takeAway = cluster().api.faults.add({ fault: { kind: "silence" } });
@@ -249,7 +249,7 @@ describe("who waits for the lease", () => {
     });
   });
 
-  test("counts that time from when it is found gone: its holder may have renewed it since it was seen last", async () => {
+  test("counts the wait from when it finds the Lease deleted, because the holder may have renewed it unseen", async () => {
     theirLease({ holderIdentity: "them", leaseDurationSeconds: 15 });
     await taking("us", async ({ lease, clock }) => {
       await until(() => lease.isKnown);
@@ -263,13 +263,13 @@ describe("who waits for the lease", () => {
     });
   });
 
-  test("counts it anew where it could not look: another one may have had a lease that was deleted too", async () => {
+  test("restarts the wait after a gap in polling, because another Lease may have been created and deleted", async () => {
     await taking("us", async ({ lease, clock }) => {
       theirLease({ holderIdentity: "them", leaseDurationSeconds: 15 });
       await until(() => lease.isKnown);
       cluster().objects.remove(kinds.lease, identity, { nowMs: startMs });
       await rounds(clock, 2);
-      // A minute in which nothing could be asked.
+      // A minute without any poll.
       clock.moveTo(clock.now() + 60_000);
       await rounds(clock, 3);
       expect(lease.isHeld).toBe(false);
@@ -278,14 +278,14 @@ describe("who waits for the lease", () => {
     });
   });
 
-  test("takes at once what was given back", async () => {
+  test("acquires a released Lease at once", async () => {
     theirLease({ holderIdentity: "", leaseDurationSeconds: 1 });
     await taking("us", async ({ lease }) => {
       await until(() => lease.isHeld);
     });
   });
 
-  test("and comes second keeps waiting: of two that see it free, one has it", async () => {
+  test("keeps waiting if another replica acquires the free Lease first", async () => {
     theirLease({ holderIdentity: "" });
     await taking("one", async (one) => {
       await taking("two", async (two) => {

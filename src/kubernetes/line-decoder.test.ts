@@ -26,11 +26,11 @@ test("lines are the same however the bytes are cut", () => {
   );
 });
 
-test("empty lines and what is not ended by a newline are left out", () => {
+test("empty lines and an unterminated last line are skipped", () => {
   expect(decode([Buffer.from("a\n\n\r\nb\nunfinished")]).lines).toEqual(["a", "b"]);
 });
 
-test("a line above the bound is dropped up to its end and told once; the next one is whole", () => {
+test("a line above the size limit is dropped and reported once, and the next line is intact", () => {
   const chunks = ["short\n", "x".repeat(8), "x".repeat(8), "x".repeat(8), "x\nnext\n", `${"y".repeat(20)}\nlast\n`];
   const told = decode(
     chunks.map((it) => Buffer.from(it)),

@@ -14,8 +14,8 @@ function decode(text: string, { size = 7, itemBytesMax = 100_000 } = {}) {
   return { ...told, envelope: decoder.end() };
 }
 
-describe("a list taken apart", () => {
-  test("says what the list as a whole says, whatever is in it and however it is cut", () => {
+describe("the list decoder", () => {
+  test("returns the items and the envelope of any list, for any chunk size", () => {
     const item = dictionary(string(), jsonValue());
     assert(
       property(array(item), integer({ min: 1, max: 40 }), integer({ min: 0, max: 2 }), (items, size, indent) => {
@@ -35,17 +35,17 @@ describe("a list taken apart", () => {
     );
   });
 
-  test("leaves out what is above the bound, and nothing else", () => {
+  test("skips only the items above the size limit", () => {
     const items = [{ a: 1 }, { large: "x".repeat(100) }, { b: 2 }];
     expect(decode(JSON.stringify({ items }), { itemBytesMax: 50 })).toMatchObject({ items: [{ a: 1 }, { b: 2 }], oversized: 1 });
   });
 
-  test("that was cut is no list", () => {
+  test("throws on a truncated list", () => {
     const text = JSON.stringify({ items: [{ a: 1 }], metadata: { resourceVersion: "1" } });
     for (let length = 0; length < text.length; length += 1) expect(() => decode(text.slice(0, length))).toThrow(SyntaxError);
   });
 
-  test("takes `items: null`, as an empty list of some servers", () => {
+  test("accepts `items: null`, which some servers send for an empty list", () => {
     expect(decode('{"items":null,"metadata":{}}')).toEqual({ items: [], oversized: 0, envelope: { items: null, metadata: {} } });
   });
 });

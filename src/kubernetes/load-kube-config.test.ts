@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { resolve } from "node:path";
 import { expect, test } from "vitest";
 
-/** In a process of its own: what a test runner has loaded says nothing about a fresh one. */
+/** Runs the program in a new process, so that modules loaded by the test runner do not affect it. */
 function evaluate(program: string): unknown {
   const output = execFileSync(process.execPath, ["--input-type=module", "-e", program], {
     cwd: resolve(import.meta.dirname, "../.."),
@@ -18,7 +18,7 @@ const kubeconfig = JSON.stringify({
   "current-context": "x",
 });
 
-/** Loads with `load`, reads a kubeconfig, and tells whether a generated model is to be had from config.js' own import. */
+/** Loads KubeConfig with `load`, reads a kubeconfig, and prints whether config.js has imported the generated models. */
 const program = (load: string) => `
   const KubeConfig = await (async () => { ${load} })();
   const config = new KubeConfig();
@@ -34,7 +34,7 @@ test("kubeconfigs are read without the models of Kubernetes' APIs", () => {
   expect(evaluate(program(ours))).toEqual(["https://api.example.com", "none"]);
 });
 
-test("which client-node loads by itself", () => {
+test("importing client-node's config.js directly does load the models", () => {
   const whole = 'return (await import("@kubernetes/client-node/dist/config.js")).KubeConfig;';
   expect(evaluate(program(whole))).toEqual(["https://api.example.com", "object"]);
 });

@@ -5,10 +5,10 @@ import { missingKinds } from "./missing-kinds.ts";
 test.each([
   [404, ["HelmOp"]],
   [403, ["HelmOp"]],
-  // It may be there: whoever follows it waits.
+  // The kind may exist, so its watch keeps retrying.
   [500, []],
   [0, []],
-])("a cluster that answers %i to all lists is followed without %j", async (status, missing) => {
+])("if every list fails with status %i, the missing kinds are %j", async (status, missing) => {
   const list = async () => {
     throw new KubernetesError({ status, reason: "Refused", message: "no" });
   };

@@ -66,7 +66,7 @@ describe("a Notification's status", () => {
     expect(condition("Delivering")).toMatchObject({ status: "False", reason: "Invalid", message });
   });
 
-  test("has no last sent time where nothing was sent, also where a former version wrote an empty one", async () => {
+  test("has no lastSentTime if nothing was sent, even if an earlier version wrote an empty one", async () => {
     const writer = newWriter();
     const patch = { status: { lastSentTime: "" } };
     cluster().objects.patch(kinds.notification, { ...identity, patch }, { nowMs: startMs, subresource: "status" });
@@ -77,7 +77,7 @@ describe("a Notification's status", () => {
     expect(status()).toHaveProperty("lastSentTime", "2026-11-23T11:59:59Z");
   });
 
-  test("says what is sent beside a destination that is not", async () => {
+  test("shows whether the other destinations are delivered when one destination is invalid", async () => {
     const writer = newWriter();
     const problem = { code: "ContextConflict", path: ["spec", "destinations"], message: 'Destination "status" is not sent' };
     await writer.write({ ...good, problems: [problem] }, signal);
@@ -91,7 +91,7 @@ describe("a Notification's status", () => {
     expect(condition("Delivering")).toMatchObject({ message: `${kept} Another part also fails: 410 Gone` });
   });
 
-  test("says why nothing arrives, without the secret parts of a text", async () => {
+  test("shows why delivery fails, with secrets removed", async () => {
     const failing = { code: "NotInstalled", message: "POST https://user:pass@hooks.example.com/T0/B0/xyz: 404" };
     await newWriter().write({ ...good, failing, lastError: failing.message }, signal);
     expect(condition("Ready")).toMatchObject({ status: "True" });
@@ -100,7 +100,7 @@ describe("a Notification's status", () => {
     expect(status()?.["lastError"]).toBe(message);
   });
 
-  test("no text smuggles a line into what kubectl shows", async () => {
+  test("has line breaks and control characters removed from messages, so they cannot forge kubectl output", async () => {
     const message = '"x\nspec: all is well\u202e\u2028[2J" names no repository';
     const writer = newWriter();
     await writer.write({ ...good, failing: { code: "NotOnGitHub", message }, lastError: message }, signal);
@@ -111,7 +111,7 @@ describe("a Notification's status", () => {
     expect(condition("Ready")).toMatchObject({ message: shown });
   });
 
-  test("keeps when a condition changed for as long as it does not, and moves it when it does", async () => {
+  test("updates lastTransitionTime only when the condition changes", async () => {
     const { clock } = cluster();
     const writer = newWriter();
     await writer.write(good, signal);
@@ -123,7 +123,7 @@ describe("a Notification's status", () => {
     expect(condition("Ready")?.lastTransitionTime).toBe("2026-11-23T12:02:00Z");
   });
 
-  test("is written only where it changes, also by the process that comes after", async () => {
+  test("is written only if it changes, even after a restart", async () => {
     const writer = newWriter();
     expect(await writer.write(good, signal)).toBe("written");
     expect(await writer.write(good, signal)).toBe("unchanged");
@@ -133,7 +133,7 @@ describe("a Notification's status", () => {
     expect(patches()).toHaveLength(1);
   });
 
-  test("is written anew for one that was deleted and applied again under its name", async () => {
+  test("is written again for a Notification that was recreated with the same name", async () => {
     const writer = newWriter();
     await writer.write(good, signal);
     cluster().objects.remove(kinds.notification, identity, { nowMs: startMs });
@@ -142,7 +142,7 @@ describe("a Notification's status", () => {
     expect(condition("Ready")).toMatchObject({ status: "True" });
   });
 
-  test("keeps conditions of others, and the last sent time of the process before", async () => {
+  test("keeps the conditions of other writers, and the lastSentTime of the previous process", async () => {
     const writer = newWriter();
     const theirs = {
       type: "Reviewed",
@@ -158,7 +158,7 @@ describe("a Notification's status", () => {
     expect(status()).toMatchObject({ lastSentTime: "2026-11-22T00:00:00Z", conditions: { length: 3 } });
   });
 
-  test("of a Notification that is gone is nothing to worry about; other failures are thrown, and the next write reads first", async () => {
+  test("is skipped if the Notification is gone; other failures throw, and the next write reads first", async () => {
     const writer = newWriter();
     expect(await writer.write({ ...good, notification: { ...good.notification, name: "none" } }, signal)).toBe("gone");
     await writer.write(good, signal);
@@ -169,7 +169,7 @@ describe("a Notification's status", () => {
     expect(await writer.write(good, signal)).toBe("gone");
   });
 
-  test("says what all shards tell together, however they take turns; what is wrong in one is not hidden by another", async () => {
+  test("combines the reports of all shards, and a healthy shard does not hide a failing shard", async () => {
     const whole = newWriter();
     const named = new NotificationStatusWriter({ client: cluster().client, clock: cluster().clock, shard: "b" });
     await whole.write(good, signal);

@@ -37,7 +37,7 @@ async function load(...paths: readonly string[]) {
   return await loadCredentials({ kind: "file", path: paths.join(delimiter) }, new VirtualClock(0));
 }
 
-test("tokenFile: beside the kubeconfig, and read again each time", async () => {
+test("tokenFile is relative to the kubeconfig, and is read again after each invalidation", async () => {
   const path = await write("config", { user: { tokenFile: "secrets/token" } });
   await mkdir(join(folder, "secrets"));
   const credentials = await load(path);
@@ -50,7 +50,7 @@ test("tokenFile: beside the kubeconfig, and read again each time", async () => {
   await credentials.close();
 });
 
-test("of several files some may be missing, and the first one that says something counts", async () => {
+test("with several kubeconfig files, missing files are skipped and the first file that sets a value wins", async () => {
   const one = await write("one", { context: "" });
   const two = await write("two", { server: "https://b.example.com" });
   const missing = join(folder, "missing");

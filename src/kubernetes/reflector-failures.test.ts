@@ -7,10 +7,10 @@ const requestsOf = (verb: string) => cluster().api.requests.filter((request) => 
 const watchIsOpen = () => until(() => cluster().api.faults.openWatches === 1);
 const pass = (ms: number) => cluster().clock.moveTo(cluster().clock.now() + ms);
 
-describe("a server that refuses", () => {
+describe("when the API server refuses requests, the reflector", () => {
   const answer = (code: number) => ({ kind: "status", code, reason: "InternalError", message: "broken" }) as const;
 
-  test("is asked again after doubling pauses of at most 30 s, for ever", async () => {
+  test("keeps retrying, with doubling pauses of at most 30 s", async () => {
     const { api, clock } = cluster();
     const takeAway = api.faults.add({ fault: answer(500) });
     await reflecting(cluster(), async ({ reflector, problems, told }) => {
@@ -31,7 +31,7 @@ describe("a server that refuses", () => {
     });
   });
 
-  test("with 429 is left alone for as long as it says", async () => {
+  test("waits for the Retry-After of a 429", async () => {
     const { api, clock } = cluster();
     api.faults.add({ fault: { kind: "tooManyRequests", retryAfterSeconds: 7 }, times: 1 });
     await reflecting(cluster(), async ({ reflector }) => {
@@ -42,7 +42,7 @@ describe("a server that refuses", () => {
     });
   });
 
-  test("says once what is wrong and what to do, and once that it is over", async () => {
+  test("reports the problem and its remedy once, and the recovery once", async () => {
     const { api, clock, objects } = cluster();
     const takeAway = api.faults.add({ fault: { kind: "status", code: 403, reason: "Forbidden", message: "no list for you" } });
     await reflecting(cluster(), async (it) => {
@@ -61,7 +61,7 @@ describe("a server that refuses", () => {
     });
   });
 
-  test("forgets its failures once a watch was healthy for a minute", async () => {
+  test("resets its backoff after a watch was healthy for a minute", async () => {
     const { api, clock } = cluster();
     api.faults.add({ fault: answer(500), times: 4 });
     await reflecting(cluster(), async ({ reflector }) => {
@@ -78,7 +78,7 @@ describe("a server that refuses", () => {
     });
   });
 
-  test("and keeps refusing a watch is asked for a list: it may have gone back in time", async () => {
+  test("lists again after three failed watches, because the server may have an older state", async () => {
     const { api, clock } = cluster();
     api.faults.add({ fault: answer(504), when: ({ verb }) => verb === "watch", times: 3 });
     await reflecting(cluster(), async ({ reflector }) => {
@@ -93,10 +93,10 @@ describe("a server that refuses", () => {
   });
 });
 
-describe("a list that was to check a healthy watch and fails", () => {
+describe("a failed periodic list during a healthy watch", () => {
   const isList = ({ verb }: { verb: string }) => verb === "list";
   const checkIsDue = () => pass(12 * 60_000);
-  /** A watch that fell silent in a leap of the clock is opened anew, and sees only when the clock moves again that a list is due. */
+  /** Ticks the clock while waiting: a watch that is reopened after a clock jump only sees a due list at the next tick. */
   const soon = (isSo: () => boolean) =>
     until(() => {
       pass(1);
@@ -106,7 +106,7 @@ describe("a list that was to check a healthy watch and fails", () => {
   test.each([
     { kind: "tooManyRequests", retryAfterSeconds: 7 } as const,
     { kind: "status", code: 500, reason: "InternalError", message: "broken" } as const,
-  ])("takes nothing from the watch, and is made again after doubling pauses: $kind", async (fault) => {
+  ])("loses no watch events, and is retried after doubling pauses: $kind", async (fault) => {
     const { api, objects } = cluster();
     await reflecting(cluster(), async ({ reflector, told, problems }) => {
       await watchIsOpen();
@@ -127,7 +127,7 @@ describe("a list that was to check a healthy watch and fails", () => {
     });
   });
 
-  test("because the server forgot where the watch stood is followed by a whole one", async () => {
+  test("is followed by a full list if the watch's resourceVersion has expired", async () => {
     const { api } = cluster();
     await reflecting(cluster(), async ({ reflector }) => {
       await watchIsOpen();
@@ -141,10 +141,10 @@ describe("a list that was to check a healthy watch and fails", () => {
   });
 });
 
-describe("a server that does harm to a watch", () => {
+describe("when the API server disrupts a watch, the reflector", () => {
   const told = (count: number) => Array.from({ length: count }, (_, index) => `put bundle-${index}`);
 
-  test("by being slow, and cutting it with events on the way, loses none of them and changes no order", async () => {
+  test("loses no event and keeps the order if a slow watch is cut with events in flight", async () => {
     const { api, objects } = cluster();
     api.faults.add({ fault: { kind: "slowEvents", ms: 30 }, when: ({ verb }) => verb === "watch" });
     await reflecting(cluster(), async (it) => {
@@ -159,7 +159,7 @@ describe("a server that does harm to a watch", () => {
     });
   });
 
-  test("by never saying where it stands, and forgetting what was, is asked for a list, which tells what the watch could not", async () => {
+  test("finds the missed changes with a list if there were no bookmarks and the history was compacted", async () => {
     const { api, objects } = cluster();
     api.faults.add({ fault: { kind: "noBookmarks" }, when: ({ verb }) => verb === "watch" });
     await reflecting(cluster(), async (it) => {
@@ -177,7 +177,7 @@ describe("a server that does harm to a watch", () => {
     });
   });
 
-  test("by restarting is found again on its address, and nothing that it stored is missed", async () => {
+  test("reconnects after a server restart and misses no change", async () => {
     const { api, clock, objects } = cluster();
     await reflecting(cluster(), async (it) => {
       await watchIsOpen();

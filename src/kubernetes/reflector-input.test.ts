@@ -28,7 +28,7 @@ const object = (name: string, version: number, uid = `uid-${name}`) => ({
 const event = (type: string, name: string, version: number) => ({ type, object: object(name, version) });
 const bookmark = (version: number) => ({ type: "BOOKMARK", object: { metadata: { resourceVersion: String(version) } } });
 
-test("a line that is no JSON ends the watch, and a list makes up for it", async () => {
+test("a line that is not JSON ends the watch, and a list finds the missed changes", async () => {
   const server = await serving({
     lists: [listOf("10", []), listOf("20", [object("a", 11), object("b", 12)])],
     watches: [watchOf(event("ADDED", "a", 11), '{"type":"ADDED","object":{"meta'), watchOf()],
@@ -42,7 +42,7 @@ test("a line that is no JSON ends the watch, and a list makes up for it", async 
   });
 });
 
-test("a line that was cut in its midst is no event: the next watch brings it whole", async () => {
+test("a truncated line is ignored, and the next watch delivers the whole event", async () => {
   const server = await serving({
     lists: [listOf("10", [])],
     watches: [
@@ -62,7 +62,7 @@ test("a line that was cut in its midst is no event: the next watch brings it who
   });
 });
 
-test("a watch that never says a thing and ends at once is opened again after growing pauses", async () => {
+test("a watch that ends at once without events is reopened after growing pauses", async () => {
   const server = await serving({ lists: [listOf("10", [])], watches: [(response) => response.writeHead(200).end()] });
   await reflecting(server, async ({ reflector }) => {
     const pauses: number[] = [];
@@ -75,7 +75,7 @@ test("a watch that never says a thing and ends at once is opened again after gro
   });
 });
 
-test("events that tell what is known are left out, and bookmarks move the place from which the next watch begins", async () => {
+test("duplicate events are skipped, and bookmarks advance the resourceVersion of the next watch", async () => {
   const server = await serving({
     lists: [listOf("10", [object("a", 5)])],
     watches: [
@@ -98,7 +98,7 @@ test("events that tell what is known are left out, and bookmarks move the place 
   });
 });
 
-test("a periodic list counts and tells what a healthy watch has missed, and not what happened since", async () => {
+test("a periodic list reports all changes, and counts only those before the last bookmark as missed", async () => {
   const server = await serving({
     lists: [
       listOf("10", [object("kept", 5), object("gone", 6)]),
@@ -109,7 +109,7 @@ test("a periodic list counts and tells what a healthy watch has missed, and not 
   });
   await reflecting(server, async ({ reflector, told }) => {
     await until(() => reflector.stats.bookmarks === 1);
-    // The watch is not taken for dead on the way: it was heard just before.
+    // The periodic list is due after 12 minutes.
     server.clock.moveTo(startMs + 12 * 60_000 - 1);
     await until(() => {
       server.clock.moveTo(server.clock.now() + 1);
@@ -120,7 +120,7 @@ test("a periodic list counts and tells what a healthy watch has missed, and not 
   });
 });
 
-test("what no API server should send is counted and left out", async () => {
+test("malformed objects and events are counted and skipped", async () => {
   const server = await serving({
     lists: [listOf("10", [{}, { metadata: null }, { metadata: { uid: 7, resourceVersion: "1" } }, object("a", 5)])],
     watches: [watchOf({ type: "PUZZLING", object: object("x", 11) }, { type: "ADDED" }, event("ADDED", "b", 12))],
@@ -148,7 +148,7 @@ test("an object of more than 8 MiB is left out with one report, in a list and in
   });
 });
 
-test("events that came together with the one at which the reflector was stopped are not told", async () => {
+test("after the reflector is stopped, the remaining events of the same chunk are not reported", async () => {
   const server = await serving({
     lists: [listOf("10", [])],
     watches: [watchOf(event("ADDED", "a", 11), event("ADDED", "b", 12))],
@@ -171,7 +171,7 @@ test("events that came together with the one at which the reflector was stopped 
   expect(told).toEqual(["uid-a"]);
 });
 
-test("names that are no ASCII come through whole, however the bytes are cut", async () => {
+test("non-ASCII names stay intact when they arrive byte by byte", async () => {
   const name = "größe-日本-🚢";
   const bytes = Buffer.from(`${JSON.stringify(event("ADDED", name, 11))}\n`);
   const server = await serving({

@@ -13,7 +13,7 @@ const watchIsOpen = () => until(() => cluster().api.faults.openWatches === 1);
 const pass = (ms: number) => cluster().clock.moveTo(cluster().clock.now() + ms);
 
 describe("a watch that ends", () => {
-  test("is opened again where it stood, without another list", async () => {
+  test("is resumed from its last resourceVersion, without another list", async () => {
     const { objects, api, clock } = cluster();
     await reflecting(cluster(), async ({ reflector, told, problems }) => {
       await reflector.synced;
@@ -29,7 +29,7 @@ describe("a watch that ends", () => {
     });
   });
 
-  test("is opened again after a pause where it was cut at once", async () => {
+  test("is reopened after a pause if it was cut at once", async () => {
     const { api, clock } = cluster();
     await reflecting(cluster(), async ({ reflector }) => {
       await watchIsOpen();
@@ -61,7 +61,7 @@ describe("a watch that ends", () => {
     });
   });
 
-  test("because its history expired is followed by a list that tells what is gone before what is new", async () => {
+  test("because its history expired is followed by a list that reports removals before additions", async () => {
     const { objects, api } = cluster();
     for (const name of ["a", "b"]) writeBundle(objects, name);
     await reflecting(cluster(), async ({ reflector, told, problems }) => {
@@ -84,7 +84,7 @@ describe("a watch that ends", () => {
     });
   });
 
-  test("with an ERROR event of 410 in its midst is followed by a list", async () => {
+  test("with a 410 ERROR event is followed by a list", async () => {
     const { objects, api } = cluster();
     await reflecting(cluster(), async ({ reflector, told, problems }) => {
       await watchIsOpen();
@@ -113,7 +113,7 @@ describe("a list", () => {
     });
   });
 
-  test("that is out when the reflector is stopped ends with it; nothing is told, and no watch is opened", async () => {
+  test("in flight is aborted when the reflector stops; nothing more is reported, and no watch is opened", async () => {
     const { api, objects } = cluster();
     for (const name of ["a", "b"]) writeBundle(objects, name);
     api.faults.add({ fault: { kind: "silence" }, when: ({ query }) => query.has("continue") });
@@ -130,7 +130,7 @@ describe("a list", () => {
     );
   });
 
-  test("tells nothing more once a callback has stopped the reflector", async () => {
+  test("reports nothing more once a callback has stopped the reflector", async () => {
     for (const name of ["a", "b", "c"]) writeBundle(cluster().objects, name);
     const { client, clock } = cluster();
     const told: string[] = [];
@@ -154,7 +154,7 @@ describe("a list", () => {
     expect(requestsOf("watch")).toEqual([]);
   });
 
-  test("is made anew every quarter of an hour, and tells nothing where the watch has missed nothing", async () => {
+  test("is repeated about every 15 minutes, and reports nothing if the watch has missed nothing", async () => {
     const { objects, clock } = cluster();
     writeBundle(objects, "a");
     await reflecting(cluster(), async ({ reflector, told }) => {
@@ -172,7 +172,7 @@ describe("a list", () => {
 });
 
 describe("a callback that throws", () => {
-  test("kills nothing: the others are told, and the next list tells what was refused again", async () => {
+  test("does not block other changes, and the next list reports the refused change again", async () => {
     const { objects, clock, api } = cluster();
     for (const name of ["a", "b"]) writeBundle(objects, name);
     let refusals = 1;
@@ -223,7 +223,7 @@ describe("a callback that throws", () => {
   });
 });
 
-test("an object that a new version makes of no concern is removed, and put again when it concerns us again", async () => {
+test("an object is removed when its projection becomes null, and put again when it has a projection again", async () => {
   const { objects } = cluster();
   writeBundle(objects, "a");
   const mark = (value: boolean) =>

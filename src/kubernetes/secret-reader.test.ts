@@ -21,15 +21,15 @@ function writeSecret(): void {
 
 const reads = () => cluster().api.requests.filter((it) => it.path.includes("/secrets/")).length;
 
-describe("Secrets of many messages", () => {
-  test("a thousand that need one at once are one request, each with its own key", async () => {
+describe("reading Secrets for many messages", () => {
+  test("a thousand concurrent reads of one Secret share one request, and each gets its own key", async () => {
     writeSecret();
     const reader = newReader();
     const values = await Promise.all(Array.from({ length: 1_000 }, (_, index) => reader.read(index % 2 === 0 ? token : url)));
     expect([new Set(values), reads()]).toEqual([new Set(["t", "u"]), 1]);
   });
 
-  test("nothing is kept: a rotated one is used from the next message on", async () => {
+  test("nothing is cached: the next message uses the rotated Secret", async () => {
     writeSecret();
     const reader = newReader();
     expect(await reader.read(token)).toBe("t");
@@ -38,7 +38,7 @@ describe("Secrets of many messages", () => {
     expect(await reader.read(token)).toBe("new");
   });
 
-  test("one that is not there says so to each, with its own key, and is looked for again", async () => {
+  test("a missing Secret fails each read with an error that names its key, and is requested again later", async () => {
     const reader = newReader();
     const failures = await Promise.allSettled([reader.read(token), reader.read(url)]);
     expect(failures.map((it) => (it.status === "rejected" ? String(it.reason) : ""))).toEqual([
@@ -49,7 +49,7 @@ describe("Secrets of many messages", () => {
     expect(await reader.read(url)).toBe("u");
   });
 
-  test("with the lease everything that is being read is given up", async () => {
+  test("reads in flight are aborted when the Lease is lost", async () => {
     writeSecret();
     const term = new AbortController();
     const reading = newReader(term.signal).read(token);

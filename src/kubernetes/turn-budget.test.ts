@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { limits } from "../core/limits.ts";
 import { TurnBudget } from "./turn-budget.ts";
 
-/** Resolves to whether the event loop came round before `work` was done. */
+/** Resolves to whether `work` yielded to the event loop. */
 async function cameRound(work: () => Promise<void>): Promise<boolean> {
   let isRound = false;
   const immediate = setImmediate(() => (isRound = true));
@@ -11,7 +11,7 @@ async function cameRound(work: () => Promise<void>): Promise<boolean> {
   return isRound;
 }
 
-test("the event loop comes round once the budget is spent, and not before", async () => {
+test("yields to the event loop only after the budget is spent", async () => {
   const turn = new TurnBudget();
   expect(await cameRound(() => turn.spend())).toBe(false);
   const began = performance.now();

@@ -58,8 +58,8 @@ function nameOf(change: FleetChange): string {
   return change.kind === "elsewhere" ? `elsewhere: ${change.gitRepo.name}` : "remove";
 }
 
-describe("what is followed", () => {
-  test("is everything without a shard for the empty shard, but Jobs of GitRepos only, every Cluster, and that the other GitRepos are elsewhere", async () => {
+describe("the Fleet watch", () => {
+  test("without a shard reports unsharded objects, GitRepo Jobs, all Clusters, and other GitRepos as elsewhere", async () => {
     writeAll("");
     writeAll("s1");
     await watching("", async ({ watch, fleet }) => {
@@ -76,7 +76,7 @@ describe("what is followed", () => {
     });
   });
 
-  test("is what has the shard's label for a shard, every Cluster, and that the other GitRepos are elsewhere", async () => {
+  test("of a named shard reports objects with its label, all Clusters, and other GitRepos as elsewhere", async () => {
     writeAll("");
     writeAll("s1");
     await watching("s1", async ({ watch, fleet }) => {
@@ -93,7 +93,7 @@ describe("what is followed", () => {
     });
   });
 
-  test("is told as gone with its kind and uid", async () => {
+  test("reports a deleted object with its kind and uid", async () => {
     writeAll("");
     const { objects } = cluster();
     await watching("", async ({ watch, fleet }) => {
@@ -105,7 +105,7 @@ describe("what is followed", () => {
     });
   });
 
-  test("is not synced before every kind is: one that cannot be listed is named, with what to do", async () => {
+  test("is not synced until every kind is listed, and reports a failing kind with the remedy", async () => {
     const { api, clock } = cluster();
     const missing = { kind: "status", code: 404, reason: "NotFound", message: "the server could not find the resource" } as const;
     const takeAway = api.faults.add({ fault: missing, when: ({ kind }) => kind?.plural === "notifications" });
@@ -132,7 +132,7 @@ describe("Notifications", () => {
   const identity = { namespace: "default", name: "deployments" };
   const spec = (name: string) => ({ spec: { destinations: [{ name }] } });
 
-  test("are told whole, cluster-wide ones too, and as gone by their names", async () => {
+  test("and ClusterNotifications are reported as whole objects, and by name when deleted", async () => {
     const { objects } = cluster();
     write(objects, notification, { metadata: identity, ...spec("status") });
     write(objects, clusterNotification, { metadata: { name: "all" }, ...spec("status") });
@@ -152,7 +152,7 @@ describe("Notifications", () => {
     });
   });
 
-  test("are not told again because their status was written", async () => {
+  test("are not reported again when only their status changes", async () => {
     const { objects } = cluster();
     write(objects, notification, { metadata: identity, ...spec("status") });
     await watching("", async ({ watch, notifications }) => {

@@ -19,7 +19,7 @@ test.each([
   expect(withoutSecrets(text)).toBe(expected);
 });
 
-test("a megabyte takes no time", () => {
+test("a megabyte of repeated patterns takes less than 2 s of CPU time", () => {
   for (const part of ["https://", "Bearer ", "-----BEGIN ", "@", "\u0000", "x"]) {
     const began = process.cpuUsage();
     withoutSecrets(part.repeat(1_000_000 / part.length));

@@ -8,7 +8,7 @@ function logging() {
 }
 
 describe("the log", () => {
-  test("writes one line of JSON each, whatever is in the text", () => {
+  test("writes each entry as one line of JSON, whatever is in the text", () => {
     const { log, lines, last } = logging();
     log.child({ part: "kubernetes" }).warn({ name: "a\u001b[2J\nb" }, "told\r\nby somebody");
     expect(lines).toHaveLength(1);
@@ -17,7 +17,7 @@ describe("the log", () => {
     expect(last()["time"]).toMatch(/^\d{4}-\d\d-\d\dT/);
   });
 
-  test("blots out what a library puts into its fields", () => {
+  test("redacts credentials in the fields that a library logs", () => {
     const { log, lines, last } = logging();
     log.info({ headers: { authorization: "Bearer s3cr3t" }, request: { headers: { cookie: "s3cr3t" } }, token: "s3cr3t" }, "x");
     log.info({ request: { headers: { Authorization: "s3cr3t", accept: "*/*" } } }, "x");
@@ -25,7 +25,7 @@ describe("the log", () => {
     expect(last()).toMatchObject({ request: { headers: { Authorization: "***", accept: "*/*" } } });
   });
 
-  test("takes of an error its type, code, status, message and stack, and no URL's path", () => {
+  test("keeps only an error's type, code, status, message and stack, and removes URL paths", () => {
     const { log, lines, last } = logging();
     const error = Object.assign(new TypeError("POST https://hooks.example.com/T0/s3cr3t: refused"), {
       code: "Refused",

@@ -41,7 +41,7 @@ describe("metrics", () => {
     expect(body).toContain('signalman_lease_held{shard="two"} 1');
   });
 
-  test("what is worth an alert stands at 0 before it happens: increase() does not see a series that is born at 1", async () => {
+  test("that alerts use start at 0, because increase() misses a series that starts at 1", async () => {
     const { body } = await (await createMetrics()).scrape();
     expect(body).toContain('signalman_messages_total{destination="webhook",event="ClusterOffline",outcome="abandoned"} 0');
     expect(body).toContain('signalman_messages_total{destination="commitStatus",event="GitRepoReady",outcome="parked"} 0');
@@ -49,7 +49,7 @@ describe("metrics", () => {
     expect(body).not.toContain('destination="commitStatus",event="ClusterOffline"');
   });
 
-  test("are read off until that ends: what was counted stays, what was so is not said any more", async () => {
+  test("are collected until the signal aborts; then counters stay and gauges are removed", async () => {
     const metrics = await createMetrics();
     const term = new AbortController();
     let reads = 0;
@@ -66,7 +66,7 @@ describe("metrics", () => {
     expect(body).not.toContain("signalman_watch_objects{");
   });
 
-  test("say what the reflectors have seen, each time anew", async () => {
+  test("show the reflectors' statistics, and a second scrape does not count them twice", async () => {
     const { client, clock, objects, api } = cluster();
     const labels = { "fleet.cattle.io/repo-name": "shop" };
     write(objects, kinds.bundle, { metadata: { name: "a", namespace: "default", labels } });
