@@ -178,6 +178,6 @@ test("--repository-policy counts on every GitHub, and a repository elsewhere get
   fleet.addGitRepo("own");
   await notify("own", [{ name: "status", github: { commitStatus: {}, ...byToken("elsewhere") } }]);
   await until("it says where it is", async () => (await condition("own", "Delivering")).startsWith("False NotInstalled"));
-  expect(await condition("own", "Delivering")).toContain("speaks to GitHub on localhost, not to github.com");
+  expect(await condition("own", "Delivering")).toContain("connects to GitHub on localhost, not to github.com");
   expect(ghes.requests.filter((it) => /other\/secret|acme\/own/.test(it.path))).toEqual([]);
 });

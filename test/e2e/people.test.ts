@@ -108,7 +108,7 @@ test("setup stores what GitHub tells of the App where the real API server keeps 
 
   // A second one would take the place of keys that are in use.
   const again = await signalman("setup", "--port=0", "--namespace=signalman");
-  expect(again).toMatchObject({ code: 1, stderr: expect.stringContaining("is there already") as unknown });
+  expect(again).toMatchObject({ code: 1, stderr: expect.stringContaining("already exists, and its keys") as unknown });
 });
 
 describe("send --gitrepo", () => {
@@ -152,6 +152,6 @@ describe("send --gitrepo", () => {
     // `send` does not write a status that GitHub already shows, and reports this.
     const again = await signalman("send", ...live, "--destination=status");
     expect(again).toMatchObject({ code: 0, stdout: "" });
-    expect(again.stderr).toContain("what it says is there already");
+    expect(again.stderr).toContain("GitHub is already up to date");
   });
 });

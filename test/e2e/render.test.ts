@@ -111,7 +111,7 @@ describe("render --gitrepo", () => {
     expect({ code, stdout, stderr }).toMatchInlineSnapshot(`
       {
         "code": 0,
-        "stderr": "signalman render: Notification fleet-default/shop, destination "hook" sends nothing: fleet-default/shop is deployed, so GitRepoFailed is not true of it
+        "stderr": "signalman render: Notification fleet-default/shop, destination "hook" sends nothing: fleet-default/shop is deployed, so GitRepoFailed does not apply
       ",
         "stdout": "",
       }

@@ -28,7 +28,7 @@ test("a replica in a cluster without a right or a kind is not ready and says why
   };
   const says = (pattern: RegExp) => expect.poll(answer, { timeout: 60_000 }).toMatch(pattern);
 
-  await says(/^503 [^]*Signalman may not get namespace kube-system, .* and \d+ things more\. Grant it/);
+  await says(/^503 [^]*Signalman lacks permission to get namespace kube-system, .* and \d+ more\. Apply the roles/);
   for (const manifest of await readManifests(join(root, "deploy/signalman.yaml")))
     await apply(client, manifest, { dryRun: false });
   await says(/^503 [^]*This cluster has no clusters\.fleet\.cattle\.io, .*\. Install Fleet/);

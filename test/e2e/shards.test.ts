@@ -62,7 +62,7 @@ test("a GitRepo moves from one shard to another and back: both processes tell on
   }
   expect(told()).toEqual(commits.map((sha, index) => `${index + 1} GitRepoReady ${sha}`));
   expect(commits.map(shown)).toEqual(commits.map(() => "success Deployed to 2/2 clusters"));
-  const handovers = products.map(({ log }) => log.filter((line) => line.includes("going on with what that one told")).length);
+  const handovers = products.map(({ log }) => log.filter((line) => line.includes("continuing from that shard's state")).length);
   expect(handovers).toEqual([1, 1]);
   await until("the Notification's status tells of both shards, and of each stream once", async () => {
     const { body: notification } = await stage.client.request("GET", `${path}/shop`);

@@ -110,7 +110,7 @@ test("a signed request with a template, a header from a Secret and an authority 
       "who trusts nobody says so",
       async () => {
         return lastErrorOf(await stage.client.get(`${notifications}/trusting-nobody`)).includes(
-          "is not trusted; tls.caSecretRef can name its authority",
+          "is not trusted; set its CA in tls.caSecretRef",
         );
       },
       15_000,

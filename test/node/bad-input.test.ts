@@ -55,7 +55,7 @@ test("without a right, new Pods say which one, and those before them go on until
   const before = (await pods()).map(({ metadata }) => metadata.name);
   await shell(`kubectl get clusterrole signalman --output=yaml | sed '/^  - bundles$/d' | kubectl replace --filename=-
     kubectl rollout restart deployment/signalman --namespace=${namespace}`);
-  await says(/may not list bundles\.fleet\.cattle\.io.*roles/);
+  await says(/lacks permission to list bundles\.fleet\.cattle\.io.*roles/);
   expect((await pods()).filter(isReady).map(({ metadata }) => metadata.name)).toEqual(before);
   await shell(`kubectl apply -k deploy/ && ${rolledOut}`);
 });

@@ -62,7 +62,7 @@ describe("what a receiver does, and what follows (docs/webhooks.md)", () => {
     [
       "it answers what is no HTTP",
       { kind: "garbage" },
-      { outcome: "unknown", reason: "HOST answered what is no HTTP", againMs: afterUnknown, requests: 2 },
+      { outcome: "unknown", reason: "HOST sent a response that is not valid HTTP", againMs: afterUnknown, requests: 2 },
     ],
     [
       "nothing listens",
@@ -90,7 +90,7 @@ describe("what a receiver does, and what follows (docs/webhooks.md)", () => {
       { kind: "status", status: 410 },
       {
         outcome: "parked",
-        reason: "HOST answered 410. The receiver is gone for good: remove the destination or change its URL.",
+        reason: "HOST answered 410. The receiver is permanently gone: remove the destination or change its URL.",
         againMs: parked,
         requests: 2,
       },
@@ -98,14 +98,14 @@ describe("what a receiver does, and what follows (docs/webhooks.md)", () => {
     [
       "401",
       { kind: "status", status: 401 },
-      { outcome: "parked", reason: "HOST answered 401. Look at auth and its Secret.", againMs: parked, requests: 2 },
+      { outcome: "parked", reason: "HOST answered 401. Check auth and its Secret.", againMs: parked, requests: 2 },
     ],
     [
       "a redirect",
       { kind: "status", status: 302, location: "http://169.254.169.254/" },
       {
         outcome: "parked",
-        reason: "HOST answered 302: redirects are not followed. Write the URL that it leads to.",
+        reason: "HOST answered 302: redirects are not followed. Use the URL that the receiver redirects to.",
         againMs: parked,
         requests: 2,
       },
@@ -146,7 +146,7 @@ describe("what a receiver does, and what follows (docs/webhooks.md)", () => {
       await delivery.start({ hook: { url: untrusted.url } });
       await delivery.until(() => false, 2 * hourMs);
       expect(new Set(delivery.notes.map((it) => it.kind))).toEqual(new Set(["retried"]));
-      expect(delivery.notes[0]?.reason).toContain("is not trusted; tls.caSecretRef can name its authority");
+      expect(delivery.notes[0]?.reason).toContain("is not trusted; set its CA in tls.caSecretRef");
       expect(delivery.notes.length).toBeLessThan(30);
       expect(receiver.requests).toEqual([]);
     } finally {
@@ -190,7 +190,7 @@ test("what a receiver does not take for 72 h is given up under `every`, and its 
       notification: { kind: "Notification", namespace: "fleet-default", name: "d" },
       uid: "n",
       code: "Abandoned",
-      message: `Destination "hook" did not take a message for 72 h, and it was given up: ${abandoned[0]?.reason}`,
+      message: `Destination "hook" did not accept a message for 72 h, so the message was given up: ${abandoned[0]?.reason}`,
     },
   ]);
   await delivery.until(() => false, 60_000);
