@@ -11,7 +11,7 @@ const repo = "https://github.com/acme/app";
 
 type GitRepos = readonly Parameters<typeof sampleGitRepo>[0][];
 
-function told(commitStatus: string, gitRepos: GitRepos) {
+function resolved(commitStatus: string, gitRepos: GitRepos) {
   const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
   const spec = `destinations: [{ name: status, github: { commitStatus: ${commitStatus} } }]`;
   state.notifications.resolution = resolveRules([notification(spec)]);
@@ -22,7 +22,7 @@ function told(commitStatus: string, gitRepos: GitRepos) {
 
 /** For each GitRepo the destinations that write for it, and what is said of the others. */
 function settled(commitStatus: string, gitRepos: GitRepos) {
-  const { state, records } = told(commitStatus, gitRepos);
+  const { state, records } = resolved(commitStatus, gitRepos);
   return records.map((it) => {
     const rules = rulesOf(state, it).map(({ destination }) => destination);
     const problems = (state.notifications.conflicts.get(it.uid) ?? []).map(({ problem }) => problem.message);
@@ -46,7 +46,7 @@ test("two GitRepos of one repository whose context comes out alike: the first by
 });
 
 test("a conflict is over when the GitRepo that it is about is gone, and people are told", () => {
-  const { state, records } = told("{ context: deploy }", [{ name: "shop" }, { name: "pay" }]);
+  const { state, records } = resolved("{ context: deploy }", [{ name: "shop" }, { name: "pay" }]);
   const [loser] = records;
   step(state, [{ kind: "synced" }], 1_000);
   for (const it of records) rulesOf(state, it);
@@ -77,7 +77,7 @@ test("groups of two branches whose context comes out alike are a conflict too", 
     { name: "shop", branch: "main" },
     { name: "pay", branch: "release" },
   ];
-  const said = settled("{ context: deploy, group: repository }", gitRepos);
-  expect(said[0]?.[1]).toContain("writes the commit status");
-  expect(said[1]).toEqual(["pay", "status"]);
+  const result = settled("{ context: deploy, group: repository }", gitRepos);
+  expect(result[0]?.[1]).toContain("writes the commit status");
+  expect(result[1]).toEqual(["pay", "status"]);
 });

@@ -1,4 +1,4 @@
-import { asksForBundles, forgetBundles, tellBundles } from "./news/bundle-news.ts";
+import { asksForBundles, forgetBundles, reportBundles } from "./news/bundle-news.ts";
 import type { CoreEffect } from "./state/core-effect.ts";
 import type { CoreState } from "./state/core-state.ts";
 import { consider } from "./delivery/deciding/consider.ts";
@@ -8,7 +8,7 @@ import type { GitRepoView } from "./fleet/inventory.ts";
 import { groupsIn } from "./state/groups-in.ts";
 import { isGrouping } from "./group/repository-group.ts";
 import type { JudgedMember } from "./group/repository-groups.ts";
-import { tellAdded } from "./news/git-repo-news.ts";
+import { reportAdded } from "./news/git-repo-news.ts";
 import { parseRepository } from "./history/parse-repository.ts";
 import { limits } from "./limits.ts";
 import type { Rule, TargetSet } from "./notification/rule.ts";
@@ -16,7 +16,7 @@ import { noteConflicts, rulesOf } from "./notifications.ts";
 import { occupancyOf } from "./occupancy.ts";
 import { ofItsRepository } from "./of-its-repository.ts";
 import { vacate } from "./orphan-streams.ts";
-import { tellPolling } from "./news/polling-news.ts";
+import { reportPolling } from "./news/polling-news.ts";
 import { restoredMemory } from "./state/restored-memory.ts";
 import { type Judgement, judgeTargets } from "./rollout/judge.ts";
 import type { Division } from "./rollout/scope.ts";
@@ -88,12 +88,12 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
   const members = grouped.map((it, index) => ({ ...it, memory: index === 0 ? kept : "" }));
   takeMember(state, gitRepo, members);
   for (const rule of rules) {
-    effects.push(...tellAdded(state, { rule, gitRepo }, now));
-    const ofPolling = tellPolling(state, { rule, gitRepo, memory }, now);
+    effects.push(...reportAdded(state, { rule, gitRepo }, now));
+    const ofPolling = reportPolling(state, { rule, gitRepo, memory }, now);
     effects.push(...ofPolling.effects);
     wakeAtMs = Math.min(wakeAtMs, ofPolling.wakeAtMs);
   }
-  const ofBundles = tellOfBundles(state, { view, memory, rules: rules.filter(asksForBundles) }, now);
+  const ofBundles = reportBundlesByTargets(state, { view, memory, rules: rules.filter(asksForBundles) }, now);
   effects.push(...ofBundles.effects);
   wakeAtMs = Math.min(wakeAtMs, ofBundles.wakeAtMs);
   // Everything due was just judged. Wake strictly later, or the loop would never rest.
@@ -102,18 +102,18 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
 }
 
 /** Reports bundle events to `rules`, which all ask for them. Returns when to look again even if nothing changes. */
-function tellOfBundles(
+function reportBundlesByTargets(
   state: CoreState,
   { view, memory, rules }: { view: GitRepoView; memory: RolloutMemory; rules: readonly Rule[] },
   now: number,
 ): { wakeAtMs: number; effects: CoreEffect[] } {
   forgetBundles(state, { gitRepo: view.gitRepo, rules });
-  const told = [...Map.groupBy(rules, (it) => it.targets.key).values()].flatMap(([first, ...others]) => {
+  const results = [...Map.groupBy(rules, (it) => it.targets.key).values()].flatMap(([first, ...others]) => {
     if (first === undefined) return [];
     const division = divisionOf(state, { view, memory, targets: first.targets }, now);
-    return [tellBundles(state, { rules: [first, ...others], division }, now)];
+    return [reportBundles(state, { rules: [first, ...others], division }, now)];
   });
-  return { wakeAtMs: Math.min(Infinity, ...told.map((it) => it.wakeAtMs)), effects: told.flatMap((it) => it.effects) };
+  return { wakeAtMs: Math.min(Infinity, ...results.map((it) => it.wakeAtMs)), effects: results.flatMap((it) => it.effects) };
 }
 
 /** Passes the GitRepo's verdicts to its group, which reports them. */
@@ -172,7 +172,7 @@ function remember(state: CoreState, gitRepo: GitRepoRecord): RolloutMemory {
 
 function forget(state: CoreState, uid: string): void {
   state.memories.delete(uid);
-  state.toldBundles.delete(uid);
+  state.reportedBundles.delete(uid);
   state.decided.delete(uid);
   state.wakes.delete(uid);
   for (const group of state.repositoryGroups.remove(uid)) state.toJudge.add(group);

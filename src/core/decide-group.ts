@@ -4,7 +4,7 @@ import { consider } from "./delivery/deciding/consider.ts";
 import type { Knowledge } from "./delivery/deciding/knowledge.ts";
 import { knowledgeOf } from "./state/knowledge-of.ts";
 import { type StreamState, streamKey } from "./delivery/stream/stream.ts";
-import { takeBack } from "./delivery/deciding/take-back.ts";
+import { withdraw } from "./delivery/deciding/withdraw.ts";
 import type { RelationOrUnknown } from "./history/relation.ts";
 import { nameOf } from "./notification/context-conflicts.ts";
 import { limits } from "./limits.ts";
@@ -86,11 +86,11 @@ function shownNow({ shownBy }: StreamState, judged: readonly JudgedMember[], com
  * Withdraws the waiting messages while the newest commit is unknown: they were made before a member showed another commit.
  * GitHub's answer about history has the group judged again.
  */
-function holdGroup(state: CoreState, fed: JudgedMember & { group: RepositoryGroup }, now: number): CoreEffect[] {
-  const stream = streamOf(state, fed);
+function holdGroup(state: CoreState, member: JudgedMember & { group: RepositoryGroup }, now: number): CoreEffect[] {
+  const stream = streamOf(state, member);
   if (stream === undefined) return [];
   stream.awaitsHistorySinceMs = Math.min(stream.awaitsHistorySinceMs, now);
-  return takeBack(state.delivery, { stream, rule: fed.rule }, now);
+  return withdraw(state.delivery, { stream, rule: member.rule }, now);
 }
 
 function streamOf(

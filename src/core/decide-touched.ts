@@ -1,7 +1,7 @@
 import type { CoreEffect } from "./state/core-effect.ts";
 import type { CoreState } from "./state/core-state.ts";
 import { decideGitRepo } from "./decide-git-repo.ts";
-import { takeBack } from "./delivery/deciding/take-back.ts";
+import { withdraw } from "./delivery/deciding/withdraw.ts";
 import { decideGroup } from "./decide-group.ts";
 import { isGroupUid } from "./group/repository-group.ts";
 import { limits } from "./limits.ts";
@@ -38,6 +38,6 @@ function giveUp(state: CoreState, { uid, error }: { uid: string; error: unknown 
   const streams = [...state.delivery.streams.values()].filter((it) => it.gitRepoUid === uid);
   return [
     { kind: "note", note: { kind: "defect", gitRepo, reason } },
-    ...streams.flatMap((stream) => (stream.rule === null ? [] : takeBack(state.delivery, { stream, rule: stream.rule }, now))),
+    ...streams.flatMap((stream) => (stream.rule === null ? [] : withdraw(state.delivery, { stream, rule: stream.rule }, now))),
   ];
 }

@@ -110,7 +110,7 @@ export const limits = {
    * A commit that becomes unhealthy within this time after its success turns red on GitHub: a crash loop shows within minutes. A
    * later failure is blamed on the cluster.
    */
-  illAfterSuccessMs: 3_600_000,
+  unhealthyAfterSuccessMs: 3_600_000,
   /**
    * A pending description is updated at most this often: most rollouts are over by then. A destination that does not announce
    * commits at once shows its first pending mark after this time.

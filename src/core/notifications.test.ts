@@ -131,7 +131,7 @@ test("an override that turns bad does not unmute the ClusterNotification: in its
     const metadata = { name, ...(kind === "Notification" && { namespace: "team-a" }) };
     return { kind: "put", object: { apiVersion: "signalman.dev/v1alpha1", kind, metadata, spec } } as const;
   };
-  const told = (change: NotificationChange) => {
+  const reported = (change: NotificationChange) => {
     step(state, [{ kind: "notification", change }], 1_000);
     return ["team-a", "team-b"].map((namespace) => {
       const { rules } = state.notifications.resolution.rulesOf(gitRepo({ namespace }));
@@ -142,14 +142,17 @@ test("an override that turns bad does not unmute the ClusterNotification: in its
     });
   };
   const destinations = [{ name: "chat", webhook: { url: "https://platform.example.com" } }];
-  told(made("ClusterNotification", { destinations }, "other"));
-  expect(told(made("ClusterNotification", { destinations }))).toEqual(["other sent, platform sent", "other sent, platform sent"]);
+  reported(made("ClusterNotification", { destinations }, "other"));
+  expect(reported(made("ClusterNotification", { destinations }))).toEqual([
+    "other sent, platform sent",
+    "other sent, platform sent",
+  ]);
   const override = { suspend: true, destinations: [{ name: "chat", webhook: { url: "https://team-a.example.com" } }] };
   const muted = ["other sent, platform muted", "other sent, platform sent"];
-  expect(told(made("Notification", override))).toEqual(muted);
-  expect(told(made("Notification", { ...override, timing: { settle: "soon" } }))).toEqual(muted);
-  expect(told(made("Notification", { ...override, suspend: false }))[0]).toBe("other sent, platform sent");
-  expect(told(made("Notification", { suspended: true }))).toEqual(muted);
+  expect(reported(made("Notification", override))).toEqual(muted);
+  expect(reported(made("Notification", { ...override, timing: { settle: "soon" } }))).toEqual(muted);
+  expect(reported(made("Notification", { ...override, suspend: false }))[0]).toBe("other sent, platform sent");
+  expect(reported(made("Notification", { suspended: true }))).toEqual(muted);
   const notification = { kind: "Notification", namespace: "team-a", name: "platform" } as const;
-  expect(told({ kind: "remove", notification })[0]).toBe("other sent, platform sent");
+  expect(reported({ kind: "remove", notification })[0]).toBe("other sent, platform sent");
 });

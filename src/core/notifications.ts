@@ -45,11 +45,11 @@ export function changeNotification(state: CoreState, change: NotificationChange,
   // The account may be able to read a repository that no other account could.
   if (changed !== null && namesAccount(changed)) state.history.retryHopeless(now);
   state.delivery.undecided.clear();
-  unpark(state.delivery, (stream) => isToldBy(stream, identity), now);
+  unpark(state.delivery, (stream) => isReportedBy(stream, identity), now);
 }
 
 /** Also true if `by` overrides the ClusterNotification of the same name: the streams then belong to the ClusterNotification. */
-function isToldBy({ identity: { notification, gitRepoNamespace } }: StreamState, by: NotificationIdentity): boolean {
+function isReportedBy({ identity: { notification, gitRepoNamespace } }: StreamState, by: NotificationIdentity): boolean {
   const isOverridden = notification.kind === "ClusterNotification" && gitRepoNamespace === by.namespace;
   return keyOf(notification) === keyOf(by) || (isOverridden && notification.name === by.name);
 }
@@ -95,8 +95,8 @@ export function reportNotifications(state: CoreState, now: number): CoreEffect[]
   if (!state.isReportDue || now < state.reportAtMs) return [];
   state.isReportDue = false;
   state.reportAtMs = now + limits.reportMs;
-  const told = [...state.delivery.streams.values()].filter((it) => it.orphanedFor !== "moved");
-  const streams = Map.groupBy(told, (it) => keyOf(it.identity.notification));
+  const ownStreams = [...state.delivery.streams.values()].filter((it) => it.orphanedFor !== "moved");
+  const streams = Map.groupBy(ownStreams, (it) => keyOf(it.identity.notification));
   const effects: CoreEffect[] = [];
   for (const [key, known] of state.notifications.known) {
     const report = reportOf(state, { known, streams: streams.get(key) ?? [] });

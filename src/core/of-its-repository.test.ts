@@ -18,7 +18,7 @@ interface Seen {
 }
 
 /** The commits that are told of, one after the other. */
-const told = (...rollouts: readonly Rollout[]) => {
+const reported = (...rollouts: readonly Rollout[]) => {
   const memory = newMemory();
   return rollouts.map((it) => ofItsRepository(memory, it).key.commit);
 };
@@ -44,5 +44,5 @@ test.each<[why: string, rollouts: readonly Rollout[], commits: readonly string[]
     ["a", "a"],
   ],
 ])("the commit of a former repository is not taken for one of the other, %s", (_, rollouts, commits) => {
-  expect(told(...rollouts)).toEqual(commits);
+  expect(reported(...rollouts)).toEqual(commits);
 });

@@ -5,7 +5,7 @@ import type { Knowledge } from "./delivery/deciding/knowledge.ts";
 import { knowledgeOf } from "./state/knowledge-of.ts";
 import { takeRule } from "./news/news.ts";
 import { setFinalRule, orphan, resume } from "./delivery/deciding/orphan.ts";
-import { takeBackWaiting } from "./delivery/stream/queue.ts";
+import { withdrawWaiting } from "./delivery/stream/queue.ts";
 import { isLeftover } from "./delivery/stream/leftover-identity.ts";
 import { gitRepoSubject, pollingSubject } from "./news/news-identity.ts";
 import { type Orphaned, type StreamState, gitRepoNameOf, streamKey } from "./delivery/stream/stream.ts";
@@ -13,7 +13,7 @@ import { helmOpNameOf } from "./fleet/helm-op.ts";
 import type { GitRepoRecord, GitRepoReference } from "./fleet/record.ts";
 import { repositoryKeyOf } from "./history/parse-repository.ts";
 import { streamsOf } from "./state/streams-of.ts";
-import { asksForGitRepos, tellRemoved } from "./news/git-repo-news.ts";
+import { asksForGitRepos, reportRemoved } from "./news/git-repo-news.ts";
 import { groupsIn } from "./state/groups-in.ts";
 import { isGrouping, isOfGroup } from "./group/repository-group.ts";
 import { hasMoved } from "./shards/handover.ts";
@@ -35,7 +35,7 @@ export function orphanStreams(state: CoreState, now: number): void {
   state.isReportDue = true;
   const streams = () => (checksAllForOrphans ? delivery.streams.values() : streamsOf(delivery, gitRepos));
   const gitReposOf = gitReposOfStreams(state);
-  // Rollout streams go first: `tellRemoved` may open a stream for `GitRepoRemoved`, which the second loop must orphan too.
+  // Rollout streams go first: `reportRemoved` may open a stream for `GitRepoRemoved`, which the second loop must orphan too.
   for (const stream of streams()) if (stream.identity.subject === "") check(state, { stream, gitRepos: gitReposOf(stream) }, now);
   for (const stream of streams()) if (stream.identity.subject !== "") check(state, { stream, gitRepos: gitReposOf(stream) }, now);
 }
@@ -70,11 +70,11 @@ function check(
   if (!state.seesHelmOps && helmOpNameOf(stream.identity.gitRepoName) !== null) return;
   const reason = orphanedFor(state, stream, gitRepos);
   if (reason === "removed") {
-    const isUnwanted = hadNoListener(stream);
+    const isUnwanted = hadNoSubscriber(stream);
     const isNews = stream.orphanedFor !== "removed" && !isUnwanted;
-    if (isUnwanted) takeBackWaiting(stream);
+    if (isUnwanted) withdrawWaiting(stream);
     setFinalRule(ruleForDeletedGitRepo(state, stream), stream);
-    if (isNews) tellRemoved(state, stream, now);
+    if (isNews) reportRemoved(state, stream, now);
   }
   if (reason !== null) orphan(state.delivery, { stream, reason, knowledge: knowledgeIn(state, stream, now) }, now);
   // A GitRepo of this name exists again but is not judged yet. Keep the stream's pending marks and messages until then.
@@ -110,15 +110,15 @@ function orphanedFor(state: CoreState, stream: StreamState, gitRepos: readonly G
   if (gitRepos.length === 0 && hasMoved(state.handover, stream)) return "moved";
   if (isLeftover(identity)) return "unreported";
   if (gitRepos.length === 0) return "removed";
-  const isAsked = (it: Rule) =>
+  const isStreamRule = (it: Rule) =>
     isRuleOf(it, identity) && isGrouping(it) === isOfGroup(identity) && asksAbout(it, identity.subject);
-  const fed = gitRepos.flatMap((gitRepo) => {
-    const rule = rulesOf(state, gitRepo).find(isAsked);
+  const attached = gitRepos.flatMap((gitRepo) => {
+    const rule = rulesOf(state, gitRepo).find(isStreamRule);
     return rule === undefined ? [] : [{ rule, gitRepo }];
   });
-  if (fed.length === 0) return isInvalid(state, identity.notification) ? "muted" : "unreported";
-  if (fed.every(({ gitRepo }) => gitRepo.suspended)) return "suspended";
-  return fed.every(({ rule, gitRepo }) => rule.suspended || gitRepo.suspended) ? "muted" : null;
+  if (attached.length === 0) return isInvalid(state, identity.notification) ? "muted" : "unreported";
+  if (attached.every(({ gitRepo }) => gitRepo.suspended)) return "suspended";
+  return attached.every(({ rule, gitRepo }) => rule.suspended || gitRepo.suspended) ? "muted" : null;
 }
 
 /** True if the members of an empty group may still exist: on another branch, in another repository, or in another shard. */
@@ -134,7 +134,7 @@ function haveMembersLeft({ gitRepos, inventory, handover }: CoreState, { identit
  * True if no rule selected the GitRepo any more, or the GitRepo itself was suspended: its removal is then not reported. If only
  * the Notification is suspended, the message waits instead.
  */
-function hadNoListener(stream: StreamState): boolean {
+function hadNoSubscriber(stream: StreamState): boolean {
   return stream.orphanedFor === "unreported" || stream.orphanedFor === "suspended";
 }
 

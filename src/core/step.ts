@@ -1,5 +1,5 @@
 import { type DeliveryInput, dueMs as deliveryDueMs, handOut, take as takeDelivery } from "./delivery/step.ts";
-import { isOfCluster, tellClusters, touchClusters } from "./news/cluster-news.ts";
+import { isOfCluster, reportClusters, touchClusters } from "./news/cluster-news.ts";
 import type { Note } from "./delivery/stream/effect.ts";
 import { isRefused } from "./delivery/storage/reported-failure.ts";
 import { commentRows } from "./delivery/sending/comment-rows.ts";
@@ -63,7 +63,7 @@ export function step(state: CoreState, inputs: readonly CoreInput[], now: number
   effects.push(...askForArrivals(state, now));
   effects.push(...decideTouched(state, now));
   orphanStreams(state, now);
-  effects.push(...tellClusters(state, now));
+  effects.push(...reportClusters(state, now));
   effects.push(...sweepOrphans(state.delivery, (it) => isInAnotherShard(state.handover, it), now));
   effects.push(...handOut(state.delivery, now));
   for (const inquiry of state.history.takeDue(now)) effects.push({ kind: "ask", inquiry });

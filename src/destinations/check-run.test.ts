@@ -31,8 +31,8 @@ const message = (event: Message["event"], changes: SampleChanges = {}) => {
   return sampleMessage(event, { commit, epoch: 0, pullRequests: [], createdMs: under.github.world.now(), ...changes, rollout });
 };
 
-async function apply(said: Message, fields: { verify?: boolean; stream?: string } = {}): Promise<Outcome> {
-  return await checkRun.apply(attemptOf(gitHubTypes.checkRun.config({}), said, fields), under.io(), neverAborted);
+async function apply(input: Message, fields: { verify?: boolean; stream?: string } = {}): Promise<Outcome> {
+  return await checkRun.apply(attemptOf(gitHubTypes.checkRun.config({}), input, fields), under.io(), neverAborted);
 }
 
 const runs = (sha = commit) => under.github.shop.checkRuns.list(sha);
@@ -102,9 +102,9 @@ test("two streams have check runs of their own", async () => {
 });
 
 test("never has the name of a status (github-facts §1.2)", async () => {
-  const said = message("GitRepoReady");
-  await apply(said);
-  await commitStatus.apply(attemptOf(sampleCommitStatus, said), under.io(), neverAborted);
+  const input = message("GitRepoReady");
+  await apply(input);
+  await commitStatus.apply(attemptOf(sampleCommitStatus, input), under.io(), neverAborted);
   const [status] = under.github.world.statuses("acme/shop", commit);
   expect(runs()[0]?.name).toBe(`${status?.context} rollout`);
 });
@@ -141,8 +141,12 @@ test("what GitHub calls stale after 14 days still gets its outcome", async () =>
     for (const run of listed) run.conclusion ??= "stale";
   });
   const newer = await under.github.shop.git.commit({ "fleet.yaml": "three" }, { message: "Third" });
-  const said = message("GitRepoReady", { commit: newer, fates: [{ commit, fate: "deployed" }] });
-  await checkRun.apply(attemptOf(gitHubTypes.checkRun.config({}), said), under.io({ github: async () => octokit }), neverAborted);
+  const input = message("GitRepoReady", { commit: newer, fates: [{ commit, fate: "deployed" }] });
+  await checkRun.apply(
+    attemptOf(gitHubTypes.checkRun.config({}), input),
+    under.io({ github: async () => octokit }),
+    neverAborted,
+  );
   expect(shown()).toEqual([`completed success Deployed with ${newer.slice(0, 7)} to 40/40 clusters`]);
 });
 
@@ -154,8 +158,8 @@ test("where one cannot be updated GitHub is asked again what there is: it may be
     if (options.method !== "PATCH" || (refusals -= 1) < 0) return await request(options);
     throw Object.assign(new Error("Not Found"), { status: 404, response: { headers: {} } });
   });
-  const said = attemptOf(gitHubTypes.checkRun.config({}), message("GitRepoReady", { relation: "same" }));
-  const refused = await checkRun.apply(said, under.io({ github: async () => octokit }), neverAborted);
+  const input = attemptOf(gitHubTypes.checkRun.config({}), message("GitRepoReady", { relation: "same" }));
+  const refused = await checkRun.apply(input, under.io({ github: async () => octokit }), neverAborted);
   expect(refused).toMatchObject({ kind: "park", code: "NotFound" });
   const asked = under.github.world.requests.length;
   expect(await apply(message("GitRepoReady", { relation: "same" }))).toEqual({ kind: "delivered" });

@@ -61,7 +61,7 @@ function checkRunMark(
     slotOf: () => checkSlot(name, writerKey(rule)),
     writesOnce: true,
     textOf: (write) => textOf({ state: write.state, title: write.description, summary: pageOf(write), detailsUrl }),
-    ask: (place, { sha }) => askedFor(place, { sha, name, externalId, io, isLinked: detailsUrl !== "" }),
+    ask: (place, { sha }) => fetchShown(place, { sha, name, externalId, io, isLinked: detailsUrl !== "" }),
     async write({ octokit, repository, signal, headers }, write, { id, text }) {
       const { state } = write;
       // A completed run cannot be reopened: GitHub answers 200 but keeps the old outcome (Mergifyio/mergify#1989). So create a
@@ -90,7 +90,7 @@ function checkRunMark(
   };
 }
 
-async function askedFor(
+async function fetchShown(
   { octokit, repository, signal }: MarkPlace,
   {
     sha,

@@ -25,8 +25,8 @@ const context = "fleet/fleet-default/shop";
 const message = (event: Message["event"], changes: SampleChanges = {}) =>
   sampleMessage(event, { commit, epoch: 0, pullRequests: [], createdMs: under.github.world.now(), ...changes });
 
-async function apply(said: Message, fields: { verify?: boolean } = {}): Promise<Outcome> {
-  return await commitStatus.apply(attemptOf(config, said, fields), under.io(), neverAborted);
+async function apply(input: Message, fields: { verify?: boolean } = {}): Promise<Outcome> {
+  return await commitStatus.apply(attemptOf(config, input, fields), under.io(), neverAborted);
 }
 
 /** "state description" of every status in our context, oldest first. */
@@ -41,20 +41,20 @@ describe("what cannot be", () => {
   test("a commit that GitHub does not know yet is tried again soon; after 5 min it is parked", async () => {
     const { shop, world, advance } = under.github;
     shop.hideCommit(commit);
-    const said = message("GitRepoReady");
-    expect(await apply(said)).toMatchObject({
+    const input = message("GitRepoReady");
+    expect(await apply(input)).toMatchObject({
       kind: "retry",
       notBeforeMs: world.now() + limits.askUnknownCommitMs,
       endpointUntilMs: 0,
     });
     advance(limits.commitUnknownForNowMs);
-    expect(await apply(said)).toMatchObject({
+    expect(await apply(input)).toMatchObject({
       kind: "park",
       code: "Refused",
       reason: expect.stringContaining("No commit found") as string,
     });
     shop.revealCommit(commit);
-    expect(await apply(said)).toEqual({ kind: "delivered" });
+    expect(await apply(input)).toEqual({ kind: "delivered" });
   });
 
   test("of several commits that GitHub does not know yet, none is asked for sooner than that: they are tried together", async () => {

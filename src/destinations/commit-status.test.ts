@@ -24,8 +24,8 @@ const context = "fleet/fleet-default/shop";
 const message = (event: Message["event"], changes: SampleChanges = {}) =>
   sampleMessage(event, { commit, epoch: 0, pullRequests: [], createdMs: under.github.world.now(), ...changes });
 
-async function apply(said: Message, fields: { verify?: boolean } = {}): Promise<Outcome> {
-  return await commitStatus.apply(attemptOf(config, said, fields), under.io(), neverAborted);
+async function apply(input: Message, fields: { verify?: boolean } = {}): Promise<Outcome> {
+  return await commitStatus.apply(attemptOf(config, input, fields), under.io(), neverAborted);
 }
 
 /** "state description" of every status in our context, oldest first. */

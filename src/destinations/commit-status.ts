@@ -53,7 +53,7 @@ function statusMark({ context, targetUrl }: { context: string; targetUrl: string
     slotOf: () => `status ${context}`,
     writesOnce: true,
     textOf: (write) => textOf({ ...write, targetUrl }),
-    ask: (place, { sha }) => askedFor(place, { sha, context }),
+    ask: (place, { sha }) => fetchShown(place, { sha, context }),
     async write({ octokit, repository, signal, headers }, { sha, state, description }) {
       await octokit.rest.repos.createCommitStatus({
         owner: repository.owner,
@@ -72,7 +72,7 @@ function statusMark({ context, targetUrl }: { context: string; targetUrl: string
 }
 
 /** Reads the combined status, which has only the newest status of each context. One context may hold a thousand. */
-async function askedFor(
+async function fetchShown(
   { octokit, repository, signal }: MarkPlace,
   { sha, context }: { sha: string; context: string },
 ): Promise<Shown> {

@@ -34,11 +34,11 @@ interface Fields {
   readonly stream?: string;
 }
 async function apply(
-  said: Message,
+  input: Message,
   fields: Fields = {},
   written: Parameters<typeof gitHubTypes.deployment.config>[0] = {},
 ): Promise<Outcome> {
-  const attempt = attemptOf(gitHubTypes.deployment.config(written), said, fields);
+  const attempt = attemptOf(gitHubTypes.deployment.config(written), input, fields);
   return await deployment.apply(attempt, under.io(), neverAborted);
 }
 

@@ -103,7 +103,7 @@ function deploymentMark(marked: Marked): CommitMark {
     writesOnce: false,
     textOf: (write) =>
       textOf({ state: stateOf(write), description: write.description, rollout: rolloutOf(write), links: linksOf(write) }),
-    ask: (place, { sha }) => askedFor(place, { sha, marked }),
+    ask: (place, { sha }) => fetchShown(place, { sha, marked }),
     async write(place, write, { id: known }) {
       // Create no deployment only to mark it as replaced. But a commit that ran before a failure is still deployed, and needs
       // one.
@@ -167,7 +167,7 @@ function tryParse(text: string): unknown {
 const justBegun = { state: "in_progress", description: "", ...noLinks };
 
 /** Finds this stream's newest deployment of the commit. For the running commit, it must belong to this rollout. */
-async function askedFor(place: MarkPlace, { sha, marked }: { sha: string; marked: Marked }): Promise<Shown> {
+async function fetchShown(place: MarkPlace, { sha, marked }: { sha: string; marked: Marked }): Promise<Shown> {
   const isRunning = sha === marked.running;
   const found = await findDeployment(place, { sha }, (payload) => {
     return payload.stream === marked.key && (!isRunning || payload.rollout === marked.rollout);

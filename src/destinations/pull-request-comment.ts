@@ -28,8 +28,8 @@ export const pullRequestComment: Destination<PullRequestCommentConfig> = {
     const { repository, message } = attempt;
     // An outcome goes on even without pull requests. The list is also empty if we have no access to GitHub, and that must show as
     // an error.
-    const { pullRequests: told, arrivedPullRequests = [], departed } = message;
-    const pullRequests = [...told, ...arrivedPullRequests, ...(departed?.pullRequests ?? [])];
+    const { pullRequests: merged, arrivedPullRequests = [], departed } = message;
+    const pullRequests = [...merged, ...arrivedPullRequests, ...(departed?.pullRequests ?? [])];
     if (pullRequests.length === 0 && !outcomes.has(message.event)) return { kind: "delivered" };
     if (repository === null) return notOnGitHub(message.gitRepo.repo);
     const remarks: string[] = [];
@@ -89,7 +89,7 @@ async function put(place: Place, io: DestinationIo, signal: AbortSignal): Promis
     const progress = { isWrite: false };
     try {
       const body = renderComment(attempt.config, { marker, rows, pullRequest });
-      await bringAbout({ place, marker, body, memory, progress }, io, signal);
+      await reconcileComment({ place, marker, body, memory, progress }, io, signal);
       return { kind: "delivered" };
     } catch (error) {
       if (error instanceof TemplateError) {
@@ -112,7 +112,7 @@ interface Writing {
   readonly progress: { isWrite: boolean };
 }
 
-async function bringAbout(writing: Writing, io: DestinationIo, signal: AbortSignal): Promise<void> {
+async function reconcileComment(writing: Writing, io: DestinationIo, signal: AbortSignal): Promise<void> {
   const { place, marker, body, memory, progress } = writing;
   const remembered = parseKnown(memory.get());
   if (remembered !== null && (await edit(writing, remembered, signal))) return;

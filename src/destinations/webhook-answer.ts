@@ -7,7 +7,7 @@ import { oneLine } from "../core/template/one-line.ts";
 import type { HttpResponse } from "../http/request.ts";
 import { withoutSecrets } from "./without-secrets.ts";
 
-interface Asked {
+interface AnswerContext {
   /** The receiver's name in error messages. */
   readonly receiver: string;
   /** Everything secret that the request was made with: a receiver may repeat it. */
@@ -15,20 +15,20 @@ interface Asked {
 }
 
 /** Checks a 2xx answer against `webhook.deliveredWhen`. Slack's API, for example, refuses with 200 and `{"ok": false}`. */
-export function answerOutcome(config: WebhookConfig, response: HttpResponse, { receiver, secrets }: Asked): Outcome {
+export function answerOutcome(config: WebhookConfig, response: HttpResponse, { receiver, secrets }: AnswerContext): Outcome {
   const { deliveredWhen } = config;
   if (deliveredWhen === "" || response.isAssumed === true) return { kind: "delivered" };
   const answered = `${receiver} answered ${response.status}`;
   if (response.isBrokenOff === true) return { kind: "unknown", reason: `${answered}, but the response body is incomplete` };
   const answer = answerIn(response.body);
-  const said = conditionOf(config).ask({ answer });
-  if (said.kind === "yes") return { kind: "delivered" };
+  const result = conditionOf(config).ask({ answer });
+  if (result.kind === "yes") return { kind: "delivered" };
   const reason = cut(withoutSecrets(oneLine(reasonIn(answer)), secrets), limits.receiverReasonMax);
   const lacking = typeof answer === "string" ? "the response is not JSON" : "the response does not have the expected fields";
   return {
     kind: "park",
     code: "Refused",
-    reason: `${answered} and refused the message: ${reason || (said.kind === "no" ? "no reason given" : lacking)}. The response does not satisfy webhook.deliveredWhen: ${deliveredWhen}`,
+    reason: `${answered} and refused the message: ${reason || (result.kind === "no" ? "no reason given" : lacking)}. The response does not satisfy webhook.deliveredWhen: ${deliveredWhen}`,
   };
 }
 

@@ -18,19 +18,19 @@ test("a pending that there is no room for waits without a request, and outcomes 
   const commits = [github.first];
   for (const name of ["two", "three", "four", "five"]) commits.push(await github.shop.git.commit({ name }, { message: name }));
   const [first = "", second = "", third = "", fourth = "", fifth = ""] = commits;
-  const tell = async (event: Message["event"], commit: string, changes: Partial<Message> = {}) => {
-    const said = sampleMessage(event, { epoch: 0, pullRequests: [], createdMs: clock.now(), ...changes, commit });
-    return await commitStatus.apply(attemptOf(config, said), under.io({ github: async () => octokit }), neverAborted);
+  const report = async (event: Message["event"], commit: string, changes: Partial<Message> = {}) => {
+    const message = sampleMessage(event, { epoch: 0, pullRequests: [], createdMs: clock.now(), ...changes, commit });
+    return await commitStatus.apply(attemptOf(config, message), under.io({ github: async () => octokit }), neverAborted);
   };
-  for (const it of [first, second, third]) expect(await tell("GitRepoDeploying", it)).toEqual({ kind: "delivered" });
+  for (const it of [first, second, third]) expect(await report("GitRepoDeploying", it)).toEqual({ kind: "delivered" });
   const requests = github.world.requests.length;
   const waiting = { kind: "retry", endpoint: "unasked", endpointUntilMs: 0, notBeforeMs: clock.now() + 60_000 };
-  for (let time = 0; time < 3; time += 1) expect(await tell("GitRepoDeploying", fourth)).toMatchObject(waiting);
+  for (let time = 0; time < 3; time += 1) expect(await report("GitRepoDeploying", fourth)).toMatchObject(waiting);
   expect(github.world.requests.length).toBe(requests);
   // Room for one more: the commit that runs has it, and the one that it replaced waits.
-  await tell("GitRepoReady", third);
+  await report("GitRepoReady", third);
   const fates = [{ commit: fourth, fate: "deployed" as const }];
-  expect(await tell("GitRepoReady", fifth, { fates })).toMatchObject(waiting);
+  expect(await report("GitRepoReady", fifth, { fates })).toMatchObject(waiting);
   expect(github.world.statuses("acme/shop", fifth).map((it) => it.state)).toEqual(["success"]);
   expect(github.world.statuses("acme/shop", fourth)).toEqual([]);
   await under.close();

@@ -1,4 +1,4 @@
-import { inItsWords } from "../../core/fleet/helm-op.ts";
+import { rewordForHelmOp } from "../../core/fleet/helm-op.ts";
 import { errorLine } from "../../core/message/error-text.ts";
 import { isoTime } from "../../core/message/event-document.ts";
 import { reasonSentence } from "../../core/rollout/reason-sentence.ts";
@@ -22,7 +22,7 @@ export function explanation(rollout: Rollout, explained: Explained): string {
   const { now, isRemembered } = explained;
   const since = startedMs < now ? `; since ${duration(now - startedMs)}` : "";
   const lines = [
-    `${gitRepo.namespace}/${gitRepo.name}  ${key.commit === "" ? inItsWords(gitRepo.name, "(no commit yet)") : key.commit}`,
+    `${gitRepo.namespace}/${gitRepo.name}  ${key.commit === "" ? rewordForHelmOp(gitRepo.name, "(no commit yet)") : key.commit}`,
     ...unreadable(rollout, now),
     `  ${verdict(rollout, explained)}; clusters: ${countsOf(rollout)}${since}`,
   ];
@@ -44,7 +44,7 @@ export function explanation(rollout: Rollout, explained: Explained): string {
 function unreadable({ gitRepo: { name, gitPolling, gitPollingMs } }: Rollout, now: number): readonly string[] {
   if (gitPolling?.status !== "False") return [];
   const since = gitPollingMs === 0 ? "" : ` (for ${duration(now - gitPollingMs)})`;
-  const detail = inItsWords(name, "Fleet cannot read the repository, and sees no new commits");
+  const detail = rewordForHelmOp(name, "Fleet cannot read the repository, and sees no new commits");
   return [`  ${detail}: ${errorLine(gitPolling.message)}${since}`];
 }
 
@@ -69,7 +69,7 @@ function isInFailure({ bundle, cluster, message }: Reason, failure: Rollout["fai
 
 function reasonLine(reason: Reason, { name }: { readonly name: string }, now: number): string {
   const { code, message, sinceMs } = reason;
-  const sentence = inItsWords(name, reasonSentence(reason));
+  const sentence = rewordForHelmOp(name, reasonSentence(reason));
   const ago = duration(now - sinceMs);
   if (code === "Offline") return `${sentence}; ${sinceMs === 0 ? "it has never checked in" : `its last check-in was ${ago} ago`}`;
   const detail = code === "AwaitingAgent" ? `last error, from before this commit: ${errorLine(message)}` : errorLine(message);

@@ -2,7 +2,7 @@ import type { StreamState } from "../../core/delivery/stream/stream.ts";
 import { withWebhookId } from "../../core/delivery/stream/webhook-id.ts";
 import { parseRepository } from "../../core/history/parse-repository.ts";
 import { composeNews } from "../../core/message/compose-news.ts";
-import { compose, type Saying } from "../../core/message/compose.ts";
+import { compose, type MessageContent } from "../../core/message/compose.ts";
 import type { Message } from "../../core/message/message.ts";
 import type { Rule } from "../../core/notification/rule.ts";
 import type { Rollout } from "../../core/rollout/rollout.ts";
@@ -33,11 +33,11 @@ interface LiveMessage {
 export async function liveMessage(input: MessageInput, signal: AbortSignal): Promise<LiveMessage> {
   const { rule, rollout, event, stream, now } = input;
   const { gitRepo } = rollout;
-  const { saying, unknown } = event === "GitRepoAdded" ? { saying: null, unknown: "" } : await sayingOf(input, signal);
+  const { content, unknown } = event === "GitRepoAdded" ? { content: null, unknown: "" } : await sayingOf(input, signal);
   const composed =
-    saying === null
+    content === null
       ? composeNews({ event, target: "", gitRepo, key: null, startedMs: gitRepo.creationMs, failure: "" }, now)
-      : compose(rollout, saying, now);
+      : compose(rollout, content, now);
   const message = { ...composed, sequence: (stream?.sequence ?? 0) + 1 };
   return { message: withWebhookId(message, streamKeyOf(rule, message), rule), unknown };
 }
@@ -45,11 +45,11 @@ export async function liveMessage(input: MessageInput, signal: AbortSignal): Pro
 async function sayingOf(
   { rule, rollout, event, stream, host }: MessageInput,
   signal: AbortSignal,
-): Promise<{ readonly saying: Saying; readonly unknown: string }> {
+): Promise<{ readonly content: MessageContent; readonly unknown: string }> {
   const { branch, repo } = rollout.gitRepo;
   const head = rollout.key.commit;
   const acknowledged = stream?.acknowledged ?? null;
-  const first: Saying = {
+  const first: MessageContent = {
     event,
     epoch: acknowledged?.epoch ?? 0,
     relation: acknowledged === null ? "first" : acknowledged.commit === head ? "same" : "unknownYet",
@@ -63,7 +63,7 @@ async function sayingOf(
     fates: [],
   };
   const repository = parseRepository(repo);
-  if (repository === null) return { saying: first, unknown: "the GitRepo's URL does not name a GitHub repository" };
+  if (repository === null) return { content: first, unknown: "the GitRepo's URL does not name a GitHub repository" };
   const base = stream === null || stream.pullRequestBase === head ? "" : stream.pullRequestBase;
   const accounts = rule.account === null ? [] : [rule.account];
   const [relation, found] = await Promise.all([
@@ -71,7 +71,7 @@ async function sayingOf(
     host.pullRequests({ repository, accounts, base, head, branch }, signal),
   ]);
   return {
-    saying: {
+    content: {
       ...first,
       ...(relation?.kind === "relation" && { relation: relation.relation }),
       ...(found.kind === "pullRequests" && { pullRequests: found.pullRequests, commitText: found.headText ?? null }),

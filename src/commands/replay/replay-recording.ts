@@ -4,7 +4,7 @@ import type { Send } from "../../core/delivery/stream/effect.ts";
 import { project } from "../../core/fleet/project.ts";
 import { recordKindOf } from "../../core/fleet/helm-op.ts";
 import type { FleetChange, FleetObjectKind } from "../../core/fleet/record.ts";
-import { toldRelation } from "../../core/message/event-document.ts";
+import { reportedRelation } from "../../core/message/event-document.ts";
 import type { DestinationIo, Instance } from "../../destinations/destination.ts";
 import { Actor } from "../../engine/actor.ts";
 import { Engine } from "../../engine/engine.ts";
@@ -159,7 +159,7 @@ function replayIo({
         cluster: message.cluster?.name ?? "",
         event: message.event,
         commit: message.commit,
-        relation: toldRelation(message),
+        relation: reportedRelation(message),
         request: { ...request, body: parsedBody(body) },
       }),
   });

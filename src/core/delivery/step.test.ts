@@ -49,7 +49,7 @@ class Driver {
     this.feed(null);
   }
 
-  get told(): string[] {
+  get reported(): string[] {
     return this.sends.map(({ message }) => `${message.event} ${message.commit}`);
   }
 
@@ -68,15 +68,15 @@ describe("delivery", () => {
   test("first sight: a settled rollout only sets the cursor", () => {
     const driver = new Driver(sampleRule("webhook"));
     driver.look(sampleRollout("a", "ready"));
-    expect(driver.told).toEqual([]);
+    expect(driver.reported).toEqual([]);
     driver.look(sampleRollout("b", "ready"));
-    expect(driver.told).toEqual(["GitRepoReady b"]);
+    expect(driver.reported).toEqual(["GitRepoReady b"]);
   });
 
   test("first sight: one in progress or failed is reported", () => {
     const driver = new Driver(sampleRule("commitStatus"));
     driver.look(sampleRollout("a", "deploying"));
-    expect(driver.told).toEqual(["GitRepoDeploying a"]);
+    expect(driver.reported).toEqual(["GitRepoDeploying a"]);
   });
 
   test("first sight: what only waits for the poll or the hold is not in progress", () => {
@@ -89,14 +89,14 @@ describe("delivery", () => {
       }),
     );
     driver.look(sampleRollout("a", "ready"));
-    expect(driver.told).toEqual([]);
+    expect(driver.reported).toEqual([]);
   });
 
   test("first sight: a rollout that was seen in progress has an outcome that is news, also where its start was not asked for", () => {
     const driver = new Driver(sampleRule("webhook"));
     driver.look(sampleRollout("a", "deploying"));
     driver.look(sampleRollout("a", "ready"));
-    expect(driver.told).toEqual(["GitRepoReady a"]);
+    expect(driver.reported).toEqual(["GitRepoReady a"]);
   });
 
   test("stored before sent: when the write fails, nothing is sent", () => {
@@ -105,10 +105,10 @@ describe("delivery", () => {
     driver.look(sampleRollout("a", "failed"));
     driver.tick();
     expect(driver.saved.length).toBeGreaterThan(1);
-    expect(driver.told).toEqual([]);
+    expect(driver.reported).toEqual([]);
     driver.isStoreDown = false;
     driver.tick();
-    expect(driver.told).toEqual(["GitRepoFailed a"]);
+    expect(driver.reported).toEqual(["GitRepoFailed a"]);
   });
 
   test("on GitHub the outcome leaves without a write: the intent of its pending covers it", () => {
@@ -117,7 +117,7 @@ describe("delivery", () => {
     driver.answer(delivered);
     const writes = driver.saved.length;
     driver.look(sampleRollout("a", "ready"));
-    expect(driver.told).toEqual(["GitRepoDeploying a", "GitRepoReady a"]);
+    expect(driver.reported).toEqual(["GitRepoDeploying a", "GitRepoReady a"]);
     expect(driver.saved.length).toBe(writes);
   });
 
@@ -125,9 +125,9 @@ describe("delivery", () => {
     const driver = new Driver(sampleRule("webhook"));
     driver.look(sampleRollout("a", "failed"));
     driver.look(sampleRollout("b", "ready"));
-    expect(driver.told).toEqual(["GitRepoFailed a"]);
+    expect(driver.reported).toEqual(["GitRepoFailed a"]);
     driver.answer(delivered);
-    expect(driver.told).toEqual(["GitRepoFailed a", "GitRepoReady b"]);
+    expect(driver.reported).toEqual(["GitRepoFailed a", "GitRepoReady b"]);
   });
 
   test("order latest: what was never sent is superseded by the newest state", () => {
@@ -136,7 +136,7 @@ describe("delivery", () => {
     driver.look(sampleRollout("b", "failed"));
     driver.look(sampleRollout("c", "ready"));
     driver.answer(delivered);
-    expect(driver.told).toEqual(["GitRepoFailed a", "GitRepoReady c"]);
+    expect(driver.reported).toEqual(["GitRepoFailed a", "GitRepoReady c"]);
   });
 
   test("order every: each message is kept and sent in order", () => {
@@ -289,7 +289,7 @@ describe("delivery", () => {
     driver.answer(delivered);
     const key = { gitRepoUid: "uid-shop", commit: "a", generation: 2, forceSyncGeneration: 0 };
     driver.look(sampleRollout("a", "failed", { key }));
-    expect(driver.told.map((it) => it.split(" ")[0])).toEqual([
+    expect(driver.reported.map((it) => it.split(" ")[0])).toEqual([
       "GitRepoFailed",
       "GitRepoReady",
       "GitRepoDegraded",

@@ -10,7 +10,7 @@ const prefix = "helmop/";
 const versionMax = 64;
 
 /** Rewords a sentence about a GitRepo ("commit" becomes "version") if the record is a HelmOp. */
-export function inItsWords(recordName: string, sentence: string): string {
+export function rewordForHelmOp(recordName: string, sentence: string): string {
   if (helmOpNameOf(recordName) === null) return sentence;
   return sentence
     .replace(

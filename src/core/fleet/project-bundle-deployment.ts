@@ -59,8 +59,8 @@ function nonReadyMessage(entries: readonly RawObject[]): string {
   const entry = entries.find(hasFailed) ?? entries[0];
   if (entry === undefined) return "";
   const texts = listOf(objectOf(entry["summary"])["message"]).filter((it) => typeof it === "string");
-  const said = texts.map((it) => it.replace(/\.$/, "")).join(", ");
-  return messageOf(`${resourceOf(entry)}: ${said || "not ready"}`);
+  const details = texts.map((it) => it.replace(/\.$/, "")).join(", ");
+  return messageOf(`${resourceOf(entry)}: ${details || "not ready"}`);
 }
 
 function hasFailed(entry: RawObject): boolean {

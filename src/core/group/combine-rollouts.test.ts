@@ -94,7 +94,7 @@ test("whatever the GitRepos show: as many as the dumb twin counts, in whatever o
 });
 
 describe("what its status says", () => {
-  const saying = {
+  const content = {
     epoch: 0,
     relation: "ahead",
     previousCommit: "a",
@@ -106,31 +106,34 @@ describe("what its status says", () => {
     isRestated: false,
     fates: [],
   } as const;
-  const said = (event: "GitRepoDeploying" | "GitRepoReady" | "GitRepoFailed", members: readonly Rollout[]) => {
+  const descriptionOf = (event: "GitRepoDeploying" | "GitRepoReady" | "GitRepoFailed", members: readonly Rollout[]) => {
     const rollout = combined(members);
     if (rollout === null) throw new Error("history is known");
-    return statusDescription(compose(rollout, { ...saying, event }, 0));
+    return statusDescription(compose(rollout, { ...content, event }, 0));
   };
   const many = (count: number, phase: Rollout["phase"]) =>
     Array.from({ length: count }, (_, index) => member(`g${index}`, "b", phase));
 
   test("198/200 GitRepos deployed", () => {
     const members = [...many(198, "ready"), member("pay", "b", "deploying"), member("shop", "a", "ready")];
-    expect(said("GitRepoDeploying", members)).toEqual({
+    expect(descriptionOf("GitRepoDeploying", members)).toEqual({
       state: "pending",
       description: "198/200 GitRepos deployed, 2 waiting: pay, shop",
     });
-    expect(said("GitRepoReady", many(200, "ready"))).toEqual({ state: "success", description: "200/200 GitRepos deployed" });
+    expect(descriptionOf("GitRepoReady", many(200, "ready"))).toEqual({
+      state: "success",
+      description: "200/200 GitRepos deployed",
+    });
   });
 
   test("many that are waited for are counted and not named: each change would be another status", () => {
-    expect(said("GitRepoDeploying", many(40, "deploying")).description).toBe("0/40 GitRepos deployed, 40 waiting");
+    expect(descriptionOf("GitRepoDeploying", many(40, "deploying")).description).toBe("0/40 GitRepos deployed, 40 waiting");
   });
 
   test("which failed, and why", () => {
     const failure = { kind: "job", message: "no fleet.yaml", clusters: [] } as const;
     const members = [...many(3, "ready"), member("pay", "b", "failed", { failure }), member("shop", "b", "failed", { failure })];
-    expect(said("GitRepoFailed", members)).toEqual({
+    expect(descriptionOf("GitRepoFailed", members)).toEqual({
       state: "failure",
       description: "2/5 GitRepos failed: pay, shop: no fleet.yaml",
     });

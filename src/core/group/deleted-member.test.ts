@@ -28,7 +28,7 @@ interface Change {
 }
 
 /** The events reported for the repository as the changes arrive, in order. */
-function said(changes: readonly Change[]): readonly string[] {
+function reported(changes: readonly Change[]): readonly string[] {
   const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
   const texts: string[] = [];
   let now = startMs;
@@ -72,5 +72,5 @@ test("a GitRepo that is being deleted says nothing of its repository any more: w
     { inputs: deleting("pay"), lastsMs: 5_000 },
     { inputs: [notified(true)], lastsMs: 600_000 },
   ];
-  expect(said(changes)).toEqual(["GitRepoDeploying", "GitRepoRemoved", "GitRepoRemoved"]);
+  expect(reported(changes)).toEqual(["GitRepoDeploying", "GitRepoRemoved", "GitRepoRemoved"]);
 });

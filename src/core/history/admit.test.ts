@@ -90,7 +90,7 @@ function twin(relations: ReadonlySet<string>, isWanted: boolean): string {
   return rows.find(([holds]) => holds)?.[1] ?? "";
 }
 
-function inWords(admission: Admission): string {
+function describeAdmission(admission: Admission): string {
   if (admission.kind === "awaitHistory") return "awaitHistory";
   return `${admission.kind} ${admission.kind === "admit" ? admission.relation : admission.reason}`;
 }
@@ -110,7 +110,7 @@ describe("any number of positions that the receiver may have seen", () => {
   test("the worst relation decides, as its dumb twin says", () => {
     property(({ seen, table, wanted }) => {
       const admission = admit({ seen, candidate: { commit: "x", wanted } }, relations(table));
-      expect(inWords(admission)).toBe(twin(new Set(seen.map(({ commit }) => table[commit] ?? "")), wanted));
+      expect(describeAdmission(admission)).toBe(twin(new Set(seen.map(({ commit }) => table[commit] ?? "")), wanted));
     });
   });
 

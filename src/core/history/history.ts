@@ -122,7 +122,7 @@ export class History {
     if (open === undefined) return true;
     switch (answer.kind) {
       case "relation":
-        if (inquiry.kind === "relation") this.#commitsOf(inquiry.repository).tell(inquiry, answer.relation);
+        if (inquiry.kind === "relation") this.#commitsOf(inquiry.repository).addRelation(inquiry, answer.relation);
         this.#open.close(open);
         return true;
       case "pullRequests":

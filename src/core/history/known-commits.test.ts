@@ -62,7 +62,7 @@ describe("KnownCommits", () => {
 
   test("what GitHub told of a pair holds both ways", () => {
     const commits = new KnownCommits();
-    commits.tell({ base: "a", head: "b" }, "ahead");
+    commits.addRelation({ base: "a", head: "b" }, "ahead");
     expect(commits.relation({ base: "b", head: "a" })).toBe("behind");
   });
 

@@ -10,7 +10,7 @@ import type { CommitNode, Relation } from "./relation.ts";
  */
 export class KnownCommits {
   readonly #parents = new Map<string, readonly string[]>();
-  readonly #told = new Map<string, Relation>();
+  readonly #relations = new Map<string, Relation>();
 
   add(commits: readonly CommitNode[]): void {
     for (const { sha, parents } of commits) {
@@ -21,17 +21,17 @@ export class KnownCommits {
   }
 
   /** Records the relation of `head` to `base`, and its reverse. */
-  tell(pair: { base: string; head: string }, relation: Relation): void {
-    this.#told.set(`${pair.base} ${pair.head}`, relation);
-    this.#told.set(`${pair.head} ${pair.base}`, mirrored(relation));
-    forgetOldest(this.#told, limits.knownCommitsMax);
+  addRelation(pair: { base: string; head: string }, relation: Relation): void {
+    this.#relations.set(`${pair.base} ${pair.head}`, relation);
+    this.#relations.set(`${pair.head} ${pair.base}`, mirrored(relation));
+    forgetOldest(this.#relations, limits.knownCommitsMax);
   }
 
   /** The relation of `head` to `base`; null if the known facts are not enough. */
   relation({ base, head }: { base: string; head: string }): Relation | null {
     if (base === head) return "same";
-    const told = this.#told.get(`${base} ${head}`);
-    if (told !== undefined) return told;
+    const known = this.#relations.get(`${base} ${head}`);
+    if (known !== undefined) return known;
     const forward = this.#reaches({ from: head, to: base });
     if (forward === "yes") return "ahead";
     const backward = this.#reaches({ from: base, to: head });

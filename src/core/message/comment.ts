@@ -24,24 +24,24 @@ const footer = "<sub>Commit: what Fleet deployed, containing this pull request. 
 export function commentBody({ marker, rows }: Comment): string {
   const sorted = rows.toSorted(byName);
   // A rollout in progress may still change its GitRepo, so its row is not folded.
-  const told = sorted.filter((row) => row.changed || isToldAnyway.has(row.state));
-  const folded = sorted.filter((row) => !told.includes(row));
+  const unfolded = sorted.filter((row) => row.changed || alwaysShown.has(row.state));
+  const folded = sorted.filter((row) => !unfolded.includes(row));
   const budget = new Budget(limits.commentBodyMax - lengthOfAll([marker, heading, ...tableHead, footer]) - reservedForNotes);
 
   // Importance decides which rows fit (failed rows first). The table itself is sorted by name.
-  const byImportance = told.toSorted((a, b) => importance[a.state] - importance[b.state]);
+  const byImportance = unfolded.toSorted((a, b) => importance[a.state] - importance[b.state]);
   const shownRows = new Set(byImportance.filter((row) => budget.take(tableRow(row))));
-  const failedRows = told.filter((row) => row.state === "failed" && shownRows.has(row));
+  const failedRows = unfolded.filter((row) => row.state === "failed" && shownRows.has(row));
   const errors = failedRows.map((row) => errorDetails(row, failedRows.length > 1)).filter((it) => budget.take(it));
   const shownFolded = folded.map(tableRow).filter((it) => budget.take(it));
 
-  const table = told.filter((row) => shownRows.has(row)).map(tableRow);
+  const table = unfolded.filter((row) => shownRows.has(row)).map(tableRow);
   return [
     marker,
     heading,
     ...(table.length > 0 ? [...tableHead, ...table] : []),
     "",
-    ...notShown(told.length - table.length, "row"),
+    ...notShown(unfolded.length - table.length, "row"),
     ...errors,
     ...notShown(failedRows.length - errors.length, "error"),
     ...(folded.length > 0 ? foldedDetails(folded, shownFolded) : []),
@@ -49,7 +49,7 @@ export function commentBody({ marker, rows }: Comment): string {
   ].join("\n");
 }
 
-const isToldAnyway: ReadonlySet<CommentRow["state"]> = new Set<CommentRow["state"]>(["failed", "inProgress", "removed"]);
+const alwaysShown: ReadonlySet<CommentRow["state"]> = new Set<CommentRow["state"]>(["failed", "inProgress", "removed"]);
 
 const importance: Readonly<Record<CommentRow["state"], number>> = {
   failed: 0,

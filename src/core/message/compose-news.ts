@@ -2,12 +2,12 @@ import type { EventType } from "../notification/rule.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 import type { Failure, RolloutKey } from "../rollout/rollout.ts";
 import { cut } from "../template/cut.ts";
-import { toldMetadata } from "./compose.ts";
+import { reportedMetadata } from "./compose.ts";
 import { shortenError } from "./error-text.ts";
 import type { Message, MessageCluster } from "./message.ts";
 
 /** The content of a message that is not about a rollout, but about a GitRepo itself, a bundle on a cluster, or a cluster. */
-export interface NewsSaying {
+export interface NewsContent {
   readonly event: EventType;
   readonly target: string;
   /** null if the event is not about a GitRepo. */
@@ -29,18 +29,18 @@ const noGitRepo = { uid: "", namespace: "", name: "", repo: "", branch: "", revi
 const noClusters = { total: 0, ready: 0, failed: 0, offline: 0, paused: 0, updating: 0 };
 
 /** Builds the message. Fields that do not apply are empty or 0. `id` and `sequence` are set when it is first in its queue. */
-export function composeNews(saying: NewsSaying, now: number): Message {
-  const { uid, namespace, name, repo, branch, revision } = saying.gitRepo ?? noGitRepo;
+export function composeNews(content: NewsContent, now: number): Message {
+  const { uid, namespace, name, repo, branch, revision } = content.gitRepo ?? noGitRepo;
   const text = (it: string) => cut(it, messageTextMax);
-  const failure = shortenError(saying.failure, messageTextMax);
-  const isUnreadable = saying.event === "GitRepoUnreadable";
-  const hasFailed = saying.event === "BundleFailed" || saying.event === "BundleDrifted" || isUnreadable;
+  const failure = shortenError(content.failure, messageTextMax);
+  const isUnreadable = content.event === "GitRepoUnreadable";
+  const hasFailed = content.event === "BundleFailed" || content.event === "BundleDrifted" || isUnreadable;
   return {
     id: "",
     sequence: 0,
-    event: saying.event,
+    event: content.event,
     epoch: 0,
-    commit: saying.key?.commit ?? "",
+    commit: content.key?.commit ?? "",
     previousCommit: "",
     relation: "same",
     rolledBackTo: "",
@@ -53,28 +53,28 @@ export function composeNews(saying: NewsSaying, now: number): Message {
       repo: text(repo),
       branch: text(branch),
       revision: text(revision),
-      ...toldMetadata(saying.gitRepo ?? {}),
+      ...reportedMetadata(content.gitRepo ?? {}),
     },
-    target: saying.target,
-    ...(saying.cluster !== undefined && { cluster: saying.cluster }),
-    ...(saying.bundle !== undefined && { bundle: saying.bundle }),
+    target: content.target,
+    ...(content.cluster !== undefined && { cluster: content.cluster }),
+    ...(content.bundle !== undefined && { bundle: content.bundle }),
     rollout: {
-      key: saying.key ?? { gitRepoUid: uid, commit: "", generation: 0, forceSyncGeneration: 0 },
+      key: content.key ?? { gitRepoUid: uid, commit: "", generation: 0, forceSyncGeneration: 0 },
       phase:
-        saying.event === "GitRepoRemoved"
+        content.event === "GitRepoRemoved"
           ? "removed"
           : hasFailed
             ? "failed"
-            : saying.event === "BundleDeployed"
+            : content.event === "BundleDeployed"
               ? "ready"
               : "deploying",
-      applied: saying.bundle !== undefined,
+      applied: content.bundle !== undefined,
       confirming: false,
-      changed: saying.bundle !== undefined,
+      changed: content.bundle !== undefined,
       clusters: { ...noClusters, offlineNames: [], pausedNames: [], failedNames: [], updatingNames: [] },
       bundles: 0,
-      startedMs: saying.startedMs,
-      failure: hasFailed ? failureOf(saying, failure) : null,
+      startedMs: content.startedMs,
+      failure: hasFailed ? failureOf(content, failure) : null,
       waitingFor: [],
     },
     pullRequests: [],
@@ -82,7 +82,7 @@ export function composeNews(saying: NewsSaying, now: number): Message {
   };
 }
 
-function failureOf({ event, cluster, bundle }: NewsSaying, message: string): Failure {
+function failureOf({ event, cluster, bundle }: NewsContent, message: string): Failure {
   if (event === "GitRepoUnreadable") return { kind: "repository", message, clusters: [] };
   return { kind: "bundle", message, clusters: [{ cluster: cluster?.name ?? "", bundle: bundle?.name ?? "", message }] };
 }

@@ -9,7 +9,7 @@ import { shortenError } from "./error-text.ts";
 import type { Departed, Fate, Message, MessageGitRepo, MessageRollout } from "./message.ts";
 
 /** The content that core/delivery chose for a message, before the message has a place in its stream. */
-export interface Saying {
+export interface MessageContent {
   readonly event: EventType;
   readonly epoch: number;
   readonly relation: Message["relation"];
@@ -37,19 +37,19 @@ const titleMax = 100;
  * Builds the complete message for a rollout. Texts are cut so that it almost always fits into `limits.messageBytesMax` (the queue
  * counts the real bytes anyway). `id` and `sequence` are set when the message is first in its queue.
  */
-export function compose(rollout: Rollout, saying: Saying, now: number): Message {
+export function compose(rollout: Rollout, content: MessageContent, now: number): Message {
   const { gitRepo } = rollout;
-  const isBack = saying.event === "GitRepoRolledBack";
+  const isBack = content.event === "GitRepoRolledBack";
   return {
     id: "",
     sequence: 0,
-    event: saying.event,
-    epoch: saying.epoch,
-    commit: isBack ? saying.rolledBackFrom : rollout.key.commit,
-    previousCommit: saying.previousCommit,
-    relation: saying.relation,
+    event: content.event,
+    epoch: content.epoch,
+    commit: isBack ? content.rolledBackFrom : rollout.key.commit,
+    previousCommit: content.previousCommit,
+    relation: content.relation,
     rolledBackTo: isBack ? rollout.key.commit : "",
-    rolledBackFrom: isBack ? "" : saying.rolledBackFrom,
+    rolledBackFrom: isBack ? "" : content.rolledBackFrom,
     createdMs: now,
     gitRepo: {
       uid: gitRepo.uid,
@@ -58,24 +58,24 @@ export function compose(rollout: Rollout, saying: Saying, now: number): Message 
       repo: cut(gitRepo.repo, messageTextMax),
       branch: cut(gitRepo.branch, messageTextMax),
       revision: cut(gitRepo.revision, messageTextMax),
-      ...toldMetadata(gitRepo),
+      ...reportedMetadata(gitRepo),
     },
     target: rollout.target,
-    rollout: toldRollout(rollout),
-    ...toldMoves(saying),
-    fates: saying.fates,
-    ...(saying.commitText && { commitText: toldText(saying.commitText) }),
-    ...(saying.mayHaveOutcome && saying.event === "GitRepoDeploying" ? { mayHaveOutcome: true } : {}),
-    ...(saying.isRestated ? { isRestated: true } : {}),
+    rollout: reportedRollout(rollout),
+    ...reportedMoves(content),
+    fates: content.fates,
+    ...(content.commitText && { commitText: reportedText(content.commitText) }),
+    ...(content.mayHaveOutcome && content.event === "GitRepoDeploying" ? { mayHaveOutcome: true } : {}),
+    ...(content.isRestated ? { isRestated: true } : {}),
   };
 }
 
-function toldText({ author, firstLine }: CommitText): CommitText {
+function reportedText({ author, firstLine }: CommitText): CommitText {
   return { author: cut(oneLine(author), titleMax), firstLine: cut(oneLine(firstLine), titleMax) };
 }
 
 /** A GitRepo's labels and annotations for a message. Most GitRepos have none, so empty maps are left out to save storage. */
-export function toldMetadata({
+export function reportedMetadata({
   labels = {},
   annotations = {},
 }: Partial<Pick<GitRepoRecord, "labels" | "annotations">>): Pick<MessageGitRepo, "labels" | "annotations"> {
@@ -84,27 +84,27 @@ export function toldMetadata({
 }
 
 /** The pull requests that came and went, as a message has them. */
-export function toldMoves({
+export function reportedMoves({
   pullRequests,
   arrivedPullRequests: arrived,
   departed,
-}: Pick<Saying, "pullRequests" | "arrivedPullRequests" | "departed">): Pick<
+}: Pick<MessageContent, "pullRequests" | "arrivedPullRequests" | "departed">): Pick<
   Message,
   "pullRequests" | "arrivedPullRequests" | "departed"
 > {
   const hasDeparted = departed.pullRequests.length > 0;
   return {
-    pullRequests: toldPullRequests(pullRequests),
-    arrivedPullRequests: arrived.length > 0 ? toldPullRequests(arrived) : undefined,
-    departed: hasDeparted ? { ...departed, pullRequests: toldPullRequests(departed.pullRequests) } : undefined,
+    pullRequests: reportedPullRequests(pullRequests),
+    arrivedPullRequests: arrived.length > 0 ? reportedPullRequests(arrived) : undefined,
+    departed: hasDeparted ? { ...departed, pullRequests: reportedPullRequests(departed.pullRequests) } : undefined,
   };
 }
 
-function toldPullRequests(pullRequests: readonly PullRequest[]): readonly PullRequest[] {
+function reportedPullRequests(pullRequests: readonly PullRequest[]): readonly PullRequest[] {
   return pullRequests.slice(0, limits.pullRequestsMax).map((it) => ({ ...it, title: cut(it.title, titleMax) }));
 }
 
-function toldRollout(rollout: Rollout): MessageRollout {
+function reportedRollout(rollout: Rollout): MessageRollout {
   const { clusters, failure, gitRepos } = rollout;
   const names = (list: readonly string[]) => list.slice(0, limits.namesInDescriptionMax);
   return {

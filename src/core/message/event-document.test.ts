@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { eventTypes } from "../notification/rule.ts";
 import { eventDataSchema, templateContextSchema } from "../template/event-data.ts";
-import { eventBody, eventDocument, sentDocument, templateContext, toldRelation } from "./event-document.ts";
+import { eventBody, eventDocument, sentDocument, templateContext, reportedRelation } from "./event-document.ts";
 import { sampleMessage } from "./sample-message.ts";
 import { renderTemplate } from "../template/evaluate.ts";
 import { compileTemplate } from "../template/parse-template.ts";
@@ -35,11 +35,12 @@ describe("the documented object", () => {
   });
 
   test("how the commit stands to the one before, in a receiver's words", () => {
-    const told = (relation: Parameters<typeof toldRelation>[0]["relation"]) => toldRelation({ relation, event: "GitRepoReady" });
-    expect(["first", "same", "ahead", "behind", "diverged", "unknownEver", "unknownYet"].map((it) => told(it as "same"))).toEqual(
-      ["first", "same", "ahead", "rolledBack", "diverged", "unknown", "unknown"],
-    );
-    expect(toldRelation({ relation: "same", event: "GitRepoRolledBack" })).toBe("rolledBack");
+    const reported = (relation: Parameters<typeof reportedRelation>[0]["relation"]) =>
+      reportedRelation({ relation, event: "GitRepoReady" });
+    expect(
+      ["first", "same", "ahead", "behind", "diverged", "unknownEver", "unknownYet"].map((it) => reported(it as "same")),
+    ).toEqual(["first", "same", "ahead", "rolledBack", "diverged", "unknown", "unknown"]);
+    expect(reportedRelation({ relation: "same", event: "GitRepoRolledBack" })).toBe("rolledBack");
   });
 });
 

@@ -26,7 +26,7 @@ export function sentDocument(message: Message): EventData {
     commitAuthor: message.commitText?.author ?? "",
     commitMessage: message.commitText?.firstLine ?? "",
     previousCommit: message.previousCommit,
-    relation: toldRelation(message),
+    relation: reportedRelation(message),
     rolledBackTo: message.rolledBackTo,
     rolledBackFrom: message.rolledBackFrom,
     rollout: {
@@ -108,7 +108,7 @@ export function templateContext(message: Message, stream: string): TemplateConte
 }
 
 /** The commit's relation to `previousCommit`, as one of the values documented for receivers. */
-export function toldRelation({ relation, event }: Pick<Message, "relation" | "event">): EventData["relation"] {
+export function reportedRelation({ relation, event }: Pick<Message, "relation" | "event">): EventData["relation"] {
   if (event === "GitRepoRolledBack" || relation === "behind") return "rolledBack";
   return relation === "unknownEver" || relation === "unknownYet" ? "unknown" : relation;
 }

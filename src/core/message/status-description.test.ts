@@ -8,9 +8,9 @@ import { fateDescription, statusDescription } from "./status-description.ts";
 
 type RolloutChanges = NonNullable<SampleChanges["rollout"]>;
 const waiting = (code: ReasonCode, message = ""): Reason => ({ code, bundle: "", cluster: "", message, sinceMs: 0 });
-const said = (state: ReturnType<typeof statusDescription>) => `${state.state}: ${state.description}`;
-const pending = (rollout: RolloutChanges) => said(statusDescription(sampleMessage("GitRepoDeploying", { rollout })));
-const failed = (rollout: RolloutChanges) => said(statusDescription(sampleMessage("GitRepoFailed", { rollout })));
+const textOf = (state: ReturnType<typeof statusDescription>) => `${state.state}: ${state.description}`;
+const pending = (rollout: RolloutChanges) => textOf(statusDescription(sampleMessage("GitRepoDeploying", { rollout })));
+const failed = (rollout: RolloutChanges) => textOf(statusDescription(sampleMessage("GitRepoFailed", { rollout })));
 const none = { ready: 0, updating: 0, offline: 0, paused: 0, failed: 0, offlineNames: [], updatingNames: [] };
 
 describe("pending says what the commit waits for", () => {
@@ -90,10 +90,12 @@ describe("pending says what the commit waits for", () => {
 
 describe("success", () => {
   test("says on how many clusters", () => {
-    expect(said(statusDescription(sampleMessage("GitRepoReady")))).toMatchInlineSnapshot(`"success: Deployed to 40/40 clusters"`);
+    expect(textOf(statusDescription(sampleMessage("GitRepoReady")))).toMatchInlineSnapshot(
+      `"success: Deployed to 40/40 clusters"`,
+    );
   });
   test("says where the commit changed nothing", () => {
-    expect(said(statusDescription(sampleMessage("GitRepoReady", { rollout: { changed: false } })))).toMatchInlineSnapshot(
+    expect(textOf(statusDescription(sampleMessage("GitRepoReady", { rollout: { changed: false } })))).toMatchInlineSnapshot(
       `"success: No changes; 40/40 clusters ready"`,
     );
   });
@@ -121,7 +123,7 @@ describe("failure names what failed and the essence of why", () => {
     ).toMatchInlineSnapshot(`"failure: Fleet did not apply this commit in time: no Job was made"`);
   });
   test("a rollback, on the commit that went away", () => {
-    expect(said(statusDescription(sampleMessage("GitRepoRolledBack")))).toMatchInlineSnapshot(
+    expect(textOf(statusDescription(sampleMessage("GitRepoRolledBack")))).toMatchInlineSnapshot(
       `"failure: Rolled back to 1d0c3e2 on 40/40 clusters"`,
     );
   });
@@ -153,7 +155,7 @@ test("each fate of a replaced commit has its text", () => {
     "unreported",
   ];
   const texts = fates.map((fate) =>
-    said(fateDescription({ commit: "0".repeat(40), fate }, fate === "rolledBack" ? back : ready)),
+    textOf(fateDescription({ commit: "0".repeat(40), fate }, fate === "rolledBack" ? back : ready)),
   );
   expect(texts).toMatchInlineSnapshot(`
     [

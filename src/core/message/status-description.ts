@@ -52,7 +52,7 @@ export function fateDescription({ fate }: Fate, message: Message): CommitState {
     case "deployed":
       return commitState("success", { head: `Deployed with ${now} ${onClusters(message, "to")}` });
     case "ran":
-      return commitState("success", { head: `Deployed before ${whatCameThen(message)}` });
+      return commitState("success", { head: `Deployed before ${successorText(message)}` });
     case "failed":
       return commitState("failure", { head: `${now}, which contains this commit, failed` });
     case "rolledBack":
@@ -76,7 +76,7 @@ export function fateDescription({ fate }: Fate, message: Message): CommitState {
   }
 }
 
-function whatCameThen({ event, commit }: Message): string {
+function successorText({ event, commit }: Message): string {
   if (event === "GitRepoRemoved") return "the GitRepo was deleted";
   return `${shortSha(commit)}${event === "GitRepoFailed" ? ", which failed" : ""}`;
 }

@@ -1,4 +1,4 @@
-import { inItsWords, sourceKindOf } from "../fleet/helm-op.ts";
+import { rewordForHelmOp, sourceKindOf } from "../fleet/helm-op.ts";
 import { limits } from "../limits.ts";
 import { cut } from "../template/cut.ts";
 import { oneLine } from "../template/one-line.ts";
@@ -16,7 +16,7 @@ import { type Sentence, writeSentence } from "./sentence.ts";
 export function summary(message: Message): string {
   const sentence = happened(message);
   return writeSentence(
-    { ...sentence, head: `${subject(message)}: ${inItsWords(message.gitRepo.name, sentence.head)}` },
+    { ...sentence, head: `${subject(message)}: ${rewordForHelmOp(message.gitRepo.name, sentence.head)}` },
     limits.summaryMax,
   );
 }
@@ -85,5 +85,5 @@ function reasonOf({ rollout: { failure } }: Message): Pick<Sentence, "reason"> {
 
 /** A whole sentence as the reason of another. */
 function reason({ gitRepo }: Message, sentence: Sentence): Pick<Sentence, "reason"> {
-  return { reason: writeSentence({ ...sentence, head: inItsWords(gitRepo.name, sentence.head) }, limits.summaryMax) };
+  return { reason: writeSentence({ ...sentence, head: rewordForHelmOp(gitRepo.name, sentence.head) }, limits.summaryMax) };
 }

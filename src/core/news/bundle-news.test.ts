@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { asksForBundles, takeOpenBundles, tellBundles } from "./bundle-news.ts";
+import { asksForBundles, takeOpenBundles, reportBundles } from "./bundle-news.ts";
 import { type CoreState, newCoreState } from "../state/core-state.ts";
 import { anyRepository } from "../notification/repository-policy.ts";
 import { step } from "../../../test/samples/step-delivery.ts";
@@ -61,23 +61,23 @@ test("2,500 bundles that fail at once open no more streams than the bound; those
   expect(asksForBundles(rule)).toBe(true);
   const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
   const division = failedEverywhere(2_500);
-  const told = new Set<string>();
+  const reported = new Set<string>();
   const pass = (at: number) => {
-    const { wakeAtMs } = tellBundles(state, { rules: [rule], division }, at);
-    for (const { cluster } of deliverAll(state, at)) told.add(cluster?.name ?? "");
+    const { wakeAtMs } = reportBundles(state, { rules: [rule], division }, at);
+    for (const { cluster } of deliverAll(state, at)) reported.add(cluster?.name ?? "");
     return wakeAtMs;
   };
   expect(pass(now)).toBe(now + limits.newsPauseMs);
   expect(state.delivery.streams.size).toBe(limits.newsStreamsMax);
-  expect(told.size).toBe(limits.newsStreamsMax);
+  expect(reported.size).toBe(limits.newsStreamsMax);
   pass(now + 1_000);
-  expect(told.size).toBe(limits.newsStreamsMax);
+  expect(reported.size).toBe(limits.newsStreamsMax);
   for (let index = 0; index < limits.newsStreamsMax; index += 1) {
     (division.view.bundleDeployments as Map<string, BundleDeploymentRecord>).delete(`uid-${index}`);
   }
   pass(now + 2_000);
   pass(now + 3_000);
-  expect(told.size).toBe(2 * limits.newsStreamsMax);
+  expect(reported.size).toBe(2 * limits.newsStreamsMax);
   expect(state.delivery.streams.size).toBe(limits.newsStreamsMax);
 });
 
@@ -85,34 +85,34 @@ test.each(["latest", "every"] as const)("of a bundle that is gone what waits is 
   const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
   const division = failedEverywhere(1);
   const ordered = { ...rule, order };
-  tellBundles(state, { rules: [ordered], division }, now);
+  reportBundles(state, { rules: [ordered], division }, now);
   (division.view.bundleDeployments as Map<string, BundleDeploymentRecord>).clear();
-  tellBundles(state, { rules: [ordered], division }, now + 1_000);
+  reportBundles(state, { rules: [ordered], division }, now + 1_000);
   const waiting = [...state.delivery.streams.values()].flatMap((it) => it.queue.map(({ event }) => event));
   expect(waiting).toEqual(order === "every" ? ["BundleFailed"] : []);
   for (const stream of state.delivery.streams.values()) stream.queue = [];
-  tellBundles(state, { rules: [ordered], division }, now + 2_000);
+  reportBundles(state, { rules: [ordered], division }, now + 2_000);
   expect(state.delivery.streams.size).toBe(0);
 });
 
 test("a bundle that was told as failed, is taken away and comes back well is told as well, though nobody saw it come back", () => {
   const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
   const division = failedEverywhere(1);
-  const told: string[] = [];
-  const tell = (it: typeof division, at: number) => {
-    tellBundles(state, { rules: [rule], division: it }, at);
-    told.push(...deliverAll(state, at).map(({ event }) => event));
+  const reported: string[] = [];
+  const report = (it: typeof division, at: number) => {
+    reportBundles(state, { rules: [rule], division: it }, at);
+    reported.push(...deliverAll(state, at).map(({ event }) => event));
   };
-  tell(division, now);
-  tell({ ...division, view: { ...division.view, bundleDeployments: new Map() } }, now + 1_000);
+  report(division, now);
+  report({ ...division, view: { ...division.view, bundleDeployments: new Map() } }, now + 1_000);
   // Another process knows nothing of who was told what but from the streams.
-  state.toldBundles.clear();
+  state.reportedBundles.clear();
   const well: Health = { ...newHealth("", undefined), code: null, okMs: 0 };
   const settled = { appliedMs: 0, rule: { ...readyRule, applied: [], confirmed: [] } };
   const healed = { ...division.memory, ...settled, deployments: new Map([["uid-0", well]]) };
-  tell({ ...division, memory: healed }, now + 2_000);
-  tell({ ...division, memory: healed }, now + 3_000);
-  expect(told).toEqual(["BundleFailed", "BundleDeployed"]);
+  report({ ...division, memory: healed }, now + 2_000);
+  report({ ...division, memory: healed }, now + 3_000);
+  expect(reported).toEqual(["BundleFailed", "BundleDeployed"]);
   expect(state.delivery.streams.size).toBe(0);
 });
 
@@ -120,14 +120,14 @@ test("what a former holder stored late of a bundle is told, though all is well t
   const former = newCoreState({ shard: "", repositoryPolicy: anyRepository });
   const every = { ...rule, order: "every" } as const;
   const division = failedEverywhere(1);
-  tellBundles(former, { rules: [every], division }, now);
+  reportBundles(former, { rules: [every], division }, now);
   const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
   const healed = { ...division, memory: { ...division.memory, deployments: new Map() } };
-  tellBundles(state, { rules: [every], division: healed }, now);
+  reportBundles(state, { rules: [every], division: healed }, now);
   expect(state.delivery.streams.size).toBe(0);
   for (const [key, stream] of former.delivery.streams) state.delivery.streams.set(key, { ...stream, rule: null });
   takeOpenBundles(state);
   expect(state.toJudge).toEqual(new Set(["uid-shop"]));
-  tellBundles(state, { rules: [every], division: healed }, now);
+  reportBundles(state, { rules: [every], division: healed }, now);
   expect([...state.delivery.streams.values()].map((it) => [it.rule, it.queue.length])).toEqual([[every, 1]]);
 });

@@ -1,12 +1,12 @@
 import type { CoreState } from "../state/core-state.ts";
-import { takeRule, tellNews } from "./news.ts";
+import { takeRule, reportNews } from "./news.ts";
 import { bundleIdentity, bundlePrefix } from "./news-identity.ts";
 import type { DeliveryEffect } from "../delivery/stream/effect.ts";
 import { orphan } from "../delivery/deciding/orphan.ts";
 import { closeStream } from "../delivery/stream/state.ts";
 import { streamKey } from "../delivery/stream/stream.ts";
 import { attemptOf, possiblePositions } from "../delivery/stream/receiver-position.ts";
-import { takeBack } from "../delivery/deciding/take-back.ts";
+import { withdraw } from "../delivery/deciding/withdraw.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
 import { composeNews } from "../message/compose-news.ts";
@@ -15,7 +15,7 @@ import { bundleEvents } from "../notification/destination-events.ts";
 import type { EventType, Rule } from "../notification/rule.ts";
 import { type BundleState, bundleStates } from "../rollout/bundle-states.ts";
 import type { Division } from "../rollout/scope.ts";
-import type { ToldBundles } from "../state/told-bundles.ts";
+import type { ReportedBundles } from "../state/reported-bundles.ts";
 
 const eventOf = { deployed: "BundleDeployed", failed: "BundleFailed", drifted: "BundleDrifted" } as const satisfies Record<
   string,
@@ -30,7 +30,7 @@ export function asksForBundles({ events }: Rule): boolean {
  * Reports the state of each bundle on each cluster to the rules that ask for it (all of one `TargetSet`). Returns when to look
  * again even if nothing changes. Costs O(BundleDeployments + those of the rules' targets for each rule).
  */
-export function tellBundles(
+export function reportBundles(
   state: CoreState,
   { rules, division }: { rules: readonly Rule[]; division: Division },
   now: number,
@@ -39,55 +39,59 @@ export function tellBundles(
   const effects: DeliveryEffect[] = [];
   let next = wakeAtMs;
   for (const rule of rules) {
-    const told = toldBundles(state, { rule, division, states: states.get(rule.target) ?? [] });
+    const reported = reportedBundles(state, { rule, division, states: states.get(rule.target) ?? [] });
     const present = new Set<string>();
     let isFull = false;
     for (const bundle of states.get(rule.target) ?? []) {
-      const result = tellBundle(state, { rule, division, told, bundle, present }, now);
+      const result = reportBundle(state, { rule, division, reported, bundle, present }, now);
       if (result === "full") isFull = true;
       else effects.push(...result);
     }
     if (isFull) next = Math.min(next, now + limits.newsPauseMs);
-    effects.push(...leaveOthers(state, { rule, told, present, isFull }, now));
+    effects.push(...leaveOthers(state, { rule, reported, present, isFull }, now));
   }
   return { wakeAtMs: next, effects };
 }
 
-interface Told {
+interface BundleToReport {
   readonly rule: Rule;
   readonly division: Division;
-  readonly told: ToldBundles;
+  readonly reported: ReportedBundles;
   readonly bundle: BundleState;
   /** Keys of the open streams whose BundleDeployment is there. */
   readonly present: Set<string>;
 }
 
-function tellBundle(state: CoreState, { rule, division, told, bundle, present }: Told, now: number): DeliveryEffect[] | "full" {
+function reportBundle(
+  state: CoreState,
+  { rule, division, reported, bundle, present }: BundleToReport,
+  now: number,
+): DeliveryEffect[] | "full" {
   const { deployment } = bundle;
   const { uid } = deployment;
-  if (bundle.state === "open" && bundle.isNew && !told.deployed.has(uid)) told.awaited.add(uid);
-  const isNew = told.awaited.has(uid) || (bundle.isNew && !told.deployed.has(uid));
+  if (bundle.state === "open" && bundle.isNew && !reported.deployed.has(uid)) reported.awaited.add(uid);
+  const isNew = reported.awaited.has(uid) || (bundle.isNew && !reported.deployed.has(uid));
   const isNews = bundle.state === "deployed" ? isNew : bundle.state !== "open";
   // A bundle that already ran at first sight is not reported later, not even after it was briefly unhealthy.
-  if (bundle.state === "deployed" && !isNew) told.deployed.add(uid);
-  if (!isNews && told.open.size === 0) return [];
+  if (bundle.state === "deployed" && !isNew) reported.deployed.add(uid);
+  if (!isNews && reported.open.size === 0) return [];
   const { bundleName, clusterNamespace, clusterName } = deployment;
   const cluster = { namespace: clusterNamespace, name: clusterName };
   const identity = bundleIdentity(rule, { gitRepo: division.view.gitRepo, bundleName, cluster });
   const key = streamKey(identity);
   const isKnown = state.delivery.streams.has(key);
   if (!isKnown && !isNews) return [];
-  if (!isKnown && told.open.size >= limits.newsStreamsMax) return "full";
+  if (!isKnown && reported.open.size >= limits.newsStreamsMax) return "full";
   const message = bundle.state === "open" ? null : messageOf({ rule, division, bundle, event: eventOf[bundle.state] }, now);
-  const { isOpen, effects } = tellNews(state.delivery, { identity, rule, message, isQuiet: bundle.state === "deployed" }, now);
+  const { isOpen, effects } = reportNews(state.delivery, { identity, rule, message, isQuiet: bundle.state === "deployed" }, now);
   if (bundle.state === "deployed") {
-    told.deployed.add(uid);
-    told.awaited.delete(uid);
+    reported.deployed.add(uid);
+    reported.awaited.delete(uid);
   }
   if (isOpen) {
-    told.open.add(key);
+    reported.open.add(key);
     present.add(key);
-  } else told.open.delete(key);
+  } else reported.open.delete(key);
   return effects;
 }
 
@@ -98,11 +102,11 @@ function tellBundle(state: CoreState, { rule, division, told, bundle, present }:
  */
 function leaveOthers(
   state: CoreState,
-  { rule, told, present, isFull }: { rule: Rule; told: ToldBundles; present: ReadonlySet<string>; isFull: boolean },
+  { rule, reported, present, isFull }: { rule: Rule; reported: ReportedBundles; present: ReadonlySet<string>; isFull: boolean },
   now: number,
 ): DeliveryEffect[] {
   const effects: DeliveryEffect[] = [];
-  for (const key of told.open) {
+  for (const key of reported.open) {
     if (present.has(key)) continue;
     const stream = state.delivery.streams.get(key);
     if (stream?.head.phase === "sending") continue;
@@ -112,50 +116,50 @@ function leaveOthers(
       continue;
     }
     if (stream !== undefined && !isFull && possiblePositions(stream).length > 0) {
-      effects.push(...takeBack(state.delivery, { stream, rule }, now));
+      effects.push(...withdraw(state.delivery, { stream, rule }, now));
       orphan(state.delivery, { stream, reason: "unreported" }, now);
       continue;
     }
     if (stream !== undefined) closeStream(state.delivery, stream, now);
-    told.open.delete(key);
+    reported.open.delete(key);
   }
   return effects;
 }
 
 /** Forgets the rules that no longer ask for bundles. If a rule asks again, bundles that are deployed by then are not news. */
 export function forgetBundles(
-  { toldBundles }: CoreState,
+  { reportedBundles }: CoreState,
   { gitRepo, rules }: { gitRepo: GitRepoRecord; rules: readonly Rule[] },
 ): void {
-  const known = toldBundles.get(gitRepo.uid);
+  const known = reportedBundles.get(gitRepo.uid);
   if (known === undefined) return;
   const names = new Set(rules.map(nameOf));
   for (const name of known.keys()) if (!names.has(name)) known.delete(name);
 }
 
 /** Bundles that were already deployed when the rule first asked are not news (docs/guarantees.md#first-sight). */
-function toldBundles(
+function reportedBundles(
   state: CoreState,
   { rule, division, states }: { rule: Rule; division: Division; states: readonly BundleState[] },
-): ToldBundles {
+): ReportedBundles {
   const { uid } = division.view.gitRepo;
-  const ofGitRepo = state.toldBundles.get(uid) ?? new Map<string, ToldBundles>();
-  state.toldBundles.set(uid, ofGitRepo);
+  const ofGitRepo = state.reportedBundles.get(uid) ?? new Map<string, ReportedBundles>();
+  state.reportedBundles.set(uid, ofGitRepo);
   const name = nameOf(rule);
   const attempt = division.memory.key === null ? "" : attemptOf(division.memory.key);
-  const told = ofGitRepo.get(name) ?? {
+  const reported = ofGitRepo.get(name) ?? {
     attempt,
     deployed: new Set(states.filter((it) => it.state === "deployed").map((it) => it.deployment.uid)),
     awaited: new Set(),
     open: new Set(openStreams(state, { rule, division })),
   };
-  ofGitRepo.set(name, told);
-  if (told.attempt !== attempt) {
-    told.attempt = attempt;
-    told.deployed.clear();
+  ofGitRepo.set(name, reported);
+  if (reported.attempt !== attempt) {
+    reported.attempt = attempt;
+    reported.deployed.clear();
   }
-  for (const uids of [told.deployed, told.awaited]) keepPresent(uids, division.view.bundleDeployments);
-  return told;
+  for (const uids of [reported.deployed, reported.awaited]) keepPresent(uids, division.view.bundleDeployments);
+  return reported;
 }
 
 /** Drops the uids of deleted BundleDeployments: clusters come and go while a commit stays. */
@@ -164,15 +168,15 @@ function keepPresent(uids: Set<string>, present: { readonly size: number; has(ui
 }
 
 /** Continues the bundle streams that the former Lease holder stored late, like those loaded at the start. Costs O(streams). */
-export function takeOpenBundles({ delivery, toldBundles, toJudge }: CoreState): void {
+export function takeOpenBundles({ delivery, reportedBundles, toJudge }: CoreState): void {
   for (const { identity, key, gitRepoUid } of delivery.streams.values()) {
     if (!identity.subject.startsWith(bundlePrefix)) continue;
-    toldBundles.get(gitRepoUid)?.get(nameOf(identity))?.open.add(key);
+    reportedBundles.get(gitRepoUid)?.get(nameOf(identity))?.open.add(key);
     toJudge.add(gitRepoUid);
   }
 }
 
-/** The rule's key in `CoreState.toldBundles`. */
+/** The rule's key in `CoreState.reportedBundles`. */
 function nameOf({
   notification: { kind, namespace, name },
   destination,
@@ -191,7 +195,7 @@ function openStreams(state: CoreState, { rule, division }: { rule: Rule; divisio
 }
 
 function messageOf(
-  { rule, division, bundle, event }: Omit<Told, "told" | "present"> & { event: EventType },
+  { rule, division, bundle, event }: Omit<BundleToReport, "reported" | "present"> & { event: EventType },
   now: number,
 ): Message {
   const { view, memory } = division;

@@ -43,7 +43,7 @@ interface Setting {
 
 /** A core around which saves succeed and sends are delivered at once. */
 class Player {
-  readonly told: string[] = [];
+  readonly reported: string[] = [];
   readonly sequences: number[] = [];
   readonly stored = new Map<string, DeliveryDocument>();
   now = startMs;
@@ -70,7 +70,7 @@ class Player {
           else this.unanswered.push(stream);
           continue;
         }
-        this.told.push(`${message.event} ${message.cluster?.name} by ${rule.target || "all"}`);
+        this.reported.push(`${message.event} ${message.cluster?.name} by ${rule.target || "all"}`);
         this.sequences.push(message.sequence);
         this.feed({ kind: "sent", stream, outcome: { kind: "delivered" } });
       }
@@ -103,17 +103,17 @@ describe("clusters that go offline and come back", () => {
   test("the last check-in is older than 45 min: told once; back: told once; the stream is then forgotten, and goes on with greater numbers", () => {
     const player = new Player({ clusters: [cluster("c1", startMs)] });
     player.until(startMs + minutes(44));
-    expect(player.told).toEqual([]);
+    expect(player.reported).toEqual([]);
     player.until(startMs + minutes(120));
-    expect(player.told).toEqual(["ClusterOffline c1 by all"]);
+    expect(player.reported).toEqual(["ClusterOffline c1 by all"]);
     player.feed(cluster("c1", player.now));
     player.until(player.now + minutes(1));
     player.feed(cluster("c1", player.now));
     player.until(player.now + minutes(1));
-    expect(player.told).toEqual(["ClusterOffline c1 by all", "ClusterOnline c1 by all"]);
+    expect(player.reported).toEqual(["ClusterOffline c1 by all", "ClusterOnline c1 by all"]);
     expect(player.streams).toEqual(["clusters"]);
     player.until(player.now + minutes(60));
-    expect(player.told.at(-1)).toBe("ClusterOffline c1 by all");
+    expect(player.reported.at(-1)).toBe("ClusterOffline c1 by all");
     expect(player.sequences).toEqual(player.sequences.toSorted((one, other) => one - other));
     expect(new Set(player.sequences).size).toBe(3);
   });
@@ -128,16 +128,16 @@ describe("clusters that go offline and come back", () => {
     player.unanswered = null;
     waiting.forEach((stream) => player.refuse(stream));
     player.until(player.now + minutes(10));
-    expect(player.told).toEqual(["ClusterOnline c1 by all"]);
+    expect(player.reported).toEqual(["ClusterOnline c1 by all"]);
   });
 
   test("first sight: what was offline before is remembered; its return is told", () => {
     const player = new Player({ clusters: [cluster("c1", startMs - minutes(600)), cluster("new", 0)] });
     player.until(startMs + minutes(120));
-    expect(player.told).toEqual([]);
+    expect(player.reported).toEqual([]);
     player.feed(cluster("c1", player.now));
     player.until(player.now + minutes(1));
-    expect(player.told).toEqual(["ClusterOnline c1 by all"]);
+    expect(player.reported).toEqual(["ClusterOnline c1 by all"]);
   });
 
   test.each([
@@ -149,10 +149,10 @@ describe("clusters that go offline and come back", () => {
     player.feed(silence);
     player.feed(cluster("c1", player.now));
     player.until(startMs + minutes(90));
-    expect(player.told).toEqual(["ClusterOffline c1 by all"]);
+    expect(player.reported).toEqual(["ClusterOffline c1 by all"]);
     player.feed(suspended(false));
     player.until(player.now + minutes(1));
-    expect(player.told.slice(1)).toEqual(["ClusterOnline c1 by all", "ClusterOffline c2 by all"]);
+    expect(player.reported.slice(1)).toEqual(["ClusterOnline c1 by all", "ClusterOffline c2 by all"]);
   });
 
   test("a Notification that was gone for more than a day asks for the first time", () => {
@@ -164,20 +164,20 @@ describe("clusters that go offline and come back", () => {
     expect(player.streams).toEqual([]);
     player.feed(suspended(false));
     player.until(player.now + minutes(60));
-    expect(player.told).toEqual(["ClusterOffline c1 by all"]);
+    expect(player.reported).toEqual(["ClusterOffline c1 by all"]);
   });
 
   test("after a restart nothing is told twice, and what no agent could say while nobody listened gets one interval", () => {
     const first = new Player({ clusters: [cluster("c1", startMs), cluster("c2", startMs + minutes(110))] });
     first.until(startMs + minutes(120));
-    expect(first.told).toEqual(["ClusterOffline c1 by all"]);
+    expect(first.reported).toEqual(["ClusterOffline c1 by all"]);
     const now = startMs + minutes(300);
     const clusters = [cluster("c1", startMs), cluster("c2", startMs + minutes(110))];
     const second = new Player({ documents: [...first.stored.values()], now, clusters });
     second.until(now + minutes(14));
-    expect(second.told).toEqual([]);
+    expect(second.reported).toEqual([]);
     second.until(now + minutes(16));
-    expect(second.told).toEqual(["ClusterOffline c2 by all"]);
+    expect(second.reported).toEqual(["ClusterOffline c2 by all"]);
   });
 
   test("while our time is ahead of the date, which was set back, who checks in by the date is not offline", () => {
@@ -190,7 +190,7 @@ describe("clusters that go offline and come back", () => {
       player.until(startMs + minutes(passed) + aheadMs);
       player.feed(cluster("c1", startMs + minutes(passed)));
     }
-    expect(player.told).toEqual(["ClusterOffline c2 by all"]);
+    expect(player.reported).toEqual(["ClusterOffline c2 by all"]);
   });
 
   test("the target that has the cluster tells, with its own destination", () => {
@@ -201,13 +201,13 @@ describe("clusters that go offline and come back", () => {
     const clusters = [cluster("c1", startMs, { stage: "prod" }), cluster("c2", startMs), cluster("c3", startMs)];
     const player = new Player({ spec: { destinations: [hook()], targets }, clusters });
     player.until(startMs + minutes(120));
-    expect(player.told.toSorted()).toEqual(["ClusterOffline c1 by prod", "ClusterOffline c3 by all"]);
+    expect(player.reported.toSorted()).toEqual(["ClusterOffline c1 by prod", "ClusterOffline c3 by all"]);
   });
 
   test("shards with a name tell nothing of clusters: each would", () => {
     const player = new Player({ shard: "eu", clusters: [cluster("c1", startMs)] });
     player.until(startMs + minutes(120));
-    expect(player.told).toEqual([]);
+    expect(player.reported).toEqual([]);
   });
 
   const gone: CoreInput = { kind: "fleet", change: { kind: "remove", recordKind: "Cluster", uid: "c1" } };
@@ -220,7 +220,7 @@ describe("clusters that go offline and come back", () => {
     expect(player.streams).toContain("cluster/c1");
     player.until(player.now + minutes(24 * 60));
     expect(player.streams).not.toContain("cluster/c1");
-    expect(player.told).toEqual(["ClusterOffline c1 by all"]);
+    expect(player.reported).toEqual(["ClusterOffline c1 by all"]);
   });
 
   test.each([[[]], [[cluster("c9", startMs + minutes(60))]]])(
@@ -232,17 +232,17 @@ describe("clusters that go offline and come back", () => {
       player.until(player.now + minutes(5));
       player.feed(cluster("c1", 0));
       player.until(player.now + minutes(5));
-      expect(player.told).toEqual(["ClusterOffline c1 by all"]);
+      expect(player.reported).toEqual(["ClusterOffline c1 by all"]);
       player.feed(cluster("c1", player.now));
       player.until(player.now + minutes(5));
-      expect(player.told).toEqual(["ClusterOffline c1 by all", "ClusterOnline c1 by all"]);
+      expect(player.reported).toEqual(["ClusterOffline c1 by all", "ClusterOnline c1 by all"]);
     },
   );
 
   test.each([
     ["every", ["ClusterOffline c1 by all"]],
     ["latest", []],
-  ])("what waits when the cluster is deleted is told under order: every, after a restart too: %s", (order, told) => {
+  ])("what waits when the cluster is deleted is told under order: every, after a restart too: %s", (order, reported) => {
     const spec = { destinations: [hook({ order })] };
     const first = new Player({ spec, clusters: [cluster("c1", startMs)] });
     first.isReceiverDown = true;
@@ -253,6 +253,6 @@ describe("clusters that go offline and come back", () => {
     second.until(second.now + minutes(60));
     first.isReceiverDown = false;
     first.until(first.now + minutes(60));
-    expect([first.told, second.told]).toEqual([told, told]);
+    expect([first.reported, second.reported]).toEqual([reported, reported]);
   });
 });

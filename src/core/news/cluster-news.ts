@@ -1,6 +1,6 @@
 import type { CoreState } from "../state/core-state.ts";
 import type { DeliveryEffect } from "../delivery/stream/effect.ts";
-import { takeRule, rememberNews, tellNews } from "./news.ts";
+import { takeRule, rememberNews, reportNews } from "./news.ts";
 import { clusterIdentity, clusterSubject } from "./news-identity.ts";
 import { orphan } from "../delivery/deciding/orphan.ts";
 import { closeStream, openStream, markUnsaved } from "../delivery/stream/state.ts";
@@ -14,7 +14,7 @@ import { clusterEvents } from "../notification/destination-events.ts";
 import type { EventType, Rule } from "../notification/rule.ts";
 import { isRuleOf } from "../state/rule-for-deleted-git-repo.ts";
 
-/** Schedules `tellClusters`, because a cluster or a rule about clusters may have changed. */
+/** Schedules `reportClusters`, because a cluster or a rule about clusters may have changed. */
 export function touchClusters({ clusterWatch, delivery }: CoreState): void {
   if (delivery.shard !== "") return;
   clusterWatch.dueMs = Math.min(clusterWatch.dueMs, clusterWatch.lookedMs + limits.clustersPauseMs);
@@ -28,7 +28,7 @@ export function touchClusters({ clusterWatch, delivery }: CoreState): void {
  * A Notification covers the Clusters of its namespace, a ClusterNotification all; `gitRepos` does not matter. Only the empty
  * shard reports, to avoid duplicates. Costs O(clusters × rules that ask).
  */
-export function tellClusters(state: CoreState, now: number): DeliveryEffect[] {
+export function reportClusters(state: CoreState, now: number): DeliveryEffect[] {
   const { clusterWatch, notifications, inventory } = state;
   if (clusterWatch.dueMs > now) return [];
   clusterWatch.lookedMs = now;
@@ -39,13 +39,13 @@ export function tellClusters(state: CoreState, now: number): DeliveryEffect[] {
   for (const [namespace, list] of clusters) {
     const rules = notifications.resolution.clusterRulesOf(namespace).filter((it) => !it.suspended && asksForClusters(it));
     for (const [, group] of Map.groupBy(rules, nameOf))
-      effects.push(...tellRules(state, { rules: group, namespace, clusters: list, open }, now));
+      effects.push(...reportToRules(state, { rules: group, namespace, clusters: list, open }, now));
   }
   leaveOthers(state, { open, clusters }, now);
   return effects;
 }
 
-interface Asked {
+interface ClustersToReport {
   /** One destination of one Notification, in each target. */
   readonly rules: readonly Rule[];
   readonly namespace: string;
@@ -54,7 +54,7 @@ interface Asked {
   readonly open: Set<string>;
 }
 
-function tellRules(state: CoreState, { rules, namespace, clusters, open }: Asked, now: number): DeliveryEffect[] {
+function reportToRules(state: CoreState, { rules, namespace, clusters, open }: ClustersToReport, now: number): DeliveryEffect[] {
   const effects: DeliveryEffect[] = [];
   const isFirstSight = !markSeen(state, { rules, namespace, open }, now);
   let count = 0;
@@ -67,7 +67,7 @@ function tellRules(state: CoreState, { rules, namespace, clusters, open }: Asked
     const key = streamKey(identity);
     const isKnown = state.delivery.streams.has(key);
     open.add(key);
-    const isOffline = isOfflineAt(state, { cluster, isTold: isKnown || isFirstSight }, now);
+    const isOffline = isOfflineAt(state, { cluster, skipsGrace: isKnown || isFirstSight }, now);
     if (isKnown) count += 1;
     if (!isKnown && (!isOffline || count >= limits.newsStreamsMax)) continue;
     const event = isOffline ? "ClusterOffline" : "ClusterOnline";
@@ -77,21 +77,21 @@ function tellRules(state: CoreState, { rules, namespace, clusters, open }: Asked
     // A rule that asks only for `ClusterOnline` must still remember which clusters went offline.
     const isSilent = isFirstSight || !rule.events.has(event);
     if (isSilent && !isKnown && message !== null) rememberNews(state.delivery, { identity, rule, message }, now);
-    else effects.push(...tellNews(state.delivery, { identity, rule, message, isQuiet: !isOffline }, now).effects);
+    else effects.push(...reportNews(state.delivery, { identity, rule, message, isQuiet: !isOffline }, now).effects);
   }
   return effects;
 }
 
-/** Also schedules a check for when an online cluster would be offline. `isTold` skips the extra interval after the start. */
+/** Also schedules a check for when an online cluster would be offline. `skipsGrace` skips the extra interval after the start. */
 function isOfflineAt(
   { clusterWatch }: CoreState,
-  { cluster, isTold }: { cluster: ClusterRecord; isTold: boolean },
+  { cluster, skipsGrace }: { cluster: ClusterRecord; isReported: boolean },
   now: number,
 ): boolean {
   const { lastSeenMs, checkinIntervalMs } = cluster;
   if (lastSeenMs === 0) return false;
   const silentMs = lastSeenMs + clusterWatch.aheadMs + silenceMaxMs(cluster);
-  const atMs = isTold ? silentMs : Math.max(silentMs, clusterWatch.syncedMs + checkinIntervalMs);
+  const atMs = skipsGrace ? silentMs : Math.max(silentMs, clusterWatch.syncedMs + checkinIntervalMs);
   if (atMs <= now) return true;
   clusterWatch.dueMs = Math.min(clusterWatch.dueMs, atMs);
   return false;
@@ -101,7 +101,7 @@ function isOfflineAt(
  * Records that the destination watches this namespace's clusters, and returns whether it did before. Clusters that are offline at
  * first sight are remembered but not reported.
  */
-function markSeen(state: CoreState, { rules, namespace, open }: Omit<Asked, "clusters">, now: number): boolean {
+function markSeen(state: CoreState, { rules, namespace, open }: Omit<ClustersToReport, "clusters">, now: number): boolean {
   const [rule] = rules;
   if (rule === undefined) return true;
   const identity = { ...clusterIdentity(rule, { namespace, name: "" }), subject: watchSubject };
@@ -146,8 +146,8 @@ function leaveOthers(
 function leaveGone(state: CoreState, stream: StreamState, now: number): void {
   const rule = rulesFor(state, stream.identity).find((it) => it.target === stream.queue[0]?.target);
   if (rule !== undefined) stream.rule = rule;
-  const isTold = rule?.order === "every" && !rule.suspended;
-  orphan(state.delivery, { stream, reason: isTold ? "vacant" : "unreported" }, now);
+  const sendsQueue = rule?.order === "every" && !rule.suspended;
+  orphan(state.delivery, { stream, reason: sendsQueue ? "vacant" : "unreported" }, now);
 }
 
 /** The rules of the stream's destination, in each target. */

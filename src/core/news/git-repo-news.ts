@@ -1,10 +1,10 @@
 import type { CoreState } from "../state/core-state.ts";
 import type { DeliveryEffect } from "../delivery/stream/effect.ts";
-import { takeRule, tellNews } from "./news.ts";
+import { takeRule, reportNews } from "./news.ts";
 import { gitRepoIdentity, gitRepoSubject } from "./news-identity.ts";
 import { standingOf } from "../delivery/stream/standing.ts";
 import { type StreamState, streamKey } from "../delivery/stream/stream.ts";
-import { takeBack } from "../delivery/deciding/take-back.ts";
+import { withdraw } from "../delivery/deciding/withdraw.ts";
 import { possiblePositions } from "../delivery/stream/receiver-position.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
@@ -18,7 +18,7 @@ import { ruleForDeletedGitRepo } from "../state/rule-for-deleted-git-repo.ts";
  * Reports `GitRepoAdded` for a GitRepo that was created after the Notification. This concerns the whole GitRepo, so only the
  * unnamed target's rule reports it. The stream stays open, or each restart would report it again.
  */
-export function tellAdded(
+export function reportAdded(
   state: CoreState,
   { rule, gitRepo }: { rule: Rule; gitRepo: GitRepoRecord },
   now: number,
@@ -29,21 +29,21 @@ export function tellAdded(
   // A waiting message is sent by the current rule, whether that asks for `GitRepoAdded` or `GitRepoRemoved`.
   if (known !== undefined) takeRule(state.delivery, { stream: known, rule }, now);
   if (!rule.events.has("GitRepoAdded"))
-    return known?.queue.at(-1)?.event === "GitRepoAdded" ? takeBack(state.delivery, { stream: known, rule }, now) : [];
+    return known?.queue.at(-1)?.event === "GitRepoAdded" ? withdraw(state.delivery, { stream: known, rule }, now) : [];
   const isNews = gitRepo.creationMs > rule.creationMs && (now - gitRepo.creationMs <= limits.addedMsMax || known !== undefined);
   if (!isNews) return [];
   const message = composeNews(
     { event: "GitRepoAdded", target: "", gitRepo, key: null, startedMs: gitRepo.creationMs, failure: "" },
     now,
   );
-  return tellNews(state.delivery, { identity, rule, message, isQuiet: false }, now).effects;
+  return reportNews(state.delivery, { identity, rule, message, isQuiet: false }, now).effects;
 }
 
 /**
  * Reports `GitRepoRemoved` once, when the first stream loses its GitRepo, by the unnamed target's rule (`ruleForDeletedGitRepo`).
  * The message waits while the Notification is suspended.
  */
-export function tellRemoved(state: CoreState, stream: StreamState, now: number): void {
+export function reportRemoved(state: CoreState, stream: StreamState, now: number): void {
   const { identity } = stream;
   if (identity.subject !== "" && identity.subject !== gitRepoSubject) return;
   const named = { namespace: identity.gitRepoNamespace, name: identity.gitRepoName };
@@ -56,12 +56,13 @@ export function tellRemoved(state: CoreState, stream: StreamState, now: number):
   const own = { uid: stream.gitRepoUid, ...named, repo: stream.repo };
   const last = restoredMemory(state, own);
   const gitRepo = { ...own, branch: "", revision: "", ...last?.followed };
-  const told = state.delivery.streams.get(streamKey(gitRepoIdentity(rule, gitRepo)));
-  if (told?.gitRepoUid === gitRepo.uid && (told.queue.at(-1) ?? told.acknowledged)?.event === "GitRepoRemoved") return;
+  const existing = state.delivery.streams.get(streamKey(gitRepoIdentity(rule, gitRepo)));
+  if (existing?.gitRepoUid === gitRepo.uid && (existing.queue.at(-1) ?? existing.acknowledged)?.event === "GitRepoRemoved")
+    return;
   const commit = last?.key?.commit ?? possiblePositions(standingOf(stream, rule)).at(-1)?.commit ?? "";
   const key = { gitRepoUid: stream.gitRepoUid, commit, generation: 0, forceSyncGeneration: 0 };
   const message = composeNews({ event: "GitRepoRemoved", target: "", gitRepo, key, startedMs: 0, failure: "" }, now);
-  tellNews(state.delivery, { identity: gitRepoIdentity(rule, gitRepo), rule, message, isQuiet: false }, now);
+  reportNews(state.delivery, { identity: gitRepoIdentity(rule, gitRepo), rule, message, isQuiet: false }, now);
 }
 
 export function asksForGitRepos({ events }: Rule): boolean {

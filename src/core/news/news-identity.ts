@@ -6,13 +6,16 @@ interface Named {
   readonly name: string;
 }
 
-type Teller = Pick<Rule, "notification" | "destination" | "target">;
+type ReportingRule = Pick<Rule, "notification" | "destination" | "target">;
 
 /** The subject of streams that report `GitRepoAdded` and `GitRepoRemoved`. */
 export const gitRepoSubject = "gitRepo";
 
 /** The stream that reports that one GitRepo was added or removed. */
-export function gitRepoIdentity({ notification, destination, target }: Teller, { namespace, name }: Named): StreamIdentity {
+export function gitRepoIdentity(
+  { notification, destination, target }: ReportingRule,
+  { namespace, name }: Named,
+): StreamIdentity {
   return { notification, destination, gitRepoNamespace: namespace, gitRepoName: name, target, subject: gitRepoSubject };
 }
 
@@ -23,7 +26,7 @@ export const bundlePrefix = "bundle/";
 
 /** The stream of one bundle on one cluster. */
 export function bundleIdentity(
-  { notification, destination, target }: Teller,
+  { notification, destination, target }: ReportingRule,
   { gitRepo, bundleName, cluster }: { gitRepo: Named; bundleName: string; cluster: Named },
 ): StreamIdentity {
   const subject = `${bundlePrefix}${bundleName}/${cluster.namespace}/${cluster.name}`;
@@ -35,7 +38,7 @@ export function clusterSubject({ name }: { readonly name: string }): string {
 }
 
 /** The stream of one cluster. Without the target: a cluster that moves between targets goes on in its stream. */
-export function clusterIdentity({ notification, destination }: Teller, cluster: Named): StreamIdentity {
+export function clusterIdentity({ notification, destination }: ReportingRule, cluster: Named): StreamIdentity {
   const subject = clusterSubject(cluster);
   return { notification, destination, gitRepoNamespace: cluster.namespace, gitRepoName: "", target: "", subject };
 }

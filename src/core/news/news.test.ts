@@ -3,7 +3,7 @@ import { sampleRule } from "../../../test/samples/rollout.ts";
 import { step } from "../../../test/samples/step-delivery.ts";
 import { sampleMessage } from "../message/sample-message.ts";
 import type { Rule } from "../notification/rule.ts";
-import { tellNews } from "./news.ts";
+import { reportNews } from "./news.ts";
 import { newDeliveryState } from "../delivery/stream/state.ts";
 import type { DeliveryInput } from "../delivery/step.ts";
 import type { StreamIdentity } from "../delivery/stream/stream.ts";
@@ -26,20 +26,20 @@ function sentWhenRepeated(order: "latest" | "every"): readonly string[] {
   const rule = ruleOf(order);
   const identity = identityOf(rule);
   const sent: string[] = [];
-  const tell = () => tellNews(state, { identity, rule, message: sampleMessage("ClusterOffline"), isQuiet: false }, now);
+  const report = () => reportNews(state, { identity, rule, message: sampleMessage("ClusterOffline"), isQuiet: false }, now);
   const feed = (input: Parameters<typeof step>[1]): void => {
     for (const effect of step(state, input, now)) {
-      tell();
+      report();
       if (effect.kind === "save") feed({ kind: "saved", namespace: effect.document.namespace, name: effect.document.name });
       if (effect.kind !== "send") continue;
       sent.push(effect.send.message.event);
       feed({ kind: "sent", stream: effect.send.stream, outcome: { kind: "delivered" } });
     }
   };
-  tell();
-  tell();
+  report();
+  report();
   feed(null);
-  tell();
+  report();
   feed(null);
   return sent;
 }
@@ -52,7 +52,7 @@ test.each(["latest", "every"] as const)("what is so still, while it is told, is 
 function holder(rule: Rule, sawMs: number) {
   const state = newDeliveryState("");
   const message = sampleMessage("ClusterOffline", { createdMs: sawMs });
-  tellNews(state, { identity: identityOf(rule), rule, message, isQuiet: false }, sawMs);
+  reportNews(state, { identity: identityOf(rule), rule, message, isQuiet: false }, sawMs);
   const saves = step(state, null, sawMs).flatMap((it) => (it.kind === "save" ? [it.document] : []));
   return { state, saves };
 }

@@ -9,7 +9,7 @@ import { endLast } from "../delivery/deciding/running-unreported.ts";
 import { type DeliveryState, closeStream, openStream, markUnsaved } from "../delivery/stream/state.ts";
 import { type StreamIdentity, type StreamState, streamKey } from "../delivery/stream/stream.ts";
 import { type ReceiverPosition, positionAfter, possiblePositions, positionOf } from "../delivery/stream/receiver-position.ts";
-import { takeBack } from "../delivery/deciding/take-back.ts";
+import { withdraw } from "../delivery/deciding/withdraw.ts";
 
 /**
  * A report about a subject other than a rollout: a GitRepo that came or went, one bundle on one cluster, or one cluster. There
@@ -27,13 +27,13 @@ export interface News {
 }
 
 /** Passes a subject's current state to its stream. `isOpen`: the stream still has a message to send or a state to remember. */
-export function tellNews(state: DeliveryState, news: News, now: number): { isOpen: boolean; effects: DeliveryEffect[] } {
+export function reportNews(state: DeliveryState, news: News, now: number): { isOpen: boolean; effects: DeliveryEffect[] } {
   const { identity, rule, message, isQuiet } = news;
   const known = state.streams.get(streamKey(identity));
   if (known !== undefined) takeRule(state, { stream: known, rule }, now);
   if (message === null) return { isOpen: known !== undefined, effects: [] };
   if (known !== undefined && known.gitRepoUid !== message.gitRepo.uid) forgetFormer(known, message);
-  if (known !== undefined && isSaid(known, { rule, message })) return settle(state, { stream: known, rule, isQuiet }, now);
+  if (known !== undefined && isReported(known, { rule, message })) return settle(state, { stream: known, rule, isQuiet }, now);
   const answer = rule.events.has(message.event)
     ? (rule.when?.ask(eventDocument(message)) ?? { kind: "yes" })
     : { kind: "no" as const };
@@ -45,15 +45,15 @@ export function tellNews(state: DeliveryState, news: News, now: number): { isOpe
     return { isOpen, effects: [...undecided, ...effects] };
   }
   const stream = known ?? begin(state, { identity, rule, message }, now);
-  const { kind, superseded, fallenOff } = enqueue(stream, rule, message);
+  const { kind, superseded, overflowed } = enqueue(stream, rule, message);
   if (kind === "enqueued") markUnsaved(state, stream, { isUrgent: false, now });
   state.active.add(stream);
-  const count = superseded + fallenOff;
+  const count = superseded + overflowed;
   return count === 0
     ? { isOpen: true, effects: [] }
     : {
         isOpen: true,
-        effects: [{ kind: "note", note: { kind: fallenOff > 0 ? "fellOff" : "superseded", stream: stream.key, count } }],
+        effects: [{ kind: "note", note: { kind: overflowed > 0 ? "fellOff" : "superseded", stream: stream.key, count } }],
       };
 }
 
@@ -110,15 +110,16 @@ function forgetFormer(stream: StreamState, { gitRepo }: Message): void {
  * True if the receiver has this news, or will get it from messages that cannot be withdrawn. Without an acknowledgement it may
  * have nothing: a message that is being stored or sent is only possible, and would be lost if it left the queue.
  */
-function isSaid(stream: StreamState, { rule, message }: { rule: Rule; message: Message }): boolean {
-  const isTold = (it: Pick<ReceiverPosition, "event" | "commit">) => it.event === message.event && it.commit === message.commit;
+function isReported(stream: StreamState, { rule, message }: { rule: Rule; message: Message }): boolean {
+  const isSameNews = (it: Pick<ReceiverPosition, "event" | "commit">) =>
+    it.event === message.event && it.commit === message.commit;
   const last = stream.queue.at(-1);
-  const isQueued = last !== undefined && last.gitRepo.uid === message.gitRepo.uid && isTold(positionAfter(last));
+  const isQueued = last !== undefined && last.gitRepo.uid === message.gitRepo.uid && isSameNews(positionAfter(last));
   // Under `latest` an equal waiting message stays: the acknowledged position may be of a former GitRepo of that name.
   if (last !== undefined && (isQueued || rule.order === "every")) return isQueued && rule.order === "every";
   return (
     stream.acknowledged !== null &&
-    (rule.order === "every" ? possiblePositions(stream).slice(-1) : possiblePositions(stream)).every(isTold)
+    (rule.order === "every" ? possiblePositions(stream).slice(-1) : possiblePositions(stream)).every(isSameNews)
   );
 }
 
@@ -128,7 +129,7 @@ function settle(
   { stream, rule, isQuiet }: { stream: StreamState; rule: Rule; isQuiet: boolean },
   now: number,
 ): { isOpen: boolean; effects: DeliveryEffect[] } {
-  const effects = takeBack(state, { stream, rule }, now);
+  const effects = withdraw(state, { stream, rule }, now);
   const isOpen = stream.queue.length > 0 || !isQuiet;
   if (!isOpen) closeStream(state, stream, now);
   return { isOpen, effects };

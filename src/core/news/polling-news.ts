@@ -1,6 +1,6 @@
 import type { CoreState } from "../state/core-state.ts";
 import type { DeliveryEffect } from "../delivery/stream/effect.ts";
-import { rememberNews, tellNews } from "./news.ts";
+import { rememberNews, reportNews } from "./news.ts";
 import { pollingSubject } from "./news-identity.ts";
 import { streamKey } from "../delivery/stream/stream.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
@@ -19,7 +19,7 @@ export function asksForPolling({ events }: Rule): boolean {
  * down), and `GitRepoReadable` once a poll succeeds. These concern the whole GitRepo, so only the unnamed target's rule reports
  * them. Returns when to look again even if nothing changes.
  */
-export function tellPolling(
+export function reportPolling(
   state: CoreState,
   { rule, gitRepo, memory }: { rule: Rule; gitRepo: GitRepoRecord; memory: RolloutMemory },
   now: number,
@@ -35,12 +35,12 @@ export function tellPolling(
   const atMs = isUnreadable ? unreadableAtMs(rule, { gitRepo, memory }) : now;
   if (atMs > now) return { wakeAtMs: atMs, effects: [] };
   const event = isUnreadable ? "GitRepoUnreadable" : "GitRepoReadable";
-  const saying = { event, target, gitRepo, key: memory.key, startedMs: gitRepo.gitPollingMs || now } as const;
-  const message = composeNews({ ...saying, failure: isUnreadable ? (gitRepo.gitPolling?.message ?? "") : "" }, now);
+  const content = { event, target, gitRepo, key: memory.key, startedMs: gitRepo.gitPollingMs || now } as const;
+  const message = composeNews({ ...content, failure: isUnreadable ? (gitRepo.gitPolling?.message ?? "") : "" }, now);
   if (isKnown || rule.events.has(event)) {
     return {
       wakeAtMs: Infinity,
-      effects: tellNews(state.delivery, { identity, rule, message, isQuiet: !isUnreadable }, now).effects,
+      effects: reportNews(state.delivery, { identity, rule, message, isQuiet: !isUnreadable }, now).effects,
     };
   }
   // The rule asks only for `GitRepoReadable`. Remember the failure, so that its end is news.

@@ -3,8 +3,8 @@ import { badAccounts } from "../../../test/notifications/bad-accounts.ts";
 import { toldOf } from "../../../test/notifications/told-of.ts";
 
 test("every bad account is told where it is wrong, what was found, what is allowed and what to do", () => {
-  const told = Object.entries(badAccounts).map(([title, yaml]) => `# ${title}\n${toldOf(yaml)}`);
-  expect(told.join("\n\n")).toMatchInlineSnapshot(`
+  const reported = Object.entries(badAccounts).map(([title, yaml]) => `# ${title}\n${toldOf(yaml)}`);
+  expect(reported.join("\n\n")).toMatchInlineSnapshot(`
     "# an account without credentials
     InvalidAuth spec.destinations[0].github.auth: auth has neither tokenSecretRef nor appSecretRef. Add one of them.
 
@@ -81,7 +81,7 @@ test("every bad account is told where it is wrong, what was found, what is allow
 });
 
 test("no error repeats what may be a secret, and every error is one printable line", () => {
-  const told = Object.values(badAccounts).flatMap((yaml) => toldOf(yaml).split("\n"));
-  for (const line of told) expect(line).toMatch(/^[A-Z][A-Za-z]+ [\P{C}]+$/u);
-  expect(told.join("\n")).not.toContain("hunter2");
+  const reported = Object.values(badAccounts).flatMap((yaml) => toldOf(yaml).split("\n"));
+  for (const line of reported) expect(line).toMatch(/^[A-Z][A-Za-z]+ [\P{C}]+$/u);
+  expect(reported.join("\n")).not.toContain("hunter2");
 });

@@ -3,8 +3,8 @@ import { badDestinations } from "../../../test/notifications/bad-notifications.t
 import { toldOf } from "../../../test/notifications/told-of.ts";
 
 test("every bad destination is told where it is wrong, what was found, what is allowed and what to do", () => {
-  const told = Object.entries(badDestinations).map(([title, yaml]) => `# ${title}\n${toldOf(yaml)}`);
-  expect(told.join("\n\n")).toMatchInlineSnapshot(`
+  const reported = Object.entries(badDestinations).map(([title, yaml]) => `# ${title}\n${toldOf(yaml)}`);
+  expect(reported.join("\n\n")).toMatchInlineSnapshot(`
     "# when is empty
     MissingField spec.destinations[0].when: An empty string is not an expression. Write what must be true of the event.
 
@@ -278,11 +278,11 @@ test("every bad destination is told where it is wrong, what was found, what is a
 });
 
 test("no error repeats what may be a secret", () => {
-  const told = Object.values(badDestinations).map(toldOf).join("\n");
-  expect(told).not.toContain("hunter2");
+  const reported = Object.values(badDestinations).map(toldOf).join("\n");
+  expect(reported).not.toContain("hunter2");
 });
 
 test("every error is one printable line", () => {
-  const told = Object.values(badDestinations).flatMap((yaml) => toldOf(yaml).split("\n"));
-  for (const line of told) expect(line).toMatch(/^[A-Z][A-Za-z]+ [\P{C}]+$/u);
+  const reported = Object.values(badDestinations).flatMap((yaml) => toldOf(yaml).split("\n"));
+  for (const line of reported) expect(line).toMatch(/^[A-Z][A-Za-z]+ [\P{C}]+$/u);
 });

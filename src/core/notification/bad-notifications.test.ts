@@ -3,8 +3,8 @@ import { badNotifications } from "../../../test/notifications/bad-notifications.
 import { toldOf } from "../../../test/notifications/told-of.ts";
 
 test("every bad Notification is told where it is wrong, what was found, what is allowed and what to do", () => {
-  const told = Object.entries(badNotifications).map(([title, yaml]) => `# ${title}\n${toldOf(yaml)}`);
-  expect(told.join("\n\n")).toMatchInlineSnapshot(`
+  const reported = Object.entries(badNotifications).map(([title, yaml]) => `# ${title}\n${toldOf(yaml)}`);
+  expect(reported.join("\n\n")).toMatchInlineSnapshot(`
     "# a list instead of an object
     NotAnObject Found a list; expected an object of kind Notification or ClusterNotification.
 
@@ -199,11 +199,11 @@ test("every bad Notification is told where it is wrong, what was found, what is 
 });
 
 test("no error repeats what may be a secret", () => {
-  const told = Object.values(badNotifications).map(toldOf).join("\n");
-  expect(told).not.toContain("hunter2");
+  const reported = Object.values(badNotifications).map(toldOf).join("\n");
+  expect(reported).not.toContain("hunter2");
 });
 
 test("every error is one printable line", () => {
-  const told = Object.values(badNotifications).flatMap((yaml) => toldOf(yaml).split("\n"));
-  for (const line of told) expect(line).toMatch(/^[A-Z][A-Za-z]+ [\P{C}]+$/u);
+  const reported = Object.values(badNotifications).flatMap((yaml) => toldOf(yaml).split("\n"));
+  for (const line of reported) expect(line).toMatch(/^[A-Z][A-Za-z]+ [\P{C}]+$/u);
 });

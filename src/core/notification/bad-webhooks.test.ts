@@ -3,8 +3,8 @@ import { badWebhooks } from "../../../test/notifications/bad-webhooks.ts";
 import { toldOf } from "../../../test/notifications/told-of.ts";
 
 test("every bad webhook is told where it is wrong, what was found, what is allowed and what to do", () => {
-  const told = Object.entries(badWebhooks).map(([title, yaml]) => `# ${title}\n${toldOf(yaml)}`);
-  expect(told.join("\n\n")).toMatchInlineSnapshot(`
+  const reported = Object.entries(badWebhooks).map(([title, yaml]) => `# ${title}\n${toldOf(yaml)}`);
+  expect(reported.join("\n\n")).toMatchInlineSnapshot(`
     "# a webhook that is its address
     WrongType spec.destinations[0].webhook: Found a string; expected an object. Write the address under it, as url.
 
@@ -174,7 +174,7 @@ test("every bad webhook is told where it is wrong, what was found, what is allow
 });
 
 test("no error repeats what may be a secret, and each is one printable line", () => {
-  const told = Object.values(badWebhooks).flatMap((yaml) => toldOf(yaml).split("\n"));
-  for (const line of told) expect(line).toMatch(/^[A-Z][A-Za-z]+ [\P{C}]+$/u);
-  expect(told.join("\n")).not.toContain("hunter2");
+  const reported = Object.values(badWebhooks).flatMap((yaml) => toldOf(yaml).split("\n"));
+  for (const line of reported) expect(line).toMatch(/^[A-Z][A-Za-z]+ [\P{C}]+$/u);
+  expect(reported.join("\n")).not.toContain("hunter2");
 });

@@ -268,10 +268,10 @@ function nameOf({ exprKind }: Expression): string {
 }
 
 /** Reads the line and column from the start of CEL's error message. */
-function syntaxProblem(words: string): ConditionProblem {
-  const [, line = "1", column = "1", what = ""] = /<input>:(\d+):(\d+): ([^]*)$/.exec(words) ?? [];
-  const said = what === "" ? words : what;
-  const message = `This is not CEL: ${said.split("\n", 1)[0] ?? ""}. Write a comparison, like rollout.clusters.total > 1.`;
+function syntaxProblem(text: string): ConditionProblem {
+  const [, line = "1", column = "1", what = ""] = /<input>:(\d+):(\d+): ([^]*)$/.exec(text) ?? [];
+  const detail = what === "" ? text : what;
+  const message = `This is not CEL: ${detail.split("\n", 1)[0] ?? ""}. Write a comparison, like rollout.clusters.total > 1.`;
   return { code: "ConditionSyntax", line: Number(line), column: Number(column), message };
 }
 

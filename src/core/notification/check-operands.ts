@@ -17,19 +17,19 @@ const addable: Kinds = ["number", "text", "list"];
 export function operandComplaint(name: string, { target, args }: Operands): string {
   const [one = null, other = null] = args;
   const sign = arithmetic[name];
-  if (sign !== undefined) return misfit([one, other], ["number"], `${sign} is for numbers`);
+  if (sign !== undefined) return typeMismatch([one, other], ["number"], `${sign} is for numbers`);
   if (name === "_+_") {
     if (one !== null && other !== null && one.kind !== other.kind)
       return `This adds ${aKind(one)} and ${aKind(other)}. Add values of the same type.`;
-    return misfit([one, other], addable, "+ is for numbers, strings and lists");
+    return typeMismatch([one, other], addable, "+ is for numbers, strings and lists");
   }
-  if (name === "@in") return misfit([other], ["list", "object"], '"in" needs a list or an object on its right');
-  if (ofTexts.has(name)) return misfit([target, one], ["text"], `${name} is for strings`);
-  if (name === "size") return misfit([target ?? one], ["text", "list", "object"], "size is for strings, lists and objects");
+  if (name === "@in") return typeMismatch([other], ["list", "object"], '"in" needs a list or an object on its right');
+  if (ofTexts.has(name)) return typeMismatch([target, one], ["text"], `${name} is for strings`);
+  if (name === "size") return typeMismatch([target ?? one], ["text", "list", "object"], "size is for strings, lists and objects");
   return "";
 }
 
-function misfit(shapes: readonly (Shape | null)[], allowed: Kinds, rule: string): string {
+function typeMismatch(shapes: readonly (Shape | null)[], allowed: Kinds, rule: string): string {
   const found = shapes.find((it) => it !== null && !allowed.includes(it.kind));
   return found === undefined || found === null ? "" : `${rule}; this is ${aKind(found)}.`;
 }

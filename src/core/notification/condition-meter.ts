@@ -6,7 +6,7 @@ import { patternSize } from "./pattern-size.ts";
 /** Measured costs of the slower operations. One step takes at most about 1 µs. */
 const stepsOfPattern = 25;
 const stepsOfPatternState = 50;
-const lettersInStep = 64;
+const charactersPerStep = 64;
 
 /**
  * Counts the steps of one evaluation and aborts it if there are too many. The cost of a condition depends on the event as well as
@@ -36,7 +36,7 @@ export class ConditionMeter {
   /** Charges for an operation that reads whole texts but does not look into lists or objects. */
   chargeTexts(values: readonly unknown[]): void {
     for (const it of values) {
-      if (typeof it === "string" || it instanceof Uint8Array) this.charge(it.length / lettersInStep);
+      if (typeof it === "string" || it instanceof Uint8Array) this.charge(it.length / charactersPerStep);
     }
   }
 
@@ -50,7 +50,7 @@ export class ConditionMeter {
 
   /** CEL's `matches`. */
   matches(text: string, pattern: string): boolean {
-    this.charge((1 + text.length / lettersInStep) * (1 + pattern.length / lettersInStep));
+    this.charge((1 + text.length / charactersPerStep) * (1 + pattern.length / charactersPerStep));
     let matcher = this.#patterns.get(pattern);
     if (matcher === undefined) {
       this.charge(patternSize(pattern) * stepsOfPattern);

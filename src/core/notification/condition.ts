@@ -27,9 +27,9 @@ export function hasFunction(name: string): boolean {
  */
 export function parseCondition(source: string): Parsed {
   let depth = 0;
-  for (const letter of source) {
-    if ("([{".includes(letter)) depth += 1;
-    if (")]}".includes(letter)) depth -= 1;
+  for (const character of source) {
+    if ("([{".includes(character)) depth += 1;
+    if (")]}".includes(character)) depth -= 1;
     if (depth > limits.conditionDepthMax) throw new Error(`more than ${limits.conditionDepthMax} levels of nested brackets`);
   }
   return parse(source);

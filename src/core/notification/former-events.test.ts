@@ -34,8 +34,8 @@ test("on without quotes is events for who reads YAML 1.1 too", () => {
 
 test("a problem is told where its author wrote it", () => {
   const parsed = parseNotification(notification({ on: ["GitRepoDone"] }));
-  const told = parsed.kind === "invalid" ? parsed.problems.map(formatProblem) : [];
-  expect(told).toEqual([
+  const reported = parsed.kind === "invalid" ? parsed.problems.map(formatProblem) : [];
+  expect(reported).toEqual([
     expect.stringMatching(/^spec\.destinations\[0\]\.on\[0\]: Found "GitRepoDone"/),
     expect.stringMatching(/^spec\.targets\[0\]\.destinations\[0\]\.on\[0\]: /),
   ]);

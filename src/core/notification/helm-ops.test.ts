@@ -6,25 +6,25 @@ destinations:
 - { name: chat, webhook: { url: "https://hooks.example.com" } }
 - { name: status, github: { commitStatus: {} } }
 `;
-const told = (spec: string, name: string, labels = {}) =>
+const reported = (spec: string, name: string, labels = {}) =>
   rulesOf([notification(`${spec}${destinations}`)], { name, labels }).map((it) => it.destination);
 
 describe("who hears of a HelmOp", () => {
   test("nobody who has not asked, whichever GitRepos he asks for", () => {
-    expect(told("", "helmop/shop")).toEqual([]);
-    expect(told('gitRepos: { names: ["*"] }', "helmop/shop")).toEqual([]);
+    expect(reported("", "helmop/shop")).toEqual([]);
+    expect(reported('gitRepos: { names: ["*"] }', "helmop/shop")).toEqual([]);
   });
 
   test("who asks, by webhooks alone; of GitRepos he hears as before", () => {
-    expect(told("helmOps: {}", "helmop/shop")).toEqual(["chat"]);
-    expect(told("helmOps: {}", "shop")).toEqual(["chat", "status"]);
+    expect(reported("helmOps: {}", "helmop/shop")).toEqual(["chat"]);
+    expect(reported("helmOps: {}", "shop")).toEqual(["chat", "status"]);
   });
 
   test("by name and labels", () => {
     const spec = 'helmOps: { names: ["shop*"], selector: { matchLabels: { team: shop } } }';
-    expect(told(spec, "helmop/shop", { team: "shop" })).toEqual(["chat"]);
-    expect(told(spec, "helmop/pay", { team: "shop" })).toEqual([]);
-    expect(told(spec, "helmop/shop")).toEqual([]);
+    expect(reported(spec, "helmop/shop", { team: "shop" })).toEqual(["chat"]);
+    expect(reported(spec, "helmop/pay", { team: "shop" })).toEqual([]);
+    expect(reported(spec, "helmop/shop")).toEqual([]);
   });
 
   test("a ClusterNotification by namespaces too", () => {

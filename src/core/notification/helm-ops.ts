@@ -4,12 +4,12 @@ import type { Problem, Rule } from "./rule.ts";
 import type { WrittenSpec } from "./written-target.ts";
 
 /** Only webhooks report HelmOps, because a chart has no commit on GitHub. */
-export function canTellOf({ config }: Rule, gitRepo: { readonly name: string }): boolean {
+export function canReport({ config }: Rule, gitRepo: { readonly name: string }): boolean {
   return config.type === "webhook" || helmOpNameOf(gitRepo.name) === null;
 }
 
 /** Reports a problem if a Notification selects HelmOps but has no webhook. */
-export function unheardHelmOps({ spec }: Notification, above: WrittenSpec | null): readonly Problem[] {
+export function unreportedHelmOps({ spec }: Notification, above: WrittenSpec | null): readonly Problem[] {
   if (spec.helmOps === undefined) return [];
   const levels: readonly (WrittenSpec | null)[] = [spec, above];
   const written = levels.flatMap((it) => [it, ...(it?.targets ?? [])]).flatMap((it) => it?.destinations ?? []);

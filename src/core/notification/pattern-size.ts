@@ -14,7 +14,7 @@ const groupSize = 2;
 /** A Unicode class has hundreds of ranges, which are merged with its neighbours (measured: about 0.3 ms). */
 const unicodeClassSize = 100;
 /** To ignore case, RE2 visits each letter of a non-ASCII range, up to the last that has a case (measured: about 0.2 µs each). */
-const foldedLettersInStep = 20;
+const foldedCharactersPerStep = 20;
 const lastFolded = 0x1_e9_43;
 
 /**
@@ -58,11 +58,11 @@ function sizeOf(token: string, isFolded: boolean): number {
   const ofClasses = [...token.matchAll(unicodeClasses)].length * unicodeClassSize;
   if (!isFolded || !token.startsWith("[")) return token.length + ofClasses;
   const ends = [...token.matchAll(ranges)].map(({ groups }) => groups?.["end"] ?? "");
-  const letters = ends.reduce((sum, it) => sum + Math.max(0, lastLetter(it) - 0x7f), 0);
-  return token.length + ofClasses + letters / foldedLettersInStep;
+  const letters = ends.reduce((sum, it) => sum + Math.max(0, lastCodePoint(it) - 0x7f), 0);
+  return token.length + ofClasses + letters / foldedCharactersPerStep;
 }
 
-function lastLetter(end: string): number {
+function lastCodePoint(end: string): number {
   if (/^\\[x0-7]/u.test(end)) return lastFolded;
   return Math.min(lastFolded, end.codePointAt(end.length > 2 || end.startsWith("\\") ? 1 : 0) ?? 0);
 }

@@ -170,8 +170,8 @@ function unknownValue(value: unknown, allowed: readonly string[]): string {
   return `Found ${found(value)}; expected ${oneOf(allowed)}.${suggestion}`;
 }
 
-function capitalized(words: string): string {
-  return words.charAt(0).toUpperCase() + words.slice(1);
+function capitalized(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 function valueAt(raw: unknown, path: Path): unknown {

@@ -1,4 +1,4 @@
-import { unheardHelmOps } from "./helm-ops.ts";
+import { unreportedHelmOps } from "./helm-ops.ts";
 import { incompletenessOf } from "./incomplete.ts";
 import type { Notification, NotificationProblem } from "./notification.ts";
 import { destinationsIn, targetOf, wholeDestination } from "./target-set.ts";
@@ -14,7 +14,7 @@ type Path = readonly (string | number)[];
 export function problemsOf(own: Notification, upper: Notification | null): readonly NotificationProblem[] {
   const spec: WrittenSpec = own.spec;
   const above: WrittenSpec | null = upper?.spec ?? null;
-  const found = [...ofDestinations(own, { spec, above }), ...ofTargets(own, { spec, above }), ...unheardHelmOps(own, above)];
+  const found = [...ofDestinations(own, { spec, above }), ...ofTargets(own, { spec, above }), ...unreportedHelmOps(own, above)];
   return found.map((problem) => ({ notification: own.identity, problem }));
 }
 

@@ -140,7 +140,7 @@ targets:
 });
 
 describe("targets that write one context", () => {
-  const toldOf = (context: string) => {
+  const problemsFor = (context: string) => {
     const targets = "[{ name: dev, match: { clusterName: a } }, { name: prod, match: { clusterName: b } }]";
     const destinations = `[{ name: status, github: { commitStatus: { context: "${context}" } } }]`;
     const { problems } = resolveRules([notification(`destinations: ${destinations}\ntargets: ${targets}`)]).rulesOf(gitRepo());
@@ -150,13 +150,13 @@ describe("targets that write one context", () => {
   test("are named, both of them, and so is what the context lacks", () => {
     const writer = 'GitRepo fleet-default/shop: destination "status" of target "dev" writes the commit status "deploy" already.';
     const remedy = "Put {{target.name}} into the context, so that each target has its own.";
-    expect(toldOf("deploy")).toEqual([
+    expect(problemsFor("deploy")).toEqual([
       `Destination "status" of target "prod" is not sent for ${writer} ${remedy}`,
       `Destination "status" of the clusters outside of all targets is not sent for ${writer} ${remedy}`,
     ]);
   });
 
   test("do not where it has the target's name", () => {
-    expect(toldOf("deploy/{{target.name}}")).toEqual([]);
+    expect(problemsFor("deploy/{{target.name}}")).toEqual([]);
   });
 });

@@ -2,7 +2,7 @@ import { settleContexts } from "./context-conflicts.ts";
 import { type Condition, compileCondition } from "./condition.ts";
 import type { WrittenDestination } from "./written-destination.ts";
 import type { IsOwnHost } from "./git-hub-site.ts";
-import { canTellOf } from "./helm-ops.ts";
+import { canReport } from "./helm-ops.ts";
 import { incompletenessOf } from "./incomplete.ts";
 import { makeRule, type RuleFrame } from "./make-rule.ts";
 import { limits } from "../limits.ts";
@@ -66,7 +66,7 @@ interface Level {
  *     without a `match` claims no cluster.
  * 11. `suspend` on a Notification, a target or a destination mutes its rules. The caller checks the GitRepo's own annotation.
  * 12. A GitHub destination makes no rule if the GitRepo's namespace may not report to its repository (`settlePolicy`). It makes
- *     none for a HelmOp either, because a chart has no commit on GitHub (`canTellOf`).
+ *     none for a HelmOp either, because a chart has no commit on GitHub (`canReport`).
  * 13. If two commit statuses or check runs have the same name on the GitRepo's host, the younger makes no rule
  *     (`settleContexts`). core/context-owners.ts does the same between the GitRepos of one repository.
  * 14. Events of a cluster follow the rules of its namespace, whichever GitRepos a Notification selects there (`clusterRulesOf`).
@@ -130,8 +130,8 @@ function resolve(
     rulesOf: onceForEach((gitRepo) => {
       const over = upper.filter((it) => it.selects(gitRepo));
       const under = (lowerByNamespace.get(gitRepo.namespace) ?? []).filter((it) => it.selects(gitRepo));
-      const told = rulesIn(gitRepo.namespace, { over, under }).filter((it) => canTellOf(it, gitRepo));
-      const allowed = settlePolicy(told, { gitRepo, policy });
+      const applicable = rulesIn(gitRepo.namespace, { over, under }).filter((it) => canReport(it, gitRepo));
+      const allowed = settlePolicy(applicable, { gitRepo, policy });
       const settled = settleContexts(allowed.rules, gitRepo, isOwnHost);
       return { rules: settled.rules, problems: [...allowed.problems, ...settled.problems] };
     }),

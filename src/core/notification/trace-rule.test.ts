@@ -175,8 +175,8 @@ test("whatever the levels say, a field's value stands where it is said to", () =
         expect(at(owner, from.path)).toEqual(value);
         expect(at(whole, field)).toEqual(value);
       }
-      const told = new Set(fields.map(({ field }) => formatPath(field)));
-      for (const name of Object.keys(whole?.webhook ?? {})) expect(told).toContain(`webhook.${name}`);
+      const reported = new Set(fields.map(({ field }) => formatPath(field)));
+      for (const name of Object.keys(whole?.webhook ?? {})) expect(reported).toContain(`webhook.${name}`);
     }),
   );
 });

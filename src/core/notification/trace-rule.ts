@@ -124,8 +124,8 @@ function defaultsOf({ events, order, config }: Rule): readonly TracedField[] {
   const byDefault = (field: Path, value: unknown): TracedField => ({ field, value, from: null });
   const both = [byDefault(["events"], [...events]), byDefault(["order"], order)];
   if (config.type !== "webhook") {
-    const said = Object.entries(config).filter(([name, value]) => name !== "type" && value !== "");
-    return [...both, ...said.map(([name, value]) => byDefault(["github", config.type, name], value))];
+    const configured = Object.entries(config).filter(([name, value]) => name !== "type" && value !== "");
+    return [...both, ...configured.map(([name, value]) => byDefault(["github", config.type, name], value))];
   }
   const { method, format, timeoutMs } = config;
   const webhook = Object.entries({ method, format, timeout: formatDuration(timeoutMs) });
@@ -179,9 +179,9 @@ function firstSuspend(
 ): Origin | null {
   for (const notification of levels) {
     const place = notification === null ? undefined : placeOf(notification);
-    const said = at(place?.written, ["suspend"]);
-    if (notification === null || place === undefined || said === undefined) continue;
-    return said === true ? { notification: notification.identity, path: [...place.path, "suspend"] } : null;
+    const configured = at(place?.written, ["suspend"]);
+    if (notification === null || place === undefined || configured === undefined) continue;
+    return configured === true ? { notification: notification.identity, path: [...place.path, "suspend"] } : null;
   }
   return null;
 }

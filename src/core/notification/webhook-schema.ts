@@ -56,7 +56,7 @@ const fields = (secret: SecretSchema) => ({
 /**
  * Finds fields of one webhook that contradict each other. Fields that may be inherited are checked after the levels are merged.
  */
-function complainOfTogether(webhook: WrittenWebhook): readonly Complaint[] {
+function complainOfCombination(webhook: WrittenWebhook): readonly Complaint[] {
   return [...complainOfAddress(webhook), ...complainOfHeader(webhook), ...complainOfFormat(webhook)];
 }
 
@@ -140,7 +140,7 @@ const cel: readonly CelRule[] = [
 
 /** A webhook as a Notification may write it: every field may come from the ClusterNotification of the same name. */
 export function webhookSchema(secret: SecretSchema) {
-  return checked(z.strictObject(fields(secret)).partial(), { complain: complainOfTogether, cel }).describe(
+  return checked(z.strictObject(fields(secret)).partial(), { complain: complainOfCombination, cel }).describe(
     "An HTTP request to any receiver.",
   );
 }

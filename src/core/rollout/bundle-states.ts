@@ -7,7 +7,7 @@ import type { Division, Scope } from "./scope.ts";
 import { type Health, steadySinceMs } from "./health.ts";
 import { appliedSubject, confirmedSubject } from "./subjects.ts";
 import { verdictOf } from "./verdict-of.ts";
-import { wordsOf } from "./words-of.ts";
+import { healthMessage } from "./health-message.ts";
 
 /**
  * The state of one bundle on one cluster, for bundle events.
@@ -46,7 +46,7 @@ export function bundleStates(
     if (health === undefined || scope === undefined) continue;
     const isCorrected = correcting.has(deployment.bundleName);
     const state = stateOf({ deployment, health, scope }, { isSettled, isCorrected, alarm });
-    const message = wordsOf(health);
+    const message = healthMessage(health);
     states.get(scope.target)?.push({ deployment, state, isNew: health.hasMoved || health.hasWorked, message });
   }
   return { states, wakeAtMs: alarm.nextMs };

@@ -1,4 +1,4 @@
-import { inItsWords } from "../fleet/helm-op.ts";
+import { rewordForHelmOp } from "../fleet/helm-op.ts";
 import { limits } from "../limits.ts";
 import type { Alarm } from "./alarm.ts";
 import type { Findings } from "./find-reasons.ts";
@@ -24,7 +24,7 @@ export function findFailure(scope: Scope, found: { tally: Tally; findings: Findi
   }
   const overdueReason = tally.overdue ?? late;
   if (overdueReason === null) return null;
-  return { kind: "deadline", message: inItsWords(scope.view.gitRepo.name, overdueSentence(overdueReason)), clusters: [] };
+  return { kind: "deadline", message: rewordForHelmOp(scope.view.gitRepo.name, overdueSentence(overdueReason)), clusters: [] };
 }
 
 function jobFailure({ ofRollout }: Findings, alarm: Alarm): Failure | null {
@@ -62,7 +62,7 @@ const hasGrace: ReadonlySet<ReasonCode> = new Set<ReasonCode>(["JobFailed", "Not
 /** Reasons that end when other clusters make room. They are not failures while some cluster's wait is excused. */
 const waitsForOthers: ReadonlySet<ReasonCode> = new Set<ReasonCode>(["OutOfSync", "ContentNotCurrent", "BundlePartitions"]);
 /** Reasons that wait for Fleet's controllers. The rest of C is the agent's work, which `verdictOf` judges. */
-const controllersMatter: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
+const controllerReasons: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
   "OutOfSync",
   "ContentNotCurrent",
   "ClusterCommit",
@@ -75,7 +75,7 @@ function overdue(
   { tally, findings }: { tally: Tally; findings: Findings },
   alarm: Alarm,
 ): Reason | null {
-  const candidates = [...findings.ofRollout, ...tally.reasons.filter((it) => controllersMatter.has(it.code))];
+  const candidates = [...findings.ofRollout, ...tally.reasons.filter((it) => controllerReasons.has(it.code))];
   const isLabelled = !candidates.some((it) => it.code === "BundleCommit" || it.code === "NoBundles");
   let found: Reason | null = null;
   for (const candidate of candidates) {

@@ -9,7 +9,7 @@ import type { ReasonCode } from "./rollout.ts";
  * - `okMs`: since when it is ok without a break. The hold counts from here.
  * - `brokenMs`: since when it is broken. Deadlines count from here. A recovery of seconds does not reset it; new work (a changed
  *   deploymentID) and the end of an excused wait do.
- * - `illMs` adds up if it has **relapsed**: resources that were ready fail again and again, for longer than they are healthy in
+ * - `unhealthyMs` adds up if it has **relapsed**: resources that were ready fail again and again, for longer than they are healthy in
  *   between (a crash loop).
  * - `errorMs`: since when applying fails. The agent's retries hide the error briefly and do not reset it; success, a wait for a
  *   dependency and new work do.
@@ -29,7 +29,7 @@ export interface Health {
   /** Infinity before it was broken. */
   brokenMs: number;
   /** The total time that resources were not ready, up to the last recovery. Reset once they were healthy for as long. */
-  illMs: number;
+  unhealthyMs: number;
   /** The last recovery was too short to count. */
   hasRelapsed: boolean;
   /** Infinity while nothing fails. */
@@ -53,13 +53,13 @@ export interface Trouble {
   readonly brokenMs: number;
   readonly errorMs: number;
   /** 0 unless the BundleDeployment had relapsed. */
-  readonly illMs: number;
+  readonly unhealthyMs: number;
   /** See `RolloutMemory.unanswered`; null if the agent was heard. */
   readonly givenMs: number | null;
 }
 
 export function newHealth(deploymentId: string, trouble: Trouble | undefined): Health {
-  const hasRelapsed = trouble !== undefined && trouble.illMs > 0;
+  const hasRelapsed = trouble !== undefined && trouble.unhealthyMs > 0;
   return {
     code: "ClusterMissing",
     message: "",
@@ -67,7 +67,7 @@ export function newHealth(deploymentId: string, trouble: Trouble | undefined): H
     okMs: Infinity,
     soundMs: Infinity,
     brokenMs: trouble?.brokenMs ?? Infinity,
-    illMs: trouble?.illMs ?? 0,
+    unhealthyMs: trouble?.unhealthyMs ?? 0,
     hasRelapsed,
     errorMs: trouble?.errorMs ?? Infinity,
     errorMessage: "",
@@ -110,7 +110,7 @@ export function follow(
     health.brokenMs = Infinity;
     health.errorMs = Infinity;
     health.errorMessage = "";
-    health.illMs = 0;
+    health.unhealthyMs = 0;
     health.hasRelapsed = false;
   } else if (health.code !== code) endCode(health, now);
   if (code === null) {
@@ -138,26 +138,26 @@ function endCode(health: Health, now: number): void {
   const { code, codeMs, hasBeenOk } = health;
   // An excused wait does not count towards the deadline.
   if (code !== null && isExcused.has(code)) health.brokenMs = Infinity;
-  if (code === "NotReady" && hasBeenOk) health.illMs += now - codeMs;
+  if (code === "NotReady" && hasBeenOk) health.unhealthyMs += now - codeMs;
 }
 
 function followRelapse(health: Health, now: number): void {
-  const { illMs, okMs } = health;
-  health.hasRelapsed = illMs > 0 && now - okMs < Math.max(limits.steadyMinMs, Math.min(illMs, limits.steadyMaxMs));
-  if (!health.hasRelapsed) health.illMs = 0;
+  const { unhealthyMs, okMs } = health;
+  health.hasRelapsed = unhealthyMs > 0 && now - okMs < Math.max(limits.steadyMinMs, Math.min(unhealthyMs, limits.steadyMaxMs));
+  if (!health.hasRelapsed) health.unhealthyMs = 0;
 }
 
 /**
  * The time from which the health counts as stable. After relapses that reached the deadline it must first stay ok for as long, or
  * each round of a crash loop would be reported as a recovery.
  */
-export function steadySinceMs({ okMs, illMs, hasRelapsed }: Health, deadlineMs: number): number {
-  return hasRelapsed && illMs >= deadlineMs ? okMs + Math.min(deadlineMs, limits.steadyMaxMs) : okMs;
+export function steadySinceMs({ okMs, unhealthyMs, hasRelapsed }: Health, deadlineMs: number): number {
+  return hasRelapsed && unhealthyMs >= deadlineMs ? okMs + Math.min(deadlineMs, limits.steadyMaxMs) : okMs;
 }
 
 /** The time at which relapses add up to the deadline; Infinity without a relapse. A short dip is never enough. */
-export function relapseDueMs({ codeMs, illMs, hasRelapsed }: Health, deadlineMs: number): number {
-  return hasRelapsed ? codeMs + Math.max(limits.relapseMinMs, deadlineMs - illMs) : Infinity;
+export function relapseDueMs({ codeMs, unhealthyMs, hasRelapsed }: Health, deadlineMs: number): number {
+  return hasRelapsed ? codeMs + Math.max(limits.relapseMinMs, deadlineMs - unhealthyMs) : Infinity;
 }
 
 function followError(health: Health, { code, message }: { code: ReasonCode; message: string }, now: number): void {

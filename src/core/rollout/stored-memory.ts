@@ -29,7 +29,7 @@ const stored = z.object({
   waits: z.record(z.string(), z.number()),
   /** By `troubleKey`: [brokenMs, errorMs or null]. */
   troubles: z.record(z.string(), z.tuple([z.number(), z.number().nullable()])),
-  /** By `troubleKey`: `Health.illMs` of relapsed BundleDeployments. Absent if an earlier version stored the memory. */
+  /** By `troubleKey`: `Health.unhealthyMs` of relapsed BundleDeployments. Absent if an earlier version stored the memory. */
   relapses: z.record(z.string(), z.number()).default({}),
   /**
    * By `troubleKey`: the entries of `RolloutMemory.unanswered` that still show an older error or have waited long. Absent if an
@@ -66,7 +66,7 @@ export function storeMemory(memory: RolloutMemory): { readonly text: string; rea
       [...memory.deployments]
         .filter(([, { hasRelapsed, okMs }]) => hasRelapsed && !alarm.passed(okMs + limits.steadyMaxMs))
         .slice(0, limits.storedTroublesMax)
-        .map(([uid, { illMs }]) => [troubleKey(uid), illMs]),
+        .map(([uid, { unhealthyMs }]) => [troubleKey(uid), unhealthyMs]),
     ),
     unanswered: Object.fromEntries(
       [...memory.unanswered]
@@ -108,7 +108,7 @@ export function restoreMemory(text: string): RolloutMemory | null {
     [...new Set([value.troubles, value.relapses, value.unanswered].flatMap(Object.keys))].map((uid): [string, Trouble] => {
       const [brokenMs, errorMs] = value.troubles[uid] ?? [Infinity, null];
       const givenMs = value.unanswered[uid] ?? null;
-      return [uid, { brokenMs, errorMs: errorMs ?? Infinity, illMs: value.relapses[uid] ?? 0, givenMs }];
+      return [uid, { brokenMs, errorMs: errorMs ?? Infinity, unhealthyMs: value.relapses[uid] ?? 0, givenMs }];
     }),
   );
   return memory;

@@ -6,7 +6,7 @@ import type { Division, Scope } from "./scope.ts";
 import type { ClusterCounts, ClusterFailure, Reason, ReasonCode } from "./rollout.ts";
 import type { Health } from "./health.ts";
 import { verdictOf } from "./verdict-of.ts";
-import { wordsOf } from "./words-of.ts";
+import { healthMessage } from "./health-message.ts";
 
 /** The summary of a scope's BundleDeployments. */
 export interface Tally {
@@ -109,7 +109,8 @@ function countDeployment(count: Count, { deployment, health }: Seen): boolean {
   const reason = reasonOf({ deployment, health, cluster: name, lastSeenMs: cluster?.lastSeenMs ?? 0, status });
   noteReason(reasons, reason);
   if (isOverdue) count.overdue ??= reason;
-  else if (status === "failed") noteFailure(failures, { cluster: name, bundle: deployment.bundleName, message: wordsOf(health) });
+  else if (status === "failed")
+    noteFailure(failures, { cluster: name, bundle: deployment.bundleName, message: healthMessage(health) });
   return isExcused;
 }
 

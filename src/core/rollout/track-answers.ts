@@ -38,7 +38,7 @@ interface Followed {
 }
 
 /** Unanswered BundleDeployments whose cluster has checked in. The change log misses them, because they did not change. */
-export function newlyHeard({ unanswered }: RolloutMemory, view: GitRepoView): readonly string[] {
+export function newlyCheckedIn({ unanswered }: RolloutMemory, view: GitRepoView): readonly string[] {
   return [...unanswered].flatMap(([uid, givenMs]) => {
     const deployment = view.bundleDeployments.get(uid);
     return deployment !== undefined && (view.clusterOf(deployment)?.lastSeenMs ?? 0) > givenMs ? [uid] : [];
@@ -46,7 +46,7 @@ export function newlyHeard({ unanswered }: RolloutMemory, view: GitRepoView): re
 }
 
 /** Reasons that come from the agent's own report in the BundleDeployment. */
-export const isAgentsWord: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
+export const reportedByAgent: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
   "ErrApplied",
   "NotInstalled",
   "NotReady",
@@ -56,5 +56,5 @@ export const isAgentsWord: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
 
 /** Turns an agent's report about the former content into `AwaitingAgent`. */
 export function ofFormerWork(found: Broken | null): Broken | null {
-  return found !== null && isAgentsWord.has(found.code) ? broken("AwaitingAgent", found.message) : found;
+  return found !== null && reportedByAgent.has(found.code) ? broken("AwaitingAgent", found.message) : found;
 }

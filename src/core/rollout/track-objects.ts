@@ -4,13 +4,13 @@ import { isBundleCurrent, partitionClauseNames } from "./is-bundle-current.ts";
 import { isDeployedOnCluster, isOnlyModified } from "./is-deployed-on-cluster.ts";
 import { type RolloutMemory, troubleKey } from "./memory.ts";
 import { type Health, follow, newHealth } from "./health.ts";
-import { followAnswer, isAgentsWord, newlyHeard, ofFormerWork } from "./track-answers.ts";
+import { followAnswer, reportedByAgent, newlyCheckedIn, ofFormerWork } from "./track-answers.ts";
 
 /** Follows the Bundles and BundleDeployments that came, changed or went since the last time (all of them after a new rollout began). */
 export function followObjects(memory: RolloutMemory, view: GitRepoView, now: number): void {
   const changed = memory.version === -1 ? null : view.changes.since(memory.version);
   if (changed === null) followAll(memory, view, now);
-  else for (const uid of new Set([...changed, ...newlyHeard(memory, view)])) followOne(memory, { view, uid }, now);
+  else for (const uid of new Set([...changed, ...newlyCheckedIn(memory, view)])) followOne(memory, { view, uid }, now);
   memory.version = view.changes.version;
   if (changed === null || changed.size > 0) followCounts(memory, view, now);
 }
@@ -46,7 +46,7 @@ function followBundle(memory: RolloutMemory, bundle: BundleRecord, now: number):
     found === null || memory.rule.bundle.every((it) => partitionClauseNames.has(it.name) || it.broken(subject) === null);
   const wasOk = health.hasBeenOk;
   follow(health, { found, isSound, isNewWork: false }, now);
-  if (known === undefined) dateBack(memory, { health, uid: bundle.uid, saidMs: 0 }, now);
+  if (known === undefined) backdate(memory, { health, uid: bundle.uid, reportedMs: 0 }, now);
   if (health.hasBeenOk && !wasOk) memory.progressMs = now;
 }
 
@@ -71,24 +71,24 @@ function followDeployment(
   if (isGiven) noteChanged(memory);
   const answer = followAnswer(memory, { health, deployment, cluster: view.clusterOf(deployment), isGiven });
   if (answer === "back") health.brokenMs = Infinity;
-  const said = isDeployedOnCluster(subject, rule.cluster);
-  const found = answer === "open" ? ofFormerWork(said) : said;
+  const broken = isDeployedOnCluster(subject, rule.cluster);
+  const found = answer === "open" ? ofFormerWork(broken) : broken;
   const isSound = found === null || (found.code === "Modified" && isOnlyModified(subject, rule.cluster));
   const wasOk = health.hasBeenOk;
   follow(health, { found, isSound, isNewWork: hasMoved }, now);
-  const saidMs = found !== null && isAgentsWord.has(found.code) ? deployment.reportedMs : 0;
-  if (known === undefined) dateBack(memory, { health, uid, saidMs }, now);
+  const reportedMs = found !== null && reportedByAgent.has(found.code) ? deployment.reportedMs : 0;
+  if (known === undefined) backdate(memory, { health, uid, reportedMs }, now);
   if (health.hasBeenOk && !wasOk) memory.progressMs = now;
 }
 
 /** Backdates a problem that is found after a restart, to the agent's report or to when an earlier process saw it. */
-function dateBack(
+function backdate(
   { startedMs, troubles }: RolloutMemory,
-  { health, uid, saidMs }: { health: Health; uid: string; saidMs: number },
+  { health, uid, reportedMs }: { health: Health; uid: string; reportedMs: number },
   now: number,
 ): void {
   if (health.code === null || startedMs >= now) return;
-  const sinceMs = saidMs === 0 ? (troubles.get(troubleKey(uid))?.brokenMs ?? now) : saidMs;
+  const sinceMs = reportedMs === 0 ? (troubles.get(troubleKey(uid))?.brokenMs ?? now) : reportedMs;
   health.codeMs = Math.min(now, Math.max(startedMs, sinceMs));
 }
 

@@ -37,7 +37,7 @@ export function verdictOf(
   if (scope.modified === "ignore" && health.soundMs !== Infinity) return readySince(health.soundMs);
   if (code === "Paused") return paused;
   if (isExcused.has(code)) return waiting;
-  if (isAgentsMatter.has(code) && isOffline(cluster, alarm)) return offline;
+  if (agentReasons.has(code) && isOffline(cluster, alarm)) return offline;
   // A cluster that was offline gets the full deadline once it is back.
   const brokenMs = Math.max(health.brokenMs, cluster?.backMs ?? 0);
   const deadline = failsAt(health, { timing: scope.timing, brokenMs });
@@ -52,7 +52,7 @@ function readySince(okMs: number): Verdict {
   return { status: "ready", okMs, isOverdue: false, isExcused: false };
 }
 
-const isAgentsMatter: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
+const agentReasons: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
   "WaitApplied",
   "AwaitingAgent",
   "ErrApplied",

@@ -16,7 +16,7 @@ export interface Handover {
   /** GitRepos that came and are not taken over yet, by uid. */
   readonly arrivals: Map<string, Arrival>;
   /** True while a `takeOver` effect is unanswered. Only one runs at a time, for all arrivals that are due. */
-  isAsked: boolean;
+  isInFlight: boolean;
   /** GitRepos that belong to other shards, by `namespace/name`. */
   readonly elsewhere: Map<string, Pick<GitRepoRecord, "uid" | "namespace" | "repo">>;
 }
@@ -31,7 +31,7 @@ export interface Arrival {
 }
 
 export function newHandover(): Handover {
-  return { arrivals: new Map(), isAsked: false, elsewhere: new Map() };
+  return { arrivals: new Map(), isInFlight: false, elsewhere: new Map() };
 }
 
 /** True if the stream's GitRepo has moved to another shard, which reports on it from then on. */
@@ -48,8 +48,8 @@ function isElsewhere({ elsewhere }: Handover, stream: StreamState): boolean {
   return elsewhere.get(gitRepoNameOf(stream))?.uid === stream.gitRepoUid;
 }
 
-export function handoverDueMs({ arrivals, isAsked }: Handover): number {
+export function handoverDueMs({ arrivals, isInFlight }: Handover): number {
   let next = Infinity;
-  if (!isAsked) for (const { askAtMs } of arrivals.values()) next = Math.min(next, askAtMs);
+  if (!isInFlight) for (const { askAtMs } of arrivals.values()) next = Math.min(next, askAtMs);
   return next;
 }

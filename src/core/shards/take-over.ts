@@ -45,11 +45,11 @@ export function forgetGitRepo({ handover }: ShardState, uid: string): void {
  * that died during a take-over may have stored only some of the streams.
  */
 export function askForArrivals({ handover }: ShardState, now: number): HandoverEffect[] {
-  const { arrivals, isAsked } = handover;
-  if (isAsked || arrivals.size === 0) return [];
+  const { arrivals, isInFlight } = handover;
+  if (isInFlight || arrivals.size === 0) return [];
   const due = [...arrivals].filter(([, { askAtMs }]) => askAtMs <= now);
   if (due.length === 0) return [];
-  handover.isAsked = true;
+  handover.isInFlight = true;
   for (const [, arrival] of due) arrival.sinceMs = Math.min(arrival.sinceMs, now);
   return [{ kind: "takeOver", gitRepoUids: due.map(([uid]) => uid) }];
 }
@@ -71,7 +71,7 @@ export function takeOver(
   /** Uids by `namespace/name`. */
   const taken = new Map<string, string>();
   let hasStreams = false;
-  handover.isAsked = false;
+  handover.isInFlight = false;
   for (const uid of gitRepoUids) {
     const arrival = handover.arrivals.get(uid);
     if (arrival === undefined) continue;

@@ -11,7 +11,7 @@ import type { IsOwnHost } from "../notification/git-hub-site.ts";
 import type { RepositoryPolicy } from "../notification/repository-policy.ts";
 import { type NotificationSet, newNotificationSet } from "./notification-set.ts";
 import type { RolloutMemory } from "../rollout/track.ts";
-import type { ToldBundles } from "./told-bundles.ts";
+import type { ReportedBundles } from "./reported-bundles.ts";
 import { Wakes } from "./wakes.ts";
 
 /** All that the core owns. Only `step` and its parts mutate it. */
@@ -25,7 +25,7 @@ export interface CoreState {
   readonly isOwnHost: IsOwnHost;
   readonly clusterClaims: ClusterClaims;
   /** By GitRepo uid, then by rule. */
-  readonly toldBundles: Map<string, Map<string, ToldBundles>>;
+  readonly reportedBundles: Map<string, Map<string, ReportedBundles>>;
   readonly clusterWatch: ClusterWatch;
   readonly history: History;
   readonly delivery: DeliveryState;
@@ -64,7 +64,7 @@ export function newCoreState({
     repositoryPolicy,
     isOwnHost,
     clusterClaims: new ClusterClaims(),
-    toldBundles: new Map(),
+    reportedBundles: new Map(),
     clusterWatch: { dueMs: Infinity, lookedMs: -Infinity, syncedMs: 0, aheadMs: 0 },
     history: new History(),
     delivery,

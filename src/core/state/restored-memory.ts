@@ -20,9 +20,9 @@ export function restoredMemory(
   );
   const found = streams.flatMap(({ gitRepoUid, rolloutMemory, repo, orphanedFor }) => {
     const memory = gitRepoUid === uid ? restoreMemory(rolloutMemory) : memoryIn(rolloutMemory, uid);
-    return memory === null ? [] : [{ memory, repo, isFed: orphanedFor === "" }];
+    return memory === null ? [] : [{ memory, repo, isAttached: orphanedFor === "" }];
   });
-  const kept = found.find((it) => it.isFed) ?? found[0];
+  const kept = found.find((it) => it.isAttached) ?? found[0];
   if (kept === undefined) return null;
   const { memory, repo } = kept;
   memory.shown = { commit: memory.key?.commit ?? "", repository: repositoryKeyOf(repo) };

@@ -99,8 +99,8 @@ class Evaluation {
     const value = this.#evaluate(node.value, scope);
     const text = asText(isHelperResult(value) ? value.value : value);
     if (this.#escaping === "json") this.#refuseInJson(node, value);
-    const isAsItIs = node.raw || (isHelperResult(value) && value.safeIn.has(this.#escaping));
-    this.#write(isAsItIs ? text : escapeFor(this.#escaping, text), node.position);
+    const isVerbatim = node.raw || (isHelperResult(value) && value.safeIn.has(this.#escaping));
+    this.#write(isVerbatim ? text : escapeFor(this.#escaping, text), node.position);
   }
 
   #refuseInJson(node: OutputNode, value: unknown): void {

@@ -1,5 +1,5 @@
 /** A shorter word could match the end of a candidate by chance. */
-const endLettersMin = 4;
+const suffixLengthMin = 4;
 
 /**
  * The candidate that was probably meant: at most a third of the letters, and no more than 3, are different; else the only one
@@ -16,7 +16,7 @@ export function nearest(word: string, candidates: Iterable<string>): string | nu
     best = candidate;
     bestDistance = distance;
   }
-  if (best !== null || text.length < endLettersMin) return best;
+  if (best !== null || text.length < suffixLengthMin) return best;
   const [only = null, another] = known.filter((it) => it.toLowerCase().endsWith(text));
   return another === undefined ? only : null;
 }

@@ -4,7 +4,7 @@ import { streamPlayer } from "../../../../test/samples/stream-player.ts";
 import type { EventType } from "../../notification/rule.ts";
 
 /** The messages to a webhook that asks only for these events, as a commit is deployed, breaks twice, and is replaced. */
-function heard(...on: readonly EventType[]): string[] {
+function received(...on: readonly EventType[]): string[] {
   const { look, answer, rule } = streamPlayer("webhook");
   rule(sampleRule("webhook", { events: new Set(on) }));
   const seen = [
@@ -30,10 +30,10 @@ function heard(...on: readonly EventType[]): string[] {
 const degradations = ["GitRepoDegraded a", "GitRepoDegraded a", "GitRepoDegraded b", "GitRepoDegraded b"];
 
 test("who asks for failures alone hears of each, though never that it was mended in between", () => {
-  expect(heard("GitRepoFailed", "GitRepoDegraded")).toEqual(degradations);
-  expect(heard("GitRepoDegraded")).toEqual(degradations);
+  expect(received("GitRepoFailed", "GitRepoDegraded")).toEqual(degradations);
+  expect(received("GitRepoDegraded")).toEqual(degradations);
 });
 
 test("a commit that breaks after it was deployed has not failed: who asks for that alone hears nothing", () => {
-  expect(heard("GitRepoFailed")).toEqual([]);
+  expect(received("GitRepoFailed")).toEqual([]);
 });

@@ -42,7 +42,7 @@ export function attachStream(
     // Finish the former repository's queue first: commits of two repositories cannot be compared.
     if (rule.order === "every" && stream.queue.length > 0) return { kind: "postponed", untilMs: now + limits.retryMinMs };
     if (key.commit === "") return { kind: "postponed", untilMs: Infinity };
-    beginAnew(stream, key.commit);
+    resetForRepository(stream, key.commit);
   } else if (stream.gitRepoUid !== "" && stream.gitRepoUid !== gitRepo.uid) recreate(stream);
   stream.gitRepoUid = gitRepo.uid;
   stream.repo = gitRepo.repo;
@@ -55,7 +55,7 @@ function dropQueue(stream: StreamState): void {
 }
 
 /** Forgets all that was reported about the former repository. The first commit of the new one is news. */
-function beginAnew(stream: StreamState, commit: string): void {
+function resetForRepository(stream: StreamState, commit: string): void {
   stream.origin = commit;
   stream.acknowledged = null;
   stream.possible = [];

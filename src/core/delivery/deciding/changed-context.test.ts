@@ -71,16 +71,16 @@ test("words that are closed as the former context's while they are on their way 
 test("a context that is left for the second time, after a pause: all that is pending there is closed", () => {
   const { look, answer, rule, orphan } = streamPlayer("commitStatus");
   /** No closing arrives. */
-  const tell = (sends: readonly Send[]) => {
+  const report = (sends: readonly Send[]) => {
     for (const send of sends) answer(send.stream, send.message.event === "GitRepoRemoved" ? away : undefined);
   };
   rule(named("one"));
-  tell(look(sampleRollout("a", "deploying")));
+  report(look(sampleRollout("a", "deploying")));
   rule(named("two"));
-  tell(look(sampleRollout("a", "deploying")));
+  report(look(sampleRollout("a", "deploying")));
   rule(named("one"));
-  tell(look(sampleRollout("b", "deploying")));
-  tell(orphan("muted"));
+  report(look(sampleRollout("b", "deploying")));
+  report(orphan("muted"));
   rule(named("two"));
   const close = look(sampleRollout("b", "deploying")).find((it) => markNameOf(it.rule, it.message.gitRepo) === "one");
   expect(close?.message.fates.map((it) => it.commit)).toEqual(["a", "b"]);

@@ -32,16 +32,16 @@ test("a webhook that waits for history goes on after maxHold", () => {
 });
 
 test("first sight: of a GitRepo that was just made, and after the Notification, a settled rollout is news", () => {
-  const isTold = ({ ageMs, notificationAgeMs }: { ageMs: number; notificationAgeMs: number }) => {
+  const isReported = ({ ageMs, notificationAgeMs }: { ageMs: number; notificationAgeMs: number }) => {
     const [state, now] = [newDeliveryState(""), 10_000_000];
     const rule = { ...sampleRule("webhook"), creationMs: now - notificationAgeMs };
     const rollout = sampleRollout("a", "ready", { gitRepo: sampleGitRepo({ commit: "a", creationMs: now - ageMs }) });
     consider(state, { rule, rollout, memory: "", knowledge: ahead }, now);
     return [...state.streams.values()].some((it) => it.queue.length > 0);
   };
-  expect(isTold({ ageMs: 20_000, notificationAgeMs: 3_600_000 })).toBe(true);
-  expect(isTold({ ageMs: 120_000, notificationAgeMs: 3_600_000 })).toBe(false);
-  expect(isTold({ ageMs: 20_000, notificationAgeMs: 10_000 })).toBe(false);
+  expect(isReported({ ageMs: 20_000, notificationAgeMs: 3_600_000 })).toBe(true);
+  expect(isReported({ ageMs: 120_000, notificationAgeMs: 3_600_000 })).toBe(false);
+  expect(isReported({ ageMs: 20_000, notificationAgeMs: 10_000 })).toBe(false);
 });
 
 test("a webhook whose process was killed on the way, and that is said again once it is confirmed anew, keeps id and body", () => {
@@ -100,8 +100,8 @@ test("of a GitRepo made anew it is told what may not have arrived of the former 
   crash();
   const { gitRepo, key } = sampleRollout("b", "failed");
   const another = { gitRepo: { ...gitRepo, uid: "another" }, key: { ...key, gitRepoUid: "another" } };
-  const [told] = look(sampleRollout("b", "failed", another));
-  expect(told?.message).toMatchObject({ event: "GitRepoFailed", commit: "b", gitRepo: { uid: "another" } });
+  const [reported] = look(sampleRollout("b", "failed", another));
+  expect(reported?.message).toMatchObject({ event: "GitRepoFailed", commit: "b", gitRepo: { uid: "another" } });
 });
 
 test.each([
@@ -125,8 +125,8 @@ test("a replaced commit that Fleet went back to, and left before that was told, 
   for (const commit of ["a", "b"]) for (const send of look(sampleRollout(commit, "deploying"))) answer(send.stream);
   expect(look(sampleRollout("a", "ready", { wanted: true })).map((it) => it.message.event)).toEqual(["GitRepoRolledBack"]);
   crash();
-  const [told] = look(sampleRollout("c", "ready"));
-  expect(told?.message.fates).toEqual([
+  const [reported] = look(sampleRollout("c", "ready"));
+  expect(reported?.message.fates).toEqual([
     { commit: "b", fate: "deployed", isRevised: true },
     { commit: "a", fate: "deployed", isRevised: true },
   ]);
@@ -143,13 +143,13 @@ test("what may have been told is compared with, though something was attempted a
     pullRequests: () => [],
   };
   const { look, crash } = streamPlayer("webhook", knowledge);
-  const told = ["a", "c", "d"].map((commit) => {
+  const reported = ["a", "c", "d"].map((commit) => {
     look(sampleRollout(commit, "deploying"));
     const [send] = look(sampleRollout(commit, "ready", { wanted: true }));
     crash();
     return send?.message.relation;
   });
-  expect(told).toEqual(["first", "unknownEver", "diverged"]);
+  expect(reported).toEqual(["first", "unknownEver", "diverged"]);
 });
 
 test("what was on the way is forgotten as soon as something else is said", () => {
@@ -252,7 +252,7 @@ test.each([
     }),
     0,
   ],
-] as const)("a write that conflicts: %s", (_, written, told) => {
+] as const)("a write that conflicts: %s", (_, written, reported) => {
   const rule = sampleRule("webhook");
   const state = newDeliveryState("");
   const knowledge = ahead;
@@ -266,7 +266,7 @@ test.each([
   const stored = written(save.document);
   step(state, { kind: "saveConflicted", namespace, name, stored }, 9_000);
   consider(state, { rule, rollout: sampleRollout("a", "failed"), memory: "", knowledge }, 9_000);
-  expect([...state.streams.values()].flatMap((it) => it.queue)).toHaveLength(told);
+  expect([...state.streams.values()].flatMap((it) => it.queue)).toHaveLength(reported);
 });
 
 test("what waits under `every` is kept when it is written again before its rule is known: after a restart, or while it is suspended", () => {

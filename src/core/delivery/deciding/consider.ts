@@ -12,7 +12,7 @@ import { type DeliveryState, openStream, markUnsaved } from "../stream/state.ts"
 import { shownText } from "../stream/shown-text.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { attemptOf } from "../stream/receiver-position.ts";
-import { takeBack } from "./take-back.ts";
+import { withdraw } from "./withdraw.ts";
 import { noteReady } from "./running-unreported.ts";
 import type { Pass } from "./pass.ts";
 
@@ -38,7 +38,7 @@ export function consider(
   const stream = openStream(state, identity);
   const attachment = attachStream(state, { stream, rule, rollout, isDeserted }, now);
   if (attachment.kind === "postponed")
-    return { wakeAtMs: attachment.untilMs, isReportDue: false, effects: takeBack(state, { stream, rule }, now) };
+    return { wakeAtMs: attachment.untilMs, isReportDue: false, effects: withdraw(state, { stream, rule }, now) };
   const known = withHistoryDeadline(knowledge, { stream, rule }, now);
   // A former holder or a lost answer may have left something open. It is settled first; usually there is nothing to do.
   const unplaced = stream.unplaced.length;
@@ -51,7 +51,7 @@ export function consider(
   const { conditionError } = stream;
   remember(state, { stream, rule, rollout, memory, decision }, now);
   // An unconfirmed commit may come from a late git webhook, so it is not added to the stream's history.
-  if (decision.kind !== "unconfirmed" && !isSilentSight(decision) && history !== stream.history) {
+  if (decision.kind !== "unconfirmed" && !isSuspendedOrBaseline(decision) && history !== stream.history) {
     stream.history = history;
     markUnsaved(state, stream, { isUrgent: false, now });
   }
@@ -76,10 +76,11 @@ interface Decided extends Pass {
 function follow(state: DeliveryState, { stream, rule, rollout, decision }: Decided, now: number): DeliveryEffect[] {
   switch (decision.kind) {
     case "say": {
-      const { kind, superseded, fallenOff } = enqueue(stream, rule, decision.message);
+      const { kind, superseded, overflowed } = enqueue(stream, rule, decision.message);
       if (kind === "enqueued") markUnsaved(state, stream, { isUrgent: false, now });
-      stream.isTextOutdated = kind === "alreadyQueued" && saysOtherwise(stream, shownText(rule.config.type, decision.message));
-      return [...noted("superseded", stream, superseded), ...noted("fellOff", stream, fallenOff)];
+      stream.isTextOutdated =
+        kind === "alreadyQueued" && lastQueuedTextDiffers(stream, shownText(rule.config.type, decision.message));
+      return [...noted("superseded", stream, superseded), ...noted("fellOff", stream, overflowed)];
     }
     case "settled":
       // At first sight the queue is empty, so there is nothing to withdraw.
@@ -87,20 +88,20 @@ function follow(state: DeliveryState, { stream, rule, rollout, decision }: Decid
       return [];
     case "awaitHistory":
       stream.awaitsHistorySinceMs = Math.min(stream.awaitsHistorySinceMs, now);
-      return takeBack(state, { stream, rule }, now);
+      return withdraw(state, { stream, rule }, now);
     case "unconfirmed":
-      return [...rejectStale(stream, rollout.key.commit, decision.reason), ...takeBack(state, { stream, rule }, now)];
+      return [...rejectStale(stream, rollout.key.commit, decision.reason), ...withdraw(state, { stream, rule }, now)];
     case "nothing":
     case "undecided": {
-      const effects = takeBack(state, { stream, rule }, now);
-      stream.isTextOutdated = saysOtherwise(stream, stream.shownText);
+      const effects = withdraw(state, { stream, rule }, now);
+      stream.isTextOutdated = lastQueuedTextDiffers(stream, stream.shownText);
       return effects;
     }
   }
 }
 
 /** True if the last queued message shows a text other than `text`. */
-function saysOtherwise({ queue, destinationType }: StreamState, text: string): boolean {
+function lastQueuedTextDiffers({ queue, destinationType }: StreamState, text: string): boolean {
   const last = queue.at(-1);
   return last !== undefined && shownText(destinationType, last) !== text;
 }
@@ -115,7 +116,7 @@ function remember(
   if (decision.kind !== "unconfirmed") stream.staleCommit = "";
   if (rollout.phase === "ready" && decision.kind === "nothing" && decision.reason === "notAsked")
     noteReady(state, { stream, rule, rollout }, now);
-  if (stream.origin === "" && !isSilentSight(decision)) {
+  if (stream.origin === "" && !isSuspendedOrBaseline(decision)) {
     stream.origin = rollout.key.commit;
     // Urgent: after a restart without `origin`, the outcome would look old and would not be reported.
     markUnsaved(state, stream, { isUrgent: true, now });
@@ -128,7 +129,7 @@ function remember(
 }
 
 /** True if the rollout is suspended, or is seen for the first time and may have settled long ago. */
-function isSilentSight(decision: Decision): boolean {
+function isSuspendedOrBaseline(decision: Decision): boolean {
   return decision.kind === "nothing" && (decision.reason === "firstSight" || decision.reason === "suspended");
 }
 

@@ -6,12 +6,12 @@ import type { Fate, Message } from "../../message/message.ts";
 import { pendingFromMs } from "../../message/pending-from.ts";
 import type { EventType, Rule } from "../../notification/rule.ts";
 import type { Rollout } from "../../rollout/rollout.ts";
-import { fatesOfMerges, fatesToTell } from "./fates.ts";
+import { fatesOfMerges, fatesToReport } from "./fates.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { traitsOf } from "../stream/traits.ts";
 import { movedPullRequests } from "./moved-pull-requests.ts";
 import { type RolloutHistory, deployedBefore, ranBefore } from "../stream/rollout-history.ts";
-import { isNews, looksSettled, saysUnsettled, wasDeployed } from "../stream/said.ts";
+import { isNews, looksSettled, meansUnsettled, wasDeployed } from "../stream/event-meaning.ts";
 import { shownText } from "../stream/shown-text.ts";
 import { type Standing, standingOf } from "../stream/standing.ts";
 import { type StepBack, stepBack } from "./step-back.ts";
@@ -54,15 +54,15 @@ export function decide(
   const { commit } = rollout.key;
   if (commit === "") return nothing("firstSight");
   const standing = withRunningUnreported(standingOf(stream, rule), { commit, attempt: stream.history.attempt }, knowledge);
-  const told = possiblePositions(standing);
-  if (told.length === 0 && stream.origin === "" && !isNew(rollout, rule, now)) {
+  const positions = possiblePositions(standing);
+  if (positions.length === 0 && stream.origin === "" && !isNew(rollout, rule, now)) {
     if (rollout.phase === "ready") return { kind: "settled" };
     if (rollout.phase === "deploying" && looksSettled(rollout)) return nothing("firstSight");
   }
   // Only a webhook continues without an answer. Other streams are decided again when the answer comes.
   const historyDeadlineMs =
     rule.config.type === "webhook" ? Math.min(stream.awaitsHistorySinceMs, now) + rule.timing.maxHoldMs : Infinity;
-  const admission = admit({ seen: told, candidate: { commit, wanted: rollout.wanted } }, (base) =>
+  const admission = admit({ seen: positions, candidate: { commit, wanted: rollout.wanted } }, (base) =>
     knowledge.relation(base, commit),
   );
   // Unplaced messages were decided earlier, so they must be queued first.
@@ -73,10 +73,10 @@ export function decide(
   if (back === null) return { kind: "awaitHistory", reason: "relation", wakeAtMs: historyDeadlineMs };
   const news = nextEvent({ stream, standing, rule, rollout }, back, now);
   const isReady = rollout.phase === "ready";
-  const all = traitsOf(rule.config.type).marksCommits ? fatesToTell(history, { isReady }, knowledge) : [];
+  const all = traitsOf(rule.config.type).marksCommits ? fatesToReport(history, { isReady }, knowledge) : [];
   // Mark no other commit as failed yet: the commit that the clusters run may count as deployed in a moment.
   const fates = rollout.former?.hasSettled === false ? all.filter(({ fate }) => fate !== "failed") : all;
-  const event = news ?? restatedEvent(told, { rule, rollout, fates });
+  const event = news ?? restatedEvent(positions, { rule, rollout, fates });
   if (event === null) return nothing("said");
   if (!rule.events.has(event)) return nothing("notAsked");
   const isRestated = news === null;
@@ -182,31 +182,31 @@ function nextEvent(
   back: StepBack,
   now: number,
 ): EventType | null {
-  const told = possiblePositions(standing);
+  const positions = possiblePositions(standing);
   const { acknowledged } = standing;
   const { phase, key } = rollout;
   // Without an acknowledged position the receiver may know nothing, so every phase is news.
-  if (acknowledged !== null && !told.some((it) => isNews(rollout, it))) return null;
+  if (acknowledged !== null && !positions.some((it) => isNews(rollout, it))) return null;
   if (phase === "deploying") return "GitRepoDeploying";
   if (phase === "ready") return back.isOpen ? "GitRepoRolledBack" : "GitRepoReady";
   // A receiver that does not ask for GitRepoReady can get GitRepoDegraded without an earlier success.
   const isReadyKnown =
     !rule.events.has("GitRepoReady") ||
-    (acknowledged !== null && told.every((it) => it.commit === key.commit && wasDeployed(it.event)));
+    (acknowledged !== null && positions.every((it) => it.commit === key.commit && wasDeployed(it.event)));
   if (!isReadyKnown || attemptOf(key) !== stream.history.attempt) return "GitRepoFailed";
   // A mark on GitHub must not stay green if the commit was ready only for a moment (a crash loop).
   const isMark = traitsOf(rule.config.type).followsText !== "never" && !rule.events.has("GitRepoDegraded");
-  return isMark && now - stream.history.readyMs <= limits.illAfterSuccessMs ? "GitRepoFailed" : "GitRepoDegraded";
+  return isMark && now - stream.history.readyMs <= limits.unhealthyAfterSuccessMs ? "GitRepoFailed" : "GitRepoDegraded";
 }
 
 /** The event to send again, so that GitHub shows the current text ("31/40 clusters ready") and the fates of other commits. */
 function restatedEvent(
-  told: readonly ReceiverPosition[],
+  positions: readonly ReceiverPosition[],
   { rule, rollout, fates }: Pick<Draft, "rule" | "rollout" | "fates">,
 ): EventType | null {
-  const last = told.at(-1);
+  const last = positions.at(-1);
   if (traitsOf(rule.config.type).followsText === "never" || last?.commit !== rollout.key.commit) return null;
-  if (rollout.phase === "deploying") return saysUnsettled(last.event) ? "GitRepoDeploying" : null;
+  if (rollout.phase === "deploying") return meansUnsettled(last.event) ? "GitRepoDeploying" : null;
   if (rollout.phase === "ready") return fates.length > 0 ? "GitRepoReady" : null;
   return last.event === "GitRepoFailed" || last.event === "GitRepoDegraded" ? last.event : null;
 }

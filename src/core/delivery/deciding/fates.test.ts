@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { RelationOrUnknown } from "../../history/relation.ts";
-import { fateOf, fatesToTell } from "./fates.ts";
+import { fateOf, fatesToReport } from "./fates.ts";
 import { type RolloutHistory, type Turn, intended, observe } from "../stream/rollout-history.ts";
 
 const turn = (commit: string, outcome: Turn["outcome"], shows: Turn["shows"]): Turn => ({ commit, outcome, shows });
@@ -39,7 +39,7 @@ test("a look asks nothing again before the history has changed, or more is known
   let questions = 0;
   const relation = (base: string, head: string) => (questions++, alphabetic(base, head));
   const history: RolloutHistory = { turns: [turn("b", "open", "pending"), opensD], runs: "", attempt: "", readyMs: 0 };
-  const look = (seen: RolloutHistory, revision: number) => fatesToTell(seen, { isReady: false }, { relation, revision });
+  const look = (seen: RolloutHistory, revision: number) => fatesToReport(seen, { isReady: false }, { relation, revision });
   const asked = [history, history].map((it) => (look(it, 1), questions));
   expect(asked[0]).toBeGreaterThan(0);
   expect(asked[1]).toBe(asked[0]);
@@ -52,11 +52,11 @@ test("a look asks nothing again before the history has changed, or more is known
 
 test("a shared failure that may have arrived is written again while the commit is ill, and taken back when it is well", () => {
   const turns = [turn("b", "open", "deployed"), turn("c", "ill", "ended")];
-  const ill: RolloutHistory = { turns, runs: "c", attempt: "", readyMs: 1 };
-  const fatesOf = (history: RolloutHistory, isReady: boolean) => fatesToTell(history, { isReady }, { relation: alphabetic });
-  const attempted = intended(ill, "c", { event: "GitRepoFailed", fates: fatesOf(ill, false) });
+  const unhealthy: RolloutHistory = { turns, runs: "c", attempt: "", readyMs: 1 };
+  const fatesOf = (history: RolloutHistory, isReady: boolean) => fatesToReport(history, { isReady }, { relation: alphabetic });
+  const attempted = intended(unhealthy, "c", { event: "GitRepoFailed", fates: fatesOf(unhealthy, false) });
   expect(fatesOf(attempted, false)).toEqual([{ commit: "b", fate: "failed", isRevised: true }]);
   const key = { gitRepoUid: "u", commit: "c", generation: 1, forceSyncGeneration: 0 };
-  const well = observe(attempted, { phase: "ready", key }, { turnsMax: 9, now: 2 });
-  expect(fatesOf(well, true)).toEqual([{ commit: "b", fate: "deployed", isRevised: true }]);
+  const healthy = observe(attempted, { phase: "ready", key }, { turnsMax: 9, now: 2 });
+  expect(fatesOf(healthy, true)).toEqual([{ commit: "b", fate: "deployed", isRevised: true }]);
 });

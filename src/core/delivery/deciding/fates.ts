@@ -4,7 +4,7 @@ import type { Fate } from "../../message/message.ts";
 import type { EventType } from "../../notification/rule.ts";
 import type { Knowledge } from "./knowledge.ts";
 import type { MovedPullRequests } from "./moved-pull-requests.ts";
-import { type RolloutHistory, type Turn, hasRun, isOpen, saysSuccess } from "../stream/rollout-history.ts";
+import { type RolloutHistory, type Turn, hasRun, isOpen, showsSuccess } from "../stream/rollout-history.ts";
 
 interface Found {
   readonly isReady: boolean;
@@ -19,7 +19,7 @@ const found = new WeakMap<RolloutHistory, Found>();
  * Returns the changed fates of all commits except Fleet's current one. Without `isReady` (the running commit is tried again, or
  * fails for a moment), "deployed" and "rolledBack" are held back.
  */
-export function fatesToTell(
+export function fatesToReport(
   history: RolloutHistory,
   { isReady }: { readonly isReady: boolean },
   { relation, revision }: Pick<Knowledge, "relation" | "revision">,
@@ -30,17 +30,17 @@ export function fatesToTell(
   const crowded = new Set(others.filter(isOpen).slice(0, -limits.replacedMax));
   const fates = others.flatMap((turn): readonly Fate[] => {
     if (turn.shows === "" && !hasRun(turn)) return [];
-    const so = fateOf(turn, history, relation);
-    const fate = so === "waiting" && crowded.has(turn) ? "crowdedOut" : so;
+    const ownFate = fateOf(turn, history, relation);
+    const fate = ownFate === "waiting" && crowded.has(turn) ? "crowdedOut" : ownFate;
     // An unknown fate is reported later, and does not delay the fates of other commits.
     if (fate === null || fate === "unknownYet" || fate === turn.shows) return [];
     const isSuccess = fate === "deployed" || fate === "ran";
     if (!isReady && (fate === "deployed" || fate === "rolledBack")) return [];
     // A commit without a mark gets one only if it is rolled back. A success is not repeated.
-    if (turn.shows === "" ? fate !== "rolledBack" : isSuccess && saysSuccess(turn)) return [];
+    if (turn.shows === "" ? fate !== "rolledBack" : isSuccess && showsSuccess(turn)) return [];
     // The mark may show another commit's outcome, if only a part of a message arrived. A commit's own failure stays.
-    const isIll = fate === "failed" && history.turns.at(-1)?.outcome === "ill";
-    const mayShowOpposite = (isSuccess || isIll) && turn.outcome !== "failed";
+    const isUnhealthy = fate === "failed" && history.turns.at(-1)?.outcome === "ill";
+    const mayShowOpposite = (isSuccess || isUnhealthy) && turn.outcome !== "failed";
     const isRevised = fate !== "rolledBack" && turn.shows !== "ended" && (mayShowOpposite || !isOpen(turn));
     return [{ commit: turn.commit, fate, ...(isRevised && { isRevised }) }];
   });

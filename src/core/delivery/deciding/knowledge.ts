@@ -27,20 +27,20 @@ export function withHistoryDeadline(
 ): KnowledgeWithDeadline {
   if (rule.config.type !== "webhook" || now - stream.awaitsHistorySinceMs < rule.timing.maxHoldMs)
     return { ...knowledge, hasGuessed: false };
-  const patience = {
+  const withDeadline = {
     ...knowledge,
     hasGuessed: false,
     relation: (base: string, head: string) => {
       const relation = knowledge.relation(base, head);
       if (relation !== "unknownYet") return relation;
-      patience.hasGuessed = true;
+      withDeadline.hasGuessed = true;
       return "unknownEver";
     },
     pullRequests: (base: string, head: string) => {
       const pullRequests = knowledge.pullRequests(base, head);
-      patience.hasGuessed ||= pullRequests === null;
+      withDeadline.hasGuessed ||= pullRequests === null;
       return pullRequests ?? [];
     },
   };
-  return patience;
+  return withDeadline;
 }

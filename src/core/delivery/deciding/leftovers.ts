@@ -1,7 +1,7 @@
 import { repositoryKeyOf } from "../../history/parse-repository.ts";
 import { type GitHubAccount, accountKey, areOnOneGitHub } from "../../notification/git-hub-account.ts";
 import { orphan } from "./orphan.ts";
-import { takeBackWaiting } from "../stream/queue.ts";
+import { withdrawWaiting } from "../stream/queue.ts";
 import { type DeliveryState, addStream, closeStream } from "../stream/state.ts";
 import { leftoverOf, writerOf } from "../stream/leftover-identity.ts";
 import { resetHead, setPhase } from "../stream/head.ts";
@@ -24,7 +24,7 @@ export function leaveBehind(state: DeliveryState, stream: StreamState, now: numb
     const others = former.history.turns.filter((it) => !own.has(it.commit));
     left.history = { ...left.history, turns: [...others, ...left.history.turns.filter((it) => own.has(it.commit))] };
     // A muted stream may have queued a message that closes only its own marks. `orphan` makes a new one for both streams.
-    takeBackWaiting(left);
+    withdrawWaiting(left);
     closeStream(state, former, now);
   }
   // Use the same part, so that one write stores both streams.

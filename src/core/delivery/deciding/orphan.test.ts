@@ -24,8 +24,8 @@ function orphaned(options: {
   return state;
 }
 
-const lastWords = (["latest", "every"] as const).map((order) => ({ type: "webhook", order, reason: "removed" }) as const);
-test.each([...lastWords, { type: "commitStatus", order: "latest", reason: "unreported" } as const])(
+const finalMessages = (["latest", "every"] as const).map((order) => ({ type: "webhook", order, reason: "removed" }) as const);
+test.each([...finalMessages, { type: "commitStatus", order: "latest", reason: "unreported" } as const])(
   "what is still to be told though nothing follows is tried for three days, and given up aloud: $type, $order, $reason",
   (how) => {
     const state = orphaned(how);

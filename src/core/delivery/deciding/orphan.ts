@@ -12,8 +12,8 @@ import { fateOf } from "./fates.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { traitsOf } from "../stream/traits.ts";
 import { arrivals } from "./moved-pull-requests.ts";
-import { takeBackWaiting } from "../stream/queue.ts";
-import { deployedBefore, mayBePending, saysSuccess } from "../stream/rollout-history.ts";
+import { withdrawWaiting } from "../stream/queue.ts";
+import { deployedBefore, mayBePending, showsSuccess } from "../stream/rollout-history.ts";
 import { type DeliveryState, closeStream, markUnsaved } from "../stream/state.ts";
 import { isLeftover } from "../stream/leftover-identity.ts";
 import { type Orphaned, type StreamState, postponeGivingUp } from "../stream/stream.ts";
@@ -40,7 +40,7 @@ export function orphan(state: DeliveryState, { stream, reason, knowledge = nothi
   if (marksCommits && (stream.rule === null || marksElsewhere(stream, stream.rule)))
     stream.rule = closingRule(stream, accountFor(stream));
   if (stream.queue.some((it) => it.event === "GitRepoRemoved")) return;
-  if (marksCommits) takeBackWaiting(stream);
+  if (marksCommits) withdrawWaiting(stream);
   const fates = marksCommits ? closingFates({ stream, reason, knowledge }) : [];
   const pullRequests = keepsRow ? leftPullRequests({ stream, reason, knowledge }) : [];
   if (fates === null || pullRequests === null) {
@@ -71,7 +71,7 @@ function closingFates({ stream, reason, knowledge }: Required<Left>): readonly F
   const { history, destinationType } = stream;
   const open = mayBePending(history);
   const isLeft = isGone(reason) && traitsOf(destinationType).showsEnvironment;
-  const active = isLeft ? history.turns.filter((it) => it.shows !== "deployed" && saysSuccess(it)).slice(-1) : [];
+  const active = isLeft ? history.turns.filter((it) => it.shows !== "deployed" && showsSuccess(it)).slice(-1) : [];
   const fates = open.map(({ commit, ...turn }): { commit: string; fate: Fate["fate"] | "unknownYet" } => {
     if (reason !== "removed") return { commit, fate: "unreported" };
     const fate = fateOf({ commit, ...turn }, history, (base, head) => knowledge.relation(base, head));
@@ -117,9 +117,9 @@ export function marksElsewhere({ identity, destinationType, markName }: StreamSt
  * `latest` they are withdrawn if the stream missed the end (it was muted, or no process ran): they may be outdated.
  */
 export function setFinalRule(rule: Rule | null, stream: StreamState): void {
-  const isLastWord = stream.orphanedFor === "removed" || (stream.orphanedFor === "" && stream.rule !== null);
+  const sendsFinalMessage = stream.orphanedFor === "removed" || (stream.orphanedFor === "" && stream.rule !== null);
   stream.rule = rule;
-  if (!isLastWord && rule?.order === "latest") takeBackWaiting(stream);
+  if (!sendsFinalMessage && rule?.order === "latest") withdrawWaiting(stream);
 }
 
 /**
@@ -136,12 +136,12 @@ export function sweepOrphans(
   for (const stream of state.orphans) {
     if (isKept(stream) || stream.head.phase === "sending" || (stream.orphanedFor === "moved" && isInAnotherShard(stream)))
       continue;
-    const isDone = isLeftover(stream.identity) ? isClosed(stream) : stream.orphanedFor === "removed" && isSaid(stream);
-    const isTold = isStillTold(stream);
-    if (!isDone && now - stream.orphanedMs < (isTold ? limits.giveUpMs : limits.orphanKeptMs)) continue;
+    const isDone = isLeftover(stream.identity) ? isClosed(stream) : stream.orphanedFor === "removed" && isFullyReported(stream);
+    const isReporting = isStillReporting(stream);
+    if (!isDone && now - stream.orphanedMs < (isReporting ? limits.giveUpMs : limits.orphanKeptMs)) continue;
     // A recreated stream starts numbering at the current second (`nextSequence`), and must not reuse a number.
     if (stream.sequence >= Math.floor(now / 1_000)) continue;
-    if (isTold) effects.push(...abandon(stream));
+    if (isReporting) effects.push(...abandon(stream));
     closeStream(state, stream, now);
   }
   return effects;
@@ -158,12 +158,12 @@ function isClosed(stream: StreamState): boolean {
 }
 
 /** True if the orphan still tries to send its last messages or to close marks. Other orphans only keep their queue. */
-function isStillTold(stream: StreamState): boolean {
+function isStillReporting(stream: StreamState): boolean {
   const { queue, orphanedFor, destinationType } = stream;
-  const isLastWord = orphanedFor === "removed" || orphanedFor === "vacant";
+  const sendsFinalMessage = orphanedFor === "removed" || orphanedFor === "vacant";
   return (
     (queue.length > 0 || closingWaits(stream)) &&
-    (isLastWord || (orphanedFor === "unreported" && traitsOf(destinationType).marksCommits))
+    (sendsFinalMessage || (orphanedFor === "unreported" && traitsOf(destinationType).marksCommits))
   );
 }
 
@@ -173,7 +173,7 @@ function abandon({ key, rule, queue, destinationType, lastError: reason }: Strea
   return queue.map((message) => ({ kind: "note", note: { kind: "abandoned", stream: key, message, rule, reason } }));
 }
 
-function isSaid(stream: StreamState): boolean {
+function isFullyReported(stream: StreamState): boolean {
   const { queue, acknowledged, destinationType } = stream;
   const { marksCommits, keepsRow } = traitsOf(destinationType);
   const hasClosed = acknowledged?.event === "GitRepoRemoved" && (marksCommits || keepsRow);

@@ -1,5 +1,5 @@
 import { admit } from "../../history/admit.ts";
-import { toldMoves } from "../../message/compose.ts";
+import { reportedMoves } from "../../message/compose.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { movedPullRequests } from "./moved-pull-requests.ts";
@@ -14,7 +14,7 @@ import { possiblePositions, positionOf } from "../stream/receiver-position.ts";
  * at the first message whose git history is not known yet. Returns the number of messages that fell off the queue.
  */
 export function requeueUnplaced({ stream, rule }: { stream: StreamState; rule: Rule }, knowledge: Knowledge): number {
-  let fallenOff = 0;
+  let overflowed = 0;
   for (let [message] = stream.unplaced; message !== undefined; [message] = stream.unplaced) {
     const { commit, rolledBackFrom } = positionOf(message);
     const standing = standingOf(stream, rule);
@@ -32,7 +32,7 @@ export function requeueUnplaced({ stream, rule }: { stream: StreamState; rule: R
     stream.unplaced.shift();
     if (admission.relation === "behind" && admission.base !== rolledBackFrom) continue;
     const { relation, epoch, base: previousCommit } = admission;
-    fallenOff += enqueue(stream, rule, { ...message, ...toldMoves(moved), relation, epoch, previousCommit }).fallenOff;
+    overflowed += enqueue(stream, rule, { ...message, ...reportedMoves(moved), relation, epoch, previousCommit }).overflowed;
   }
-  return fallenOff;
+  return overflowed;
 }

@@ -41,19 +41,19 @@ test("a failure that spreads edits the comments of a hundred pull requests once 
   const { look, answer } = streamPlayer("pullRequestComment", knowledge);
   look(sampleRollout("a", "ready"));
   let rounds = 0;
-  const onTheWire: string[] = [];
+  const inFlight: string[] = [];
   for (let minute = 1; minute <= 130; minute += 1) {
     // A hundred edits take two minutes.
-    const arrived = minute % 2 === 0 ? onTheWire.splice(0) : [];
+    const arrived = minute % 2 === 0 ? inFlight.splice(0) : [];
     const sends = [...look(failedOn(minute)), ...arrived.flatMap((stream) => answer(stream))];
     rounds += sends.length;
-    onTheWire.push(...sends.map(({ stream }) => stream));
+    inFlight.push(...sends.map(({ stream }) => stream));
   }
   expect(rounds).toBe(3);
 });
 
 /** A failure has spread, and mended where it had spread to while that was being told. */
-function mendedWhileTold() {
+function recoveredWhileSending() {
   const player = streamPlayer("commitStatus");
   player.look(sampleRollout("a", "ready"));
   for (const { stream } of player.look(failedOn(1))) player.answer(stream);
@@ -64,17 +64,17 @@ function mendedWhileTold() {
 }
 
 test("a text that is no longer so when it arrives is looked at anew, though nothing else happens", () => {
-  const { answer, stream, state } = mendedWhileTold();
+  const { answer, stream, state } = recoveredWhileSending();
   answer(stream);
   expect(state().toJudge.size).toBe(1);
 });
 
-type Player = ReturnType<typeof mendedWhileTold>;
+type Player = ReturnType<typeof recoveredWhileSending>;
 test.each([
   ["its answer was lost", ({ answer, stream }: Player) => answer(stream, { kind: "unknown", reason: "reset" })],
   ["its process was killed", ({ crash }: Player) => crash()],
 ])("a text that is no longer so, and may have arrived, is told anew: %s", (_, lose) => {
-  const player = mendedWhileTold();
+  const player = recoveredWhileSending();
   lose(player);
   player.wait(limits.giveUpMs);
   expect(player.look(failedOn(1)).map(({ message }) => message.rollout.clusters.failed)).toEqual([1]);

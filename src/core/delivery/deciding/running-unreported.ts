@@ -2,7 +2,7 @@ import type { Message } from "../../message/message.ts";
 import type { EventType, Rule } from "../../notification/rule.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { traitsOf } from "../stream/traits.ts";
-import { saysDeployed } from "../stream/said.ts";
+import { meansDeployed } from "../stream/event-meaning.ts";
 import type { Standing } from "../stream/standing.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
@@ -16,11 +16,11 @@ import type { Pass } from "./pass.ts";
  * message about this commit, its position stays, and the commit becomes `runningUnreported`.
  */
 export function noteReady(state: DeliveryState, { stream, rule, rollout }: Pass, now: number): void {
-  const told = lastTold(stream, rule);
+  const position = lastPosition(stream, rule);
   const attempt = attemptOf(rollout.key);
-  const isRecovered = told?.commit === rollout.key.commit && !saysDeployed(told.event);
+  const isRecovered = position?.commit === rollout.key.commit && !meansDeployed(position.event);
   if (traitsOf(stream.destinationType).marksCommits || (stream.history.attempt === attempt && !isRecovered)) return;
-  noteRunningUnreported(stream, rule, told?.commit === rollout.key.commit ? "" : rollout.key.commit);
+  noteRunningUnreported(stream, rule, position?.commit === rollout.key.commit ? "" : rollout.key.commit);
   if (isRecovered) endLast(stream, rule, "GitRepoReady");
   markUnsaved(state, stream, { isUrgent: false, now });
 }
@@ -37,7 +37,7 @@ export function withRunningUnreported(
   const { runningUnreported, acknowledged } = standing;
   if (runningUnreported === "" || runningUnreported === commit || knowledge.relation(runningUnreported, commit) === "ahead")
     return standing;
-  const told = {
+  const position = {
     epoch: acknowledged?.epoch ?? 0,
     commit: runningUnreported,
     event: "GitRepoReady",
@@ -45,17 +45,17 @@ export function withRunningUnreported(
     rolledBackFrom: "",
   } as const;
   // The possible positions are from before that commit ran, so they are dropped.
-  return { ...standing, acknowledged: told, possible: [] };
+  return { ...standing, acknowledged: position, possible: [] };
 }
 
 /** The last queued message that will not be withdrawn, if any. Under `latest`, waiting messages are withdrawn. */
-function lastToTell({ queue, head }: StreamState, rule: Rule): Message | undefined {
+function lastKeptMessage({ queue, head }: StreamState, rule: Rule): Message | undefined {
   return rule.order === "every" || head.phase === "sending" ? queue.at(-1) : undefined;
 }
 
-/** The receiver's position after `lastToTell` is delivered. */
-function lastTold(stream: StreamState, rule: Rule): ReceiverPosition | null {
-  const last = lastToTell(stream, rule);
+/** The receiver's position after `lastKeptMessage` is delivered. */
+function lastPosition(stream: StreamState, rule: Rule): ReceiverPosition | null {
+  const last = lastKeptMessage(stream, rule);
   return last === undefined ? stream.acknowledged : positionAfter(last);
 }
 
@@ -64,17 +64,17 @@ function lastTold(stream: StreamState, rule: Rule): ReceiverPosition | null {
  * again, it is news. Returns true if this changed the stream.
  */
 export function endLast(stream: StreamState, rule: Rule, event: EventType): boolean {
-  const told = lastTold(stream, rule);
-  if (told === null || told.event === event) return false;
-  const last = lastToTell(stream, rule);
-  if (last === undefined) stream.acknowledged = { ...told, event };
+  const position = lastPosition(stream, rule);
+  if (position === null || position.event === event) return false;
+  const last = lastKeptMessage(stream, rule);
+  if (last === undefined) stream.acknowledged = { ...position, event };
   else stream.queue.splice(-1, 1, { ...last, endedIn: event });
   return true;
 }
 
 /** Records the unreported running commit ("": none) on the last message to be sent, or else on the stream. */
 function noteRunningUnreported(stream: StreamState, rule: Rule, commit: string): void {
-  const last = lastToTell(stream, rule);
+  const last = lastKeptMessage(stream, rule);
   if (last === undefined) stream.runningUnreported = commit;
   else stream.queue.splice(-1, 1, { ...last, runningUnreported: commit });
 }

@@ -11,20 +11,20 @@ const line: Knowledge = {
 };
 
 /** Tells a stream what Fleet shows, one after the other ("b ready"), each answered at once; returns the last message. */
-function lastWord(walk: readonly string[]) {
+function lastMessage(walk: readonly string[]) {
   const { look, answer } = streamPlayer("commitStatus", line);
-  const words = walk.flatMap((it, generation) => {
+  const messages = walk.flatMap((it, generation) => {
     const [commit = "", phase] = it.split(" ");
     const key = { gitRepoUid: "uid-shop", commit, generation, forceSyncGeneration: 0 };
     const sends = look(sampleRollout(commit, phase as RolloutPhase, { key, wanted: true }));
     for (const { stream } of sends) answer(stream);
     return sends.map(({ message }) => message);
   });
-  return words.at(-1);
+  return messages.at(-1);
 }
 
 test("what ran is called rolled back once the older commit runs, though that failed first and a newer one was on its way", () => {
-  const last = lastWord(["a deploying", "a ready", "b ready", "c failed", "a failed", "a ready"]);
+  const last = lastMessage(["a deploying", "a ready", "b ready", "c failed", "a failed", "a ready"]);
   expect(last).toMatchObject({ event: "GitRepoRolledBack", commit: "c", rolledBackTo: "a" });
   expect(last?.fates).toEqual([{ commit: "b", fate: "rolledBack" }]);
 });
@@ -52,15 +52,15 @@ test("a commit keeps its outcome though the message that told it failed in a lat
 
 test("what may have been told as deployed is called rolled back too, though its process was killed before it knew, and a newer one began", () => {
   const { look, answer, crash } = streamPlayer("commitStatus", line);
-  const tell = (commit: string, phase: RolloutPhase, generation: number) =>
+  const report = (commit: string, phase: RolloutPhase, generation: number) =>
     look(sampleRollout(commit, phase, { key: { gitRepoUid: "uid-shop", commit, generation, forceSyncGeneration: 0 } }));
-  for (const { stream } of tell("a", "deploying", 1)) answer(stream);
-  for (const { stream } of tell("a", "ready", 1)) answer(stream);
-  expect(tell("b", "ready", 2)).toMatchObject([{ message: { event: "GitRepoReady", commit: "b" } }]);
+  for (const { stream } of report("a", "deploying", 1)) answer(stream);
+  for (const { stream } of report("a", "ready", 1)) answer(stream);
+  expect(report("b", "ready", 2)).toMatchObject([{ message: { event: "GitRepoReady", commit: "b" } }]);
   crash();
-  for (const { stream } of tell("c", "deploying", 3)) answer(stream);
-  for (const { stream } of tell("a", "deploying", 4)) answer(stream);
-  const [last] = tell("a", "ready", 4);
+  for (const { stream } of report("c", "deploying", 3)) answer(stream);
+  for (const { stream } of report("a", "deploying", 4)) answer(stream);
+  const [last] = report("a", "ready", 4);
   expect(last?.message).toMatchObject({ event: "GitRepoRolledBack", commit: "c", rolledBackTo: "a" });
   expect(last?.message.fates).toContainEqual({ commit: "b", fate: "rolledBack" });
 });

@@ -1,6 +1,6 @@
 import type { Admitted } from "../../history/admit.ts";
 import type { Knowledge } from "./knowledge.ts";
-import { saysDeployed, wasDeployed } from "../stream/said.ts";
+import { meansDeployed, wasDeployed } from "../stream/event-meaning.ts";
 import { traitsOf } from "../stream/traits.ts";
 import type { Standing } from "../stream/standing.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
@@ -18,16 +18,16 @@ export interface StepBack {
  * applies until a commit is reported that is not behind the newer one (docs/guarantees.md#order). null: not known yet.
  */
 export function stepBack(standing: Standing, admission: Admitted & { commit: string }, knowledge: Knowledge): StepBack | null {
-  const told = possiblePositions(standing);
+  const positions = possiblePositions(standing);
   const { acknowledged } = standing;
   const hasEnded = (from: string) => acknowledged?.rolledBackFrom === from && wasDeployed(acknowledged.event);
   if (admission.relation === "behind") {
     // If an unfinished step back goes further back, report it from its first start, so that it covers all removed commits.
-    const began = told.findLast((it) => it.commit === admission.base)?.rolledBackFrom ?? "";
+    const began = positions.findLast((it) => it.commit === admission.base)?.rolledBackFrom ?? "";
     const isNew = began === "" || hasEnded(began);
     return { from: isNew ? admission.base : began, isOpen: true };
   }
-  const from = told.at(-1)?.rolledBackFrom ?? "";
+  const from = positions.at(-1)?.rolledBackFrom ?? "";
   if (from === "") return { from: "", isOpen: false };
   const relation = knowledge.relation(from, admission.commit);
   if (relation === "unknownYet") return null;
@@ -42,7 +42,7 @@ export function stepBack(standing: Standing, admission: Admitted & { commit: str
 export function rewindPullRequestBase(stream: Standing, knowledge: Knowledge): void {
   if (!traitsOf(stream.destinationType).namesPullRequests) return;
   const last = stream.possible.at(-1);
-  if (last === undefined || last.rolledBackFrom === "" || (last.event !== "any" && !saysDeployed(last.event))) return;
+  if (last === undefined || last.rolledBackFrom === "" || (last.event !== "any" && !meansDeployed(last.event))) return;
   if (stream.pullRequestBase === "" || last.commit === stream.pullRequestBase) return;
   if (knowledge.relation(stream.pullRequestBase, last.commit) === "behind") stream.pullRequestBase = last.commit;
 }

@@ -34,7 +34,7 @@ function player(when: string) {
       const knowledge: Knowledge = { relation: () => "ahead", pullRequests: () => [] };
       const { isReportDue } = consider(state, { rule, rollout, memory: "", knowledge }, now);
       return {
-        told: feed(null).map((it) => `${it.message.event} ${it.message.commit}, sequence ${placeOf(it.message)}`),
+        reported: feed(null).map((it) => `${it.message.event} ${it.message.commit}, sequence ${placeOf(it.message)}`),
         isReportDue,
       };
     },
@@ -44,29 +44,29 @@ function player(when: string) {
 describe("what `when` refuses is as if the stream had not asked for it", () => {
   test("it is not sent, leaves no gap, and the next event is compared with what was sent before it", () => {
     const { look } = player('commit != "b"');
-    expect(look(sampleRollout("a", "failed")).told).toEqual(["GitRepoFailed a, sequence 1"]);
-    expect(look(sampleRollout("b", "failed")).told).toEqual([]);
-    expect(look(sampleRollout("b", "ready")).told).toEqual([]);
-    expect(look(sampleRollout("c", "ready")).told).toEqual(["GitRepoReady c, sequence 2"]);
+    expect(look(sampleRollout("a", "failed")).reported).toEqual(["GitRepoFailed a, sequence 1"]);
+    expect(look(sampleRollout("b", "failed")).reported).toEqual([]);
+    expect(look(sampleRollout("b", "ready")).reported).toEqual([]);
+    expect(look(sampleRollout("c", "ready")).reported).toEqual(["GitRepoReady c, sequence 2"]);
   });
 
   test("it is sent once `when` becomes true, if it is still so", () => {
     const { look } = player("rollout.clusters.total > 1");
     const rollout = sampleRollout("a", "failed");
     const clusters = { ...rollout.clusters, total: 1 };
-    expect(look({ ...rollout, clusters }).told).toEqual([]);
-    expect(look({ ...rollout, clusters: { ...clusters, total: 2 } }).told).toEqual(["GitRepoFailed a, sequence 1"]);
+    expect(look({ ...rollout, clusters }).reported).toEqual([]);
+    expect(look({ ...rollout, clusters: { ...clusters, total: 2 } }).reported).toEqual(["GitRepoFailed a, sequence 1"]);
   });
 
   test("where it cannot be told nothing is sent, and the Notification is reported: once, and once it is over", () => {
     const { look, error } = player("10 / rollout.clusters.total > 1");
     const rollout = sampleRollout("a", "failed");
     const noClusters = { ...rollout, clusters: { ...rollout.clusters, total: 0 } };
-    expect(look(noClusters)).toEqual({ told: [], isReportDue: true });
+    expect(look(noClusters)).toEqual({ reported: [], isReportDue: true });
     expect(error()).toContain("divide by zero");
-    expect(look(noClusters)).toEqual({ told: [], isReportDue: false });
+    expect(look(noClusters)).toEqual({ reported: [], isReportDue: false });
     expect(look({ ...rollout, clusters: { ...rollout.clusters, total: 5 } })).toEqual({
-      told: ["GitRepoFailed a, sequence 1"],
+      reported: ["GitRepoFailed a, sequence 1"],
       isReportDue: true,
     });
     expect(error()).toBe("");

@@ -39,8 +39,8 @@ describe("another GitRepo's row in a pull request's comment", () => {
     ["git@github.com:Acme/Shop.git", ["failed c4"]],
     ["https://github.com/acme/shops", []],
   ])("is there where the GitRepo names the same repository, however that is written: %s", (written, expected) => {
-    const told = shown((it) => Object.assign(it, { repo: written, row: row({ state: "failed", commit: "c4" }) }));
-    expect(told).toEqual(expected);
+    const reported = shown((it) => Object.assign(it, { repo: written, row: row({ state: "failed", commit: "c4" }) }));
+    expect(reported).toEqual(expected);
   });
 
   test("stays deployed while a later commit is in progress or fails", () => {

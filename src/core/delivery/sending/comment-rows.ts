@@ -54,7 +54,7 @@ export function commentRows(
     return to === "same" || to === "ahead";
   };
   /** Adapts a row to this pull request: "deployed" if a rollback kept it, "rewritten" if a rewritten history lost it. */
-  const asMeant = (row: CommentRow): CommentRow => {
+  const adaptRow = (row: CommentRow): CommentRow => {
     const { rolledBackTo, replaced } = row;
     if (replaced !== undefined && !isIn(row.commit))
       return { ...row, state: "rewritten", commit: replaced, rolledBackTo: row.commit };
@@ -62,7 +62,7 @@ export function commentRows(
     return { ...row, state: "deployed", commit: rolledBackTo, rolledBackTo: "" };
   };
   const isAbout = ({ commit, replaced }: CommentRow) => isIn(commit) || (replaced !== undefined && isIn(replaced));
-  const asTold = (row: CommentRow | null) => (row === null || !isAbout(row) ? null : asMeant(row));
+  const relevantRow = (row: CommentRow | null) => (row === null || !isAbout(row) ? null : adaptRow(row));
   /** True if the stream's next outcome names this pull request. If not, its row would stay "in progress" or "failed" for ever. */
   const isAwaited = ({ pullRequestBase, origin }: StreamState) => {
     const since = pullRequestBase || origin;
@@ -70,9 +70,9 @@ export function commentRows(
   };
   /** A pull request that is deployed stays so while a later commit is in progress or fails. */
   const rowFor = (other: StreamState): CommentRow | null => {
-    const latest = asTold(shownRow(other));
+    const latest = relevantRow(shownRow(other));
     if (latest?.state === "rolledBack" || latest?.state === "rewritten" || latest?.state === "removed") return latest;
-    const deployed = latest?.state === "deployed" ? latest : asTold(other.deployedRow);
+    const deployed = latest?.state === "deployed" ? latest : relevantRow(other.deployedRow);
     const row = deployed?.state === "deployed" ? deployed : latest;
     const isOpen = row?.state === "inProgress" || row?.state === "failed";
     const hasRun =
@@ -95,7 +95,7 @@ export function commentRows(
     const row = isSibling ? rowFor(other) : null;
     if (row !== null) others.push(row);
   }
-  const own = asMeant(rowOf(message));
+  const own = adaptRow(rowOf(message));
   if (!isKnown) return null;
   return [own, ...others].sort((a, b) => compareText(`${a.gitRepo} ${a.target}`, `${b.gitRepo} ${b.target}`));
 }

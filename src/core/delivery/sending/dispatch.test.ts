@@ -21,7 +21,10 @@ function feed(state: DeliveryState, input: DeliveryInput | null, now: number): D
   return [...effects, ...saves.flatMap(({ document }) => feed(state, { kind: "saved", ...document }, now))];
 }
 
-function tell(state: DeliveryState, { commit, phase, outcome }: { commit: string; phase: RolloutPhase; outcome: Outcome }): void {
+function report(
+  state: DeliveryState,
+  { commit, phase, outcome }: { commit: string; phase: RolloutPhase; outcome: Outcome },
+): void {
   const knowledge = { relation: () => "ahead" as const, pullRequests: () => [] };
   consider(state, { rule: sampleRule("commitStatus"), rollout: sampleRollout(commit, phase), memory: "", knowledge }, startMs);
   const effects = feed(state, null, startMs);
@@ -31,9 +34,9 @@ function tell(state: DeliveryState, { commit, phase, outcome }: { commit: string
 
 test("what is parked and then taken back is not due any more: the engine would turn without end", () => {
   const state = newDeliveryState("");
-  tell(state, { commit: "a", phase: "deploying", outcome: { kind: "delivered" } });
-  tell(state, { commit: "a", phase: "ready", outcome: { kind: "delivered" } });
-  tell(state, { commit: "b", phase: "ready", outcome: { kind: "park", code: "NotInstalled", reason: "" } });
+  report(state, { commit: "a", phase: "deploying", outcome: { kind: "delivered" } });
+  report(state, { commit: "a", phase: "ready", outcome: { kind: "delivered" } });
+  report(state, { commit: "b", phase: "ready", outcome: { kind: "park", code: "NotInstalled", reason: "" } });
   const [stream] = state.streams.values();
   if (stream === undefined) throw new Error("no stream");
   orphan(state, { stream, reason: "muted" }, startMs);
@@ -74,7 +77,7 @@ class Receivers {
   }
 
   /** One is told of each GitRepo. */
-  tell(rule: Rule, gitRepos: readonly string[], repo = "https://github.com/acme/shop"): void {
+  report(rule: Rule, gitRepos: readonly string[], repo = "https://github.com/acme/shop"): void {
     const knowledge = { relation: () => "ahead" as const, pullRequests: () => [] };
     for (const name of gitRepos) {
       const rollout = sampleRollout("a", "failed", { gitRepo: sampleGitRepo({ name, uid: name, commit: "a", repo }) });
@@ -115,11 +118,11 @@ describe("one slow receiver holds up only its own streams", () => {
     ["that does not answer at all", () => null],
   ])("a webhook %s, and another one on its host", (_, answer) => {
     const receivers = new Receivers((gitRepo) => (gitRepo === "healthy" ? { kind: "delivered" } : answer(receivers.now)));
-    receivers.tell(hook("dead"), many);
+    receivers.report(hook("dead"), many);
     receivers.rest(hourMs);
-    const toldMs = receivers.now;
-    receivers.tell(hook("good"), ["healthy"]);
-    expect(receivers.tries.at(-1)).toEqual({ gitRepo: "healthy", ms: toldMs });
+    const reportedMs = receivers.now;
+    receivers.report(hook("good"), ["healthy"]);
+    expect(receivers.tries.at(-1)).toEqual({ gitRepo: "healthy", ms: reportedMs });
   });
 
   test.each([
@@ -127,12 +130,12 @@ describe("one slow receiver holds up only its own streams", () => {
     ["200 GitRepos of one repository", sampleRule("commitStatus"), many],
   ])("%s that always fail do not take every probe of where others go too", (_, rule, failing) => {
     const receivers = new Receivers((gitRepo) => (gitRepo === "healthy" ? { kind: "delivered" } : refused));
-    receivers.tell(rule, failing, "https://github.com/acme/monorepo");
+    receivers.report(rule, failing, "https://github.com/acme/monorepo");
     receivers.rest(hourMs);
-    const toldMs = receivers.now;
-    receivers.tell(rule, ["healthy"]);
+    const reportedMs = receivers.now;
+    receivers.report(rule, ["healthy"]);
     receivers.rest(hourMs);
     const healthy = receivers.tries.find((it) => it.gitRepo === "healthy");
-    expect((healthy?.ms ?? Infinity) - toldMs).toBeLessThanOrEqual(limits.breakerPauseMaxMs);
+    expect((healthy?.ms ?? Infinity) - reportedMs).toBeLessThanOrEqual(limits.breakerPauseMaxMs);
   });
 });

@@ -5,7 +5,7 @@ import { type Address, addressOf } from "../stream/endpoint.ts";
 import { intend, isCovered } from "../storage/intent.ts";
 import { traitsOf } from "../stream/traits.ts";
 import { numbered } from "../stream/queue.ts";
-import { saysUnsettled } from "../stream/said.ts";
+import { meansUnsettled } from "../stream/event-meaning.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
 import { setPhase } from "../stream/head.ts";
 import { type StreamState, isMuted } from "../stream/stream.ts";
@@ -63,7 +63,7 @@ export function dispatchDueMs(state: DeliveryState): number {
 
 /** null if the stream has no rule yet or may not send now. It then needs no urgent write of an intent either. */
 function ruleToSendBy(state: DeliveryState, stream: StreamState): Rule | null {
-  return isSilenced(stream) || isToBeJudged(state, stream) || state.onTheWire.has(stream.key) ? null : stream.rule;
+  return isSilenced(stream) || isToBeJudged(state, stream) || state.inFlight.has(stream.key) ? null : stream.rule;
 }
 
 /** True if one of the stream's GitRepos has changed and was not judged since. */
@@ -110,7 +110,7 @@ function renameChanged(stream: StreamState, rule: Rule): void {
 function send(state: DeliveryState, { stream, rule, message, address }: Due, now: number): DeliveryEffect {
   const { head } = stream;
   state.endpoints.begin(address);
-  state.onTheWire.set(stream.key, address);
+  state.inFlight.set(stream.key, address);
   head.leftMs = now;
   stream.unanswered = null;
   setPhase(stream, "sending", now);
@@ -119,5 +119,5 @@ function send(state: DeliveryState, { stream, rule, message, address }: Due, now
 
 /** A lower value is sent first: outcomes before progress, then the message that has waited longest. */
 function urgency({ stream, message }: Due): number {
-  return (saysUnsettled(message.event) ? 1 : 0) * Number.MAX_SAFE_INTEGER + stream.triedSinceMs;
+  return (meansUnsettled(message.event) ? 1 : 0) * Number.MAX_SAFE_INTEGER + stream.triedSinceMs;
 }

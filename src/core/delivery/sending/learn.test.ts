@@ -103,8 +103,8 @@ test.each([
   if (loser === undefined) throw new Error("a stream was opened");
   orphan(state, { stream: loser, reason: "unreported" }, startMs + 1_000);
   const both = look("pay", startMs + 1_000);
-  const [word, closing] = [both.find((it) => it.message.fates.length === 0), both.find((it) => it.message.fates.length > 0)];
-  answer(word, startMs + 2_000);
+  const [report, closing] = [both.find((it) => it.message.fates.length === 0), both.find((it) => it.message.fates.length > 0)];
+  answer(report, startMs + 2_000);
   if (phase === "ready") answer(look("pay", startMs + 3_000, phase)[0], startMs + 3_000);
   expect(look("pay", startMs + 60_000, phase)).toEqual([]);
   answer(closing, startMs + 61_000);
@@ -187,7 +187,7 @@ test.each([
   const every = sampleRule("webhook", { order: "every" });
   let state = newDeliveryState("");
   const stored = new Map<string, DeliveryDocument>();
-  const told = new Set<string>();
+  const reported = new Set<string>();
   const abandoned: string[] = [];
   /** Answers all but what is about "b". */
   const play = (effects: readonly DeliveryEffect[], now: number): void => {
@@ -199,7 +199,7 @@ test.each([
       if (effect.kind === "note" && effect.note.kind === "abandoned") abandoned.push(effect.note.message.commit);
       if (effect.kind !== "send") continue;
       const { stream, message } = effect.send;
-      told.add(message.commit);
+      reported.add(message.commit);
       play(step(state, { kind: "sent", stream, outcome: message.commit === "a" ? outcome : { kind: "delivered" } }, now), now);
     }
   };
@@ -210,7 +210,7 @@ test.each([
   look("a", startMs);
   look("b", startMs);
   for (let now = startMs; now < startMs + limits.giveUpMs; now += limits.parkedMs) {
-    expect([...told]).toEqual(["a"]);
+    expect([...reported]).toEqual(["a"]);
     state = newDeliveryState("");
     step(state, { kind: "loaded", documents: [...stored.values()] }, now);
     look("b", now);
@@ -222,7 +222,7 @@ test.each([
       startMs + limits.giveUpMs + hour * limits.parkedMs,
     );
   expect(abandoned).toEqual(["a"]);
-  expect([...told]).toEqual(["a", "b"]);
+  expect([...reported]).toEqual(["a", "b"]);
 });
 
 test("what arrives while the process ends is written at once", () => {

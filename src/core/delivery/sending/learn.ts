@@ -7,9 +7,9 @@ import { changeAccount } from "../deciding/leftovers.ts";
 import { traitsOf } from "../stream/traits.ts";
 import { isWaiting, type Outcome } from "../stream/outcome.ts";
 import { dropHead, giveUp, shiftHead } from "../stream/queue.ts";
-import { retellOthers, sayAgain } from "./retell.ts";
+import { reportOthersAgain, reportAgain } from "./report-again.ts";
 import { type Turn, shown } from "../stream/rollout-history.ts";
-import { saysDeployed } from "../stream/said.ts";
+import { meansDeployed } from "../stream/event-meaning.ts";
 import { standingAfter } from "../stream/standing.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
 import { isLeftover } from "../stream/leftover-identity.ts";
@@ -79,26 +79,26 @@ function learnFailure(state: DeliveryState, { stream, send, outcome }: FailedSen
 
 /** Counts the outcome for the endpoint that got the request, even if the stream has another address by now. */
 function settleEndpoint(state: DeliveryState, { key, outcome }: { key: string; outcome: Outcome }, now: number): void {
-  const address = state.onTheWire.get(key);
+  const address = state.inFlight.get(key);
   if (address === undefined) return;
-  state.onTheWire.delete(key);
+  state.inFlight.delete(key);
   state.endpoints.settle(address, outcome, now);
 }
 
 function deliver(state: DeliveryState, { stream, message }: { stream: StreamState; message: Message }, now: number): void {
   Object.assign(stream, standingAfter(stream, message));
-  const told = positionOf(message);
+  const position = positionOf(message);
   stream.history = shown(stream.history, shownAfter(message));
   if (traitsOf(stream.destinationType).keepsRow) {
     stream.row = rowOf(message);
-    if (saysDeployed(told.event)) stream.deployedRow = stream.row;
+    if (meansDeployed(position.event)) stream.deployedRow = stream.row;
   }
   if (stream.orphanedFor === "unreported" || stream.orphanedFor === "removed")
-    retellOthers(state, { stream, closed: message.fates.filter(({ fate }) => fate !== "gone") }, now);
+    reportOthersAgain(state, { stream, closed: message.fates.filter(({ fate }) => fate !== "gone") }, now);
   stream.lastSentMs = now;
   stream.lastError = "";
   const { verify, isClosed } = stream.head;
-  if (isClosed) sayAgain(state, stream, now);
+  if (isClosed) reportAgain(state, stream, now);
   shiftHead(stream);
   if (stream.isTextOutdated && stream.queue.length === 0) {
     stream.isTextOutdated = false;

@@ -120,12 +120,12 @@ describe("a former holder's last write comes after its successor has begun", () 
   const latest = sampleRule("webhook");
   /** The stream's first message was made in second 1000. */
   const begunAt = 1_000;
-  const told = ({ sent }: Holder) => sent.map((it) => `${it.sequence - begunAt} ${it.event} ${it.commit} ${it.relation}`);
+  const reported = ({ sent }: Holder) => sent.map((it) => `${it.sequence - begunAt} ${it.event} ${it.commit} ${it.relation}`);
 
   test("under `every` what it stored is told, in its place and under its id, and what is newer comes behind it", () => {
     const { former, next } = handOver(every, { stored: "ab", found: "abc" });
     next.finish();
-    expect(told(next)).toEqual(["2 GitRepoFailed ab ahead", "3 GitRepoFailed abc ahead"]);
+    expect(reported(next)).toEqual(["2 GitRepoFailed ab ahead", "3 GitRepoFailed abc ahead"]);
     expect(former.saves.at(-1)?.spec.streams.join()).toContain(next.sent[0]?.id ?? "none");
   });
 
@@ -146,13 +146,13 @@ describe("a former holder's last write comes after its successor has begun", () 
   test.each([every, latest])("what was decided without it stands to it as history says ($order)", (rule) => {
     const { next } = handOver(rule, { stored: "ab", found: "ac" });
     next.finish();
-    expect(told(next).at(-1)).toBe("3 GitRepoFailed ac diverged");
+    expect(reported(next).at(-1)).toBe("3 GitRepoFailed ac diverged");
   });
 
   test.each([every, latest])("what turns out to be older is told as the step back that it is ($order)", (rule) => {
     const { next } = handOver(rule, { stored: "abc", found: "ab" });
     next.finish();
-    expect(told(next).at(-1)).toBe("3 GitRepoFailed ab behind");
+    expect(reported(next).at(-1)).toBe("3 GitRepoFailed ab behind");
     expect(next.sent.at(-1)).toMatchObject({ rolledBackFrom: "abc" });
   });
 
@@ -160,11 +160,11 @@ describe("a former holder's last write comes after its successor has begun", () 
     const { next } = handOver(every, { stored: "ab", found: "ac", isHistoryKnown: false });
     next.look("acd");
     next.finish();
-    expect(told(next)).toEqual(["2 GitRepoFailed ab ahead"]);
+    expect(reported(next)).toEqual(["2 GitRepoFailed ab ahead"]);
     next.isHistoryKnown = true;
     next.look("acd");
     next.finish();
-    expect(told(next).slice(1)).toEqual(["3 GitRepoFailed ac diverged", "4 GitRepoFailed acd ahead"]);
+    expect(reported(next).slice(1)).toEqual(["3 GitRepoFailed ac diverged", "4 GitRepoFailed acd ahead"]);
   });
 
   test("what it has brought to its receiver meanwhile is where the next message goes on from", () => {
@@ -179,20 +179,20 @@ describe("a former holder's last write comes after its successor has begun", () 
     next.look("abc");
     next.conflict(written);
     next.finish();
-    expect(told(next)).toEqual(["3 GitRepoFailed abc ahead"]);
+    expect(reported(next)).toEqual(["3 GitRepoFailed abc ahead"]);
     expect(next.sent[0]?.previousCommit).toBe("ab");
   });
 
   test("under `latest` its place is not taken by another message", () => {
     const { next } = handOver(latest, { stored: "ab", found: "abc" });
     next.finish();
-    expect(told(next)).toEqual(["3 GitRepoFailed abc ahead"]);
+    expect(reported(next)).toEqual(["3 GitRepoFailed abc ahead"]);
   });
 
   test("under `latest` the same thing said again is the very same message", () => {
     const { former, next } = handOver(latest, { stored: "ab", found: "ab" });
     next.finish();
-    expect(told(next)).toEqual(["2 GitRepoFailed ab ahead"]);
+    expect(reported(next)).toEqual(["2 GitRepoFailed ab ahead"]);
     expect(former.saves.at(-1)?.spec.streams.join()).toContain(next.sent[0]?.id ?? "none");
   });
 
@@ -213,7 +213,7 @@ describe("a former holder's last write comes after its successor has begun", () 
     const streams = second.spec.streams.map((it) => it.replace(/"revision":\d+/, '"revision":99'));
     next.conflict({ ...second, spec: { ...second.spec, streams } });
     next.finish();
-    expect(told(next)).toEqual(["3 GitRepoFailed ac diverged", "4 GitRepoFailed acd ahead"]);
+    expect(reported(next)).toEqual(["3 GitRepoFailed ac diverged", "4 GitRepoFailed acd ahead"]);
   });
 
   test("nothing leaves for what was read alone: a late write could say that the receiver has seen something else", () => {
@@ -222,14 +222,14 @@ describe("a former holder's last write comes after its successor has begun", () 
     former.look("a", "deploying");
     const documents = former.finish();
     former.look("a", "ready");
-    expect(told(former)).toEqual(["1 GitRepoDeploying a first", "2 GitRepoReady a same"]);
+    expect(reported(former)).toEqual(["1 GitRepoDeploying a first", "2 GitRepoReady a same"]);
     const next = new Holder(status, documents.slice(-1));
     next.look("a");
     next.now += limits.unknownOutcomeMs;
     next.feed(null);
-    expect(told(next)).toEqual([]);
+    expect(reported(next)).toEqual([]);
     next.finish();
-    expect(told(next)).toEqual(["2 GitRepoFailed a same"]);
+    expect(reported(next)).toEqual(["2 GitRepoFailed a same"]);
   });
 
   test("nothing is written before what it may have had on the wire is settled", () => {

@@ -34,13 +34,13 @@ function adoptStream(state: DeliveryState, { stream, other }: { stream: StreamSt
   const isOlder =
     other.revision < stream.revision &&
     other.sequence > 0 &&
-    other.sequence <= Math.min(toldUpTo(stream), stream.stored.sequence);
+    other.sequence <= Math.min(lastFinishedSequence(stream), stream.stored.sequence);
   stream.revision = Math.max(stream.revision, other.revision);
   // An old copy of our own state was restored. All its messages were sent since.
   if (isOlder) return;
   const isSending = stream.head.phase === "sending";
   const isElsewhere = repositoryKeyOf(stream.repo) !== repositoryKeyOf(other.repo);
-  const isFurther = !isSending && (isElsewhere || toldUpTo(other) > toldUpTo(stream));
+  const isFurther = !isSending && (isElsewhere || lastFinishedSequence(other) > lastFinishedSequence(stream));
   const known = new Set(possiblePositions(stream).map((it) => `${it.epoch} ${it.commit}`));
   const unknown = laterThan(stream.acknowledged, other).filter((it) => !known.has(`${it.epoch} ${it.commit}`));
   const isQueueOther = other.queue.some((it) => !stream.queue.some(({ id }) => id === it.id));
@@ -48,7 +48,7 @@ function adoptStream(state: DeliveryState, { stream, other }: { stream: StreamSt
   // Our queued messages are about the former repository.
   if (isElsewhere && !isSending) stream.queue = [];
   // A message that we know as unanswered is older than what the other process delivered, and must not be repeated after it.
-  if (isFurther) Object.assign(stream, standAs(other), { unanswered: null });
+  if (isFurther) Object.assign(stream, standingFields(other), { unanswered: null });
   else stream.possible = [...unknown, ...stream.possible];
   adoptQueue(stream, other);
   // Decide again with the adopted state. That also queues the unplaced messages.
@@ -59,22 +59,24 @@ function adoptStream(state: DeliveryState, { stream, other }: { stream: StreamSt
 }
 
 /** The sequence number of the last finished message; 0 if none was stored or sent. */
-function toldUpTo({ queue, sequence, stored }: StreamState): number {
+function lastFinishedSequence({ queue, sequence, stored }: StreamState): number {
   if (stored.sequence === 0) return 0;
   const waiting = queue.find((it) => it.sequence > 0);
   return waiting === undefined ? sequence : waiting.sequence - 1;
 }
 
 /** The fields to copy if the former holder has sent more than we know, or has started on another repository. */
-function standAs({ repo, origin, history, row, deployedRow, ...standing }: StreamState): Partial<StreamState> {
+function standingFields({ repo, origin, history, row, deployedRow, ...standing }: StreamState): Partial<StreamState> {
   const { acknowledged, possible, pullRequestBase, runningUnreported, shownText } = standing;
   return { repo, origin, history, row, deployedRow, acknowledged, possible, pullRequestBase, runningUnreported, shownText };
 }
 
 /** The former holder's positions after `acknowledged`; the receiver is past the earlier ones. All, if it lacks that position. */
 function laterThan(acknowledged: ReceiverPosition | null, other: StreamState): readonly ReceiverPosition[] {
-  const told = possiblePositions(other);
-  return told.slice(told.findLastIndex((it) => it.epoch === acknowledged?.epoch && it.commit === acknowledged.commit) + 1);
+  const positions = possiblePositions(other);
+  return positions.slice(
+    positions.findLastIndex((it) => it.epoch === acknowledged?.epoch && it.commit === acknowledged.commit) + 1,
+  );
 }
 
 /**
@@ -83,10 +85,10 @@ function laterThan(acknowledged: ReceiverPosition | null, other: StreamState): r
  */
 function adoptQueue(stream: StreamState, other: StreamState): void {
   const [head] = stream.queue;
-  const onTheWire = stream.head.phase === "sending" && head !== undefined ? [head] : [];
-  const isOwn = (it: Message) => !onTheWire.includes(it) && (it.sequence === 0 || it.sequence > stream.stored.sequence);
+  const inFlight = stream.head.phase === "sending" && head !== undefined ? [head] : [];
+  const isOwn = (it: Message) => !inFlight.includes(it) && (it.sequence === 0 || it.sequence > stream.stored.sequence);
   const own = stream.queue.filter(isOwn).map((it): Message => ({ ...it, id: "", sequence: 0 }));
-  const theirs = other.queue.filter((it) => !onTheWire.some(({ id }) => id === it.id));
+  const theirs = other.queue.filter((it) => !inFlight.some(({ id }) => id === it.id));
   // The former holder may have sent a message that it withdrew. A repeat must use the same id.
   stream.unanswered = other.unanswered ?? stream.unanswered;
   stream.sequence = Math.max(stream.stored.sequence, other.sequence);
@@ -95,10 +97,10 @@ function adoptQueue(stream: StreamState, other: StreamState): void {
   if (stream.rule?.order === "latest" && own.length > 0) {
     // Our message replaces the former holder's, but reuses it and its id if both report the same event.
     stream.unanswered = theirs[0] ?? stream.unanswered;
-    stream.queue = followsHistory(stream) ? onTheWire : [...onTheWire, ...own];
+    stream.queue = followsHistory(stream) ? inFlight : [...inFlight, ...own];
     return;
   }
-  stream.queue = [...onTheWire, ...theirs];
+  stream.queue = [...inFlight, ...theirs];
   if (followsHistory(stream)) stream.unplaced.push(...own);
   else for (const it of own) appendNews(stream, it);
 }

@@ -14,16 +14,18 @@ import { isSamePosition, positionOf } from "../stream/receiver-position.ts";
  * can then be sent without another write.
  */
 export function intend(stream: StreamState, message: Message): void {
-  const told = positionOf(message);
+  const position = positionOf(message);
   const { repeatsMessage } = traitsOf(stream.destinationType);
   const isCoarse = !repeatsMessage && message.event === "GitRepoDeploying";
-  const earlier = stream.possible.find((it) => it.epoch === told.epoch);
-  const isAlone = earlier === undefined || (isSamePosition(earlier, told) && earlier.event === told.event);
-  const event = isCoarse || !isAlone ? "any" : told.event;
+  const earlier = stream.possible.find((it) => it.epoch === position.epoch);
+  const isAlone = earlier === undefined || (isSamePosition(earlier, position) && earlier.event === position.event);
+  const event = isCoarse || !isAlone ? "any" : position.event;
   if (message.event === "GitRepoFailed" && message.pullRequests.length > 0 && !repeatsMessage)
-    reopenPullRequests(stream, told.commit);
-  stream.history = intended(stream.history, told.commit, message);
-  stream.possible = [...stream.possible.filter((it) => it.epoch !== told.epoch), { ...told, event }].slice(-limits.possibleMax);
+    reopenPullRequests(stream, position.commit);
+  stream.history = intended(stream.history, position.commit, message);
+  stream.possible = [...stream.possible.filter((it) => it.epoch !== position.epoch), { ...position, event }].slice(
+    -limits.possibleMax,
+  );
 }
 
 /** If a commit fails after it ran, its pull requests change from "deployed" to "failed". The next success must name them again. */
@@ -39,6 +41,6 @@ export function isCovered(stream: StreamState, message: Message): boolean {
   if (traitsOf(stream.destinationType).repeatsMessage) return stream.stored.messageId === message.id;
   // Store a new mark name before using it, so that its marks can be closed after a crash.
   if (stream.stored.markName !== stream.markName) return false;
-  const told = positionOf(message);
-  return stream.stored.possible.some((it) => isSamePosition(it, told) && (it.event === "any" || it.event === told.event));
+  const position = positionOf(message);
+  return stream.stored.possible.some((it) => isSamePosition(it, position) && (it.event === "any" || it.event === position.event));
 }

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { type RolloutHistory, type Turn, hasRun, isOpen, saysSuccess } from "../stream/rollout-history.ts";
+import { type RolloutHistory, type Turn, hasRun, isOpen, showsSuccess } from "../stream/rollout-history.ts";
 import type { ReceiverPosition } from "../stream/receiver-position.ts";
 
 export const storedHistory = z.object({
@@ -28,10 +28,10 @@ export interface FormerFields {
 export function formerFieldsOf({ turns, runs, attempt }: RolloutHistory): FormerFields {
   const last = (is: (turn: Turn) => boolean) => turns.findLast(is)?.commit ?? "";
   return {
-    ran: last(saysSuccess),
+    ran: last(showsSuccess),
     mayHaveRan: last((it) => hasRun(it) && it.shows === "unknown"),
     runs,
-    ranBefore: turns.filter((it) => it.commit !== runs && hasRun(it) && !saysSuccess(it)).map(({ commit }) => commit),
+    ranBefore: turns.filter((it) => it.commit !== runs && hasRun(it) && !showsSuccess(it)).map(({ commit }) => commit),
     readyAttempt: attempt,
     replaced: turns.filter(isOpen).map(({ commit, shows }) => ({ commit, shown: shows === "waiting" })),
   };

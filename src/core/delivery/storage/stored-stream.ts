@@ -8,7 +8,7 @@ import { type FormerFields, formerFieldsOf, historyOf, storedHistory } from "./s
 import { restoreMessage, storedMessage, storedRow, storeMessage } from "./stored-message.ts";
 import { type StreamState, newStream } from "../stream/stream.ts";
 
-const told = z.object({
+const storedPosition = z.object({
   epoch: z.number(),
   commit: z.string(),
   event: z.string(),
@@ -36,8 +36,8 @@ const storedStream = z.object({
   // After a downgrade the stored reason may be unknown to this version. It is then determined again.
   orphanedFor: z.enum(["removed", "vacant", "moved", "unreported", "muted", "suspended", ""]).catch(""),
   origin: z.string(),
-  acknowledged: told.nullable(),
-  possible: z.array(told),
+  acknowledged: storedPosition.nullable(),
+  possible: z.array(storedPosition),
   deployed: z.string(),
   unheard: z.string().default(""),
   // Absent in an earlier version's data; `historyOf` then builds it.

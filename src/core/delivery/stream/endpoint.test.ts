@@ -70,11 +70,11 @@ test("who fails and is never asked again is forgotten in the end", () => {
   expect([endpoints.roomFromMs(of(0)), endpoints.roomFromMs(of(10))]).toEqual([0, 1e12]);
 });
 
-type Said = "delivered" | "answered" | "unasked" | "parked" | "neverLeft" | "failed" | "lost";
+type AnswerKind = "delivered" | "answered" | "unasked" | "parked" | "neverLeft" | "failed" | "lost";
 
-function outcomeOf(said: Said, untilMs: number): Outcome {
+function outcomeOf(answerKind: AnswerKind, untilMs: number): Outcome {
   const retry = { kind: "retry", reason: "", notBeforeMs: 0 } as const;
-  switch (said) {
+  switch (answerKind) {
     case "delivered":
       return { kind: "delivered" };
     case "parked":
@@ -86,12 +86,12 @@ function outcomeOf(said: Said, untilMs: number): Outcome {
     case "failed":
       return { ...retry, endpointUntilMs: untilMs };
     default:
-      return { ...retry, endpointUntilMs: 0, endpoint: said };
+      return { ...retry, endpointUntilMs: 0, endpoint: answerKind };
   }
 }
 
-const unheard = new Set<Said>(["unasked", "neverLeft"]);
-const failures = new Set<Said>(["failed", "lost"]);
+const withoutRequest = new Set<AnswerKind>(["unasked", "neverLeft"]);
+const failures = new Set<AnswerKind>(["failed", "lost"]);
 
 const times = fc.constantFrom(1, 1, 10, 100);
 
@@ -105,9 +105,9 @@ const happening = fc.record({
       arbitrary: fc.record({
         kind: fc.constant("answer" as const),
         times,
-        says: fc.oneof(
-          { weight: 5, arbitrary: fc.constantFrom<Said[]>("failed", "lost") },
-          { weight: 1, arbitrary: fc.constantFrom<Said[]>("delivered", "answered", "parked", "unasked", "neverLeft") },
+        answerKind: fc.oneof(
+          { weight: 5, arbitrary: fc.constantFrom<AnswerKind[]>("failed", "lost") },
+          { weight: 1, arbitrary: fc.constantFrom<AnswerKind[]>("delivered", "answered", "parked", "unasked", "neverLeft") },
         ),
         restMs: fc.constantFrom(0, 0, 5_000),
       }),
@@ -119,9 +119,9 @@ const happening = fc.record({
 /** The dumb twin of an endpoint: what is on the wire, how often in a row it failed, and until when it was asked to rest. */
 class Twin {
   readonly address: Address;
-  onTheWire = 0;
+  inFlight = 0;
   failed = 0;
-  restUntilMs = 0;
+  pausedUntilMs = 0;
   lastFailureMs = 0;
 
   constructor(address: Address) {
@@ -129,21 +129,21 @@ class Twin {
   }
 
   send(now: number): void {
-    this.onTheWire += 1;
-    expect(now).toBeGreaterThanOrEqual(this.restUntilMs);
+    this.inFlight += 1;
+    expect(now).toBeGreaterThanOrEqual(this.pausedUntilMs);
     if (this.failed < limits.breakerFailures) return;
-    expect(this.onTheWire).toBe(1);
+    expect(this.inFlight).toBe(1);
     expect(now - this.lastFailureMs).toBeGreaterThanOrEqual(limits.retryMinMs / 2);
   }
 
-  answer(says: Said, { now, untilMs }: { now: number; untilMs: number }): void {
-    this.onTheWire -= 1;
-    if (unheard.has(says)) return;
+  answer(answerKind: AnswerKind, { now, untilMs }: { now: number; untilMs: number }): void {
+    this.inFlight -= 1;
+    if (withoutRequest.has(answerKind)) return;
     // Of those that were on the wire when it began to be probed only the last one counts.
-    const isLate = this.failed >= limits.breakerFailures && this.onTheWire > 0;
-    if (!isLate || !failures.has(says)) this.failed = failures.has(says) ? this.failed + 1 : 0;
-    if (failures.has(says)) this.lastFailureMs = now;
-    if (says === "failed") this.restUntilMs = Math.max(this.restUntilMs, untilMs);
+    const isLate = this.failed >= limits.breakerFailures && this.inFlight > 0;
+    if (!isLate || !failures.has(answerKind)) this.failed = failures.has(answerKind) ? this.failed + 1 : 0;
+    if (failures.has(answerKind)) this.lastFailureMs = now;
+    if (answerKind === "failed") this.pausedUntilMs = Math.max(this.pausedUntilMs, untilMs);
   }
 }
 
@@ -173,21 +173,21 @@ describe("the limits of endpoints that share a host, whatever happens", () => {
             }
             break;
           case "answer":
-            for (let left = what.times; left > 0 && twin.onTheWire > 0; left -= 1) {
+            for (let left = what.times; left > 0 && twin.inFlight > 0; left -= 1) {
               const untilMs = what.restMs === 0 ? 0 : now + what.restMs;
-              endpoints.settle(twin.address, outcomeOf(what.says, untilMs), now);
-              twin.answer(what.says, { now, untilMs });
+              endpoints.settle(twin.address, outcomeOf(what.answerKind, untilMs), now);
+              twin.answer(what.answerKind, { now, untilMs });
             }
         }
-        expect(twins.reduce((sum, { onTheWire }) => sum + onTheWire, 0)).toBeLessThanOrEqual(most);
+        expect(twins.reduce((sum, { inFlight }) => sum + inFlight, 0)).toBeLessThanOrEqual(most);
         expect(endpoints.failuresOf(twin.address)).toBe(twin.failed < limits.breakerFailures ? null : twin.failed);
         // Three endpoints can never block a fourth.
         if (addresses === hooks) expect(endpoints.roomFromMs(fourth)).toBe(0);
       }
       // A dead endpoint is probed again in time, an idle one always has room.
-      for (const { address, onTheWire, restUntilMs } of twins) {
-        for (let left = onTheWire; left > 0; left -= 1) endpoints.settle(address, outcomeOf("unasked", 0), now);
-        expect(endpoints.roomFromMs(address)).toBeLessThanOrEqual(Math.max(now + limits.breakerPauseMaxMs, restUntilMs));
+      for (const { address, inFlight, pausedUntilMs } of twins) {
+        for (let left = inFlight; left > 0; left -= 1) endpoints.settle(address, outcomeOf("unasked", 0), now);
+        expect(endpoints.roomFromMs(address)).toBeLessThanOrEqual(Math.max(now + limits.breakerPauseMaxMs, pausedUntilMs));
       }
     });
     fc.assert(property, { numRuns: 300 });

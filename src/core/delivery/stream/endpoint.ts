@@ -3,7 +3,7 @@ import { limits } from "../../limits.ts";
 import { accountKey } from "../../notification/git-hub-account.ts";
 import type { Rule, SecretReference, WebhookConfig } from "../../notification/rule.ts";
 import { backoffMs } from "./backoff.ts";
-import { type Outcome, unaskedCodes } from "./outcome.ts";
+import { type Outcome, noRequestCodes } from "./outcome.ts";
 
 /**
  * The address of a message. Failures are counted per **endpoint**, concurrent requests per **host**.
@@ -58,7 +58,7 @@ function nameOf({ namespace, name, key }: SecretReference): string {
 
 /**
  * An endpoint is **open** while requests succeed. After `limits.breakerFailures` failures in a row it is **probing**: it gets one
- * request at a time, with a doubling pause, until it answers. `restUntilMs` is the end of that pause, or the time that the
+ * request at a time, with a doubling pause, until it answers. `pausedUntilMs` is the end of that pause, or the time that the
  * endpoint asked for (Retry-After, a rate limit).
  */
 interface Endpoint {
@@ -66,7 +66,7 @@ interface Endpoint {
   failures: number;
   /** `failures` by repository. */
   readonly failuresOf: Map<string, number>;
-  restUntilMs: number;
+  pausedUntilMs: number;
 }
 
 /**
@@ -91,7 +91,7 @@ export class Endpoints {
     if (known === undefined) return 0;
     const share = endpoint === host ? Infinity : left * limits.endpointShare;
     const hasRoom = known.inFlight < (isProbing(known) ? 1 : share);
-    return hasRoom ? known.restUntilMs : Infinity;
+    return hasRoom ? known.pausedUntilMs : Infinity;
   }
 
   /** The repository's failures in a row, so that the next probe can prefer another repository. null if the endpoint is open. */
@@ -102,7 +102,7 @@ export class Endpoints {
 
   /** A request leaves; `settle` must follow. */
   begin({ endpoint, host }: Address): void {
-    const known = this.#known.get(endpoint) ?? { inFlight: 0, failures: 0, failuresOf: new Map(), restUntilMs: 0 };
+    const known = this.#known.get(endpoint) ?? { inFlight: 0, failures: 0, failuresOf: new Map(), pausedUntilMs: 0 };
     this.#known.set(endpoint, known);
     known.inFlight += 1;
     this.#inFlight.set(host, (this.#inFlight.get(host) ?? 0) + 1);
@@ -119,7 +119,7 @@ export class Endpoints {
     known.inFlight -= 1;
     judge(known, { address, outcome }, now);
     this.#known.delete(endpoint);
-    if (known.inFlight > 0 || known.failures > 0 || known.restUntilMs > now) this.#known.set(endpoint, known);
+    if (known.inFlight > 0 || known.failures > 0 || known.pausedUntilMs > now) this.#known.set(endpoint, known);
     this.#forgetOldest();
   }
 
@@ -138,7 +138,7 @@ function isProbing({ failures }: Endpoint): boolean {
 
 function judge(known: Endpoint, { address, outcome }: { address: Address; outcome: Outcome }, now: number): void {
   const isRetry = outcome.kind === "retry";
-  if (isRetry ? outcome.endpoint === "unasked" : outcome.kind === "park" && unaskedCodes.has(outcome.code)) return;
+  if (isRetry ? outcome.endpoint === "unasked" : outcome.kind === "park" && noRequestCodes.has(outcome.code)) return;
   const { endpoint, repository } = address;
   if (outcome.kind === "delivered" || outcome.kind === "park" || (isRetry && outcome.endpoint === "answered")) {
     known.failures = 0;
@@ -151,5 +151,5 @@ function judge(known: Endpoint, { address, outcome }: { address: Address; outcom
   const probes = known.failures - limits.breakerFailures + 1;
   const bounds = { minMs: limits.retryMinMs, maxMs: limits.breakerPauseMaxMs };
   const pauseMs = probes > 0 ? backoffMs(probes, endpoint, bounds) : 0;
-  known.restUntilMs = Math.max(known.restUntilMs, isRetry ? outcome.endpointUntilMs : 0, now + pauseMs);
+  known.pausedUntilMs = Math.max(known.pausedUntilMs, isRetry ? outcome.endpointUntilMs : 0, now + pauseMs);
 }

@@ -59,8 +59,8 @@ test("what was given up ran all the same: a failure behind it names what came in
     look(sampleRollout(commit, phase));
   wait(limits.giveUpMs);
   const stream = first?.stream ?? "";
-  const told = [...answer(stream, { kind: "retry", reason: "503", notBeforeMs: 0, endpointUntilMs: 0 }), ...answer(stream)];
-  expect(told.map(({ message }) => [message.event, ...message.pullRequests.map(({ number }) => number)])).toEqual([
+  const reported = [...answer(stream, { kind: "retry", reason: "503", notBeforeMs: 0, endpointUntilMs: 0 }), ...answer(stream)];
+  expect(reported.map(({ message }) => [message.event, ...message.pullRequests.map(({ number }) => number)])).toEqual([
     ["GitRepoFailed", 2],
     ["GitRepoReady", 1, 2, 3],
   ]);

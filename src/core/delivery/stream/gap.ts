@@ -1,6 +1,6 @@
 import { limits } from "../../limits.ts";
 import type { Message } from "../../message/message.ts";
-import { saysDeployed } from "./said.ts";
+import { meansDeployed } from "./event-meaning.ts";
 import { positionOf } from "./receiver-position.ts";
 
 /**
@@ -23,7 +23,7 @@ function relationOver(dropped: Message, next: Message): Message["relation"] {
 }
 
 function withArrivals({ commit, pullRequests }: Message, behind: readonly Message[]): readonly Message[] {
-  const end = behind.findIndex(({ event }) => saysDeployed(event));
+  const end = behind.findIndex(({ event }) => meansDeployed(event));
   return behind.map((it, index) => {
     const isTheirs = it.event === "GitRepoReady" || (it.event === "GitRepoFailed" && it.commit === commit);
     if (!isTheirs || (end !== -1 && index > end)) return it;

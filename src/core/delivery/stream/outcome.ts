@@ -27,7 +27,7 @@ export function isWaiting(outcome: Outcome): boolean {
 }
 
 /** With these codes no request was made, so they say nothing about the endpoint's health. */
-export const unaskedCodes: ReadonlySet<ParkCode> = new Set<ParkCode>([
+export const noRequestCodes: ReadonlySet<ParkCode> = new Set<ParkCode>([
   "SecretMissing",
   "TemplateFailed",
   "EgressRefused",

@@ -13,9 +13,9 @@ test.each([
 ] as const)("a %s that has failed (%j) is not tried again before what came while it was on the wire", (type, outcome) => {
   const { look, answer } = streamPlayer(type);
   for (const send of look(sampleRollout("a", "deploying"))) answer(send.stream);
-  const [onTheWire] = look(sampleRollout("a", "ready"));
+  const [inFlight] = look(sampleRollout("a", "ready"));
   expect(look(sampleRollout("b", "failed"))).toEqual([]);
-  answer(onTheWire?.stream ?? "", outcome);
+  answer(inFlight?.stream ?? "", outcome);
   const sent = look(sampleRollout("b", "failed"));
   expect(sent.map(({ message }) => `${message.event} ${message.commit}`)).toEqual(["GitRepoFailed b"]);
 });
@@ -27,11 +27,15 @@ test("what waits when the order becomes `every` has its place before what comes 
   look(sampleRollout("c", "ready"));
   rule(sampleRule("webhook", { order: "every" }));
   look(sampleRollout("d", "ready"));
-  const told = [];
+  const reported = [];
   for (let [send] = sent; send !== undefined; [send] = sent) {
-    told.push(send.message);
+    reported.push(send.message);
     sent = answer(send.stream);
   }
-  const [first] = told;
-  expect(told.map(({ commit, sequence }) => `${commit} +${sequence - (first?.sequence ?? 0)}`)).toEqual(["b +0", "c +1", "d +2"]);
+  const [first] = reported;
+  expect(reported.map(({ commit, sequence }) => `${commit} +${sequence - (first?.sequence ?? 0)}`)).toEqual([
+    "b +0",
+    "c +1",
+    "d +2",
+  ]);
 });

@@ -13,21 +13,21 @@ export interface Enqueued {
   readonly kind: "enqueued" | "alreadyQueued";
   /** Counts of messages that will never be sent: superseded under `latest`, fallen off under `every`. */
   readonly superseded: number;
-  readonly fallenOff: number;
+  readonly overflowed: number;
 }
 
 /**
  * Withdraws all messages that are not in flight, and returns their number. The next message inherits the pause, the failures and
  * `verify` of the head that it replaces.
  */
-export function takeBackWaiting(stream: StreamState): number {
+export function withdrawWaiting(stream: StreamState): number {
   if (stream.queue.length === 0) return 0;
   const keep = stream.head.phase === "sending" ? 1 : 0;
   const superseded = stream.queue.length - keep;
   const [head] = stream.queue;
   // A head that was never sent must not overwrite an earlier `unanswered` message.
-  const mayHaveLeft = head !== undefined && head.id !== "" && stream.head.leftMs > 0;
-  if (keep === 0 && traitsOf(stream.destinationType).repeatsMessage && mayHaveLeft) stream.unanswered = head;
+  const mayBeSent = head !== undefined && head.id !== "" && stream.head.leftMs > 0;
+  if (keep === 0 && traitsOf(stream.destinationType).repeatsMessage && mayBeSent) stream.unanswered = head;
   stream.queue.length = keep;
   if (keep === 0) resetHeadKeepingPause(stream);
   return superseded;
@@ -36,8 +36,8 @@ export function takeBackWaiting(stream: StreamState): number {
 /** Queues a message as the rule's `order` says; the same thing is never queued twice in a row. */
 export function enqueue(stream: StreamState, rule: Rule, message: Message): Enqueued {
   const isEvery = rule.order === "every";
-  if (isSaidLast(stream, rule, message))
-    return { kind: "alreadyQueued", superseded: isEvery ? 0 : takeBackOutdated(stream), fallenOff: 0 };
+  if (isQueuedLast(stream, rule, message))
+    return { kind: "alreadyQueued", superseded: isEvery ? 0 : withdrawOutdated(stream), overflowed: 0 };
   return isEvery ? enqueueBehind(stream, message) : enqueueInstead(stream, rule, message);
 }
 
@@ -45,21 +45,21 @@ export function enqueue(stream: StreamState, rule: Rule, message: Message): Enqu
 function enqueueBehind(stream: StreamState, message: Message): Enqueued {
   append(stream, message);
   unparkFor(stream, message);
-  return { kind: "enqueued", superseded: 0, fallenOff: fallOff(stream) };
+  return { kind: "enqueued", superseded: 0, overflowed: dropOverflow(stream) };
 }
 
 /** Under `latest`, the message replaces the waiting one. It is not queued if the message in flight says the same. */
 function enqueueInstead(stream: StreamState, rule: Rule, message: Message): Enqueued {
-  const superseded = takeBackWaiting(stream);
-  if (isSaidLast(stream, rule, message)) return { kind: "alreadyQueued", superseded, fallenOff: 0 };
+  const superseded = withdrawWaiting(stream);
+  if (isQueuedLast(stream, rule, message)) return { kind: "alreadyQueued", superseded, overflowed: 0 };
   stream.queue.push(message);
   unparkFor(stream, message);
-  return { kind: "enqueued", superseded, fallenOff: 0 };
+  return { kind: "enqueued", superseded, overflowed: 0 };
 }
 
-function isSaidLast({ queue }: StreamState, rule: Rule, message: Message): boolean {
+function isQueuedLast({ queue }: StreamState, rule: Rule, message: Message): boolean {
   const last = queue.at(-1);
-  return last !== undefined && last.endedIn === undefined && saysTheSame(last, message, rule);
+  return last !== undefined && last.endedIn === undefined && reportsTheSame(last, message, rule);
 }
 
 /**
@@ -71,10 +71,10 @@ export function append(stream: StreamState, message: Message): void {
 }
 
 /** Withdraws a failed head if a newer message was queued while it was in flight. Returns the number of withdrawn messages. */
-function takeBackOutdated(stream: StreamState): number {
+function withdrawOutdated(stream: StreamState): number {
   const last = stream.queue.at(-1);
   if (last === undefined || stream.queue.length === 1 || stream.head.phase === "sending") return 0;
-  const superseded = takeBackWaiting(stream) - 1;
+  const superseded = withdrawWaiting(stream) - 1;
   stream.queue.push(last);
   unparkFor(stream, last);
   return superseded;
@@ -129,7 +129,7 @@ function resetHeadKeepingPause(stream: StreamState): void {
  * New cluster counts make a new message only if the destination follows text closely, as a status does. They never do under
  * `every`, because such updates would push outcomes out of the queue.
  */
-function saysTheSame(a: Message, b: Message, rule: Rule): boolean {
+function reportsTheSame(a: Message, b: Message, rule: Rule): boolean {
   if (!isSameEvent(a, b)) return false;
   if (traitsOf(rule.config.type).followsText !== "closely" || rule.order === "every") return true;
   const isSameText = a.rollout.confirming === b.rollout.confirming && isSameValue(a.rollout.clusters, b.rollout.clusters);
@@ -149,7 +149,7 @@ export function giveUp(stream: StreamState): void {
 }
 
 /** Drops the oldest messages that are not under way until count and bytes are within their bounds. */
-function fallOff(stream: StreamState): number {
+function dropOverflow(stream: StreamState): number {
   const first = stream.head.phase === "queued" ? 0 : 1;
   const before = stream.dropped;
   while (stream.queue.length > first + 1 && isOverfull(stream.queue)) drop(stream, first);

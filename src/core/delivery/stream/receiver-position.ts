@@ -43,8 +43,8 @@ export function positionOf(message: Message): ReceiverPosition {
 
 /** Like `positionOf`, but uses `endedIn` if the reported state has ended since. */
 export function positionAfter(message: Message): ReceiverPosition {
-  const told = positionOf(message);
-  return { ...told, event: message.endedIn ?? told.event };
+  const position = positionOf(message);
+  return { ...position, event: message.endedIn ?? position.event };
 }
 
 /** Names one attempt to bring one commit: short, for comparing only. */

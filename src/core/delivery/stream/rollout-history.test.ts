@@ -12,12 +12,14 @@ const textOf = ({ turns, runs }: RolloutHistory) =>
 
 test("each commit has one turn, the last is what Fleet brings, and what came of it stands while it is tried again", () => {
   let history = noHistory;
-  const said = (["a ready", "b deploying", "b ready", "b deploying", "b failed", "a deploying", "a ready"] as const).map((it) => {
-    const [commit, phase] = it.split(" ") as [string, RolloutPhase];
-    history = look(history, commit, phase);
-    return textOf(history);
-  });
-  expect(said).toEqual([
+  const histories = (["a ready", "b deploying", "b ready", "b deploying", "b failed", "a deploying", "a ready"] as const).map(
+    (it) => {
+      const [commit, phase] = it.split(" ") as [string, RolloutPhase];
+      history = look(history, commit, phase);
+      return textOf(history);
+    },
+  );
+  expect(histories).toEqual([
     "a ran, runs a",
     "a ran, b open, runs a",
     "a ran, b ran, runs b",

@@ -82,9 +82,9 @@ export function intended(history: RolloutHistory, commit: string, message: Pick<
   return changing.length === 0 ? history : shown(history, new Map(changing.map((it) => [it.commit, "unknown"])));
 }
 
-/** Records the state that the receiver now shows for each commit in `words`. */
-export function shown(history: RolloutHistory, words: ReadonlyMap<string, Turn["shows"]>): RolloutHistory {
-  return { ...history, turns: history.turns.map((it) => ({ ...it, shows: words.get(it.commit) ?? it.shows })) };
+/** Records the state that the receiver now shows for each commit in `states`. */
+export function shown(history: RolloutHistory, states: ReadonlyMap<string, Turn["shows"]>): RolloutHistory {
+  return { ...history, turns: history.turns.map((it) => ({ ...it, shows: states.get(it.commit) ?? it.shows })) };
 }
 
 /** Forgets the shown states: the marks no longer apply, or a leftover closes them. */
@@ -110,7 +110,7 @@ export function hasRun({ outcome }: Turn): boolean {
   return outcome === "ran" || outcome === "ill";
 }
 
-export function saysSuccess(turn: Turn): boolean {
+export function showsSuccess(turn: Turn): boolean {
   return turn.shows === "deployed" || turn.shows === "ran" || (turn.shows === "ended" && hasRun(turn));
 }
 

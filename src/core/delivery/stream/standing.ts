@@ -1,6 +1,6 @@
 import type { Message } from "../../message/message.ts";
 import type { DestinationConfig, Rule } from "../../notification/rule.ts";
-import { saysDeployed } from "./said.ts";
+import { meansDeployed } from "./event-meaning.ts";
 import { isUnderWayShown, shownText } from "./shown-text.ts";
 import { type ReceiverPosition, positionAfter, isSamePosition, positionOf } from "./receiver-position.ts";
 
@@ -24,15 +24,15 @@ export interface Standing {
 }
 
 export function standingAfter({ destinationType, possible, pullRequestBase }: Standing, message: Message): Standing {
-  const told = positionOf(message);
-  const isDeployed = saysDeployed(told.event);
+  const position = positionOf(message);
+  const isDeployed = meansDeployed(position.event);
   // Keep the coarse intent of a deploying commit: it is still stored, and covers the coming outcome.
   const isOpen = message.event === "GitRepoDeploying";
   return {
     destinationType,
     acknowledged: positionAfter(message),
-    possible: isOpen ? possible.filter((it) => isSamePosition(it, told) && it.event === "any") : [],
-    pullRequestBase: isDeployed ? told.commit : pullRequestBase,
+    possible: isOpen ? possible.filter((it) => isSamePosition(it, position) && it.event === "any") : [],
+    pullRequestBase: isDeployed ? position.commit : pullRequestBase,
     runningUnreported: message.runningUnreported ?? "",
     shownText: isOpen && !isUnderWayShown(destinationType, message) ? "" : shownText(destinationType, message),
   };

@@ -20,7 +20,7 @@ export interface DeliveryState {
   readonly parts: Set<Part>;
   readonly endpoints: Endpoints;
   /** The address of each message in flight, by stream key. The stream may be gone or have a new address when the answer comes. */
-  readonly onTheWire: Map<string, Address>;
+  readonly inFlight: Map<string, Address>;
   /** Streams that may have queued messages. `dispatch` visits them, and removes those with an empty queue. */
   readonly active: Set<StreamState>;
   /**
@@ -47,7 +47,7 @@ export function newDeliveryState(shard: string): DeliveryState {
     groups: new Map(),
     parts: new Set(),
     endpoints: new Endpoints(),
-    onTheWire: new Map(),
+    inFlight: new Map(),
     active: new Set(),
     toJudge: new Set(),
     undecided: new Map(),

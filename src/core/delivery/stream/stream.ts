@@ -76,7 +76,7 @@ export interface StreamState extends Standing {
   unplaced: Message[];
   readonly head: Head;
   /**
-   * True if the last queued message has an old text (it is in flight, or see `saysTheSame`). After its delivery the rollout is
+   * True if the last queued message has an old text (it is in flight, or see `reportsTheSame`). After its delivery the rollout is
    * judged again, or the newer text would never be sent.
    */
   isTextOutdated: boolean;

@@ -6,7 +6,7 @@ import type { StreamState } from "../stream/stream.ts";
 import { positionOf } from "../stream/receiver-position.ts";
 
 /** Closing marks may overwrite those that another stream wrote, or is writing, to the same slot. That stream reports again. */
-export function retellOthers(
+export function reportOthersAgain(
   state: DeliveryState,
   { stream: { key, repo, destinationType, markName }, closed }: { stream: StreamState; closed: readonly Fate[] },
   now: number,
@@ -15,10 +15,10 @@ export function retellOthers(
   if (!traitsOf(destinationType).marksCommits || last === undefined) return;
   for (const other of state.streams.values()) {
     const isAlike = other.markName === markName && other.destinationType === destinationType;
-    const isInItsPlace = isAlike && repositoryKeyOf(other.repo) === repositoryKeyOf(repo);
-    if (other.key === key || other.orphanedFor !== "" || !isInItsPlace) continue;
+    const isSameSlot = isAlike && repositoryKeyOf(other.repo) === repositoryKeyOf(repo);
+    if (other.key === key || other.orphanedFor !== "" || !isSameSlot) continue;
     const isClosed = (commit: string | undefined) => closed.some((it) => it.commit === commit);
-    if (isClosed(other.acknowledged?.commit)) sayAgain(state, other, now);
+    if (isClosed(other.acknowledged?.commit)) reportAgain(state, other, now);
     if (other.acknowledged === null && other.origin === "") begin(state, { stream: other, commit: last.commit }, now);
     const [message] = other.queue;
     if (other.head.phase === "sending" && isClosed(message && positionOf(message).commit)) other.head.isClosed = true;
@@ -33,7 +33,7 @@ function begin(state: DeliveryState, { stream, commit }: { stream: StreamState; 
 }
 
 /** Records that the last reported mark was overwritten, so that it is sent again. Does nothing if every phase is news already. */
-export function sayAgain(state: DeliveryState, stream: StreamState, now: number): void {
+export function reportAgain(state: DeliveryState, stream: StreamState, now: number): void {
   const { acknowledged } = stream;
   if (acknowledged === null || acknowledged.event === "GitRepoRemoved") return;
   stream.acknowledged = { ...acknowledged, event: "GitRepoRemoved" };

@@ -1,5 +1,5 @@
 /** The bundle events that one rule has reported for one GitRepo in its target, in this process. */
-export interface ToldBundles {
+export interface ReportedBundles {
   /** The attempt that `deployed` is about. A new attempt clears that set. */
   attempt: string;
   /** Uids of the BundleDeployments that were reported as deployed: at most as many as the GitRepo has. */

@@ -1,22 +1,22 @@
 import type { Rollout } from "../../rollout/rollout.ts";
 import type { ReceiverPosition } from "./receiver-position.ts";
 
-export function saysDeployed(event: ReceiverPosition["event"]): boolean {
+export function meansDeployed(event: ReceiverPosition["event"]): boolean {
   return event === "GitRepoReady" || event === "GitRepoRolledBack";
 }
 
 /** True if the event implies that the commit was deployed, even if it has degraded since. */
 export function wasDeployed(event: ReceiverPosition["event"]): boolean {
-  return saysDeployed(event) || event === "GitRepoDegraded";
+  return meansDeployed(event) || event === "GitRepoDegraded";
 }
 
 /** True if the receiver may have no outcome for the commit yet. */
-export function saysUnsettled(event: ReceiverPosition["event"]): boolean {
+export function meansUnsettled(event: ReceiverPosition["event"]): boolean {
   return event === "GitRepoDeploying" || event === "any";
 }
 
 /**
- * True if the rollout's phase is news to a receiver at the position `told`.
+ * True if the rollout's phase is news to a receiver at the position `position`.
  *
  * | last reported               | the rollout is deploying | ready | failed |
  * |-----------------------------|--------------------------|-------|--------|
@@ -28,23 +28,23 @@ export function saysUnsettled(event: ReceiverPosition["event"]): boolean {
  *
  * So a new attempt (forceSync, a changed spec) at a deployed commit is news only if it fails; at a failed one, if it succeeds.
  */
-export function isNews({ phase, key }: Rollout, told: ReceiverPosition): boolean {
-  if (told.commit !== key.commit || saysClosed(told.event)) return true;
+export function isNews({ phase, key }: Rollout, position: ReceiverPosition): boolean {
+  if (position.commit !== key.commit || meansClosed(position.event)) return true;
   if (phase === "deploying") return false;
-  if (phase === "ready") return !saysDeployed(told.event);
-  return saysUnsettled(told.event) || saysDeployed(told.event);
+  if (phase === "ready") return !meansDeployed(position.event);
+  return meansUnsettled(position.event) || meansDeployed(position.event);
 }
 
 /** True if the commit's mark was closed ("No longer reported"). When reporting resumes, every phase is news. */
-function saysClosed(event: ReceiverPosition["event"]): boolean {
+function meansClosed(event: ReceiverPosition["event"]): boolean {
   return event === "GitRepoRemoved";
 }
 
 /** Reasons to wait that remain when all else is ready. At first sight they do not make a rollout "in progress". */
-const waitsThatPass = new Set(["AwaitingPoll", "AwaitingBranchHead", "Settling", "JobNotSeen"]);
+const transientWaits = new Set(["AwaitingPoll", "AwaitingBranchHead", "Settling", "JobNotSeen"]);
 
 /** True if the rollout seems deployed before Signalman saw it. Its progress is not reported (docs/guarantees.md#first-sight). */
 export function looksSettled(rollout: Rollout): boolean {
   const { clusters } = rollout;
-  return clusters.total > 0 && clusters.ready === clusters.total && rollout.waitingFor.every((it) => waitsThatPass.has(it.code));
+  return clusters.total > 0 && clusters.ready === clusters.total && rollout.waitingFor.every((it) => transientWaits.has(it.code));
 }

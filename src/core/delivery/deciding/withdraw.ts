@@ -1,11 +1,11 @@
 import type { DeliveryEffect } from "../stream/effect.ts";
-import { takeBackWaiting } from "../stream/queue.ts";
+import { withdrawWaiting } from "../stream/queue.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
 import type { Pass } from "./pass.ts";
 
 /** Withdraws waiting messages that may no longer be true. A message in flight stays, and under `every` all stay. */
-export function takeBack(state: DeliveryState, { stream, rule }: Omit<Pass, "rollout">, now: number): DeliveryEffect[] {
-  const count = rule.order === "every" ? 0 : takeBackWaiting(stream);
+export function withdraw(state: DeliveryState, { stream, rule }: Omit<Pass, "rollout">, now: number): DeliveryEffect[] {
+  const count = rule.order === "every" ? 0 : withdrawWaiting(stream);
   if (count === 0) return [];
   // The Delivery stores the counts of pending and failing streams.
   markUnsaved(state, stream, { isUrgent: false, now });
