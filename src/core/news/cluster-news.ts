@@ -85,7 +85,7 @@ function reportToRules(state: CoreState, { rules, namespace, clusters, open }: C
 /** Also schedules a check for when an online cluster would be offline. `skipsGrace` skips the extra interval after the start. */
 function isOfflineAt(
   { clusterWatch }: CoreState,
-  { cluster, skipsGrace }: { cluster: ClusterRecord; isReported: boolean },
+  { cluster, skipsGrace }: { cluster: ClusterRecord; skipsGrace: boolean },
   now: number,
 ): boolean {
   const { lastSeenMs, checkinIntervalMs } = cluster;
