@@ -4,7 +4,7 @@ import { CorePlayer } from "../../test/samples/core-player.ts";
 import { modifiedRollout, put } from "../../test/samples/rollout-inputs.ts";
 import type { CoreInput } from "./step.ts";
 
-test("what a former holder stored late of a GitRepo that is gone is forgotten as if it had been there before", () => {
+test("a deleted GitRepo's stream that a former holder stored late is forgotten like any other orphan", () => {
   const object = notification([{ name: "hook", webhook: { url: "https://hooks.example.com" } }], "failure");
   const notified: CoreInput = { kind: "notification", change: { kind: "put", object } };
   const rollout = { gitRepo: "shop", commit: shaOf("a"), repo: "https://git.example.com/acme/shop.git", clusters: ["c0"] };

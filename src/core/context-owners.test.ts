@@ -20,7 +20,7 @@ function resolved(commitStatus: string, gitRepos: GitRepos) {
   return { state, records };
 }
 
-/** For each GitRepo the destinations that write for it, and what is said of the others. */
+/** The destinations that write for each GitRepo, and the problems of the others. */
 function settled(commitStatus: string, gitRepos: GitRepos) {
   const { state, records } = resolved(commitStatus, gitRepos);
   return records.map((it) => {
@@ -30,7 +30,7 @@ function settled(commitStatus: string, gitRepos: GitRepos) {
   });
 }
 
-test("two GitRepos of one repository whose context comes out alike: the first by name writes, the other one is told who does", () => {
+test("if two GitRepos of one repository have the same context, the first by name writes and a problem names it", () => {
   expect(settled("{ context: deploy }", [{ name: "shop" }, { name: "pay" }])).toMatchInlineSnapshot(`
     [
       [
@@ -45,7 +45,7 @@ test("two GitRepos of one repository whose context comes out alike: the first by
   `);
 });
 
-test("a conflict is over when the GitRepo that it is about is gone, and people are told", () => {
+test("a conflict ends when its GitRepo is deleted, and that is reported", () => {
   const { state, records } = resolved("{ context: deploy }", [{ name: "shop" }, { name: "pay" }]);
   const [loser] = records;
   step(state, [{ kind: "synced" }], 1_000);
@@ -56,14 +56,14 @@ test("a conflict is over when the GitRepo that it is about is gone, and people a
   expect([state.notifications.conflicts.size, state.isReportDue]).toEqual([0, true]);
 });
 
-test("in capitals it is the same name, as on GitHub, and the repository is the same however it is written", () => {
+test("contexts are compared without case, as on GitHub, and repositories in any spelling", () => {
   const gitRepos = [{ name: "shop" }, { name: "pay", repo: "git@github.com:Acme/app.git" }];
   expect(settled('{ context: "Deploy" }', gitRepos).map((it) => it[1])).not.toEqual(["status", "status"]);
 });
 
 test.each([
-  ["the GitRepo in its name", '{ context: "deploy/{{gitRepo.name}}" }', [{ name: "shop" }, { name: "pay" }]],
-  ["the name by default", "{}", [{ name: "shop" }, { name: "pay" }]],
+  ["the context has the GitRepo's name", '{ context: "deploy/{{gitRepo.name}}" }', [{ name: "shop" }, { name: "pay" }]],
+  ["the default context", "{}", [{ name: "shop" }, { name: "pay" }]],
   ["another repository", "{ context: deploy }", [{ name: "shop" }, { name: "pay", repo: "https://github.com/acme/pay" }]],
   ["one status for all of them", "{ context: deploy, group: repository }", [{ name: "shop" }, { name: "pay" }]],
   ["a muted GitRepo", "{ context: deploy }", [{ name: "shop" }, { name: "pay", suspended: true }]],
@@ -72,7 +72,7 @@ test.each([
   expect(first).toEqual(["shop", "status"]);
 });
 
-test("groups of two branches whose context comes out alike are a conflict too", () => {
+test("groups of two branches with the same context conflict too", () => {
   const gitRepos = [
     { name: "shop", branch: "main" },
     { name: "pay", branch: "release" },

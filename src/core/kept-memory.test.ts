@@ -47,7 +47,7 @@ const keptIn = (documents: ReadonlyMap<string, DeliveryDocument>) =>
 
 const objects = [...put({ ...cluster("c0"), kind: "Cluster" }, "c0"), ...modifiedRollout(rollout)];
 
-test("what is remembered of a rollout lies in one Delivery, however many destinations hear of it", () => {
+test("a rollout's memory is stored in one Delivery, however many destinations report it", () => {
   const documents = storedAfter(
     [{ kind: "loaded", documents: [] }, notified([]), ...objects, { kind: "synced" }],
     startMs + 60_000,
@@ -56,7 +56,7 @@ test("what is remembered of a rollout lies in one Delivery, however many destina
   expect(keptIn(documents)).toEqual(["a"]);
 });
 
-test("where that destination is suspended another one keeps it", () => {
+test("if that destination is suspended, another one stores the memory", () => {
   const documents = storedAfter(
     [{ kind: "loaded", documents: [] }, notified(["a"]), ...objects, { kind: "synced" }],
     startMs + 60_000,

@@ -32,7 +32,7 @@ function warnings({ isThere }: { isThere: boolean }) {
   ]).flatMap((it) => (it.kind === "warn" ? [`${it.warning.uid} ${it.warning.code} ${it.warning.message}`] : []));
 }
 
-test("what is given up is warned of at its Notification, and nowhere once that is gone", () => {
+test("an abandoned message causes a warning on its Notification, unless that is gone", () => {
   expect(warnings({ isThere: true })).toEqual([
     `n Abandoned Destination "${destination}" did not accept a message for 72 h, so the message was given up: 503`,
     `n Abandoned The queue of destination "${destination}" is full, so the oldest messages were given up`,
@@ -61,7 +61,7 @@ test.each([
   expect(story.failing).toEqual({ code: "ConditionFailed", message });
 });
 
-test("a destination that is refused is a problem of its own: the one beside it is sent", () => {
+test("a refused destination is a problem, and the other destination is still sent", () => {
   const destinations = [
     { name: "status", github: { commitStatus: {} } },
     { name: "again", github: { commitStatus: {} } },
@@ -81,7 +81,7 @@ test("a destination that is refused is a problem of its own: the one beside it i
   expect(player.report).toMatchObject({ isRefused: true, problems: [{ code: "MissingField" }] });
 });
 
-test("what waits for a Delivery that cannot be written fails, after a few tries, until it is written", () => {
+test("a message whose Delivery cannot be saved counts as failing after a few tries, until the save succeeds", () => {
   const noticed = (modified: "failure" | "ignore"): CoreInput => {
     const object = writtenNotification([{ name: "hook", webhook: { url: "https://hooks.example.com/a" } }], modified);
     return { kind: "notification", change: { kind: "put", object } };
@@ -94,7 +94,7 @@ test("what waits for a Delivery that cannot be written fails, after a few tries,
   );
   player.sent.length = 0;
   player.refusal = "KubernetesForbidden: exceeded quota";
-  // The commit is deployed from now on, which is to be told.
+  // The commit is deployed from now on, so a message is due.
   player.rest(noticed("ignore"));
   expect(player.report).toMatchObject({ failing: null, streams: { pending: 1, failing: 0 } });
   for (let times = 0; times < 6; times += 1) player.rest();
@@ -110,22 +110,19 @@ test("what waits for a Delivery that cannot be written fails, after a few tries,
 test.each([
   ["fleet-default", "queued"],
   ["team-a", "parked"],
-])(
-  "a Notification that changes what the ClusterNotification of its name says is changed: what is parked in %s is %s",
-  (gitRepoNamespace, phase) => {
-    const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
-    const overridden = { kind: "ClusterNotification", namespace: "", name: notification.name } as const;
-    const place = { gitRepoNamespace, gitRepoName: "shop", target: "", subject: "" };
-    const stream = openStream(state.delivery, { notification: overridden, destination, ...place });
-    setPhase(stream, "parked", 3_600_000);
-    const { kind, ...metadata } = notification;
-    const object = { apiVersion: "signalman.dev/v1alpha1", kind, metadata, spec: { destinations: [{ name: destination }] } };
-    step(state, [{ kind: "notification", change: { kind: "put", object } }], 1_000);
-    expect(stream.head.phase).toBe(phase);
-  },
-);
+])("when an override of a ClusterNotification changes, a parked stream in %s is %s", (gitRepoNamespace, phase) => {
+  const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
+  const overridden = { kind: "ClusterNotification", namespace: "", name: notification.name } as const;
+  const place = { gitRepoNamespace, gitRepoName: "shop", target: "", subject: "" };
+  const stream = openStream(state.delivery, { notification: overridden, destination, ...place });
+  setPhase(stream, "parked", 3_600_000);
+  const { kind, ...metadata } = notification;
+  const object = { apiVersion: "signalman.dev/v1alpha1", kind, metadata, spec: { destinations: [{ name: destination }] } };
+  step(state, [{ kind: "notification", change: { kind: "put", object } }], 1_000);
+  expect(stream.head.phase).toBe(phase);
+});
 
-test("an override that turns bad does not unmute the ClusterNotification: in its namespace that is suspended until the override is valid or gone", () => {
+test("an invalid override suspends the ClusterNotification in its namespace until the override is valid or gone", () => {
   const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
   const made = (kind: "Notification" | "ClusterNotification", spec: object, name = "platform") => {
     const metadata = { name, ...(kind === "Notification" && { namespace: "team-a" }) };

@@ -17,7 +17,7 @@ interface Seen {
   readonly isObserved?: boolean;
 }
 
-/** The commits that are told of, one after the other. */
+/** The reported commits, in order. */
 const reported = (...rollouts: readonly Rollout[]) => {
   const memory = newMemory();
   return rollouts.map((it) => ofItsRepository(memory, it).key.commit);
@@ -25,24 +25,24 @@ const reported = (...rollouts: readonly Rollout[]) => {
 
 test.each<[why: string, rollouts: readonly Rollout[], commits: readonly string[]]>([
   [
-    "until Fleet has polled the other one",
+    "until Fleet has polled the new one",
     [shows(old, "a"), shows(other, "a", { isObserved: false }), shows(other, "x")],
     ["a", "", "x"],
   ],
   ["while a Job is made for it first", [shows(old, "a"), shows(other, "a"), shows(other, "x")], ["a", "", "x"]],
-  ["and its failure neither", [shows(old, "a"), shows(other, "a", { phase: "failed", isObserved: false })], ["a", ""]],
-  ["but where both have it", [shows(old, "a"), shows(other, "a"), shows(other, "a", { wanted: true })], ["a", "", "a"]],
+  ["even if it fails", [shows(old, "a"), shows(other, "a", { phase: "failed", isObserved: false })], ["a", ""]],
+  ["unless both repositories have it", [shows(old, "a"), shows(other, "a"), shows(other, "a", { wanted: true })], ["a", "", "a"]],
   [
-    "and not where it is pointed back",
+    "also if the GitRepo is pointed back",
     [shows(old, "a"), shows(other, "x", { isObserved: false }), shows(old, "x", { isObserved: false })],
     ["a", "", ""],
   ],
   ["and at first sight not before the spec is observed", [shows(old, "a", { isObserved: false }), shows(old, "a")], ["", "a"]],
   [
-    "but of the same repository, written otherwise, it is",
+    "unless only the URL's spelling changed",
     [shows(old, "a"), shows("git@github.com:acme/old.git", "a", { isObserved: false })],
     ["a", "a"],
   ],
-])("the commit of a former repository is not taken for one of the other, %s", (_, rollouts, commits) => {
+])("a former repository's commit is not reported for the new repository, %s", (_, rollouts, commits) => {
   expect(reported(...rollouts)).toEqual(commits);
 });

@@ -10,7 +10,7 @@ const pair = { repository, base: "a", head: "b" };
 const pushed: CoreInput = { kind: "pushed", repository, commits: [{ sha: "b", parents: ["a"] }] };
 const gitReposOf = (repo: string) => modifiedRollout({ gitRepo: "shop", commit: shaOf("shop"), repo, clusters: ["c0"] });
 
-/** How the pushed commit stands to the one before it, once the core was told all of this, turn by turn. */
+/** The pushed commit's relation to its parent after the core has taken these inputs, turn by turn. */
 function relationAfter(...turns: readonly (readonly CoreInput[])[]) {
   const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
   let answers: CoreInput[] = [{ kind: "loaded", documents: [] }, { kind: "synced" }];
@@ -24,20 +24,20 @@ function relationAfter(...turns: readonly (readonly CoreInput[])[]) {
 
 describe("a push", () => {
   test.each(["https://github.com/acme/shop", "git@github.com:ACME/Shop.git", "ssh://git@ssh.github.com:443/acme/shop.git"])(
-    "to what a GitRepo names, however it spells it, is remembered: %s",
+    "to a GitRepo's repository, in any spelling, is remembered: %s",
     (repo) => {
       expect(relationAfter(gitReposOf(repo), [], [pushed])).toBe("ahead");
     },
   );
 
-  test("to what no GitRepo names is not: an App hears of a whole organisation", () => {
+  test("to any other repository is ignored, because an App receives a whole organisation's pushes", () => {
     expect(relationAfter([pushed])).toBe("unknownYet");
     expect(relationAfter(gitReposOf("https://github.com/acme/other"), [], [pushed])).toBe("unknownYet");
     const removed: CoreInput = { kind: "fleet", change: { kind: "remove", recordKind: "GitRepo", uid: "shop" } };
     expect(relationAfter(gitReposOf("https://github.com/acme/shop"), [], [removed], [pushed])).toBe("unknownYet");
   });
 
-  test("that a GitRepo follows right after costs it a question, and is not lost", () => {
+  test("just before its GitRepo is created is ignored, so the relation must be requested", () => {
     expect(relationAfter([pushed], gitReposOf("https://github.com/acme/shop"))).toBe("unknownYet");
     expect(relationAfter([pushed], gitReposOf("https://github.com/acme/shop"), [], [pushed])).toBe("ahead");
   });

@@ -24,7 +24,7 @@ const clusterInputs = put({ ...cluster("c0"), kind: "Cluster" }, "c0");
 const playerWith = (first: CoreInput) => new CorePlayer(first, ...clusterInputs, ...rolloutInputs);
 
 describe("a change that touches every GitRepo", () => {
-  test("is judged in turns, so that the event loop is not held, and each message is told all the same", () => {
+  test("is judged in turns, so that the event loop is not blocked, and every message is still sent", () => {
     const player = playerWith(noticed("https://hooks.example.com/a", "failure", 1));
     const before = player.sent.length;
     const answers = player.turn(noticed("https://hooks.example.com/a", "ignore", 2));
@@ -35,7 +35,7 @@ describe("a change that touches every GitRepo", () => {
     expect(player.sent.length - before).toBe(gitReposCount);
   });
 
-  test("lets nothing leave under the rules from before: what the new ones would heal is not tried once more by the old", () => {
+  test("sends and retries nothing under the old rules", () => {
     const player = playerWith(noticed("https://hooks.example.com/wrong", "failure", 1));
     player.outcome = { kind: "park", code: "Refused", reason: "404" };
     player.rest(noticed("https://hooks.example.com/wrong", "ignore", 2));

@@ -25,7 +25,7 @@ afterEach(async () => {
   expect(under.github.world.violations).toEqual([]);
 });
 
-/** Of a rollout that lasts. */
+/** A message about a long-running rollout. */
 const message = (event: Message["event"], changes: SampleChanges = {}) => {
   const rollout = { startedMs: 0, ...changes.rollout };
   return sampleMessage(event, { commit, epoch: 0, pullRequests: [], createdMs: under.github.world.now(), ...changes, rollout });
@@ -118,10 +118,10 @@ test("after a step back the newer commit's says so, and the older one's that it 
   expect(shown(older)).toEqual(["completed success Deployed to 40/40 clusters"]);
 });
 
-test("what was rolled back and is deployed again is in progress, though the first request of that may have arrived", async () => {
+test("a rolled-back commit that deploys again is in progress, even if the first request may have arrived", async () => {
   await apply(message("GitRepoRolledBack", { rolledBackTo: under.github.first, epoch: 1 }));
   await apply(message("GitRepoDeploying", { epoch: 1, mayHaveOutcome: true }), { verify: true });
-  // GitHub keeps what is completed, and shows the newest.
+  // GitHub keeps completed check runs, and shows the newest.
   expect(shown()).toEqual([
     "in_progress null 31/40 clusters ready, 7 updating, 2 offline: c7, c9",
     `completed failure Rolled back to ${under.github.first.slice(0, 7)} on 40/40 clusters`,
@@ -132,7 +132,7 @@ test("what was rolled back and is deployed again is in progress, though the firs
   expect(runs()).toHaveLength(2);
 });
 
-test("what GitHub calls stale after 14 days still gets its outcome", async () => {
+test("a check run that GitHub marks stale after 14 days still gets its outcome", async () => {
   await apply(message("GitRepoDeploying"));
   under.restart();
   const octokit = await under.io().github(acmeShop, neverAborted);
@@ -150,7 +150,7 @@ test("what GitHub calls stale after 14 days still gets its outcome", async () =>
   expect(shown()).toEqual([`completed success Deployed with ${newer.slice(0, 7)} to 40/40 clusters`]);
 });
 
-test("where one cannot be updated GitHub is asked again what there is: it may be gone", async () => {
+test("if an update fails, the check runs are read again, because ours may be gone", async () => {
   await apply(message("GitRepoDeploying"));
   const octokit = await under.io().github(acmeShop, neverAborted);
   let refusals = 1;
@@ -210,7 +210,7 @@ test("Details lead where detailsUrl says, and nothing is written again after a r
   expect(writes()).toBe(1);
 });
 
-test("the first word about a rollout writes nothing, and its outcome does", async () => {
+test("a rollout's first message writes nothing, and its outcome does", async () => {
   const rollout = { startedMs: under.github.world.now() - 59_000 };
   expect(await apply(message("GitRepoDeploying", { rollout }))).toEqual({ kind: "delivered" });
   expect(shown()).toEqual([]);

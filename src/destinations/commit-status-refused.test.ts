@@ -37,7 +37,7 @@ function shown(sha: string): string[] {
 
 const gets = () => under.github.world.requests.filter((it) => it.method === "GET").length;
 
-describe("what cannot be", () => {
+describe("statuses that cannot be written", () => {
   test("a commit that GitHub does not know yet is tried again soon; after 5 min it is parked", async () => {
     const { shop, world, advance } = under.github;
     shop.hideCommit(commit);
@@ -82,7 +82,7 @@ describe("what cannot be", () => {
     expect(shown(under.github.first)).toEqual(["success Deployed to 40/40 clusters"]);
   });
 
-  test("a commit that has its 1000 statuses is parked in GitHub's words, and the others are written", async () => {
+  test("a commit with 1000 statuses is parked with GitHub's message, and the others are written", async () => {
     const { shop, world, first } = under.github;
     const ada = { account: world.account("ada"), appId: null };
     for (let index = 0; index < 1_000; index += 1) shop.postStatus(commit, { state: "pending", context }, ada);
@@ -105,7 +105,7 @@ describe("what cannot be", () => {
     expect(under.github.world.requests).toHaveLength(1);
   });
 
-  test("a commit that is not found because the repository is not is no remark: what is to be said of it is parked", async () => {
+  test("if a commit is not found because the repository is missing, the message is parked", async () => {
     const { first } = under.github;
     await apply(message("GitRepoReady", { commit: first, relation: "first" }));
     const octokit = under.github.octokit();
@@ -141,7 +141,7 @@ describe("what cannot be", () => {
     expect(under.github.world.requests).toEqual([]);
   });
 
-  test("a rate limit rests the endpoint until it is over, and what was known of the slot stays known", async () => {
+  test("a rate limit pauses the endpoint until it ends, and the slot's state stays cached", async () => {
     await apply(message("GitRepoDeploying"));
     under.github.world.fault({ kind: "secondaryLimit", retryAfterSeconds: 30, times: 1 });
     const untilMs = under.github.world.now() + 30_000;

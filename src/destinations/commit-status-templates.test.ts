@@ -41,7 +41,7 @@ async function applyWith(
 }
 const urls = () => under.github.world.statuses("acme/shop", commit).map((it) => it.targetUrl);
 
-test("a status leads where targetUrl says; what is inserted is percent-encoded", async () => {
+test("a status links to targetUrl; inserted values are percent-encoded", async () => {
   expect(await apply("https://x.example/{{gitRepo.name}}?commit={{commit}}&target={{target.name}}", { target: "a&b/c" })).toEqual(
     {
       kind: "delivered",
@@ -61,7 +61,7 @@ test("an emoji, which GitHub refuses in a description, keeps no status from bein
   expect(shown).toEqual(["success", "Fleet could not apply this commit: set image.tag"]);
 });
 
-test("it leads nowhere without targetUrl", async () => {
+test("a status has no link without targetUrl", async () => {
   await apply("");
   expect(urls()).toEqual([null]);
 });
@@ -76,7 +76,7 @@ test("the same status with the same targetUrl is not posted again after a restar
   expect(urls()).toEqual([`https://y.example/${commit}`, `https://x.example/${commit}`]);
 });
 
-test("a targetUrl that leads elsewhere by what is inserted parks the message, and nothing is posted", async () => {
+test("if an inserted value would redirect targetUrl, the message is parked and nothing is posted", async () => {
   expect(await apply("https://x.example/{{target.name}}/y", { target: ".." })).toEqual({
     kind: "park",
     code: "TemplateFailed",
@@ -88,7 +88,7 @@ test("a targetUrl that leads elsewhere by what is inserted parks the message, an
 /** `context · state description`, newest first. */
 const shown = () => under.github.world.statuses("acme/shop", commit).map((it) => `${it.context} · ${it.state} ${it.description}`);
 
-test("context and description are what is written; a description knows the text by default", async () => {
+test("context and description are configurable; a description can use the default text", async () => {
   const written = {
     context: "deploy/{{target.name}}/{{gitRepo.name}}",
     description: "{{#if rollout.failure}}Broken. {{/if}}{{status.description}} ({{short commit}}, {{status.state}})",
@@ -114,7 +114,7 @@ test("after a step back the description of the older commit is about the older o
   expect(of(older)).toEqual([`GitRepoReady ${older.slice(0, 7)}`]);
 });
 
-test("a commit that shares what became of another one keeps our words", async () => {
+test("a commit that shares another commit's outcome keeps the default text", async () => {
   const fates = [{ commit: under.github.first, fate: "deployed" }] as const;
   await applyWith({ description: "{{short commit}} runs" }, { message: messageOf("GitRepoReady", { fates }) });
   const [status] = under.github.world.statuses("acme/shop", under.github.first);

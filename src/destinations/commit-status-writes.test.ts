@@ -22,12 +22,12 @@ describe("which commits a message writes to", () => {
     expect(statusWrites(sampleMessage("GitRepoFailed"), withoutHeads).map((it) => it.sha)).toEqual([commit]);
   });
 
-  test("the heads keep the failure's first words while its counts change", () => {
+  test("the heads keep the failure's first text while its counts change", () => {
     expect(statusWrites(sampleMessage("GitRepoFailed"), withHeads).map((it) => it.sha)).toEqual([commit, head]);
     expect(statusWrites(sampleMessage("GitRepoFailed", { isRestated: true }), withHeads).map((it) => it.sha)).toEqual([commit]);
   });
 
-  test("a step back fails the newer commit, and the older one gets its success where it has none", () => {
+  test("a step back fails the newer commit, and the older one gets its success if it has none", () => {
     expect(statusWrites(sampleMessage("GitRepoRolledBack"), withoutHeads).map(withoutAbout)).toEqual([
       {
         sha: commit,
@@ -39,12 +39,12 @@ describe("which commits a message writes to", () => {
     ]);
   });
 
-  test("on the way back the older commit that was deployed goes on to say so", () => {
+  test("during a rollback, the older commit keeps its deployed status", () => {
     const [write] = statusWrites(sampleMessage("GitRepoDeploying", { rolledBackFrom: commit, commit: rolledBackTo }), withHeads);
     expect(write).toMatchObject({ sha: rolledBackTo, state: "pending", over: "unlessSuccess" });
   });
 
-  test("so does one of which something may have been told already; what is new is shown over whatever was there", () => {
+  test("a commit that may have an outcome keeps it; a new commit overwrites any status", () => {
     const overOf = (changes: SampleChanges) =>
       statusWrites(sampleMessage("GitRepoDeploying", { commit, ...changes }), withHeads)[0]?.over;
     expect(overOf({ mayHaveOutcome: true })).toBe("unlessSuccess");
@@ -109,7 +109,7 @@ describe("the context", () => {
     return statusContext({ name: fields.name ?? "", place: plainContext({ gitRepo, target: fields.target ?? "" }) });
   };
 
-  test("is fleet/<namespace>/<gitrepo>, plus (<target>), after SIGNALMAN_NAME where set", () => {
+  test("is fleet/<namespace>/<gitrepo>, plus (<target>), after SIGNALMAN_NAME if set", () => {
     expect(of({})).toBe("fleet/fleet-default/shop");
     expect(of({ target: "prod" })).toBe("fleet/fleet-default/shop (prod)");
     expect(of({ name: "eu", target: "prod" })).toBe("eu/fleet/fleet-default/shop (prod)");
@@ -157,7 +157,7 @@ describe("whatever a message is about", () => {
       return sampleMessage(event, { ...fields, pullRequests });
     });
 
-  /** The dumb twin: who may be written to at all, the more important role first. */
+  /** The reference model: the commits that may get a status, the more important role first. */
   function roles(message: Message, pullRequestHeads: boolean): Map<string, string> {
     const isOutcome = ["GitRepoReady", "GitRepoFailed", "GitRepoRolledBack"].includes(message.event);
     const isOwn = message.event !== "GitRepoRemoved";
@@ -190,7 +190,7 @@ describe("whatever a message is about", () => {
           if (role === "waiting") expect([state, over]).toEqual(["pending", "pending"]);
           if (role === "runs now") expect([state, over]).toEqual(["success", "unlessSuccess"]);
           if (role === "own" || role === "head") expect(over).toBe("anything");
-          // But for its own commit in progress and what waits with it, nothing that a message writes stays open.
+          // Only the commit in progress and those that wait for it stay pending.
           if (state === "pending") expect([message.event === "GitRepoDeploying" ? "own" : "waiting", "waiting"]).toContain(role);
         }
       }),

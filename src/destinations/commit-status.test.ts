@@ -85,7 +85,7 @@ describe("a status on the deployed commit", () => {
     expect(posts()).toBe(1);
   });
 
-  test("with nothing to say nothing is asked", async () => {
+  test("no request is made if there is nothing to write", async () => {
     expect(await apply(message("GitRepoAdded"))).toEqual({ kind: "delivered" });
     expect(under.github.world.requests).toEqual([]);
   });
@@ -101,7 +101,7 @@ describe("after an answer that was lost", () => {
     expect(shown(commit)).toEqual(["success Deployed to 40/40 clusters"]);
   });
 
-  test("what was known of the slot before is known no longer", async () => {
+  test("the slot's cached state is forgotten", async () => {
     await apply(message("GitRepoDeploying"));
     under.github.world.fault({ kind: "resetAfter", times: 1, match: { method: "POST" } });
     await apply(message("GitRepoReady", { relation: "same" }));
@@ -110,7 +110,7 @@ describe("after an answer that was lost", () => {
     expect(shown(commit)).toHaveLength(2);
   });
 
-  test("what did not arrive is posted", async () => {
+  test("a status that did not arrive is posted", async () => {
     under.github.world.fault({ kind: "resetBefore", times: 1, match: { method: "POST" } });
     expect(await apply(message("GitRepoReady"))).toMatchObject({ kind: "unknown" });
     under.github.advance(limits.unknownOutcomeMs);
@@ -157,7 +157,7 @@ describe("commits that were replaced", () => {
     expect(shown(under.github.first)).toEqual([]);
   });
 
-  test("its own failure is final, also where its answer was lost and the process died", async () => {
+  test("its own failure is final, also if its answer was lost and the process died", async () => {
     await apply(onFirst("GitRepoFailed"));
     under.restart();
     await apply(message("GitRepoDeploying", { fates: replaced("waiting") }));
@@ -165,7 +165,7 @@ describe("commits that were replaced", () => {
     expect(shown(under.github.first)).toHaveLength(1);
   });
 
-  test("what only closes a pending closes no outcome", async () => {
+  test("a write that only closes a pending status does not replace an outcome", async () => {
     await apply(onFirst("GitRepoReady"));
     await apply(message("GitRepoRemoved", { fates: replaced("removed") }));
     expect(shown(under.github.first)).toEqual(["success Deployed to 40/40 clusters"]);
@@ -178,7 +178,7 @@ describe("commits that were replaced", () => {
 describe("a rollback", () => {
   const back = () => message("GitRepoRolledBack", { rolledBackTo: under.github.first });
 
-  test("fails the newer commit; the older one keeps its success in its own words", async () => {
+  test("fails the newer commit; the older one keeps its success and its text", async () => {
     await apply(message("GitRepoReady", { commit: under.github.first, relation: "first", rollout: { changed: false } }));
     await apply(back());
     expect(shown(commit)).toEqual([`failure Rolled back to ${under.github.first.slice(0, 7)} on 40/40 clusters`]);
@@ -198,7 +198,7 @@ describe("a rollback", () => {
     expect(shown(under.github.first)).toEqual(["success Deployed to 40/40 clusters"]);
   });
 
-  test("to a commit that runs, from one that GitHub has no longer, is told with a remark", async () => {
+  test("to a commit that runs, from one that GitHub has no longer, is reported with a remark", async () => {
     const gone = "1".repeat(40);
     const outcome = await apply(message("GitRepoRolledBack", { commit: gone, rolledBackTo: under.github.first, createdMs: 0 }));
     expect(outcome).toMatchObject({

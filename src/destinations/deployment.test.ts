@@ -23,7 +23,7 @@ afterEach(async () => {
   expect(under.github.world.violations).toEqual([]);
 });
 
-/** Of a rollout that lasts. */
+/** A message about a long-running rollout. */
 const message = (event: Message["event"], changes: SampleChanges = {}) => {
   const rollout = { startedMs: 0, ...changes.rollout };
   return sampleMessage(event, { commit, epoch: 0, pullRequests: [], createdMs: under.github.world.now(), ...changes, rollout });
@@ -144,7 +144,7 @@ test("a commit that was replaced is closed with its fate; one that never had a d
   expect(shown()).toEqual([`${at(older)} ${fleet}: in_progress, inactive`, `${at(commit)} ${fleet}: success`]);
 });
 
-test("what was closed is told anew where its rollout goes on", async () => {
+test("a closed deployment is reported again if its rollout continues", async () => {
   await apply(message("GitRepoDeploying"));
   await apply(message("GitRepoRemoved", { fates: [{ commit, fate: "unreported" }] }));
   await apply(message("GitRepoDeploying", { relation: "same" }));
@@ -176,7 +176,7 @@ test("its statuses lead to the environment and to the log; both are templates, t
   expect(writes()).toBe(before + 1);
 });
 
-test("what is inserted into the environment's host cannot leave its domain", async () => {
+test("a value inserted into the environment's host cannot leave its domain", async () => {
   const written = { environmentUrl: "https://{{gitRepo.branch}}.example.com" };
   const { gitRepo } = message("GitRepoReady");
   const outcomes = ["evil.test/", "evil.test?", "user@evil.test", "a b"].map(async (branch) => {
@@ -186,7 +186,7 @@ test("what is inserted into the environment's host cannot leave its domain", asy
   expect(shown()).toEqual([]);
 });
 
-test("the first word about a rollout writes nothing, and its outcome does", async () => {
+test("a rollout's first message writes nothing, and its outcome does", async () => {
   const rollout = { startedMs: under.github.world.now() - 59_000 };
   expect(await apply(message("GitRepoDeploying", { rollout }))).toEqual({ kind: "delivered" });
   expect(shown()).toEqual([]);

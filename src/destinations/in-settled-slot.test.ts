@@ -4,7 +4,7 @@ import { SlotMemories } from "../engine/slot-memories.ts";
 import type { DestinationIo } from "./destination.ts";
 import { inSettledSlot } from "./in-settled-slot.ts";
 
-test("nobody writes in a slot while waiting for an earlier write that may still take effect on GitHub, whosever it was", async () => {
+test("no stream writes to a slot while any earlier write may still take effect on GitHub", async () => {
   const slots = new SlotMemories();
   let now = 1_000;
   const io = {

@@ -85,7 +85,7 @@ const marker = () => {
 };
 
 describe("one comment for each pull request, edited in place", () => {
-  test("created at the first outcome, then edited; nothing where it says the same, but for the time", async () => {
+  test("created at the first outcome, then edited, unless only the time differs", async () => {
     const pullRequests = await merged(2);
     expect(await apply({ pullRequests })).toEqual({ kind: "delivered" });
     rows = [row({ updatedMs: under.github.world.now() + 60_000 })];
@@ -98,7 +98,7 @@ describe("one comment for each pull request, edited in place", () => {
     expect(comments(pullRequests[0]!.number)[0]?.body).toMatch(/^<!-- signalman:v1 .* -->\n### Deployments[\s\S]*❌ Failed/);
   });
 
-  test("after a restart it is found again, and written only where it differs", async () => {
+  test("after a restart it is found again, and written only if it differs", async () => {
     const pullRequests = await merged(1);
     await apply({ pullRequests });
     under.restart();
@@ -153,7 +153,7 @@ describe("one comment for each pull request, edited in place", () => {
     expect(comments(pullRequests[0]!.number)).toHaveLength(2);
   });
 
-  test("a comment that somebody deleted is written anew with the next outcome that differs", async () => {
+  test("a comment that somebody deleted is written again with the next outcome that differs", async () => {
     const pullRequests = await merged(1);
     await apply({ pullRequests });
     under.github.shop.issueComments.delete(comments(pullRequests[0]!.number)[0]!.id);
@@ -162,7 +162,7 @@ describe("one comment for each pull request, edited in place", () => {
     expect(comments(pullRequests[0]!.number).map((it) => it.body)).toEqual([expect.stringContaining("2/3")]);
   });
 
-  test("what is in progress creates none, and edits the one that is there", async () => {
+  test("a rollout in progress creates no comment, but edits an existing one", async () => {
     const pullRequests = await merged(1);
     await apply({ pullRequests, event: "GitRepoDeploying" });
     expect(writes()).toEqual([]);
@@ -203,7 +203,7 @@ describe("what goes wrong", () => {
     expect(outcome).toMatchObject({ kind: "delivered", remark: expect.stringContaining("#99") as string });
   });
 
-  test("where it is the repository that is not there, nothing counts as told", async () => {
+  test("if the repository is missing, nothing counts as delivered", async () => {
     const pullRequests = await merged(2);
     await under.github.world.deleteRepository("acme/shop");
     expect(await apply({ pullRequests })).toMatchObject({ kind: "park", code: "NotFound" });
@@ -250,7 +250,7 @@ describe("what goes wrong", () => {
     expect(await apply({ pullRequests })).toMatchObject({ kind: "retry" });
   });
 
-  test("rows that history does not tell yet are waited for, not left out", async () => {
+  test("rows whose history is not known yet are waited for, not left out", async () => {
     const pullRequests = await merged(1);
     rows = null;
     expect(await apply({ pullRequests })).toMatchObject({ kind: "retry", endpointUntilMs: 0 });

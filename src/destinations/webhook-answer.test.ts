@@ -12,8 +12,8 @@ const refused = (reason: string, condition = deliveredWhen) => ({
   reason: `hooks.example.com answered 200 and refused the message: ${reason}. The response does not satisfy webhook.deliveredWhen: ${condition}`,
 });
 
-describe("a destination that says which answer is a yes", () => {
-  test("takes that one alone, and tells the receiver's reason for any other", async () => {
+describe("a destination with deliveredWhen", () => {
+  test("accepts only a matching answer, and reports the receiver's reason for any other", async () => {
     expect(await outcomeOf({ deliveredWhen }, { answer: answer({ ok: true, ts: 1.5 }) })).toEqual({ kind: "delivered" });
     const no = answer({ ok: false, error: "channel_not_found" });
     expect(await outcomeOf({ deliveredWhen }, { answer: no })).toEqual(refused("channel_not_found"));
@@ -30,11 +30,11 @@ describe("a destination that says which answer is a yes", () => {
     ["Webhook message delivery failed with error 413", '!answer.contains("failed")', "no reason given"],
     [{ result: "fine" }, deliveredWhen, "the response does not have the expected fields"],
     [null, deliveredWhen, "the response does not have the expected fields"],
-  ])("%j is no yes for %s", async (body, condition, reason) => {
+  ])("%j does not satisfy %s", async (body, condition, reason) => {
     expect(await outcomeOf({ deliveredWhen: condition }, { answer: answer(body) })).toEqual(refused(reason, condition));
   });
 
-  test("a text may be a yes", async () => {
+  test("a plain text answer can match", async () => {
     expect(await outcomeOf({ deliveredWhen: 'answer == "ok"' }, { answer: answer("ok") })).toEqual({ kind: "delivered" });
   });
 
@@ -49,7 +49,7 @@ describe("a destination that says which answer is a yes", () => {
     expect(await outcomeOf({}, { answer: broken })).toEqual({ kind: "delivered" });
   });
 
-  test("what a receiver repeats of our secrets is not told", async () => {
+  test("secrets that a receiver echoes are not reported", async () => {
     const secrets = { token: "xoxb-1234567890-abcdef" };
     const error = `token "xoxb-1234567890-abcdef" (1234567890) of Bearer xoxb-1234567890-abcdef is not\nallowed, see docs`;
     const outcome = await outcomeOf(

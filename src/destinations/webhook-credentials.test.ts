@@ -45,7 +45,7 @@ describe("requests are signed as Standard Webhooks 1.0 says (oracle: the package
   });
 
   test.each(["hunter2 hunter2", "whsec_", "whsec_aHVudGVyMg==", `whsec_${"A".repeat(200)}`])(
-    "what is no signing secret parks the stream, and is not repeated: %s",
+    "an invalid signing secret parks the stream, and is not shown: %s",
     async (value) => {
       const { outcome, sent } = await send({ signing: { current: token, previous: null } }, { secrets: { token: value } });
       expect(outcome).toEqual({
@@ -60,7 +60,7 @@ describe("requests are signed as Standard Webhooks 1.0 says (oracle: the package
   );
 });
 
-describe("a header of one's own", () => {
+describe("a custom header", () => {
   const auth = { kind: "header", name: "X-Api-Key", secret: token } as const;
 
   test("its value is the Secret's, and it wins over what headers says", async () => {
@@ -70,7 +70,7 @@ describe("a header of one's own", () => {
   });
 
   test.each(["", " hunter2", "a\r\nx-evil: hunter2", "hunter2é", "hunter2\u0000"])(
-    "what no header may have is refused: %j",
+    "an invalid header value is refused: %j",
     async (value) => {
       const { outcome, sent } = await send({ auth }, { secrets: { token: value } });
       expect(outcome).toMatchObject({ kind: "park", code: "SecretMissing" });
@@ -91,16 +91,16 @@ describe("a URL that is a secret", () => {
   test.each([
     ["an answer", { status: 404, headers: {}, body: url }],
     ["a lost answer", new HttpError("TimedOut", { message: "it did not answer", mayHaveArrived: true })],
-    ["an error that nobody knows", new TypeError(url)],
+    ["an unknown error", new TypeError(url)],
     ["a refused address", new EgressRefusedError("the URL in Secret fleet-default/hook", "10.0.0.1 is a private address")],
-  ])("nothing of it is told of %s, not even its host", async (_, answer) => {
+  ])("is not shown after %s, not even its host", async (_, answer) => {
     const outcome = await outcomeOf(config, { secrets: { url }, answer });
     expect(outcome.kind).not.toBe("delivered");
     expect(JSON.stringify(outcome)).not.toMatch(/secret-host|secret-path/);
   });
 
   test.each(["", "secret-path", "ftp://x.example/secret-path", "https:///secret-path", "https://user:hunter2@x.example/"])(
-    "what is no URL parks the stream: %j",
+    "an invalid URL parks the stream: %j",
     async (value) => {
       const { outcome, sent } = await send(config, { secrets: { url: value } });
       expect(outcome).toMatchObject({ kind: "park", code: "SecretMissing" });
@@ -109,7 +109,7 @@ describe("a URL that is a secret", () => {
   );
 });
 
-test("where Secrets are masked, the mask stands for whatever would be made of them (render, replay)", async () => {
+test("if Secrets are masked, the mask stands for whatever would be made of them (render, replay)", async () => {
   const masked = { url: maskedSecret, token: maskedSecret, "tls.crt": maskedSecret, "tls.key": maskedSecret };
   const everything = {
     url: "",

@@ -17,7 +17,7 @@ describe("what an answer means", () => {
     expect(answered(status)).toEqual({ kind: "retry", reason, notBeforeMs: 0, endpointUntilMs: 0 });
   });
 
-  test("Retry-After lets the whole endpoint rest", () => {
+  test("Retry-After pauses the whole endpoint", () => {
     const until = now + 30_000;
     expect(answered(429, { "retry-after": "30" })).toMatchObject({ kind: "retry", notBeforeMs: until, endpointUntilMs: until });
   });

@@ -50,7 +50,7 @@ async function sendTo(url: string, tls: WebhookConfig["tls"], secrets: Readonly<
   return await webhook.apply(attemptWith({ url, tls }), io as Partial<DestinationIo> as DestinationIo, never);
 }
 
-describe("an authority of one's own", () => {
+describe("a custom CA", () => {
   test("is trusted where it is named, and nowhere else", async () => {
     const { world, url } = await receiver();
     expect(await sendTo(url, trusting)).toEqual({ kind: "delivered" });
@@ -70,7 +70,7 @@ describe("an authority of one's own", () => {
   });
 });
 
-describe("a certificate of ours", () => {
+describe("a client certificate", () => {
   test("is shown to a receiver that asks for one", async () => {
     const { world, url } = await receiver({ ...server, clientCa: authority.certificate });
     expect(await sendTo(url, showing)).toEqual({ kind: "delivered" });
@@ -96,7 +96,7 @@ describe("a receiver whose certificate is wrong gets nothing, and the reason say
       /not trusted.*tls\.caSecretRef/,
     ],
     ["another name", () => authority.issue("x", { hosts: ["hooks.example.com"] }), /is for another name/],
-    ["an end that is past", () => authority.issue("x", { hosts: ["127.0.0.1"], ...past }), /has expired/],
+    ["an expired certificate", () => authority.issue("x", { hosts: ["127.0.0.1"], ...past }), /has expired/],
   ])("%s", async (_, certified, reason) => {
     const { world, url } = await receiver(certified());
     expect(await sendTo(url, trusting)).toEqual({
@@ -119,7 +119,7 @@ describe("a receiver whose certificate is wrong gets nothing, and the reason say
   });
 });
 
-describe("what is no certificate or key parks the stream, and is not repeated", () => {
+describe("an invalid certificate or key parks the stream, and is not shown", () => {
   const pem = "-----BEGIN CERTIFICATE-----\nhunter2\n-----END CERTIFICATE-----";
   test.each([
     ["ca", "hunter2", "no certificate (PEM)"],

@@ -157,16 +157,16 @@ describe("without an answer", () => {
     mayHaveArrived: boolean,
   ) => outcomeOf({}, { answer: new HttpError(code, { message: "text", mayHaveArrived }) });
 
-  test("what may have arrived is unknown; it is repeated with the same id and body", async () => {
+  test("a request that may have arrived is unknown; it is repeated with the same id and body", async () => {
     expect(await failed("TimedOut", true)).toEqual({ kind: "unknown", reason: "text" });
     expect(await failed("ConnectionLost", true)).toMatchObject({ kind: "unknown" });
     expect(await failed("Aborted", true)).toMatchObject({ kind: "unknown" });
   });
-  test("what cannot have arrived is tried again", async () => {
+  test("a request that cannot have arrived is retried", async () => {
     expect(await failed("ConnectFailed", false)).toEqual({ kind: "retry", reason: "text", notBeforeMs: 0, endpointUntilMs: 0 });
     expect(await failed("TimedOut", false)).toMatchObject({ kind: "retry" });
   });
-  test("what is no request, or goes where it may not, is parked", async () => {
+  test("an invalid request, or one to a forbidden address, is parked", async () => {
     expect(await failed("InvalidRequest", false)).toMatchObject({ kind: "park", code: "Refused" });
     expect(await outcomeOf({}, { answer: new EgressRefusedError("10.0.0.1", "it is private") })).toEqual({
       kind: "park",
@@ -174,7 +174,7 @@ describe("without an answer", () => {
       reason: "10.0.0.1 is refused: it is private",
     });
   });
-  test("an error that nobody knows may mean anything", async () => {
+  test("an unknown error gives an unknown outcome", async () => {
     expect(await outcomeOf({}, { answer: new TypeError("secret-path") })).toEqual({
       kind: "unknown",
       reason: "the request to hooks.example.com failed",

@@ -9,7 +9,7 @@ import { VirtualClock } from "../clock/virtual-clock.ts";
 import { pacedFetch } from "../github/paced-fetch.ts";
 import { commitStatus } from "./commit-status.ts";
 
-test("a pending that there is no room for waits without a request, and outcomes go on, that of the newest commit first", async () => {
+test("a pending status over the write budget waits without a request; outcomes continue, newest commit first", async () => {
   const under = await destinationUnderTest();
   const { github } = under;
   const clock = new VirtualClock(github.world.now());

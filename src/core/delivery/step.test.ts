@@ -79,7 +79,7 @@ describe("delivery", () => {
     expect(driver.reported).toEqual(["GitRepoDeploying a"]);
   });
 
-  test("first sight: what only waits for the poll or the hold is not in progress", () => {
+  test("first sight: a rollout that only waits for the poll or the hold is not in progress", () => {
     const driver = new Driver(sampleRule("commitStatus"));
     const all = sampleRollout("a", "ready").clusters;
     driver.look(
@@ -92,7 +92,7 @@ describe("delivery", () => {
     expect(driver.reported).toEqual([]);
   });
 
-  test("first sight: a rollout that was seen in progress has an outcome that is news, also where its start was not asked for", () => {
+  test("first sight: the outcome of a rollout seen in progress is reported, even if its start was not", () => {
     const driver = new Driver(sampleRule("webhook"));
     driver.look(sampleRollout("a", "deploying"));
     driver.look(sampleRollout("a", "ready"));
@@ -111,7 +111,7 @@ describe("delivery", () => {
     expect(driver.reported).toEqual(["GitRepoFailed a"]);
   });
 
-  test("on GitHub the outcome leaves without a write: the intent of its pending covers it", () => {
+  test("on GitHub the outcome is sent without a save: the pending status's intent covers it", () => {
     const driver = new Driver(sampleRule("commitStatus"));
     driver.look(sampleRollout("a", "deploying"));
     driver.answer(delivered);
@@ -130,7 +130,7 @@ describe("delivery", () => {
     expect(driver.reported).toEqual(["GitRepoFailed a", "GitRepoReady b"]);
   });
 
-  test("order latest: what was never sent is superseded by the newest state", () => {
+  test("order latest: an unsent message is superseded by the newest state", () => {
     const driver = new Driver(sampleRule("webhook"));
     driver.look(sampleRollout("a", "failed"));
     driver.look(sampleRollout("b", "failed"));
@@ -151,7 +151,7 @@ describe("delivery", () => {
     expect(driver.sends.map(({ message }) => `${message.sequence} ${message.commit}`)).toEqual(["1001 a", "1002 b", "1003 c"]);
   });
 
-  test("order every: what falls off a full queue is told by a gap in the sequence", () => {
+  test("order every: messages dropped from a full queue leave a gap in the sequence", () => {
     const driver = new Driver(sampleRule("webhook", { order: "every" }));
     for (let commit = 0; commit < 100; commit += 1) driver.look(sampleRollout(`c${commit}`, "failed"));
     const [stream] = driver.state.streams.values();
@@ -171,7 +171,7 @@ describe("delivery", () => {
     expect(driver.sends[1]?.message).toEqual(driver.sends[0]?.message);
   });
 
-  test("where a changed template makes another body, the message gets a new id, and keeps its place", () => {
+  test("if a changed template changes the body, the message gets a new id and keeps its sequence number", () => {
     const driver = new Driver(sampleRule("webhook"));
     driver.look(sampleRollout("a", "failed"));
     driver.answer(refused);
@@ -186,7 +186,7 @@ describe("delivery", () => {
     expect(second?.message.sequence).toBe(first?.message.sequence);
   });
 
-  test("an unknown outcome: asked before it is written again, no sooner than 10 s after the attempt began", () => {
+  test("an unknown outcome is verified before the next write, no sooner than 10 s after the attempt began", () => {
     const driver = new Driver(sampleRule("commitStatus"));
     driver.look(sampleRollout("a", "deploying"));
     const startedMs = driver.now;
@@ -196,7 +196,7 @@ describe("delivery", () => {
     expect(driver.sends[1]?.verify).toBe(true);
   });
 
-  test("what cannot heal is parked, and tried again when something changes", () => {
+  test("a permanent failure is parked, and retried when something changes", () => {
     const driver = new Driver(sampleRule("webhook"));
     driver.look(sampleRollout("a", "failed"));
     driver.answer({ kind: "park", code: "SecretMissing", reason: "no such Secret" });
@@ -206,7 +206,7 @@ describe("delivery", () => {
     expect(driver.sends).toHaveLength(2);
   });
 
-  test("what is parked stays so whatever else is to be said of the commit, and is found when something changes", () => {
+  test("a stream stays parked for new messages about the same commit, until something changes", () => {
     const driver = new Driver(sampleRule("commitStatus"));
     driver.look(sampleRollout("a", "deploying"));
     driver.answer({ kind: "park", code: "NotInstalled", reason: "no App there" });
@@ -263,7 +263,7 @@ describe("delivery", () => {
     expect(driver.state.streams.size).toBe(0);
   });
 
-  test("made anew, what was closed as deleted is told as deployed, though nobody saw it in progress", () => {
+  test("a commit closed as deleted is reported as deployed for a recreated GitRepo, even if never seen in progress", () => {
     const driver = new Driver(sampleRule("commitStatus"));
     driver.look(sampleRollout("a", "deploying"));
     driver.answer(delivered);

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { annotationsOf } from "./annotations.ts";
 
-test("what people wrote is kept, without a password in a URL; what tools wrote is not, nor what is long", () => {
+test("users' annotations are kept, without passwords in URLs; tools' annotations and long ones are dropped", () => {
   const annotations = {
     channel: "#shop",
     "example.com/board": "https://bot:hunter2@board.example.com/shop",

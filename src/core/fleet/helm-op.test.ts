@@ -54,14 +54,14 @@ describe("a HelmOp as the core sees it", () => {
     expect([commit, pollingCommit, accepted?.status]).toEqual(["1.2.3", "9.9.9", "False"]);
   });
 
-  test("where there is no version at all, the reason is said", () => {
+  test("without any version, the reason is given", () => {
     expect(helmOp({ repo: oci }, { conditions: [refusal] }).gitPolling?.message).toBe(refusal.message);
     expect(helmOp({ repo: oci }).gitPolling?.message).toMatch(
       /^Fleet has found no version of the chart\. Set spec\.helm\.version/,
     );
   });
 
-  test("what belongs to it is told from what belongs to a GitRepo of its name", () => {
+  test("its objects are distinguished from those of a GitRepo with the same name", () => {
     const of = (label: string, spec: object = {}) => {
       const labels = { [`fleet.cattle.io/${label}`]: "shop", "fleet.cattle.io/commit": "4f2a91c" };
       const record = project({ kind: "Bundle", metadata: { ...metadata, labels }, spec });

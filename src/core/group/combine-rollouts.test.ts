@@ -11,7 +11,7 @@ import { groupOf } from "./repository-group.ts";
 const group = groupOf(sampleGitRepo(), () => []);
 const member = (name: string, commit: string, phase: Rollout["phase"], fields: Partial<Rollout> = {}) =>
   sampleRollout(commit, phase, { ...fields, gitRepo: sampleGitRepo({ name, commit }) });
-/** Of commits that are letters the later one descends from the earlier ones. */
+/** Commits are letters, and each descends from the earlier ones. */
 const inOrder = (base: string, head: string): RelationOrUnknown => (base === head ? "same" : base < head ? "ahead" : "behind");
 const combined = (members: readonly Rollout[], relation = inOrder) => combineRollouts({ group, members }, relation);
 
@@ -20,7 +20,7 @@ test("deployed when each GitRepo has deployed the newest commit", () => {
   expect(rollout).toMatchObject({ phase: "ready", key: { commit: "b" }, gitRepos: { total: 2, ready: 2, waitingNames: [] } });
 });
 
-test("a GitRepo that still shows an older commit is waited for, whatever it says of that", () => {
+test("a GitRepo that still shows an older commit is waited for, in any phase", () => {
   for (const phase of ["ready", "failed", "deploying"] as const) {
     const rollout = combined([member("shop", "b", "ready"), member("pay", "a", phase)]);
     expect(rollout).toMatchObject({ phase: "deploying", key: { commit: "b" }, applied: false });
@@ -42,7 +42,7 @@ test("a GitRepo that has no commit yet is waited for", () => {
   });
 });
 
-test("null where history does not tell yet which commit is the newest", () => {
+test("null while history does not show which commit is the newest", () => {
   expect(combined([member("shop", "a", "ready"), member("pay", "b", "ready")], () => "unknownYet")).toBeNull();
   expect(combined([member("shop", "a", "ready"), member("pay", "a", "ready")], () => "unknownYet")).not.toBeNull();
 });
@@ -61,7 +61,7 @@ test("another attempt of one GitRepo is another attempt of the group", () => {
   expect(attempts[0]).not.toEqual(attempts[1]);
 });
 
-test("whatever the GitRepos show: as many as the dumb twin counts, in whatever order they come", () => {
+test("the counts match the reference model for any GitRepos in any order", () => {
   const shown = fc.record({
     commit: fc.constantFrom("", "a", "b", "c"),
     phase: fc.constantFrom("ready" as const, "failed" as const, "deploying" as const),
@@ -93,7 +93,7 @@ test("whatever the GitRepos show: as many as the dumb twin counts, in whatever o
   );
 });
 
-describe("what its status says", () => {
+describe("the group's status text", () => {
   const content = {
     epoch: 0,
     relation: "ahead",
@@ -130,7 +130,7 @@ describe("what its status says", () => {
     expect(descriptionOf("GitRepoDeploying", many(40, "deploying")).description).toBe("0/40 GitRepos deployed, 40 waiting");
   });
 
-  test("which failed, and why", () => {
+  test("names the failed GitRepos and the reason", () => {
     const failure = { kind: "job", message: "no fleet.yaml", clusters: [] } as const;
     const members = [...many(3, "ready"), member("pay", "b", "failed", { failure }), member("shop", "b", "failed", { failure })];
     expect(descriptionOf("GitRepoFailed", members)).toEqual({

@@ -23,7 +23,7 @@ const deleting = (name: string): CoreInput[] => {
 
 interface Change {
   readonly inputs: readonly CoreInput[];
-  /** Until the next one. */
+  /** The time until the next change. */
   readonly lastsMs: number;
 }
 
@@ -64,7 +64,7 @@ const all = [
   { kind: "synced" } as const,
 ];
 
-test("a GitRepo that is being deleted says nothing of its repository any more: who is suspended meanwhile stays silent", () => {
+test("a GitRepo that is being deleted does not make a suspended group report again", () => {
   const ready = put({ ...bundleDeployment(rolloutOf("pay"), "c0", "ready"), kind: "BundleDeployment" }, "pay-deployment");
   const changes = [
     { inputs: all, lastsMs: 10_000 },

@@ -13,7 +13,7 @@ const member = (uid: string, startedMs: number, phase: Rollout["phase"] = "deplo
   return { rule, rollout, memory: storeMemory({ ...newMemory(), key, startedMs }).text };
 };
 
-test("of many GitRepos that have not ended for a while the oldest are kept, and of others none", () => {
+test("only the memories of the oldest long-running rollouts are kept", () => {
   const now = 1_000_000;
   const stuck = Array.from({ length: 2 * limits.storedMembersMax }, (_, index) => member(`stuck-${index}`, 100 - index));
   const text = memoriesOf([member("ready", 1, "ready"), member("young", now - 1), ...stuck], now);
@@ -24,6 +24,6 @@ test("of many GitRepos that have not ended for a while the oldest are kept, and 
     stuck.slice(limits.storedMembersMax).map((it) => it.rollout.gitRepo.name),
   );
   expect(memoryIn(text, "stuck-19")?.startedMs).toBe(81);
-  // Part of another one's uid is not its own.
+  // A prefix of another uid does not match.
   expect(memoryIn(text, "stuck-1")).toBeNull();
 });

@@ -7,7 +7,7 @@ const none = () => [];
 const of = (fields: Parameters<typeof sampleGitRepo>[0], branches: () => readonly string[] = none) =>
   groupOf(sampleGitRepo({ repo: "https://github.com/acme/shop", branch: "main", ...fields }), branches);
 
-describe("which GitRepos are told of together", () => {
+describe("which GitRepos form a group", () => {
   test("those of one namespace that follow one branch of one repository, however it is written", () => {
     expect(of({})).toEqual({
       uid: "group fleet-default/github.com/acme/shop@main",
@@ -29,7 +29,7 @@ describe("which GitRepos are told of together", () => {
     expect(of({ branch: "" })).toEqual(of({ branch: "master" }));
   });
 
-  test("one that is held at a revision belongs to the branch on which the repository is followed, where that is one", () => {
+  test("a GitRepo pinned to a revision joins the repository's followed branch, if there is only one", () => {
     const held = { branch: "", revision: "a".repeat(40) };
     expect(of(held, () => ["main"])).toEqual(of({}));
     expect(of(held).branch).toBe(held.revision);

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { type Admission, admit, type Position } from "./admit.ts";
 import type { RelationOrUnknown } from "./relation.ts";
 
-/** How the candidate stands to each base; what is not named is ahead. */
+/** The candidate's relation to each base; the default is ahead. */
 function relations(table: Record<string, RelationOrUnknown>): (base: string) => RelationOrUnknown {
   return (base) => table[base] ?? "ahead";
 }
@@ -11,7 +11,7 @@ function relations(table: Record<string, RelationOrUnknown>): (base: string) => 
 const at = (commit: string, epoch = 0) => ({ epoch, commit });
 
 describe("the order table", () => {
-  test("first sight: nothing was told, everything is admitted", () => {
+  test("first sight: nothing was reported, everything is admitted", () => {
     expect(admit({ seen: [], candidate: { commit: "x", wanted: false } }, relations({}))).toEqual({
       kind: "admit",
       relation: "first",
@@ -51,13 +51,13 @@ describe("the order table", () => {
     expect(admission).toEqual({ kind: "admit", relation: "behind", base: "c", epoch: 1 });
   });
 
-  test("its relation is to what was acknowledged, where an attempt since then may not have arrived", () => {
+  test("the relation is to the acknowledged commit if a later attempt may not have arrived", () => {
     const seen = [at("a"), at("b")];
     const admission = admit({ seen, candidate: { commit: "b", wanted: true } }, relations({ a: "ahead", b: "same" }));
     expect(admission).toEqual({ kind: "admit", relation: "ahead", base: "a", epoch: 0 });
   });
 
-  test("telling the same step back again stays in the epoch that it opened", () => {
+  test("a repeated step back stays in the epoch that it opened", () => {
     const seen = [at("z"), at("y", 1)];
     const admission = admit({ seen, candidate: { commit: "y", wanted: true } }, relations({ z: "behind", y: "same" }));
     expect(admission).toEqual({ kind: "admit", relation: "behind", base: "z", epoch: 1 });
@@ -76,7 +76,7 @@ const sights = fc.array(fc.record({ commit: fc.constantFrom("a", "b", "c", "d", 
   maxLength: 5,
 });
 
-/** The dumb twin: the order table's rows from the top, the first that holds. `epoch` has properties of its own. */
+/** The reference model: the order table's rows from the top, the first that holds. `epoch` has properties of its own. */
 function twin(relations: ReadonlySet<string>, isWanted: boolean): string {
   const rows: readonly (readonly [boolean, string])[] = [
     [relations.size === 0, "admit first"],
@@ -107,14 +107,14 @@ describe("any number of positions that the receiver may have seen", () => {
       { numRuns: 1_000 },
     );
 
-  test("the worst relation decides, as its dumb twin says", () => {
+  test("the worst relation decides, as its reference model says", () => {
     property(({ seen, table, wanted }) => {
       const admission = admit({ seen, candidate: { commit: "x", wanted } }, relations(table));
       expect(describeAdmission(admission)).toBe(twin(new Set(seen.map(({ commit }) => table[commit] ?? "")), wanted));
     });
   });
 
-  test("epochs never fall, grow by one at most, and by nothing but a step back, aside or into the unknown", () => {
+  test("epochs never fall, and grow by one at most: only for a rollback, a diverged commit or an unknown relation", () => {
     property(({ seen, table, wanted }) => {
       const admission = admit({ seen, candidate: { commit: "x", wanted } }, relations(table));
       if (admission.kind !== "admit") return;

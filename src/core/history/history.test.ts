@@ -59,7 +59,7 @@ describe("History", () => {
     { kind: "noRepository", reason: "not installed" },
     { kind: "commitNotKnown" },
     { kind: "unavailable", retryAtMs: 0, reason: "down for days" },
-  ])("what has no answer is asked for as long as somebody wants to know, and no more an hour later: $kind", (answer) => {
+  ])("an unanswered question is repeated while it is wanted, and dropped an hour later: $kind", (answer) => {
     const history = new History();
     /** Counts the questions until `endMs`. With `isWanted`, the pair is read at each wake-up, as a waiting GitRepo does. */
     const askedUntil = (endMs: number, isWanted: boolean) => {
@@ -82,7 +82,7 @@ describe("History", () => {
     expect(history.takeDue(2 * dayMs)).toHaveLength(1);
   });
 
-  test("an answer that tells nothing makes hardly anybody look again: a repository may have a thousand GitRepos", () => {
+  test("an inconclusive answer rarely causes new judgements: a repository may have a thousand GitRepos", () => {
     const history = new History();
     history.relation(pair, 0);
     let looks = 0;
@@ -99,7 +99,7 @@ describe("History", () => {
     expect([answers, looks]).toEqual([44, 7]);
   });
 
-  test("what could not be asked for hours is not forgotten: while GitHub hangs, the questions of others take all the room", () => {
+  test("a question that waits behind others for hours while GitHub hangs is not forgotten", () => {
     const history = new History();
     history.relation(pair, 0);
     const answer: InquiryAnswer = { kind: "unavailable", retryAtMs: 0, reason: "down" };
@@ -107,13 +107,13 @@ describe("History", () => {
     expect(history.takeDue(3 * limits.askAgainMs)).toHaveLength(1);
   });
 
-  test("where the API is down the question is asked again, later and later, but not before GitHub said", () => {
+  test("if the API is down, the question is retried with backoff, and not before the time that GitHub gave", () => {
     const history = answered({ kind: "unavailable", retryAtMs: 60_000, reason: "rate limit" });
     expect(history.relation(pair, 1)).toBe("unknownYet");
     expect(history.nextDueMs()).toBe(60_000);
   });
 
-  test("so many questions of one owner are out at once; the next is asked when one is answered, and another owner does not wait", () => {
+  test("questions in flight are limited for each owner; an answer frees a place, and other owners do not wait", () => {
     const history = new History();
     const ask = (owner: string, head: string) => history.relation({ ...pair, repository: { ...repository, owner }, head }, 0);
     for (let head = 0; head <= limits.gitHubQuestionsMax; head += 1) ask("acme", String(head));
@@ -128,7 +128,7 @@ describe("History", () => {
     expect(history.takeDue(0)).toMatchObject([{ head: String(limits.gitHubQuestionsMax) }]);
   });
 
-  test("a branch's head is asked anew where the answer is older than the fact that it is to confirm", () => {
+  test("a branch's head is requested again if the answer is older than the fact to confirm", () => {
     const history = new History();
     const branch = { repository, branch: "main" };
     expect(history.branchHead(branch, { now: 1_000, notBeforeMs: 500 })).toBeNull();

@@ -12,7 +12,7 @@ const graphs = fc.array(fc.array(fc.nat(1_000), { maxLength: 3 }), { minLength: 
   })),
 );
 
-/** The dumb twin: the set of all ancestors, by brute force. */
+/** The reference model: the set of all ancestors, by brute force. */
 function ancestors(graph: readonly CommitNode[], sha: string): Set<string> {
   const found = new Set<string>();
   const visit = (at: string) => {
@@ -32,7 +32,7 @@ function twin(graph: readonly CommitNode[], { base, head }: { base: string; head
 }
 
 describe("KnownCommits", () => {
-  test("a complete graph answers every pair as its dumb twin does", () => {
+  test("a complete graph answers every pair as its reference model does", () => {
     fc.assert(
       fc.property(graphs, (graph) => {
         const commits = new KnownCommits();
@@ -45,7 +45,7 @@ describe("KnownCommits", () => {
     );
   });
 
-  test("a graph with gaps never tells what is not so", () => {
+  test("a graph with gaps never gives a wrong answer", () => {
     fc.assert(
       fc.property(graphs, fc.nat(), (graph, missing) => {
         const commits = new KnownCommits();
@@ -60,7 +60,7 @@ describe("KnownCommits", () => {
     );
   });
 
-  test("what GitHub told of a pair holds both ways", () => {
+  test("a relation from GitHub is known in both directions", () => {
     const commits = new KnownCommits();
     commits.addRelation({ base: "a", head: "b" }, "ahead");
     expect(commits.relation({ base: "b", head: "a" })).toBe("behind");

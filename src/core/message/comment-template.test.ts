@@ -59,7 +59,7 @@ test("a body shows the rows, sorted, under the marker", () => {
   `);
 });
 
-describe("what is inserted stays text", () => {
+describe("inserted values stay plain text", () => {
   const hostile = [
     "@acme/everyone",
     "a | b |\n| c | d",

@@ -37,7 +37,7 @@ const failedRow = row({
   updatedMs: Date.UTC(2026, 10, 23, 12, 1, 0),
 });
 
-describe("the comment where nobody wrote a template", () => {
+describe("the default comment", () => {
   test("rows in every state, one failure", () => {
     const rows = [
       row({ gitRepo: "fleet-default/shop", target: "dev" }),
@@ -93,7 +93,7 @@ describe("the comment where nobody wrote a template", () => {
     expect(commentBody({ marker, rows: [row({ changed: false, state: "failed" })] })).toContain("| ❌ Failed |");
   });
 
-  test("several failures say whose they are", () => {
+  test("with several failures, each names its GitRepo", () => {
     const body = commentBody({ marker, rows: [failedRow, row({ target: "dev", state: "failed", failureMessage: "no" })] });
     expect(body).toContain("<summary>fleet-default/shop (prod): 2 clusters failed: c1, c7</summary>");
     expect(body).toContain("<summary>fleet-default/shop (dev): Fleet could not apply this commit</summary>");

@@ -34,7 +34,7 @@ describe("the documented object", () => {
     expect(missing).toEqual([]);
   });
 
-  test("how the commit stands to the one before, in a receiver's words", () => {
+  test("the relation to the previous commit uses the documented values", () => {
     const reported = (relation: Parameters<typeof reportedRelation>[0]["relation"]) =>
       reportedRelation({ relation, event: "GitRepoReady" });
     expect(

@@ -21,7 +21,7 @@ test("a commit that changes something is pending at once, one that changes nothi
   expect(pendingFromMs({ changed: false, applied: true, clusters, startedMs: 5 })).toBe(Infinity);
 });
 
-test("where it is not known whether something changes, it is shown after a while: not applied yet, or paused", () => {
+test("a commit whose effect is unknown (not applied yet, or paused) is pending after a while", () => {
   expect(pendingFromMs({ changed: false, applied: false, clusters, startedMs: 5 })).toBe(5 + limits.pendingAfterMs);
   expect(pendingFromMs({ changed: false, applied: true, clusters: paused, startedMs: 5 })).toBe(5 + limits.pendingAfterMs);
 });

@@ -69,7 +69,7 @@ describe("pending says what the commit waits for", () => {
       `"pending: Bundles stay in another shard until the next commit or forced sync"`,
     );
   });
-  test("what may stand for long is said: dependencies, schedules, values, drift", () => {
+  test("long waits are named: dependencies, schedules, values, drift", () => {
     const clusters = { ...none, ready: 39, updating: 1, updatingNames: ["d2"] };
     const texts = [
       pending({ clusters, waitingFor: [waiting("DependencyWait", "dependent bundle(s) are not ready: [shop-db shop-mq]")] }),
@@ -94,7 +94,7 @@ describe("success", () => {
       `"success: Deployed to 40/40 clusters"`,
     );
   });
-  test("says where the commit changed nothing", () => {
+  test("says if the commit changed nothing", () => {
     expect(textOf(statusDescription(sampleMessage("GitRepoReady", { rollout: { changed: false } })))).toMatchInlineSnapshot(
       `"success: No changes; 40/40 clusters ready"`,
     );
@@ -127,7 +127,7 @@ describe("failure names what failed and the essence of why", () => {
       `"failure: Rolled back to 1d0c3e2 on 40/40 clusters"`,
     );
   });
-  test("long names give way before the error does, and the error is cut at its end", () => {
+  test("long names are shortened before the error, and the error is cut at its end", () => {
     const clusters = ["a", "b", "c"].map((it) => ({
       cluster: it.repeat(60),
       bundle: "",

@@ -10,7 +10,7 @@ function headersOf(headers: Record<string, string>, target = "") {
   return webhookHeaders(config, { message: sampleMessage("GitRepoReady", { target }), stream: "s" });
 }
 
-test("values may be templates; names are in small letters", () => {
+test("values may be templates; names are lowercase", () => {
   expect(headersOf({ "X-Env": "prod", "X-Commit": "{{short commit}} of {{gitRepo.name}}" })).toEqual({
     "x-env": "prod",
     "x-commit": "4f2a91c of shop",

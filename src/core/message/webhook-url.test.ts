@@ -43,7 +43,7 @@ describe("a URL as a template", () => {
     );
   });
 
-  test.each([".", "..", "%2e%2E"])("a segment that is %j would change the path: refused, as far as it does", (value) => {
+  test.each([".", "..", "%2e%2E"])("the segment %j is refused if it would change the path", (value) => {
     const url = () => urlOf("https://x.example/a/{{target.name}}/b", value);
     if (value.startsWith("%")) expect(url()).toBe("https://x.example/a/%252e%252E/b");
     else expect(url).toThrow('The rendered URL cannot be used: a segment of the path is "." or ".."');

@@ -81,7 +81,7 @@ test("2,500 bundles that fail at once open no more streams than the bound; those
   expect(state.delivery.streams.size).toBe(limits.newsStreamsMax);
 });
 
-test.each(["latest", "every"] as const)("of a bundle that is gone what waits is told under `every` alone: %s", (order) => {
+test.each(["latest", "every"] as const)("a deleted bundle's waiting message is sent only under `every`: %s", (order) => {
   const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
   const division = failedEverywhere(1);
   const ordered = { ...rule, order };
@@ -95,7 +95,7 @@ test.each(["latest", "every"] as const)("of a bundle that is gone what waits is 
   expect(state.delivery.streams.size).toBe(0);
 });
 
-test("a bundle that was told as failed, is taken away and comes back well is told as well, though nobody saw it come back", () => {
+test("a failed bundle that is removed and returns healthy is reported, even if its return was not seen", () => {
   const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
   const division = failedEverywhere(1);
   const reported: string[] = [];
@@ -105,7 +105,7 @@ test("a bundle that was told as failed, is taken away and comes back well is tol
   };
   report(division, now);
   report({ ...division, view: { ...division.view, bundleDeployments: new Map() } }, now + 1_000);
-  // Another process knows nothing of who was told what but from the streams.
+  // A new process knows only from the streams which events were reported.
   state.reportedBundles.clear();
   const well: Health = { ...newHealth("", undefined), code: null, okMs: 0 };
   const settled = { appliedMs: 0, rule: { ...readyRule, applied: [], confirmed: [] } };
@@ -116,7 +116,7 @@ test("a bundle that was told as failed, is taken away and comes back well is tol
   expect(state.delivery.streams.size).toBe(0);
 });
 
-test("what a former holder stored late of a bundle is told, though all is well there by now", () => {
+test("a bundle event that a former holder stored late is sent, even if the bundle is healthy by now", () => {
   const former = newCoreState({ shard: "", repositoryPolicy: anyRepository });
   const every = { ...rule, order: "every" } as const;
   const division = failedEverywhere(1);

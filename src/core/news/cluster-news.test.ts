@@ -41,7 +41,7 @@ interface Setting {
   readonly clusters?: readonly CoreInput[];
 }
 
-/** A core around which saves succeed and sends are delivered at once. */
+/** A core whose saves succeed and whose sends are delivered at once. */
 class Player {
   readonly reported: string[] = [];
   readonly sequences: number[] = [];
@@ -100,7 +100,7 @@ class Player {
 }
 
 describe("clusters that go offline and come back", () => {
-  test("the last check-in is older than 45 min: told once; back: told once; the stream is then forgotten, and goes on with greater numbers", () => {
+  test("offline (45 min without a check-in) and online are sent once each; a later stream has higher sequence numbers", () => {
     const player = new Player({ clusters: [cluster("c1", startMs)] });
     player.until(startMs + minutes(44));
     expect(player.reported).toEqual([]);
@@ -118,7 +118,7 @@ describe("clusters that go offline and come back", () => {
     expect(new Set(player.sequences).size).toBe(3);
   });
 
-  test("what fails on its way after the cluster has come back is not tried again", () => {
+  test("a message that fails after the cluster has come back is not retried", () => {
     const player = new Player({ clusters: [cluster("c1", startMs)] });
     const waiting: string[] = [];
     player.unanswered = waiting;
@@ -131,7 +131,7 @@ describe("clusters that go offline and come back", () => {
     expect(player.reported).toEqual(["ClusterOnline c1 by all"]);
   });
 
-  test("first sight: what was offline before is remembered; its return is told", () => {
+  test("first sight: an offline cluster is only remembered, and its return is reported", () => {
     const player = new Player({ clusters: [cluster("c1", startMs - minutes(600)), cluster("new", 0)] });
     player.until(startMs + minutes(120));
     expect(player.reported).toEqual([]);
@@ -143,7 +143,7 @@ describe("clusters that go offline and come back", () => {
   test.each([
     ["suspended", suspended(true)],
     ["gone", removed],
-  ])("what came back, and what went offline, while the Notification was %s is told when it is in force again", (_, silence) => {
+  ])("clusters that came back or went offline while the Notification was %s are reported when it resumes", (_, silence) => {
     const player = new Player({ clusters: [cluster("c1", startMs), cluster("c2", startMs + minutes(30))] });
     player.until(startMs + minutes(60));
     player.feed(silence);
@@ -155,7 +155,7 @@ describe("clusters that go offline and come back", () => {
     expect(player.reported.slice(1)).toEqual(["ClusterOnline c1 by all", "ClusterOffline c2 by all"]);
   });
 
-  test("a Notification that was gone for more than a day asks for the first time", () => {
+  test("a Notification that was gone for more than a day starts at first sight", () => {
     const player = new Player({ clusters: [cluster("c1", startMs)] });
     player.until(startMs + minutes(60));
     player.feed(removed);
@@ -167,7 +167,7 @@ describe("clusters that go offline and come back", () => {
     expect(player.reported).toEqual(["ClusterOffline c1 by all"]);
   });
 
-  test("after a restart nothing is told twice, and what no agent could say while nobody listened gets one interval", () => {
+  test("after a restart nothing is sent twice, and silent agents get one more interval to check in", () => {
     const first = new Player({ clusters: [cluster("c1", startMs), cluster("c2", startMs + minutes(110))] });
     first.until(startMs + minutes(120));
     expect(first.reported).toEqual(["ClusterOffline c1 by all"]);
@@ -180,7 +180,7 @@ describe("clusters that go offline and come back", () => {
     expect(second.reported).toEqual(["ClusterOffline c2 by all"]);
   });
 
-  test("while our time is ahead of the date, which was set back, who checks in by the date is not offline", () => {
+  test("after the system clock was set back, a cluster that checks in by that clock is not offline", () => {
     const player = new Player({ clusters: [cluster("c1", startMs), cluster("c2", startMs)] });
     player.until(startMs + minutes(10));
     const aheadMs = minutes(120);
@@ -193,7 +193,7 @@ describe("clusters that go offline and come back", () => {
     expect(player.reported).toEqual(["ClusterOffline c2 by all"]);
   });
 
-  test("the target that has the cluster tells, with its own destination", () => {
+  test("the cluster's target reports it, to its own destination", () => {
     const targets = [
       { name: "prod", match: { clusterSelector: { matchLabels: { stage: "prod" } } } },
       { name: "dev", match: { clusterName: "c2" }, destinations: [{ name: "pager", suspend: true }] },
@@ -204,7 +204,7 @@ describe("clusters that go offline and come back", () => {
     expect(player.reported.toSorted()).toEqual(["ClusterOffline c1 by prod", "ClusterOffline c3 by all"]);
   });
 
-  test("shards with a name tell nothing of clusters: each would", () => {
+  test("named shards do not report clusters, to avoid duplicates", () => {
     const player = new Player({ shard: "eu", clusters: [cluster("c1", startMs)] });
     player.until(startMs + minutes(120));
     expect(player.reported).toEqual([]);
@@ -224,7 +224,7 @@ describe("clusters that go offline and come back", () => {
   });
 
   test.each([[[]], [[cluster("c9", startMs + minutes(60))]]])(
-    "registered again under its name it is online as soon as its agent says so",
+    "a cluster registered again under its name is online as soon as its agent checks in",
     (others) => {
       const player = new Player({ clusters: [cluster("c1", startMs), ...others] });
       player.until(startMs + minutes(60));
@@ -242,7 +242,7 @@ describe("clusters that go offline and come back", () => {
   test.each([
     ["every", ["ClusterOffline c1 by all"]],
     ["latest", []],
-  ])("what waits when the cluster is deleted is told under order: every, after a restart too: %s", (order, reported) => {
+  ])("a deleted cluster's waiting message is sent under order: every, after a restart too: %s", (order, reported) => {
     const spec = { destinations: [hook({ order })] };
     const first = new Player({ spec, clusters: [cluster("c1", startMs)] });
     first.isReceiverDown = true;

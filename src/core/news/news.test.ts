@@ -44,11 +44,11 @@ function sentWhenRepeated(order: "latest" | "every"): readonly string[] {
   return sent;
 }
 
-test.each(["latest", "every"] as const)("what is so still, while it is told, is sent, and once (%s)", (order) => {
+test.each(["latest", "every"] as const)("news that is repeated during its delivery is sent exactly once (%s)", (order) => {
   expect(sentWhenRepeated(order)).toEqual(["ClusterOffline"]);
 });
 
-/** A process that has seen it too, and what it is about to store. */
+/** A process that has seen the same news, and its pending save. */
 function holder(rule: Rule, sawMs: number) {
   const state = newDeliveryState("");
   const message = sampleMessage("ClusterOffline", { createdMs: sawMs });
@@ -58,7 +58,7 @@ function holder(rule: Rule, sawMs: number) {
 }
 
 test.each(["latest", "every"] as const)(
-  "what two holders saw is told once, though the former one's write came late (%s)",
+  "news that two holders saw is sent once, even if the former holder's write came late (%s)",
   (order) => {
     const rule = ruleOf(order);
     const [former] = holder(rule, now - 5_000).saves;

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { badAccounts } from "../../../test/notifications/bad-accounts.ts";
 import { toldOf } from "../../../test/notifications/told-of.ts";
 
-test("every bad account is told where it is wrong, what was found, what is allowed and what to do", () => {
+test("the error for every bad account says where, what was found, what is allowed and what to do", () => {
   const reported = Object.entries(badAccounts).map(([title, yaml]) => `# ${title}\n${toldOf(yaml)}`);
   expect(reported.join("\n\n")).toMatchInlineSnapshot(`
     "# an account without credentials

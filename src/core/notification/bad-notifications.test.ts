@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { badNotifications } from "../../../test/notifications/bad-notifications.ts";
 import { toldOf } from "../../../test/notifications/told-of.ts";
 
-test("every bad Notification is told where it is wrong, what was found, what is allowed and what to do", () => {
+test("the error for every bad Notification says where, what was found, what is allowed and what to do", () => {
   const reported = Object.entries(badNotifications).map(([title, yaml]) => `# ${title}\n${toldOf(yaml)}`);
   expect(reported.join("\n\n")).toMatchInlineSnapshot(`
     "# a list instead of an object

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { badWebhooks } from "../../../test/notifications/bad-webhooks.ts";
 import { toldOf } from "../../../test/notifications/told-of.ts";
 
-test("every bad webhook is told where it is wrong, what was found, what is allowed and what to do", () => {
+test("the error for every bad webhook says where, what was found, what is allowed and what to do", () => {
   const reported = Object.entries(badWebhooks).map(([title, yaml]) => `# ${title}\n${toldOf(yaml)}`);
   expect(reported.join("\n\n")).toMatchInlineSnapshot(`
     "# a webhook that is its address

@@ -41,7 +41,7 @@ describe("when", () => {
     String.raw`pullRequests.exists(p, !p.title.matches('^(chore|build|docs|ci)(\(.*\))?: .*$'))`,
     String.raw`pullRequests.exists(p, p.title.matches('(?i)\b(hotfix|urgent)\b') || p.title.matches('(?i)\b(security|cve)\b'))`,
     String.raw`!pullRequests.all(p, p.title.matches('^chore\(deps(-dev)?\): bump .* from .* to .*$'))`,
-  ])("asks all titles of a large release: %s", (source) => {
+  ])("can check all titles of a large release: %s", (source) => {
     expect(checkCondition(source)).toEqual([]);
     expect(ask(source, release)).toEqual({ kind: "no" });
   });
@@ -72,21 +72,21 @@ describe("when", () => {
     ["cluster.name == 'c1'", "field not found: name"],
     ["pullRequests[7].number == 1", "index"],
     ["1 / (rollout.clusters.paused) == 1", "divide by zero"],
-  ])("%s cannot be told of this event, and says why", (source, why) => {
+  ])("%s cannot be evaluated for this event, and says why", (source, why) => {
     expect(checkCondition(source)).toEqual([]);
     const answer = ask(source);
     expect(answer.kind === "error" ? answer.error : "").toContain(why);
   });
 
   test.each([
-    ["texts that double", `["1234567890"]${".map(x, x + x)".repeat(60)}.exists(x, x.size() == 1)`],
+    ["strings that double", `["1234567890"]${".map(x, x + x)".repeat(60)}.exists(x, x.size() == 1)`],
     ["lists that double", `[pullRequests]${".map(x, x + x)".repeat(60)}.exists(x, x.size() == 1)`],
     ["a value with 2^60 parts", `[[1]]${".map(x, [x, x])".repeat(60)} == []`],
     ["all against all", `pullRequests.exists(p, ${oredTimes("pullRequests != pullRequests", 30)})`],
     ["time zones", `pullRequests.exists(p, ${oredTimes("timestamp(rollout.startedTime).getHours('Asia/Tokyo') > 24", 14)})`],
-    ["a pattern with as many states as letters", "pullRequests.exists(p, p.title.matches('[ab]*a[ab]{20}[xy]'))"],
+    ["a pattern with as many states as characters", "pullRequests.exists(p, p.title.matches('[ab]*a[ab]{20}[xy]'))"],
     ["a macro in an object in a macro", `{"a": ${"[1, 1, 1, 1].map(x, ".repeat(12)}1${")".repeat(12)}}.a == [1]`],
-  ])("%s: it ends, and says what to do", (_, source) => {
+  ])("%s: evaluation stops with a remedy", (_, source) => {
     const answer = ask(source, largest);
     expect(answer.kind === "error" ? answer.error : "").toContain("Do less for each list entry");
   });
@@ -98,13 +98,13 @@ describe("when", () => {
       "pullRequests.exists(p, p.title.matches('(?i)^(revert|hotfix)') || p.title.matches('CVE-[0-9]{4}'))",
     ],
     ["errors of each", `!pullRequests.exists(p, ${oredTimes("cluster.name == 'x'", 40)} || p.number < 100)`],
-  ])("%s may be asked of the largest event", (_, source) => {
+  ])("%s can be evaluated for the largest event", (_, source) => {
     expect(checkCondition(source)).toEqual([]);
     expect(ask(source, largest)).toEqual({ kind: "no" });
   });
 
   test.each([
-    ["one that is no constant", 'gitRepo.name.matches(gitRepo.branch + ".*")', "matches takes only a pattern in quotes"],
+    ["one that is not a constant", 'gitRepo.name.matches(gitRepo.branch + ".*")', "matches takes only a pattern in quotes"],
     ["repetitions after each other", `summary.matches("${".{0,999}".repeat(100)}")`, "at most 500 are allowed"],
     ["repetitions inside of each other", 'summary.matches("((a{9}){9}){9}")', "total 1,091 steps"],
     ["several together", oredTimes('summary.matches("a{0,200}")', 3), "Write smaller numbers in braces, or fewer patterns"],
@@ -114,7 +114,7 @@ describe("when", () => {
     ]);
   });
 
-  test("a problem is told at its line and column", () => {
+  test("a problem is reported at its line and column", () => {
     expect(checkCondition("rollout.applied &&\n  gitRepo.nam == 'shop'")).toEqual([
       {
         code: "ConditionUnknownField",
@@ -125,19 +125,19 @@ describe("when", () => {
     ]);
   });
 
-  test("a field of what has none: the remedy is what to write", () => {
+  test("a field of a value without fields: the error says what to write", () => {
     expect(checkCondition('commit.sha == ""')[0]?.message).toContain('"commit" is a string: write commit.');
     expect(checkCondition("pullRequests.length > 0")[0]?.message).toContain("or size(pullRequests).");
   });
 
-  test("what a macro names is known inside of it alone, and is strict too", () => {
+  test("a macro's variable is known only inside the macro, and its fields are checked", () => {
     expect(checkCondition("pullRequests.exists(p, p.titel == '')")[0]?.message).toContain('Did you mean "p.title"');
     expect(checkCondition("pullRequests.exists(p, p.title == '') && p.title == ''")[0]?.message).toContain(
       'There is no field "p"',
     );
   });
 
-  test("whatever text it is, checking never throws, and what passes the check is answered", () => {
+  test("checking never throws, and a condition that passes gives a result", () => {
     const part = fc.constantFrom(
       "rollout",
       ".clusters",

@@ -13,7 +13,7 @@ test.each([
   expect(parseDuration(text)).toBe(ms);
 });
 
-test.each(["", "15", "s", "1d", "1.5h", "-1s", "3m1h", " 1s", "1s\n", "1e3s", "9999999999s"])("%j is no duration", (text) => {
+test.each(["", "15", "s", "1d", "1.5h", "-1s", "3m1h", " 1s", "1s\n", "1e3s", "9999999999s"])("%j is not a duration", (text) => {
   expect(parseDuration(text)).toBeNull();
 });
 

@@ -15,7 +15,7 @@ const notification = (destination: object) => ({
   },
 });
 
-test.each(["events", "on", "true"])("%s, as a released version may have stored it, is events", (name) => {
+test.each(["events", "on", "true"])("%s, as a released version may have stored it, is read as `events`", (name) => {
   expect(parseNotification(notification({ [name]: events }))).toEqual(parseNotification(notification({ events })));
   expect(parseNotification(notification({ [name]: events }))).toMatchObject({
     kind: "valid",
@@ -23,7 +23,7 @@ test.each(["events", "on", "true"])("%s, as a released version may have stored i
   });
 });
 
-test("on without quotes is events for who reads YAML 1.1 too", () => {
+test("an unquoted `on` is read as `events` under YAML 1.1 too", () => {
   const yaml = "on: [GitRepoReady]";
   expect(parse(yaml, { version: "1.1" })).not.toHaveProperty("on");
   for (const version of ["1.1", "1.2"] as const) {
@@ -32,7 +32,7 @@ test("on without quotes is events for who reads YAML 1.1 too", () => {
   }
 });
 
-test("a problem is told where its author wrote it", () => {
+test("a problem uses the field name that the author wrote", () => {
   const parsed = parseNotification(notification({ on: ["GitRepoDone"] }));
   const reported = parsed.kind === "invalid" ? parsed.problems.map(formatProblem) : [];
   expect(reported).toEqual([

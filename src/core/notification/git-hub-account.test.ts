@@ -18,11 +18,11 @@ const token = { kind: "token", token: { namespace: "platform", name: "ghes", key
 const accountOf = (...levels: Parameters<typeof rulesOf>[0]) => rulesOf(levels).find((it) => it.target === "")?.account;
 const changed = (github: string) => notification(`destinations: [{ name: status, github: { commitStatus: {}, ${github} } }]`);
 
-test("without github.auth it is Signalman itself", () => {
+test("without github.auth, Signalman's own account is used", () => {
   expect(accountOf(notification("destinations: [{ name: status, github: { commitStatus: {} } }]"))).toBeNull();
 });
 
-test("a token and where GitHub is, without a slash at its end", () => {
+test("a token and an API URL, without its trailing slash", () => {
   expect(accountOf(platform)).toEqual({ apiUrl: ghes, credentials: token });
 });
 
@@ -40,7 +40,7 @@ describe("a level below", () => {
     expect(accountOf(platform, changed(""))).toEqual({ apiUrl: ghes, credentials: token });
   });
 
-  test("changes the credentials and keeps where GitHub is; its Secret is one of its own namespace", () => {
+  test("changes the credentials and keeps the API URL; the Secret is from its own namespace", () => {
     expect(accountOf(platform, changed(auth))).toEqual({ apiUrl: ghes, credentials: own });
   });
 
@@ -52,7 +52,7 @@ describe("a level below", () => {
     });
   });
 
-  test("counter-test: who writes the same GitHub again keeps them", () => {
+  test("counter-test: keeps the credentials if it names the same GitHub", () => {
     expect(accountOf(platform, changed(`apiUrl: '${ghes}/'`))).toEqual({ apiUrl: ghes, credentials: token });
   });
 
@@ -68,7 +68,7 @@ describe("a level below", () => {
   });
 });
 
-test("accounts are one where GitHub and Secret are", () => {
+test("accounts are equal if their GitHub and Secret are equal", () => {
   const keys = [
     accountOf(platform),
     accountOf(changed("auth: { appSecretRef: { name: app } }")),

@@ -31,7 +31,7 @@ test.each([
   expect(shown(ownSite({ gheHost: "", gitHubApiUrl }))).toEqual([gitHubApiUrl, ...site]);
 });
 
-test("an API base that is written as people see the host is corrected where there is but one", () => {
+test("a web host given as the API base is corrected if only one API URL is possible", () => {
   expect(siteOfApi("https://acme.ghe.com/api/v3").apiUrl).toBe("https://api.acme.ghe.com");
   expect(siteOfApi("https://github.com").apiUrl).toBe("https://api.github.com");
 });

@@ -2,7 +2,7 @@ import { assert, constantFrom, property, string } from "fast-check";
 import { describe, expect, test } from "vitest";
 import { compileGlob } from "./glob.ts";
 
-/** The dumb twin: tries every way to read the pattern. */
+/** The reference model: tries every way to read the pattern. */
 function dumbGlob(pattern: string, name: string): boolean {
   if (pattern === "") return name === "";
   const [first, rest] = [pattern[0], pattern.slice(1)];
@@ -27,7 +27,7 @@ describe("patterns for names", () => {
     expect(compileGlob(pattern)(name)).toBe(expected);
   });
 
-  test("any pattern says of any name what its dumb twin says", () => {
+  test("any pattern matches the same names as the reference model", () => {
     const pattern = string({ unit: constantFrom("a", "b", "*", "?", "-"), maxLength: 8 });
     const name = string({ unit: constantFrom("a", "b", "-"), maxLength: 10 });
     assert(

@@ -9,13 +9,13 @@ destinations:
 const reported = (spec: string, name: string, labels = {}) =>
   rulesOf([notification(`${spec}${destinations}`)], { name, labels }).map((it) => it.destination);
 
-describe("who hears of a HelmOp", () => {
-  test("nobody who has not asked, whichever GitRepos he asks for", () => {
+describe("which Notifications report a HelmOp", () => {
+  test("none that selects only GitRepos", () => {
     expect(reported("", "helmop/shop")).toEqual([]);
     expect(reported('gitRepos: { names: ["*"] }', "helmop/shop")).toEqual([]);
   });
 
-  test("who asks, by webhooks alone; of GitRepos he hears as before", () => {
+  test("one that selects HelmOps, by webhooks only; its GitRepos are reported as before", () => {
     expect(reported("helmOps: {}", "helmop/shop")).toEqual(["chat"]);
     expect(reported("helmOps: {}", "shop")).toEqual(["chat", "status"]);
   });
@@ -36,7 +36,7 @@ describe("who hears of a HelmOp", () => {
   });
 });
 
-test("who asks for HelmOps and has no webhook is told so, unless a ClusterNotification has one", () => {
+test("selecting HelmOps without a webhook is a problem, unless a ClusterNotification has one", () => {
   const own = notification("helmOps: {}\ndestinations: [{ name: status, github: { commitStatus: {} } }]");
   expect(codesOf([own])).toEqual(["UnusedField spec.helmOps"]);
   expect(codesOf([own, clusterNotification(destinations)])).toEqual([]);

@@ -20,7 +20,7 @@ describe("which clusters a target claims (fleet-facts: as Fleet's own targets)",
     expect(matches(match)).toBe(expected);
   });
 
-  test("all that is given must fit", () => {
+  test("all given criteria must match", () => {
     expect(matches({ clusterGroup: "europe", clusterSelector: { matchLabels: { region: "eu" } } })).toBe(true);
     expect(matches({ clusterGroup: "europe", clusterSelector: { matchLabels: { region: "us" } } })).toBe(false);
   });

@@ -19,7 +19,7 @@ const harmless: WrittenWebhook = {
 const upper: WrittenWebhook = { url: "https://platform.example/hook", ...harmless, ...credentials };
 const own = { name: "mine", key: "url" };
 
-describe("who changes the URL inherits no credentials", () => {
+describe("an override that changes the URL inherits no credentials", () => {
   test.each<[string, WrittenWebhook, WrittenWebhook]>([
     ["another URL", upper, { url: "https://tenant.example" }],
     ["another path of the same host", upper, { url: "https://platform.example/other" }],
@@ -44,11 +44,11 @@ describe("who changes the URL inherits no credentials", () => {
     ["nothing", {}],
     ["the same URL", { url: "https://platform.example/hook" }],
     ["another body", { body: "x" }],
-  ])("counter-test: who changes %s inherits them all", (_, lower) => {
+  ])("counter-test: an override with %s inherits them all", (_, lower) => {
     expect(mergeWebhook(upper, lower)).toEqual({ ...upper, ...lower });
   });
 
-  test("each field is one field: who changes auth does not get half of the other", () => {
+  test("an override replaces auth as a whole", () => {
     const auth = { bearer: { secretRef: { name: "mine", key: "token" } } };
     expect(mergeWebhook(upper, { auth }).auth).toEqual(auth);
   });

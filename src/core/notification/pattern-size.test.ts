@@ -14,13 +14,13 @@ test.each([
   expect(patternSize(pattern)).toBe(size);
 });
 
-test("without case a range beyond ASCII counts with its letters", () => {
+test("if case is ignored, the characters of a non-ASCII range count", () => {
   expect(patternSize("[A-\\x{1e900}]")).toBeLessThan(20);
   expect(patternSize("(?i)[A-\\x{1e900}]")).toBeGreaterThan(5_000);
   expect(patternSize("(?i)[a-z0-9_\\-\\.]")).toBeLessThan(20);
 });
 
-test("no pattern that RE2 takes has more steps than was said", () => {
+test("no pattern that RE2 accepts has more steps than estimated", () => {
   const part = fc.constantFrom(
     ..."( ) (?: (?i) (?s-i: (?P<n> | a ab . ^ $ \\b \\d \\pL \\p{Greek} \\x{61} \\Q \\E \\( \\) \\[ \\{ [ ] [^ [] [^]] [[:alpha:]] - : * + ? *? {2} {3,} {0,7} {2,5}? { }".split(
       " ",
@@ -39,7 +39,7 @@ test("no pattern that RE2 takes has more steps than was said", () => {
         return;
       }
       compiled += 1;
-      // It has two more: where it begins, and the match.
+      // RE2 adds two steps: the start and the match.
       expect(matcher.re2().prog.numInst()).toBeLessThanOrEqual(size + 3);
     }),
     { numRuns: 20_000 },

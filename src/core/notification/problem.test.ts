@@ -18,6 +18,6 @@ test.each([
     "spec: { destinations: [{ name: a, webhook: { url: https://a.example, signing: } }] }",
     "Add its required fields: secretRef, or remove the field.",
   ],
-])("the remedy for a field with nothing in it is one that is accepted: %s", (spec, remedy) => {
+])("the remedy suggested for an empty field is valid: %s", (spec, remedy) => {
   expect(toldOf(head + spec)).toContain(remedy);
 });

@@ -51,7 +51,7 @@ describe("which namespace may report to which repository", () => {
     expect(policy({ namespace: "team-a", repo: "git@github.com:acme/shop.git" })).toBe(true);
   });
 
-  test("what names no repository of GitHub is nothing to write on", () => {
+  test("a URL that names no GitHub repository needs no grant", () => {
     expect(repositoryPolicy([])({ namespace: "team-a", repo: "oci://example" })).toBe(true);
   });
 });
@@ -67,7 +67,7 @@ describe("the rules of a GitRepo that may not report to its repository", () => {
   const theirs = gitRepo({ namespace: "team-a" });
   const namesOf = (resolution: ReturnType<typeof resolveRules>) => resolution.rulesOf(theirs).rules.map((it) => it.destination);
 
-  test("are those of its webhooks; the Notification is told which are not sent, why and what to do", () => {
+  test("are only its webhooks; a problem names the blocked destinations, the reason and the remedy", () => {
     const resolution = resolveRules([written], { policy: repositoryPolicy([]) });
     expect(namesOf(resolution)).toEqual(["hook"]);
     expect(resolution.rulesOf(theirs).problems.map(({ problem }) => `${problem.code}: ${problem.message}`))
@@ -79,7 +79,7 @@ describe("the rules of a GitRepo that may not report to its repository", () => {
     `);
   });
 
-  test("are all of them with a grant, or where nothing asks", () => {
+  test("are all kept with a grant, or without a policy", () => {
     const grant = { namespace: "team-a", repository: "acme/shop" };
     expect(namesOf(resolveRules([written], { policy: repositoryPolicy([grant]) }))).toEqual(["status", "pr", "hook"]);
     expect(namesOf(resolveRules([written], { policy: anyRepository }))).toEqual(["status", "pr", "hook"]);

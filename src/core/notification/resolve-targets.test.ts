@@ -21,7 +21,7 @@ ${rest}`;
     expect(rules[0]?.targets.targets.map((it) => it.match)).toEqual([{ clusterGroup: "prod" }, { clusterName: "dev-1" }, null]);
   });
 
-  test("a target overrides field by field: triggers, order, template; who changes the url inherits no auth and no headers", () => {
+  test("a target overrides field by field: events, order, template; a changed url inherits no auth and no headers", () => {
     const [moved] = rulesOf([
       notification(stages("  destinations: [{ name: chat, order: every, webhook: { url: 'https://x.example/prod' } }]")),
     ]);
@@ -40,7 +40,7 @@ ${rest}`;
     });
   });
 
-  test("a Notification's change of what is inherited holds where its target writes the type once more", () => {
+  test("a Notification's override still applies if its target repeats the type", () => {
     const upper = clusterNotification("destinations: [{ name: chat, webhook: { url: 'https://x.example/all' } }]");
     const lower = notification(`
 destinations: [{ name: chat, when: "rollout.clusters.total > 1", order: every }]
@@ -74,7 +74,7 @@ targets:
     ]);
   });
 
-  test("a destination that is muted can be told of in one target", () => {
+  test("a muted destination can be enabled in one target", () => {
     const spec =
       "destinations: [{ name: s, suspend: true, github: { commitStatus: {} } }]\ntargets: [{ name: prod, match: { clusterName: a }, destinations: [{ name: s, suspend: false }] }]";
     expect(rulesOf([notification(spec)]).map((it) => [it.target, it.suspended])).toEqual([
@@ -116,7 +116,7 @@ targets:
     expect(dev?.config).toMatchObject({ url: "https://platform.example/all" });
   });
 
-  test("two Notifications write one context only where their targets have one name", () => {
+  test("two Notifications write one context only if their targets have one name", () => {
     const spec = (target: string) => `${status}\ntargets: [{ name: ${target}, match: { clusterName: a } }]`;
     const older = notification(spec("prod"), { name: "older", created: "2026-01-01T00:00:00Z" });
     const { rules, problems } = resolveRules([
@@ -128,7 +128,7 @@ targets:
     expect(problems.map((it) => it.problem.message)[0]).toContain('"fleet/fleet-default/shop (prod)" already');
   });
 
-  test("a url that every target has of its own is not missed above them; one that a target lacks is", () => {
+  test("a destination needs no url if every target has its own; a target without one is a problem", () => {
     const spec = (second: string) =>
       `destinations: [{ name: chat, events: [GitRepoReady], webhook: { timeout: 3s } }]\ntargets: [{ name: a, match: { clusterName: a }, destinations: [{ name: chat, webhook: { url: 'https://a.example' } }] }, ${second}]`;
     expect(codesOf([notification(spec("{ name: b, match: { clusterName: b } }"))])).toEqual([]);
@@ -147,7 +147,7 @@ describe("targets that write one context", () => {
     return problems.map((it) => it.problem.message);
   };
 
-  test("are named, both of them, and so is what the context lacks", () => {
+  test("are both named in the problem, with the part that the context lacks", () => {
     const writer = 'GitRepo fleet-default/shop: destination "status" of target "dev" writes the commit status "deploy" already.';
     const remedy = "Put {{target.name}} into the context, so that each target has its own.";
     expect(problemsFor("deploy")).toEqual([
@@ -156,7 +156,7 @@ describe("targets that write one context", () => {
     ]);
   });
 
-  test("do not where it has the target's name", () => {
+  test("do not conflict if the context has the target's name", () => {
     expect(problemsFor("deploy/{{target.name}}")).toEqual([]);
   });
 });

@@ -19,7 +19,7 @@ destinations:
 `;
 
 describe("defaults", () => {
-  test("a commit status tells Deploying, Ready, Failed and RolledBack, and puts statuses on pull requests' heads", () => {
+  test("a commit status reports Deploying, Ready, Failed and RolledBack, and puts statuses on pull requests' heads", () => {
     const [rule] = rulesOf([notification(status)]);
     expect(rule).toEqual({
       notification: { kind: "Notification", namespace: "fleet-default", name: "deployments" },
@@ -39,7 +39,7 @@ describe("defaults", () => {
     });
   });
 
-  test("a webhook tells Ready, Failed, RolledBack and Degraded, as event JSON, within 10 s", () => {
+  test("a webhook reports Ready, Failed, RolledBack and Degraded, as event JSON, within 10 s", () => {
     const [rule] = rulesOf([notification("destinations: [{ name: chat, webhook: { url: 'https://x.example' } }]")]);
     expect(rule?.events).toEqual(new Set(["GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded"]));
     expect(rule?.config).toEqual({
@@ -103,7 +103,7 @@ describe("which GitRepos", () => {
 });
 
 describe("levels: a Notification overrides the ClusterNotification of its name, destination by destination, field by field", () => {
-  test("what it does not say stays; the streams keep the ClusterNotification's identity", () => {
+  test("fields that it omits are inherited; the streams keep the ClusterNotification's identity", () => {
     const lower = notification(
       "destinations: [{ name: chat, events: [GitRepoFailed], webhook: { timeout: 2s } }]\ntiming: { settle: 1s }",
     );
@@ -122,7 +122,7 @@ describe("levels: a Notification overrides the ClusterNotification of its name, 
     });
   });
 
-  test("who changes the url inherits no auth and no headers", () => {
+  test("a changed url inherits no auth and no headers", () => {
     const [rule] = rulesOf([
       clusterNotification(platformHook),
       notification("destinations: [{ name: chat, webhook: { url: 'https://tenant.example' } }]"),
@@ -180,7 +180,7 @@ describe("levels: a Notification overrides the ClusterNotification of its name, 
     expect(codesOf([upper, lower])).toEqual([]);
   });
 
-  test("what no level gives is a problem, and stops only that destination", () => {
+  test("a required field that no level sets is a problem, and stops only that destination", () => {
     const lower = notification(
       "destinations: [{ name: chat, events: [GitRepoReady] }, { name: hook, webhook: {} }, { name: status, github: { commitStatus: {} } }]",
     );
@@ -215,7 +215,7 @@ describe("two commit statuses in one context", () => {
   const older = notification(status, { name: "older", created: "2026-11-01T00:00:00Z" });
   const younger = notification(status, { name: "a-younger", created: "2026-11-02T00:00:00Z" });
 
-  test("the younger one is told, and not sent", () => {
+  test("the newer one gets a problem, and is not sent", () => {
     const { rules, problems } = resolveRules([younger, older]).rulesOf(gitRepo());
     expect(rules.map((it) => it.notification.name)).toEqual(["older"]);
     expect(problems.map((it) => [it.notification.name, it.problem.code, it.problem.message])).toMatchInlineSnapshot(`
@@ -265,7 +265,7 @@ describe("two commit statuses in one context", () => {
       .problems.map((it) => it.notification.name);
   };
 
-  test("templates are compared by what they make of the GitRepo and the target; upper and lower case are the same", () => {
+  test("templates are compared as rendered for the GitRepo and the target, ignoring case", () => {
     expect(losersOf([named("deploy/{{gitRepo.name}}", "a"), named("Deploy/SHOP", "b")])).toEqual(["b"]);
     expect(losersOf([named("deploy/{{gitRepo.name}}", "a"), named("deploy/{{gitRepo.namespace}}", "b")])).toEqual([]);
     expect(losersOf([notification(status, { name: "a" }), named("fleet/{{gitRepo.namespace}}/{{gitRepo.name}}", "b")])).toEqual([

@@ -82,7 +82,7 @@ describe("each field has the place where it was written", () => {
     `);
   });
 
-  test("another type inherits nothing, and what is lost with it is told", () => {
+  test("another type inherits nothing, and the lost fields are listed", () => {
     const { fields, notInherited } = traced({ upper, lower }, "status ");
     expect(linesOf(fields).filter((it) => it.startsWith("github"))).toEqual([]);
     expect(linesOf(notInherited)).toEqual([
@@ -132,14 +132,14 @@ describe("each field has the place where it was written", () => {
   });
 });
 
-test("suspend: false of a Notification takes the ClusterNotification's back", () => {
+test("a Notification's suspend: false overrides the ClusterNotification", () => {
   const muted = clusterNotification(`suspend: true\ndestinations: [{ name: chat, webhook: { url: "https://x.example" } }]`);
   const unmuted = notification("suspend: false\ndestinations: [{ name: chat, order: every }]");
   expect(traced({ upper: muted, lower: null }, "chat ").suspendedBy.map((it) => formatPath(it.path))).toEqual(["spec.suspend"]);
   expect(traced({ upper: muted, lower: unmuted }, "chat ").suspendedBy).toEqual([]);
 });
 
-test("whatever the levels say, a field's value stands where it is said to", () => {
+test("for any levels, a field's value is found at its traced place", () => {
   const webhook = {
     url: fc.constantFrom("https://a.example", "https://b.example"),
     timeout: fc.constantFrom("1s", "2s"),

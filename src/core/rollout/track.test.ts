@@ -5,10 +5,10 @@ import { project } from "../fleet/project.ts";
 import { newMemory, track } from "./track.ts";
 
 const rollout: Rollout = { gitRepo: "shop", commit: shaOf("shop"), repo: "https://github.com/acme/shop", clusters: ["c0"] };
-/** When the Job has completed, as it says itself. */
+/** The Job's own completion time. */
 const completedMs = Date.parse("2026-11-23T13:11:49Z");
 
-/** A GitRepo that follows its branch, whose Job and bundles the watches have brought; `poll` brings the GitRepo with a later poll and says whether the commit is confirmed. */
+/** A GitRepo that follows its branch, with its Job and bundles. `poll` adds a poll and returns whether it confirms. */
 function applied({ hasJob = true } = {}) {
   const inventory = new Inventory();
   const memory = newMemory();
@@ -41,18 +41,18 @@ test("a poll that was made before the commit's Job had completed confirms nothin
   const { poll } = applied();
   expect(poll(completedMs - 16_000)).toBe(false);
   expect(poll(completedMs - 1_000)).toBe(false);
-  // Whole seconds: it may have been before.
+  // Times are whole seconds, so the poll may have been earlier.
   expect(poll(completedMs)).toBe(false);
   expect(poll(completedMs + 14_000)).toBe(true);
 });
 
-test("counter-test: what had been polled when A first held confirms nothing, the next poll does", () => {
+test("counter-test: the poll known when A first held confirms nothing, the next poll does", () => {
   const { poll } = applied();
   expect(poll(completedMs + 1_000)).toBe(false);
   expect(poll(completedMs + 2_000)).toBe(true);
 });
 
-test("what was confirmed without a Job is open again when there is one: a forced sync is observed before its Job is made, and that clones anew", () => {
+test("a Job resets a confirmation made without one: a forced sync is observed before its Job clones again", () => {
   const { poll, bringJob } = applied({ hasJob: false });
   const polls = [-60_000, -50_000, -40_000, -30_000, -20_000].map((ms) => poll(completedMs + ms));
   expect(polls.at(-1)).toBe(true);

@@ -3,7 +3,7 @@ import { ShardedCluster } from "../../../test/samples/sharded-cluster.ts";
 import { limits } from "../limits.ts";
 
 describe("a GitRepo that moves to another shard", () => {
-  test("is told of there as if nothing had happened: no repetition, and the stream goes on", () => {
+  test("continues its stream there without a repeated message", () => {
     const world = new ShardedCluster();
     const [one, two] = [world.start(""), world.start("b")];
     world.deploy("first");
@@ -36,7 +36,7 @@ describe("a GitRepo that moves to another shard", () => {
     `);
   });
 
-  test("makes the shard that takes it over forget what stands on GitHub: a part of what is tried again may", () => {
+  test("makes the new shard verify its retries on GitHub, because they may be partly written", () => {
     const world = new ShardedCluster();
     const [one] = [world.start(""), world.start("b")];
     world.deploy("first");
@@ -61,7 +61,7 @@ describe("a GitRepo that moves to another shard", () => {
     expect(shard.told).toEqual(["1 GitRepoDeploying first"]);
   });
 
-  test("is waited for while the other shard has something on the wire", () => {
+  test("is waited for while the other shard has something in flight", () => {
     const world = new ShardedCluster();
     const [one, two] = [world.start("", { isSilent: true }), world.start("b")];
     world.deploy("first");
@@ -96,7 +96,7 @@ describe("a GitRepo that moves to another shard", () => {
     expect(two.notes).toEqual(["awaited", "forced"]);
   });
 
-  test("is not decided before what the others told can be read", () => {
+  test("is not decided before the other shards' Deliveries can be read", () => {
     const world = new ShardedCluster();
     world.start("");
     world.deploy("first");
@@ -122,7 +122,7 @@ describe("a GitRepo that moves to another shard", () => {
     `);
   });
 
-  test("stays where it is though the shard that it came from goes on writing beside what it has stored of it", () => {
+  test("is not reported again though the former shard keeps saving the Delivery with its old stream", () => {
     const world = new ShardedCluster();
     world.start("");
     world.start("b");
@@ -141,7 +141,7 @@ describe("a GitRepo that moves to another shard", () => {
     expect(successor.told).toEqual([]);
   });
 
-  test("and comes back goes on from what was told meanwhile", () => {
+  test("and comes back continues from the other shard's last report", () => {
     const world = new ShardedCluster();
     const [one, two] = [world.start(""), world.start("b")];
     world.deploy("first");

@@ -35,7 +35,7 @@ class Fleet {
 const prodGroup = { spec: { selector: { matchLabels: { stage: "prod" } } } };
 
 describe("which target has which cluster", () => {
-  test("the first target that matches claims it; what none claims is the unnamed one's", () => {
+  test("the first matching target claims a cluster; unclaimed clusters belong to the unnamed target", () => {
     const fleet = new Fleet();
     fleet.put("ClusterGroup", "prod", prodGroup);
     fleet.put("Cluster", "c1", { labels: { stage: "prod" } });
@@ -56,7 +56,7 @@ describe("which target has which cluster", () => {
     expect(fleet.claimOn("c1", 4_000)).toMatchObject({ target: "one", from: "prod", movedMs: 4_000 });
   });
 
-  test("a cluster that went keeps its target; one that was never seen has none", () => {
+  test("a deleted cluster keeps its target; one that was never seen has none", () => {
     const fleet = new Fleet();
     fleet.put("Cluster", "c1", {});
     expect(fleet.claimOn("c1", 0)?.target).toBe("one");

@@ -8,7 +8,7 @@ import { groupsIn } from "./groups-in.ts";
 
 const notification = { kind: "Notification", namespace: "fleet-default", name: "deployments" } as const;
 
-/** The branch of the group that a GitRepo held at the tag "stable" belongs to, where others follow these branches and these groups were told of. */
+/** The group branch of a GitRepo pinned to the tag "stable", given the followed branches and the reported groups. */
 function branchOfHeld({ followed, reported }: { followed: readonly string[]; reported: readonly string[] }): string {
   const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
   const put = (name: string, follows: Partial<GitRepoRecord>): GitRepoRecord => {
@@ -28,10 +28,10 @@ function branchOfHeld({ followed, reported }: { followed: readonly string[]; rep
 
 test.each([
   ["the only branch that is followed", { followed: ["main"], reported: [] }, "main"],
-  ["the only branch that is told of, where all are held", { followed: [], reported: ["main"] }, "main"],
-  ["by itself where two are followed", { followed: ["main", "release"], reported: [] }, "stable"],
-  ["by itself while a branch that was left is still told of", { followed: ["main"], reported: ["release"] }, "stable"],
-  ["the only branch again, though it was told of by itself", { followed: ["main"], reported: ["main", "stable"] }, "main"],
-])("one that is held at a revision belongs to %s", (_, groups, branch) => {
+  ["the only reported branch, if all are pinned", { followed: [], reported: ["main"] }, "main"],
+  ["its own group if two branches are followed", { followed: ["main", "release"], reported: [] }, "stable"],
+  ["its own group while a former branch is still reported", { followed: ["main"], reported: ["release"] }, "stable"],
+  ["the only branch again, after it had its own group", { followed: ["main"], reported: ["main", "stable"] }, "main"],
+])("a GitRepo pinned to a revision belongs to %s", (_, groups, branch) => {
   expect(branchOfHeld(groups)).toBe(branch);
 });

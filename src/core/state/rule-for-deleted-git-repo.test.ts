@@ -12,7 +12,7 @@ const noticed = (url: string, { generation, suspend = false }: { generation: num
   return { kind: "notification", change: { kind: "put", object: { ...object, metadata, spec: { ...object.spec, suspend } } } };
 };
 
-test("the last word about a GitRepo that is gone goes where its Notification says now, and waits while that is suspended or gone", () => {
+test("a deleted GitRepo's final message uses the current Notification, and waits while that is suspended or gone", () => {
   const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
   const change = (input: CoreInput) => void step(state, [input], 1_000);
   change(noticed("https://hooks.example.com/former", { generation: 1 }));
@@ -34,7 +34,7 @@ test("the last word about a GitRepo that is gone goes where its Notification say
   expect(last()).toEqual(["https://hooks.example.com/former", true]);
 });
 
-test("after a restart it is told though its Notification selects GitRepos by labels, which nobody knows any more", () => {
+test("the final message is sent after a restart even if the Notification selects by labels, which are lost", () => {
   const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
   const object = notification([{ name: "hook", webhook: { url: "https://hooks.example.com/now" } }]);
   const spec = { ...object.spec, gitRepos: { selector: { matchLabels: { team: "shop" } } } };

@@ -5,7 +5,7 @@ import { Wakes } from "./wakes.ts";
 const uid = fc.constantFrom("a", "b", "c", "d");
 const call = fc.oneof(fc.tuple(uid, fc.integer({ min: 0, max: 9 })), fc.tuple(uid, fc.constantFrom(Infinity, null)));
 
-test("the soonest is that of a twin that looks at all of them each time", () => {
+test("the soonest wake-up matches a reference model that scans all of them", () => {
   fc.assert(
     fc.property(fc.array(call), fc.integer({ min: 0, max: 9 }), (calls, now) => {
       const wakes = new Wakes();

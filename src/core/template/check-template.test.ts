@@ -234,7 +234,7 @@ describe("each problem has its line, its column and its remedy", () => {
     expect(check(source, contentType)).toEqual(problems);
   });
 
-  test("all of them are told at once, in the order of the text", () => {
+  test("all of them are reported at once, in the order of the text", () => {
     expect(check("{{a}}\n{{#if b}}{{c.d}}{{/if}}\n{{e x}}")).toHaveLength(4);
   });
 });

@@ -52,7 +52,7 @@ test.each([
   ["{{#with list.[7]}}there{{else}}none{{/with}}", "none"],
   ["<{{list.[1].s}}{{list.1.s.length}}>", "<>"],
   ["{{json list.[1]}} {{json list.[1].s}}", "null null"],
-])("an entry that a list does not have is nothing, and what follows it too: %s", (source, expected) => {
+])("a missing list entry is empty, and so is any path below it: %s", (source, expected) => {
   expect(render(source)).toBe(expected);
 });
 
@@ -125,7 +125,7 @@ describe("hostile templates and data", () => {
       "{{[a",
       "{{{{a",
     ]) {
-      // Its own time and not the clock's: other work on the machine is no fault of the parser's.
+      // CPU time, because other work on the machine must not count.
       const before = process.threadCpuUsage();
       problemOf(unit.repeat(Math.floor(32_768 / unit.length)));
       expect(process.threadCpuUsage(before).user / 1_000, unit).toBeLessThan(1_000);

@@ -226,7 +226,7 @@ describe("hostile templates over hostile data", () => {
     );
   });
 
-  test("what is no template at all is an error with a place, and never one of the parser's or of JavaScript's", () => {
+  test("an invalid template gives an error with a position, never a raw parser or JavaScript error", () => {
     const seen = { text: 0, error: 0 };
     fc.assert(
       fc.property(noTemplate, escapings, (source, escaping) => {

@@ -29,11 +29,11 @@ function received(...on: readonly EventType[]): string[] {
 
 const degradations = ["GitRepoDegraded a", "GitRepoDegraded a", "GitRepoDegraded b", "GitRepoDegraded b"];
 
-test("who asks for failures alone hears of each, though never that it was mended in between", () => {
+test("a webhook for failures only receives each one, without the recoveries between them", () => {
   expect(received("GitRepoFailed", "GitRepoDegraded")).toEqual(degradations);
   expect(received("GitRepoDegraded")).toEqual(degradations);
 });
 
-test("a commit that breaks after it was deployed has not failed: who asks for that alone hears nothing", () => {
+test("a commit that breaks after it was deployed does not cause GitRepoFailed", () => {
   expect(received("GitRepoFailed")).toEqual([]);
 });

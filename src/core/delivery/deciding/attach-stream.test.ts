@@ -14,7 +14,7 @@ const written = (context: string, by: GitHubAccount) => ({
   ...sampleRule("commitStatus", { config: { ...sampleCommitStatus, context } }),
   account: by,
 });
-/** Where a send writes, what, and by whom. */
+/** A send's context, event and token name. */
 const placed = ({ rule, message }: Send) => {
   const credentials = rule.account?.credentials;
   return [markNameOf(rule, message.gitRepo), message.event, credentials?.kind === "token" ? credentials.token.name : ""];
@@ -25,7 +25,7 @@ test.each([
   ["another token on the same GitHub closes it", "", "new"],
   ["a token of another GitHub cannot", "https://github.acme.example.com/api/v3", null],
 ])(
-  "a token that ran out and its context are changed: what is so now does not wait for what cannot be closed; %s",
+  "after an expired token and the context change, the new status does not wait for the old one to close; %s",
   (_, apiUrl, by) => {
     const { look, answer, rule } = streamPlayer("commitStatus");
     rule(written("one", account("old")));
@@ -42,7 +42,7 @@ test.each([
   },
 );
 
-test("a GitRepo is deleted after the token and the context were changed while nobody ran: who writes now closes what is pending", () => {
+test("if token and context changed while no process ran, the new token closes a deleted GitRepo's pending status", () => {
   const { look, answer, rule, crash, lose } = streamPlayer("commitStatus");
   rule(written("one", account("old")));
   for (const send of look(sampleRollout("a", "deploying"))) answer(send.stream);
@@ -50,12 +50,12 @@ test("a GitRepo is deleted after the token and the context were changed while no
   expect(lose(written("two", account("new"))).map(placed)).toEqual([["one", "GitRepoRemoved", "new"]]);
 });
 
-test("what is pending under a former context while GitHub is down is closed by whatever process comes", () => {
+test("a status left pending in a former context while GitHub is down is closed by the next process", () => {
   const { look, answer, rule, crash, orphan } = streamPlayer("commitStatus");
   const away = { kind: "retry", reason: "502", notBeforeMs: 0, endpointUntilMs: 0, endpoint: "answered" } as const;
   rule(written("one", account("old")));
   for (const send of look(sampleRollout("a", "deploying"))) answer(send.stream);
-  // The first one is left twice before it can be closed.
+  // Context "one" is left twice before its status can be closed.
   for (const context of ["two", "one", "two"]) {
     rule(written(context, account("old")));
     const sends = look(sampleRollout("a", "deploying"));
@@ -71,7 +71,7 @@ const of = (repo: string, ...[commit, phase, change]: Parameters<typeof sampleRo
   sampleRollout(commit, phase, { gitRepo: sampleGitRepo({ commit, repo }), ...change });
 const another = "https://github.com/acme/another";
 
-test("a GitRepo that is pointed to another repository: what is pending is closed there, and the first commit of the other one is news", () => {
+test("a changed repository: the pending status in the old one is closed, and the new one's first commit is reported", () => {
   const { look, answer } = streamPlayer("commitStatus");
   for (const send of look(sampleRollout("a", "deploying"))) answer(send.stream);
   const [close] = look(of(another, "", "deploying"));
@@ -80,7 +80,7 @@ test("a GitRepo that is pointed to another repository: what is pending is closed
     [{ commit: "a", fate: "unreported" }],
   ]);
   answer(close?.stream ?? "");
-  // Fleet has not polled the other one yet.
+  // Fleet has not polled the new repository yet.
   expect(look(of(another, "", "deploying"))).toEqual([]);
   const [next] = look(of(another, "x", "ready"));
   expect(next?.message).toMatchObject({
@@ -92,7 +92,7 @@ test("a GitRepo that is pointed to another repository: what is pending is closed
   });
 });
 
-test("a repository that is written otherwise is the same one", () => {
+test("another spelling of the URL is the same repository", () => {
   const { look, answer } = streamPlayer("commitStatus");
   for (const send of look(sampleRollout("a", "deploying"))) answer(send.stream);
   expect(look(of("git@github.com:Acme/shop.git", "a", "deploying"))).toEqual([]);
@@ -100,7 +100,7 @@ test("a repository that is written otherwise is the same one", () => {
 });
 
 test.each(["latest", "every"] as const)(
-  "a repository that was transferred: what GitHub refuses in the former one is told in the new one at once (%s)",
+  "after a transfer, a status that was refused in the old repository is sent to the new one at once (%s)",
   (order) => {
     const { look, answer, rule } = streamPlayer("commitStatus");
     rule({ ...sampleRule("commitStatus"), order });
@@ -112,11 +112,11 @@ test.each(["latest", "every"] as const)(
   },
 );
 
-test("what waits for its receiver under `latest` when the repository is changed is not said any more", () => {
+test("under `latest`, a waiting message is withdrawn when the repository changes", () => {
   const { look, answer } = streamPlayer("webhook");
   const gitRepo = sampleGitRepo({ commit: "a", creationMs: Infinity });
   const [first] = look(sampleRollout("a", "ready", { gitRepo }));
   answer(first?.stream ?? "", { kind: "retry", reason: "502", notBeforeMs: 0, endpointUntilMs: 0, endpoint: "answered" });
-  // Fleet has not polled the other one yet.
+  // Fleet has not polled the new repository yet.
   expect([first?.message.event, look(of(another, "", "deploying"))]).toEqual(["GitRepoReady", []]);
 });

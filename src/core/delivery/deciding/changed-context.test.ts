@@ -7,13 +7,13 @@ import type { Send } from "../stream/effect.ts";
 import { writerOf } from "../stream/leftover-identity.ts";
 
 const named = (context: string) => sampleRule("commitStatus", { config: { ...sampleCommitStatus, context } });
-/** Where a send writes, and what. */
+/** A send's context, event and fates. */
 const placed = ({ rule, message }: Send) => [markNameOf(rule, message.gitRepo), message.event, message.fates] as const;
 const away = { kind: "retry", reason: "502", notBeforeMs: 0, endpointUntilMs: 0, endpoint: "answered" } as const;
 const closed = [{ commit: "a", fate: "unreported" }];
 
 test.each(["", "after a restart "])(
-  "a changed context: what is pending is closed in the old one, and told %sanew in the new one",
+  "a changed context: the pending status is closed in the old one, and sent again %sin the new one",
   (when) => {
     const { look, answer, rule, crash } = streamPlayer("commitStatus");
     rule(named("one"));
@@ -30,7 +30,7 @@ test.each(["", "after a restart "])(
   },
 );
 
-test("a changed context on a commit that has its outcome says nothing; the next commit is told in the new one", () => {
+test("a changed context sends nothing for a finished commit; the next commit uses the new context", () => {
   const { look, answer, rule } = streamPlayer("commitStatus");
   rule(named("one"));
   for (const event of ["deploying", "ready"] as const) {
@@ -41,7 +41,7 @@ test("a changed context on a commit that has its outcome says nothing; the next 
   expect(look(sampleRollout("b", "ready")).map(placed)).toEqual([["two", "GitRepoReady", []]]);
 });
 
-test("a status that becomes a check run: what is pending is closed, by who wrote it", () => {
+test("if a status becomes a check run, the pending status is closed by the same writer", () => {
   const { look, answer, rule } = streamPlayer("commitStatus");
   for (const send of look(sampleRollout("a", "deploying"))) answer(send.stream);
   rule(sampleRule("checkRun", { destination: "commitStatus" }));
@@ -55,7 +55,7 @@ test("a status that becomes a check run: what is pending is closed, by who wrote
 
 const isOurs = ({ stream }: Send) => !stream.includes("left in");
 
-test("words that are closed as the former context's while they are on their way to it again are said once more", () => {
+test("a status is sent again if a late closing of its context may have overwritten it", () => {
   const { look, answer, rule } = streamPlayer("commitStatus");
   for (const context of ["one", "two"]) {
     rule(named(context));
@@ -68,9 +68,9 @@ test("words that are closed as the former context's while they are on their way 
   expect(look(sampleRollout("a", "deploying")).map(placed)).toEqual([["one", "GitRepoDeploying", []]]);
 });
 
-test("a context that is left for the second time, after a pause: all that is pending there is closed", () => {
+test("if a context is left a second time, after a suspension, all its pending statuses are closed", () => {
   const { look, answer, rule, orphan } = streamPlayer("commitStatus");
-  /** No closing arrives. */
+  /** Every closing message fails. */
   const report = (sends: readonly Send[]) => {
     for (const send of sends) answer(send.stream, send.message.event === "GitRepoRemoved" ? away : undefined);
   };

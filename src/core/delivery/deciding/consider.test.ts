@@ -12,7 +12,7 @@ import { newDeliveryState } from "../stream/state.ts";
 const maxHoldMs = sampleRule("webhook").timing.maxHoldMs;
 const unknown: Knowledge = { relation: () => "unknownYet", pullRequests: () => null };
 
-/** Tells a stream of an outcome while nothing is known of history, and again after `laterMs`; returns when it wants to look again. */
+/** Considers an outcome while history is unknown, and again after `laterMs`. Returns the next wake-up time. */
 function wakes(type: "webhook" | "commitStatus", laterMs: number): number {
   const state = newDeliveryState("");
   const rule = sampleRule(type);
@@ -22,7 +22,7 @@ function wakes(type: "webhook" | "commitStatus", laterMs: number): number {
   return look(1_000_000 + laterMs);
 }
 
-test("a status that waits for history is looked at again when an answer comes, however long that takes", () => {
+test("a status waits for history without a deadline", () => {
   expect(wakes("commitStatus", 1)).toBe(Infinity);
   expect(wakes("commitStatus", maxHoldMs + 1)).toBe(Infinity);
 });
@@ -31,7 +31,7 @@ test("a webhook that waits for history goes on after maxHold", () => {
   expect(wakes("webhook", 1)).toBe(1_000_000 + maxHoldMs);
 });
 
-test("first sight: of a GitRepo that was just made, and after the Notification, a settled rollout is news", () => {
+test("first sight: a settled rollout is reported if its GitRepo was just created, after the Notification", () => {
   const isReported = ({ ageMs, notificationAgeMs }: { ageMs: number; notificationAgeMs: number }) => {
     const [state, now] = [newDeliveryState(""), 10_000_000];
     const rule = { ...sampleRule("webhook"), creationMs: now - notificationAgeMs };
@@ -44,7 +44,7 @@ test("first sight: of a GitRepo that was just made, and after the Notification, 
   expect(isReported({ ageMs: 20_000, notificationAgeMs: 10_000 })).toBe(false);
 });
 
-test("a webhook whose process was killed on the way, and that is said again once it is confirmed anew, keeps id and body", () => {
+test("a webhook that was in flight at a crash keeps its id and body when it is confirmed and sent again", () => {
   const { look, crash } = streamPlayer("webhook");
   look(sampleRollout("a", "deploying"));
   const [before] = look(sampleRollout("a", "ready"));
@@ -54,7 +54,7 @@ test("a webhook whose process was killed on the way, and that is said again once
   expect(after?.message).toEqual(before?.message);
 });
 
-test("a webhook that is said again after a restart with another body by then has the same place, and an id of its own", () => {
+test("a webhook whose body changed over a restart keeps its sequence number and gets a new id", () => {
   const { look, crash, rule, store } = streamPlayer("webhook");
   look(sampleRollout("a", "deploying"));
   const [before] = look(sampleRollout("a", "ready"));
@@ -68,14 +68,14 @@ test("a webhook that is said again after a restart with another body by then has
   expect(after?.message.id).not.toBe(before?.message.id);
 });
 
-test("a first rollout that was seen to begin is told though the process is killed right after", () => {
+test("a first rollout that was seen in progress is reported even after a crash", () => {
   const { look, crash } = streamPlayer("webhook");
   expect(look(sampleRollout("a", "deploying"))).toEqual([]);
   crash();
   expect(look(sampleRollout("a", "ready")).map((it) => it.message.event)).toEqual(["GitRepoReady"]);
 });
 
-test("a commit that comes back after a step back of unknown outcome is told until that arrives, though it was told before the step", () => {
+test("a reported commit that returns after a rollback of unknown outcome is sent again until it is delivered", () => {
   const knowledge: Knowledge = {
     relation: (base, head) => (base === head ? "same" : base < head ? "ahead" : "behind"),
     pullRequests: () => [],
@@ -92,7 +92,7 @@ test("a commit that comes back after a step back of unknown outcome is told unti
   expect(after?.message).toEqual(before?.message);
 });
 
-test("of a GitRepo made anew it is told what may not have arrived of the former one", () => {
+test("an unacknowledged event is sent again for a recreated GitRepo", () => {
   const { look, answer, crash } = streamPlayer("webhook");
   look(sampleRollout("a", "deploying"));
   for (const send of look(sampleRollout("a", "ready"))) answer(send.stream);
@@ -107,7 +107,7 @@ test("of a GitRepo made anew it is told what may not have arrived of the former 
 test.each([
   ["git@github.com:acme/shop.git", []],
   ["https://github.com/acme/another", ["GitRepoReady"]],
-])("a GitRepo made anew for %s is compared with what was told where that is the same repository", (repo, expected) => {
+])("a GitRepo recreated for %s keeps the receiver's position only if the repository is the same", (repo, expected) => {
   const { look, answer } = streamPlayer("webhook");
   look(sampleRollout("a", "deploying"));
   for (const send of look(sampleRollout("a", "ready"))) answer(send.stream);
@@ -116,7 +116,7 @@ test.each([
   expect(look(sampleRollout("a", "ready", another)).map((it) => it.message.event)).toEqual(expected);
 });
 
-test("a replaced commit that Fleet went back to, and left before that was told, shares the outcome of what came then", () => {
+test("a rollback target that is replaced before the rollback is acknowledged shares the next commit's outcome", () => {
   const knowledge: Knowledge = {
     relation: (base, head) => (base === head ? "same" : base < head ? "ahead" : "behind"),
     pullRequests: () => [],
@@ -132,7 +132,7 @@ test("a replaced commit that Fleet went back to, and left before that was told, 
   ]);
 });
 
-test("what may have been told is compared with, though something was attempted after it of which nobody could tell where it stands", () => {
+test("a commit is compared with every possible position, also those before an unknown relation", () => {
   const relations: Readonly<Record<string, ReturnType<Knowledge["relation"]>>> = {
     ac: "unknownEver",
     cd: "ahead",
@@ -152,7 +152,7 @@ test("what may have been told is compared with, though something was attempted a
   expect(reported).toEqual(["first", "unknownEver", "diverged"]);
 });
 
-test("what was on the way is forgotten as soon as something else is said", () => {
+test("an unanswered message's id is not reused after another message was sent", () => {
   const { look, answer, crash } = streamPlayer("webhook");
   look(sampleRollout("a", "deploying"));
   const [before] = look(sampleRollout("a", "ready"));
@@ -163,7 +163,7 @@ test("what was on the way is forgotten as soon as something else is said", () =>
   expect(new Set([before, other, later].map((it) => it?.message.id)).size).toBe(3);
 });
 
-test("a commit that was closed with 'No longer reported' is told anew when it is reported again", () => {
+test("a commit closed with 'No longer reported' gets a new status when reporting resumes", () => {
   const { look, answer, orphan: mute } = streamPlayer("commitStatus");
   for (const send of look(sampleRollout("a", "deploying"))) answer(send.stream);
   const [closing] = mute("muted");
@@ -175,7 +175,7 @@ test("a commit that was closed with 'No longer reported' is told anew when it is
 test.each([
   ["muted", ({ orphan: mute }: ReturnType<typeof streamPlayer>) => mute("muted")],
   ["deleted", ({ lose }: ReturnType<typeof streamPlayer>) => lose(sampleRule("commitStatus", { suspended: true }))],
-])("a status that was refused on its way when its GitRepo was %s is not tried again: what closes it is", (_, leave) => {
+])("a status in flight when its GitRepo was %s is not retried; the closing message is sent instead", (_, leave) => {
   const player = streamPlayer("commitStatus");
   const [pending] = player.look(sampleRollout("a", "deploying"));
   expect(leave(player)).toEqual([]);
@@ -183,7 +183,7 @@ test.each([
   expect(leave(player).map(({ message }) => message.event)).toEqual(["GitRepoRemoved"]);
 });
 
-test("what an account left pending is closed by that account, also after a restart without its Notification", () => {
+test("a pending status is closed by the account that wrote it, also after a restart without its Notification", () => {
   const token = { namespace: "fleet-default", name: "ghes", key: "token" };
   const account = { apiUrl: "https://ghes.example.com/api/v3", credentials: { kind: "token", token } } as const;
   const { look, answer, rule, crash, orphan: remove } = streamPlayer("commitStatus");
@@ -195,7 +195,7 @@ test("what an account left pending is closed by that account, also after a resta
   expect(closing?.rule.account).toEqual(account);
 });
 
-test("a commit whose 'No longer reported' may not have arrived, and that is replaced by then, is told what is so of it", () => {
+test("a replaced commit gets its fate even if its 'No longer reported' may not have arrived", () => {
   const knowledge: Knowledge = {
     relation: (base, head) => (base === head ? "same" : base < head ? "ahead" : "behind"),
     pullRequests: () => [],
@@ -219,7 +219,7 @@ test("when the older commit fails after a step back, the newer ones that never s
   expect(back?.message.fates).toEqual([{ commit: "b", fate: "leftBehind" }]);
 });
 
-test("another attempt at a commit that was just told says nothing anew, though the first answer is lost", () => {
+test("a new attempt at a commit repeats the unanswered message instead of creating another", () => {
   const { look, crash } = streamPlayer("webhook");
   look(sampleRollout("a", "deploying"));
   const [before] = look(sampleRollout("a", "ready"));
@@ -230,9 +230,9 @@ test("another attempt at a commit that was just told says nothing anew, though t
 });
 
 test.each([
-  ["somebody changed a label of the Delivery: nothing is told twice", (it: DeliveryDocument) => it, 0],
+  ["a label of the Delivery changed, so nothing is sent twice", (it: DeliveryDocument) => it, 0],
   [
-    "another process wrote another position since: the receiver may have seen it, and is told again",
+    "another process stored another position, which the receiver may have seen, so the event is sent again",
     ({ spec, ...it }: DeliveryDocument): DeliveryDocument => ({
       ...it,
       spec: {
@@ -245,7 +245,7 @@ test.each([
     1,
   ],
   [
-    "somebody put back what was stored before: nothing is told twice",
+    "an older revision was restored, so nothing is sent twice",
     ({ spec, ...it }: DeliveryDocument): DeliveryDocument => ({
       ...it,
       spec: { ...spec, streams: spec.streams.map((text) => text.replaceAll('"commit":"a"', '"commit":"0"')) },
@@ -269,7 +269,7 @@ test.each([
   expect([...state.streams.values()].flatMap((it) => it.queue)).toHaveLength(reported);
 });
 
-test("what waits under `every` is kept when it is written again before its rule is known: after a restart, or while it is suspended", () => {
+test("under `every`, the queue survives a save while its rule is unknown (suspended after a restart)", () => {
   const rule = sampleRule("webhook", { order: "every" });
   const [first, second] = [newDeliveryState(""), newDeliveryState("")];
   for (const commit of ["a", "b", "c"]) {
@@ -285,7 +285,7 @@ test("what waits under `every` is kept when it is written again before its rule 
   expect(queue.map((it) => it.sequence)).toEqual([2, 3, 4]);
 });
 
-test("what waits for a receiver is not sent while its Notification is suspended, and no longer said when it is not so any more", () => {
+test("a waiting message is not sent while its Notification is suspended, and is withdrawn once outdated", () => {
   const { look, orphan: mute, crash } = streamPlayer("webhook");
   look(sampleRollout("a", "deploying"));
   expect(look(sampleRollout("a", "failed"))).toHaveLength(1);

@@ -5,7 +5,7 @@ import { type RolloutHistory, type Turn, intended, observe } from "../stream/rol
 
 const turn = (commit: string, outcome: Turn["outcome"], shows: Turn["shows"]): Turn => ({ commit, outcome, shows });
 
-/** Each commit is a letter, and descends from the letters before it; a capital one is on another line, and "?" nobody can compare. */
+/** Each commit is a letter and descends from earlier letters. An uppercase one has diverged, and "?" cannot be compared. */
 function alphabetic(base: string, head: string): RelationOrUnknown {
   if (base === head) return "same";
   if (base === "?" || head === "?") return "unknownEver";
@@ -16,26 +16,26 @@ function alphabetic(base: string, head: string): RelationOrUnknown {
 const failed = turn("d", "failed", "ended");
 const [runsC, opensD] = [turn("c", "ran", "ended"), turn("d", "open", "pending")];
 
-describe("what is so of a commit that had its turn", () => {
+describe("the fate of a replaced commit", () => {
   test.each([
-    ["its own failure stands when what contains it runs", turn("b", "failed", "ended"), runsC, "c", null],
-    ["it is in what Fleet brings, which runs", turn("b", "open", "waiting"), runsC, "c", "deployed"],
-    ["it ran, unheard, before what failed", turn("c", "ran", "unknown"), failed, "c", "ran"],
-    ["it is in what ran before what is on its way", turn("b", "open", "waiting"), opensD, "c", "ran"],
-    ["it is newer than what runs", turn("d", "ran", "ended"), runsC, "c", "rolledBack"],
-    ["Fleet goes back, and has not arrived", turn("d", "ran", "ended"), turn("c", "open", "pending"), "d", "ran"],
-    ["it waits for what is on its way", turn("c", "open", "pending"), opensD, "a", "waiting"],
-    ["what contains it failed", turn("c", "open", "waiting"), failed, "a", "failed"],
-    ["Fleet went back, to what failed", turn("e", "open", "waiting"), failed, "a", "leftBehind"],
-    ["what it waited for is on another line", turn("A", "open", "waiting"), opensD, "", "rewritten"],
-    ["nobody can tell whether what failed contains it", turn("?", "open", "waiting"), failed, "", "unrelated"],
-    ["another line runs, and it had its outcome", turn("A", "ran", "ended"), runsC, "c", null],
+    ["it keeps its own failure when a descendant runs", turn("b", "failed", "ended"), runsC, "c", null],
+    ["the current commit contains it and runs", turn("b", "open", "waiting"), runsC, "c", "deployed"],
+    ["it ran, unacknowledged, before a commit that failed", turn("c", "ran", "unknown"), failed, "c", "ran"],
+    ["the running commit contains it, and a newer one is deploying", turn("b", "open", "waiting"), opensD, "c", "ran"],
+    ["it is newer than the running commit", turn("d", "ran", "ended"), runsC, "c", "rolledBack"],
+    ["a rollback from it is still in progress", turn("d", "ran", "ended"), turn("c", "open", "pending"), "d", "ran"],
+    ["it waits for a descendant that is deploying", turn("c", "open", "pending"), opensD, "a", "waiting"],
+    ["a descendant failed", turn("c", "open", "waiting"), failed, "a", "failed"],
+    ["Fleet went back to an ancestor, which failed", turn("e", "open", "waiting"), failed, "a", "leftBehind"],
+    ["the commit that it waited for has diverged", turn("A", "open", "waiting"), opensD, "", "rewritten"],
+    ["its relation to the failed commit is unknown", turn("?", "open", "waiting"), failed, "", "unrelated"],
+    ["it has its outcome, and a diverged commit runs", turn("A", "ran", "ended"), runsC, "c", null],
   ] as const)("%s", (_, before, now, runs, fate) => {
     expect(fateOf(before, { turns: [before, now], runs, attempt: "", readyMs: 0 }, alphabetic)).toBe(fate);
   });
 });
 
-test("a look asks nothing again before the history has changed, or more is known of git", () => {
+test("fates are cached until the rollout history or the known git history changes", () => {
   let questions = 0;
   const relation = (base: string, head: string) => (questions++, alphabetic(base, head));
   const history: RolloutHistory = { turns: [turn("b", "open", "pending"), opensD], runs: "", attempt: "", readyMs: 0 };
@@ -50,7 +50,7 @@ test("a look asks nothing again before the history has changed, or more is known
   expect(questions).toBeGreaterThan(2 * (asked[0] ?? 0));
 });
 
-test("a shared failure that may have arrived is written again while the commit is ill, and taken back when it is well", () => {
+test("an unacknowledged shared failure is repeated while the commit is unhealthy, and revised when it recovers", () => {
   const turns = [turn("b", "open", "deployed"), turn("c", "ill", "ended")];
   const unhealthy: RolloutHistory = { turns, runs: "c", attempt: "", readyMs: 1 };
   const fatesOf = (history: RolloutHistory, isReady: boolean) => fatesToReport(history, { isReady }, { relation: alphabetic });

@@ -6,7 +6,7 @@ import { orphan, sweepOrphans } from "./orphan.ts";
 import { type DeliveryState, newDeliveryState, openStream } from "../stream/state.ts";
 import type { Orphaned } from "../stream/stream.ts";
 
-/** A stream of which one message waits, and nothing feeds it any more. */
+/** An orphaned stream with one waiting message. */
 function orphaned(options: {
   readonly type: "webhook" | "commitStatus";
   readonly order: "latest" | "every";
@@ -26,7 +26,7 @@ function orphaned(options: {
 
 const finalMessages = (["latest", "every"] as const).map((order) => ({ type: "webhook", order, reason: "removed" }) as const);
 test.each([...finalMessages, { type: "commitStatus", order: "latest", reason: "unreported" } as const])(
-  "what is still to be told though nothing follows is tried for three days, and given up aloud: $type, $order, $reason",
+  "an orphan's final message is tried for three days, then noted as abandoned: $type, $order, $reason",
   (how) => {
     const state = orphaned(how);
     expect(sweepOrphans(state, () => false, limits.giveUpMs)).toEqual([]);
@@ -38,7 +38,7 @@ test.each([...finalMessages, { type: "commitStatus", order: "latest", reason: "u
   },
 );
 
-test.each(["unreported", "moved"] as const)("what nobody is to hear from here is kept for a day: %s", (reason) => {
+test.each(["unreported", "moved"] as const)("an orphan that sends nothing more is kept for a day: %s", (reason) => {
   const state = orphaned({ type: "webhook", order: "every", reason });
   sweepOrphans(state, () => false, limits.orphanKeptMs);
   expect(state.streams.size).toBe(1);
@@ -47,7 +47,7 @@ test.each(["unreported", "moved"] as const)("what nobody is to hear from here is
 });
 
 test.each(["vacant", "muted"] as const)(
-  "what its GitRepo and its rule may feed again is kept as long as these are there: %s",
+  "an orphan that may resume is kept as long as its GitRepo and its rule exist: %s",
   (reason) => {
     const state = orphaned({ type: "webhook", order: "every", reason });
     expect(sweepOrphans(state, () => false, 10 * limits.giveUpMs)).toEqual([]);
@@ -55,13 +55,13 @@ test.each(["vacant", "muted"] as const)(
   },
 );
 
-test("what another shard's GitRepo left here is kept while that is there: it may come back from a shard that never ran", () => {
+test("a stream is kept while its GitRepo is in another shard, which may never run", () => {
   const state = orphaned({ type: "webhook", order: "every", reason: "moved" });
   sweepOrphans(state, () => true, 10 * limits.orphanKeptMs);
   expect(state.streams.size).toBe(1);
 });
 
-test("what was pending when its GitRepo was deleted is closed once history tells whether it was in what ran", () => {
+test("a deleted GitRepo's pending commit is closed once history shows whether the running commit contains it", () => {
   const state = newDeliveryState("");
   const { notification, destination, target } = sampleRule("commitStatus");
   const gitRepo = { gitRepoNamespace: "fleet-default", gitRepoName: "shop" };

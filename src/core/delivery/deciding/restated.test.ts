@@ -5,7 +5,7 @@ import { limits } from "../../limits.ts";
 import type { Send } from "../stream/effect.ts";
 import type { Knowledge } from "./knowledge.ts";
 
-/** So many clusters have failed at last. */
+/** The final number of failed clusters. */
 function failedOn(failed: number) {
   const clusters = sampleClusters({ total: 400, ready: 0, failed, failedNames: ["c1"] });
   const failure = { kind: "cluster", message: "field is immutable", clusters: [] } as const;
@@ -13,7 +13,7 @@ function failedOn(failed: number) {
 }
 
 test.each(["commitStatus", "deployment", "pullRequestComment"] as const)(
-  "%s under `every`: a failure that spreads while nobody can be reached crowds out no outcome",
+  "%s under `every`: a failure that spreads during an outage pushes no outcome out of the queue",
   (type) => {
     const { look, answer, rule, state } = streamPlayer(type);
     rule(sampleRule(type, { order: "every" }));
@@ -52,7 +52,7 @@ test("a failure that spreads edits the comments of a hundred pull requests once 
   expect(rounds).toBe(3);
 });
 
-/** A failure has spread, and mended where it had spread to while that was being told. */
+/** A failure spreads to more clusters, which recover while that message is in flight. */
 function recoveredWhileSending() {
   const player = streamPlayer("commitStatus");
   player.look(sampleRollout("a", "ready"));
@@ -63,7 +63,7 @@ function recoveredWhileSending() {
   return { ...player, stream: spread?.stream ?? "" };
 }
 
-test("a text that is no longer so when it arrives is looked at anew, though nothing else happens", () => {
+test("a text that is outdated when it arrives causes a new judgement without any other change", () => {
   const { answer, stream, state } = recoveredWhileSending();
   answer(stream);
   expect(state().toJudge.size).toBe(1);
@@ -73,7 +73,7 @@ type Player = ReturnType<typeof recoveredWhileSending>;
 test.each([
   ["its answer was lost", ({ answer, stream }: Player) => answer(stream, { kind: "unknown", reason: "reset" })],
   ["its process was killed", ({ crash }: Player) => crash()],
-])("a text that is no longer so, and may have arrived, is told anew: %s", (_, lose) => {
+])("an outdated text that may have arrived is corrected: %s", (_, lose) => {
   const player = recoveredWhileSending();
   lose(player);
   player.wait(limits.giveUpMs);

@@ -10,7 +10,7 @@ const line: Knowledge = {
   pullRequests: () => [],
 };
 
-/** Tells a stream what Fleet shows, one after the other ("b ready"), each answered at once; returns the last message. */
+/** Plays rollouts ("b ready") in order and delivers each message at once. Returns the last message. */
 function lastMessage(walk: readonly string[]) {
   const { look, answer } = streamPlayer("commitStatus", line);
   const messages = walk.flatMap((it, generation) => {
@@ -23,13 +23,13 @@ function lastMessage(walk: readonly string[]) {
   return messages.at(-1);
 }
 
-test("what ran is called rolled back once the older commit runs, though that failed first and a newer one was on its way", () => {
+test("a deployed commit is rolled back once the older one runs, even after failures of that and of a newer one", () => {
   const last = lastMessage(["a deploying", "a ready", "b ready", "c failed", "a failed", "a ready"]);
   expect(last).toMatchObject({ event: "GitRepoRolledBack", commit: "c", rolledBackTo: "a" });
   expect(last?.fates).toEqual([{ commit: "b", fate: "rolledBack" }]);
 });
 
-test("only a commit of which something may have been told keeps what it shows while it is deployed", () => {
+test("`mayHaveOutcome` is set only if a message about the commit may have arrived before", () => {
   const { look, answer, crash } = streamPlayer("commitStatus", line);
   for (const { stream } of look(sampleRollout("a", "deploying"))) answer(stream);
   const [first] = look(sampleRollout("b", "deploying"));
@@ -40,7 +40,7 @@ test("only a commit of which something may have been told keeps what it shows wh
   expect(next?.message).toMatchObject({ commit: "b", mayHaveOutcome: true });
 });
 
-test("a commit keeps its outcome though the message that told it failed in a later part of it", () => {
+test("a commit keeps its outcome even if a later write of the same message failed", () => {
   const { look, answer } = streamPlayer("commitStatus", line);
   for (const { stream } of look(sampleRollout("a", "deploying"))) answer(stream);
   for (const { stream } of look(sampleRollout("b", "ready")))
@@ -50,7 +50,7 @@ test("a commit keeps its outcome though the message that told it failed in a lat
   expect(next?.message).toMatchObject({ event: "GitRepoDeploying", commit: "b", mayHaveOutcome: true });
 });
 
-test("what may have been told as deployed is called rolled back too, though its process was killed before it knew, and a newer one began", () => {
+test("a commit whose success was in flight at a crash is rolled back too, even after a newer one began", () => {
   const { look, answer, crash } = streamPlayer("commitStatus", line);
   const report = (commit: string, phase: RolloutPhase, generation: number) =>
     look(sampleRollout(commit, phase, { key: { gitRepoUid: "uid-shop", commit, generation, forceSyncGeneration: 0 } }));

@@ -9,7 +9,7 @@ import type { Knowledge } from "./knowledge.ts";
 import type { Send } from "../stream/effect.ts";
 import { newDeliveryState } from "../stream/state.ts";
 
-/** A webhook's stream whose sends are delivered at once; `look` returns the events that it was told of a rollout. */
+/** A webhook's stream whose sends are delivered at once; `look` returns the events sent for a rollout. */
 function player(when: string) {
   const rule = sampleRule("webhook", { when: compileCondition(when) });
   const state = newDeliveryState("");
@@ -22,7 +22,7 @@ function player(when: string) {
       return [effect.send, ...feed({ kind: "sent", stream: effect.send.stream, outcome: { kind: "delivered" } })];
     });
   let first = 0;
-  /** "1" is the first that was told. */
+  /** "1" is the first message sent. */
   const placeOf = ({ sequence }: Message) => {
     first ||= sequence;
     return sequence - first + 1;
@@ -41,7 +41,7 @@ function player(when: string) {
   };
 }
 
-describe("what `when` refuses is as if the stream had not asked for it", () => {
+describe("an event that `when` rejects is treated as not subscribed", () => {
   test("it is not sent, leaves no gap, and the next event is compared with what was sent before it", () => {
     const { look } = player('commit != "b"');
     expect(look(sampleRollout("a", "failed")).reported).toEqual(["GitRepoFailed a, sequence 1"]);
@@ -50,7 +50,7 @@ describe("what `when` refuses is as if the stream had not asked for it", () => {
     expect(look(sampleRollout("c", "ready")).reported).toEqual(["GitRepoReady c, sequence 2"]);
   });
 
-  test("it is sent once `when` becomes true, if it is still so", () => {
+  test("it is sent once `when` becomes true, if it is still current", () => {
     const { look } = player("rollout.clusters.total > 1");
     const rollout = sampleRollout("a", "failed");
     const clusters = { ...rollout.clusters, total: 1 };
@@ -58,7 +58,7 @@ describe("what `when` refuses is as if the stream had not asked for it", () => {
     expect(look({ ...rollout, clusters: { ...clusters, total: 2 } }).reported).toEqual(["GitRepoFailed a, sequence 1"]);
   });
 
-  test("where it cannot be told nothing is sent, and the Notification is reported: once, and once it is over", () => {
+  test("if `when` cannot be evaluated, nothing is sent, and the error's start and end are reported once each", () => {
     const { look, error } = player("10 / rollout.clusters.total > 1");
     const rollout = sampleRollout("a", "failed");
     const noClusters = { ...rollout, clusters: { ...rollout.clusters, total: 0 } };

@@ -29,7 +29,7 @@ const shown = (prepare: (other: StreamState) => void) =>
     .map(({ state, commit }) => `${state} ${commit}`);
 
 describe("another GitRepo's row in a pull request's comment", () => {
-  test("is what its last message said, where that contains the pull request", () => {
+  test("shows its last message, if that commit contains the pull request", () => {
     expect(shown((it) => (it.row = row({ state: "failed", commit: "c4" })))).toEqual(["failed c4"]);
     expect(shown((it) => (it.row = row({ state: "failed", commit: "c2" })))).toEqual([]);
   });
@@ -38,7 +38,7 @@ describe("another GitRepo's row in a pull request's comment", () => {
     ["https://github.com/acme/shop.git", ["failed c4"]],
     ["git@github.com:Acme/Shop.git", ["failed c4"]],
     ["https://github.com/acme/shops", []],
-  ])("is there where the GitRepo names the same repository, however that is written: %s", (written, expected) => {
+  ])("is shown if the GitRepo names the same repository, in any spelling: %s", (written, expected) => {
     const reported = shown((it) => Object.assign(it, { repo: written, row: row({ state: "failed", commit: "c4" }) }));
     expect(reported).toEqual(expected);
   });
@@ -53,14 +53,14 @@ describe("another GitRepo's row in a pull request's comment", () => {
   });
 
   test.each(["inProgress", "failed"] as const)(
-    "is %s only where its end will be told there: what was there before the other GitRepo was seen is no news of it",
+    "is %s only if its outcome will follow: not for a pull request merged before the GitRepo's first known commit",
     (state) => {
       const open = (origin: string) => shown((it) => Object.assign(it, { origin, row: row({ state, commit: "c5" }) }));
       expect(["c2", "c3", "c4"].map(open)).toEqual([[`${state} c5`], [`${state} c5`], []]);
     },
   );
 
-  test("is deployed with the commit that was gone back to, where that has the pull request", () => {
+  test("is deployed with the rollback's target, if that contains the pull request", () => {
     const rolledBack = (rolledBackTo: string) => row({ state: "rolledBack", commit: "c6", rolledBackTo });
     expect(shown((it) => (it.row = rolledBack("c4")))).toEqual(["deployed c4"]);
     expect(shown((it) => (it.row = rolledBack("c2")))).toEqual(["rolledBack c6"]);
@@ -72,11 +72,11 @@ describe("another GitRepo's row in a pull request's comment", () => {
     ["vacant", []],
     ["unreported", []],
     ["moved", []],
-  ] as const)("stands while nobody may speak of it, and goes where there is nothing to speak of: %s", (orphanedFor, expected) => {
+  ] as const)("stays if its stream is muted or removed, and is left out for other orphans: %s", (orphanedFor, expected) => {
     expect(shown((it) => Object.assign(it, { orphanedFor, row: row({ state: "deployed", commit: "c4" }) }))).toEqual(expected);
   });
 
-  test("is what is on the wire: two that tell at the same time do not undo each other", () => {
+  test("shows the message in flight, so that two concurrent writers do not undo each other", () => {
     const gitRepo = { ...message.gitRepo, namespace: "fleet-default", name: "z-other" };
     expect(
       shown((it) => {

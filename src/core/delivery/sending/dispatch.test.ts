@@ -32,7 +32,7 @@ function report(
   for (const { stream } of sends) feed(state, { kind: "sent", stream, outcome }, startMs);
 }
 
-test("what is parked and then taken back is not due any more: the engine would turn without end", () => {
+test("a parked message that is withdrawn is no longer due, or the engine would loop for ever", () => {
   const state = newDeliveryState("");
   report(state, { commit: "a", phase: "deploying", outcome: { kind: "delivered" } });
   report(state, { commit: "a", phase: "ready", outcome: { kind: "delivered" } });
@@ -44,7 +44,7 @@ test("what is parked and then taken back is not due any more: the engine would t
   expect(dueMs(state)).toBeGreaterThan(startMs + 10_000);
 });
 
-test("where an endpoint has no room for all, outcomes leave before pendings, and then who has waited longest", () => {
+test("at a busy endpoint, outcomes are sent before pending states, then the longest waiting first", () => {
   const state = newDeliveryState("");
   const knowledge = { relation: () => "ahead" as const, pullRequests: () => [] };
   const look = (name: string, phase: RolloutPhase, now: number) => {
@@ -64,7 +64,7 @@ test("where an endpoint has no room for all, outcomes leave before pendings, and
   expect(left).toEqual(["outcome", "first", "second"]);
 });
 
-/** Streams about GitRepos whose rollout has failed, and what came of each try: null where no answer comes. */
+/** Streams about GitRepos whose rollout has failed, and the outcome of each try (null: no answer). */
 class Receivers {
   readonly #state = newDeliveryState("");
   readonly #outcomeOf: (gitRepo: string) => Outcome | null;
@@ -76,7 +76,7 @@ class Receivers {
     this.#outcomeOf = outcomeOf;
   }
 
-  /** One is told of each GitRepo. */
+  /** Reports one failure for each GitRepo. */
   report(rule: Rule, gitRepos: readonly string[], repo = "https://github.com/acme/shop"): void {
     const knowledge = { relation: () => "ahead" as const, pullRequests: () => [] };
     for (const name of gitRepos) {
@@ -114,7 +114,7 @@ const refused: Outcome = { kind: "retry", reason: "503", notBeforeMs: 0, endpoin
 describe("one slow receiver holds up only its own streams", () => {
   test.each<readonly [string, (now: number) => Outcome | null]>([
     ["that answers 503", () => refused],
-    ["that asks for rest", (now) => ({ ...refused, notBeforeMs: now + hourMs / 2, endpointUntilMs: now + hourMs / 2 })],
+    ["that asks for a pause", (now) => ({ ...refused, notBeforeMs: now + hourMs / 2, endpointUntilMs: now + hourMs / 2 })],
     ["that does not answer at all", () => null],
   ])("a webhook %s, and another one on its host", (_, answer) => {
     const receivers = new Receivers((gitRepo) => (gitRepo === "healthy" ? { kind: "delivered" } : answer(receivers.now)));
@@ -128,7 +128,7 @@ describe("one slow receiver holds up only its own streams", () => {
   test.each([
     ["twenty messages", hook("shared"), many.slice(0, 20)],
     ["200 GitRepos of one repository", sampleRule("commitStatus"), many],
-  ])("%s that always fail do not take every probe of where others go too", (_, rule, failing) => {
+  ])("%s that always fail do not take every probe of a shared endpoint", (_, rule, failing) => {
     const receivers = new Receivers((gitRepo) => (gitRepo === "healthy" ? { kind: "delivered" } : refused));
     receivers.report(rule, failing, "https://github.com/acme/monorepo");
     receivers.rest(hourMs);

@@ -25,7 +25,7 @@ function feed(state: DeliveryState, input: DeliveryInput | null, now: number): D
   return [...effects, ...saves.flatMap(({ document }) => feed(state, { kind: "saved", ...document }, now))];
 }
 
-/** A state whose one stream has a message on the wire since `startMs`. */
+/** A state whose one stream has a message in flight since `startMs`. */
 function sending(): { state: DeliveryState; stream: string } {
   const state = newDeliveryState("");
   const knowledge = { relation: () => "ahead" as const, pullRequests: () => [] };
@@ -38,7 +38,7 @@ function sendsOf(effects: readonly DeliveryEffect[]): Send[] {
   return effects.flatMap((it) => (it.kind === "send" ? [it.send] : []));
 }
 
-/** When the message leaves again after this outcome, which came at `now`. */
+/** The time when the message is sent again after this outcome, which came at `now`. */
 function againMs(outcome: Outcome, now: number): number {
   const { state, stream } = sending();
   feed(state, { kind: "sent", stream, outcome }, now);
@@ -46,18 +46,18 @@ function againMs(outcome: Outcome, now: number): number {
   return Infinity;
 }
 
-describe("what follows an outcome", () => {
-  test("after an unknown one GitHub is asked no sooner than 10 s after the attempt began", () => {
+describe("after a send's outcome", () => {
+  test("if it is unknown, GitHub is asked no sooner than 10 s after the attempt began", () => {
     const soon = againMs({ kind: "unknown", reason: "reset" }, startMs + 100);
     expect(soon).toBeGreaterThanOrEqual(startMs + limits.unknownOutcomeMs);
   });
 
-  test("nor before the request that was lost is settled: it may have waited for its turn", () => {
+  test("if it is unknown, GitHub is not asked before the lost request has settled", () => {
     const settledMs = startMs + 30_000;
     expect(againMs({ kind: "unknown", reason: "reset", settledMs }, startMs + 20_000)).toBeGreaterThanOrEqual(settledMs);
   });
 
-  test("what only had to wait has not failed: it leaves when it said, and what fails later is tried again soon", () => {
+  test("a wait is not a failure: the message is sent at the given time, and the backoff does not grow", () => {
     const { state, stream } = sending();
     let now = startMs;
     for (let waits = 0; waits < 10; waits += 1) {
@@ -70,7 +70,7 @@ describe("what follows an outcome", () => {
     expect(sendsOf(feed(state, null, now + limits.retryMinMs))).toHaveLength(1);
   });
 
-  test("what could not be shown everywhere is remarked", () => {
+  test("the remark of a partial delivery is noted", () => {
     const { state, stream } = sending();
     const effects = feed(state, { kind: "sent", stream, outcome: { kind: "delivered", remark: "no comment on #2" } }, startMs);
     expect(effects).toContainEqual({
@@ -83,7 +83,7 @@ describe("what follows an outcome", () => {
 test.each([
   ["deploying", "GitRepoDeploying"],
   ["ready", "GitRepoReady"],
-] as const)("what closes a place comes late, after another stream's word there (%s): that one says it again", (phase, event) => {
+] as const)("a stream reports again if another stream's late closing overwrote its status (%s)", (phase, event) => {
   const state = newDeliveryState("");
   const knowledge = { relation: () => "ahead" as const, pullRequests: () => [] };
   const named = { ...rule, config: { ...sampleCommitStatus, context: "deploy" } };
@@ -98,7 +98,7 @@ test.each([
   const answer = (send: Send | undefined, now: number) =>
     feed(state, { kind: "sent", stream: send?.stream ?? "", outcome: { kind: "delivered" } }, now);
   answer(look("shop", startMs)[0], startMs);
-  // shop loses the context to pay, whose word goes first.
+  // shop loses the context to pay, whose status arrives first.
   const [loser] = [...state.streams.values()];
   if (loser === undefined) throw new Error("a stream was opened");
   orphan(state, { stream: loser, reason: "unreported" }, startMs + 1_000);
@@ -112,7 +112,7 @@ test.each([
   expect(look("pay", startMs + 62_000, phase).map((it) => it.message.event)).toEqual([event]);
 });
 
-test("what may have been told of a commit is still to be asked for after its stream was closed, and reports again", () => {
+test("an unknown outcome is still verified after the stream was closed and has resumed", () => {
   const { state, stream: key } = sending();
   feed(state, { kind: "sent", stream: key, outcome: { kind: "unknown", reason: "reset" } }, startMs);
   const stream = state.streams.get(key);
@@ -131,7 +131,7 @@ test.each([
   { kind: "unknown", reason: "reset" },
   { kind: "park", reason: "403", code: "Refused" },
 ] as const)(
-  "what was on the wire when the Notification was suspended is not tried again after $kind: only what closes it",
+  "a message in flight when the Notification was suspended is not retried after $kind; only the closing is sent",
   (outcome) => {
     const { state, stream: key } = sending();
     const stream = state.streams.get(key);
@@ -142,7 +142,7 @@ test.each([
   },
 );
 
-test("a write that takes an intent away covers nothing any more as soon as it has left, though its answer may take long", () => {
+test("an intent covers no message once the save that removes it has started", () => {
   const { state, stream: key } = sending();
   feed(state, { kind: "sent", stream: key, outcome: { kind: "delivered" } }, startMs);
   const stream = state.streams.get(key);
@@ -160,7 +160,7 @@ test("a write that takes an intent away covers nothing any more as soon as it ha
   expect(sendsOf(feed(state, { kind: "saved", namespace, name }, laterMs))).toHaveLength(1);
 });
 
-test("an answer is its endpoint's, though the stream tells somebody else by now", () => {
+test("an answer counts for the endpoint that gave it, even if the stream's URL has changed", () => {
   const state = newDeliveryState("");
   const { config, ...former } = sampleRule("webhook");
   if (config.type !== "webhook") throw new Error("a webhook was asked for");
@@ -189,7 +189,7 @@ test.each([
   const stored = new Map<string, DeliveryDocument>();
   const reported = new Set<string>();
   const abandoned: string[] = [];
-  /** Answers all but what is about "b". */
+  /** Answers every effect. Only messages about "a" fail. */
   const play = (effects: readonly DeliveryEffect[], now: number): void => {
     for (const effect of effects) {
       if (effect.kind === "save") {
@@ -225,7 +225,7 @@ test.each([
   expect([...reported]).toEqual(["a", "b"]);
 });
 
-test("what arrives while the process ends is written at once", () => {
+test("an acknowledgement during shutdown is saved at once", () => {
   const { state, stream } = sending();
   feed(state, { kind: "flush" }, startMs);
   const effects = feed(state, { kind: "sent", stream, outcome: { kind: "delivered" } }, startMs);
@@ -251,7 +251,7 @@ test("a webhook that went on without an answer about history is tried again as s
   expect(look("b", overMs + 1).length + look("b", overMs + 2 * limits.retryMinMs).length).toBe(1);
 });
 
-test("a stream that fails is seen to fail in its Delivery, from its first failure on", () => {
+test("a Delivery counts a stream as failing from its first failure", () => {
   const { state, stream } = sending();
   const failing = (outcome: Outcome, now: number) => {
     feed(state, { kind: "sent", stream, outcome }, now);
@@ -261,7 +261,7 @@ test("a stream that fails is seen to fail in its Delivery, from its first failur
   expect(failing({ kind: "retry", reason: "503", notBeforeMs: startMs + 60_000, endpointUntilMs: 0 }, startMs)).toEqual([1]);
 });
 
-test("what may have arrived is the very same message when it is said again, though something else was to be said meanwhile", () => {
+test("a message that may have arrived is repeated unchanged, even if another was queued in between", () => {
   const state = newDeliveryState("");
   const look = (phase: RolloutPhase, now: number) => {
     consider(state, { rule: sampleRule("webhook"), rollout: sampleRollout("a", phase), memory: "", knowledge: ahead }, now);
@@ -275,7 +275,7 @@ test("what may have arrived is the very same message when it is said again, thou
   expect(again?.message).toEqual(first?.message);
 });
 
-test("under `every` what nobody tried for days, since no process ran, is not given up at its first failure", () => {
+test("under `every`, days without a running process do not make the first failure final", () => {
   const every = sampleRule("webhook", { order: "every" });
   const [first, second] = [newDeliveryState(""), newDeliveryState("")];
   consider(first, { rule: every, rollout: sampleRollout("a", "failed"), memory: "", knowledge: ahead }, startMs);

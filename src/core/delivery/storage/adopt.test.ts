@@ -20,7 +20,7 @@ function relation(base: string, head: string): Relation {
   return base.startsWith(head) ? "behind" : "diverged";
 }
 
-/** Each commit came in with one of its own. */
+/** Each commit merges one pull request. */
 const pullRequest = (title: string): PullRequest => ({ number: 1, mergeCommit: "", headSha: "", title, url: "" });
 
 /** One process. Its saves wait until they are answered: a write may reach the store late. */
@@ -64,14 +64,14 @@ class Holder {
     this.#take(consider(this.#state, { rule: this.#rule, rollout, memory: "", knowledge }, this.now).effects);
   }
 
-  /** The store refuses what is to be saved: another process has stored something else, or somebody has deleted it (null). */
+  /** The save conflicts: another process has stored something else, or the Delivery was deleted (null). */
   conflict(stored: DeliveryDocument | null): void {
     const [last] = this.saves.splice(0);
     if (last === undefined) throw new Error("nothing is to be saved");
     this.feed({ kind: "saveConflicted", namespace: last.namespace, name: last.name, stored });
   }
 
-  /** Time goes on until nothing is due; every message is delivered, and every save taken: those are returned. */
+  /** Runs until nothing is due, delivering every message and accepting every save. Returns the saves. */
   finish(): readonly DeliveryDocument[] {
     const taken: DeliveryDocument[] = [];
     for (let turn = 0; turn < 50 && (this.saves.length > 0 || dueMs(this.#state) < Infinity); turn += 1) {
@@ -97,7 +97,7 @@ class Holder {
   }
 }
 
-/** Both know that "a" was told; the former one stores `stored` after the other one has loaded what there was, and has seen `found`. */
+/** Both holders know that "a" was reported. The former stores `stored` after the next has loaded and has seen `found`. */
 function handOver(
   rule: Rule,
   { stored, found, isHistoryKnown = true }: { stored: string; found: string; isHistoryKnown?: boolean },
@@ -122,14 +122,14 @@ describe("a former holder's last write comes after its successor has begun", () 
   const begunAt = 1_000;
   const reported = ({ sent }: Holder) => sent.map((it) => `${it.sequence - begunAt} ${it.event} ${it.commit} ${it.relation}`);
 
-  test("under `every` what it stored is told, in its place and under its id, and what is newer comes behind it", () => {
+  test("under `every`, its message is sent with the same sequence number and id, before newer ones", () => {
     const { former, next } = handOver(every, { stored: "ab", found: "abc" });
     next.finish();
     expect(reported(next)).toEqual(["2 GitRepoFailed ab ahead", "3 GitRepoFailed abc ahead"]);
     expect(former.saves.at(-1)?.spec.streams.join()).toContain(next.sent[0]?.id ?? "none");
   });
 
-  test("under `every` each names the pull requests that came in since the one before it", () => {
+  test("under `every`, each message names the pull requests merged since the previous one", () => {
     const former = new Holder(every, []);
     former.look("a", "ready");
     const next = new Holder(every, former.finish());
@@ -143,20 +143,20 @@ describe("a former holder's last write comes after its successor has begun", () 
     ]);
   });
 
-  test.each([every, latest])("what was decided without it stands to it as history says ($order)", (rule) => {
+  test.each([every, latest])("the successor's message gets its relation to the late one from history ($order)", (rule) => {
     const { next } = handOver(rule, { stored: "ab", found: "ac" });
     next.finish();
     expect(reported(next).at(-1)).toBe("3 GitRepoFailed ac diverged");
   });
 
-  test.each([every, latest])("what turns out to be older is told as the step back that it is ($order)", (rule) => {
+  test.each([every, latest])("a commit that turns out to be older is reported as a step back ($order)", (rule) => {
     const { next } = handOver(rule, { stored: "abc", found: "ab" });
     next.finish();
     expect(reported(next).at(-1)).toBe("3 GitRepoFailed ab behind");
     expect(next.sent.at(-1)).toMatchObject({ rolledBackFrom: "abc" });
   });
 
-  test("what cannot be placed yet waits, and is not lost when more is decided meanwhile", () => {
+  test("a message whose relation is unknown waits, and is not lost when more are decided", () => {
     const { next } = handOver(every, { stored: "ab", found: "ac", isHistoryKnown: false });
     next.look("acd");
     next.finish();
@@ -167,7 +167,7 @@ describe("a former holder's last write comes after its successor has begun", () 
     expect(reported(next).slice(1)).toEqual(["3 GitRepoFailed ac diverged", "4 GitRepoFailed acd ahead"]);
   });
 
-  test("what it has brought to its receiver meanwhile is where the next message goes on from", () => {
+  test("the next message continues from the last one that the former holder delivered", () => {
     const former = new Holder(every, []);
     former.look("a");
     former.finish();
@@ -183,20 +183,20 @@ describe("a former holder's last write comes after its successor has begun", () 
     expect(next.sent[0]?.previousCommit).toBe("ab");
   });
 
-  test("under `latest` its place is not taken by another message", () => {
+  test("under `latest`, its sequence number is not reused for another message", () => {
     const { next } = handOver(latest, { stored: "ab", found: "abc" });
     next.finish();
     expect(reported(next)).toEqual(["3 GitRepoFailed abc ahead"]);
   });
 
-  test("under `latest` the same thing said again is the very same message", () => {
+  test("under `latest`, the same event is repeated as the same message", () => {
     const { former, next } = handOver(latest, { stored: "ab", found: "ab" });
     next.finish();
     expect(reported(next)).toEqual(["2 GitRepoFailed ab ahead"]);
     expect(former.saves.at(-1)?.spec.streams.join()).toContain(next.sent[0]?.id ?? "none");
   });
 
-  test("what the former one attempted before what has arrived by now is left behind", () => {
+  test("the former holder's attempts from before the acknowledged position are ignored", () => {
     const former = new Holder(latest, []);
     former.look("a");
     former.finish();
@@ -216,7 +216,7 @@ describe("a former holder's last write comes after its successor has begun", () 
     expect(reported(next)).toEqual(["3 GitRepoFailed ac diverged", "4 GitRepoFailed acd ahead"]);
   });
 
-  test("nothing leaves for what was read alone: a late write could say that the receiver has seen something else", () => {
+  test("a loaded intent allows no send, because a late write could still change the receiver's position", () => {
     const status = sampleRule("commitStatus");
     const former = new Holder(status, []);
     former.look("a", "deploying");
@@ -232,7 +232,7 @@ describe("a former holder's last write comes after its successor has begun", () 
     expect(reported(next)).toEqual(["2 GitRepoFailed a same"]);
   });
 
-  test("nothing is written before what it may have had on the wire is settled", () => {
+  test("nothing is sent until the former holder's possible request has settled", () => {
     const { next } = handOver(every, { stored: "ab", found: "abc" });
     const beganMs = next.now;
     next.finish();
@@ -240,7 +240,7 @@ describe("a former holder's last write comes after its successor has begun", () 
   });
 });
 
-test("a Delivery that is deleted while the process runs is written again: nothing is forgotten, and nothing told twice", () => {
+test("a Delivery that is deleted while the process runs is written again: nothing is forgotten, and nothing reported twice", () => {
   const holder = new Holder(sampleRule("webhook"), []);
   holder.look("a");
   holder.finish();
@@ -251,7 +251,7 @@ test("a Delivery that is deleted while the process runs is written again: nothin
   expect(written?.spec.streams.join()).toContain('"acknowledged":{"epoch":0,"commit":"a"');
 });
 
-test("what a former holder stored late is news, though a save of the next one had failed before", () => {
+test("a former holder's late write is adopted even if a save of the next holder failed before", () => {
   const former = new Holder(sampleRule("webhook"), []);
   former.look("a");
   const next = new Holder(sampleRule("webhook"), former.finish().slice(-1));

@@ -12,8 +12,8 @@ import { type DeliveryInput, dueMs } from "../step.ts";
 const rule = sampleRule("webhook", { order: "every" });
 
 /**
- * Fails: a commit of a GitRepo fails with an error text of a size. Answers: the store took (or did not take) what it was given last. Crashes: a
- * new process knows what was stored, and nothing else.
+ * Fails: a commit fails with an error text of a given size. Answers: the store accepts or rejects the last write.
+ * Crashes: a new process knows only the stored state.
  */
 const happening = fc.oneof(
   {
@@ -31,7 +31,7 @@ const happening = fc.oneof(
 );
 type Happening = typeof happening extends fc.Arbitrary<infer T> ? T : never;
 
-/** core/delivery on a store that answers when it is told to, and receivers that never answer: everything piles up. */
+/** core/delivery with a store that answers on demand and receivers that never answer, so messages pile up. */
 class PiledUp {
   state: DeliveryState = newDeliveryState("");
   /** The stored Deliveries, by name. */
@@ -50,7 +50,7 @@ class PiledUp {
     this.#feed(null);
   }
 
-  /** Lets the store take everything, until nothing is due. */
+  /** Accepts every save until nothing is due. */
   settle(): void {
     for (let turn = 0; turn < 100; turn += 1) {
       this.#answer(false);
@@ -135,7 +135,7 @@ describe("the packing of streams into parts of a Delivery", () => {
     fc.assert(property, { numRuns: 60 });
   });
 
-  test("a copy that a crash has left is gone from the store once all is quiet: it would come back after its stream has ended", () => {
+  test("a duplicate left by a crash is removed from the store, or it would return after its stream has ended", () => {
     let copies = 0;
     const property = fc.property(stories, (story) => {
       const piled = new PiledUp();

@@ -17,12 +17,12 @@ const stream = newStream({
 test.each([
   ["https://bot:ghp_SECRET@git.example.com/shop", "https://git.example.com/shop"],
   ["ssh://git:SECRET@git.example.com/shop", "ssh://git@git.example.com/shop"],
-])("what an earlier version stored of %s is of the same repository as Fleet's object is now", (repo, clean) => {
+])("the URL %s, stored by an earlier version, is cleaned like that of Fleet's object", (repo, clean) => {
   expect(urlOf(repo)).toBe(clean);
   expect(restoreStream(storeStream({ ...stream, repo }))?.repo).toBe(clean);
 });
 
-test("what an earlier version stored to be told loses the password, though the address had been written without it since", () => {
+test("messages stored by an earlier version lose the password, even if the stream's URL has none", () => {
   const { gitRepo, ...message } = sampleMessage("GitRepoReady");
   const waiting = { ...message, gitRepo: { ...gitRepo, repo: "https://bot:ghp_SECRET@git.example.com/shop" } };
   const repo = "https://git.example.com/shop";
@@ -31,7 +31,7 @@ test("what an earlier version stored to be told loses the password, though the a
   expect(restored?.unanswered?.gitRepo.repo).toBe(repo);
 });
 
-test("a message that may have left is read back to the letter: it is repeated under its id", () => {
+test("a message that may have been sent is restored exactly, because it is repeated under its id", () => {
   const [pullRequest] = sampleMessage("GitRepoReady").pullRequests;
   const title = "Log in as http://demo@localhost:3000";
   const message = sampleMessage("GitRepoReady", { pullRequests: pullRequest === undefined ? [] : [{ ...pullRequest, title }] });
@@ -42,19 +42,19 @@ test("a message that may have left is read back to the letter: it is repeated un
 /** As it was stored on 2026-12-17, once a and b had been deployed, and c had failed. */
 const earlier = `{"identity":{"notification":{"kind":"Notification","namespace":"fleet-default","name":"deployments"},"destination":"commitStatus","gitRepoNamespace":"fleet-default","gitRepoName":"shop","target":"","subject":""},"gitRepoUid":"uid-shop","repo":"https://github.com/acme/shop.git","destinationType":"commitStatus","markName":"fleet/fleet-default/shop","account":null,"orphanedMs":0,"orphanedFor":"","origin":"a","acknowledged":{"epoch":0,"commit":"c","event":"GitRepoFailed","attempt":"c/3/0","rolledBackFrom":""},"possible":[],"deployed":"b","readyAttempt":"b/2/0","replaced":[],"sequence":4,"queue":[],"unanswered":null,"shownText":"failure Fleet could not apply this commit: invalid fleet.yaml","row":null,"deployedRow":null,"dropped":0,"lastSentMs":1240000,"lastError":"","rollout":"","revision":4}`;
 
-test("what ran is known of what an earlier version stored: gone back from it, it does not go on to say that it is deployed", () => {
+test("the deployed commit is restored from an earlier version's data, so that a rollback can revise it", () => {
   expect(restoreStream(earlier)?.history.turns).toEqual([
     { commit: "b", outcome: "ran", shows: "ended" },
     { commit: "c", outcome: "failed", shows: "ended" },
   ]);
 });
 
-test("a stream that nothing fed goes on where a later version stored why, in a word that is not known here", () => {
+test("a stream is restored even if a later version stored an unknown orphan reason", () => {
   const later = storeStream({ ...stream, sequence: 7, orphanedFor: "suspended" }).replace('"suspended"', '"postponed"');
   expect(restoreStream(later)).toMatchObject({ sequence: 7, orphanedFor: "" });
 });
 
-test("a row that says 'Removed' is not stored: 0.1.0, gone back to, knows no such state and would drop the stream", () => {
+test("a 'Removed' row is not stored, because after a downgrade 0.1.0 would drop the stream", () => {
   const row = { ...rowOf(sampleMessage("GitRepoReady")), state: "removed" } as const;
   expect(restoreStream(storeStream({ ...stream, sequence: 7, row }))).toMatchObject({ sequence: 7, row: null });
 });

@@ -9,7 +9,7 @@ const waits = fc.record({
   maxMs: fc.integer({ min: 60_000, max: 900_000 }),
 });
 
-/** The dumb twin: doubles by hand. */
+/** The reference model: doubles by hand. */
 function wholeMs({ failures, minMs, maxMs }: { failures: number; minMs: number; maxMs: number }): number {
   let whole = minMs;
   for (let failed = 1; failed < failures && whole < maxMs; failed += 1) whole += whole;

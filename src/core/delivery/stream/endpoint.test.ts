@@ -17,11 +17,11 @@ test.each([
   ["https://hooks.example.com:8443/{{commit}}", "host https://hooks.example.com:8443"],
   ["http://hooks.example.com?c={{commit}}", "host http://hooks.example.com"],
   ["https://hooks.example.com", "host https://hooks.example.com"],
-])("a webhook answers for its URL as written, and shares its host: %s", (url, host) => {
+])("a webhook's endpoint is its URL as written, and its host is shared: %s", (url, host) => {
   expect(addressOfWebhook({ url })).toMatchObject({ endpoint: `webhook ${url}`, host });
 });
 
-test("connections with authorities or a certificate of their own fail by themselves, and hold up no others to that host", () => {
+test("connections with their own CA or certificate fail separately, and block no others to that host", () => {
   const ca = { ...secret, key: "ca.crt" };
   const client = { certificate: { ...secret, key: "tls.crt" }, key: { ...secret, key: "tls.key" } };
   const all = [null, { ca, client: null }, { ca: null, client }, { ca, client }].map((tls) => addressOfWebhook({ tls }));
@@ -30,12 +30,12 @@ test("connections with authorities or a certificate of their own fail by themsel
   expect(addressOfWebhook({ tls: { ca, client: null } })).toEqual(all[1]);
 });
 
-test("where the URL is a secret, the Secret stands for it, and for its host", () => {
+test("if the URL is in a Secret, the Secret identifies the endpoint and the host", () => {
   const name = "webhook Secret fleet-default/hook/url";
   expect(addressOfWebhook({ url: "", urlSecret: secret })).toMatchObject({ endpoint: name, host: name });
 });
 
-test("GitHub's limits are each account's own: who is at its limit holds up no other", () => {
+test("a GitHub account at its rate limit blocks no other account", () => {
   const repo = "https://github.com/Acme/shop";
   const endpointOf = (account: Rule["account"], of = repo) => addressOf(sampleRule("commitStatus", { account }), of).endpoint;
   const account = (name: string): Rule["account"] => ({ apiUrl: "", credentials: { kind: "token", token: { ...secret, name } } });
@@ -44,7 +44,7 @@ test("GitHub's limits are each account's own: who is at its limit holds up no ot
   expect(new Set([endpointOf(null), endpointOf(account("a")), endpointOf(account("b"))]).size).toBe(3);
 });
 
-test("who was down for a moment is tried again after a moment, however many messages were on their way", () => {
+test("a short outage causes a short pause, however many messages were in flight", () => {
   const endpoints = new Endpoints();
   const address = addressOfWebhook({});
   let sent = 0;
@@ -54,7 +54,7 @@ test("who was down for a moment is tried again after a moment, however many mess
   expect(endpoints.roomFromMs(address)).toBeLessThanOrEqual(2 * limits.retryMinMs);
 });
 
-test("who fails and is never asked again is forgotten in the end", () => {
+test("a failing endpoint that is never used again is eventually forgotten", () => {
   const endpoints = new Endpoints();
   const of = (index: number) => ({
     endpoint: String(index),
@@ -116,7 +116,7 @@ const happening = fc.record({
   ),
 });
 
-/** The dumb twin of an endpoint: what is on the wire, how often in a row it failed, and until when it was asked to rest. */
+/** A reference model of an endpoint: requests in flight, consecutive failures, and the end of a requested pause. */
 class Twin {
   readonly address: Address;
   inFlight = 0;
@@ -139,7 +139,7 @@ class Twin {
   answer(answerKind: AnswerKind, { now, untilMs }: { now: number; untilMs: number }): void {
     this.inFlight -= 1;
     if (withoutRequest.has(answerKind)) return;
-    // Of those that were on the wire when it began to be probed only the last one counts.
+    // Of the requests in flight when probing began, only the last counts.
     const isLate = this.failed >= limits.breakerFailures && this.inFlight > 0;
     if (!isLate || !failures.has(answerKind)) this.failed = failures.has(answerKind) ? this.failed + 1 : 0;
     if (failures.has(answerKind)) this.lastFailureMs = now;

@@ -17,7 +17,7 @@ const line: Knowledge = {
 };
 const events = new Set(["GitRepoDeploying", "GitRepoReady"] as const);
 
-test("what fell off was not told: the next message goes on from the last one that was, and no pull request is forgotten", () => {
+test("after an overflow, the next message continues from the last delivered one, and no pull request is lost", () => {
   const { look, answer, rule } = streamPlayer("webhook", line);
   rule(sampleRule("webhook", { order: "every", events }));
   let sent = names.flatMap((commit) => [...look(sampleRollout(commit, "deploying")), ...look(sampleRollout(commit, "ready"))]);
@@ -35,7 +35,7 @@ test("what fell off was not told: the next message goes on from the last one tha
   expect(named).toEqual(names.map((_, number) => number));
 });
 
-test("what was given up was not told either", () => {
+test("an abandoned message does not count as reported", () => {
   const { look, answer, rule, wait } = streamPlayer("webhook", line);
   rule(sampleRule("webhook", { order: "every", events }));
   for (const { stream } of look(sampleRollout("c00", "ready"))) answer(stream);
@@ -47,7 +47,7 @@ test("what was given up was not told either", () => {
   expect(next?.message.pullRequests.map(({ number }) => number)).toEqual([1, 2]);
 });
 
-test("what was given up ran all the same: a failure behind it names what came in after it, the next success all", () => {
+test("after an abandoned success, a failure names only later pull requests, and the next success names all", () => {
   const { look, answer, rule, wait } = streamPlayer("webhook", line);
   rule(sampleRule("webhook", { order: "every" }));
   for (const { stream } of look(sampleRollout("c00", "ready"))) answer(stream);

@@ -10,7 +10,7 @@ test.each([
   ["webhook", limited],
   ["webhook", gone],
   ["commitStatus", limited],
-] as const)("a %s that has failed (%j) is not tried again before what came while it was on the wire", (type, outcome) => {
+] as const)("a failed %s (%j) is not retried before a message that was queued while it was in flight", (type, outcome) => {
   const { look, answer } = streamPlayer(type);
   for (const send of look(sampleRollout("a", "deploying"))) answer(send.stream);
   const [inFlight] = look(sampleRollout("a", "ready"));
@@ -20,7 +20,7 @@ test.each([
   expect(sent.map(({ message }) => `${message.event} ${message.commit}`)).toEqual(["GitRepoFailed b"]);
 });
 
-test("what waits when the order becomes `every` has its place before what comes later", () => {
+test("a message that waits when the order becomes `every` stays before later ones", () => {
   const { look, answer, rule } = streamPlayer("webhook");
   look(sampleRollout("a", "ready"));
   let sent = look(sampleRollout("b", "ready"));

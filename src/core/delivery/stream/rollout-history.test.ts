@@ -10,7 +10,7 @@ function look(history: RolloutHistory, commit: string, phase: RolloutPhase, turn
 const textOf = ({ turns, runs }: RolloutHistory) =>
   [...turns.map((it) => `${it.commit} ${it.outcome}`), `runs ${runs}`].join(", ");
 
-test("each commit has one turn, the last is what Fleet brings, and what came of it stands while it is tried again", () => {
+test("each commit has one turn, the current commit is last, and its outcome stays during a new attempt", () => {
   let history = noHistory;
   const histories = (["a ready", "b deploying", "b ready", "b deploying", "b failed", "a deploying", "a ready"] as const).map(
     (it) => {
@@ -30,13 +30,13 @@ test("each commit has one turn, the last is what Fleet brings, and what came of 
   ]);
 });
 
-test("a look that shows nothing new leaves the very same history: nobody stores it, or asks anything again", () => {
+test("an observation without changes returns the same history object, so nothing is stored or asked again", () => {
   const history = look(noHistory, "a", "ready");
   expect(look(history, "a", "ready")).toBe(history);
   expect(look(history, "a", "deploying")).toBe(history);
 });
 
-test("what shows an outcome is forgotten first, then the oldest that waits; never what runs", () => {
+test("commits that show an outcome are forgotten first, then the oldest waiting ones, never the running one", () => {
   let history = look(noHistory, "a", "ready");
   for (const commit of ["b", "c", "d", "e", "f"]) {
     history = intended(look(history, commit, "deploying"), commit, { event: "GitRepoDeploying", fates: [] });
@@ -45,7 +45,7 @@ test("what shows an outcome is forgotten first, then the oldest that waits; neve
   expect(textOf(history)).toBe("a ran, d open, e open, f open, runs a");
 });
 
-test("what ran before a commit is the one right before it, though an earlier one ran that nobody was told of", () => {
+test("the previous deployed commit is the nearest one, even if an earlier one ran unreported", () => {
   let history = look(look(noHistory, "a", "ready"), "b", "ready");
   history = look(shown(history, new Map([["b", "ended"]])), "c", "ready");
   expect(ranBefore(history, "c")).toBe("b");
