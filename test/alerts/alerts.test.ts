@@ -70,13 +70,10 @@ test.each<[string, readonly Series[]]>([
     ],
   ],
   ["the first list takes some minutes", replica("a", { ...holder, heard: "_x30 0x2 1980+60x30" })],
-  [
-    "a process starts anew after trouble that is long over",
-    replica("a", { ...holder, abandoned: "3x30 0x30", defects: "3x30 0x30" }),
-  ],
+  ["a process restarts long after a problem ended", replica("a", { ...holder, abandoned: "3x30 0x30", defects: "3x30 0x30" })],
   ["a receiver is down for 10 min", replica("a", { ...holder, failing: "0x9 3x9 0x40" })],
   ["the API server refuses a few writes", replica("a", { ...holder, failedWrites: "_x30 1 3 4x30" })],
-])("all is well: %s", async (_, series) => {
+])("no alert fires: %s", async (_, series) => {
   expect(await promtool({ series, at: "1h", fired: [] })).toBe("");
 });
 
@@ -114,7 +111,7 @@ const troubles: readonly (readonly [string, readonly Series[], string])[] = [
   ["a GitRepo cannot be judged", replica("a", { ...holder, defects: "0x20 1x40" }), '{alertname="SignalmanDefect"}'],
   // It is tried again every 5 min.
   [
-    "nor could it be before the first scrape",
+    "a defect occurred before the first scrape",
     replica("a", { ...holder, defects: "1x4 2x4 3x50" }),
     '{alertname="SignalmanDefect"}',
   ],
@@ -124,12 +121,12 @@ test.each(troubles)("one alert fires, and no other: %s", async (_, series, alert
   expect(await promtool({ series, at: "1h", fired: [alert] })).toBe("");
 });
 
-test("every alert is seen to fire", () => {
+test("the cases cover every alert", () => {
   const seen = troubles.map(([, , labels]) => /alertname="(\w+)"/.exec(labels)?.[1]);
   expect(new Set(seen)).toEqual(new Set(alertRules.map(({ alert }) => alert)));
 });
 
-test("a shard that was given up is forgotten after a day", async () => {
+test("the alert of a removed shard ends after a day", async () => {
   const works = changed(holder, (values) => values.replace(/x60$/, "x1560"));
   const series = [...replica("a", works), ...replica("c", until(10, holder), "two")];
   expect(await promtool({ series, at: "26h", fired: [] })).toBe("");

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 
-/** That the program says what they ask for is test/deploy's to prove; here, that Prometheus can read them. */
+/** This file checks that Prometheus can parse the queries. test/deploy checks that Signalman exports their metrics. */
 test("Prometheus reads every query of the dashboard", () => {
   const file = join(import.meta.dirname, "../../deploy/chart/files/dashboard.json");
   const { panels } = JSON.parse(readFileSync(file, "utf8")) as { panels: readonly { targets: readonly { expr: string }[] }[] };

@@ -12,13 +12,13 @@ export interface Series {
 
 export interface AlertCase {
   readonly series: readonly Series[];
-  /** When it is looked at, since the first value: "1h". */
+  /** The evaluation time, counted from the first value: "1h". */
   readonly at: string;
   /** The labels `alertname` and `shard` of every alert that has fired in the hour before. */
   readonly fired: readonly string[];
 }
 
-/** Has the real promtool (`PROMTOOL`, else the one on the path) play a case against deploy/alerts.yaml. Returns what is wrong, "" where nothing is. */
+/** Runs a case against deploy/alerts.yaml in promtool (`PROMTOOL`, else from the PATH). Returns the errors, or "". */
 export async function promtool({ series, at, fired }: AlertCase): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), "signalman-alerts-"));
   const file = join(folder, "case.json");

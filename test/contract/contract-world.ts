@@ -9,7 +9,7 @@ export const groups = {
   core: "/api/v1",
 } as const;
 
-/** A target that runs for the whole suite, and what the tests of a suite need again and again. */
+/** A target that runs for the whole suite, with helpers for its tests. */
 export interface ContractWorld {
   readonly target: ContractTarget;
   readonly client: ApiClient;

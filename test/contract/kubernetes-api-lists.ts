@@ -31,7 +31,7 @@ export function kubernetesApiListContract(source: ContractTargetSource): void {
       expect(namesOf((await client.get(bundlesIn(home))).body)).toEqual(["a", "b", "c", "e"]);
     });
 
-    test("a continue token whose snapshot is gone is Expired, and the answer's own token goes on", async () => {
+    test("a continue token whose snapshot is gone is Expired, and the token in that response continues the list", async () => {
       const { client, namespace, target } = world();
       const home = await namespace();
       await makeBundles(home, ["a", "b"]);
@@ -48,7 +48,7 @@ export function kubernetesApiListContract(source: ContractTargetSource): void {
       expect(namesOf(rest)).toEqual(["b", "c"]);
     });
 
-    test("a list over all namespaces goes by namespace and name", async () => {
+    test("a list over all namespaces is sorted by namespace and name", async () => {
       const { client, namespace } = world();
       const [one, other] = [await namespace(), await namespace()];
       await makeBundles(other, ["a"]);
@@ -83,7 +83,7 @@ export function kubernetesApiListContract(source: ContractTargetSource): void {
   });
 
   describe("watches", () => {
-    /** Reads a watch while `act` works, until `count` changes were told; ends it then. */
+    /** Reads a watch while `act` runs, and closes it after `count` changes. */
     async function watched(query: string, count: number, act: () => Promise<unknown>): Promise<readonly WatchLine[]> {
       const lines: WatchLine[] = [];
       const ending = new AbortController();
@@ -103,7 +103,7 @@ export function kubernetesApiListContract(source: ContractTargetSource): void {
     const told = (lines: readonly WatchLine[]) =>
       lines.filter(({ type }) => type !== "BOOKMARK").map(({ type, object }) => `${type} ${object.metadata.name}`);
 
-    test("a watch from a list's resourceVersion tells every later change once and in order", async () => {
+    test("a watch from a list's resourceVersion sends every later change once and in order", async () => {
       const { client, namespace } = world();
       const home = await namespace();
       await makeBundles(home, ["old"]);
@@ -132,7 +132,7 @@ export function kubernetesApiListContract(source: ContractTargetSource): void {
       }
     });
 
-    test("through a selector, what begins to match is ADDED and what ceases to match is DELETED", async () => {
+    test("with a selector, an object that starts to match is ADDED and one that stops matching is DELETED", async () => {
       const { client, namespace } = world();
       const home = await namespace();
       await makeBundles(home, ["a"]);
@@ -174,7 +174,7 @@ export function kubernetesApiListContract(source: ContractTargetSource): void {
       expect(lines[0]?.object.message).toMatch(/^too old resource version: 1 \(\d+\)$/);
     });
 
-    test("a watch that allows bookmarks is told where it stands, once anything of its kind happened elsewhere", async () => {
+    test("a watch that allows bookmarks gets one after an object of its kind changes in another namespace", async () => {
       const { client, namespace } = world();
       const home = await namespace();
       const { body: list } = await client.get(bundlesIn(home));
@@ -188,7 +188,7 @@ export function kubernetesApiListContract(source: ContractTargetSource): void {
       const elsewhere = await namespace();
       await makeBundles(elsewhere, ["a"]);
       let size = 1;
-      // Written until it is told: one write might come before the watch.
+      // Keep writing until a bookmark arrives: a single write might come before the watch.
       const told = async () => {
         size += 1;
         await client.patch(bundlesIn(elsewhere, "a"), { spec: { size } });
@@ -204,7 +204,7 @@ export function kubernetesApiListContract(source: ContractTargetSource): void {
     test("a watch ends by itself after timeoutSeconds", async () => {
       const lines: WatchLine[] = [];
       const home = await world().namespace();
-      // Version 0 asks for what the server's cache has: an etcd before 3.4.25 does not tell it how far that is behind.
+      // Version 0 reads from the server's cache: with etcd before 3.4.25 the server cannot know how stale its cache is.
       const query = "watch=1&timeoutSeconds=1&resourceVersion=0";
       for await (const line of world().client.watch(`${bundlesIn(home)}?${query}`)) lines.push(line);
       expect(lines).toEqual([]);

@@ -56,7 +56,7 @@ export function kubernetesApiContract(source: ContractTargetSource): void {
       expect(body.spec).toEqual({ keep: 1, list: [3], added: { deep: true } });
     });
 
-    test("what is created dry is checked and not kept", async () => {
+    test("a dry run validates an object and does not store it", async () => {
       const { client, namespace } = world();
       const home = await namespace();
       const path = `${bundlesIn(home)}?dryRun=All`;
@@ -96,7 +96,7 @@ export function kubernetesApiContract(source: ContractTargetSource): void {
       expect((await client.get(bundlesIn(home, "a"))).body.spec).toEqual({ size: 2 });
     });
 
-    test("what is not there is NotFound, to be read, patched, replaced or deleted", async () => {
+    test("reading, patching, replacing or deleting a missing object gives NotFound", async () => {
       const { client, namespace } = world();
       const home = await namespace();
       const path = bundlesIn(home, "none");
@@ -138,7 +138,7 @@ export function kubernetesApiContract(source: ContractTargetSource): void {
       expect(answer).toMatchObject({ code: 404, body: "404 page not found\n" });
     });
 
-    test("a deleted object is gone, one with finalizers when the last of them is", async () => {
+    test("a deleted object is gone at once, or after its last finalizer is removed", async () => {
       const { client, namespace } = world();
       const home = await namespace();
       await client.request("POST", bundlesIn(home), { body: bundle({ name: "a" }) });
@@ -163,7 +163,7 @@ export function kubernetesApiContract(source: ContractTargetSource): void {
       expect(await client.request("DELETE", bundlesIn(home, "a"), { body })).toMatchObject(rejected(409, "Conflict"));
     });
 
-    test("a patch of another form than the server takes is UnsupportedMediaType", async () => {
+    test("an unsupported patch type gives UnsupportedMediaType", async () => {
       const { client, namespace } = world();
       const home = await namespace();
       await client.request("POST", bundlesIn(home), { body: bundle({ name: "a" }) });
@@ -192,7 +192,7 @@ export function kubernetesApiContract(source: ContractTargetSource): void {
     });
     const leasesIn = (namespace: string) => `${groups.leases}/namespaces/${namespace}/leases`;
 
-    test("a Lease is taken by whoever writes over the version that he read", async () => {
+    test("a write takes a Lease only if it has the current resourceVersion", async () => {
       const { client, namespace } = world();
       const path = leasesIn(await namespace());
       const spec = { holderIdentity: "a", leaseDurationSeconds: 15, renewTime: "2026-11-23T12:00:00.123000Z" };
@@ -212,7 +212,7 @@ export function kubernetesApiContract(source: ContractTargetSource): void {
       expect(answer.body.message).toContain("2006-01-02T15:04:05.000000Z07:00");
     });
 
-    test("a PUT of a Lease that was deleted makes it again, whatever version was meant", async () => {
+    test("a PUT recreates a deleted Lease, whatever its resourceVersion", async () => {
       const { client, namespace } = world();
       const path = leasesIn(await namespace());
       const { body: made } = await client.request("POST", path, { body: lease("shard", { leaseDurationSeconds: 15 }) });
@@ -224,7 +224,7 @@ export function kubernetesApiContract(source: ContractTargetSource): void {
       expect(again.body.metadata.uid).not.toBe(made.metadata.uid);
     });
 
-    test("a Kubernetes event lies in the namespace of what it is about, or in default", async () => {
+    test("a Kubernetes event must be in the namespace of its object, or in default", async () => {
       const { client, namespace } = world();
       const home = await namespace();
       const event = (own: object, regarding: object) => ({
@@ -253,7 +253,7 @@ export function kubernetesApiContract(source: ContractTargetSource): void {
       expect(missing.body.message).toBe('Event "d" is invalid: action: Required value');
     });
 
-    test("a Secret answers base64 to whoever wrote text", async () => {
+    test("a Secret written as text is returned as base64", async () => {
       const { client, namespace } = world();
       const path = `${groups.core}/namespaces/${await namespace()}/secrets`;
       await client.request("POST", path, { body: { metadata: { name: "hook" }, stringData: { token: "secret" } } });

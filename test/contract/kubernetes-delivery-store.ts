@@ -46,7 +46,7 @@ export function kubernetesDeliveryStoreContract(source: ContractTargetSource): v
   }
 
   describe("delivery store", () => {
-    test("what is saved is loaded again, by its own shard only", async () => {
+    test("a saved Delivery is loaded only by its own shard", async () => {
       const home = await world().namespace();
       const shard = `shard-${home}`;
       await storing(shard, async (store) => {
@@ -63,7 +63,7 @@ export function kubernetesDeliveryStoreContract(source: ContractTargetSource): v
       });
     });
 
-    test("what the others have stored is read by every shard but its own", async () => {
+    test("reading the Deliveries of other shards leaves out the shard's own", async () => {
       const home = await world().namespace();
       const shard = `shard-${home}`;
       const others = async (store: KubernetesDeliveryStore) =>
@@ -95,7 +95,7 @@ export function kubernetesDeliveryStoreContract(source: ContractTargetSource): v
       });
     });
 
-    test("what somebody else wrote since is not overwritten: conflict, with what is there; then the write goes on top of it", async () => {
+    test("another writer's change gives a conflict with the stored Delivery; the next write succeeds", async () => {
       const home = await world().namespace();
       const theirs = deliveryDocument(home, { streams: ["theirs"] });
       const ours = deliveryDocument(home, { streams: ["ours"] });
@@ -114,7 +114,7 @@ export function kubernetesDeliveryStoreContract(source: ContractTargetSource): v
       });
     });
 
-    test("what somebody deleted is a conflict with nothing, and can be saved anew", async () => {
+    test("a deleted Delivery gives a conflict with null, and can be saved again", async () => {
       const home = await world().namespace();
       await storing("", async (store) => {
         await store.save(deliveryDocument(home), signal);
@@ -124,7 +124,7 @@ export function kubernetesDeliveryStoreContract(source: ContractTargetSource): v
       });
     });
 
-    test("a namespace that is deleted, or being deleted, keeps nothing, and nothing waits for that", async () => {
+    test("a save in a deleted or terminating namespace stores nothing and does not block", async () => {
       const metadata = { name: "leaving", finalizers: ["example.com/held"] };
       await world().client.request("POST", "/api/v1/namespaces", { body: { metadata } });
       await storing("", async (store) => {
@@ -139,7 +139,7 @@ export function kubernetesDeliveryStoreContract(source: ContractTargetSource): v
       });
     });
 
-    test("remove takes away what it knows, is content with what is gone, and refuses what was written since", async () => {
+    test("remove deletes a known version, accepts a missing Delivery, and refuses a changed one", async () => {
       const home = await world().namespace();
       const identity = { namespace: home, name: "status-1" };
       const theirs = deliveryDocument(home, { streams: ["theirs"] });
@@ -158,7 +158,7 @@ export function kubernetesDeliveryStoreContract(source: ContractTargetSource): v
       });
     });
 
-    test("after the signal nothing is written", async () => {
+    test("nothing is written after the signal is aborted", async () => {
       const home = await world().namespace();
       await storing("", async (store) => {
         expect(await store.save(deliveryDocument(home), AbortSignal.abort())).toMatchObject({ kind: "failed" });

@@ -50,7 +50,7 @@ export function kubernetesLeaseContract(source: ContractTargetSource): void {
   }
 
   describe("lease", () => {
-    test("the first takes it, renews it, and the second waits until it is given back", async () => {
+    test("the first replica takes and renews the Lease; the second waits until it is released", async () => {
       const home = await world().namespace();
       const first = await candidate(home, "first");
       await expect.poll(() => first.lease.isHeld).toBe(true);
@@ -74,7 +74,7 @@ export function kubernetesLeaseContract(source: ContractTargetSource): void {
       }
     });
 
-    test("a holder that somebody takes it from lets go at once", async () => {
+    test("a holder stops at once if another writer takes its Lease", async () => {
       const home = await world().namespace();
       const first = await candidate(home, "first");
       try {

@@ -7,7 +7,7 @@ import { Reflector, type ReflectorOptions } from "../../src/kubernetes/reflector
 import type { ContractTargetSource } from "./contract-target.ts";
 import { bundle, bundlesIn, useContractWorld } from "./contract-world.ts";
 
-interface Told {
+interface Reported {
   readonly kind: "put" | "remove";
   readonly uid: string;
   readonly name: string;
@@ -34,8 +34,8 @@ class InterruptedClient extends KubernetesClient {
   }
 }
 
-/** The names of what is there now, as far as was told. */
-function latest(told: readonly Told[]): ReadonlySet<string> {
+/** The names of the current objects, according to the reported changes. */
+function latest(told: readonly Reported[]): ReadonlySet<string> {
   const names = new Map<string, string>();
   for (const { kind, uid, name } of told) {
     if (kind === "put") names.set(uid, name);
@@ -51,12 +51,12 @@ export function kubernetesReflectorContract(source: ContractTargetSource): void 
   /** Runs `work` beside a reflector of the Bundles in a namespace, and ends both. */
   async function reflecting(
     { home, ...options }: { home: string } & Interruptions & Partial<ReflectorOptions<KubernetesObject>>,
-    work: (reflector: Reflector<KubernetesObject>, told: readonly Told[]) => Promise<void>,
+    work: (reflector: Reflector<KubernetesObject>, told: readonly Reported[]) => Promise<void>,
   ): Promise<void> {
     const credentials = await loadCredentials({ kind: "text", kubeconfig: world().target.kubeconfig }, systemClock);
     const client = new InterruptedClient({ credentials, clock: systemClock });
     client.interruptions = options;
-    const told: Told[] = [];
+    const told: Reported[] = [];
     const names = new Map<string, string>();
     const reflector = new Reflector<KubernetesObject>({
       client,
@@ -81,14 +81,14 @@ export function kubernetesReflectorContract(source: ContractTargetSource): void 
     }
   }
 
-  const brief = (told: readonly Told[]) => told.map(({ kind, name }) => `${kind} ${name}`);
+  const brief = (told: readonly Reported[]) => told.map(({ kind, name }) => `${kind} ${name}`);
   const patch = (home: string, name: string, size: number) => world().client.patch(bundlesIn(home, name), { spec: { size } });
   const create = (home: string, name: string, labels = {}) =>
     world().client.request("POST", bundlesIn(home), { body: bundle({ name, labels }) });
   const remove = (home: string, name: string) => world().client.request("DELETE", bundlesIn(home, name));
 
   describe("reflector", () => {
-    test("what is there is told once, page by page, in the order of names", async () => {
+    test("existing objects are reported once, page by page, sorted by name", async () => {
       const home = await world().namespace();
       for (const name of ["e", "a", "d", "b", "c"]) await create(home, name);
       await reflecting({ home, pageItemsMax: 2 }, async (reflector, told) => {
@@ -98,7 +98,7 @@ export function kubernetesReflectorContract(source: ContractTargetSource): void 
       });
     });
 
-    test("an empty collection is synced too, and what comes later is told", async () => {
+    test("an empty collection is synced too, and later objects are reported", async () => {
       const home = await world().namespace();
       await reflecting({ home }, async (reflector, told) => {
         expect(await reflector.synced).toBe(true);
@@ -108,7 +108,7 @@ export function kubernetesReflectorContract(source: ContractTargetSource): void 
       });
     });
 
-    test("every change is told in order, a deletion with the uid of what was there", async () => {
+    test("every change is reported in order; a deletion has the deleted object's uid", async () => {
       const home = await world().namespace();
       await create(home, "a");
       await reflecting({ home }, async (reflector, told) => {
@@ -176,7 +176,7 @@ export function kubernetesReflectorContract(source: ContractTargetSource): void 
       });
     });
 
-    test("what happens between the list and the watch is told, also where the history of it is gone", async () => {
+    test("changes between the list and the watch are reported, even after compaction", async () => {
       const home = await world().namespace();
       for (const name of ["a", "b"]) await create(home, name);
       let wasInterrupted = false;
@@ -198,7 +198,7 @@ export function kubernetesReflectorContract(source: ContractTargetSource): void 
       });
     });
 
-    test("stop during a list ends it, tells nothing more and says so", async () => {
+    test("stopping during a list aborts it, and no more changes are reported", async () => {
       const home = await world().namespace();
       for (const name of ["a", "b", "c"]) await create(home, name);
       let count = 0;

@@ -43,7 +43,7 @@ function byObject(lines: readonly Seen[]): Map<string, unknown[]> {
   return found;
 }
 
-/** How every object stands at the end: gone, or in which state, however it was told. */
+/** The final state of every object, regardless of the events that led to it. */
 function lastOf(lines: readonly Seen[]): Readonly<Record<string, unknown>> {
   const last = new Map(lines.map((line) => [nameOf(line), line]));
   const standing = ({ type, object }: Seen) => comparable({ type: type === "DELETED" ? type : "MODIFIED", object });

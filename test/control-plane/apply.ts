@@ -40,7 +40,7 @@ async function addressOf(client: ApiClient, { apiVersion, kind, metadata }: Mani
   return `${root}${namespace}/${resource.name}/${metadata.name}`;
 }
 
-/** Server-side apply of one object; a dry run changes nothing. The answer is the caller's to judge. */
+/** Server-side apply of one object; a dry run changes nothing. The caller must check the response. */
 export async function apply(client: ApiClient, manifest: Manifest, { dryRun }: { dryRun: boolean }): Promise<ApiAnswer> {
   const query = `fieldManager=signalman-tests&force=true&fieldValidation=Strict${dryRun ? "&dryRun=All" : ""}`;
   const path = `${await addressOf(client, manifest)}?${query}`;

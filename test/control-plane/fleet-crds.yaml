@@ -1,5 +1,5 @@
-# Fleet's kinds as the tests need them: every field is kept as it is sent, and status has an address of its own.
-# Fleet's own definitions say more; nothing here depends on what they refuse or default.
+# Minimal CRDs for Fleet: every field is preserved, and status is a subresource. No test depends on the validation or defaults of
+# Fleet's full CRDs.
 ---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition

@@ -1,4 +1,4 @@
-# Fleet's kind for charts without git, apart from the others: all tests but those about it show that Signalman does without.
+# Fleet's CRD for charts without git. It is separate so that the other tests show that Signalman works without it.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:

@@ -14,9 +14,9 @@ import { ApiClient } from "../contract/api-client.ts";
 /** A real kube-apiserver with an etcd of its own. */
 export interface ControlPlane {
   readonly url: string;
-  /** Of an administrator. */
+  /** An administrator's token. */
   readonly token: string;
-  /** Of the ServiceAccount that `deploy/` declares: it may do what deploy's roles allow, once they are applied. */
+  /** The token of the ServiceAccount in `deploy/`. It gets its permissions when the roles there are applied. */
   readonly serviceAccountToken: string;
   /** PEM. */
   readonly certificateAuthority: string;
@@ -89,7 +89,7 @@ class Program {
   }
 }
 
-/** Asks again until the answer is yes. Throws when the time is over or the program has ended. */
+/** Polls until the condition is true. Throws on timeout, or if the program has exited. */
 async function until(program: Program, isReady: () => Promise<boolean>): Promise<void> {
   const deadline = Date.now() + startMs;
   for (;;) {
@@ -100,7 +100,7 @@ async function until(program: Program, isReady: () => Promise<boolean>): Promise
   }
 }
 
-/** Adds the program to `programs` before it waits, so that whoever stops finds it. */
+/** Adds the program to `programs` before waiting, so that cleanup can find it. */
 async function startEtcd(folder: string, programs: Program[]): Promise<string> {
   const url = `http://127.0.0.1:${await freePort()}`;
   const peerUrl = `http://127.0.0.1:${await freePort()}`;
@@ -212,8 +212,8 @@ async function compactEtcd(etcdUrl: string): Promise<void> {
 }
 
 /**
- * Starts etcd and kube-apiserver on free ports, with everything they write in a temporary folder, and waits until they are ready.
- * Throws with the program's last words where one does not start.
+ * Starts etcd and kube-apiserver on free ports, with their files in a temporary folder, and waits until they are ready. If a
+ * program does not start, throws with its last log lines.
  */
 export async function startControlPlane(): Promise<ControlPlane> {
   const folder = await mkdtemp(join(tmpdir(), "signalman-control-plane-"));

@@ -9,9 +9,9 @@ import { sampleRule } from "../samples/rollout.ts";
 import { alertRules } from "./alert-rules.ts";
 import { unknownIn } from "./asked-series.ts";
 
-/** That they fire is test/alerts' to prove, which needs promtool; here, that they ask for what the program says. */
+/** This file checks that the alerts query exported metrics. test/alerts, which needs promtool, checks that they fire. */
 
-/** Every line of `/metrics` once all has happened that an alert is about. */
+/** The lines of `/metrics` after every problem that has an alert has occurred. */
 async function troubledLines(): Promise<readonly string[]> {
   const metrics = await createMetrics();
   const ignore = () => {};
@@ -34,7 +34,7 @@ async function troubledLines(): Promise<readonly string[]> {
 
 const troubled = await troubledLines();
 
-test.each(alertRules)("$alert asks for series that the program says", ({ expr }) => {
+test.each(alertRules)("$alert queries series that Signalman exports", ({ expr }) => {
   const asked = [...expr.matchAll(/(signalman_\w+)(?:\{(.*?)\})?/g)];
   expect(asked).not.toEqual([]);
   for (const [selector, name = "", matchers = ""] of asked) {
@@ -45,6 +45,6 @@ test.each(alertRules)("$alert asks for series that the program says", ({ expr })
   }
 });
 
-test.each(alertRules)("$alert names metrics and labels that there are", ({ expr }) => {
+test.each(alertRules)("$alert uses only existing metrics and labels", ({ expr }) => {
   expect(unknownIn(expr)).toEqual([]);
 });

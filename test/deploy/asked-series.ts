@@ -2,11 +2,11 @@ import { type MetricDefinition, metricDefinitions } from "../../src/telemetry/me
 import { createMetrics } from "../../src/telemetry/metrics.ts";
 
 const definitions = new Map<string, MetricDefinition>(Object.entries<MetricDefinition>(metricDefinitions));
-/** Prometheus itself knows where it scraped a series. */
+/** Prometheus adds these labels when it scrapes. */
 const labelsOfPrometheus = ["cluster", "namespace", "pod"];
 const { body } = await (await createMetrics()).scrape();
-/** Those of the process too: `process_resident_memory_bytes`. */
-const said = new Set([...body.matchAll(/^# TYPE (\w+)/gm)].map(([, name = ""]) => name));
+/** Includes process metrics, such as `process_resident_memory_bytes`. */
+const exported = new Set([...body.matchAll(/^# TYPE (\w+)/gm)].map(([, name = ""]) => name));
 
 /** Lists the metrics and labels that a PromQL query uses and the program does not export. */
 export function unknownIn(expression: string): readonly string[] {
@@ -21,7 +21,7 @@ export function unknownIn(expression: string): readonly string[] {
     [...it.matchAll(/(\w+)\s*[!=]/g)].map(([, name = ""]) => name),
   );
   return [
-    ...metrics.filter((it) => !said.has(it)),
+    ...metrics.filter((it) => !exported.has(it)),
     ...[...lists, ...matchers].filter((it) => !labels.has(it)).map((it) => `label ${it}`),
   ];
 }

@@ -14,10 +14,10 @@ const file = join(import.meta.dirname, "../../deploy/chart/files/dashboard.json"
 const { panels } = JSON.parse(readFileSync(file, "utf8")) as { panels: readonly Panel[] };
 const queries = panels.flatMap(({ title, targets }) => targets.map((it) => ({ title, ...it })));
 
-test.each(queries)("$title asks for what the program says", ({ expr, legendFormat }) => {
+test.each(queries)("$title queries metrics that Signalman exports", ({ expr, legendFormat }) => {
   expect(expr).toMatch(/\b(?:signalman|process)_/);
   expect(unknownIn(expr)).toEqual([]);
-  // A name of a line is made of labels that the query leaves.
+  // A legend may use only labels that the query keeps.
   const left = new Set(/\bby \(([^)]*)\)/.exec(expr)?.[1]?.split(", "));
   const named = [...legendFormat.matchAll(/\{\{(\w+)\}\}/g)].map(([, name = ""]) => name);
   expect(named.filter((it) => !left.has(it))).toEqual([]);

@@ -63,14 +63,14 @@ describe("deploy/", () => {
     expect(await grants("signalman.yaml", "secrets-all-namespaces.yaml")).toEqual(expected);
   });
 
-  test("Secrets are read by name alone, and by a role that can be left out", async () => {
+  test("Secrets are read only by name, through an optional role", async () => {
     expect(Object.keys(await grants("signalman.yaml"))).not.toContain("/secrets");
     expect(await grants("secrets-one-namespace.yaml")).toEqual({ "/secrets": ["get"] });
     const one = (await readManifests(join(deploy, "secrets-one-namespace.yaml"))).map(({ kind }) => kind);
     expect(one).toEqual(["Role", "RoleBinding"]);
   });
 
-  test("leases are a matter of Signalman's own namespace", async () => {
+  test("access to Leases is limited to Signalman's own namespace", async () => {
     const roles = (await readManifests(join(deploy, "signalman.yaml"))).filter(isRole);
     const leases = roles.filter(({ rules }) => (rules as readonly Rule[]).some((rule) => rule.resources.includes("leases")));
     expect(leases.map(({ kind, metadata }) => `${kind} ${metadata.namespace}`)).toEqual(["Role signalman"]);
@@ -88,12 +88,12 @@ describe("deploy/", () => {
     expect(dockerfile).toContain(`USER ${pod.securityContext.runAsUser}:${pod.securityContext.runAsGroup}\n`);
   });
 
-  test("webhooks alone start without a Secret", async () => {
+  test("an installation with only webhooks starts without a Secret", async () => {
     const { container } = await deployment();
     expect(container.envFrom).toEqual([{ secretRef: { name: secretName, optional: true } }]);
   });
 
-  test("it listens on all addresses: a cluster may have IPv6 alone", async () => {
+  test("it listens on all addresses, because a cluster may have only IPv6", async () => {
     const { container } = await deployment();
     expect(container.env.map(({ name }) => name)).not.toContain("HOST");
   });

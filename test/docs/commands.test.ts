@@ -16,7 +16,7 @@ const { scripts } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"))
 describe("a block that says `sh test` is run", () => {
   const tested = placed.filter(({ info }) => info === "sh test");
 
-  test("there are some", () => expect(tested.length).toBeGreaterThan(1));
+  test("such blocks exist", () => expect(tested.length).toBeGreaterThan(1));
 
   test.each(tested)("$place", async ({ text }) => {
     const path = `${join(root, "node_modules/.bin")}${delimiter}${process.env["PATH"] ?? ""}`;
@@ -30,12 +30,12 @@ describe("a block that says `sh test` is run", () => {
   });
 });
 
-describe("what commands name is there", () => {
+describe("the scripts, verbs, flags and paths in commands exist", () => {
   test.each(placed)("$place", (block) => {
     expect(wrongIn(block)).toEqual([]);
   });
 
-  test("in the text as well", () => {
+  test("also in inline code", () => {
     const wrong = documents.flatMap(({ file, codes }) =>
       codes
         .filter(({ text }) => /^(npm |bin\/signalman |signalman [a-z]|deploy\/)/.test(text))

@@ -29,7 +29,7 @@ const rowsOf = (file: string) =>
 describe("configuration.md", () => {
   const rows = rowsOf("docs/configuration.md");
 
-  test("which event is whose default", () => {
+  test("lists the default events of each destination type", () => {
     expect([...rows.keys()].filter((it) => /^(?:GitRepo|Bundle|Cluster)[A-Z]/.test(it))).toEqual([...webhookEvents]);
     for (const event of webhookEvents) {
       const [, gitHub, webhook] = rows.get(event) ?? [];
@@ -74,7 +74,7 @@ describe("github.md", () => {
     expect(told).toEqual(wanted);
   });
 
-  test("each way to speak to GitHub is one that `run` starts with", () => {
+  test("`run` accepts each documented way to authenticate to GitHub", () => {
     const text = textOf("docs/github.md");
     const ways = [...text.matchAll(/^\| (?:a GitHub App|a token|not at all)[^|]*\| ([^|]*)\| ([^|]*)\|$/gm)];
     expect(ways).toHaveLength(4);
@@ -85,7 +85,7 @@ describe("github.md", () => {
         .filter((it) => it !== "PRIVATE_KEY_PATH");
       const env = Object.fromEntries(named.map((it) => [it, values[it] ?? "x"]));
       const read = readSettings("run", { args: [...flags.matchAll(/--[a-z-]+/g)].map(([flag]) => flag), env });
-      // Whether this process can make code from strings is another matter.
+      // Code generation from strings is not under test here.
       const problems = read.kind === "refused" ? read.problems.filter((it) => it.code !== "UnsafeRuntime") : [];
       expect({ named, problems }).toEqual({ named, problems: [] });
     }
@@ -139,7 +139,7 @@ describe("bounds are those of src/core/limits.ts", () => {
 describe("code-map.md", () => {
   const named = new Set(documents.get("docs/code-map.md")?.codes.map(({ text }) => text));
 
-  test("names every room of the core, and every file beside them", () => {
+  test("names every folder and top-level file of the core", () => {
     const entries = readdirSync(join(root, "src/core"), { withFileTypes: true }).filter((it) => !it.name.endsWith(".test.ts"));
     const names = entries.map((it) => (it.isDirectory() ? `core/${it.name}` : it.name));
     expect(
@@ -147,19 +147,19 @@ describe("code-map.md", () => {
     ).toEqual([]);
   });
 
-  test("tells the order of the rooms as lint holds it", () => {
+  test("lists the core's folders in the order that lint enforces", () => {
     const [, list = ""] = /const coreRooms = \[([^\]]*)\]/.exec(readFileSync(join(root, "lint/rooms.js"), "utf8")) ?? [];
     const told = [...textOf("docs/code-map.md").matchAll(/^\| `core\/([^`]+)` \|/gm)].map(([, room]) => room);
     expect(told).toEqual(list.match(/[\w./]+/g));
   });
 });
 
-test("webhooks.md tells every helper", () => {
+test("webhooks.md documents every helper", () => {
   const told = [...textOf("docs/webhooks.md").matchAll(/^\| `\{\{(\w+)(?: \w+)+\}\}`/gm)].map(([, name]) => name);
   expect(new Set(told)).toEqual(new Set(helperNames));
 });
 
-test("README.md: what the demo tells is of its story", () => {
+test("README.md: the demo's output comes from its story", () => {
   const blocks = documents.get("README.md")?.blocks ?? [];
   const told = blocks.find(({ info, text }) => info === "text" && text.includes("  Fleet  "));
   const title = told?.text.split("\n")[0] ?? "?";
@@ -177,7 +177,7 @@ test("the README's table has every verb", () => {
   expect(told).toEqual([...verbs]);
 });
 
-test("variables that documents name are the program's", () => {
+test("every variable in the documents is a real setting", () => {
   const known = new Set(Object.values(settingsTable).map((it) => it.variable));
   const named = [...documents.values()]
     .filter(({ file }) => !file.startsWith("docs/reference/"))

@@ -22,8 +22,8 @@ import { streamMemory } from "./stream-memory.ts";
 const stream = "Notification/fleet-default/deployments/chat:fleet-default/shop:";
 
 /**
- * Parts of the documents that the program makes: what stands there between `<!-- made: NAME -->` and `<!-- /made -->` is exactly this.
- * `node test/docs/write-made.ts` writes them anew.
+ * The generated parts of the documents, between `<!-- made: NAME -->` and `<!-- /made -->`. `node test/docs/write-made.ts`
+ * rewrites them.
  */
 export const made: Readonly<Record<string, () => string | Promise<string>>> = {
   statuses: () => fenced("text", statuses()),
@@ -45,12 +45,12 @@ export interface MadePart {
   readonly text: string;
 }
 
-/** The parts of a document that say to be made. */
+/** The parts of a document that are marked as generated. */
 export function madeParts(document: string): readonly MadePart[] {
   return [...document.matchAll(marks)].map(([, name = "", text = ""]) => ({ name, text }));
 }
 
-/** The document with every made part as the program makes it now. Throws for a name that nobody makes. */
+/** The document with its generated parts updated. Throws for an unknown part name. */
 export async function remade(document: string): Promise<string> {
   const texts = new Map<string, string>();
   for (const { name } of madeParts(document)) {

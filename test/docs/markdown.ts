@@ -1,13 +1,13 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
-/** Where the repository lies; documents name their files from there. */
+/** The repository's root. Document paths are relative to it. */
 export const root = join(import.meta.dirname, "../..");
 
 /** A fenced block. `info` is all that stands behind the fence: the language first, then words for the tests ("sh test"). */
 export interface Block {
   readonly file: string;
-  /** Of the fence, from 1. */
+  /** The line of the opening fence, counted from 1. */
   readonly line: number;
   readonly info: string;
   readonly text: string;
@@ -24,7 +24,7 @@ export interface Document {
   readonly blocks: readonly Block[];
   /** Inline links outside of blocks and code, with their anchors. */
   readonly links: readonly Link[];
-  /** As GitHub makes them of headings. */
+  /** The anchors that GitHub generates from the headings. */
   readonly anchors: ReadonlySet<string>;
   /** The texts in single backquotes. */
   readonly codes: readonly { readonly line: number; readonly text: string }[];
@@ -69,7 +69,7 @@ function linksOf({ line, text }: { line: number; text: string }): Link[] {
   return [...plain.matchAll(/\[[^\]]*\]\(([^)\s]+)\)/g)].map(([, target = ""]) => ({ line, target }));
 }
 
-/** GitHub's rule: small letters, no punctuation but "-" and "_", spaces become "-", a repeated one is counted. */
+/** GitHub's rule: lowercase, no punctuation except "-" and "_", spaces become "-", and duplicates get a number. */
 function anchorsOf(lines: readonly string[]): ReadonlySet<string> {
   const anchors = new Set<string>();
   for (const line of lines) {

@@ -29,7 +29,7 @@ test.each(recipes)("%s passes `check`", async (file) => {
   expect(await runCommand(check, [join(root, file)])).toMatchObject({ exitCode: 0, stdout: "" });
 });
 
-test.each(recipes)("%s: what it sends at any event is JSON", async (file) => {
+test.each(recipes)("%s sends valid JSON for every event", async (file) => {
   let sent = 0;
   for (const event of webhookEvents) {
     for (const { request } of await rendered(file, event)) {
@@ -40,7 +40,7 @@ test.each(recipes)("%s: what it sends at any event is JSON", async (file) => {
   expect(sent).toBeGreaterThan(1);
 });
 
-test("what each sends at a failure, and when it is mended", async () => {
+test("each recipe's messages for a failure and for the recovery", async () => {
   const told: string[] = [];
   for (const file of recipes) {
     for (const event of ["GitRepoFailed", "GitRepoReady"]) {

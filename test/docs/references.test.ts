@@ -6,7 +6,7 @@ import { readDocuments, root } from "./markdown.ts";
 const documents = new Map(readDocuments().map((it) => [it.file, it]));
 const folders = ["src", "simulator", "test", "bench", "scripts", "lint"];
 
-test("what comments cite is in the repository: sections of facts, and places in documents", () => {
+test("the document sections that comments cite exist", () => {
   // The tests of documents have documents of their own.
   const files = folders.flatMap((it) => globSync(`${it}/**/*.{ts,js}`, { cwd: root, exclude: ["test/docs/**"] }));
   const references = files.flatMap((file) => {

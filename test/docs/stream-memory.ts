@@ -50,9 +50,9 @@ export function streamMemory(): string[][] {
 
 function remembered({ acknowledged, possible, history }: StreamState): string[] {
   const turns = history.turns.map(({ commit, outcome, shows }) => `${commit} ${outcome}, ${shows || "nothing"}`);
-  return [acknowledged === null ? "" : toldText(acknowledged), possible.map(toldText).join(", "), turns.join(" · ")];
+  return [acknowledged === null ? "" : positionText(acknowledged), possible.map(positionText).join(", "), turns.join(" · ")];
 }
 
-function toldText({ epoch, commit, event }: ReceiverPosition): string {
+function positionText({ epoch, commit, event }: ReceiverPosition): string {
   return `${commit} ${event}${epoch > 0 ? `, epoch ${epoch}` : ""}`;
 }

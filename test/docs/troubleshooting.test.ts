@@ -26,7 +26,7 @@ const deliveringCodes: Readonly<
   Unauthorized: true,
 };
 
-test("docs/troubleshooting.md explains exactly the codes that there are, in order", async () => {
+test("docs/troubleshooting.md explains exactly the existing codes, in order", async () => {
   const page = await readFile(join(import.meta.dirname, "../../docs/troubleshooting.md"), "utf8");
   const sections = page.split(/^## /m).slice(1);
   const told = sections.map((section) => [...section.matchAll(/^### (\w+)\n\n(\S)/gm)].map((it) => it[1]));

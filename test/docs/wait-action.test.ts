@@ -18,7 +18,7 @@ const action = parse(readFileSync(join(root, "wait/action.yml"), "utf8")) as Act
 const page = parseDocument("waiting.md", readFileSync(join(root, "docs/waiting.md"), "utf8"));
 const workflow = parse(page.blocks.find(({ info }) => info === "yaml")?.text ?? "") as Workflow;
 
-test("the workflow to copy goes on when its commit's status says success, as a runner runs the action", async () => {
+test("the example workflow continues when its commit's status is success", async () => {
   const github = await gitHubUnderTest();
   try {
     const given = workflow.jobs["smoke-test"].steps[0].with;

@@ -3,7 +3,7 @@ import { proseWidth, wrapProse } from "../../scripts/wrap/wrap-prose.ts";
 
 const long = "word ".repeat(30).trim();
 
-test("a long paragraph is wrapped, and an entry of a list under its own text", () => {
+test("a long paragraph is wrapped, and a list item keeps its indentation", () => {
   const first = "word ".repeat(20).trim();
   expect(wrapProse(long)).toBe(`${first}\n${"word ".repeat(10).trim()}`);
   expect(wrapProse(`- short\n- ${long}`).split("\n")).toEqual([

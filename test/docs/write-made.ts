@@ -1,4 +1,4 @@
-/** Writes the made parts of the documents (made.ts) anew: `node test/docs/write-made.ts`. */
+/** Rewrites the generated parts of the documents (made.ts): `node test/docs/write-made.ts`. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { remade } from "./made.ts";

@@ -15,7 +15,7 @@ let stage: Stage;
 let fleet: PlayedFleet;
 let product: ProductProcess;
 let mirrored: MirroredObjects;
-/** Another GitHub than the one that Signalman itself speaks to, on another host. */
+/** A second GitHub, on another host than Signalman's default GitHub. */
 let ghes: GitHubWorld;
 let face: { url: string; close(): Promise<void> };
 let apiUrl: string;
@@ -70,7 +70,7 @@ async function condition(name: string, type: "Ready" | "Delivering"): Promise<st
   return found === undefined ? "" : `${found["status"]} ${found["reason"]}: ${found["message"]}`;
 }
 
-/** A GitRepo whose repository is acme/<name> on the other GitHub; returns what pushes to it. */
+/** Adds a GitRepo for acme/<name> on the second GitHub. Returns a function that pushes to it. */
 async function gitRepoOnGhes(name: string): Promise<(...outcome: [Parameters<PlayedFleet["commit"]>[1]?]) => Promise<string>> {
   const repo = `https://localhost/acme/${name}.git`;
   const push = async (outcome?: Parameters<PlayedFleet["commit"]>[1]) => {
@@ -92,7 +92,7 @@ function shown(name: string, sha: string): string {
 const writesTo = (world: GitHubWorld, name: string) =>
   world.requests.filter((it) => it.method === "POST" && it.path.includes(`/acme/${name}/`)).length;
 
-test("a GHES beside github.com, by a token: a Secret that comes late is waited for, a changed one is used, and the last word is its own too", async () => {
+test("a GHES with a token: a late Secret is waited for, and a changed token is used, also for the closing status", async () => {
   const push = await gitRepoOnGhes("shop");
   await notify("shop", [
     { name: "status", github: { commitStatus: {}, ...byToken("shop") } },
@@ -105,9 +105,9 @@ test("a GHES beside github.com, by a token: a Secret that comes late is waited f
   const first = await push();
   const headSha = fleet.pullRequest("shop", { number: 7, sha: first });
   ghes.repository("acme/shop").recordMergedPullRequest({ number: 7, title: "Change", headSha, mergeCommitSha: first });
-  await until("it is told", () => shown("shop", first) === `${success} by ada`);
+  await until("it is reported", () => shown("shop", first) === `${success} by ada`);
   const comments = () => ghes.comments("acme/shop", 7).map((it) => `${it.author.login}: ${/Deployed/.exec(it.body)?.[0]}`);
-  await until("its pull request is told", () => comments().length > 0);
+  await until("its pull request is notified", () => comments().length > 0);
   expect(comments()).toEqual(["ada: Deployed"]);
 
   await stage.client.patch(`${secrets}/shop`, { stringData: { token: "eve-token" } });
@@ -138,7 +138,7 @@ test("another App, on the other GitHub: check runs and statuses are by its bot",
   expect(writesTo(stage.github, "web")).toBe(0);
 });
 
-test("levels: who names another GitHub inherits no token, and Signalman's own goes to none but its own", async () => {
+test("an override with another apiUrl inherits no token, and Signalman's own token goes only to the default GitHub", async () => {
   const push = await gitRepoOnGhes("levels");
   await secret("platform", { token: "ada-token" });
   const tokenSecretRef = { namespace, name: "platform", key: "token" };

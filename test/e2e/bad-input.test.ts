@@ -7,7 +7,7 @@ import { repoOf } from "./played-fleet.ts";
 import { namespace, SimulatedStage } from "./simulated-stage.ts";
 import { until } from "./until.ts";
 
-/** Breaks out of whatever holds it: a comment's fence and marker, a table, a line of a log, a header; mentions people; 1 MB of it. */
+/** 1 MB of text that mentions people and tries to escape a comment's fence and marker, a table, a log line and a header. */
 const evil = [
   "error: \u001b[31mred\u001b[0m\r\nX-Evil: 1\u0000\u202e ```",
   "</details> | cell | @acme/owners @everyone <!-- signalman:v1 a/b/c/d --> {{summary}} [x](javascript:alert(1))",
@@ -28,19 +28,19 @@ afterAll(async () => {
   expect(await stage?.stop()).toBe(0);
 });
 
-/** Everything bad is there at once, in one process; the last test shows that it goes on all the same. */
-describe("what is wrong is a clear condition or log line, once, and nothing else stops", () => {
+/** One process gets all the bad input. The last test shows that it still works. */
+describe("bad input gives one clear condition or log line, and stops nothing else", () => {
   describe.concurrent("one at a time", () => {
-    test("objects without spec or status, with unknown states, with fields of other types: nothing is told of them", async () => {
+    test("objects without spec or status, with unknown states or with wrong field types are not reported", async () => {
       stage.notify("garbage", { gitRepos: { names: ["garbage-*"] }, destinations: [status, stage.webhook("garbage")] });
       makeGarbage();
-      // Deployed after everything of it was seen.
+      // This GitRepo is deployed after all the bad objects were seen.
       await stage.commit("after-garbage");
       stage.notify("after-garbage", { destinations: [stage.webhook("after-garbage")] });
       stage.addGitRepo("after-garbage");
-      await until("another GitRepo is told of", () => stage.hooks("after-garbage").length > 0);
+      await until("another GitRepo is reported", () => stage.hooks("after-garbage").length > 0);
       expect(stage.hooks("garbage")).toEqual([]);
-      // One of them shows a commit of a repository that nobody has.
+      // One bad object names a commit in a repository that does not exist.
       expect(stage.warnings("garbage-")).toEqual([expect.stringContaining("GitHub 404")]);
       await until("its condition is there", () => stage.condition("garbage", "Ready").startsWith("True Valid"));
     });
@@ -52,7 +52,10 @@ describe("what is wrong is a clear condition or log line, once, and nothing else
       const number = 1;
       stage.pullRequest("evil", { number, sha });
       stage.addGitRepo("evil");
-      await until("the failure is told", () => stage.status("evil", sha).startsWith("failure") && stage.hooks("evil").length > 0);
+      await until(
+        "the failure is reported",
+        () => stage.status("evil", sha).startsWith("failure") && stage.hooks("evil").length > 0,
+      );
       await until("it is commented", () => stage.github.comments("acme/evil", number).length > 0);
       const description = stage.status("evil", sha);
       expect(Array.from(description).length).toBeLessThanOrEqual("failure ".length + limits.statusDescriptionMax);
@@ -66,7 +69,7 @@ describe("what is wrong is a clear condition or log line, once, and nothing else
       expect(stage.product.log.filter((line) => line.length > 20_000)).toEqual([]);
     });
 
-    test("a bad Notification: Ready=False and one Warning event with the path; mended, it reports", async () => {
+    test("an invalid Notification gets Ready=False and one Warning event with the path, and works once fixed", async () => {
       await stage.commit("bad");
       stage.notify("bad", { destinations: [{ ...status, events: ["GitRepoDone"] }] });
       stage.addGitRepo("bad");
@@ -75,13 +78,13 @@ describe("what is wrong is a clear condition or log line, once, and nothing else
       await until("the event is there", () => stage.events("bad").length > 0);
       expect(stage.events("bad")).toEqual([expect.stringMatching(/^Warning UnknownValue: .*GitRepoDone/s)]);
       stage.patch(kinds.notification, "bad", { spec: { destinations: [status] } });
-      await until("it is mended", () => stage.condition("bad", "Ready").startsWith("True"));
+      await until("it is fixed", () => stage.condition("bad", "Ready").startsWith("True"));
       const next = await stage.commit("bad");
       await until("it reports", () => stage.status("bad", next) === success);
       expect(stage.events("bad")).toHaveLength(1);
     });
 
-    test("a Notification that turned bad does not go on in its last good form", async () => {
+    test("a Notification that becomes invalid does not keep using its last valid spec", async () => {
       await stage.commit("turned");
       stage.notify("turned", { destinations: [stage.webhook("turned")] });
       stage.notify("turned-witness", { gitRepos: { names: ["turned"] }, destinations: [stage.webhook("turned-witness")] });
@@ -94,7 +97,7 @@ describe("what is wrong is a clear condition or log line, once, and nothing else
       expect(stage.hooks("turned")).toHaveLength(1);
     });
 
-    test("a Secret that is missing: a condition, one event, one log line; made, and the Notification touched, it is sent", async () => {
+    test("a missing Secret gives a condition, one event and one log line; after the fix, the message is sent", async () => {
       await stage.commit("secret");
       const auth = { bearer: { secretRef: { name: "hook", key: "token" } } };
       stage.notify("secret", { destinations: [status, stage.webhook("secret", { auth })] });
@@ -112,7 +115,7 @@ describe("what is wrong is a clear condition or log line, once, and nothing else
       expect(stage.product.log.filter((line) => line.includes("hunter2"))).toEqual([]);
     });
 
-    test("an address that refuses is mended: sent there at once, and nothing more to the old one", async () => {
+    test("after a refusing URL is replaced, the message goes to the new URL at once, and no more to the old one", async () => {
       const old = createReceiverWorld({ now: () => Date.now() });
       const face = await startWebhookReceiver(old);
       try {
@@ -138,7 +141,7 @@ describe("what is wrong is a clear condition or log line, once, and nothing else
       stage.mirror(name, repo);
       stage.notify(name, { destinations: [status, stage.webhook(name)] });
       stage.addGitRepo(name, repo);
-      await until("the webhook is told", () => stage.hooks(name).length > 0);
+      await until("the webhook is notified", () => stage.hooks(name).length > 0);
       await until("the status's trouble is said", () => stage.condition(name, "Delivering").startsWith(`False ${code}`), 20_000);
       expect(stage.condition(name, "Delivering")).toContain(words);
       expect(stage.warnings(`Notification/fleet-default/${name}/status`)).toHaveLength(1);
@@ -152,7 +155,7 @@ describe("what is wrong is a clear condition or log line, once, and nothing else
       stage.mirror("payroll", repo);
       stage.notify("payroll", { destinations: [status, comment, stage.webhook("payroll")] });
       stage.addGitRepo("payroll", repo);
-      await until("the webhook is told", () => stage.hooks("payroll").length > 0);
+      await until("the webhook is notified", () => stage.hooks("payroll").length > 0);
       await until("it is said", () => stage.condition("payroll", "Ready").startsWith("False RepositoryNotAllowed"), 20_000);
       expect(stage.condition("payroll", "Ready")).toContain("--repository-policy fleet-default=others/payroll");
       expect(stage.github.statuses("others/payroll", sha)).toEqual([]);
@@ -166,7 +169,7 @@ describe("what is wrong is a clear condition or log line, once, and nothing else
       const isTried = () => stage.github.requests.some((it) => it.path.includes(sha) && it.status === 422);
       await until("it was tried", isTried);
       stage.github.repository("acme/early").revealCommit(sha);
-      await until("it is told", () => stage.status("early", sha) === success, 30_000);
+      await until("it is reported", () => stage.status("early", sha) === success, 30_000);
       expect(stage.warnings("Notification/fleet-default/early/")).toEqual([]);
     });
 
@@ -188,7 +191,7 @@ describe("what is wrong is a clear condition or log line, once, and nothing else
       await until("nothing of it waits", isAtRest, 20_000);
     });
 
-    test("a GitRepo that is made anew before its commit was deployed: it ends as deployed", async () => {
+    test("a GitRepo that is recreated during a rollout ends as deployed", async () => {
       const sha = await stage.commit("anew", { kind: "neverReady", message: "no pods" });
       stage.notify("anew", { destinations: [status, stage.webhook("anew")] });
       stage.addGitRepo("anew");
@@ -197,7 +200,7 @@ describe("what is wrong is a clear condition or log line, once, and nothing else
       await until("it is gone", () => stage.objects.find(kinds.gitRepo, { namespace, name: "anew" }) === undefined);
       const next = await stage.commit("anew");
       stage.addGitRepo("anew");
-      await until("it is told", () => stage.status("anew", next) === success && stage.hooks("anew").length === 1);
+      await until("it is reported", () => stage.status("anew", next) === success && stage.hooks("anew").length === 1);
       expect(stage.status("anew", sha)).not.toMatch(/^pending/);
     });
 
@@ -210,11 +213,11 @@ describe("what is wrong is a clear condition or log line, once, and nothing else
         const first = await stage.commit(conversation);
         stage.notify(conversation, { destinations: [status, comment] });
         stage.addGitRepo(conversation);
-        await until("the first one is told", () => stage.status(conversation, first) === success);
+        await until("the first one is reported", () => stage.status(conversation, first) === success);
         const sha = await stage.commit(conversation);
         const headSha = stage.pullRequest(conversation, { number: 3, sha });
         stage.github.repository(`acme/${conversation}`).setConversation(3, conversation);
-        await until("the second one is told", () => stage.status(conversation, headSha) === success);
+        await until("the second one is reported", () => stage.status(conversation, headSha) === success);
         await until(
           "the comment was tried",
           () => stage.warnings(`Notification/fleet-default/${conversation}/pr`, "#3").length > 0,
@@ -225,15 +228,15 @@ describe("what is wrong is a clear condition or log line, once, and nothing else
     );
   });
 
-  test("with all of that around, a new commit is told at once, and nothing was logged as an error", async () => {
+  test("despite all the bad input, a new commit is reported at once and no error is logged", async () => {
     await stage.commit("canary");
     stage.notify("canary", { destinations: [status, comment, stage.webhook("canary")] });
     stage.addGitRepo("canary");
-    await until("the first one is told", () => stage.hooks("canary").length === 1);
+    await until("the first one is reported", () => stage.hooks("canary").length === 1);
     const sha = await stage.commit("canary");
     stage.pullRequest("canary", { number: 9, sha });
     await until(
-      "status and webhook are told",
+      "status and webhook are notified",
       () => stage.status("canary", sha) === success && stage.hooks("canary").length === 2,
     );
     await until("it is commented", () => stage.github.comments("acme/canary", 9).length === 1);
@@ -242,7 +245,7 @@ describe("what is wrong is a clear condition or log line, once, and nothing else
   });
 });
 
-/** Objects as nobody makes them, with labels and owners that tie them to one another. */
+/** Malformed objects, linked by their labels and owners. */
 function makeGarbage(): void {
   const odd = "garbage-odd-types";
   const labels = { "fleet.cattle.io/repo-name": odd };

@@ -17,7 +17,7 @@ const gitRepoCount = 20;
 const rolloutsOfEach = 10;
 /** The seed fixes the users' actions and which replica is killed when. Their exact timing still differs in each run. */
 const seed = Number(process.env["CHAOS_SEED"] ?? 1);
-/** Pauses of receivers that were down, and a lease that has to run out. */
+/** Allows for the retry pauses of receivers that were down, and for a Lease to expire. */
 const quietMs = 90_000;
 /** Two minutes where the machine has nothing else to do. */
 const chaosMs = 600_000;
@@ -37,7 +37,7 @@ afterAll(async () => {
   await stage?.stop();
 });
 
-/** GitHub limits us, is down, answers nothing, and loses answers, one after the other, until it is over. */
+/** Cycles GitHub through rate limits, outages, hangs and lost responses until the run ends. */
 async function troubleGitHub(dice: Dice, isOver: () => boolean): Promise<void> {
   const { github } = stage;
   const write = { method: "POST" } as const;
@@ -56,38 +56,42 @@ async function troubleGitHub(dice: Dice, isOver: () => boolean): Promise<void> {
 }
 
 describe(`${gitRepoCount * rolloutsOfEach} rollouts of ${gitRepoCount} GitRepos while replicas are killed and everybody else fails (CHAOS_SEED=${seed})`, () => {
-  test("nothing is lost, out of order, said twice or untrue, and never do two processes send", { timeout: chaosMs }, async () => {
-    const dice = new Dice(seed);
-    await world.begin();
-    let isOver = false;
-    const haunted = [replicas.haunt(dice.fork("kills"), () => isOver), troubleGitHub(dice.fork("github"), () => isOver)];
-    await Promise.all(world.gitRepos.map((it) => world.rollOut(it, { count: rolloutsOfEach, dice: dice.fork(it.name) }))).finally(
-      () => (isOver = true),
-    );
-    await Promise.all(haunted);
-    world.endFaults();
-    await replicas.killAll();
-    const violations = () => checkVisible(observe(world, replicas.startsMs)).map(({ promise, text }) => `${promise}: ${text}`);
-    await until("everything is told", () => violations().length === 0, quietMs).catch(() => {});
-    // Until nobody is left who could say something more.
-    expect(await replicas.end()).toEqual([0, 0]);
-    const [first = ""] = violations();
-    const concerned = world.gitRepos.find(({ name }) => first.includes(name));
-    const story = concerned === undefined ? "" : storyOf(observe(world, replicas.startsMs), concerned.name);
-    expect(violations(), `${story}\n${replicas.lastWords}`).toEqual([]);
-    expect(oneSender(replicas)).toEqual([]);
-    expect(stage.github.violations).toEqual([]);
-    expect(new Set(replicas.exitCodes)).toEqual(new Set([0]));
-    // The run was what it says: both replicas sent, and much of it arrived more than once or not at all.
-    expect(replicas.kills).toBeGreaterThan(5);
-    expect(new Set(replicas.sendings.map((it) => it.process)).size).toBe(2);
-    // A replica that is killed again and again could have told the last commits alone.
-    const outcomes = observe(world, replicas.startsMs)
-      .ledger.of("status")
-      .filter((it) => it.state !== "pending");
-    const told = new Set(outcomes.map((it) => `${it.sha} ${it.context}`)).size;
-    expect(told).toBeGreaterThan((gitRepoCount * rolloutsOfEach) / 2);
-  });
+  test(
+    "no message is lost, out of order, duplicated or false, and two processes never send at once",
+    { timeout: chaosMs },
+    async () => {
+      const dice = new Dice(seed);
+      await world.begin();
+      let isOver = false;
+      const haunted = [replicas.haunt(dice.fork("kills"), () => isOver), troubleGitHub(dice.fork("github"), () => isOver)];
+      await Promise.all(
+        world.gitRepos.map((it) => world.rollOut(it, { count: rolloutsOfEach, dice: dice.fork(it.name) })),
+      ).finally(() => (isOver = true));
+      await Promise.all(haunted);
+      world.endFaults();
+      await replicas.killAll();
+      const violations = () => checkVisible(observe(world, replicas.startsMs)).map(({ promise, text }) => `${promise}: ${text}`);
+      await until("everything is reported", () => violations().length === 0, quietMs).catch(() => {});
+      // Wait until no process is left that could send more.
+      expect(await replicas.end()).toEqual([0, 0]);
+      const [first = ""] = violations();
+      const concerned = world.gitRepos.find(({ name }) => first.includes(name));
+      const story = concerned === undefined ? "" : storyOf(observe(world, replicas.startsMs), concerned.name);
+      expect(violations(), `${story}\n${replicas.lastWords}`).toEqual([]);
+      expect(oneSender(replicas)).toEqual([]);
+      expect(stage.github.violations).toEqual([]);
+      expect(new Set(replicas.exitCodes)).toEqual(new Set([0]));
+      // Check that the faults took effect: both replicas sent, and many requests were repeated or lost.
+      expect(replicas.kills).toBeGreaterThan(5);
+      expect(new Set(replicas.sendings.map((it) => it.process)).size).toBe(2);
+      // A replica that is killed repeatedly might have reported only the last commits.
+      const outcomes = observe(world, replicas.startsMs)
+        .ledger.of("status")
+        .filter((it) => it.state !== "pending");
+      const told = new Set(outcomes.map((it) => `${it.sha} ${it.context}`)).size;
+      expect(told).toBeGreaterThan((gitRepoCount * rolloutsOfEach) / 2);
+    },
+  );
 
   // Runs the checkers on the records with one change, which imitates a product that breaks a promise.
   const found = (change: (world: ObservedWorld) => ObservedWorld) => checkVisible(change(observe(world, replicas.startsMs)));
@@ -101,7 +105,7 @@ describe(`${gitRepoCount * rolloutsOfEach} rollouts of ${gitRepoCount} GitRepos 
   const lastOf = (entries: readonly Entry[], destination: string) =>
     entries.findLast((it): it is Hook => it.kind === "hook" && it.isTaken && it.stream.includes(`/${destination}:`));
 
-  test("counter-test: every receiver has to hear of every GitRepo, every merged pull request of its outcome, and nobody late of what ran before", () => {
+  test("counter-test: the checkers find a missing webhook, a missing comment and a late success", () => {
     for (const destination of ["board", "log", "chat"]) {
       const isOurs = (it: Entry) => it.kind === "hook" && it.stream.includes(`/${destination}:`);
       const lost = found(withEntries((entries) => entries.filter((it) => !isOurs(it))));
@@ -110,7 +114,7 @@ describe(`${gitRepoCount * rolloutsOfEach} rollouts of ${gitRepoCount} GitRepos 
         promises.filter((it) => it === "nothing lost"),
         destination,
       ).toHaveLength(gitRepoCount);
-      // Only there each message is owed, and not the last one alone.
+      // Only `log` must get every message. The others need only the last.
       expect(promises.includes("every message"), destination).toBe(destination === "log");
     }
     const withoutComments = (observed: ObservedWorld): ObservedWorld => ({
@@ -119,14 +123,14 @@ describe(`${gitRepoCount * rolloutsOfEach} rollouts of ${gitRepoCount} GitRepos 
     });
     expect(doctored(withoutComments)).toContain("conversations");
     const late = (observed: ObservedWorld) =>
-      withEntries((entries) => entries.map((it) => (it.kind === "status" && it.state === "success" ? told(observed, it) : it)))(
-        observed,
-      );
+      withEntries((entries) =>
+        entries.map((it) => (it.kind === "status" && it.state === "success" ? postedLate(observed, it) : it)),
+      )(observed);
     expect(doctored(late)).toContain("truth");
   });
 
   /** The same status as if it had been posted three seconds after the clusters went on to something else. */
-  function told(observed: ObservedWorld, status: Status): Status {
+  function postedLate(observed: ObservedWorld, status: Status): Status {
     const { truth, nowMs } = observed;
     const gitRepo = gitRepoOf(status.context);
     const { tree } = observed.find(gitRepo).repository.commit(status.sha);

@@ -20,7 +20,7 @@ const crds = join(import.meta.dirname, "../../deploy/crds");
 const group = "/apis/signalman.dev/v1alpha1";
 const notifications = `${group}/namespaces/fleet-default/notifications`;
 
-/** No objects that could be sent, or of kinds that the server does not know. */
+/** These cases are not objects that can be sent, or have kinds that the server does not know. */
 const unsendable = new Set([
   "a list instead of an object",
   "nothing",
@@ -38,7 +38,7 @@ function refusedFields({ body }: ApiAnswer): readonly string[] {
   return [...unknown, ...(details?.causes ?? []).map((it) => it.field)].filter((it) => it !== "<nil>");
 }
 
-/** One names the other, or something in it. */
+/** True if one path equals or contains the other. */
 function agree(one: string, other: string): boolean {
   return one.startsWith(other) || other.startsWith(one);
 }
@@ -71,7 +71,7 @@ describe("the CRDs on a real API server", () => {
     ([title]) => !unsendable.has(title),
   );
 
-  test.each(bad)("%s: refused at the field that check names, or by check alone for a reason", async (title, yaml) => {
+  test.each(bad)("%s: refused at the field that check names, or only by check for a listed reason", async (title, yaml) => {
     const answer = await create(parse(yaml) as { kind: string });
     if (refusedByCheckAlone[title] !== undefined) {
       expect({ code: answer.code, reason: refusedByCheckAlone[title] }).toMatchObject({ code: 201 });
@@ -85,7 +85,7 @@ describe("the CRDs on a real API server", () => {
     });
   });
 
-  test("the reasons are about objects of the table", () => {
+  test("every listed reason belongs to an existing case", () => {
     const titles = new Set(bad.map(([title]) => title));
     expect(Object.keys(refusedByCheckAlone).filter((it) => !titles.has(it))).toEqual([]);
   });
@@ -209,17 +209,20 @@ describe("the CRDs on a real API server", () => {
     expect(parsed).toMatchObject({ kind: "valid", notification: { spec: { destinations: [{ events: ["GitRepoReady"] }] } } });
   });
 
-  test.each(["events", "on", "true"])("%s is taken, and a foreign event for GitHub refused there", async (name) => {
-    const naming = (...events: readonly string[]) =>
-      create({
-        apiVersion: "signalman.dev/v1alpha1",
-        kind: "Notification",
-        metadata: { name: `named-${name}` },
-        spec: { destinations: [{ name: "a", [name]: events, github: { commitStatus: {} } }] },
-      } as unknown as { kind: string });
-    expect((await naming("GitRepoReady")).code).toBe(201);
-    expect((await naming("GitRepoDegraded")).code).toBe(422);
-  });
+  test.each(["events", "on", "true"])(
+    "%s is accepted, and refuses an event that GitHub destinations do not support",
+    async (name) => {
+      const naming = (...events: readonly string[]) =>
+        create({
+          apiVersion: "signalman.dev/v1alpha1",
+          kind: "Notification",
+          metadata: { name: `named-${name}` },
+          spec: { destinations: [{ name: "a", [name]: events, github: { commitStatus: {} } }] },
+        } as unknown as { kind: string });
+      expect((await naming("GitRepoReady")).code).toBe(201);
+      expect((await naming("GitRepoDegraded")).code).toBe(422);
+    },
+  );
 
   test("kubectl get shows whether a Notification is ready, its streams, and when it last sent", async () => {
     const path = `${notifications}/shown`;
@@ -233,7 +236,7 @@ describe("the CRDs on a real API server", () => {
     expect(await tableOf(path)).toMatchObject({ Name: "shown", Ready: "True", Streams: 12, Pending: 1, "Last sent": "60m" });
   });
 
-  test("kubectl get deliveries shows Notification, destination, what its streams come to, last sent time and last error", async () => {
+  test("kubectl get deliveries shows Notification, destination, stream counts, last sent time and last error", async () => {
     const path = `${group}/namespaces/fleet-default/deliveries`;
     const spec = {
       notification: { kind: "Notification", namespace: "fleet-default", name: "deployments" },

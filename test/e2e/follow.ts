@@ -1,6 +1,6 @@
 import type { ApiClient, WatchLine } from "../contract/api-client.ts";
 
-/** Something of the API server that is watched until `stop`. */
+/** A watch on the API server that runs until `stop`. */
 export interface Followed {
   /** Rejects where the watch broke. */
   stop(): Promise<void>;

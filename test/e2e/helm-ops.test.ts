@@ -77,13 +77,13 @@ const explained = async (...args: readonly string[]) => {
   );
 };
 
-test("a chart is told of where a Notification asks for it: deployed, failed, drifted, an older version again, gone; beside a GitRepo of its name", async () => {
+test("a selected HelmOp is reported as deployed, failed, drifted, downgraded and removed, apart from a GitRepo of its name", async () => {
   await notify("charts", { helmOps: { selector: { matchLabels: { team: "shop" } } } });
   await notify("git", {});
   const sha = await fleet.commit("shop");
   fleet.addGitRepo("shop");
   const ofGit = `fleet-default/shop: ${sha.slice(0, 7)} deployed to 2/2 clusters`;
-  await until("the GitRepo is told to both", () => ["charts", "git"].every((it) => summaries(it).includes(ofGit)));
+  await until("the GitRepo is reported to both", () => ["charts", "git"].every((it) => summaries(it).includes(ofGit)));
 
   const charts = () => summaries("charts").filter((it) => it.startsWith("fleet-default/helmop/shop: "));
   const told = async (summary: string) => {
@@ -103,7 +103,7 @@ test("a chart is told of where a Notification asks for it: deployed, failed, dri
   await told("Deployment shop/web differs in spec.replicas");
   await helmOp.deploy({ version: "1.2.3" });
   await until(
-    "the older version is told again",
+    "the older version is reported again",
     () => charts().filter((it) => it.endsWith(" 1.2.3 deployed to 2/2 clusters")).length === 2,
   );
   await helmOp.remove();

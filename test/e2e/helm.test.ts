@@ -6,7 +6,7 @@ import { startControlPlane } from "../control-plane/start.ts";
 import type { ControlPlane } from "../control-plane/start.ts";
 import { helm } from "../deploy/chart/render.ts";
 
-/** That Pods go on working is test/node's to prove; here, what becomes of the objects. */
+/** This file checks the objects. test/node checks that the Pods keep working. */
 
 const root = join(import.meta.dirname, "../..");
 const execute = promisify(execFile);
@@ -31,7 +31,7 @@ const logLevel = () =>
   shell(`kubectl get deployment signalman --namespace=signalman --output=json |
     node -p 'JSON.parse(require("fs").readFileSync(0)).spec.template.spec.containers[0].env.find(({ name }) => name === "LOG_LEVEL").value'`);
 
-test("what was installed by kubectl goes over to Helm, as docs/install.md says, and is updated by it", async () => {
+test("Helm adopts and updates an installation made with kubectl, as docs/install.md describes", async () => {
   await shell("kubectl apply -k deploy/");
   const uid = await uidOfKind();
   await expect(shell(install)).rejects.toThrow("cannot be imported into the current release");
@@ -42,7 +42,7 @@ test("what was installed by kubectl goes over to Helm, as docs/install.md says, 
   expect(await uidOfKind()).toBe(uid);
 });
 
-test("the kinds, and a Notification that came with the release, outlive it, and belong to the next one", async () => {
+test("the CRDs and the release's Notification survive an uninstall, and the next release adopts them", async () => {
   const uid = await uidOfKind();
   await shell(`${install} --set clusterNotification.enabled=true`);
   const said = await shell("helm uninstall signalman --namespace signalman");

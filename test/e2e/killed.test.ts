@@ -15,7 +15,7 @@ beforeAll(async () => {
 });
 afterAll(async () => stage?.stop());
 
-/** Kills the product at moments that nothing in it could foresee, and starts it again, until the play is over. */
+/** Kills the product at arbitrary moments and restarts it, until the recordings end. */
 async function haunt(isOver: () => boolean): Promise<ProductProcess> {
   let product = stage.startProduct("pod-1");
   for (let killed = 0; killed < kills && !isOver(); killed += 1) {
@@ -28,7 +28,7 @@ async function haunt(isOver: () => boolean): Promise<ProductProcess> {
 }
 
 describe(`killed with SIGKILL ${kills} times on the way`, () => {
-  test("GitHub and the receiver end up with what replay said, in order, and nothing stands there twice", async () => {
+  test("GitHub and the receiver end up as replay predicts, in order and without duplicates", async () => {
     const played = await Promise.all(names.map(readTestRecording));
     let isOver = false;
     const haunted = haunt(() => isOver);
@@ -47,9 +47,9 @@ describe(`killed with SIGKILL ${kills} times on the way`, () => {
 });
 
 /**
- * The last commit ends as replay said, and every other one has an outcome: replay's own, or (where a failure came and went while no process
- * lived long enough to tell it) the outcome of the descendant that it waited for. Webhooks under `latest`: what was superseded meanwhile is not
- * told, so that they are a part of what replay said, in its order, and end with the same one.
+ * The last commit ends as replay predicts. Every other commit has replay's outcome or, if no process lived long enough to report
+ * a brief failure, the outcome of the descendant that it waited for. Under `latest`, superseded webhooks are not sent, so the
+ * webhooks are a subsequence of replay's, with the same last one.
  */
 async function endsWell(recording: Recording): Promise<void> {
   const name = recording.meta.gitrepo;
@@ -57,13 +57,13 @@ async function endsWell(recording: Recording): Promise<void> {
   const told = await expected(recording);
   const end = { status: told.statuses[last], hook: told.hooks.at(-1), pending: [] };
   const now = () => {
-    const { statuses, hooks } = stage.told(recording);
+    const { statuses, hooks } = stage.reported(recording);
     const pending = Object.entries(statuses).filter(([, status]) => status.startsWith("pending"));
     return { status: statuses[last], hook: hooks.at(-1), pending };
   };
-  await until(`${name}: everything is told`, () => JSON.stringify(now()) === JSON.stringify(end), 60_000).catch(() => {});
+  await until(`${name}: everything is reported`, () => JSON.stringify(now()) === JSON.stringify(end), 60_000).catch(() => {});
   expect(now(), name).toEqual(end);
-  const { statuses, hooks } = stage.told(recording);
+  const { statuses, hooks } = stage.reported(recording);
   for (const [sha, status] of Object.entries(statuses)) {
     const shared = [`success Deployed with ${last.slice(0, 7)}`, told.statuses[sha] ?? ""];
     expect(

@@ -6,7 +6,7 @@ import { createReceiverWorld, type ReceiverBehaviour, type ReceiverWorld } from 
 import { MirroredObjects } from "./mirrored-objects.ts";
 import { PlayedFleet, repoOf } from "./played-fleet.ts";
 import { Stage } from "./stage.ts";
-import { toldAt } from "./told-at.ts";
+import { eventsAt } from "./events-at.ts";
 import { until } from "./until.ts";
 
 const namespace = "fleet-default";
@@ -91,8 +91,8 @@ function shown(name: string, sha: string, where = namespace): string {
 interface Hooks {
   readonly world: ReceiverWorld;
   readonly url: string;
-  /** See `toldAt`. */
-  readonly told: (path: string) => readonly string[];
+  /** See `eventsAt`. */
+  readonly received: (path: string) => readonly string[];
 }
 
 /** A receiver of one test's own, that can be down without the others. */
@@ -100,7 +100,7 @@ async function withReceiver(use: (hooks: Hooks) => Promise<void>): Promise<void>
   const world = createReceiverWorld({ now: () => Date.now() });
   const face = await startWebhookReceiver(world);
   try {
-    await use({ world, url: face.url, told: (path) => toldAt(world, path) });
+    await use({ world, url: face.url, received: (path) => eventsAt(world, path) });
   } finally {
     await face.close();
   }
@@ -114,19 +114,19 @@ test("a Secret is changed: token and URL are used from the next send on", () =>
     await fleet.commit("rotated");
     await notify("rotated", { destinations: [{ name: "hook", webhook }] });
     fleet.addGitRepo("rotated");
-    await until("the first commit is told", () => world.accepted().length === 1);
+    await until("the first commit is reported", () => world.accepted().length === 1);
     const changed = { stringData: { token: "two", url: `${url}/two` } };
     expect(await stage.client.patch(pathOf("secrets", { name: "rotated" }), changed)).toMatchObject({ code: 200 });
     await fleet.commit("rotated");
-    await until("the second commit is told", () => world.accepted().length === 2);
+    await until("the second commit is reported", () => world.accepted().length === 2);
     expect(world.requests.map((it) => `${it.path} ${it.headers["authorization"]}`)).toEqual([
       "/one Bearer one",
       "/two Bearer two",
     ]);
   }));
 
-test("a Secret is missing: a condition says which; made, and the Notification touched, the newest state is sent", () =>
-  withReceiver(async ({ world, url, told }) => {
+test("a condition names a missing Secret; once it exists and the Notification is edited, the newest state is sent", () =>
+  withReceiver(async ({ world, url, received }) => {
     const webhook = { urlSecretRef: { name: "late", key: "url" } };
     await fleet.commit("late");
     await notify("late", { destinations: [status, { name: "hook", webhook }] });
@@ -137,13 +137,13 @@ test("a Secret is missing: a condition says which; made, and the Notification to
     await until("the status is not held up by it", () => shown("late", sha) === success);
     await create("secrets", secretOf("late", { url: `${url}/late` }));
     await change("late", { destinations: [status, { name: "hook", webhook: { ...webhook, timeout: "9s" } }] });
-    await until("it is sent", () => told("/late").length === 1);
-    expect([told("/late"), world.requests.length]).toEqual([[`1 GitRepoReady ${sha}`], 1]);
+    await until("it is sent", () => received("/late").length === 1);
+    expect([received("/late"), world.requests.length]).toEqual([[`1 GitRepoReady ${sha}`], 1]);
     await until("all is well", async () => (await condition("late", "Delivering")).startsWith("True"));
   }));
 
-test("suspended with messages waiting: nothing is sent, what is pending is closed; resumed: `every` sends what waited, `latest` what is so", () =>
-  withReceiver(async ({ world, url, told }) => {
+test("suspending holds messages and closes pending statuses; on resume `every` sends its queue, `latest` the current state", () =>
+  withReceiver(async ({ world, url, received }) => {
     const hooks = ["every", "latest"].map((order) => ({ name: order, order, webhook: { url: `${url}/${order}` } }));
     world.behave(down);
     const first = await fleet.commit("muted");
@@ -159,27 +159,27 @@ test("suspended with messages waiting: nothing is sent, what is pending is close
     await until("it is closed", () => shown("muted", stuck) === "error No longer reported");
     world.behave({ kind: "ok" });
     const meanwhile = await fleet.commit("muted");
-    await until("somebody else is told", () => witnessed() === 2);
+    await until("somebody else is reported", () => witnessed() === 2);
     const { length } = world.accepted();
     expect([length, shown("muted", meanwhile)]).toEqual([0, ""]);
     await change("muted", { suspend: false });
-    await until("both are told", () => told("/every").length >= 2 && told("/latest").length >= 1);
+    await until("both are reported", () => received("/every").length >= 2 && received("/latest").length >= 1);
     const last = await fleet.commit("muted");
     await until(
       "they go on",
-      () => told("/every").length >= 3 && told("/latest").length >= 2 && shown("muted", last) === success,
+      () => received("/every").length >= 3 && received("/latest").length >= 2 && shown("muted", last) === success,
     );
-    expect(told("/every")).toEqual([`1 GitRepoReady ${first}`, `2 GitRepoReady ${meanwhile}`, `3 GitRepoReady ${last}`]);
-    expect(told("/latest").map((it) => it.slice(2))).toEqual([`GitRepoReady ${meanwhile}`, `GitRepoReady ${last}`]);
+    expect(received("/every")).toEqual([`1 GitRepoReady ${first}`, `2 GitRepoReady ${meanwhile}`, `3 GitRepoReady ${last}`]);
+    expect(received("/latest").map((it) => it.slice(2))).toEqual([`GitRepoReady ${meanwhile}`, `GitRepoReady ${last}`]);
   }));
 
-test("deleted with messages waiting: nothing is sent, what is pending is closed; made again under its name within a day, it goes on", () =>
-  withReceiver(async ({ world, url, told }) => {
+test("deleting a Notification holds messages and closes pending statuses; recreated within a day, it continues", () =>
+  withReceiver(async ({ world, url, received }) => {
     const destinations = [status, { name: "hook", order: "every", webhook: { url: `${url}/deleted` } }];
     const first = await fleet.commit("deleted");
     await notify("deleted", { destinations });
     fleet.addGitRepo("deleted");
-    await until("the first is told", () => told("/deleted").length === 1 && shown("deleted", first) === success);
+    await until("the first is reported", () => received("/deleted").length === 1 && shown("deleted", first) === success);
     world.behave(down);
     const second = await fleet.commit("deleted");
     await until("the second waits", async () => (await pending("deleted")) === 1 && shown("deleted", second) === success);
@@ -192,20 +192,20 @@ test("deleted with messages waiting: nothing is sent, what is pending is closed;
     await notify("witness-of-deleted", { gitRepos: { names: ["deleted"] }, destinations: [{ ...status, name: "other" }] });
     const fourth = await fleet.commit("deleted");
     await until("somebody else reports", () => shown("deleted", fourth) === success);
-    expect(told("/deleted")).toHaveLength(1);
+    expect(received("/deleted")).toHaveLength(1);
     await remove("notifications", "witness-of-deleted");
     await notify("deleted", { destinations });
-    await until("it goes on", () => told("/deleted").length === 3);
-    expect(told("/deleted")).toEqual([first, second, fourth].map((sha, index) => `${index + 1} GitRepoReady ${sha}`));
+    await until("it goes on", () => received("/deleted").length === 3);
+    expect(received("/deleted")).toEqual([first, second, fourth].map((sha, index) => `${index + 1} GitRepoReady ${sha}`));
   }));
 
-test("renamed with messages waiting: those of the old name are not sent, the new one begins anew, and what was pending is so under it", () =>
-  withReceiver(async ({ world, url, told }) => {
+test("a renamed Notification does not send the old queue, starts new streams, and sets the pending status again", () =>
+  withReceiver(async ({ world, url, received }) => {
     const hook = { name: "hook", order: "every", webhook: { url: `${url}/renamed` } };
     const first = await fleet.commit("renamed");
     await notify("renamed", { destinations: [status, hook] });
     fleet.addGitRepo("renamed");
-    await until("the first is told", () => told("/renamed").length === 1 && shown("renamed", first) === success);
+    await until("the first is reported", () => received("/renamed").length === 1 && shown("renamed", first) === success);
     world.behave(down);
     await fleet.commit("renamed");
     await until("the second waits", async () => (await pending("renamed")) === 1);
@@ -218,15 +218,15 @@ test("renamed with messages waiting: those of the old name are not sent, the new
     );
     await remove("notifications", "renamed");
     await until("the new one is in force", async () => (await condition("new-name", "Ready")).startsWith("True"));
-    await until("its word stands", () => /^pending .*clusters/.test(shown("renamed", stuck)));
+    await until("its status is shown", () => /^pending .*clusters/.test(shown("renamed", stuck)));
     world.behave({ kind: "ok" });
     const last = await fleet.commit("renamed");
-    await until("it reports", () => told("/renamed").length === 2 && shown("renamed", last) === success);
-    expect(told("/renamed")[1]).toBe(`1 GitRepoReady ${last}`);
+    await until("it reports", () => received("/renamed").length === 2 && shown("renamed", last) === success);
+    expect(received("/renamed")[1]).toBe(`1 GitRepoReady ${last}`);
     await until("nothing is pending", () => shown("renamed", stuck).startsWith("success Deployed with"));
   }));
 
-test("two commit statuses in one slot: the younger one says so and is not sent; the older one gone, it takes over", async () => {
+test("of two statuses with one context, the newer reports a conflict, and takes over when the older is deleted", async () => {
   const first = await fleet.commit("contested");
   await notify("contested", { destinations: [status] });
   await until("its second is over", async () => (await condition("contested", "Ready")).startsWith("True"));
@@ -245,7 +245,7 @@ test("two commit statuses in one slot: the younger one says so and is not sent; 
   await until("it reports", () => shown("contested", second) === success);
 });
 
-test("two GitRepos of one repository in one context: the first by name writes; it is gone, and the other one takes over", async () => {
+test("of two GitRepos with one repository and context, the first by name writes; once it is deleted, the other does", async () => {
   const repo = repoOf("alike-b");
   await fleet.commit("alike-b");
   const commitStatus = { context: "deploy" };
@@ -264,8 +264,8 @@ test("two GitRepos of one repository in one context: the first by name writes; i
   await until("the other one reports", () => status(second) === "Deployed to 2/2 clusters");
 });
 
-test("a namespace is deleted with its Notification while messages wait: nothing more is sent for it, and the others are told as before", () =>
-  withReceiver(async ({ world, url, told }) => {
+test("a deleted namespace's queued messages are not sent, and other namespaces are still reported", () =>
+  withReceiver(async ({ world, url, received }) => {
     world.behave(down);
     await fleet.commit("doomed");
     fleet.now.addGitRepo({ namespace: team, name: "doomed", repo: repoOf("doomed"), pollingIntervalMs: 1_000 });
@@ -283,8 +283,8 @@ test("a namespace is deleted with its Notification while messages wait: nothing 
     const witness = await fleet.commit("survivor");
     await notify("survivor", { destinations: [status] });
     fleet.addGitRepo("survivor");
-    await until("another namespace is told", () => shown("survivor", witness) === success);
-    expect(told("/doomed")).toEqual([]);
+    await until("another namespace is reported", () => shown("survivor", witness) === success);
+    expect(received("/doomed")).toEqual([]);
     const deliveries = async () =>
       (await stage.client.get(pathOf("deliveries", { in: team }))).body as { items: readonly unknown[] };
     expect((await deliveries()).items).toEqual([]);

@@ -20,7 +20,7 @@ describe("deploy/ on a real API server", () => {
     client = new ApiClient(controlPlane);
     const crds = (await readdir(join(deploy, "crds"))).map((file) => join(deploy, "crds", file));
     await installCrds(client, [fleetCrds, ...crds]);
-    // For real, since a dry run leaves no namespace for the next one.
+    // Not a dry run, because later objects need the namespace.
     const namespaces = (await readManifests(join(deploy, "signalman.yaml"))).filter(({ kind }) => kind === "Namespace");
     const fleet = { apiVersion: "v1", kind: "Namespace", metadata: { name: "fleet-default" } };
     for (const namespace of [...namespaces, fleet]) await apply(client, namespace, { dryRun: false });

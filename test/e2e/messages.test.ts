@@ -53,7 +53,7 @@ const bodiesAt = (name: string) =>
     .filter((it) => it.path === `/${name}`)
     .map((it) => it.body);
 
-test("a chat that answers 200 and no: a condition has its reason without our token; the Notification mended, the message is sent", async () => {
+test("a chat refuses with status 200: a condition has the reason without the token; after a fix, the message is sent", async () => {
   const token = "xoxb-only-on-the-wire";
   const secret = { apiVersion: "v1", kind: "Secret", metadata: { name: "slack" }, stringData: { token } };
   expect(await stage.client.request("POST", `/api/v1/namespaces/${namespace}/secrets`, { body: secret })).toMatchObject({
@@ -98,14 +98,14 @@ test("a release with several pull requests, for the team that the GitRepo names:
   });
   await fleet.commit("train");
   fleet.addGitRepo("train");
-  await until("the first commit is told", () => bodiesAt("train").length === 1);
+  await until("the first commit is reported", () => bodiesAt("train").length === 1);
   const gitRepo = `/apis/fleet.cattle.io/v1alpha1/namespaces/${namespace}/gitrepos/train`;
   const metadata = { labels: { team: "shop" }, annotations: { channel: "#shop" } };
   expect(await stage.client.patch(gitRepo, { metadata })).toMatchObject({ code: 200 });
   const fromS = Math.floor(Date.now() / 1_000);
   for (const number of [1, 2, 3, 4])
     fleet.pullRequest("train", { number, sha: await fleet.commit("train"), title: `Update a library ${number}` });
-  await until("the release is told", () => bodiesAt("train").length === 2);
+  await until("the release is reported", () => bodiesAt("train").length === 2);
   const { ts, last, ...body } = JSON.parse(bodiesAt("train")[1] ?? "") as Readonly<Record<string, unknown>>;
   expect(body).toEqual({
     channel: "#shop",

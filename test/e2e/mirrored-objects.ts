@@ -5,7 +5,7 @@ import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
 import type { ApiClient } from "../contract/api-client.ts";
 import { ObjectPlayer } from "./object-player.ts";
 
-/** Objects for a simulated Fleet, each of whose writes is made at a real API server too: in its order for each GitRepo. */
+/** The objects of a simulated Fleet. Each write is repeated on a real API server, in order for each GitRepo. */
 export class MirroredObjects {
   readonly objects: KubernetesObjects;
   readonly #player: ObjectPlayer;
@@ -45,7 +45,7 @@ export class MirroredObjects {
   }
 }
 
-/** All that belongs to one GitRepo follows each other; clusters do among themselves. */
+/** The writes of one GitRepo share a queue, and so do the writes of all clusters. */
 function laneOf({ kind, metadata }: KubernetesObject): string {
   if (kind === "GitRepo") return metadata.name;
   const owner = metadata.ownerReferences?.find((it) => it.kind === "GitRepo");

@@ -141,7 +141,7 @@ export class ObjectPlayer {
     accepted(path, await this.#client.request("PUT", `${path}/status`, { body: put }));
   }
 
-  /** Takes away what holds the object, and the object. */
+  /** Removes the object's finalizers and the object. */
   async #end(path: string, standing: Standing | undefined): Promise<void> {
     if (standing === undefined) return;
     this.#standings.delete(path);

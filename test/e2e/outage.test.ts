@@ -21,8 +21,8 @@ function start(): ProductProcess {
   return product;
 }
 
-describe("the world outside fails", () => {
-  test("GitHub and the receiver are down for a while, and an answer is lost: everything arrives, nothing stands there twice", async () => {
+describe("outages", () => {
+  test("after an outage of GitHub and the receiver and a lost response, everything arrives without duplicates", async () => {
     await start().ready();
     const { recording, file } = await readTestRecording("0.16.1-08-force-push-sibling");
     const told = await expected(recording);
@@ -32,19 +32,20 @@ describe("the world outside fails", () => {
     const played = stage.play(recording, { file, history, speed });
     await until(
       "the first status arrived, and its answer was lost",
-      () => Object.keys(stage.told(recording).statuses).length > 0,
+      () => Object.keys(stage.reported(recording).statuses).length > 0,
     );
     stage.github.setOutage("503");
     await played;
     // Only GitHub knows the merged pull requests and the order of commits, so a webhook waits for it too (`maxHold`).
     stage.github.setOutage("up");
     await until("the receiver was tried", () => stage.receiver.requests.length > 0);
-    expect(stage.told(recording).hooks).toEqual([]);
+    expect(stage.reported(recording).hooks).toEqual([]);
     stage.receiver.behave({ kind: "ok" });
-    // Under `latest` what was never told is superseded: the end is what counts.
+    // Under `latest`, unsent messages are superseded, so compare only the final state.
     const last = recording.meta.git.at(-1)?.sha ?? "";
     const isEnd = () =>
-      stage.told(recording).statuses[last] === told.statuses[last] && stage.told(recording).hooks.at(-1) === told.hooks.at(-1);
+      stage.reported(recording).statuses[last] === told.statuses[last] &&
+      stage.reported(recording).hooks.at(-1) === told.hooks.at(-1);
     await until("everything arrived", isEnd, 90_000);
     expect(stage.repeatedStatuses(recording)).toEqual([]);
     expect(stage.github.violations).toEqual([]);
@@ -58,11 +59,11 @@ describe("the world outside fails", () => {
     const told = await expected(recording);
     const history = await stage.prepare(recording, speed);
     const played = stage.play(recording, { file, history, speed });
-    await until("the holder told something", () => Object.keys(stage.told(recording).statuses).length > 0);
+    await until("the holder reported something", () => Object.keys(stage.reported(recording).statuses).length > 0);
     await holder?.kill();
     await played;
-    const isTold = () => JSON.stringify(stage.told(recording).statuses) === JSON.stringify(told.statuses);
-    await until("the standby told the rest", isTold, 60_000);
+    const isTold = () => JSON.stringify(stage.reported(recording).statuses) === JSON.stringify(told.statuses);
+    await until("the standby reported the rest", isTold, 60_000);
     expect(stage.repeatedStatuses(recording)).toEqual([]);
     expect(standby.log.some((line) => line.includes("took the lease"))).toBe(true);
   });

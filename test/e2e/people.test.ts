@@ -13,14 +13,14 @@ import { until } from "./until.ts";
 
 const program = resolve(import.meta.dirname, "../../bin/signalman");
 
-/** As fast as run may take it: Fleet's times are whole seconds. */
+/** The highest speed that `run` can follow, because Fleet's times are whole seconds. */
 const speed = 4;
 
 let stage: Stage;
 let product: ProductProcess;
 let folder: string;
 let recording: Recording;
-/** The recording's last commit, deployed and told of by run. */
+/** The recording's last commit, deployed, and reported by `run`. */
 let sha: string;
 beforeAll(async () => {
   stage = await Stage.start();
@@ -32,9 +32,9 @@ beforeAll(async () => {
   sha = recording.meta.git.at(-1)?.sha ?? "";
   const history = await stage.prepare(recording, speed);
   await stage.play(recording, { file: read.file, history, speed });
-  await until("run has told of the commit", () => stage.told(recording).statuses[sha]?.startsWith("success") === true);
-  // The acknowledgement of what is told last is stored a little later.
-  await until("run has stored what it told", async () => {
+  await until("run has reported the commit", () => stage.reported(recording).statuses[sha]?.startsWith("success") === true);
+  // The last message's acknowledgement is stored a little later.
+  await until("run has stored what it reported", async () => {
     const streams = (await specs()).flatMap((it) => it.streams).map((it) => JSON.parse(it) as StoredStream);
     return streams.length === 2 && streams.every((it) => it.acknowledged?.event === "GitRepoReady" && it.possible.length === 0);
   });
@@ -52,7 +52,7 @@ interface Ran {
   readonly stderr: string;
 }
 
-/** As a person calls it, from a terminal that reaches the cluster. */
+/** Runs the command as a user would, with access to the cluster. */
 async function signalman(...args: readonly string[]): Promise<Ran> {
   const { promise, resolve: ended } = Promise.withResolvers<Ran>();
   const env = {
@@ -86,7 +86,7 @@ test("explain --notifications shows what the real API server holds", async () =>
   expect(stdout).toContain(`Notification ${namespace}/${gitrepo}: spec.timing.settle`);
 });
 
-test("setup stores what GitHub tells of the App where the real API server keeps it", async () => {
+test("setup stores the App's keys in a Secret on the real API server", async () => {
   const env = { PATH: process.env["PATH"] ?? "", KUBECONFIG: stage.controlPlane.kubeconfigPath, GITHUB_API_URL: stage.gitHubUrl };
   const child = spawn(program, ["setup", "--port=0", "--namespace=signalman"], { env, stdio: ["ignore", "pipe", "pipe"] });
   let printed = "";
@@ -106,13 +106,13 @@ test("setup stores what GitHub tells of the App where the real API server keeps 
   expect(keys).toEqual({ APP_ID: String(app.id), PRIVATE_KEY: privateKey, GITHUB_API_URL: stage.gitHubUrl });
   expect(printed).not.toContain("PRIVATE KEY");
 
-  // A second one would take the place of keys that are in use.
+  // A second setup would replace keys that are in use.
   const again = await signalman("setup", "--port=0", "--namespace=signalman");
   expect(again).toMatchObject({ code: 1, stderr: expect.stringContaining("already exists, and its keys") as unknown });
 });
 
 describe("send --gitrepo", () => {
-  test("a real status and a webhook with the cluster's Secret, apart from what run keeps", async () => {
+  test("sends a status and a webhook with the cluster's Secret, without changing the state of run", async () => {
     const { namespace, gitrepo } = recording.meta;
     const token = "only-on-the-wire";
     const data = { token: Buffer.from(token).toString("base64") };

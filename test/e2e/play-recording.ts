@@ -24,7 +24,7 @@ import { ObjectPlayer } from "./object-player.ts";
  */
 export async function playRecording(address: ApiServerAddress, recording: Recording, options: PlayOptions = {}): Promise<Played> {
   const client = new ApiClient(address);
-  // Whole seconds: the times that are shifted have no others.
+  // Whole seconds, like the times that are shifted.
   const shiftMs = recording.startedMs === 0 ? 0 : Math.round((Date.now() - recording.startedMs) / 1_000) * 1_000;
   const player = new ObjectPlayer(client, shiftMs);
   const beganMs = performance.now();
@@ -46,7 +46,7 @@ export async function playRecording(address: ApiServerAddress, recording: Record
 }
 
 export interface PlayOptions {
-  /** Recorded milliseconds in a real one: 10 plays a minute in six seconds. Absent: as fast as the server takes it. */
+  /** The playback speed: 10 plays a minute in six seconds. If absent, as fast as the server allows. */
   readonly speed?: number;
   readonly signal?: AbortSignal;
 }

@@ -41,7 +41,7 @@ export class PlayedFleet {
     return this.#fleet;
   }
 
-  /** A GitRepo of the repository acme/<name>, looked at every second; its first commit is the caller's to make, before. */
+  /** Adds a GitRepo for acme/<name>, polled every second. The caller must push a first commit before. */
   addGitRepo(name: string, repo = repoOf(name)): void {
     this.now.addGitRepo({ name, repo, pollingIntervalMs: 1_000 });
   }
@@ -60,7 +60,7 @@ export class PlayedFleet {
     return sha;
   }
 
-  /** From now on git answers Fleet with this error; "": as it should. */
+  /** Makes Fleet's polls fail with this error; "" ends the failure. */
   refusePolls(error: string): void {
     this.#git.error = error;
   }
@@ -77,7 +77,7 @@ export class PlayedFleet {
     this.#git.push(repo, { sha, tree: this.#git.tree(repo, sha) ?? new Map() });
   }
 
-  /** A commit of the caller's came in by a pull request, whose head is returned. */
+  /** Records that a pull request merged the commit. Returns the pull request's head. */
   pullRequest(name: string, { number, sha, title = "Change" }: { number: number; sha: string; title?: string }): string {
     const repository = this.#github.repository(`acme/${name}`);
     const history = repository.history as RecordedHistory;

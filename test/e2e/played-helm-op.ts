@@ -24,7 +24,7 @@ export class PlayedHelmOp {
     this.#clusters = clusters;
   }
 
-  /** Somebody sets this version, Fleet finds the chart and hands it out, and the agents say what came of it. */
+  /** Sets this version. Fleet distributes the chart, and the agents report the result. */
   async deploy({ version, error }: Chart): Promise<void> {
     this.#generation += 1;
     this.#version = version;
@@ -102,7 +102,7 @@ export class PlayedHelmOp {
   }
 }
 
-/** A text is why the condition is False. */
+/** A string is the reason why the condition is False. */
 function conditions(said: Readonly<Record<string, boolean | string>>): readonly object[] {
   const lastUpdateTime = `${new Date().toISOString().slice(0, 19)}Z`;
   return Object.entries(said).map(([type, it]) => ({

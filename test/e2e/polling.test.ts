@@ -27,7 +27,7 @@ afterAll(async () => {
   await stage?.stop();
 });
 
-test("that Fleet cannot read a repository is told to who asks for it, with git's words, and its end", async () => {
+test("a polling failure, with git's error, and its recovery are sent to subscribed destinations", async () => {
   const destination = (name: string, more: object) => ({ name, ...more, webhook: { url: `${stage.receiverUrl}/${name}` } });
   const spec = {
     timing: { settle: "1s", errorGrace: "1s" },
@@ -48,9 +48,9 @@ test("that Fleet cannot read a repository is told to who asks for it, with git's
   await until("the commit is deployed", () => told("does-not").includes(deployed), 60_000);
 
   fleet.refusePolls("authentication required: Repository not found.");
-  await until("it is told", () => told("asks").length === 1, 60_000);
+  await until("it is reported", () => told("asks").length === 1, 60_000);
   fleet.refusePolls("");
-  await until("its end is told", () => told("asks").length === 2, 60_000);
+  await until("its end is reported", () => told("asks").length === 2, 60_000);
   expect(told("asks")).toEqual([
     `${namespace}/shop: Fleet cannot read the repository, and sees no new commits: authentication required: Repository not found.`,
     `${namespace}/shop: Fleet reads the repository again`,

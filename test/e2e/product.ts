@@ -9,13 +9,13 @@ export interface ProductOptions {
   readonly gitHubToken: string;
   /** Speaks to GitHub as this App, in place of the token. */
   readonly app?: { readonly id: number; readonly privateKey: string };
-  /** Containers of one Pod follow each other; "" for a process of its own. */
+  /** Shared by the successive containers of one Pod; "" for a standalone process. */
   readonly podUid: string;
-  /** Variables beside those. */
+  /** Additional environment variables. */
   readonly env?: Readonly<Record<string, string>>;
 }
 
-/** The product as a clone of the repository starts it. What came of the start is told by `ready`: it may be killed before. */
+/** Starts the product as from a clone. `ready` gives the result of the start; the process may be killed before that. */
 export function startProduct({ kubeconfigPath, gitHubUrl, gitHubToken, podUid, env = {}, app }: ProductOptions): ProductProcess {
   const product = new ProductProcess({
     program: resolve(root, "bin/signalman"),

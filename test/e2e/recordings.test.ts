@@ -3,10 +3,10 @@ import type { ProductProcess } from "../../simulator/product-process.ts";
 import { expected, readTestRecording, Stage } from "./stage.ts";
 import { until } from "./until.ts";
 
-type Told = ReturnType<Stage["told"]>;
+type Reported = ReturnType<Stage["reported"]>;
 
-/** "Deployed before 1e1b716, which failed" names what was on its way when the commit was marked: that depends on the pace. */
-function withoutPace({ statuses, hooks }: Told): Told {
+/** "Deployed before 1e1b716, which failed" names the commit that was deploying at the time, which depends on the speed. */
+function withoutPace({ statuses, hooks }: Reported): Reported {
   const texts = Object.entries(statuses).map(([sha, text]) => [sha, text.replace(/(Deployed before) .*/, "$1")]);
   return { statuses: Object.fromEntries(texts), hooks };
 }
@@ -46,17 +46,19 @@ afterAll(async () => {
  * they would. Compared are the last status of every commit and the webhooks in their order; the texts of pendings in between depend on the
  * pace.
  */
-describe("run does what replay said", () => {
+describe("run sends what replay predicts", () => {
   test.concurrent.each(names)("%s", async (name) => {
     const { recording, file } = await readTestRecording(name);
     const told = withoutPace(await expected(recording));
     const history = await stage.prepare(recording, speed);
     await stage.play(recording, { file, history, speed });
-    const isTold = () => JSON.stringify(withoutPace(stage.told(recording)).statuses) === JSON.stringify(told.statuses);
-    await until("everything is told", () => isTold() && stage.told(recording).hooks.length >= told.hooks.length, 40_000).catch(
-      () => {},
-    );
-    expect(withoutPace(stage.told(recording))).toEqual(told);
+    const isTold = () => JSON.stringify(withoutPace(stage.reported(recording)).statuses) === JSON.stringify(told.statuses);
+    await until(
+      "everything is reported",
+      () => isTold() && stage.reported(recording).hooks.length >= told.hooks.length,
+      40_000,
+    ).catch(() => {});
+    expect(withoutPace(stage.reported(recording))).toEqual(told);
     expect(stage.repeatedStatuses(recording)).toEqual([]);
     expect(stage.github.violations).toEqual([]);
   });

@@ -32,7 +32,7 @@ beforeAll(async () => {
   sha = await stage.commit("shop");
   stage.pullRequest("shop", { number: 7, sha });
   stage.addGitRepo("shop");
-  await until("the commit is told of", () => stage.hooks("shop").length > 0 && stage.status("shop", sha).startsWith("success"));
+  await until("the commit is reported", () => stage.hooks("shop").length > 0 && stage.status("shop", sha).startsWith("success"));
 });
 afterAll(async () => {
   expect(await stage?.stop()).toBe(0);
@@ -59,7 +59,7 @@ interface Ran {
   readonly stderr: string;
 }
 
-/** As a person calls it, from a terminal that reaches the cluster. */
+/** Runs the command as a user would, with access to the cluster. */
 async function signalman(...args: readonly string[]): Promise<Ran> {
   const { promise, resolve: ended } = Promise.withResolvers<Ran>();
   const env = { PATH: process.env["PATH"] ?? "", ...stage.environment };
@@ -70,7 +70,7 @@ async function signalman(...args: readonly string[]): Promise<Ran> {
 }
 
 describe("render --gitrepo", () => {
-  test("shows what run sent of a GitRepo, to the byte", async () => {
+  test("prints exactly the requests that run sent for a GitRepo", async () => {
     const { code, stdout, stderr } = await signalman(
       "render",
       join(folder, "shop.yaml"),
@@ -100,7 +100,7 @@ describe("render --gitrepo", () => {
     }
   });
 
-  test("an event that is not true of it is not made up", async () => {
+  test("renders nothing for an event that does not match the GitRepo's state", async () => {
     const { code, stdout, stderr } = await signalman(
       "render",
       join(folder, "shop.yaml"),
@@ -118,7 +118,7 @@ describe("render --gitrepo", () => {
     `);
   });
 
-  test("a GitRepo that is muted", async () => {
+  test("renders nothing for a muted GitRepo", async () => {
     const annotate = (value: string | null) => {
       stage.patch(kinds.gitRepo, "shop", { metadata: { annotations: { "signalman.dev/suspend": value } } });
     };
@@ -135,7 +135,7 @@ describe("render --gitrepo", () => {
     expect(muted.stderr).toContain("sends nothing: the annotation signalman.dev/suspend of fleet-default/shop mutes it");
   });
 
-  test("a GitRepo that is not there", async () => {
+  test("fails for a missing GitRepo, and suggests a name", async () => {
     const missing = await signalman("render", join(folder, "shop.yaml"), "--event=GitRepoReady", "--gitrepo=fleet-default/shpo");
     expect(missing).toMatchInlineSnapshot(`
       {
@@ -148,7 +148,7 @@ describe("render --gitrepo", () => {
   });
 });
 
-/** But for what names one attempt at one message. */
+/** The headers, without those that are specific to one message or attempt. */
 function placed(headers: Readonly<Record<string, string>> = {}): Readonly<Record<string, string>> {
   const own = new Set(["webhook-id", "webhook-timestamp", "signalman-sequence", "host", "connection", "content-length"]);
   return Object.fromEntries(Object.entries(headers).filter(([name]) => !own.has(name)));

@@ -4,7 +4,7 @@ import { shardLabel } from "../../simulator/world/shard-label.ts";
 import { MirroredObjects } from "./mirrored-objects.ts";
 import { PlayedFleet } from "./played-fleet.ts";
 import { Stage } from "./stage.ts";
-import { toldAt } from "./told-at.ts";
+import { eventsAt } from "./events-at.ts";
 import { until } from "./until.ts";
 
 const namespace = "fleet-default";
@@ -29,14 +29,14 @@ afterAll(async () => {
   await stage?.stop();
 });
 
-const told = () => toldAt(stage.receiver, "/shop");
+const received = () => eventsAt(stage.receiver, "/shop");
 
 function shown(sha: string): string {
   const found = stage.github.latestStatuses("acme/shop", sha).get(`fleet/${namespace}/shop`);
   return found === undefined ? "" : `${found.state} ${found.description}`;
 }
 
-test("a GitRepo moves from one shard to another and back: both processes tell one story, in order and without repetition", async () => {
+test("a GitRepo that moves to another shard and back is reported in order and without duplicates", async () => {
   const spec = {
     timing: { settle: "100ms" },
     destinations: [
@@ -58,9 +58,9 @@ test("a GitRepo moves from one shard to another and back: both processes tell on
     commits.push(await fleet.commit("shop"));
     if (commits.length === 1) fleet.addGitRepo("shop");
     await until("the commit is deployed", () => shown(commits.at(-1) ?? "") === "success Deployed to 2/2 clusters", 30_000);
-    await until("the receiver was told", () => told().length === commits.length);
+    await until("the receiver was notified", () => received().length === commits.length);
   }
-  expect(told()).toEqual(commits.map((sha, index) => `${index + 1} GitRepoReady ${sha}`));
+  expect(received()).toEqual(commits.map((sha, index) => `${index + 1} GitRepoReady ${sha}`));
   expect(commits.map(shown)).toEqual(commits.map(() => "success Deployed to 2/2 clusters"));
   const handovers = products.map(({ log }) => log.filter((line) => line.includes("continuing from that shard's state")).length);
   expect(handovers).toEqual([1, 1]);

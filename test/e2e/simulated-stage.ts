@@ -76,7 +76,7 @@ export class SimulatedStage {
     return code;
   }
 
-  /** With what a person's own commands find this world. */
+  /** The environment variables that connect a command to this world. */
   get environment(): Readonly<Record<string, string>> {
     const { faces, folder } = this.#parts;
     return { KUBECONFIG: join(folder, "kubeconfig"), GITHUB_API_URL: faces[1].url, GITHUB_TOKEN: token };
@@ -140,7 +140,7 @@ export class SimulatedStage {
     return this.receiver.accepted().filter(({ path }) => path === `/${name}`);
   }
 
-  /** "False SecretMissing: Secret … is not there": a condition of a Notification; "" where it has none. */
+  /** A condition of a Notification, like "False SecretMissing: Secret … does not exist"; "" if it has none. */
   condition(name: string, type: "Ready" | "Delivering"): string {
     const { status } = this.objects.read(kinds.notification, { namespace, name }) as KubernetesObject & { status?: Status };
     const found = status?.conditions?.find((it) => it.type === type);

@@ -21,7 +21,7 @@ const root = resolve(import.meta.dirname, "../..");
 const token = "e2e-token";
 
 /** The final result at the receivers: the last status of every commit, and the webhooks in order. */
-export interface Told {
+export interface Reported {
   readonly statuses: Readonly<Record<string, string>>;
   readonly hooks: readonly string[];
 }
@@ -139,7 +139,7 @@ export class Stage {
   }
 
   /** The statuses and webhooks that the product has sent so far for a recording's repository. */
-  told(recording: Recording): Told {
+  reported(recording: Recording): Reported {
     const { gitrepo, git } = recording.meta;
     const statuses: Record<string, string> = {};
     for (const { sha } of git) {
@@ -172,7 +172,7 @@ export class Stage {
 }
 
 /** The final statuses and the webhooks that `replay` predicts for a recording. */
-export async function expected(recording: Recording): Promise<Told> {
+export async function expected(recording: Recording): Promise<Reported> {
   const { namespace, git } = recording.meta;
   const statuses: Record<string, string> = {};
   const hooks: string[] = [];

@@ -48,7 +48,7 @@ async function start(pod: string): Promise<ProductProcess> {
   return product;
 }
 
-/** Two replicas, of which the first one holds the lease and has told of a first commit, and is about to tell of a second one. */
+/** Two replicas. The first holds the Lease, has reported one commit, and is about to report a second. */
 async function secondIsOnTheWire(name: string, { latencyMs }: { latencyMs: number }) {
   const pods = [`pod-${name}a`, `pod-${name}b`] as const;
   const holder = await start(pods[0]);
@@ -62,14 +62,14 @@ async function secondIsOnTheWire(name: string, { latencyMs }: { latencyMs: numbe
   expect(await stage.client.request("POST", path, { body })).toMatchObject({ code: 201 });
   await fleet.commit(name);
   fleet.addGitRepo(name);
-  await until("the first commit is told", () => told()[0]?.status === 204);
+  await until("the first commit is reported", () => told()[0]?.status === 204);
   stage.receiver.behaveNext({ kind: "slow", latencyMs });
   await fleet.commit(name);
   await until("the second one is on the wire", () => told().length === 2);
   return { holder, pods, told };
 }
 
-/** Streams of which the Delivery says that they have something to tell still. */
+/** The streams that still have messages to send, according to the Delivery. */
 async function pending(name: string): Promise<number> {
   const { body } = await stage.client.get(`/apis/signalman.dev/v1alpha1/namespaces/${namespace}/deliveries`);
   const { items } = body as { items: readonly { spec: { notification: { name: string }; pending: number } }[] };
@@ -79,24 +79,24 @@ async function pending(name: string): Promise<number> {
 const idsOf = (requests: readonly { headers: Readonly<Record<string, string>> }[]) =>
   requests.map(({ headers }) => headers["webhook-id"]);
 
-test("SIGTERM: what is on the wire is finished and stored, the lease is given back, and the standby goes on at once", async () => {
+test("SIGTERM: requests in flight are finished and stored, the Lease is released, and the standby takes over at once", async () => {
   const { holder, pods, told } = await secondIsOnTheWire("finished", { latencyMs: 2_000 });
   expect(await holder.stop()).toBe(0);
   expect([told()[1]?.status, await pending("finished")]).toEqual([204, 0]);
   await until("the standby holds the lease", () => holders.at(-1) === pods[1], atOnceMs);
   expect(holders.slice(-3)).toEqual([pods[0], "", pods[1]]);
   await fleet.commit("finished");
-  await until("the third commit is told", () => new Set(idsOf(told())).size === 3);
-  // The standby knows that the second one has arrived: nothing is told twice.
+  await until("the third commit is reported", () => new Set(idsOf(told())).size === 3);
+  // The standby knows that the second message arrived, and does not repeat it.
   expect(told()).toHaveLength(3);
 });
 
-test("SIGTERM: what does not end is abandoned in time, and the next one tells it again under its id", async () => {
+test("SIGTERM: a hanging request is aborted in time, and the next holder sends it again with the same id", async () => {
   const { holder, pods, told } = await secondIsOnTheWire("abandoned", { latencyMs: 60_000 });
   const sinceMs = performance.now();
   expect(await holder.stop()).toBe(0);
   expect(performance.now() - sinceMs).toBeLessThan(limits.shutdownMs + 1_000);
   await until("the standby holds the lease", () => holders.at(-1) === pods[1], atOnceMs);
-  await until("it is told again", () => told()[2]?.status === 204);
+  await until("it is reported again", () => told()[2]?.status === 204);
   expect(idsOf(told())[2]).toBe(idsOf(told())[1]);
 });

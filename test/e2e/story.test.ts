@@ -60,7 +60,7 @@ function shown({ path, headers, body }: ReceivedRequest): string {
   return [`https:/${path}`, ...(token === undefined ? [] : [token]), words].join(" · ");
 }
 
-/** The page as it is played: what it promises is waited for, and what came is written in its place. */
+/** Plays the page: waits for the output that each block shows, and replaces the block with the actual output. */
 class Page {
   #text = readFileSync(page, "utf8");
   #position = 0;
@@ -90,7 +90,7 @@ class Page {
     });
     const lines = heard();
     this.#told += lines.length;
-    // Addresses have no order among each other; at one address the order is what is promised.
+    // Order is guaranteed only within one address.
     this.#write(
       block,
       [...Map.groupBy(lines, (it) => it.split(" · ")[0] ?? "")].toSorted(byAddress).flatMap(([, own]) => own),
@@ -136,7 +136,7 @@ function byAddress([one]: readonly [string, unknown], [other]: readonly [string,
   return one < other ? -1 : 1;
 }
 
-test("docs/story.md: what a team hears of a GitRepo, its bundles and its clusters, in three stages", async () => {
+test("docs/story.md shows the real messages about a GitRepo, its bundles and its clusters, in three stages", async () => {
   const story = new Page();
   const notification = story.next("yaml story").text.replaceAll("https://", `${stage.faces[1]?.url}/`);
   await create(api, parse(notification));
@@ -168,7 +168,7 @@ test("docs/story.md: what a team hears of a GitRepo, its bundles and its cluster
 
   const edited = { gitRepo: "shop", path: "app", cluster: "staging" };
   fleet.now.setWhole(edited, false);
-  await until("the drift is told", () => stage.receiver.accepted().some((it) => it.body.includes("modified")), 60_000);
+  await until("the drift is reported", () => stage.receiver.accepted().some((it) => it.body.includes("modified")), 60_000);
   fleet.now.setWhole(edited, true);
   await story.hears();
 
@@ -176,12 +176,12 @@ test("docs/story.md: what a team hears of a GitRepo, its bundles and its cluster
   await mirrored.written();
   const lastSeen = `${new Date(Date.now() - 50 * 60_000).toISOString().slice(0, 19)}Z`;
   await stage.client.patch(`${fleetApi}/clusters/dev/status`, { status: { agent: { lastSeen } } });
-  await until("it is told", () => stage.receiver.accepted().some((it) => it.body.includes("ClusterOffline")));
+  await until("it is reported", () => stage.receiver.accepted().some((it) => it.body.includes("ClusterOffline")));
   fleet.now.setClusterOnline("dev", true);
   await story.hears();
 
   const lastSentMs = async () => Date.parse((await stage.client.get(`${api}/shop`)).body.status.lastSentTime as string);
-  await until("the last word's time is told", async () => Date.now() - (await lastSentMs()) < 30_000);
+  await until("the last word's time is reported", async () => Date.now() - (await lastSentMs()) < 30_000);
 
   fleet.now.removeGitRepo("shop");
   await story.hears();

@@ -56,23 +56,23 @@ function shown(target: string, sha: string): string {
   return found === undefined ? "" : `${found.state} ${found.description}`;
 }
 
-interface Told {
+interface EventBody {
   readonly type: string;
   readonly data: { readonly commit: string; readonly target: { readonly name: string } };
 }
-const toldBy = ({ body }: ReceivedRequest) => JSON.parse(body) as Told;
-/** "dev GitRepoReady": what was told of a commit, in order. */
-const toldOf = (sha: string) =>
+const bodyOf = ({ body }: ReceivedRequest) => JSON.parse(body) as EventBody;
+/** The events sent for a commit, in order, like "dev GitRepoReady". */
+const eventsOf = (sha: string) =>
   stage.receiver
     .accepted()
-    .map(toldBy)
+    .map(bodyOf)
     .filter(({ data }) => data.commit === sha)
     .map(({ type, data }) => `${data.target.name} ${type}`);
 
-test("clusters join, are relabelled and leave: each target goes on by itself, and no word about a commit is false", async () => {
+test("targets are reported independently and correctly while clusters join, are relabelled and leave", async () => {
   const lies: string[] = [];
   stage.receiver.onRequest((request) => {
-    const { type, data } = toldBy(request);
+    const { type, data } = bodyOf(request);
     if (type !== "GitRepoReady") return;
     const own = [...stages].filter(([, target]) => target === data.target.name).map(([cluster]) => cluster);
     const without = own.filter((cluster) => !fleet.holds(cluster, { name, sha: data.commit }));
@@ -90,14 +90,14 @@ test("clusters join, are relabelled and leave: each target goes on by itself, an
   const both = (sha: string, clusters: readonly [prod: number, dev: number]) =>
     until(`both targets have ${sha}`, () => {
       const [prod, dev] = clusters.map((it) => `success Deployed to ${it}/${it} clusters`);
-      return shown("prod", sha) === prod && shown("dev", sha) === dev && toldOf(sha).length === 2;
+      return shown("prod", sha) === prod && shown("dev", sha) === dev && eventsOf(sha).length === 2;
     });
 
   const first = await fleet.commit(name);
   fleet.addGitRepo(name);
   await both(first, [1, 1]);
 
-  // One that joins reopens nothing.
+  // A cluster that joins does not reopen a finished rollout.
   join("porto", "dev");
   await until("it runs there", () => fleet.holds("porto", { name, sha: first }));
   const second = await fleet.commit(name);
@@ -107,32 +107,32 @@ test("clusters join, are relabelled and leave: each target goes on by itself, an
   // The cluster that blocks dev moves to prod, which has already reported the commit. Neither may get a false report.
   fleet.now.setClusterOnline("porto", false);
   const third = await fleet.commit(name);
-  await until("prod has it", () => shown("prod", third) === "success Deployed to 1/1 clusters" && toldOf(third).length === 1);
+  await until("prod has it", () => shown("prod", third) === "success Deployed to 1/1 clusters" && eventsOf(third).length === 1);
   await until("dev waits", () => shown("dev", third).startsWith("pending"));
-  expect(toldOf(third)).toEqual(["prod GitRepoReady"]);
+  expect(eventsOf(third)).toEqual(["prod GitRepoReady"]);
   move("porto", "prod");
-  await until("dev has it", () => shown("dev", third) === "success Deployed to 1/1 clusters" && toldOf(third).length === 2);
+  await until("dev has it", () => shown("dev", third) === "success Deployed to 1/1 clusters" && eventsOf(third).length === 2);
   fleet.now.setClusterOnline("porto", true);
   await until("it runs there", () => fleet.holds("porto", { name, sha: third }));
-  expect([shown("prod", third), toldOf(third)]).toEqual([
+  expect([shown("prod", third), eventsOf(third)]).toEqual([
     "success Deployed to 1/1 clusters",
     ["prod GitRepoReady", "dev GitRepoReady"],
   ]);
 
-  // The last one leaves dev in the middle of a rollout; what is said of prod goes on.
+  // The last cluster leaves dev during a rollout; prod is still reported.
   const fourth = await fleet.commit(name, stuck);
   await until("both wait", () => ["prod", "dev"].every((it) => shown(it, fourth).startsWith("pending")));
   leave("lisbon");
   await until("it is closed", () => shown("dev", fourth) === "error No longer reported");
   const fifth = await fleet.commit(name);
-  await until("prod has it", () => shown("prod", fifth) === "success Deployed to 2/2 clusters" && toldOf(fifth).length === 1);
+  await until("prod has it", () => shown("prod", fifth) === "success Deployed to 2/2 clusters" && eventsOf(fifth).length === 1);
   const shared = `success Deployed with ${fifth.slice(0, 7)} to 2/2 clusters`;
   await until("what it replaced shares it", () => shown("prod", fourth) === shared);
-  expect([shown("dev", fifth), toldOf(fifth)]).toEqual(["", ["prod GitRepoReady"]]);
+  expect([shown("dev", fifth), eventsOf(fifth)]).toEqual(["", ["prod GitRepoReady"]]);
 
-  // One comes back: the stream goes on where it was.
+  // A cluster returns, and the stream continues.
   join("faro", "dev");
-  await until("dev has it", () => shown("dev", fifth) === "success Deployed to 1/1 clusters" && toldOf(fifth).length === 2);
+  await until("dev has it", () => shown("dev", fifth) === "success Deployed to 1/1 clusters" && eventsOf(fifth).length === 2);
   const sixth = await fleet.commit(name);
   await both(sixth, [2, 1]);
   expect(lies).toEqual([]);

@@ -64,7 +64,7 @@ const statuses = (sha: string) =>
       .map(([context, it]) => [context, `${it.state} ${it.description} → ${it.targetUrl}`]),
   );
 
-test("what a team writes itself is what GitHub shows: a status' context, description and link, a comment's body, an environment's name", async () => {
+test("GitHub shows a custom status context, description and link, comment body and environment name", async () => {
   const spec = {
     timing: { settle: "200ms", notReadyDeadline: "168h" },
     targets,
@@ -79,7 +79,7 @@ test("what a team writes itself is what GitHub shows: a status' context, descrip
   const second = await fleet.commit(name);
   fleet.pullRequest(name, { number: 7, sha: second, title: "*Ship* it @everyone <!-- -->" });
   const comments = () => stage.github.comments(`acme/${name}`, 7).map(({ body }) => body);
-  await until("its pull request is told of both", () =>
+  await until("its pull request is notified of both", () =>
     comments().some((it) => /prod: .*1\/1\n- dev: .*1\/1|dev: .*1\/1\n- prod: .*1\/1/.test(it)),
   );
   expect(statuses(second)).toMatchInlineSnapshot(`
@@ -108,12 +108,12 @@ test("what a team writes itself is what GitHub shows: a status' context, descrip
   );
   expect(environments()).toEqual(["dev/shop: success", "prod/shop: success"]);
 
-  // Under another name: what is pending is closed under the old one and told anew.
+  // After the context changes, a pending status is closed under the old context and written under the new one.
   const third = await fleet.commit(name, stuck);
   await until("both wait", () => Object.values(statuses(third)).filter((it) => it.startsWith("pending")).length === 2);
   const renamed = await stage.client.patch(`${path}/${name}`, { spec: { destinations: destinations("run/{{target.name}}") } });
   expect(renamed).toMatchObject({ code: 200 });
-  await until("all is told under the new name", () =>
+  await until("all is reported under the new name", () =>
     ["dev", "prod"].every(
       (it) =>
         statuses(third)[`deploy/${it}`]?.startsWith("error No longer reported") === true &&

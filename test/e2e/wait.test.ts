@@ -52,7 +52,7 @@ async function waitFor(sha: string): Promise<Ran> {
   return await promise;
 }
 
-test("a job that waits for a commit ends with 1 when run says that it failed, and with 0 when the clusters have it", async () => {
+test("wait exits with 1 if the commit fails, and with 0 once it is deployed", async () => {
   const broken = await fleet.commit("shop", { kind: "neverReady", message: "no pods" });
   const waitsForBroken = waitFor(broken);
   const spec = {

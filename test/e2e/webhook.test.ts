@@ -34,7 +34,7 @@ function lastErrorOf({ body }: ApiAnswer): string {
   return (body as { status?: { lastError?: string } }).status?.lastError ?? "";
 }
 
-test("a signed request with a template, a header from a Secret and an authority of one's own, through a proxy; the secret is changed, and nothing of it is told", async () => {
+test("a signed, templated request with a Secret header and a custom CA passes a proxy; secrets rotate and never leak", async () => {
   const { recording, file } = await readTestRecording("0.16.1-02-second-commit");
   const { namespace, gitrepo, git } = recording.meta;
   const history = await stage.prepare(recording, speed);
@@ -70,11 +70,11 @@ test("a signed request with a template, a header from a Secret and an authority 
     await notify("metadata", { url: "https://2852039166/latest/meta-data" });
 
     const played = stage.play(recording, { file, history, speed });
-    await until("the first commit is told", () => receiver.accepted().length === 1);
+    await until("the first commit is reported", () => receiver.accepted().length === 1);
     const changed = { stringData: { signing: fresh, previous: old } };
     expect(await stage.client.patch(`${core}/secrets/hook`, changed)).toMatchObject({ code: 200 });
     await played;
-    await until("the second commit is told", () => receiver.accepted().length === 2);
+    await until("the second commit is reported", () => receiver.accepted().length === 2);
 
     const [first, second] = receiver.accepted() as [ReceivedRequest, ReceivedRequest];
     for (const [index, { method, path, headers, body }] of [first, second].entries()) {
@@ -91,7 +91,7 @@ test("a signed request with a template, a header from a Secret and an authority 
       });
     }
     expect(Number(second.headers["signalman-sequence"])).toBe(Number(first.headers["signalman-sequence"]) + 1);
-    // A receiver that knows the old secret understands both messages; the new one is in the second, the oldest in the first alone.
+    // The old secret verifies both messages, the oldest only the first, and the new one only the second.
     const isSignedWith = (secret: string) =>
       [first, second].map(({ body, headers }) => {
         try {
@@ -107,7 +107,7 @@ test("a signed request with a template, a header from a Secret and an authority 
     ]);
 
     await until(
-      "who trusts nobody says so",
+      "the untrusted certificate is reported",
       async () => {
         return lastErrorOf(await stage.client.get(`${notifications}/trusting-nobody`)).includes(
           "is not trusted; set its CA in tls.caSecretRef",
@@ -115,7 +115,7 @@ test("a signed request with a template, a header from a Secret and an authority 
       },
       15_000,
     );
-    await until("who wants to know the metadata is refused", async () => {
+    await until("the metadata address is refused", async () => {
       return lastErrorOf(await stage.client.get(`${notifications}/metadata`)).includes("169.254.169.254 is a link-local address");
     });
     // The proxy gets addresses that were checked, and sees nothing of what is sent.

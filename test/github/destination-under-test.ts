@@ -55,7 +55,7 @@ function appOctokit({ world, url }: GitHubUnderTest): Octokit {
   return new Octokit({ baseUrl: url, log: silentLog, authStrategy: createAppAuth, auth });
 }
 
-/** One try to bring a message to a destination of this config. */
+/** One attempt to deliver a message to a destination with this config. */
 export function attemptOf<Config extends DestinationConfig>(
   config: Config,
   message: Message,

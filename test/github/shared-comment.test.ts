@@ -24,13 +24,13 @@ afterEach(async () => {
   expect(under.github.world.violations).toEqual([]);
 });
 
-interface Told {
+interface Report {
   readonly stream: StreamState;
   readonly message: Message;
 }
 
-/** A GitRepo of acme/shop, and what it has to say of the commit that the pull request came in with. */
-function gitRepo(name: string, event: Message["event"] = "GitRepoReady"): Told {
+/** A GitRepo of acme/shop, and its message about the pull request's merge commit. */
+function gitRepo(name: string, event: Message["event"] = "GitRepoReady"): Report {
   const notification = { kind: "Notification", namespace: "fleet-default", name: "n" } as const;
   const identity = {
     notification,
@@ -47,7 +47,7 @@ function gitRepo(name: string, event: Message["event"] = "GitRepoReady"): Told {
   return { stream, message: { ...sample, gitRepo: { ...sample.gitRepo, namespace: "fleet-default", name } } };
 }
 
-async function tell({ stream, message }: Told): Promise<void> {
+async function sendReport({ stream, message }: Report): Promise<void> {
   const io = under.io({
     rows: ({ mergeCommit }) =>
       commentRows(state, { stream, message, mergeCommit }, (base, head) => (base === head ? "same" : "behind")),
@@ -68,11 +68,11 @@ function shown(): string[][] {
 
 describe("two GitRepos of one repository share one comment, with a row each", () => {
   test("one after the other, whichever edits it", async () => {
-    await tell(gitRepo("shop"));
+    await sendReport(gitRepo("shop"));
     const pay = gitRepo("pay", "GitRepoFailed");
-    await tell(pay);
+    await sendReport(pay);
     expect(shown()).toEqual([["fleet-default/pay ❌ Failed", "fleet-default/shop ✅ Deployed"]]);
-    await tell({ ...pay, message: gitRepo("pay").message });
+    await sendReport({ ...pay, message: gitRepo("pay").message });
     expect(shown()).toEqual([["fleet-default/pay ✅ Deployed", "fleet-default/shop ✅ Deployed"]]);
   });
 
@@ -82,7 +82,7 @@ describe("two GitRepos of one repository share one comment, with a row each", ()
       stream.queue = [message];
       stream.head.phase = "sending";
     }
-    await Promise.all(both.map(tell));
+    await Promise.all(both.map(sendReport));
     expect(shown()).toEqual([["fleet-default/pay ✅ Deployed", "fleet-default/shop ✅ Deployed"]]);
     expect(under.github.world.requests.filter((it) => it.method !== "GET")).toHaveLength(1);
   });

@@ -12,8 +12,8 @@ export interface ScriptedServer {
 export type ScriptedAnswer = (response: ServerResponse) => void;
 
 /**
- * A server that says what a test wants it to say, right or wrong, where the simulated API server is too well-behaved: the answers to lists and
- * to watches, in order; the last one again and again. Ends with the test.
+ * A server with scripted responses, for misbehaviour that the simulated API server does not have. It answers lists and watches in
+ * order, repeats the last response, and closes after the test.
  */
 export async function startScriptedServer(script: {
   readonly lists: readonly ScriptedAnswer[];

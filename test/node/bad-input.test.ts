@@ -17,8 +17,8 @@ beforeAll(async () => {
   await client.close();
 });
 
-/** Waits until a Pod's log says it in one line: what is wrong, and what to do. */
-async function says(line: RegExp): Promise<void> {
+/** Waits for a line in a Pod's log that gives the problem and the remedy. */
+async function untilLogged(line: RegExp): Promise<void> {
   let log = "";
   await until(`a log says ${String(line)}`, async () => {
     const names = (await pods()).map(({ metadata }) => metadata.name);
@@ -37,25 +37,27 @@ async function writeSecret(stringData: Readonly<Record<string, string>>): Promis
 
 test("without its Secret, or with one that lacks a key, it says which variables are missing, and what to do", async () => {
   await shell("kubectl apply -k deploy/");
-  await says(/signalman setup.* registers .*Secret signalman-github-app/);
+  await untilLogged(/signalman setup.* registers .*Secret signalman-github-app/);
   const { PRIVATE_KEY: _, ...others } = keys;
   await writeSecret(others);
-  await says(/PRIVATE_KEY.* set.*key of the GitHub App/);
+  await untilLogged(/PRIVATE_KEY.* set.*key of the GitHub App/);
 });
 
-test("in a cluster without Fleet's kinds or its own, it is not ready and says so, until they come", async () => {
+test("without Fleet's CRDs or its own, Signalman is not ready and logs why, until they are installed", async () => {
   await shell("kubectl delete -f deploy/crds/");
   await writeSecret(keys);
-  await says(/no .*gitrepos\.fleet\.cattle\.io.*Install Fleet.*no notifications\.signalman\.dev.*kubectl apply -f deploy\/crds/);
+  await untilLogged(
+    /no .*gitrepos\.fleet\.cattle\.io.*Install Fleet.*no notifications\.signalman\.dev.*kubectl apply -f deploy\/crds/,
+  );
   expect((await pods()).filter(isReady)).toEqual([]);
   await shell(`kubectl apply -f deploy/crds/ && kubectl apply -f test/control-plane/fleet-crds.yaml && ${rolledOut}`);
 });
 
-test("without a right, new Pods say which one, and those before them go on until it is granted", async () => {
+test("new Pods log a missing permission, and the old Pods keep running until it is granted", async () => {
   const before = (await pods()).map(({ metadata }) => metadata.name);
   await shell(`kubectl get clusterrole signalman --output=yaml | sed '/^  - bundles$/d' | kubectl replace --filename=-
     kubectl rollout restart deployment/signalman --namespace=${namespace}`);
-  await says(/lacks permission to list bundles\.fleet\.cattle\.io.*roles/);
+  await untilLogged(/lacks permission to list bundles\.fleet\.cattle\.io.*roles/);
   expect((await pods()).filter(isReady).map(({ metadata }) => metadata.name)).toEqual(before);
   await shell(`kubectl apply -k deploy/ && ${rolledOut}`);
 });

@@ -74,7 +74,7 @@ export async function clear(client: ApiClient): Promise<void> {
   const { resources = [] } = (await client.get(group)).body as { resources?: readonly { name: string }[] };
   for (const { name } of resources.filter((it) => !it.name.includes("/"))) {
     const { items } = (await client.get(`${group}/${name}`)).body as { items: readonly Stored[] };
-    // Fleet's own finalizers: nobody answers to them any more.
+    // No controller runs here that would remove Fleet's finalizers.
     for (const { metadata } of items.filter((it) => it.metadata.finalizers !== undefined)) {
       const path = `${group}/namespaces/${metadata.namespace}/${name}/${metadata.name}`;
       await client.patch(path, { metadata: { finalizers: null } });
@@ -118,7 +118,7 @@ export interface Pod {
   };
 }
 
-/** Those that are not on their way out. */
+/** The Pods that are not terminating. */
 export async function pods(): Promise<readonly Pod[]> {
   const { items } = await get(`pods --namespace=${namespace}`);
   return items.filter(({ metadata }) => metadata.deletionTimestamp === undefined);

@@ -14,8 +14,8 @@ beforeAll(async () => {
 });
 afterAll(async () => stage?.stop());
 
-/** A commit is told by what `clusterNotification` writes. */
-async function isTold(): Promise<void> {
+/** Checks that the chart's `clusterNotification` reports a commit. */
+async function expectReported(): Promise<void> {
   const sha = await stage.fleet.commit("shop");
   await until("GitHub shows it", () => stage.status("shop", sha) === "success Deployed to 2/2 clusters");
 }
@@ -29,18 +29,18 @@ test("README.md installs it: by its chart, under restricted Pod Security", async
   await stage.fleet.commit("shop");
   stage.github.install("acme/shop");
   stage.fleet.addGitRepo("shop");
-  await isTold();
+  await expectReported();
 });
 
 test("docs/operations.md updates it and goes back", async () => {
   for (const command of ["helm upgrade", "helm rollback"]) {
     await operations.runs(command);
     await shell(rolledOut);
-    await isTold();
+    await expectReported();
   }
 });
 
-test("docs/operations.md uninstalls it: first all but what people wrote and what was told, then that too", async () => {
+test("docs/operations.md uninstalls it: Notifications and Deliveries are kept at first, then removed too", async () => {
   await operations.runs("helm uninstall");
   // Helm returns while the Pods are still ending.
   await until("the Pods have ended", async () => !(await left()).some((it) => it.startsWith("pod/")));

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { until } from "../e2e/until.ts";
 import { apply, holder, isReady, kill, left, namespace, pods, rolledOut, shell } from "./cluster.ts";
 import { Stage } from "./stage.ts";
-import { Rollouts } from "./told.ts";
+import { Rollouts } from "./rollouts.ts";
 
 let stage: Stage;
 let rollouts: Rollouts;
@@ -26,7 +26,7 @@ test("`kubectl apply -k deploy/` installs it, and a commit status leaves a Pod",
   await rollouts.areTold();
 });
 
-test("its container is killed, then its Pod without grace, in the middle of a rollout: all is told, once and in order", async () => {
+test("every commit is reported once and in order if the container, then the Pod, is killed during a rollout", async () => {
   for (const end of [kill, removeAtOnce]) {
     const before = await holder();
     await rollouts.next();
@@ -37,13 +37,13 @@ test("its container is killed, then its Pod without grace, in the middle of a ro
   await shell(rolledOut);
 });
 
-test("its node is drained: one replica at a time goes, and all is told", async () => {
+test("a drain evicts one replica at a time, and every commit is reported", async () => {
   const draining = shell("kubectl drain node1 --ignore-daemonsets --delete-emptydir-data --timeout=150s");
   await until("one has gone", async () => (await pods()).filter(isReady).length === 1);
   await rollouts.next();
   await rollouts.areTold();
   expect((await pods()).filter(isReady)).toHaveLength(1);
-  // As if there were another node for the one that waits.
+  // Imitates a second node for the pending Pod.
   await shell("kubectl uncordon node1");
   await rollouts.next();
   await draining;

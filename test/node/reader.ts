@@ -6,7 +6,7 @@ import { readDocuments } from "../docs/markdown.ts";
 import { followManifest } from "../samples/browser.ts";
 import { commandMs, root } from "./cluster.ts";
 
-/** Somebody who does what a section of a document says: runs its commands as they stand, in their order, and follows a page that one of them shows. */
+/** Follows a section of a document: runs its commands unchanged and in order, and opens a page that a command prints. */
 export class Reader {
   readonly #section: string;
   readonly #blocks: string[];
@@ -18,7 +18,7 @@ export class Reader {
     this.#env = env;
   }
 
-  /** Runs the next block, which has to be about what the test goes on with; returns what it printed. */
+  /** Runs the next block, which must contain `subject`. Returns its output. */
   async runs(subject: string): Promise<string> {
     const block = this.#blocks.shift() ?? "";
     expect(block, `the next command of ${this.#section}`).toContain(subject);

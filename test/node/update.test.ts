@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { until } from "../e2e/until.ts";
 import { apply, get, namespace, pods, rolledOut, shell } from "./cluster.ts";
 import { Stage } from "./stage.ts";
-import { Rollouts } from "./told.ts";
+import { Rollouts } from "./rollouts.ts";
 
 /** The version before this one: its manifests come from git, and run.sh has built its image. */
 const released = "de42d83";
@@ -39,7 +39,7 @@ async function waiting(): Promise<number> {
   return items.reduce((sum, { spec }) => sum + spec.pending, 0);
 }
 
-test.skipIf(!isKnown)("the version before is updated, and what waited is told once and in order", async () => {
+test.skipIf(!isKnown)("after an update from the previous version, queued messages are sent once and in order", async () => {
   await shell(`git archive ${released} deploy | tar --extract --directory=${folder}
     sed -i 's|newName: .*|newName: registry.example.com/signalman|; s|newTag: .*|newTag: released|' ${folder}/deploy/kustomization.yaml`);
   await apply({ apiVersion: "v1", kind: "Namespace", metadata: { name: namespace } });
@@ -56,12 +56,12 @@ test.skipIf(!isKnown)("the version before is updated, and what waited is told on
   expect(await images()).toEqual(["signalman:0.1.0"]);
 });
 
-test.skipIf(!isKnown)("it goes back to the version before, and what waited is told once and in order", async () => {
+test.skipIf(!isKnown)("after a downgrade to the previous version, queued messages are sent once and in order", async () => {
   await whileMessagesWait(async () => void (await shell(`kubectl rollout undo deployment/signalman --namespace=${namespace}`)));
   expect(await images()).toEqual(["registry.example.com/signalman:released"]);
 });
 
-/** Those of the Pods that run. */
+/** The images of the running Pods. */
 async function images(): Promise<readonly string[]> {
   return [...new Set((await pods()).flatMap(({ spec }) => spec.containers.map(({ image }) => image)))];
 }

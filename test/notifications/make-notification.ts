@@ -18,7 +18,7 @@ function make(kind: "Notification" | "ClusterNotification", spec: string, { name
   if (parsed.kind === "invalid") throw new Error(JSON.stringify(parsed.problems));
   return parsed.notification;
 }
-/** A valid Notification; throws where it is none. `spec` is YAML. */
+/** Parses a Notification, and throws if it is invalid. `spec` is YAML. */
 export const notification = (spec: string, made: Made = {}) => make("Notification", spec, made);
 export const clusterNotification = (spec: string, made: Made = {}) => make("ClusterNotification", spec, made);
 
@@ -30,6 +30,6 @@ export function gitRepo(fields: Partial<GitRepoRecord> = {}): GitRepoRecord {
 export function rulesOf(notifications: readonly Notification[], fields: Partial<GitRepoRecord> = {}): readonly Rule[] {
   return resolveRules(notifications).rulesOf(gitRepo(fields)).rules;
 }
-/** `code path` of what is wrong whatever the GitRepo. */
+/** `code path` of each problem that does not depend on the GitRepo. */
 export const codesOf = (notifications: readonly Notification[]) =>
   resolveRules(notifications).problems.map(({ problem }) => `${problem.code} ${problem.path.join(".")}`);

@@ -64,13 +64,13 @@ const hostile: readonly (readonly [what: string, text: string])[] = [
   ["the end of the details", "</details><script>forged()</script>"],
   ["a fence", "```\n# forged\n````"],
   ["a field of a form", "x&forged=1#forged?forged=1"],
-  ["a way up", "../../forged"],
+  ["a path traversal", "../../forged"],
   ["a lone surrogate", "x\ud800x"],
   ["the colours of a terminal", "\u001b[31mforged\u001b[0m"],
-  ["the other direction", "\u202egnp.exe"],
+  ["a right-to-left override", "\u202egnp.exe"],
 ];
 
-/** The text wherever Fleet, git or GitHub take any text: a Kubernetes name cannot be one, and is one here too. */
+/** Puts the text into every free-text field from Fleet, git or GitHub, and even into Kubernetes names. */
 function messageWith(text: string): Message {
   const { gitRepo, pullRequests, rollout } = sampleMessage("GitRepoFailed");
   const failed = { kind: "cluster", message: text, clusters: [{ cluster: text, bundle: text, message: text }] } as const;
@@ -193,7 +193,7 @@ test.each(hostile)(
   },
 );
 
-test("what would not be escaped in a comment would be found", async () => {
+test("counter-test: unescaped text in a comment is detected", async () => {
   const plain = await commentOf("plain");
   const mentions = ["plain @octocat", "plain acme/shop#12", "plain https://x.example", "plain\u202e"];
   for (const text of [...mentions, "plain</details>", "plain<!-- x -->", "plain\n```\n# forged\n"]) {

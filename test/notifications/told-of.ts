@@ -4,7 +4,7 @@ import { formatProblem } from "../../src/core/notification/problem.ts";
 import { resolveRules } from "../../src/core/notification/resolve.ts";
 import type { Problem } from "../../src/core/notification/rule.ts";
 
-/** Everything that is wrong with a Notification in YAML, by itself and where no other one is there. */
+/** All problems of a Notification in YAML, assuming that no other Notification exists. */
 export function problemsOf(yaml: string): readonly Problem[] {
   const parsed = parseNotification(parse(yaml));
   if (parsed.kind === "invalid") return parsed.problems;

@@ -33,7 +33,7 @@ test("actionlint finds nothing in the workflow to copy", () => {
 });
 
 describe("the action's step, as a runner runs it", () => {
-  /** A runner takes what a commit holds, and no packages. */
+  /** A runner gets the committed files, without installed packages. */
   const actionPath = join(folder, "_actions/signalman");
   const workspace = join(folder, "workspace");
 
@@ -60,7 +60,7 @@ describe("the action's step, as a runner runs it", () => {
     });
   };
 
-  test("installs itself, passes what is right, and annotates what is not", () => {
+  test("installs itself, passes valid files, and annotates invalid ones", () => {
     const inputs = (parse(example) as Workflow).jobs.check.steps.at(-1)?.with ?? {};
     expect(Object.keys(action.inputs)).toEqual(expect.arrayContaining(Object.keys(inputs)));
     const first = step(inputs);

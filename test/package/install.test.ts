@@ -30,7 +30,7 @@ test("the packed package runs check, render and replay in an empty folder", () =
   worksIn(folder);
 });
 
-test("so does the one that npm makes of a git URL", () => {
+test("the package installed from a git URL runs them too", () => {
   const folder = emptyFolder();
   typeWell(["npm", "install", "--no-audit", "--no-fund", `git+file://${root}`], { folder });
   worksIn(folder);

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type BrowserContext, chromium } from "playwright-core";
 
-/** A headless Chromium that needs no sandbox and talks to nobody by itself. */
+/** A headless Chromium without a sandbox or background network requests. */
 const flags = [
   "--headless",
   "--no-sandbox",

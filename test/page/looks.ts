@@ -41,7 +41,7 @@ export function findPoorContrast(): string[] {
   return poor;
 }
 
-/** In the browser: what can be operated or is a picture, and has no name. */
+/** In the browser: finds controls and images without an accessible name. */
 export function findUnnamed(): string[] {
   const all = [...document.querySelectorAll("button, a, summary, [role], [tabindex='0'], section")];
   return all
@@ -53,7 +53,7 @@ export function findUnnamed(): string[] {
     .map((it) => it.outerHTML.slice(0, 120));
 }
 
-/** Presses Tab so often from the page's beginning on; returns where the focus was each time, and how that was shown. */
+/** Presses Tab repeatedly from the top of the page. Returns each focused element and its focus indicator. */
 export async function tabThrough(page: Page, count: number): Promise<readonly { name: string; outline: string }[]> {
   await page.reload();
   await page.locator("#git li").first().waitFor();

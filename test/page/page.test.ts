@@ -33,7 +33,7 @@ afterAll(async () => {
   expect(complaints).toEqual([]);
 });
 
-/** The page shows this text there, soon. */
+/** Waits until the element shows this text. */
 async function shows(place: string, text: string | RegExp): Promise<void> {
   const found = page.locator(place).filter({ hasText: text }).first();
   await found.waitFor({ timeout: 20_000 }).catch(async () => {
@@ -51,7 +51,7 @@ async function flip(name: string): Promise<void> {
   await acted(page.getByRole("switch", { name }));
 }
 
-/** Clicks, and waits until the page has heard that it is done. */
+/** Clicks, and waits until the action is finished. */
 async function acted(button: Locator): Promise<void> {
   await Promise.all([page.waitForResponse(/\/acts\//), button.click()]);
 }
@@ -66,7 +66,7 @@ function status(sha = head()): string {
   return `${said?.state}: ${said?.description}`;
 }
 
-/** GitHub and the page say of the branch's head that every cluster has it. */
+/** Waits until GitHub and the page show the branch's head as deployed to every cluster. */
 async function headIsDeployed(): Promise<void> {
   await shows("#git li.head", new RegExp(`${head().slice(0, 7)} (Deployed to|No changes;) 3/3 clusters`));
   expect(stage.world.clustersWith(head())).toBe(3);
@@ -78,7 +78,7 @@ describe("the page of demo, in a browser", { timeout: 60_000 }, () => {
     await shows("#explain", /deployed; clusters: 3\/3 ready/);
   });
 
-  test("`Merge a pull request` makes a commit that comes to every cluster, and the pull request tells of it", async () => {
+  test("`Merge a pull request` deploys a commit to every cluster, and the pull request shows it", async () => {
     await press("Merge a pull request");
     await headIsDeployed();
     await shows("#pull", "Set the price of tea to 11");
@@ -93,13 +93,13 @@ describe("the page of demo, in a browser", { timeout: 60_000 }, () => {
     expect(stage.takenOver.aborted).toBe(true);
   });
 
-  test("beside every word of a naive reader stands how many clusters ran it, and Signalman's word", async () => {
+  test("each naive report is shown with the real cluster count and Signalman's report", async () => {
     await shows("#words td.wrong", /deployed: wrong.*ran on 0 of 3/);
     await shows("#true", "0 of 2 wrong");
     expect(await page.locator("#words td.wrong[data-label=Signalman]").count()).toBe(0);
   });
 
-  test("`Break a bundle` fails everywhere and says so; the same button mends it", async () => {
+  test("`Break a bundle` shows a failure on all clusters; the same button fixes it", async () => {
     await press("Break a bundle");
     await shows("#git li.head", /failed/);
     expect(status()).toMatch(/^failure: [1-3]\/3 clusters failed: .*no matches for kind/);
@@ -137,7 +137,7 @@ describe("the page of demo, in a browser", { timeout: 60_000 }, () => {
     await headIsDeployed();
   });
 
-  test("two pull requests, quickly: the older commit is held back and told with the newer one", async () => {
+  test("of two quick pull requests, the older commit is held back and reported with the newer one", async () => {
     await press("Merge a pull request");
     const older = head();
     await expect.poll(() => status(older), { timeout: 10_000 }).toMatch(/^pending/);
@@ -146,7 +146,7 @@ describe("the page of demo, in a browser", { timeout: 60_000 }, () => {
     await expect.poll(() => status(older), { timeout: 20_000 }).toMatch(/^success: Deployed with/);
   });
 
-  test("GitHub goes offline: nobody can push, and the page says so; back, everything goes on", async () => {
+  test("while GitHub is offline, pushes fail and the page says so; afterwards everything continues", async () => {
     await flip("GitHub");
     await expect.poll(() => stage.world.gitHub.outage).toBe("refused");
     const before = head();
@@ -174,7 +174,7 @@ describe("the page of demo, in a browser", { timeout: 60_000 }, () => {
   });
 });
 
-describe("the page of demo, for everybody", () => {
+describe("accessibility of the demo's page", () => {
   test.each([
     { colorScheme: "light", width: 1_280 },
     { colorScheme: "dark", width: 1_280 },
@@ -193,7 +193,7 @@ describe("the page of demo, for everybody", () => {
     ).toBe("0s");
   });
 
-  test("a text that is too pale, a button without name and a wide thing would be found", async () => {
+  test("counter-test: low contrast, an unnamed button and an overflow are detected", async () => {
     await page.evaluate(() => {
       const [note] = document.querySelectorAll<HTMLElement>("#lost .note");
       const [button] = document.querySelectorAll<HTMLElement>("[data-act=merge]");

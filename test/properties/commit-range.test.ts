@@ -43,7 +43,7 @@ async function found({ base, head }: Pair, list: readonly CommitNode[] | null): 
 
 const longLength = 1_500;
 
-/** A history of many pages: the same one over and over, each time on top of all that it came to. */
+/** Builds a history of many pages by repeating one history on top of itself. */
 function repeated(pattern: readonly RandomCommit[]): readonly RandomCommit[] {
   const tips = pattern.filter(({ sha }) => pattern.every((it) => !it.parents.includes(sha)));
   return Array.from({ length: longLength }, (_, index) => {
@@ -60,26 +60,22 @@ function repeated(pattern: readonly RandomCommit[]): readonly RandomCommit[] {
 }
 
 describe("a range is what `git rev-list` lists, on random histories", () => {
-  test(
-    "whether its base is older, newer, on another line, or of a history that has nothing in common",
-    { timeout: 60_000 },
-    async () => {
-      const picks = fc.array(fc.tuple(fc.nat(), fc.nat()), { minLength: 1, maxLength: 4 });
-      const property = fc.asyncProperty(randomHistories, picks, async (history, picked) => {
-        const git = graphs.write(history);
-        for (const [one, other] of picked) {
-          const pair = { base: `c${one % history.length}`, head: `c${other % history.length}` };
-          const list = listed(git, history, pair);
-          const isUnrelated = list.length > 0 && list.length === git.range({ ...pair, base: "" }).length;
-          const expected = isUnrelated ? [{ sha: pair.head, parents: [] }] : list;
-          expect(await found(pair, isUnrelated ? null : list)).toEqual(expected);
-        }
-      });
-      await fc.assert(property, { numRuns: 20 });
-    },
-  );
+  test("whether the base is older, newer, diverged or unrelated", { timeout: 60_000 }, async () => {
+    const picks = fc.array(fc.tuple(fc.nat(), fc.nat()), { minLength: 1, maxLength: 4 });
+    const property = fc.asyncProperty(randomHistories, picks, async (history, picked) => {
+      const git = graphs.write(history);
+      for (const [one, other] of picked) {
+        const pair = { base: `c${one % history.length}`, head: `c${other % history.length}` };
+        const list = listed(git, history, pair);
+        const isUnrelated = list.length > 0 && list.length === git.range({ ...pair, base: "" }).length;
+        const expected = isUnrelated ? [{ sha: pair.head, parents: [] }] : list;
+        expect(await found(pair, isUnrelated ? null : list)).toEqual(expected);
+      }
+    });
+    await fc.assert(property, { numRuns: 20 });
+  });
 
-  test("and the newest of it where that is too long", { timeout: 60_000 }, async () => {
+  test("a range that is too long keeps its newest commits", { timeout: 60_000 }, async () => {
     const distance = fc.oneof(fc.nat(longLength - 50), fc.integer({ min: 980, max: 1_120 }));
     const distances = fc.array(distance, { minLength: 10, maxLength: 10 });
     const property = fc.asyncProperty(randomHistories, distances, async (pattern, far) => {
@@ -95,7 +91,7 @@ describe("a range is what `git rev-list` lists, on random histories", () => {
         if (list.length <= limits.rangeCommitsMax) expect(newest).toHaveLength(list.length);
       }
     });
-    // Smaller ones would be looked for over minutes.
+    // Shrinking a failure would take minutes.
     await fc.assert(property, { numRuns: 2, endOnFailure: true });
   });
 });

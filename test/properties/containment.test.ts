@@ -14,20 +14,20 @@ beforeAll(() => (graphs = new GitGraphs()));
 afterAll(() => graphs.remove());
 
 /** The last report of another GitRepo. Commits are indexes into the history. */
-const told = fc.record({
+const lastReport = fc.record({
   state: fc.constantFrom("deployed", "inProgress", "failed", "rolledBack"),
   commit: fc.nat(),
   rolledBackTo: fc.nat(),
   deployed: fc.option(fc.nat()),
 });
-type Told = typeof told extends fc.Arbitrary<infer T> ? T : never;
+type LastReport = typeof lastReport extends fc.Arbitrary<infer T> ? T : never;
 
 const at = (history: readonly CommitNode[], position: number) => history[position % history.length]?.sha ?? "";
 const repo = "https://github.com/acme/shop";
 const notification = { kind: "Notification", namespace: "fleet-default", name: "n" } as const;
 
 /** The rows of the other GitRepos, as "name state commit". */
-function shownRows(history: readonly CommitNode[], others: readonly Told[], mergeCommit: string): readonly string[] {
+function shownRows(history: readonly CommitNode[], others: readonly LastReport[], mergeCommit: string): readonly string[] {
   const state = newDeliveryState("");
   const message = { ...sampleMessage("GitRepoReady"), commit: mergeCommit };
   const open = (gitRepoName: string) => {
@@ -61,7 +61,7 @@ function shownRows(history: readonly CommitNode[], others: readonly Told[], merg
 function expectedRows(
   git: GitGraph,
   history: readonly CommitNode[],
-  others: readonly Told[],
+  others: readonly LastReport[],
   mergeCommit: string,
 ): readonly string[] {
   const contains = (position: number) => git.range({ base: "", head: at(history, position) }).includes(mergeCommit);
@@ -77,8 +77,8 @@ function expectedRows(
 }
 
 describe("what a pull request's comment says of other GitRepos, on random histories", () => {
-  test("a row is there exactly where `git rev-list` has the pull request in what was told", { timeout: 60_000 }, () => {
-    const property = fc.property(randomHistories, fc.array(told, { maxLength: 4 }), fc.nat(), (history, others, merged) => {
+  test("a GitRepo has a row exactly if its reported commit contains the pull request", { timeout: 60_000 }, () => {
+    const property = fc.property(randomHistories, fc.array(lastReport, { maxLength: 4 }), fc.nat(), (history, others, merged) => {
       const git = graphs.write(history);
       const mergeCommit = at(history, merged);
       expect(shownRows(history, others, mergeCommit)).toEqual(expectedRows(git, history, others, mergeCommit));

@@ -39,7 +39,7 @@ function knowledgeOf(history: readonly CommitNode[]): Knowledge {
 }
 
 /** All that a webhook under `every` got in the end. */
-function told(history: readonly CommitNode[], shown: readonly Look[]): readonly Message[] {
+function receivedMessages(history: readonly CommitNode[], shown: readonly Look[]): readonly Message[] {
   const { look, answer, rule } = streamPlayer("webhook", knowledgeOf(history));
   rule(sampleRule("webhook", { order: "every", events }));
   const got: Message[] = [];
@@ -60,10 +60,10 @@ function told(history: readonly CommitNode[], shown: readonly Look[]): readonly 
   return got;
 }
 
-test("whose receiver was away hears under `every` the very same as who was there all the time", () => {
+test("under `every`, a receiver gets the same messages with or without outages", () => {
   const property = fc.property(randomHistories, looks, (history, shown) => {
     const always = shown.map((it) => ({ ...it, isUp: true }));
-    expect(told(history, shown)).toEqual(told(history, always));
+    expect(receivedMessages(history, shown)).toEqual(receivedMessages(history, always));
   });
   fc.assert(property, { numRuns: 300 });
 });

@@ -44,15 +44,15 @@ function allowed(git: GitGraph, { commit, outcome }: Turn, runs: string): readon
   const contains = (one: string, other: string) => git.range({ base: "", head: one }).includes(other);
   const own = outcome === "open" ? [] : ["ended"];
   if (commit === runs) return ["ended"];
-  // Nobody was ever told that it came.
+  // The commit was never reported.
   if (contains(runs, commit)) return [...own, "deployed", "ran", ""];
   if (contains(commit, runs)) return ["rolledBack", ""];
   // The commits have diverged, so any earlier final status may stay.
   return ["ended", "ran", "deployed", "rolledBack", "rewritten", "failed", "leftBehind", ""];
 }
 
-describe("once a commit runs, what the others show is so, on random histories", () => {
-  test("by what `git rev-list` says of them", { timeout: 60_000 }, () => {
+describe("once a commit runs, the statuses of the other commits are correct, on random histories", () => {
+  test("they agree with `git rev-list`", { timeout: 60_000 }, () => {
     const property = fc.property(randomHistories, walks, (history, walk) => {
       const git = graphs.write(history);
       const runs = at(history, walk.at(-1)?.place ?? 0);
@@ -62,7 +62,7 @@ describe("once a commit runs, what the others show is so, on random histories", 
     fc.assert(property, { numRuns: 60 });
   });
 
-  test("and all that can be so happens", () => {
+  test("the histories cover every possible status", () => {
     const samples = fc.sample(fc.tuple(randomHistories, walks), { numRuns: 100, seed: 1 });
     const found = new Set(samples.flatMap(([history, walk]) => [...shownAtLast(history, walk).values()].map((it) => it.shows)));
     expect([...found]).toEqual(expect.arrayContaining(["ended", "deployed", "rolledBack", "rewritten"]));

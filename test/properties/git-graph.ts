@@ -19,7 +19,7 @@ export class GitGraphs {
     rmSync(this.#directory, { recursive: true, force: true });
   }
 
-  /** Writes a history; commits keep the names that they have there, git's are asked by those. */
+  /** Writes a history. Queries use the history's commit names, which are mapped to git's SHAs. */
   write(history: readonly RandomCommit[]): GitGraph {
     const marks = join(this.#directory, "marks");
     // A pack for each history is written in half the time that a file for each object takes.
@@ -81,7 +81,10 @@ export class GitGraph {
   }
 }
 
-/** For git's fast-import. All go by one reference, since thousands would take longer than their commits; reset, or the parent would be what it shows. */
+/**
+ * Input for git fast-import. All commits use one ref, because thousands of refs are slow. The ref is reset each time, or its
+ * commit would become the parent.
+ */
 function asImported({ sha, parents, content }: RandomCommit): string {
   const mark = (name: string) => `:${Number(name.slice(1)) + 1}`;
   const [first, ...others] = parents;

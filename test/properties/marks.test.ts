@@ -32,8 +32,8 @@ const walks = fc.array(
 );
 type Step = typeof walks extends fc.Arbitrary<(infer T)[]> ? T : never;
 
-/** One message, with how its try goes. */
-interface Said {
+/** One message, and the fault of its attempt. */
+interface PlannedMessage {
   readonly message: Message;
   readonly step: Step;
 }
@@ -46,10 +46,10 @@ const fateOf = { deploying: "waiting", ready: "deployed", failed: "failed" } as 
  * The messages that the core would send along the walk: a rollback once the older commit runs, and the fate of each replaced
  * commit. During a step back, only the commit at which it ended is reported.
  */
-function told(walk: readonly Step[]): readonly Said[] {
+function messagesOf(walk: readonly Step[]): readonly PlannedMessage[] {
   const open = new Set<number>();
   let [current, epoch, from] = [-1, 0, -1];
-  return walk.flatMap((step, index): Said[] => {
+  return walk.flatMap((step, index): PlannedMessage[] => {
     const { place, outcome } = step;
     const isBack = place < current;
     if ((isBack && outcome !== "ready") || (place > current && place < from)) return [];
@@ -83,7 +83,7 @@ async function deliver(
   const gitHub = new SimulatedGitHub();
   let slots = new SlotMemories();
   let nowMs = 0;
-  for (const { message, step } of told(walk)) {
+  for (const { message, step } of messagesOf(walk)) {
     for (let tries = 0; ; tries += 1, nowMs += limits.unknownOutcomeMs) {
       const io = ioOf(gitHub, { slots, nowMs, lost: tries === 0 ? step.lost : null });
       const attempt = attemptOf(config, message, { verify: tries > 0 }) as Attempt<never>;
@@ -129,15 +129,15 @@ function ioOf(gitHub: SimulatedGitHub, { slots, lost, nowMs = 0, ledger = new Le
   };
 }
 
-/** The rule in plain words: what stands on each commit in the end. */
+/** The reference implementation: the final state of each commit. */
 function expectedRuns(walk: readonly Step[]): readonly string[] {
   const shown = new Map<string, string>();
   const unlessFinal = (sha: string, state: string) => {
     if ((shown.get(sha) ?? "pending") === "pending") shown.set(sha, state);
   };
-  for (const { message } of told(walk)) {
+  for (const { message } of messagesOf(walk)) {
     const { event, commit, rolledBackTo, rolledBackFrom } = message;
-    // An older commit goes on to say that it was deployed.
+    // An older commit stays marked as deployed.
     const isKept = rolledBackFrom !== "" && shown.get(commit) === "success";
     if (event === "GitRepoDeploying" && !isKept) shown.set(commit, "pending");
     if (event === "GitRepoReady") shown.set(commit, "success");
@@ -159,7 +159,7 @@ function expectedDeployments(walk: readonly Step[]): readonly string[] {
     const last = made.findLast((it) => it.sha === sha);
     if (last?.state === "pending") last.state = state;
   };
-  for (const { message } of told(walk)) {
+  for (const { message } of messagesOf(walk)) {
     const { event, commit, rolledBackTo, rolledBackFrom, epoch } = message;
     const sha = rolledBackTo || commit;
     const state = event === "GitRepoDeploying" ? "pending" : event === "GitRepoFailed" ? "failure" : "success";
@@ -204,7 +204,7 @@ describe("what GitHub shows at the end of a random walk over commits, some answe
     await fc.assert(property, { numRuns: 200 });
   });
 
-  test("the twins tell apart: all that can become of a commit happens", () => {
+  test("the walks cover every final state of a commit", () => {
     const samples = fc.sample(walks, { numRuns: 100, seed: 1 });
     const found = new Set(
       samples.flatMap((it) => [...expectedRuns(it), ...expectedDeployments(it)]).map((it) => it.split(" ")[1]),
@@ -213,7 +213,7 @@ describe("what GitHub shows at the end of a random walk over commits, some answe
   });
 });
 
-test("a workflow gets each message once or again under its id, its payload what the documented object says", async () => {
+test("a workflow gets each message with the documented payload, and a repetition has the same id", async () => {
   const message = fc.record({ event: fc.constantFrom("GitRepoReady", "GitRepoFailed", "GitRepoRolledBack"), sequence: fc.nat() });
   const property = fc.asyncProperty(message, fc.option(fc.constant(0)), async ({ event, sequence }, lost) => {
     const said = { ...sampleMessage(event), sequence };

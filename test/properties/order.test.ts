@@ -10,7 +10,7 @@ import type { CommitNode } from "../../src/core/history/relation.ts";
 import { sampleMessage } from "../../src/core/message/sample-message.ts";
 import { randomHistories } from "./random-history.ts";
 
-/** Fleet shows a commit; where it is told, this comes of it. `refused`: the receiver has not seen it, which nobody needs to know. */
+/** A commit that Fleet shows, and the outcome if it is sent. `refused`: it did not arrive, but the sender need not know. */
 const show = fc.record({
   position: fc.nat(),
   isWanted: fc.boolean(),
@@ -51,7 +51,7 @@ function play(history: readonly CommitNode[], shows: readonly Show[], cursor: Cu
   return sent;
 }
 
-/** Messages that call themselves newer than (or the same as) all before, although something that may have arrived says otherwise. */
+/** Messages that claim to be at least as new as all earlier ones, although a possibly delivered message contradicts it. */
 function lies(history: readonly CommitNode[], sent: readonly Sent[]): readonly Sent[] {
   const commits = new KnownCommits();
   commits.add(history);
@@ -69,14 +69,14 @@ function lies(history: readonly CommitNode[], sent: readonly Sent[]): readonly S
 const shows = fc.array(show, { minLength: 2, maxLength: 25 });
 
 describe("the order of a stream, on random histories and outcomes", () => {
-  test("what the cursor keeps is enough: nothing is told as newer than what may have arrived and is not its ancestor", () => {
+  test("a commit is reported as newer only if it descends from every commit that may have arrived", () => {
     const property = fc.property(randomHistories, shows, (history, shown) => {
       expect(lies(history, play(history, shown, possiblePositions))).toEqual([]);
     });
     fc.assert(property, { numRuns: 500 });
   });
 
-  test("counter-test: compared with the acknowledged position alone, it is told wrongly", () => {
+  test("counter-test: comparing with only the acknowledged position breaks the order", () => {
     const acknowledged: Cursor = (stream) => (stream.acknowledged === null ? [] : [stream.acknowledged]);
     const isFound = fc
       .sample(fc.tuple(randomHistories, shows), { numRuns: 500, seed: 1 })

@@ -34,7 +34,7 @@ function contentsOf(history: readonly RandomCommit[]): Contents {
   };
 }
 
-/** Commits of which each contains those before it: what lies beside them came in by merges. */
+/** A chain of commits, each containing the earlier ones. Other commits enter it by merges. */
 function lineOf(history: readonly CommitNode[], within: Contents): readonly string[] {
   const line: string[] = [];
   for (const { sha } of history.toReversed()) {
@@ -74,8 +74,8 @@ function shownStates(
   return shown;
 }
 
-describe("which pull requests say what in the end, on random histories", () => {
-  test("those that `git rev-list` has in what runs are deployed, those of newer commits rolled back", { timeout: 60_000 }, () => {
+describe("the final states of pull requests, on random histories", () => {
+  test("those in the running commit are deployed, and those of newer commits are rolled back", { timeout: 60_000 }, () => {
     const histories = fc.sample(randomHistories, { numRuns: 12, seed: 1 }).toSorted((one, other) => one.length - other.length);
     const known = histories.map((history) => ({ history, within: contentsOf(history) }));
     // A failure is shown with the smallest one that has it.

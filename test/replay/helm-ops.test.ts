@@ -6,7 +6,7 @@ import { recordingsFolder } from "./replayed.ts";
 
 const events = ["GitRepoReady", "GitRepoFailed", "BundleDeployed", "BundleFailed"];
 
-async function told(selection: object): Promise<readonly string[]> {
+async function reported(selection: object): Promise<readonly string[]> {
   const recording = await readRecording(resolve(recordingsFolder, "helmops/0.16.1-05-apply-fails-then-fix.jsonl.gz"));
   const spec = {
     ...selection,
@@ -26,8 +26,8 @@ async function told(selection: object): Promise<readonly string[]> {
   return lines;
 }
 
-test("a chart that cannot be applied, and its fix, are told as a commit's are, and by the webhook alone", async () => {
-  expect(await told({ helmOps: {} })).toMatchInlineSnapshot(`
+test("a chart's failure and fix are reported like a commit's, but only by webhook", async () => {
+  expect(await reported({ helmOps: {} })).toMatchInlineSnapshot(`
     [
       "hook GitRepoFailed · fleet-default/helmop/s05: 1.2.3 failed: 1/2 clusters failed: display-d1: no matches for kind "Nothing" in version "nosuch.example.test/v1"",
       "hook BundleFailed · fleet-default/helmop/s05: bundle s05-a on display-d1 failed: no matches for kind "Nothing" in version "nosuch.example.test/v1"",
@@ -39,6 +39,6 @@ test("a chart that cannot be applied, and its fix, are told as a commit's are, a
   `);
 });
 
-test("who did not ask for HelmOps hears nothing of them", async () => {
-  expect(await told({})).toEqual([]);
+test("a Notification without helmOps does not report HelmOps", async () => {
+  expect(await reported({})).toEqual([]);
 });

@@ -5,7 +5,7 @@ import { replayRecording } from "../../src/commands/replay/replay-recording.ts";
 import { recordingsFolder } from "./replayed.ts";
 
 /** The messages that a webhook gets for a recording, as `event cluster commit`. The webhook subscribes to `events`. */
-async function told(
+async function reported(
   scenario: string,
   events: readonly string[],
   { created = "", targets = [], when = "" }: { created?: string; targets?: readonly object[]; when?: string } = {},
@@ -31,9 +31,9 @@ async function told(
 
 const bundles = ["BundleDeployed", "BundleFailed", "BundleDrifted"];
 
-describe("what is told of single bundles on single clusters", () => {
-  test("a bundle that fails on d2 alone, and its recovery; what a commit does not change is not told", async () => {
-    expect(await told("14-two-bundles-one-fails-on-one-cluster", bundles)).toMatchInlineSnapshot(`
+describe("events about one bundle on one cluster", () => {
+  test("a failure on d2 and its recovery are reported; unchanged bundles are not", async () => {
+    expect(await reported("14-two-bundles-one-fails-on-one-cluster", bundles)).toMatchInlineSnapshot(`
       [
         "BundleFailed · fleet-default/s14: bundle s14-b on display-d2 failed: no matches for kind "Widget" in version "bench.example.test/v1"",
         "BundleDeployed · fleet-default/s14: bundle s14-a on display-d1 runs 646406e",
@@ -45,8 +45,8 @@ describe("what is told of single bundles on single clusters", () => {
     `);
   });
 
-  test("live resources that differ where drift correction is off, and that they were put right", async () => {
-    expect(await told("12-drift", bundles)).toMatchInlineSnapshot(`
+  test("drift without drift correction is reported, and so is its repair", async () => {
+    expect(await reported("12-drift", bundles)).toMatchInlineSnapshot(`
       [
         "BundleDeployed · fleet-default/s12: bundle s12-a on display-d1 runs 212dcf4",
         "BundleDeployed · fleet-default/s12: bundle s12-a on display-d2 runs 212dcf4",
@@ -56,8 +56,8 @@ describe("what is told of single bundles on single clusters", () => {
     `);
   });
 
-  test("a commit that changes nothing, while the one before is not settled yet: its bundles are told once, with it", async () => {
-    expect(await told("03-readme-only", bundles)).toMatchInlineSnapshot(`
+  test("if a commit without changes replaces an unsettled one, the bundles are reported once, with the newer commit", async () => {
+    expect(await reported("03-readme-only", bundles)).toMatchInlineSnapshot(`
       [
         "BundleDeployed · fleet-default/s03: bundle s03-a on display-d1 runs 63e5666",
         "BundleDeployed · fleet-default/s03: bundle s03-a on display-d2 runs 63e5666",
@@ -66,40 +66,40 @@ describe("what is told of single bundles on single clusters", () => {
   });
 });
 
-describe("what is told of a GitRepo itself", () => {
+describe("events about the GitRepo itself", () => {
   const lifecycle = ["GitRepoAdded", "GitRepoRemoved"];
 
-  test("a deleted one still has its branch and its last commit, for who asks by them", async () => {
-    const deleted = async (when: string) => (await told("21-gitrepo-deleted", ["GitRepoRemoved"], { when })).length;
+  test("`when` can use the branch and last commit of a deleted GitRepo", async () => {
+    const deleted = async (when: string) => (await reported("21-gitrepo-deleted", ["GitRepoRemoved"], { when })).length;
     expect(await deleted('gitRepo.branch == "main" && commit != ""')).toBe(1);
     expect(await deleted('gitRepo.branch != "main"')).toBe(0);
   });
 
-  test("it was made, and deleted", async () => {
-    expect(await told("21-gitrepo-deleted", lifecycle)).toEqual([
+  test("its creation and deletion are reported", async () => {
+    expect(await reported("21-gitrepo-deleted", lifecycle)).toEqual([
       "GitRepoAdded · fleet-default/s21: GitRepo added",
       "GitRepoRemoved · fleet-default/s21: GitRepo deleted",
     ]);
   });
 
-  test("where targets have all of its clusters, the one without a name has none and tells it all the same", async () => {
+  test("they are sent even if named targets cover all its clusters", async () => {
     const targets = [{ name: "all", match: { clusterSelector: { matchLabels: {} } } }];
-    expect(await told("21-gitrepo-deleted", lifecycle, { targets })).toEqual([
+    expect(await reported("21-gitrepo-deleted", lifecycle, { targets })).toEqual([
       "GitRepoAdded · fleet-default/s21: GitRepo added",
       "GitRepoRemoved · fleet-default/s21: GitRepo deleted",
     ]);
   });
 
-  test("it was there before the Notification was", async () => {
-    expect(await told("21-gitrepo-deleted", lifecycle, { created: "2030-01-01T00:00:00Z" })).toEqual([
+  test("a GitRepo that is older than the Notification is not reported as added", async () => {
+    expect(await reported("21-gitrepo-deleted", lifecycle, { created: "2030-01-01T00:00:00Z" })).toEqual([
       "GitRepoRemoved · fleet-default/s21: GitRepo deleted",
     ]);
   });
 });
 
-test("agents that are never heard of again are told as offline, each once", async () => {
+test("each agent that stops checking in is reported offline once", async () => {
   const last = { d1: "13:12", d2: "13:12", d3: "13:11" };
-  expect((await told("02-second-commit", ["ClusterOffline", "ClusterOnline"])).toSorted()).toEqual(
+  expect((await reported("02-second-commit", ["ClusterOffline", "ClusterOnline"])).toSorted()).toEqual(
     Object.entries(last).map(([name, time]) => {
       return `ClusterOffline · cluster fleet-default/display-${name}: offline; its agent's last check-in was on 2026-11-23 at ${time} UTC`;
     }),

@@ -1,7 +1,7 @@
 import type { RecordedChange, Recording } from "../../src/commands/replay/recording.ts";
 import type { Random } from "../../simulator/world/seeded-random.ts";
 
-/** Another way to see what a recording holds: nothing else happened, but the watches told it otherwise. */
+/** A variation of a recording: the same changes happen, but the watches deliver them differently. */
 export interface Perturbation {
   readonly name: string;
   readonly perturb: (recording: Recording, random: Random) => Recording;

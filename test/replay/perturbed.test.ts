@@ -18,12 +18,12 @@ const perturbed = async (file: string, { as, seed, timing = {} }: { as: Perturba
   await replayed(file, { as: (it) => as.perturb(it, seededRandom(seed)), timing });
 
 describe.each(perturbations)("$name", (as) => {
-  test.each(files)("%s: no success while the truth denies it", async (file) => {
+  test.each(files)("%s: no false success", async (file) => {
     for (const seed of seeds) expect(lies(await perturbed(file, { as, seed }), as.lagMsMax)).toEqual([]);
   });
 });
 
-test("counter-test: without the hold the same finds lies", async () => {
+test("counter-test: without the hold, there are false successes", async () => {
   const timing = { settle: "0s" };
   const found: string[] = [];
   for (const as of perturbations)

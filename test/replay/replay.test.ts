@@ -4,7 +4,7 @@ import { recordingsFolder, replayed, type ReplayedStatus, successes } from "./re
 
 const files = readdirSync(recordingsFolder).filter((it) => it.endsWith(".jsonl.gz"));
 
-/** Where the rule does not hold to the recording's end, and what the last word on the last commit is then. */
+/** Recordings at whose end the ready rule is not met, with the last commit's final status. */
 const unsettled: Readonly<Record<string, string>> = {
   "29-three-partitions-first-stuck": "Not deployed in time",
   // The recording ends before a poll (every 45 s) has seen the last commit.
@@ -18,10 +18,10 @@ const unsettled: Readonly<Record<string, string>> = {
 };
 
 describe("where GitHub confirms the branch's head", () => {
-  /** Where the Job can clone another commit than the one that it is named after. */
+  /** Recordings in which the Job can clone another commit than the one in its name. */
   const risky = files.filter((it) => /quick|before-clone|out-of-order|older-job/.test(it));
 
-  test.each(risky)("%s: no success while the truth denies it", async (file) => {
+  test.each(risky)("%s: no false success", async (file) => {
     const told = await replayed(file, { gitHubConfirms: true });
     expect(successes(told).filter((it) => !told.truth.isDeployed(it.commit, it.ms))).toEqual([]);
   });
@@ -34,7 +34,7 @@ describe("where GitHub confirms the branch's head", () => {
 });
 
 describe.each(files)("%s", (file) => {
-  test("no success while the truth denies it, no repeated status, the end is told", async () => {
+  test("no false success, no repeated status, and the final state is reported", async () => {
     const told = await replayed(file);
     const { statuses, truth } = told;
     expect(successes(told).filter((it) => !truth.isDeployed(it.commit, it.ms))).toEqual([]);
@@ -54,7 +54,7 @@ describe.each(files)("%s", (file) => {
     if (expected === undefined) expect(pending).toEqual([]);
   });
 
-  test("each failure is told once, on the commit itself and by one webhook", async () => {
+  test("each failure is reported once, on the commit itself and by one webhook", async () => {
     const { requests, statuses } = await replayed(file);
     const failures = requests.filter((it) => it.destination === "hook" && it.event === "GitRepoFailed").map((it) => it.commit);
     expect(new Set(failures).size).toBe(failures.length);

@@ -55,7 +55,7 @@ export async function replayed(
   return { requests, statuses, truth: new RecordedTruth(path) };
 }
 
-/** Every word that a commit is deployed, by status or webhook. */
+/** Every status or webhook that reports a commit as deployed. */
 export function successes({ requests, statuses }: Replayed): readonly { readonly ms: number; readonly commit: string }[] {
   const shown = statuses.filter((it) => it.state === "success").map(({ ms, sha }) => ({ ms, commit: sha }));
   const sent = requests.filter((it) => it.destination === "hook" && it.event === "GitRepoReady");

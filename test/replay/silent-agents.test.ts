@@ -9,7 +9,7 @@ async function statusesOf(file: string, timing: object = {}): Promise<readonly s
     .map(({ sha, state, description }) => `${sha.slice(0, 7)} ${state}: ${description}`);
 }
 
-test("a fix is not called failed with the error of the commit before, which stands there until the agent is back", async () => {
+test("a fix is not reported as failed for the previous commit's error while the agent is away", async () => {
   expect(await statusesOf("real-pods/0.16.1-01-fixes-while-the-agent-is-away.jsonl.gz")).toMatchInlineSnapshot(`
     [
       "17ec19f success: Deployed to 1/1 clusters",
@@ -26,7 +26,7 @@ test("a fix is not called failed with the error of the commit before, which stan
   `);
 });
 
-test("Pods that were not ready when their agent was heard last have not failed", async () => {
+test("Pods that were not ready at their agent's last report do not count as failed", async () => {
   const timing = { errorGrace: "30s", notReadyDeadline: "1m" };
   expect(await statusesOf("real-pods/0.16.1-02-agent-away-while-pods-start.jsonl.gz", timing)).toMatchInlineSnapshot(`
     [

@@ -27,16 +27,16 @@ const notification = (namespace: string) => ({
   },
 });
 
-interface Told extends ReplayedRequest {
+interface TargetRequest extends ReplayedRequest {
   readonly sha: string;
   readonly state: string;
   readonly description: string;
   readonly context: string;
 }
 
-async function replayed(file: string, relabellings: readonly Relabelling[]): Promise<Told[]> {
+async function replayed(file: string, relabellings: readonly Relabelling[]): Promise<TargetRequest[]> {
   const recording = await readRecording(resolve(folder, file));
-  const told: Told[] = [];
+  const told: TargetRequest[] = [];
   const notifications = [notification(recording.meta.namespace)];
   const input = { recording: relabelled(recording, relabellings), commits: recording.meta.git, notifications };
   await replayRecording(input, (it) => {
@@ -80,15 +80,15 @@ async function randomRelabellings(file: string): Promise<Relabelling[]> {
 
 const targetOf = (stage: string | null) => stage ?? "";
 
-/** Where the rule does not hold to the recording's end (replay.test.ts says why). */
+/** Recordings at whose end the ready rule is not met (replay.test.ts says why). */
 const unsettled = /05b-fix-while|29-three-partitions|37-broken-commit|13\.15-64|14\.10-64|25-revert-of-partly/;
 
 describe.each(files)("%s, its clusters relabelled at random", (file) => {
-  test("what is told of a target is true of its clusters, and nothing is left pending", async () => {
+  test("each target's reports match its clusters, and nothing is left pending", async () => {
     const relabellings = await randomRelabellings(file);
     const told = await replayed(file, relabellings);
     const truth = new RecordedTruth(resolve(folder, file));
-    const isTrue = ({ sha, ms, target }: Told) => {
+    const isTrue = ({ sha, ms, target }: TargetRequest) => {
       const isAsked = (cluster: string) => targetOf(stageAt(relabellings, { cluster, ms })) === target;
       return truth.isDeployed(sha, ms, isAsked);
     };
@@ -110,7 +110,7 @@ describe("two bundles, one of which fails on d2 (recording 14), with d1 in dev a
     { ms: 0, cluster: "d2", stage: "prod" },
   ];
 
-  test("dev is deployed while prod waits; each has its own context and its own words", async () => {
+  test("dev is deployed while prod waits; each has its own context and description", async () => {
     const told = (await replayed(file, stages)).filter((it) => it.destination === "status" && it.state !== "pending");
     expect(told.map((it) => `${it.context}: ${it.sha.slice(0, 7)} ${it.state} ${it.description}`)).toMatchInlineSnapshot(`
       [

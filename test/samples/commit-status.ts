@@ -1,6 +1,6 @@
 import type { CommitStatusConfig } from "../../src/core/notification/rule.ts";
 
-/** A commit status as it is where nothing is written. */
+/** A commit status with the default settings. */
 export const sampleCommitStatus: CommitStatusConfig = {
   type: "commitStatus",
   context: "",

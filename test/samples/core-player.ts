@@ -7,33 +7,33 @@ import { anyRepository } from "../../src/core/notification/repository-policy.ts"
 import { type CoreInput, dueMs, step } from "../../src/core/step.ts";
 import { noOthers } from "./rollout-inputs.ts";
 
-/** A core around which every save succeeds, unless told otherwise, and every question about history has no answer. */
+/** Drives the core. Saves succeed by default, and history queries get no answer. */
 export class CorePlayer {
   state = newState();
-  /** Addresses of webhooks, and whom they were about. */
+  /** The URLs of sent webhooks, with their GitRepos. */
   readonly sent: { readonly url: string; readonly gitRepo: string }[] = [];
   readonly notes: Note[] = [];
   /** The stored Deliveries, by name. */
   readonly documents = new Map<string, DeliveryDocument>();
-  /** Why nothing can be stored; "" where it can. */
+  /** The error with which saves fail; "" if they succeed. */
   refusal = "";
-  /** The last that was told of a Notification. */
+  /** The latest status report of a Notification. */
   report: NotificationReport | null = null;
   outcome: Outcome = { kind: "delivered" };
   now = Date.UTC(2026, 10, 23, 12);
 
-  /** Knows all this when it begins. */
+  /** Starts the core with these inputs. */
   constructor(...inputs: readonly CoreInput[]) {
     this.restart(...inputs);
   }
 
-  /** Another process begins with what the one before has stored. */
+  /** Starts a new process from the stored state. */
   restart(...inputs: readonly CoreInput[]): void {
     this.state = newState();
     this.rest({ kind: "loaded", documents: [...this.documents.values()] }, ...inputs, { kind: "synced" });
   }
 
-  /** One turn; what came of its effects is given to the next one. */
+  /** Runs one step. The results of its effects are inputs of the next step. */
   turn(...inputs: CoreInput[]): CoreInput[] {
     return step(this.state, inputs, this.now).flatMap((effect): CoreInput[] => {
       if (effect.kind === "note") this.notes.push(effect.note);
@@ -62,7 +62,7 @@ export class CorePlayer {
     });
   }
 
-  /** Turns until nothing is due for some seconds. */
+  /** Runs steps until nothing is due for some seconds. */
   rest(...inputs: CoreInput[]): void {
     this.pass(5_000, ...inputs);
   }

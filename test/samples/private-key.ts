@@ -1,4 +1,4 @@
 import { generateKeyPairSync } from "node:crypto";
 
-/** A key as a GitHub App might have it, for who looks only whether it is one. */
+/** A private key for tests that need only a valid format. */
 export const samplePrivateKey = generateKeyPairSync("ed25519").privateKey.export({ type: "pkcs8", format: "pem" }).toString();

@@ -4,7 +4,7 @@ import type { FleetRecord } from "../../src/core/fleet/record.ts";
 import type { CoreEffect } from "../../src/core/state/core-effect.ts";
 import type { CoreInput } from "../../src/core/step.ts";
 
-/** The answer of a cluster in which no other shard has stored anything; nothing where that is not asked. */
+/** Answers a query for other shards' state with an empty result. Ignores other effects. */
 export function noOthers(effect: CoreEffect): CoreInput[] {
   if (effect.kind !== "takeOver") return [];
   return [{ kind: "takenOver", gitRepoUids: effect.gitRepoUids, others: { kind: "read", documents: [] } }];
@@ -20,7 +20,7 @@ export function put(
   return record === null ? [] : [{ kind: "fleet", change: { kind: "put", record: { ...record, ...fields } as FleetRecord } }];
 }
 
-/** All that the core is told of a GitRepo whose one bundle is applied on the cluster c0, and modified there: its rollout goes on. */
+/** The inputs for an unfinished rollout: a GitRepo whose only bundle is applied on cluster c0, and modified there. */
 export function modifiedRollout(rollout: Rollout): CoreInput[] {
   const { gitRepo: name } = rollout;
   return [

@@ -24,7 +24,7 @@ export class ShardedCluster {
   readonly documents = new Map<string, DeliveryDocument>();
   readonly shards: Shard[] = [];
   now = startMs;
-  /** By GitRepo: as it is shown, and what its last Job brought, in the shard that it had then. */
+  /** By GitRepo: its record, and the objects from its last Job, in the shard that it had then. */
   readonly #shown = new Map<string, GitRepoRecord>();
   readonly #brought = new Map<string, { readonly shard: string; readonly inputs: readonly CoreInput[] }>();
 
@@ -75,17 +75,17 @@ export class ShardedCluster {
   }
 }
 
-/** The core of one shard's process, around which every save succeeds. */
+/** The core of one shard's process. Every save succeeds. */
 class Shard {
   readonly told: string[] = [];
   readonly notes: string[] = [];
   /** Receivers do not answer. */
   isSilent = false;
-  /** Nor does the cluster, asked what other shards have stored. */
+  /** The cluster does not answer queries for other shards' state. */
   isCutOff = false;
-  /** Receivers turn away what they get. */
+  /** Receivers refuse all messages. */
   isTurnedAway = false;
-  /** The messages that left, by their GitRepos: whether an attempt before may have arrived. */
+  /** The sent messages by GitRepo: whether an earlier attempt may have arrived. */
   readonly verified = new Map<string, boolean[]>();
   readonly name: string;
   readonly #cluster: ShardedCluster;

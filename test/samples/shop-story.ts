@@ -67,7 +67,7 @@ export class ShopStory {
     });
   }
 
-  /** Why something does not arrive, as the Notification says. */
+  /** The delivery error in the Notification's status. */
   get failing() {
     return this.#player.report?.failing ?? null;
   }
@@ -139,7 +139,7 @@ export class ShopStory {
     }
   }
 
-  /** Another process begins; what has changed since the last `pass` nobody saw. */
+  /** Starts a new process. The old process did not see the changes since the last `pass`. */
   restart(): void {
     this.#news = [];
     this.#player.restart(this.#notified, ...[...this.#objects.values()].flat());

@@ -14,7 +14,7 @@ import { sampleRule } from "./rollout.ts";
 /** Knowledge of a history in which every commit descends from the one before. */
 export const ahead: Knowledge = { relation: () => "ahead", pullRequests: () => [] };
 
-/** A stream of which a test plays everything around: saves succeed at once (or fail, `store(false)`), sends are handed out. */
+/** Drives one stream. Saves succeed at once (or fail, after `store(false)`), and the test handles the sends. */
 export function streamPlayer(type: DestinationConfig["type"], knowledge: Knowledge = ahead) {
   let rule = sampleRule(type);
   let state = newDeliveryState("");

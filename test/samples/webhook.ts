@@ -1,6 +1,6 @@
 import type { WebhookConfig } from "../../src/core/notification/webhook-config.ts";
 
-/** A webhook as it is where only its URL is written. */
+/** A webhook with a URL and the default settings. */
 export const sampleWebhook: WebhookConfig = {
   type: "webhook",
   url: "https://hooks.example.com/x",

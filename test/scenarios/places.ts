@@ -1,6 +1,6 @@
 import type { Hook } from "../../simulator/simulation/ledger.ts";
 
-/** The places of webhooks, each counted from the first one that its stream told: those begin at the seconds since 1970. */
+/** Webhook sequence numbers, counted from each stream's first. The real numbers start at the seconds since 1970. */
 export class Places {
   readonly #first = new Map<string, number>();
 

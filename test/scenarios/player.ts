@@ -14,7 +14,7 @@ import { settingOf } from "./scenario-setting.ts";
 import { faultAt, ScriptedFaults } from "./scripted-faults.ts";
 import { WrittenAnew } from "./written-anew.ts";
 
-/** After its last act a scenario goes on for so long: every grace, deadline and first retry is over by then. */
+/** How long a scenario continues after its last action. Every grace period, deadline and first retry ends by then. */
 const endingMs = 1_200_000;
 
 /** Plays a scenario; the answer is its text with what the receivers got below each act. */
@@ -118,7 +118,7 @@ class Player {
     ),
   };
 
-  /** `NAME down DURATION`: it fails in the first way that it has. */
+  /** `NAME down DURATION`: uses the first fault that NAME supports. */
   #down(ways: (typeof outages)[string], duration: string): void {
     for (const [place, [fault]] of Object.entries(ways)) {
       const restore = this.#faults.takeDown({ place: place as FaultPlace, fault, host: "" });

@@ -4,7 +4,7 @@ import { receivers } from "../../simulator/simulation/simulated-notification.ts"
 import { startMs } from "../../simulator/simulation/simulated-world.ts";
 import type { Places } from "./places.ts";
 
-/** How a scenario calls what has long names in its world. */
+/** The short names that a scenario uses for the objects in its world. */
 export interface Naming {
   /** Gives SHAs in a text the names that the scenario gave them. */
   readonly nameOf: (text: string) => string;

@@ -14,7 +14,7 @@ export interface ScenarioSetting {
   readonly timing: Readonly<Record<string, string>>;
   /** Each has the clusters whose label `stage` is its name. */
   readonly targets: readonly string[];
-  /** Beside the one without a name. */
+  /** In addition to the default shard. */
   readonly shards: readonly string[];
 }
 
@@ -43,17 +43,17 @@ export function parseScenario(text: string): Scenario {
       .filter((word) => word !== "");
     return words.length === 0 ? [] : [{ line, words }];
   });
-  const told = (word: string) => all.filter(({ words }) => words[0] === word).map(({ words }) => words.slice(1));
-  const gitRepos = told("gitrepo").map(([name = "", repository = name]) => ({ name, repository }));
-  const pairs = told("timing").flat();
+  const valuesOf = (word: string) => all.filter(({ words }) => words[0] === word).map(({ words }) => words.slice(1));
+  const gitRepos = valuesOf("gitrepo").map(([name = "", repository = name]) => ({ name, repository }));
+  const pairs = valuesOf("timing").flat();
   const timing = Object.fromEntries(pairs.flatMap((name, index) => (index % 2 === 0 ? [[name, pairs[index + 1] ?? ""]] : [])));
   const setting = {
-    clusters: orDefault(told("clusters").flat(), ["c1", "c2"]).filter((name) => name !== "none"),
+    clusters: orDefault(valuesOf("clusters").flat(), ["c1", "c2"]).filter((name) => name !== "none"),
     gitRepos: gitRepos.length === 0 ? [{ name: "shop", repository: "shop" }] : gitRepos,
-    destinations: orDefault(told("destinations").flat(), ["status", "log"]),
+    destinations: orDefault(valuesOf("destinations").flat(), ["status", "log"]),
     timing,
-    targets: told("targets").flat(),
-    shards: told("shards").flat(),
+    targets: valuesOf("targets").flat(),
+    shards: valuesOf("shards").flat(),
   };
   return { setting, lines, acts: all.filter(({ words }) => !settingWords.has(words[0]!)) };
 }

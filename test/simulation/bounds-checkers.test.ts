@@ -66,7 +66,7 @@ test("a pending status whose text follows each cluster is found", () => {
   expect([said(7), said(8)]).toEqual([0, 1]);
 });
 
-test("what is remembered of a GitRepo that is gone is found", async () => {
+test("leftover state of a deleted GitRepo is found", async () => {
   const world = await play({ seed: 1, keeps: () => false });
   expect(memory(world)).toEqual([]);
   const state = world.shards[0]?.process?.state;
@@ -82,7 +82,7 @@ test("what is remembered of a GitRepo that is gone is found", async () => {
     target: "",
     subject: "",
   } as const;
-  // That its commit was closed is remembered, and what a webhook was told is not.
+  // The closed status's stream may be kept, but not the webhook's.
   for (const destination of ["status", "chat"]) if (state !== undefined) openStream(state.delivery, { ...identity, destination });
   expect(memory(world)).toMatchObject([{ text: "1 streams of GitRepos that are gone are remembered; 0 are allowed" }]);
 });

@@ -4,7 +4,7 @@ import { limits } from "../../src/core/limits.ts";
 import { writesOfBusyHour } from "./busy-hour.ts";
 
 test(
-  "an hour of 200 GitRepos with a commit every minute: one word before each outcome, and no more than GitHub takes",
+  "an hour of 200 GitRepos with a commit every minute: one write before each outcome, within GitHub's limits",
   { timeout: 180_000 },
   async () => {
     const writes = await writesOfBusyHour();

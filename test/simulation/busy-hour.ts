@@ -7,9 +7,9 @@ import { ScriptedFaults } from "../scenarios/scripted-faults.ts";
 
 const minuteMs = 60_000;
 const gitReposMax = 200;
-/** So many get commits, in turn: each has one every ten minutes, and what the other ones cost shows as well. */
+/** How many GitRepos get commits, each every ten minutes. The others show the cost of idle GitRepos. */
 const busyMax = 10;
-/** By then each of them has told a commit: its deployment is retired by the next one. */
+/** By then each has reported a commit, whose deployment the next commit marks inactive. */
 const commitsBefore = 2 * busyMax;
 const commitsCounted = 60;
 

@@ -5,7 +5,7 @@ import { noSeams } from "../../simulator/simulation/seams.ts";
 import { SimulatedWorld, startMs } from "../../simulator/simulation/simulated-world.ts";
 import { randomSetting } from "../../simulator/simulation/world-setting.ts";
 
-interface ToldFields extends Partial<Pick<Hook, "id" | "sequence" | "isLate">> {
+interface HookFields extends Partial<Pick<Hook, "id" | "sequence" | "isLate">> {
   /** Seconds since the beginning. */
   readonly at?: number;
   readonly type?: string;
@@ -21,8 +21,8 @@ interface ToldFields extends Partial<Pick<Hook, "id" | "sequence" | "isLate">> {
 const someCommits = { a: [], b: ["a"], c: ["b"], d: ["a"] };
 
 /**
- * A world in which nothing was played: one GitRepo that was to run the commits a, b (after a), c (after b) and d (after a), one after the other, a minute each,
- * or others (`parents`). What its receivers got is written by hand, so that a checker can be seen to fail.
+ * A world that was not simulated. One GitRepo wants the commits a, b (after a), c (after b) and d (after a) for a minute each,
+ * unless `parents` gives others. Tests add the received messages, to show that a checker can fail.
  */
 export function doctoredWorld(parents: Readonly<Record<string, readonly string[]>> = someCommits): SimulatedWorld {
   const repository = new RepositoryTruth("repo0");
@@ -45,8 +45,8 @@ export function doctoredWorld(parents: Readonly<Record<string, readonly string[]
   return world;
 }
 
-/** Something that the webhook `latest` (or `every`) took. */
-export function tell(world: SimulatedWorld, fields: ToldFields, destination: "chat" | "log" = "chat"): void {
+/** Records a message that the `latest` (or `every`) webhook accepted. */
+export function addHook(world: SimulatedWorld, fields: HookFields, destination: "chat" | "log" = "chat"): void {
   const {
     at = 0,
     type = "GitRepoReady",

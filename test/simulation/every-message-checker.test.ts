@@ -5,10 +5,10 @@ import { startMs } from "../../simulator/simulation/simulated-world.ts";
 import { storeStream } from "../../src/core/delivery/storage/stored-stream.ts";
 import { newStream } from "../../src/core/delivery/stream/stream.ts";
 import type { Message } from "../../src/core/message/message.ts";
-import { doctoredWorld, tell } from "./doctored-world.ts";
+import { doctoredWorld, addHook } from "./doctored-world.ts";
 
 /** The checker's findings if two messages were stored for the destination and the receiver got the first. */
-function said({
+function findings({
   destination = "log",
   dropped = 0,
   others = [],
@@ -16,7 +16,7 @@ function said({
 }: {
   destination?: "log" | "chat";
   dropped?: number;
-  others?: readonly Parameters<typeof tell>[1][];
+  others?: readonly Parameters<typeof addHook>[1][];
   /** The shard that has the GitRepo since a second before. */
   given?: string | null;
 }): readonly string[] {
@@ -45,25 +45,25 @@ function said({
     });
   }
   if (given !== null) world.given.set("shop0", { shard: given, ms: startMs - 1_000 });
-  for (const it of [{ commit: "a" }, ...others]) tell(world, it, destination);
+  for (const it of [{ commit: "a" }, ...others]) addHook(world, it, destination);
   return everyMessage(world).map(({ text }) => text.split(": ").slice(1).join(": "));
 }
 
-test("a message that waited and never arrived is found under `every` alone", () => {
-  expect(said({})).toEqual(["never got 2 (GitRepoReady of b), which was stored; 1 are missing"]);
-  expect(said({ destination: "chat" })).toEqual([]);
+test("finds a queued message that never arrived, only under `every`", () => {
+  expect(findings({})).toEqual(["never got 2 (GitRepoReady of b), which was stored; 1 are missing"]);
+  expect(findings({ destination: "chat" })).toEqual([]);
 });
 
-test("a later one in its place is another message, and the same one with another body is not", () => {
-  expect(said({ others: [{ commit: "c", sequence: 2, id: "another" }] })).toHaveLength(1);
-  expect(said({ others: [{ commit: "b", sequence: 2, id: "another" }] })).toEqual([]);
+test("a message about a later commit does not replace the missing one, but one about the same commit does", () => {
+  expect(findings({ others: [{ commit: "c", sequence: 2, id: "another" }] })).toHaveLength(1);
+  expect(findings({ others: [{ commit: "b", sequence: 2, id: "another" }] })).toEqual([]);
 });
 
-test("what the stream says that it has dropped is not missing", () => {
-  expect(said({ dropped: 1 })).toEqual([]);
+test("a message that the stream counts as dropped is not missing", () => {
+  expect(findings({ dropped: 1 })).toEqual([]);
 });
 
-test("what a shard stored first when the GitRepo was another one's already is not owed", () => {
-  expect(said({ given: "b" })).toEqual([]);
-  expect(said({ given: "" })).toHaveLength(1);
+test("a message first stored after its GitRepo left the shard need not arrive", () => {
+  expect(findings({ given: "b" })).toEqual([]);
+  expect(findings({ given: "" })).toHaveLength(1);
 });

@@ -3,7 +3,7 @@ import { everyState } from "../../simulator/checkers/every-state.ts";
 import { Life } from "../../simulator/simulation/life.ts";
 import { type SimulatedWorld, startMs } from "../../simulator/simulation/simulated-world.ts";
 import type { Fleet } from "../../simulator/world/fleet.ts";
-import { doctoredWorld, tell } from "./doctored-world.ts";
+import { doctoredWorld, addHook } from "./doctored-world.ts";
 
 interface Asked {
   readonly destination: Destination;
@@ -12,7 +12,7 @@ interface Asked {
 }
 
 /** The checker's findings for `log` or `chat`, `seconds` after the start. One process has watched since `begunAt`. */
-function said(world: SimulatedWorld, { destination, seconds, begunAt = -1 }: Asked): readonly string[] {
+function findings(world: SimulatedWorld, { destination, seconds, begunAt = -1 }: Asked): readonly string[] {
   world.shards[0]?.terms.push({ fromMs: startMs + begunAt * 1_000, toMs: Infinity });
   world.clock.moveTo(startMs + seconds * 1_000);
   const violations = everyState(world).filter(({ text }) => text.includes(`/${destination}:`));
@@ -21,32 +21,32 @@ function said(world: SimulatedWorld, { destination, seconds, begunAt = -1 }: Ask
 
 type Destination = "log" | "chat";
 
-/** a, b and c, a minute each; `log` was told that these began. */
+/** a, b and c, a minute each; `log` received the start of the given commits. */
 function begun(commits: readonly string[]): SimulatedWorld {
   const world = doctoredWorld({ a: [], b: ["a"], c: ["b"] });
   for (const [index, commit] of commits.entries())
-    tell(world, { commit, type: "GitRepoDeploying", at: "abc".indexOf(commit) * 60 + 20, sequence: index + 1 }, "log");
+    addHook(world, { commit, type: "GitRepoDeploying", at: "abc".indexOf(commit) * 60 + 20, sequence: index + 1 }, "log");
   return world;
 }
 
-test("a commit that began and was replaced is missed where nobody was told of it", () => {
-  expect(said(begun(["a", "b", "c"]), { destination: "log", seconds: 180 })).toEqual([]);
-  expect(said(begun(["a", "c"]), { destination: "log", seconds: 180 })).toEqual(["that b begins"]);
+test("finds a replaced commit whose start was never reported", () => {
+  expect(findings(begun(["a", "b", "c"]), { destination: "log", seconds: 180 })).toEqual([]);
+  expect(findings(begun(["a", "c"]), { destination: "log", seconds: 180 })).toEqual(["that b begins"]);
 });
 
-test("that a commit began is not missed where GitHub did not tell of it until it was replaced", () => {
+test("accepts an unreported start if GitHub did not know the commit until it was replaced", () => {
   const world = begun(["a", "c"]);
   const life = new Life(world.clock, () => {});
   world.questions.ask({ life, repository: "repo0", text: "relation a b" }, startMs + 70_000);
-  expect(said(world, { destination: "log", seconds: 180 })).toEqual([]);
+  expect(findings(world, { destination: "log", seconds: 180 })).toEqual([]);
 });
 
-/** One commit that runs, and falls ill after 200 s for so long. */
+/** One commit that runs, and after 200 s becomes unhealthy for the given time. */
 function ill({ destination, seconds, isTold }: { destination: Destination; seconds: number; isTold: boolean }): SimulatedWorld {
   const world = doctoredWorld({ a: [] });
-  tell(world, { commit: "a", at: 50, sequence: 1 }, destination);
-  if (isTold) tell(world, { commit: "a", type: "GitRepoDegraded", at: 400, sequence: 2 }, destination);
-  tell(world, { commit: "a", at: 700, sequence: 3 }, destination);
+  addHook(world, { commit: "a", at: 50, sequence: 1 }, destination);
+  if (isTold) addHook(world, { commit: "a", type: "GitRepoDegraded", at: 400, sequence: 2 }, destination);
+  addHook(world, { commit: "a", at: 700, sequence: 3 }, destination);
   look(world, { at: 10, isHealthy: true });
   look(world, { at: 200, isHealthy: false });
   look(world, { at: 200 + seconds, isHealthy: true });
@@ -54,20 +54,20 @@ function ill({ destination, seconds, isTold }: { destination: Destination; secon
 }
 
 test.each(["log", "chat"] as const)(
-  "an illness that has passed is missed where %s was not told of it, but where it was short",
+  "finds an unhealthy period that was not reported to %s, unless it was short",
   (destination) => {
     const at900 = { destination, seconds: 900 };
-    expect(said(ill({ destination, seconds: 400, isTold: true }), at900)).toEqual([]);
-    expect(said(ill({ destination, seconds: 400, isTold: false }), at900)).toEqual(["that a fails"]);
-    expect(said(ill({ destination, seconds: 30, isTold: false }), at900)).toEqual([]);
+    expect(findings(ill({ destination, seconds: 400, isTold: true }), at900)).toEqual([]);
+    expect(findings(ill({ destination, seconds: 400, isTold: false }), at900)).toEqual(["that a fails"]);
+    expect(findings(ill({ destination, seconds: 30, isTold: false }), at900)).toEqual([]);
   },
 );
 
-test("what a receiver that was away has missed is missed under `every` alone", () => {
+test("finds a state missed during a receiver's outage, only under `every`", () => {
   const missed = (destination: Destination) => {
     const world = ill({ destination, seconds: 400, isTold: false });
     world.faults.places.add("hook");
-    return said(world, { destination, seconds: 900 });
+    return findings(world, { destination, seconds: 900 });
   };
   expect(missed("log")).toEqual(["that a fails"]);
   expect(missed("chat")).toEqual([]);
@@ -76,9 +76,9 @@ test("what a receiver that was away has missed is missed under `every` alone", (
 test.each([
   { storedAt: 60, missed: ["that a runs"] },
   { storedAt: 110, missed: [] },
-])("what a former process made is known to the next one where it was stored before that read it ($storedAt s)", (it) => {
+])("a new process must know a former process's message if it was stored before the load ($storedAt s)", (it) => {
   const world = doctoredWorld({ a: [] });
-  tell(world, { commit: "a", type: "GitRepoDeploying", at: 50, sequence: 1 }, "log");
+  addHook(world, { commit: "a", type: "GitRepoDeploying", at: 50, sequence: 1 }, "log");
   look(world, { at: 10, isHealthy: true });
   const { name } = world.notification;
   const stored = {
@@ -97,10 +97,10 @@ test.each([
   } as const;
   world.ledger.add({ ...save, ms, sinceMs: ms });
   world.shards[0]?.terms.push({ fromMs: startMs - 1, toMs: startMs + 100_000 });
-  expect(said(world, { destination: "log", seconds: 900, begunAt: 110 })).toEqual(it.missed);
+  expect(findings(world, { destination: "log", seconds: 900, begunAt: 110 })).toEqual(it.missed);
 });
 
-/** Two clusters, each with all that the commit holds (which is nothing), and one with something ill beside it. */
+/** Two clusters that run the (empty) commit; one also has an unhealthy resource. */
 function look(world: SimulatedWorld, { at, isHealthy }: { at: number; isHealthy: boolean }): void {
   const ill = new Map([["web", { manifest: "web", isHealthy: false, isWhole: true }]]);
   const runs = (cluster: string) => (cluster === "c1" && !isHealthy ? ill : new Map());

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { finalStates } from "../../simulator/checkers/final-state.ts";
 import { play } from "../../simulator/simulation/play.ts";
 
-test("what a process finds may be old, but not where its GitRepo was made afterwards", async () => {
+test("a state may count as old only if its GitRepo existed before the process started", async () => {
   const world = await play({ seed: 1, keeps: () => false });
   const [gitRepo] = world.gitRepos;
   const startMs = world.ledger.of("look").at(-1)?.ms ?? 0;

@@ -39,7 +39,7 @@ export interface TimedChange extends ObjectChange {
 /** The result of a story. */
 export interface Played {
   readonly changes: readonly TimedChange[];
-  /** Commit → when every target held it for the first time; none where that was never so. */
+  /** Commit → when it first ran on every target; absent if it never did. */
   readonly trueMs: ReadonlyMap<string, number>;
 }
 

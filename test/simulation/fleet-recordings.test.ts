@@ -53,7 +53,7 @@ function same(one: readonly string[], other: readonly string[]): boolean {
   return one.length === other.length && one.every((step, index) => step === other[index]);
 }
 
-describe("the simulated Fleet, held against recordings of a real one", () => {
+describe("the simulated Fleet, compared with recordings of a real one", () => {
   test.each(stories)("recording 0.16.1-%s: what each object went through can happen in the simulator", (id) => {
     const seeds = matchingSeeds(recordedStory(`0.16.1-${id}`));
     expect(seeds.size).toBeGreaterThanOrEqual(5);
@@ -69,7 +69,7 @@ describe("the simulated Fleet, held against recordings of a real one", () => {
     expect(disorders(changes.map(late("Bundle")), story)).not.toEqual([]);
   });
 
-  test("no step of a GitRepo, Job or BundleDeployment is taken that no recording shows", () => {
+  test("every simulated transition of a GitRepo, Job or BundleDeployment occurs in a recording", () => {
     const seen = new Set<string>();
     for (const id of [...stories, "11", "15", "20", "22", "27", "30", "33", "37", "41", "60", "64"]) {
       const story = recordedStory(`0.16.1-${id}`);
@@ -123,7 +123,7 @@ function relative(step: string): string {
     .replaceAll(/generation \d+/g, "generation");
 }
 
-/** Where a commit's name is on something before it may be: the Job comes first, and BundleDeployments after their Bundle. */
+/** Finds objects that name a commit too early. The Job must come first, and BundleDeployments after their Bundle. */
 function disorders(changes: readonly ObjectChange[], story: RecordedStory): string[] {
   const reached = new Map<string, Set<string>>();
   const problems: string[] = [];

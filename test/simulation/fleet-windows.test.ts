@@ -62,7 +62,7 @@ describe("how long Fleet's objects disagree, in recordings of a real one and in 
     expect(ours[0]).toBeGreaterThanOrEqual(0);
   });
 
-  test("in every story that has it, the simulator says Ready before it is true as well", () => {
+  test("if a recording shows Ready too early, so does the simulator", () => {
     const window = "Fleet says Ready of a commit → it is true";
     for (const [id, story] of recorded) {
       const isRecorded = windowsOf(story, story.gitRepo).has(window);

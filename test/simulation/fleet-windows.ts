@@ -24,7 +24,7 @@ export function windowsOf({ changes, trueMs }: Played, gitRepo: string): Windows
   const made = jobs.filter(({ type }) => type === "ADDED");
   for (const job of made) {
     const commit = job.object.metadata.annotations?.["commit"] ?? "";
-    // A commit that was there before (a revision that is pinned, a change of the spec) opens no window anew.
+    // A commit that was seen before (a pinned revision, a changed spec) does not open a new window.
     if (made.find((it) => it.object.metadata.annotations?.["commit"] === commit) !== job) continue;
     const polled = firstMs(gitRepos, ({ status }) => status?.pollingCommit === commit);
     const named = firstMs(gitRepos, ({ status }) => status?.commit === commit);

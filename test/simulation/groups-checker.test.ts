@@ -9,8 +9,8 @@ import { WantedTimeline } from "../../simulator/simulation/wanted-timeline.ts";
 
 const context = "fleet/fleet-default@main";
 
-/** Two GitRepos of one repository, of which the second one lags: what the checker says of a status of both. */
-function said(state: string, { isGrouped = true, shownOn = context } = {}) {
+/** The checker's findings for the shared status of two GitRepos, of which the second lags. */
+function findings(state: string, { isGrouped = true, shownOn = context } = {}) {
   const repository = new RepositoryTruth("app");
   const sha = "a".repeat(40);
   repository.add({ sha, parents: [], tree: new Map(), pushedMs: 0, knownMs: 0, pullRequest: null });
@@ -57,18 +57,18 @@ function said(state: string, { isGrouped = true, shownOn = context } = {}) {
   return groups(world).map((it) => it.text);
 }
 
-test("a success that one of the GitRepos denies is found, when it is told and at the end", () => {
-  const [lie, loss] = said("success");
+test("finds a success that is false for one GitRepo, both when it is sent and at the end", () => {
+  const [lie, loss] = findings("success");
   expect(lie).toContain("pay denies it");
   expect(loss).toMatch(/shows success .*: shop ready, pay failed/);
 });
 
-test("what is left pending at the quiet end is found", () => {
-  expect(said("pending").join()).toContain("shows pending");
+test("finds a status that is still pending at the end", () => {
+  expect(findings("pending").join()).toContain("shows pending");
 });
 
-test("counter-test: the truth, a world without groups, and other statuses are let through", () => {
-  expect(said("failure")).toEqual([]);
-  expect(said("success", { isGrouped: false })).toEqual([]);
-  expect(said("success", { shownOn: "fleet/fleet-default/shop" }).some((it) => it.includes("denies"))).toBe(false);
+test("counter-test: accepts a true status, a world without groups, and other contexts", () => {
+  expect(findings("failure")).toEqual([]);
+  expect(findings("success", { isGrouped: false })).toEqual([]);
+  expect(findings("success", { shownOn: "fleet/fleet-default/shop" }).some((it) => it.includes("denies"))).toBe(false);
 });

@@ -4,45 +4,45 @@ import { desired } from "../../simulator/checkers/desired.ts";
 import { order } from "../../simulator/checkers/order.ts";
 import { Life } from "../../simulator/simulation/life.ts";
 import { startMs } from "../../simulator/simulation/simulated-world.ts";
-import { doctoredWorld, tell } from "./doctored-world.ts";
+import { doctoredWorld, addHook } from "./doctored-world.ts";
 
 /** The findings of both checkers if commit c is reported first, and then a message with `fields`. */
-function said(fields: Omit<Parameters<typeof tell>[1], "sequence">): readonly string[] {
+function findings(fields: Omit<Parameters<typeof addHook>[1], "sequence">): readonly string[] {
   const world = doctoredWorld();
-  tell(world, { commit: "c", sequence: 1, at: 130 });
-  tell(world, { sequence: 2, at: 200, ...fields });
+  addHook(world, { commit: "c", sequence: 1, at: 130 });
+  addHook(world, { sequence: 2, at: 200, ...fields });
   return [...order(world), ...desired(world)].map(({ promise, text }) => `${promise}: ${text.replace(/.* was told /, "")}`);
 }
 
-test("what diverged and is wanted is let through", () => {
-  expect(said({ commit: "d", relation: "diverged" })).toEqual([]);
+test("accepts a diverged commit that Fleet wants", () => {
+  expect(findings({ commit: "d", relation: "diverged" })).toEqual([]);
 });
 
-test("a step back that git and Fleet confirm is let through", () => {
+test("accepts a rollback that git and Fleet confirm", () => {
   const back = { type: "GitRepoRolledBack", commit: "c", relation: "rolledBack" };
-  expect(said({ ...back, rolledBackTo: "b", at: 140 })).toEqual([]);
+  expect(findings({ ...back, rolledBackTo: "b", at: 140 })).toEqual([]);
 });
 
-test("a newer commit that is said to have diverged is found", () => {
+test("finds a newer commit that is reported as diverged", () => {
   const world = doctoredWorld();
-  tell(world, { commit: "b", sequence: 1, at: 70 });
-  tell(world, { commit: "c", relation: "diverged", sequence: 2, at: 130 });
+  addHook(world, { commit: "b", sequence: 1, at: 70 });
+  addHook(world, { commit: "c", relation: "diverged", sequence: 2, at: 130 });
   expect(order(world)).toMatchObject([{ text: expect.stringContaining("of c as diverged: git denies it") as string }]);
 });
 
-test("a step back that is none is found", () => {
+test("finds a rollback that git contradicts", () => {
   const back = { type: "GitRepoRolledBack", commit: "c", relation: "rolledBack" };
-  expect(said({ ...back, rolledBackTo: "d" })).toEqual(["order: GitRepoRolledBack of d as rolledBack: git denies it"]);
+  expect(findings({ ...back, rolledBackTo: "d" })).toEqual(["order: GitRepoRolledBack of d as rolledBack: git denies it"]);
 });
 
-test("a step back that Fleet was not to take any more is found", () => {
+test("finds a rollback to a commit that Fleet no longer wants", () => {
   const back = { type: "GitRepoRolledBack", commit: "c", relation: "rolledBack" };
-  expect(said({ ...back, rolledBackTo: "a", at: 220 })).toEqual([
+  expect(findings({ ...back, rolledBackTo: "a", at: 220 })).toEqual([
     "desired: GitRepoRolledBack of a (rolledBack), which nobody wanted",
   ]);
 });
 
-describe("that nobody can tell how two commits stand", () => {
+describe("an unknown relation between two commits", () => {
   const life = new Life(new VirtualClock(startMs), () => {});
   const question = { life, repository: "repo0", text: "relation c a" };
 
@@ -52,8 +52,8 @@ describe("that nobody can tell how two commits stand", () => {
     const toldMs = startMs + 200_000;
     world.questions.ask(question, toldMs - forMs);
     world.questions.answer(question, answer, toldMs - forMs + 10);
-    tell(world, { commit: "c", sequence: 1, at: 130 });
-    tell(world, { commit: "a", relation: "unknown", sequence: 2, at: 200 });
+    addHook(world, { commit: "c", sequence: 1, at: 130 });
+    addHook(world, { commit: "a", relation: "unknown", sequence: 2, at: 200 });
     return order(world).map(({ text }) => text.replace(/.* was told /, ""));
   }
 
@@ -61,10 +61,10 @@ describe("that nobody can tell how two commits stand", () => {
   const found = ["GitRepoReady of a as unknown: GitHub had told"];
 
   test.each([
-    ["is let through once that was waited for long enough", maxHoldMs, "notYet", []],
-    ["is found where it was not", maxHoldMs - 1, "notYet", found],
-    ["is let through where GitHub has no such repository", 1_000, "refused", []],
-    ["is found where GitHub had answered", maxHoldMs, "known", found],
+    ["is accepted after maxHold", maxHoldMs, "notYet", []],
+    ["is found before maxHold", maxHoldMs - 1, "notYet", found],
+    ["is accepted if GitHub has no such repository", 1_000, "refused", []],
+    ["is found if GitHub had answered", maxHoldMs, "known", found],
   ] as const)("%s", (_, forMs, answer, said) => {
     expect(unknown(forMs, answer)).toEqual(said);
   });

@@ -76,7 +76,7 @@ function orderViolations(world: StreamWorld): string[] {
   return violations;
 }
 
-/** At quiet the last message tells the final state, and the cursor says so. */
+/** At the end, the last message and the cursor must match the final state. */
 function endViolations(
   world: StreamWorld,
   { current, phase, tellsDegraded }: { current: string; phase: RolloutPhase; tellsDegraded: boolean },
@@ -114,7 +114,7 @@ const allOf = (rule: Rule, forget?: (state: DeliveryState) => void) =>
   Array.from({ length: runs }, (_, seed) => play(seed + 1, rule, forget)).flat();
 
 describe("one stream through crashes, lost answers and failed writes", () => {
-  test.each(["webhook", "commitStatus"] as const)("%s, latest: in git order, and the end is told", (type) => {
+  test.each(["webhook", "commitStatus"] as const)("%s, latest: in git order, and the final state is reported", (type) => {
     expect(allOf(sampleRule(type)).slice(0, 5)).toEqual([]);
   });
 

@@ -51,7 +51,7 @@ export class TruthStory {
     acts[Math.floor(this.#random() * acts.length)]!();
   }
 
-  /** Everything that was upset is put right, and a last good commit is on the branch. */
+  /** Ends all faults and puts a last good commit on the branch. */
   mend(): void {
     for (const name of this.#offline) this.#setOnline(name);
     this.#fleet.setPaused(gitRepoName, false);
@@ -66,7 +66,7 @@ export class TruthStory {
     return false;
   }
 
-  /** The cluster is offline, or came back so shortly that its agent may not have taken off what was removed meanwhile. */
+  /** The cluster is offline, or returned so recently that its agent may not have deleted removed resources yet. */
   mayHaveLeftovers(cluster: string): boolean {
     return this.#offline.has(cluster) || this.#fleet.nowMs - (this.#backSinceMs.get(cluster) ?? -Infinity) < 1_000;
   }
@@ -75,7 +75,7 @@ export class TruthStory {
     this.#commits += 1;
     const before = this.#git.trees.get(this.#head) ?? new Map<string, BundleContent>();
     const tree = new Map(before);
-    // A mistake of an earlier commit is mended in passing, which makes it another content.
+    // This also fixes an earlier commit's mistake, which changes the content.
     for (const [path, { manifest, outcome: former }] of tree) {
       if (former.kind !== "ok") tree.set(path, { manifest: `${manifest} mended`, outcome: { kind: "ok" } });
     }

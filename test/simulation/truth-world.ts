@@ -26,7 +26,7 @@ export interface TruthWorldOptions {
 
 /** The result of a story. */
 export interface TruthReport {
-  /** Moments at which a success was said that the clusters denied. */
+  /** The moments at which a false success was reported. */
   readonly lies: readonly string[];
   /** The verdict on the last commit, after a long quiet time. */
   readonly last: { readonly commit: string; readonly phase: string; readonly waitingFor: readonly string[] };
@@ -84,7 +84,7 @@ export function playTruthStory(options: TruthWorldOptions): TruthReport {
   pass(nowMs + 1_000);
   story.mend();
   const quietMs = 45_000 + (options.isSlow === true ? 250_000 : 0) + 3 * Math.min(pollingIntervalMs, 45_000);
-  // Where nobody polls, a webhook tells of the last commit.
+  // Without polling, a webhook announces the last commit.
   if (pollingIntervalMs > 45_000) fleet.webhook(gitRepoName, story.head);
   pass(nowMs + quietMs);
   return watcher.report();
@@ -101,7 +101,7 @@ class Watcher {
   readonly #parts: { readonly fleet: Fleet; readonly git: MemoryGit; readonly story: TruthStory };
   readonly #inventory = new Inventory();
   readonly #memory: RolloutMemory;
-  /** kind → what its watch still has to tell, in order. */
+  /** kind → the changes that its watch has not delivered yet, in order. */
   readonly #late = new Map<string, { readonly atMs: number; readonly change: SeenChange }[]>();
   readonly #lies: string[] = [];
   #wakeMs = Infinity;
@@ -126,7 +126,7 @@ class Watcher {
     return Math.min(this.#wakeMs, ...next);
   }
 
-  /** Takes what has come in and judges anew. */
+  /** Applies the received changes and judges again. */
   look(nowMs: number): void {
     let uid = this.#nowMs(nowMs);
     if (uid === "" && nowMs >= this.#wakeMs) uid = this.#memory.key?.gitRepoUid ?? "";

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { readyRule } from "../../src/core/rollout/ready-rule.ts";
 import { playTruthStory, type TruthReport, type TruthWorldOptions } from "./truth-world.ts";
 
-/** Of the first four kinds, 1,500 each were played as well (2026-11-23): the same. */
+/** 1,500 stories of each of the first four kinds gave the same result (2026-11-23). */
 const stories = 60;
 
 function play(options: Omit<TruthWorldOptions, "seed">, count = stories): (TruthReport & { readonly seed: number })[] {
@@ -16,13 +16,13 @@ function liars(reports: readonly (TruthReport & { readonly seed: number })[]): {
 describe("random stories in the simulated Fleet: commits good and bad, reverts, force-pushes, pins, pauses, webhooks, agents that go", () => {
   test.each([
     ["polling every 2 s", {}],
-    ["with GitHub's word on the branch's head", { hasGitHub: true }],
+    ["with GitHub confirming the branch's head", { hasGitHub: true }],
     ["polling every 45 s", { pollingIntervalMs: 45_000 }],
     ["webhooks and a poll every hour", { pollingIntervalMs: 3_600_000, hasGitHub: true }],
     ["Jobs and agents that take up to 40 s", { isSlow: true }],
     ["slow, polling every 45 s", { isSlow: true, pollingIntervalMs: 45_000, hasGitHub: true }],
   ] satisfies [string, Omit<TruthWorldOptions, "seed">][])(
-    "%s: no success that the clusters deny, and at the end what is so",
+    "%s: no false success, and the final verdict is correct",
     (_, options) => {
       const reports = play(options);
       expect(liars(reports)).toEqual([]);
@@ -35,7 +35,7 @@ describe("random stories in the simulated Fleet: commits good and bad, reverts, 
     },
   );
 
-  test("counter-test: without the hold, what falls ill late is called ready", () => {
+  test("counter-test: without the hold, a commit that becomes unhealthy late is called ready", () => {
     expect(liars(play({ settleMs: 0 })).length).toBeGreaterThan(0);
   });
 
@@ -44,14 +44,14 @@ describe("random stories in the simulated Fleet: commits good and bad, reverts, 
     expect(liars(play({ isSlow: true, rule }, 20)).length).toBeGreaterThan(10);
   });
 
-  test("counter-test: without C alone it takes Bundles whose status is behind, which is rare", () => {
+  test("counter-test: without C, a false success needs a stale Bundle status, which is rare", () => {
     const rule = { ...readyRule, cluster: [] };
     const rare = [19, 41, 46];
     for (const seed of rare) expect(playTruthStory({ seed, isSlow: true, rule }).lies).not.toEqual([]);
     for (const seed of rare) expect(playTruthStory({ seed, isSlow: true }).lies).toEqual([]);
   });
 
-  test("counter-test: who believes the commit that Fleet shows is told a lie in nearly every story", () => {
+  test("counter-test: trusting Fleet's commit gives a false success in nearly every story", () => {
     const rule = { applied: [], confirmed: [], bundle: [], cluster: [] };
     expect(liars(play({ isSlow: true, rule }, 50)).length).toBeGreaterThan(40);
   });

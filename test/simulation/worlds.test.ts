@@ -23,13 +23,13 @@ test.each(seeds)("ten random worlds from seed %i keep every promise", async (fir
   expect(await broken(first)).toEqual([]);
 });
 
-test("a seed is a story: the same one twice is the same to the last message", async () => {
+test("the same seed produces the same messages", async () => {
   const [one, other] = [await play({ seed: 30 }), await play({ seed: 30 })];
   expect(one.ledger.entries.length).toBeGreaterThan(50);
   expect(other.ledger.entries).toEqual(one.ledger.entries);
 });
 
-test("a world in which something throws has broken a promise, and says where", async () => {
+test("an exception counts as a broken promise, and its location is reported", async () => {
   const { violations } = await judgeWorld({ seed: 1, seams: sabotages["core-throws"]!.seams });
   expect(violations).toEqual([
     {
@@ -40,10 +40,10 @@ test("a world in which something throws has broken a promise, and says where", a
   ]);
 });
 
-/** Worlds that showed something once, each with what it was. */
+/** Worlds that once exposed a bug, each with its situation. */
 test.each([
-  [4_200_118, "a GitRepo is deleted while its last word is being said again"],
-  [162_094_084, "the process dies after an older commit was marked ill, and the commit recovers"],
+  [4_200_118, "a GitRepo is deleted while its last message is being resent"],
+  [162_094_084, "the process dies after an older commit was marked unhealthy, and the commit recovers"],
   [162_406_970, "the process dies after a comment was marked ill, and the next commit runs"],
   [163_124_140, "a late write says that a message newer than the unanswered one has arrived"],
   [162_093_517, "a second secondary limit doubles a long rest"],

@@ -23,7 +23,7 @@ async function lint(path: string, source: string): Promise<string> {
   });
 }
 
-describe("lint holds the core pure, and says the remedy", () => {
+describe("lint keeps the core pure, and gives the remedy", () => {
   test.each([
     ["await", "export const f = async (p: PromiseLike<void>) => { await p; };", "return an effect"],
     ["a clock", "export const now = () => Date.now();", "take `now`"],

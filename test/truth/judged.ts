@@ -82,7 +82,7 @@ export function judged(
   wakeUntil(recording.startedMs + (recording.changes.at(-1)?.ms ?? 0) + 3_600_000);
 }
 
-/** At how many looks the judge said "ready" of a commit that was not what ran. */
+/** How many evaluations gave "ready" for a commit that was not running. */
 export function falseWords(recording: Judgeable, options: { settleMs: number; rule?: ReadyRule }): number {
   let count = 0;
   judged(recording, options, ({ ms, rollout }) => {
@@ -91,7 +91,7 @@ export function falseWords(recording: Judgeable, options: { settleMs: number; ru
   return count;
 }
 
-/** The moments at which the judge began to say "ready" of a commit that was not what ran: what would have been told. */
+/** The moments at which the verdict became "ready" for a commit that was not running. Each would be a false report. */
 export function falseSuccesses(recording: Judgeable, options: { settleMs: number; rule?: ReadyRule }): readonly number[] {
   const found: number[] = [];
   let said = "";

@@ -16,19 +16,19 @@ function notify(events: readonly string[], more: object = {}): CoreInput {
   return { kind: "notification", change: { kind: "put", object } };
 }
 
-const told = ({ notes }: CorePlayer) => notes.flatMap((it) => (it.kind === "delivered" ? [it.message] : []));
+const deliveredBy = ({ notes }: CorePlayer) => notes.flatMap((it) => (it.kind === "delivered" ? [it.message] : []));
 
-test("what waits about a bundle is told no more once its destination asks for other events", () => {
+test("a queued bundle event is dropped when its destination no longer subscribes to it", () => {
   const player = new CorePlayer(notify(["BundleDrifted"]), ...modifiedRollout(shop));
   player.outcome = down;
   player.pass(5 * minuteMs);
   player.pass(5 * minuteMs, notify(["GitRepoReady"], { webhook: { url: "https://new.example.com" } }));
   player.outcome = { kind: "delivered" };
   player.pass(30 * minuteMs);
-  expect(told(player)).toEqual([]);
+  expect(deliveredBy(player)).toEqual([]);
 });
 
-test("what was deployed while nobody was to hear of it is nothing new afterwards", () => {
+test("a deployment made while the GitRepo was muted is not reported afterwards", () => {
   const story = new ShopStory({ events: ["BundleDeployed"] });
   story.shown = { suspended: true };
   story.pass(minuteMs);
@@ -39,8 +39,8 @@ test("what was deployed while nobody was to hear of it is nothing new afterwards
   expect(story.told).toEqual([]);
 });
 
-describe("that a GitRepo is gone", () => {
-  test("is told once, wherever its targets stand", () => {
+describe("a GitRepo's deletion", () => {
+  test("is reported once, whatever the state of its targets", () => {
     const events = ["GitRepoReady", "GitRepoRemoved"];
     const destinations = [{ name: "hook", order: "every", events, webhook: { url: "https://x.example.com" } }];
     const targets = ["c0", "c1"].map((clusterName) => ({ name: clusterName, match: { clusterName } }));
@@ -54,9 +54,9 @@ describe("that a GitRepo is gone", () => {
   });
 
   test.each([
-    ["nobody selects it any more", { labels: {} }],
+    ["it is no longer selected", { labels: {} }],
     ["it is muted", { suspended: true }],
-  ])("is not told where %s", (_, shown) => {
+  ])("is not reported if %s", (_, shown) => {
     const gitRepos = { selector: { matchLabels: { team: "shop" } } };
     const story = new ShopStory({ events: ["GitRepoRemoved"], spec: { gitRepos }, shown: { labels: { team: "shop" } } });
     story.shown = { labels: { team: "shop" }, ...shown };
@@ -78,9 +78,9 @@ describe("that a GitRepo is gone", () => {
     const gone = (recordKind: "GitRepo" | "Bundle" | "BundleDeployment", uid: string): CoreInput => {
       return { kind: "fleet", change: { kind: "remove", recordKind, uid } };
     };
-    const events = (player: CorePlayer) => told(player).map((it) => it.event);
+    const events = (player: CorePlayer) => deliveredBy(player).map((it) => it.event);
 
-    test("is told once that is resumed, by another process too", () => {
+    test("is reported on resume, even by another process", () => {
       const player = new CorePlayer(asked(false), ...put(gitRepo(shop), "shop"));
       player.pass(minuteMs, asked(true));
       player.pass(minuteMs, gone("GitRepo", "shop"));
@@ -89,7 +89,7 @@ describe("that a GitRepo is gone", () => {
       expect(events(player)).toEqual(["GitRepoRemoved"]);
     });
 
-    test("is told where it went, and the Notification was resumed, between two processes; and so is what waited", () => {
+    test("is reported with the queued messages if deletion and resume happen while no process runs", () => {
       const order = "every";
       const player = new CorePlayer(asked(false, { order }), ...modifiedRollout(shop));
       player.outcome = down;
@@ -101,7 +101,7 @@ describe("that a GitRepo is gone", () => {
       expect(events(player).toSorted()).toEqual(["GitRepoFailed", "GitRepoRemoved"]);
     });
 
-    test("is told though it had no bundles when that was resumed", () => {
+    test("is reported even if the GitRepo had no bundles on resume", () => {
       const targets = [{ name: "prod", match: { clusterName: "c0" } }];
       const player = new CorePlayer(asked(false, { targets }), ...put(cluster("c0"), "c0"), ...modifiedRollout(shop));
       player.pass(minuteMs, gone("BundleDeployment", "shop-deployment"), gone("Bundle", "shop-bundle"));
@@ -111,7 +111,7 @@ describe("that a GitRepo is gone", () => {
       expect(events(player)).toEqual(["GitRepoRemoved"]);
     });
 
-    test("is told though one of its name is there again by then", () => {
+    test("is reported even if the GitRepo has been recreated", () => {
       const player = new CorePlayer(asked(false), ...put(gitRepo(shop), "old"));
       player.pass(minuteMs, asked(true));
       player.pass(minuteMs, gone("GitRepo", "old"));
@@ -120,7 +120,7 @@ describe("that a GitRepo is gone", () => {
       expect(events(player)).toEqual(["GitRepoRemoved"]);
     });
 
-    test("is given up after four days without a Warning: nobody tried to tell it", () => {
+    test("is dropped after four days without a Warning, because no send was attempted", () => {
       const player = new CorePlayer(asked(false), ...put(gitRepo(shop), "shop"));
       player.pass(minuteMs, asked(true));
       player.pass(minuteMs, gone("GitRepo", "shop"));
@@ -129,19 +129,19 @@ describe("that a GitRepo is gone", () => {
     });
   });
 
-  test("and one of its name is there again within the same second has two places in their stream", () => {
+  test("and its recreation in the same second get increasing sequence numbers", () => {
     const old = put(gitRepo(shop), "old", { creationMs: 1 });
     const player = new CorePlayer(notify(["GitRepoAdded", "GitRepoRemoved"]), ...old);
     player.pass(minuteMs);
     player.pass(300, { kind: "fleet", change: { kind: "remove", recordKind: "GitRepo", uid: "old" } });
     player.pass(minuteMs, ...put(gitRepo(shop), "new", { creationMs: player.now }));
-    const [removed, added] = told(player);
+    const [removed, added] = deliveredBy(player);
     expect([removed?.event, added?.event]).toEqual(["GitRepoRemoved", "GitRepoAdded"]);
     expect(added?.sequence).toBeGreaterThan(removed?.sequence ?? Infinity);
   });
 });
 
-test("who asks for clusters that come back alone hears of them", () => {
+test("a destination that subscribes only to ClusterOnline receives it", () => {
   const seenAt = (ms: number): CoreInput => {
     const metadata = { uid: "c1", namespace: "fleet-default", name: "c1" };
     const record = projectCluster({ metadata, status: { agent: { lastSeen: new Date(ms).toISOString() } } });
@@ -151,13 +151,13 @@ test("who asks for clusters that come back alone hears of them", () => {
   const player = new CorePlayer(notify(["ClusterOnline"]), seenAt(Date.UTC(2026, 10, 23, 12)));
   player.pass(60 * minuteMs);
   player.pass(minuteMs, seenAt(player.now));
-  expect(told(player).map((it) => it.event)).toEqual(["ClusterOnline"]);
+  expect(deliveredBy(player).map((it) => it.event)).toEqual(["ClusterOnline"]);
 });
 
-describe("a Delivery that somebody has edited", () => {
+describe("a Delivery that was edited by hand", () => {
   const known = [notify(["BundleDrifted"], { order: "every" }), ...modifiedRollout(shop)];
 
-  test("and that holds a message which is none is read as if that stream had never been told of", () => {
+  test("treats a stream with an invalid message as new", () => {
     const player = new CorePlayer(...known);
     player.outcome = down;
     player.pass(5 * minuteMs);
@@ -168,10 +168,10 @@ describe("a Delivery that somebody has edited", () => {
     player.outcome = { kind: "delivered" };
     player.restart(...known);
     player.pass(5 * minuteMs);
-    expect(told(player).map((it) => it.event)).toEqual(["BundleDrifted"]);
+    expect(deliveredBy(player).map((it) => it.event)).toEqual(["BundleDrifted"]);
   });
 
-  test("so that nothing in it can be read, and that nobody needs, is removed", () => {
+  test("is removed if it is unreadable and not needed", () => {
     const player = new CorePlayer(...known);
     player.pass(5 * minuteMs);
     expect(player.documents.size).toBeGreaterThan(0);
@@ -182,7 +182,7 @@ describe("a Delivery that somebody has edited", () => {
     expect(player.documents.size).toBe(0);
   });
 
-  test("back to an older text takes no receiver back", () => {
+  test("does not repeat messages if it is reverted to an older version", () => {
     const player = new CorePlayer(...known);
     player.outcome = down;
     player.pass(5 * minuteMs);
@@ -192,6 +192,6 @@ describe("a Delivery that somebody has edited", () => {
     player.pass(60 * minuteMs);
     player.restart(...known);
     player.pass(minuteMs, { kind: "saveConflicted", namespace: stored.namespace, name: stored.name, stored });
-    expect(told(player).map((it) => it.event)).toEqual(["BundleDrifted"]);
+    expect(deliveredBy(player).map((it) => it.event)).toEqual(["BundleDrifted"]);
   });
 });

@@ -7,7 +7,7 @@ const events = ["GitRepoUnreadable", "GitRepoReadable"] as const;
 const fails: Partial<GitRepoRecord> = { gitPolling: { status: "False", reason: "Error", message: "authentication required" } };
 
 /** Polls fail for so long, then they succeed again. */
-function told(
+function reported(
   minutes: number,
   { on = events, restarts = false }: { on?: readonly (typeof events)[number][]; restarts?: boolean } = {},
 ) {
@@ -22,17 +22,17 @@ function told(
   return story.told;
 }
 
-test("that Fleet cannot read the repository is told after errorGrace, and its end", () => {
+test("a polling failure is reported after errorGrace, and so is its recovery", () => {
   const both = ["GitRepoUnreadable first", "GitRepoReadable first"];
-  expect({ "for a moment": told(2), "for long": told(30), "over restarts": told(30, { restarts: true }) }).toEqual({
+  expect({ "for a moment": reported(2), "for long": reported(30), "over restarts": reported(30, { restarts: true }) }).toEqual({
     "for a moment": [],
     "for long": both,
     "over restarts": both,
   });
-  expect(told(30, { on: ["GitRepoReadable"] })).toEqual(["GitRepoReadable first"]);
+  expect(reported(30, { on: ["GitRepoReadable"] })).toEqual(["GitRepoReadable first"]);
 });
 
-test("nobody hears of it who did not ask", () => {
+test("a polling failure is sent only to subscribed destinations", () => {
   const story = new ShopStory();
   story.shown = fails;
   story.pass(60 * minuteMs);

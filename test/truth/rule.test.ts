@@ -12,7 +12,7 @@ beforeAll(async () => {
 const driftedByHand = "0.16.1-12-drift";
 
 describe("the rule of fleet-facts §1.3 over every recording", () => {
-  test("with the hold nothing false is ever said", () => {
+  test("with the hold, there is no false success", () => {
     const lies = recordings
       .filter((it) => it.name !== driftedByHand && falseSuccesses(it, { settleMs }).length > 0)
       .map((it) => it.name);
@@ -34,7 +34,7 @@ describe("the rule of fleet-facts §1.3 over every recording", () => {
     expect(late).toEqual([]);
   });
 
-  test("counter-test: without the hold, what Fleet has not noticed yet is taken for true", () => {
+  test("counter-test: without the hold, problems that Fleet has not noticed yet cause false successes", () => {
     const lies = recordings.filter((it) => falseWords(it, { settleMs: 0 }) > 0);
     expect(lies.length).toBeGreaterThan(3);
   });
@@ -48,8 +48,8 @@ function without(part: Part, name: string): ReadyRule {
 }
 
 /**
- * For each clause: in how many recordings more is false without it (no hold, so that every window shows), and the first of them; "none" where the
- * others cover it in all of these recordings.
+ * For each clause: how many recordings have more false verdicts without it, and the first of them. The hold is off, so that every
+ * window shows. "none" means that the other clauses cover it in all recordings.
  */
 describe("each part of the rule, left out", () => {
   const clauses = (Object.keys(readyRule) as Part[]).flatMap((part) => readyRule[part].map(({ name }) => [part, name] as const));

@@ -5,10 +5,10 @@ import { ShopStory } from "../samples/shop-story.ts";
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;
 const events = ["GitRepoReady", "GitRepoFailed", "GitRepoDegraded"] as const;
-const says = (status: "True" | "False", message: string): ConditionRecord => ({ status, reason: "", message });
+const conditionOf = (status: "True" | "False", message: string): ConditionRecord => ({ status, reason: "", message });
 const immutable: Partial<BundleDeploymentRecord> = {
   appliedDeploymentId: "former",
-  deployed: says("False", "field is immutable"),
+  deployed: conditionOf("False", "field is immutable"),
 };
 
 /** c1 failed at "broken". Its fix is pushed `absentMs` after its agent went away; then the agent is back, and does what `after` says. */
@@ -32,30 +32,30 @@ function fixed({ absentMs, restarts = false, after }: { absentMs: number; restar
   return story.told;
 }
 
-describe("an error that stood there before the fix was handed out", () => {
+describe("an error from before the fix was distributed", () => {
   const failed = ["GitRepoFailed broken"];
 
   test.each([
     ["for some minutes", { absentMs: 8 * minuteMs }],
     ["for hours", { absentMs: 5 * hourMs }],
     ["over a restart", { absentMs: 5 * hourMs, restarts: true }],
-  ])("is not the fix's where the agent is away %s", (_, away) => {
+  ])("does not count against the fix if the agent is away %s", (_, away) => {
     expect(fixed({ ...away, after: "works" })).toEqual([...failed, "GitRepoReady fix"]);
   });
 
-  test("is the fix's too where it still stands there once the agent was heard", () => {
+  test("counts against the fix if it remains after the agent reports", () => {
     expect(fixed({ absentMs: 0, after: "fails again" })).toEqual([...failed, "GitRepoFailed fix"]);
     expect(fixed({ absentMs: 5 * hourMs, after: "fails again" })).toEqual([...failed, "GitRepoFailed fix"]);
   });
 });
 
-describe("the clock of an illness goes on over restarts", () => {
+describe("the time spent unhealthy is counted across restarts", () => {
   const illnesses: Readonly<Record<string, Partial<BundleDeploymentRecord>>> = {
-    "Pods are not ready": { isReady: false, ready: says("False", "") },
-    "a resource has failed": { isReady: false, ready: says("False", ""), resourceError: true },
+    "Pods are not ready": { isReady: false, ready: conditionOf("False", "") },
+    "a resource has failed": { isReady: false, ready: conditionOf("False", ""), resourceError: true },
     "live resources differ": { nonModified: false },
-    "the agent cannot apply it": { deployed: says("False", "") },
-    "the agent does not look": { monitored: says("False", "") },
+    "the agent cannot apply it": { deployed: conditionOf("False", "") },
+    "the agent does not look": { monitored: conditionOf("False", "") },
   };
 
   test.each(Object.entries(illnesses))("%s", (_, fields) => {
@@ -75,7 +75,7 @@ describe("the clock of an illness goes on over restarts", () => {
     expect(minutesUntilTold(true)).toBeLessThanOrEqual(whole);
   });
 
-  test("and an agent that was away has as long as ever from when it is back, also over a restart", () => {
+  test("a returning agent gets the full deadline, even across a restart", () => {
     const story = new ShopStory({ events });
     story.silent.add("c1");
     story.push("second");

@@ -19,7 +19,7 @@ const survives = ({ identity, sequence, queue, possible, acknowledged, pullReque
 
 const textsOf = (file: string) => readFileSync(join(folder, file), "utf8").trimEnd().split("\n");
 
-test.each(readdirSync(folder))("every stream that was stored by %s is read, and goes on where it was", (file) => {
+test.each(readdirSync(folder))("every stream stored by %s is read and keeps its position", (file) => {
   const texts = textsOf(file);
   expect(texts.length).toBeGreaterThan(30);
   for (const text of texts) {
@@ -29,7 +29,7 @@ test.each(readdirSync(folder))("every stream that was stored by %s is read, and 
   }
 });
 
-describe("0.1.0 had fields in place of the history", () => {
+describe("the fields that 0.1.0 stored instead of the history", () => {
   const texts = textsOf("0.1.0.jsonl");
   const stored = texts.map((text) => JSON.parse(text) as FormerFields & Record<string, unknown>);
   const goneBack = texts.flatMap((text) => {
@@ -37,7 +37,7 @@ describe("0.1.0 had fields in place of the history", () => {
     return stream === null ? [] : [JSON.parse(storeStream(stream)) as FormerFields & Record<string, unknown>];
   });
 
-  test("what runs, and what waits for another commit, is read of them", () => {
+  test("the running and the replaced commits are read from them", () => {
     const commitsOf = (all: readonly FormerFields[]) => all.map(({ replaced }) => replaced.map((it) => it.commit));
     expect(commitsOf(stored).flat().length).toBeGreaterThan(20);
     commitsOf(stored).forEach((replaced, index) => {
@@ -54,7 +54,7 @@ describe("0.1.0 had fields in place of the history", () => {
     },
   );
 
-  test("they are written on, in their form: without them 0.1.0, gone back to, drops the stream", () => {
+  test("they are still written with the same types, or a downgrade to 0.1.0 would drop the stream", () => {
     const formOf = (value: unknown) => (Array.isArray(value) ? "list" : typeof value);
     stored.forEach((it, index) => {
       const forms = Object.entries(it).map(([name, value]) => `${name}: ${formOf(value)}`);

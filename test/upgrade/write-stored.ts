@@ -17,7 +17,7 @@ for (let seed = 1; seed <= worlds; seed += 1) {
   for (const text of ledger.of("save").flatMap(({ streams }) => streams)) {
     const state = stateOf(JSON.parse(text) as StreamState);
     const known = kept.get(state);
-    // The one that says most, as long as it is short.
+    // Prefer the most detailed stream that is still short.
     if (known === undefined || (text.length > known.length && text.length < 2_000)) kept.set(state, text);
   }
 }

@@ -18,7 +18,7 @@ const nowhere = async () => ({ kind: "noRepository", reason: "" }) as const;
 const unexpected = async () => {
   throw new Error("a webhook does not use this");
 };
-/** Its Job failed: after some seconds that is told. */
+/** The GitRepo's Job failed, which is reported after some seconds. */
 const failedGitRepo = {
   kind: "GitRepo",
   metadata: { uid: "g", namespace: "fleet-default", name: "shop", generation: 1 },
@@ -33,7 +33,7 @@ const failedGitRepo = {
 
 type MessageNote = Extract<Note, { readonly message: unknown }>;
 
-/** The engine with the real way out, under a virtual clock: one failed rollout, to be told to the webhooks of one Notification. */
+/** The engine with the real HTTP client and a virtual clock. It reports one failed rollout to one Notification's webhooks. */
 export class DeliveryUnderTest {
   readonly clock = new VirtualClock(startMs);
   /** The outcome of each attempt, in order. */
@@ -91,7 +91,7 @@ export class DeliveryUnderTest {
     await engine.idle();
   }
 
-  /** Lets time pass from one thing that is due to the next, until `holds`; at the latest after `withinMs` of the virtual clock. */
+  /** Advances the virtual clock from timer to timer until `holds`, for at most `withinMs`. */
   async until(holds: () => boolean, withinMs: number): Promise<void> {
     const endMs = this.clock.now() + withinMs;
     while (!holds() && this.clock.nextMs() <= endMs) {

@@ -23,11 +23,11 @@ const host = () => new URL(face.url).host;
 const isTried = () => delivery.notes.length > 0;
 const isDelivered = () => delivery.notes.some((it) => it.kind === "delivered");
 
-interface Told {
+interface Expected {
   /** The metric's label of the first attempt; the second one is delivered. */
   readonly outcome: "retried" | "unknown" | "parked";
   readonly reason: string;
-  /** The second attempt comes between these after the first one. */
+  /** The range of the delay between the first and the second attempt. */
   readonly againMs: readonly [min: number, max: number];
   /** How many of the two attempts reached the receiver. */
   readonly requests: number;
@@ -37,8 +37,8 @@ const backoff = [500, 1_000] as const;
 const afterUnknown = [10_000, 12_000] as const;
 const parked = [hourMs, hourMs + 1_000] as const;
 
-describe("what a receiver does, and what follows (docs/webhooks.md)", () => {
-  test.each<[string, ReceiverBehaviour, Told]>([
+describe("the outcome of each receiver behaviour (docs/webhooks.md)", () => {
+  test.each<[string, ReceiverBehaviour, Expected]>([
     [
       "it hangs",
       { kind: "hang" },
@@ -60,7 +60,7 @@ describe("what a receiver does, and what follows (docs/webhooks.md)", () => {
       { outcome: "unknown", reason: "lost the connection to HOST", againMs: afterUnknown, requests: 1 },
     ],
     [
-      "it answers what is no HTTP",
+      "its response is not HTTP",
       { kind: "garbage" },
       { outcome: "unknown", reason: "HOST sent a response that is not valid HTTP", againMs: afterUnknown, requests: 2 },
     ],
@@ -110,36 +110,37 @@ describe("what a receiver does, and what follows (docs/webhooks.md)", () => {
         requests: 2,
       },
     ],
-  ])("%s", async (_, behaviour, told) => {
+  ])("%s", async (_, behaviour, expected) => {
     await delivery.start({ hook: { url: `${face.url}/secret-path`, timeout: "1s" } });
     receiver.behave(behaviour);
     await delivery.until(isTried, hourMs);
     const firstMs = delivery.clock.now();
-    expect(delivery.notes).toMatchObject([{ kind: told.outcome }]);
-    expect(delivery.notes[0]?.reason.replace(host(), "HOST").replace(/ \([A-Z_]+\)$/, "")).toBe(told.reason);
+    expect(delivery.notes).toMatchObject([{ kind: expected.outcome }]);
+    expect(delivery.notes[0]?.reason.replace(host(), "HOST").replace(/ \([A-Z_]+\)$/, "")).toBe(expected.reason);
     receiver.behave({ kind: "ok" });
     await delivery.until(isDelivered, 2 * hourMs);
-    expect(await delivery.outcomes()).toEqual({ [told.outcome]: 1, delivered: 1 });
+    expect(await delivery.outcomes()).toEqual({ [expected.outcome]: 1, delivered: 1 });
     const againMs = delivery.clock.now() - firstMs;
-    expect(againMs).toBeGreaterThanOrEqual(told.againMs[0]);
-    expect(againMs).toBeLessThanOrEqual(told.againMs[1]);
+    expect(againMs).toBeGreaterThanOrEqual(expected.againMs[0]);
+    expect(againMs).toBeLessThanOrEqual(expected.againMs[1]);
     // A repetition is recognised: one id, one body, one sequence.
-    expect(receiver.requests).toHaveLength(told.requests);
+    expect(receiver.requests).toHaveLength(expected.requests);
     const said = receiver.requests.map(({ headers, body }) => [headers["webhook-id"], headers["signalman-sequence"], body]);
     expect(new Set(said.map((it) => JSON.stringify(it))).size).toBe(1);
     // A message stays parked long enough to be reported, so the condition contains the reason.
-    if (told.outcome === "parked") expect(JSON.stringify(delivery.reports)).toContain(told.reason.replace("HOST", host()));
+    if (expected.outcome === "parked")
+      expect(JSON.stringify(delivery.reports)).toContain(expected.reason.replace("HOST", host()));
     expect(delivery.log.filter((line) => line.includes("secret-path"))).toEqual([]);
   });
 
-  test("a body that does not end is read to its bound: delivered", async () => {
+  test("an endless response body is read up to the limit and counts as delivered", async () => {
     await delivery.start({ hook: { url: face.url, timeout: "5s" } });
     receiver.behave({ kind: "endless" });
     await delivery.until(isTried, hourMs);
     expect(await delivery.outcomes()).toEqual({ delivered: 1 });
   });
 
-  test("a certificate that is not trusted: tried for as long as it is so, ever more slowly, and nothing is sent", async () => {
+  test("an untrusted certificate is retried with growing pauses, and nothing is sent", async () => {
     const tls = createAuthority("others").issue("x", { hosts: ["127.0.0.1"] });
     const untrusted = await startWebhookReceiver(receiver, { tls });
     try {
@@ -154,7 +155,7 @@ describe("what a receiver does, and what follows (docs/webhooks.md)", () => {
     }
   });
 
-  test("a receiver that asks for rest gets it from every stream; another one is not held up", async () => {
+  test("a receiver's request for a pause applies to all its streams, but not to other receivers", async () => {
     const otherWorld = createReceiverWorld({ now: () => delivery.clock.now() });
     const other = await startWebhookReceiver(otherWorld);
     try {
@@ -179,7 +180,7 @@ describe("what a receiver does, and what follows (docs/webhooks.md)", () => {
   });
 });
 
-test("what a receiver does not take for 72 h is given up under `every`, and its Notification has a warning", async () => {
+test("under `every`, a message that fails for 72 h is given up, and its Notification gets a warning", async () => {
   receiver.behave({ kind: "status", status: 400 });
   await delivery.start({ hook: { url: face.url } }, "every");
   await delivery.until(() => delivery.warnings.length > 0, 80 * hourMs);

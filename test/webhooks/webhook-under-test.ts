@@ -18,7 +18,7 @@ const config: WebhookConfig = {
   url: "https://hooks.example.com/services/T0/secret-path",
   headers: { "X-Env": "prod" },
 };
-/** One try to bring a message to a webhook with these changes. */
+/** One attempt to deliver a message to a webhook with these overrides. */
 export function attemptWith(changes: Partial<WebhookConfig>, message = sampleMessage("GitRepoReady")): Attempt<WebhookConfig> {
   const changed = { ...config, ...changes };
   const instance = { name: "", cluster: "uid", shard: "" };
@@ -39,7 +39,7 @@ export interface Ports {
   readonly atMs?: number;
 }
 
-/** Brings a message to a receiver that answers as told; says what came of it and what was sent. */
+/** Sends a message to a receiver with a scripted response. Returns the outcome and the request. */
 export async function send(changes: Partial<WebhookConfig>, ports: Ports = {}, message = sampleMessage("GitRepoReady")) {
   const sent: HttpRequest[] = [];
   const unexpected = () => expect.unreachable("a webhook does not use this");

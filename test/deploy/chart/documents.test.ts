@@ -24,7 +24,7 @@ function valuesFile(name: string, text: string): string {
   return path;
 }
 
-test("the values that install.md shows are taken, each of them", () => {
+test("the chart accepts every value that install.md shows", () => {
   const objects = render({ valuesFile: valuesFile("values.yaml", block("values")) });
   const byDefault = render();
   const added = [...objects.keys()].filter((it) => !byDefault.has(it));
@@ -53,7 +53,7 @@ interface FleetYaml {
   };
 }
 
-test("fleet.yaml: Helm makes of it what Fleet would have it make", () => {
+test("fleet.yaml: Helm renders the chart with the example's settings", () => {
   const { defaultNamespace, helm: options } = parse(block("fleet")) as FleetYaml;
   // Fleet's address of a folder in a repository: the part behind the second `//`.
   expect(options.chart).toMatch(/\/\/deploy\/chart\?ref=/);
@@ -64,7 +64,7 @@ test("fleet.yaml: Helm makes of it what Fleet would have it make", () => {
   expect([...objects.keys()]).toContain("ClusterNotification deployments");
 });
 
-test("kustomization.yaml: what it changes is changed", () => {
+test("kustomization.yaml: the example's changes take effect", () => {
   cpSync(join(root, "deploy"), join(folder, "deploy"), { recursive: true });
   mkdirSync(join(folder, "mine"));
   writeFileSync(join(folder, "mine/kustomization.yaml"), block("overlay").replace("newTag: 0.1.0", "newTag: 0.2.0"));

@@ -10,7 +10,7 @@ const chart = join(import.meta.dirname, "../../../deploy/chart");
 const byDefault = render();
 
 describe("what is installed", () => {
-  test("by default: one Deployment, with its rights and kinds, and no Ingress", () => {
+  test("by default: one Deployment, with its roles and CRDs, and no Ingress", () => {
     expect([...byDefault.keys()].toSorted()).toEqual([
       "ClusterRole signalman",
       "ClusterRole signalman-secrets",
@@ -29,7 +29,7 @@ describe("what is installed", () => {
     expect(podsOf(byDefault).containers[0].args).toEqual(["run", "--no-app"]);
   });
 
-  test("the kinds outlive the release", () => {
+  test("the CRDs outlive the release", () => {
     const kinds = [...byDefault.values()].filter(({ kind }) => kind === "CustomResourceDefinition");
     const policies = kinds.map(({ metadata }) => (metadata as { annotations?: object }).annotations);
     expect(policies).toEqual(kinds.map(() => ({ "helm.sh/resource-policy": "keep" })));
@@ -37,7 +37,7 @@ describe("what is installed", () => {
 
   const added: readonly (readonly [string, readonly string[], readonly string[]])[] = [
     ["a public URL", ["publicUrl=https://hooks.example.com"], ["Ingress signalman"]],
-    ["one behind something else", ["publicUrl=https://hooks.example.com", "ingress.enabled=false"], []],
+    ["a public URL without an Ingress", ["publicUrl=https://hooks.example.com", "ingress.enabled=false"], []],
     ["shards", ["shards={eu}"], ["Deployment signalman-shard-eu", "PodDisruptionBudget signalman-shard-eu"]],
     ["a network policy", ["networkPolicy.enabled=true"], ["NetworkPolicy signalman"]],
     ["monitoring", ["podMonitor.enabled=true", "alerts.enabled=true"], ["PodMonitor signalman", "PrometheusRule signalman"]],
@@ -58,14 +58,14 @@ describe("what is installed", () => {
     expect([...render({ set }).keys()].filter((it) => !byDefault.has(it)).toSorted()).toEqual(expected);
   });
 
-  test("no right to read Secrets anywhere, where namespaces are named or none is", () => {
+  test("no cluster-wide access to Secrets if the list of namespaces has names or is empty", () => {
     for (const namespaces of ["{team-a}", "null"]) {
       const objects = render({ set: [`secrets.namespaces=${namespaces}`] });
       expect([...objects.keys()]).not.toContain("ClusterRole signalman-secrets");
     }
   });
 
-  test("in another namespace everything of the release is there", () => {
+  test("a release in another namespace puts all its objects there", () => {
     const objects = render({ namespace: "platform", set: ["publicUrl=https://hooks.example.com"] });
     const namespaces = [...objects.values()].map(({ metadata }) => metadata.namespace);
     expect(new Set(namespaces)).toEqual(new Set([undefined, "platform"]));
@@ -73,8 +73,8 @@ describe("what is installed", () => {
   });
 });
 
-describe("what `run` gets", () => {
-  test("of every value that is a setting of it", () => {
+describe("the settings of `run`", () => {
+  test("come from the chart's values", () => {
     const pods = podsOf(
       render({
         set: [
@@ -92,7 +92,7 @@ describe("what `run` gets", () => {
     const { args } = pods.containers[0];
     const read = readSettings("run", { args: args.slice(1), env: variablesOf(pods) });
     if (read.kind === "refused") {
-      // Whether this process can make code from strings is another matter.
+      // Code generation from strings is not under test here.
       expect(read.problems.filter(({ code }) => code !== "UnsafeRuntime")).toEqual([]);
     }
     expect(args).toEqual(["run", "--no-app", "--strict-egress", "--allow-egress=10.0.0.0/8", "--allow-egress=hooks.example.com"]);
@@ -107,10 +107,10 @@ describe("what `run` gets", () => {
     });
   });
 
-  test("of the App's Secret, or of none", () => {
+  test("come from the App's Secret, if there is one", () => {
     const pods = podsOf(render({ set: ["github.secretName=app"] }));
     expect(pods.containers[0].envFrom).toEqual([{ secretRef: { name: "app", optional: true } }]);
-    // Where the program sees that it has changed.
+    // The mount lets Signalman detect a changed Secret.
     expect(pods["volumes"]).toEqual([{ name: "github", secret: { secretName: "app", optional: true } }]);
     expect(pods.containers[0].volumeMounts).toMatchObject([{ mountPath: variablesOf(pods)["RESTART_ON"] }]);
     const none = podsOf(render({ set: ["github.enabled=false"] }));
@@ -142,12 +142,12 @@ describe("what `run` gets", () => {
   });
 });
 
-test("the Pods of a shard are not those of the others: what selects them says so", () => {
+test("each shard's Deployment has its own selector", () => {
   const objects = render({ set: ["shards={eu,us}"] });
   const selectors = [...objects.values()]
     .filter(({ kind }) => kind === "Deployment")
     .map(({ spec }) => (spec as { selector: { matchLabels: object } }).selector.matchLabels);
-  // That of the first was released, and cannot be changed.
+  // The first selector is in a released version, and selectors are immutable.
   expect(selectors).toEqual([
     { "app.kubernetes.io/name": "signalman" },
     { "app.kubernetes.io/name": "signalman-shard", "signalman.dev/shard": "eu" },
@@ -155,18 +155,18 @@ test("the Pods of a shard are not those of the others: what selects them says so
   ]);
 });
 
-describe("what is refused, with the remedy", () => {
+describe("invalid values are refused with a remedy", () => {
   const refused: readonly (readonly [string, readonly string[], RegExp])[] = [
     ["a misspelt value", ["imgae.tag=1"], /imgae.* not allowed/],
-    ["a misspelt one further down", ["github.secretname=app"], /github.*secretname.* not allowed/],
-    ["another type", ["replicas=two"], /replicas.*integer/],
+    ["a misspelt nested value", ["github.secretname=app"], /github.*secretname.* not allowed/],
+    ["a wrong type", ["replicas=two"], /replicas.*integer/],
     ["a variable that the chart needs itself", ["env.PORT=1"], /env.PORT cannot be changed/],
-    ["a policy that is none", ["repositoryPolicy={acme/shop}"], /repositoryPolicy.0.*does not match/i],
+    ["an invalid policy", ["repositoryPolicy={acme/shop}"], /repositoryPolicy.0.*does not match/i],
     ["webhooks without an App", ["publicUrl=https://a.example.com", "github.enabled=false"], /Leave one of them out\./],
-    ["an Ingress of no address", ["ingress.className=nginx"], /Set publicUrl to where GitHub reaches Signalman/],
+    ["an Ingress without publicUrl", ["ingress.className=nginx"], /Set publicUrl to where GitHub reaches Signalman/],
     ["a path that an Ingress keeps", ["publicUrl=https://a.example.com/hooks"], /or set ingress.enabled=false/],
     ["all namespaces and some", ["secrets.namespaces={*,team-a}"], /Write "\*" alone/],
-    ["GitHub without GitHub", ["clusterNotification.enabled=true", "github.enabled=false"], /or give it github\.auth/],
+    ["a status with GitHub off", ["clusterNotification.enabled=true", "github.enabled=false"], /or give it github\.auth/],
   ];
 
   test.each(refused)("%s", (_name, set, remedy) => {

@@ -34,8 +34,8 @@ const sharedRepositories = 2;
 const actWeights = { push: 5, quickPushes: 2, merge: 3, pushBad: 1, forcePush: 1, pin: 1 };
 
 /**
- * Fleet, its clusters and its repositories as the simulation has them, beside a real API server; GitHub and three receivers: `board` is well, `log`
- * is slow and wants every message, `chat` is dead until `endFaults`.
+ * The simulated Fleet, clusters and repositories with a real API server, GitHub and three receivers: `board` is healthy, `log` is
+ * slow and wants every message, `chat` is down until `endFaults`.
  */
 export class ChaosWorld {
   readonly stage: Stage;
@@ -46,7 +46,7 @@ export class ChaosWorld {
   readonly acts = new Ledger();
   /** The product's writes of Deliveries. */
   readonly saves: Save[] = [];
-  /** GitHub's requests that came to an end, if only by a connection that was cut. */
+  /** The finished requests to GitHub, including those whose connection was cut. */
   readonly ended = new Set<GitHubRequest>();
   readonly repositories: readonly RepositoryTruth[];
   readonly gitRepos: readonly GitRepoOfWorld[];
@@ -115,30 +115,30 @@ export class ChaosWorld {
     this.#deliveries = follow({ client: this.stage.client, path: deliveries }, (object) => this.saves.push(saveOf(object)));
   }
 
-  /** Adds the GitRepos. Once their first commits are told, everything that follows is news. */
+  /** Adds the GitRepos. Once their first commits are reported, every later change must be reported too. */
   async begin(): Promise<void> {
     for (const { name, repository } of this.gitRepos)
       this.#now.addGitRepo({ namespace, name, repo: repository.url, pollingIntervalMs: this.pollingIntervalMs });
     const isTold = (it: GitRepoOfWorld) => this.#shown(it, it.repository.head) === "success";
-    await until("every first commit is told", () => this.gitRepos.every(isTold));
+    await until("every first commit is reported", () => this.gitRepos.every(isTold));
   }
 
   /**
-   * Rolls out until it was done `count` times, each by what people do: they wait for the clusters mostly, every second time until GitHub says what came of it, and
-   * sometimes for nothing.
+   * Performs `count` rollouts, as users would. Most wait for the clusters, every second one waits until GitHub shows the outcome,
+   * and some do not wait.
    */
   async rollOut(gitRepo: GitRepoOfWorld, { count, dice }: { count: number; dice: Dice }): Promise<void> {
     for (let rollout = 1; rollout < count; rollout += 1) {
       await this.#deployed(gitRepo);
       if (rollout % 2 === 0) await this.#told(gitRepo);
       await delay(dice.between(500, 6_000));
-      // The last one is such that all can be well in the end.
+      // The last rollout must be able to succeed.
       const act = rollout === count - 1 ? "push" : dice.weighted(actWeights);
       await this.#act(gitRepo, act, dice);
     }
   }
 
-  /** Everybody can be reached again. */
+  /** Makes GitHub and the receivers reachable again. */
   endFaults(): void {
     this.stage.github.faults.clear();
     this.stage.github.setOutage("up");
@@ -157,7 +157,7 @@ export class ChaosWorld {
     return this.#fleet;
   }
 
-  /** On a machine that is too busy Fleet waits: the API server must not tell of what is over on the clusters. */
+  /** Fleet waits on an overloaded machine, so that the API server does not lag behind the clusters. */
   #advance(): void {
     if (this.mirrored.waiting > waitingMax) return;
     this.#fleet.advance(Date.now());
@@ -186,7 +186,7 @@ export class ChaosWorld {
         break;
       }
       case "forcePush": {
-        // The first commit stays: two histories without a common one cannot be compared, and nobody can say what came in.
+        // Keep the first commit: histories without a common ancestor cannot be compared, so their new commits are unknown.
         const [parent = head] = repository.commit(head).parents;
         await this.#push(repository, { outcome: { kind: "ok" }, parents: [parent] });
         break;
@@ -236,16 +236,16 @@ export class ChaosWorld {
     return this.stage.github.latestStatuses(`acme/${repository.name}`, sha).get(contexts.status(name))?.state ?? "";
   }
 
-  /** Until GitHub shows an outcome, or nobody has the patience any more. */
+  /** Waits until GitHub shows an outcome, or until a timeout. */
   async #told(gitRepo: GitRepoOfWorld): Promise<void> {
     const { repository, revision } = gitRepo;
     const sha = revision === "" ? repository.head : revision;
     const endMs = Date.now() + patienceMs;
     const isOver = () => Date.now() > endMs || !["", "pending"].includes(this.#shown(gitRepo, sha));
-    await until(`${gitRepo.name}'s ${sha} is told`, () => isOver() || (revision === "" && repository.head !== sha));
+    await until(`${gitRepo.name}'s ${sha} is reported`, () => isOver() || (revision === "" && repository.head !== sha));
   }
 
-  /** Until the clusters hold what the GitRepo wants, or, where they cannot, Fleet has had the time to find out. */
+  /** Waits until the clusters run the desired commit or, if they cannot, until Fleet has had time to notice. */
   async #deployed({ name, repository, revision }: GitRepoOfWorld): Promise<void> {
     const sha = revision === "" ? repository.head : revision;
     const { tree, isGood } = repository.commit(sha);
@@ -273,7 +273,7 @@ interface Pushed {
 /** Fleet's polling, the Job and what follows it. */
 const badMs = 5_000;
 const patienceMs = 20_000;
-/** Some seconds, but where the API server gets no time on a busy machine: then Fleet waits. */
+/** Usually a few seconds. Longer on a busy machine, where Fleet waits for the API server. */
 const deployedMs = 180_000;
 const badOutcomes: readonly BundleOutcome[] = [
   { kind: "jobFails", message: "invalid fleet.yaml" },

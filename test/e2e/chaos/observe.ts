@@ -123,8 +123,8 @@ function statuses({ stage, repositories, ended }: ChaosWorld): Status[] {
 }
 
 /**
- * When the product began the message that a status belongs to. Writes for one owner go one at a time (github/paced-fetch.ts): it may have waited behind
- * each that GitHub did not answer, until that was given up.
+ * When the product began to send a status's message. Writes for one owner go one at a time (github/paced-fetch.ts), so the status
+ * may have waited for each unanswered write to time out.
  */
 function begunMs(unanswered: readonly { readonly atMs: number }[], createdMs: number): number {
   return unanswered.reduceRight((sinceMs, { atMs }) => {

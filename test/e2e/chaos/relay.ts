@@ -8,15 +8,15 @@ export interface Passed {
   readonly what: string;
 }
 
-/** A door of one's own to somebody: what goes through it is passed on as it is, and when is noted. */
+/** A TCP relay for one client. It forwards data unchanged and records the times. */
 export interface Relay {
-  /** The target's URL, with this door's port. */
+  /** The target's URL, with the relay's port. */
   readonly url: string;
   readonly sent: readonly Passed[];
   close(): Promise<void>;
 }
 
-/** To a port on this machine. Where nobody listens there, connections are cut. */
+/** Starts a relay to a local port. If nothing listens there, connections are cut. */
 export async function startRelay(targetUrl: string): Promise<Relay> {
   const url = new URL(targetUrl);
   const port = Number(url.port);

@@ -11,27 +11,27 @@ import { type Relay, startRelay } from "./relay.ts";
 const names = ["replica-a", "replica-b"] as const;
 type Name = (typeof names)[number];
 
-/** So long it takes at most until everybody sees it; a lease runs out after 15 s. */
+/** The longest time until the Lease's release is visible. A Lease expires after 15 s. */
 const givenBackMs = 5_000;
 
 interface Replica {
   readonly name: Name;
-  /** All that it sends goes through these, one to GitHub and one to the receivers' proxy: who sent what can be told. */
+  /** The replica's relays to GitHub and to the receivers' proxy. They show which replica sent each request. */
   readonly relays: readonly [gitHub: Relay, proxy: Relay];
   product: ProductProcess;
 }
 
-/** Two replicas, each of them a Pod whose container is started again, and the Lease as everybody sees it. */
+/** Two replicas, each like a Pod whose container restarts, and their Lease. */
 export class Replicas {
   readonly #stage: Stage;
   readonly #proxy: ForwardProxy;
   readonly #replicas: readonly Replica[];
   readonly #lease: Followed;
   readonly holdings: Holding[] = [];
-  /** When a process was started, milliseconds since the epoch: what it sees then may be old to it. */
+  /** Process start times, in milliseconds since the epoch. A process may treat the state that it finds at start as old. */
   readonly startsMs: number[] = [];
   kills = 0;
-  /** Of those that were asked to stop on the way. */
+  /** The exit codes of processes that were asked to stop during the run. */
   readonly exitCodes: (number | null)[] = [];
 
   private constructor(stage: Stage, proxy: ForwardProxy, relays: readonly Replica["relays"][]) {
@@ -58,14 +58,15 @@ export class Replicas {
     );
   }
 
-  /** The last lines of what each replica logged, for whom something failed. */
+  /** The last log lines of each replica, for debugging a failed test. */
   get lastWords(): string {
     return this.#replicas.map(({ name, product }) => `${name}:\n${product.log.slice(-15).join("\n")}`).join("\n");
   }
 
   /**
-   * Kills one of them every few seconds and starts it again, until it is over. Now and then the holder is asked to stop, stays away, or stands still,
-   * until the other one has taken over. Every second time somebody is at work, however slow the machine is; else they may die before they begin.
+   * Kills and restarts a replica every few seconds until the run ends. Sometimes the holder is stopped, kept down or frozen until
+   * the other replica takes over. Every second round waits for a working holder; otherwise, on a slow machine, replicas may
+   * always die before they begin.
    */
   async haunt(dice: Dice, isOver: () => boolean): Promise<void> {
     for (let turn = 1; !isOver(); turn += 1) {
@@ -117,7 +118,7 @@ export class Replicas {
     replica.product = this.#start(replica.name, replica.relays);
   }
 
-  /** As Kubernetes does it: its Lease names it no more when it is gone, long before that would run out. */
+  /** Stops the replica as Kubernetes does. It must release its Lease, long before the Lease would expire. */
   async #stopHolder(): Promise<void> {
     const holder = this.#holder();
     if (holder === null) return;
@@ -126,7 +127,7 @@ export class Replicas {
     holder.product = this.#start(holder.name, holder.relays);
   }
 
-  /** A machine that stands still, and goes on as if no time had passed. */
+  /** Imitates a machine that freezes, then continues as if no time had passed. */
   async #freezeHolder(): Promise<void> {
     const holder = this.#holder();
     if (holder === null || holder.product.pid === 0) return;

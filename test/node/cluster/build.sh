@@ -9,7 +9,7 @@ context=$1 image=$2
 make_base() {
   local version=$1 root=$folder/debian node npm container
   if [ ! -e "$root" ]; then
-    # Under a name of its own until it is whole: one that was broken off has /proc mounted, and is not to be removed.
+    # Use a temporary name until it is complete: an interrupted build has /proc mounted and must not be removed.
     local making
     making=$(mktemp --directory "$folder/debian.XXXXXX")
     debootstrap --variant=minbase bookworm "$making" "$(sed -n 's/^URIs: *//p' /etc/apt/sources.list.d/*.sources | head -1)" >"$making.log" 2>&1 || {

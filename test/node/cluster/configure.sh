@@ -43,7 +43,7 @@ state = "$state/run/containerd"
     conf_dir = "$state/network-plugins"
 TOML
 
-# Names of the outside lead to its address; others do not exist.
+# External names resolve to the outside address; other names do not exist.
 cat >"$state/dnsmasq.conf" <<CONF
 no-resolv
 no-hosts

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Puts the image into the node that holds each Pod's namespaces. Kubernetes' own one lies in a registry.
+# Loads the pause image, which holds each Pod's namespaces. Kubernetes' own pause image would need a registry.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/settings.sh"

@@ -17,7 +17,7 @@ start() {
   echo $! >"$state/pid/$name"
 }
 
-# wait_for SECONDS NAME COMMAND…: until it succeeds; ends this script with the last words of NAME where it does not.
+# wait_for SECONDS NAME COMMAND…: retries COMMAND. On timeout, exits with the last log lines of NAME.
 wait_for() {
   local seconds=$1 name=$2
   shift 2

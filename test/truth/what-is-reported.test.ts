@@ -5,12 +5,12 @@ import { ShopStory } from "../samples/shop-story.ts";
 
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;
-const says = (status: "True" | "False", message: string): ConditionRecord => ({ status, reason: "", message });
-const stalled = says("True", "dial tcp: i/o timeout");
+const conditionOf = (status: "True" | "False", message: string): ConditionRecord => ({ status, reason: "", message });
+const stalled = conditionOf("True", "dial tcp: i/o timeout");
 const waits: Partial<BundleDeploymentRecord> = { appliedDeploymentId: "former" };
-const fails: Partial<BundleDeploymentRecord> = { ...waits, deployed: says("False", "field is immutable") };
+const fails: Partial<BundleDeploymentRecord> = { ...waits, deployed: conditionOf("False", "field is immutable") };
 
-test("a poll that failed keeps no commit from being deployed, and confirms none", () => {
+test("a failed poll neither blocks nor confirms a commit", () => {
   const told = (shown: Partial<GitRepoRecord>) => {
     const story = new ShopStory();
     story.shown = shown;
@@ -21,7 +21,7 @@ test("a poll that failed keeps no commit from being deployed, and confirms none"
   expect({
     "all polls succeed": told({}),
     "one failed": told({ stalled }),
-    "all fail from now on": told({ stalled, gitPolling: says("False", stalled.message) }),
+    "all fail from now on": told({ stalled, gitPolling: conditionOf("False", stalled.message) }),
   }).toEqual({
     "all polls succeed": ["GitRepoReady second"],
     "one failed": ["GitRepoReady second"],
@@ -29,7 +29,7 @@ test("a poll that failed keeps no commit from being deployed, and confirms none"
   });
 });
 
-test("what was deployed before anybody asked is nothing new, though one of its polls had failed", () => {
+test("a commit that was already deployed is not reported, even if one of its polls had failed", () => {
   const told = (shown: Partial<GitRepoRecord>) => {
     const story = new ShopStory({ shown });
     story.shown = {};
@@ -42,7 +42,7 @@ test("what was deployed before anybody asked is nothing new, though one of its p
   });
 });
 
-test("a commit is deployed where every cluster says so, whatever Fleet's counts of its partitions say", () => {
+test("a commit is deployed if every cluster says so, regardless of Fleet's partition counts", () => {
   const told = (counts: Partial<BundleRecord>) => {
     const story = new ShopStory();
     story.push("second");
@@ -59,7 +59,7 @@ test("a commit is deployed where every cluster says so, whatever Fleet's counts 
   expect(counts.map(told)).toEqual(counts.map(() => ["GitRepoReady second"]));
 });
 
-test("a failed Job that was mended is over, also where Signalman did not see it", () => {
+test("a Job's failure ends when it is fixed, even if Signalman did not see the fix", () => {
   const told = (isSeen: boolean) => {
     const story = new ShopStory();
     story.shown = { gitJobStatus: "Failed", stalled };
@@ -76,7 +76,7 @@ test("a failed Job that was mended is over, also where Signalman did not see it"
   expect({ seen: told(true), unseen: told(false) }).toEqual({ seen: both, unseen: both });
 });
 
-test("a Job that never ends is a failure, also where Signalman restarts right after the commit", () => {
+test("a Job that never ends is a failure, even if Signalman restarts right after the commit", () => {
   const told = (restarts: boolean) => {
     const story = new ShopStory();
     story.push("second", "unfinished");
@@ -98,7 +98,7 @@ interface CrashLoop {
   readonly restartsIn?: number;
 }
 
-test("a crash loop is told once as failed, and as deployed when it is over", () => {
+test("a crash loop is reported once as failed, and as deployed when it ends", () => {
   const told = ({ times, illMs, wellMs, events, restartsIn }: CrashLoop) => {
     const story = new ShopStory({ events });
     story.push("second");
@@ -134,7 +134,7 @@ test("a crash loop is told once as failed, and as deployed when it is over", () 
   });
 });
 
-test("a target has not failed because another target's cluster has, whatever its content is stored in", () => {
+test("a failure in another target does not fail this target, however the content is stored", () => {
   const targets = [
     { name: "prod", match: { clusterName: "c0" } },
     { name: "dev", match: { clusterName: "c1" } },
@@ -179,7 +179,7 @@ test("a cluster that went offline before the commit has not failed", () => {
   expect({ offline: told(true), "checks in": told(false) }).toEqual({ offline: [], "checks in": ["GitRepoFailed second"] });
 });
 
-test("a bundle is told once as deployed, though the commit's Job runs again", () => {
+test("a bundle is reported as deployed once, even if the commit's Job runs again", () => {
   const told = (runsAgain: boolean) => {
     const story = new ShopStory({ events: ["BundleDeployed"] });
     story.push("second");
@@ -196,7 +196,7 @@ test("a bundle is told once as deployed, though the commit's Job runs again", ()
   expect({ "one Job": told(false), "two Jobs": told(true) }).toEqual({ "one Job": once, "two Jobs": once });
 });
 
-test("a bundle that ran when it was seen first is nothing new after an illness that was too short to be told", () => {
+test("a bundle that was running when first seen is not reported after a brief unhealthy period", () => {
   const story = new ShopStory({ events: ["BundleDeployed", "BundleFailed"] });
   story.deployment("c0", {}, "applied");
   story.pass(2 * minuteMs);
@@ -205,7 +205,7 @@ test("a bundle that ran when it was seen first is nothing new after an illness t
   expect(story.told).toEqual([]);
 });
 
-test("a GitRepo that is removed is told of, however its Notification selects it and its clusters", () => {
+test("a removed GitRepo is reported, however its Notification selects it and its clusters", () => {
   const all = { clusterSelector: { matchExpressions: [{ key: "name", operator: "Exists" }] } };
   const targets = [{ name: "prod", match: all }];
   const gitRepos = { selector: { matchLabels: { team: "shop" } } };
@@ -220,10 +220,10 @@ test("a GitRepo that is removed is told of, however its Notification selects it 
   }
 });
 
-test("while Fleet refuses a commit the one before is not told again, also where Signalman restarts", () => {
+test("while Fleet refuses a commit, the previous commit is not reported again, even after a restart", () => {
   const told = (restarts: boolean) => {
     const story = new ShopStory({ events: ["GitRepoDeploying", "GitRepoFailed"] });
-    story.shown = { pollingCommit: story.commit("second"), accepted: says("False", "secret not found") };
+    story.shown = { pollingCommit: story.commit("second"), accepted: conditionOf("False", "secret not found") };
     story.pass(10 * minuteMs);
     if (restarts) story.restart();
     story.pass(10 * minuteMs);
@@ -233,14 +233,14 @@ test("while Fleet refuses a commit the one before is not told again, also where 
   expect({ "one process": told(false), "a restart": told(true) }).toEqual({ "one process": once, "a restart": once });
 });
 
-describe("what was no failure begins no illness", () => {
+describe("earlier waiting does not count towards a failure deadline", () => {
   const events = ["GitRepoReady", "GitRepoFailed", "GitRepoDegraded"] as const;
   const waits = { status: "False", reason: "", message: "dependent bundle(s) are not ready: [db]" } as const;
 
   test.each([
     ["waited for another bundle", { appliedDeploymentId: "former", deployed: waits }],
     ["was paused", { paused: true }],
-  ] as const)("a cluster that %s for long has as long as ever afterwards", (_, fields) => {
+  ] as const)("a cluster that %s for a long time still gets the full deadline", (_, fields) => {
     const story = new ShopStory({ events });
     story.push("second");
     story.deployment("c1", fields);
@@ -252,7 +252,7 @@ describe("what was no failure begins no illness", () => {
     expect(story.told).toEqual(["GitRepoReady second"]);
   });
 
-  test("so has one that was offline", () => {
+  test("a cluster that was offline still gets the full deadline", () => {
     const story = new ShopStory({ events });
     story.silent.add("c1");
     story.push("second");
@@ -265,19 +265,22 @@ describe("what was no failure begins no illness", () => {
     expect(story.told).toEqual(["GitRepoReady second"]);
   });
 
-  test.each([false, true])("a hiccup after a slow start, or days after another one, is none (restart: %s)", (restarts) => {
-    const story = new ShopStory({ events });
-    story.push("second");
-    for (const illMs of [9.5 * minuteMs, 40_000, 40_000]) {
+  test.each([false, true])(
+    "a brief problem after a slow start, or days after another, is not a failure (restart: %s)",
+    (restarts) => {
+      const story = new ShopStory({ events });
+      story.push("second");
+      for (const illMs of [9.5 * minuteMs, 40_000, 40_000]) {
+        story.deployment("c1", {}, "applied");
+        story.pass(illMs);
+        story.deployment("c1");
+        story.pass(20_000);
+      }
+      story.pass(72 * hourMs);
+      if (restarts) story.restart();
       story.deployment("c1", {}, "applied");
-      story.pass(illMs);
-      story.deployment("c1");
-      story.pass(20_000);
-    }
-    story.pass(72 * hourMs);
-    if (restarts) story.restart();
-    story.deployment("c1", {}, "applied");
-    story.pass(40_000);
-    expect(story.told).toEqual(["GitRepoReady second"]);
-  });
+      story.pass(40_000);
+      expect(story.told).toEqual(["GitRepoReady second"]);
+    },
+  );
 });

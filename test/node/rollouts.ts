@@ -2,7 +2,7 @@ import { expect } from "vitest";
 import { until } from "../e2e/until.ts";
 import type { Stage } from "./stage.ts";
 
-/** GitRepos with a commit after the other, and what has to be told of them: each commit once, in order, whatever happens to Signalman meanwhile. */
+/** Pushes commits to GitRepos, and checks that each is reported once and in order, whatever happens to Signalman. */
 export class Rollouts {
   readonly #stage: Stage;
   readonly #commits = new Map<string, string[]>();
@@ -23,9 +23,9 @@ export class Rollouts {
     for (const [name, commits] of this.#commits) commits.push(await this.#stage.fleet.commit(name));
   }
 
-  /** Waits until everything is told, and looks at all that was told since the beginning. */
+  /** Waits until every commit is reported, then checks all messages since the start. */
   async areTold(): Promise<void> {
-    await until("every commit is told", () => this.#missing().length === 0, 90_000).catch((error: unknown) => {
+    await until("every commit is reported", () => this.#missing().length === 0, 90_000).catch((error: unknown) => {
       throw new Error(`${String(error)}. Missing:\n${this.#missing().join("\n")}`);
     });
     for (const [name, commits] of this.#commits) {

@@ -5,7 +5,7 @@ import { Places } from "../scenarios/places.ts";
  * The events that a receiver accepted at one path, in order. "2 GitRepoReady 1d0c3e2…" gives the sequence number (counted from
  * the stream's first event), the type and the commit.
  */
-export function toldAt(world: ReceiverWorld, path: string): readonly string[] {
+export function eventsAt(world: ReceiverWorld, path: string): readonly string[] {
   const places = new Places();
   return world
     .accepted()
