@@ -107,3 +107,22 @@ test("a refusal says what the address is and the remedy", () => {
     "10.0.0.1 is a private address, and --strict-egress is set. Only an administrator can allow it: --allow-egress 10.0.0.1.",
   );
 });
+
+test.each([
+  "http://[::127.0.0.1]",
+  "http://[64:ff9b::7f00:1]",
+  "http://[64:ff9b::169.254.169.254]",
+  "http://[64:ff9b:1::a9fe:a9fe]",
+  "http://[2002:7f00:1::]",
+  "http://[2002:a9fe:a9fe::1]",
+  "http://[2001:0:4136:e378:8000:63bf:80ff:fffe]",
+  "http://[fe80::1]",
+  "http://[fd00:ec2::254]",
+  "http://169.254.169.254/latest/meta-data",
+  "http://0251.0376.0251.0376",
+  "http://2852039166",
+  "http://0xa9fea9fe",
+  "http://100.100.100.200",
+])("the host of %s is refused", (url) => {
+  expect(refused(new URL(url).hostname.replaceAll(/[[\]]/g, ""))).toBe(true);
+});

@@ -52,6 +52,7 @@ async function receiver(tls?: { certificate: string; key: string }): Promise<{ w
 const toLoopback: Resolve = (_, callback) => callback(null, [{ address: "127.0.0.1", family: 4 }]);
 const nothingAllowed = { egress: { strict: false, allow: [] } };
 
+// All addresses here are local, so that a broken guard reaches no other machine. egress.test.ts has the others.
 describe("the egress guard checks each connection", () => {
   test.each([
     "http://127.0.0.1",
@@ -71,20 +72,6 @@ describe("the egress guard checks each connection", () => {
     "http://[0:0:0:0:0:0:0:1]",
     "http://[::ffff:127.0.0.1]",
     "http://[::ffff:7f00:1]",
-    "http://[::127.0.0.1]",
-    "http://[64:ff9b::7f00:1]",
-    "http://[64:ff9b::169.254.169.254]",
-    "http://[64:ff9b:1::a9fe:a9fe]",
-    "http://[2002:7f00:1::]",
-    "http://[2002:a9fe:a9fe::1]",
-    "http://[2001:0:4136:e378:8000:63bf:80ff:fffe]",
-    "http://[fe80::1]",
-    "http://[fd00:ec2::254]",
-    "http://169.254.169.254/latest/meta-data",
-    "http://0251.0376.0251.0376",
-    "http://2852039166",
-    "http://0xa9fea9fe",
-    "http://100.100.100.200",
     "https://localhost",
   ])("%s is refused, both directly and through a proxy", async (url) => {
     const proxy = await startProxy();
@@ -99,10 +86,10 @@ describe("the egress guard checks each connection", () => {
   test("a name is refused if any of its addresses is refused", async () => {
     const resolve: Resolve = (_, callback) =>
       callback(null, [
-        { address: "93.184.216.34", family: 4 },
+        { address: "127.0.0.1", family: 4 },
         { address: "::1", family: 6 },
       ]);
-    const error = await failure(post("http://two.example", { ...nothingAllowed, resolve }));
+    const error = await failure(post("http://two.example", { resolve }));
     expect(error.message).toBe(
       "two.example is refused: ::1 is a loopback address. Only an administrator can allow it: --allow-egress ::1.",
     );
@@ -113,7 +100,7 @@ describe("the egress guard checks each connection", () => {
     let lookups = 0;
     const resolve: Resolve = (_, callback) => {
       lookups += 1;
-      callback(null, [{ address: lookups === 1 ? "127.0.0.1" : "169.254.169.254", family: 4 }]);
+      callback(null, [{ address: lookups === 1 ? "127.0.0.1" : "127.0.0.2", family: 4 }]);
     };
     expect(await post(`http://rebind.example:${port}`, { resolve })).toMatchObject({ status: 204 });
     expect([lookups, world.requests.length]).toEqual([1, 1]);
@@ -124,7 +111,7 @@ describe("the egress guard checks each connection", () => {
     let address = "127.0.0.1";
     const resolve: Resolve = (_, callback) => callback(null, [{ address, family: 4 }]);
     expect(await post(`http://rebind.example:${port}`, { resolve })).toMatchObject({ status: 204 });
-    address = "169.254.169.254";
+    address = "127.0.0.2";
     expect(await failure(post(`http://rebind.example:${port}`, { resolve }))).toBeInstanceOf(EgressRefusedError);
   });
 
@@ -167,7 +154,7 @@ describe("the egress guard also applies through a proxy (docs/decisions/0009)", 
 
   test("a name that resolves to a forbidden address is refused without contacting the proxy", async () => {
     const proxy = await startProxy();
-    const resolve: Resolve = (_, callback) => callback(null, [{ address: "169.254.169.254", family: 4 }]);
+    const resolve: Resolve = (_, callback) => callback(null, [{ address: "127.0.0.2", family: 4 }]);
     expect(await failure(post("https://meta.example", { proxies: proxy.settings, resolve }))).toBeInstanceOf(EgressRefusedError);
     expect(proxy.asked).toEqual([]);
   });

@@ -35,8 +35,8 @@ test("the egress guard refuses before a connection is made", async () => {
 });
 
 test("a redirect is returned and not followed", async () => {
-  const answer = await fetched((_, response) => response.writeHead(302, { location: "http://169.254.169.254/" }).end());
-  expect([answer.status, answer.headers.get("location")]).toEqual([302, "http://169.254.169.254/"]);
+  const answer = await fetched((_, response) => response.writeHead(302, { location: "http://127.0.0.1:1/" }).end());
+  expect([answer.status, answer.headers.get("location")]).toEqual([302, "http://127.0.0.1:1/"]);
 });
 
 test("an endless response is an error, so a user's host cannot exhaust the memory", async () => {

@@ -102,7 +102,7 @@ describe("the outcome of each receiver behaviour (docs/webhooks.md)", () => {
     ],
     [
       "a redirect",
-      { kind: "status", status: 302, location: "http://169.254.169.254/" },
+      { kind: "status", status: 302, location: "http://127.0.0.1:1/" },
       {
         outcome: "parked",
         reason: "HOST answered 302: redirects are not followed. Use the URL that the receiver redirects to.",
