@@ -147,8 +147,8 @@ describe("which requests are accepted", () => {
     const { origin, port } = new URL(page);
     const form = await startForm(page);
     const state = new URL(form.action).searchParams.get("state") ?? "";
-    const other = "x".repeat(state.length);
-    expect(await pageAt(`${origin}/registered?code=abc&state=${other}`)).toMatchObject({ status: 403 });
+    for (const other of ["x", "é"].map((it) => it.repeat(state.length)))
+      expect(await pageAt(`${origin}/registered?code=abc&state=${other}`)).toMatchObject({ status: 403 });
     expect(await pageAt(`${origin}/registered?code=abc`)).toMatchObject({ status: 403 });
     expect(await pageAt(`${origin}/registered?state=${state}`)).toMatchObject({ status: 400 });
     expect(await pageAt(`${origin}/registered?code=a%0Ab&state=${state}`)).toMatchObject({ status: 400 });

@@ -82,7 +82,7 @@ export async function registration(options: RegistrationOptions, signal: AbortSi
 }
 
 function isSame(one: string, other: string): boolean {
-  return one.length === other.length && timingSafeEqual(Buffer.from(one), Buffer.from(other));
+  return Buffer.byteLength(one) === Buffer.byteLength(other) && timingSafeEqual(Buffer.from(one), Buffer.from(other));
 }
 
 function answer(response: ServerResponse, { page, gitHubPage }: { page: Page; gitHubPage: string }): void {
