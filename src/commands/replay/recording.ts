@@ -45,37 +45,43 @@ const types = new Set(["ADDED", "MODIFIED", "DELETED"]);
 export async function readRecording(file: string): Promise<Recording> {
   const bytes = await readFile(file);
   const text = (bytes[0] === 0x1f && bytes[1] === 0x8b ? await gunzipAsync(bytes) : bytes).toString("utf8");
-  const lines = text.split("\n").filter((line) => line.trim() !== "");
-  const first = meta.safeParse((parseLine(file, lines[0] ?? "{}", 1) as { meta?: unknown }).meta);
+  const lines = parseLines(file, text);
+  const first = meta.safeParse(lines[0]?.value["meta"]);
   if (!first.success)
-    throw new Error(`${file}:1: not a recording: the first line must be {"meta": {…}}. Make one with "signalman record".`);
-  const changes: RecordedChange[] = [];
-  for (const [index, line] of lines.entries()) {
-    const value = parseLine(file, line, index + 1) as Partial<RecordedChange>;
-    if (typeof value.ms === "number" && types.has(value.type ?? "")) changes.push(value as RecordedChange);
-  }
+    throw new Error(
+      `${file}:${lines[0]?.number ?? 1}: not a recording: the first line must be {"meta": {…}}. Make one with "signalman record".`,
+    );
+  const changes = lines.map(({ value }): Partial<RecordedChange> => value).filter(isChange);
   const startedMs = Date.parse(first.data.started ?? "");
   return { meta: first.data, startedMs: Number.isNaN(startedMs) ? 0 : startedMs, changes };
 }
 
 /** Reads `--commits FILE`: JSON lines `{sha, parents, message, pullRequest?}`. */
 export async function readCommits(file: string): Promise<readonly RecordedCommit[]> {
-  const lines = (await readFile(file, "utf8")).split("\n");
-  return lines.flatMap((line, index) => (line.trim() === "" ? [] : [parseCommit(file, line, index + 1)]));
-}
-
-function parseCommit(file: string, line: string, number: number): RecordedCommit {
-  const parsed = commit.safeParse(parseLine(file, line, number));
-  if (parsed.success) return parsed.data;
-  throw new Error(`${file}:${number}: not a commit: expected {"sha": "…", "parents": ["…"], "message": "…", "pullRequest": 12}`);
-}
-
-function parseLine(file: string, line: string, number: number): unknown {
-  try {
-    return JSON.parse(line);
-  } catch {
+  return parseLines(file, await readFile(file, "utf8")).map(({ number, value }) => {
+    const parsed = commit.safeParse(value);
+    if (parsed.success) return parsed.data;
     throw new Error(
-      `${file}:${number}: not JSON: ${JSON.stringify(line.slice(0, 60))}. A recording has one JSON object per line.`,
+      `${file}:${number}: not a commit: expected {"sha": "…", "parents": ["…"], "message": "…", "pullRequest": 12}`,
     );
-  }
+  });
+}
+
+function isChange(value: Partial<RecordedChange>): value is RecordedChange {
+  return typeof value.ms === "number" && types.has(value.type ?? "");
+}
+
+/** Parses the lines that are not blank. `number` counts the blank lines too, as an editor does. */
+function parseLines(file: string, text: string): { number: number; value: Readonly<Record<string, unknown>> }[] {
+  return text.split("\n").flatMap((line, index) => {
+    const number = index + 1;
+    if (line.trim() === "") return [];
+    try {
+      return [{ number, value: (JSON.parse(line.trim()) ?? {}) as Record<string, unknown> }];
+    } catch {
+      throw new Error(
+        `${file}:${number}: not JSON: ${JSON.stringify(line.slice(0, 60))}. A recording has one JSON object per line.`,
+      );
+    }
+  });
 }
