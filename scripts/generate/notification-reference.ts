@@ -54,7 +54,7 @@ spec:
       webhook:
         url: https://hooks.example.com/deploys
         format: template
-        body: '{"string": {{json summary}}}'
+        body: '{"text": {{json summary}}}'
         auth: { bearer: { secretRef: { name: hook, key: token } } }
 \`\`\`
 `;

@@ -1,6 +1,5 @@
 import { oneLine } from "../core/template/one-line.ts";
 import { systemClock } from "../clock/system-clock.ts";
-import { generatesCode } from "../settings/generates-code.ts";
 import { readSettings } from "../settings/settings.ts";
 import { createLog, type Log } from "../telemetry/log.ts";
 import { withoutSecrets } from "../secrets/without-secrets.ts";
@@ -14,11 +13,6 @@ import { startSignalman } from "./run/start-signalman.ts";
 export async function run(invocation: Invocation): Promise<number> {
   const read = readSettings("run", invocation);
   if (read.kind !== "settings") return printSettings("run", read, invocation);
-  if (generatesCode()) {
-    const message =
-      "this process can generate code from strings. Start it with --disallow-code-generation-from-strings, as `npm start` and the image do.";
-    return printSettings("run", { kind: "refused", problems: [{ code: "UnsafeRuntime", message }] }, invocation);
-  }
   const log = createLog({ level: read.settings.logLevel });
   try {
     const { settings, remark } = gitHubAccess(read.settings);

@@ -192,7 +192,7 @@ export const settingsTable = {
     parse: null,
     fallback: false,
     usedBy: webhookSenders,
-    description: "Refuses webhooks to private addresses too; link-local, loopback and metadata addresses are always refused.",
+    description: "Refuses webhooks to private addresses too, and not only to link-local, loopback and metadata addresses.",
   },
   allowEgress: {
     flag: "allow-egress",

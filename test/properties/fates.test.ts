@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { fatesToTell } from "../../src/core/delivery/deciding/fates.ts";
+import { fatesToReport } from "../../src/core/delivery/deciding/fates.ts";
 import { type Turn, noHistory, observe, shown } from "../../src/core/delivery/stream/rollout-history.ts";
 import { KnownCommits } from "../../src/core/history/known-commits.ts";
 import type { CommitNode } from "../../src/core/history/relation.ts";
@@ -33,7 +33,7 @@ function shownAtLast(history: readonly CommitNode[], walk: Walk): ReadonlyMap<st
     known = observe(known, { phase, key }, { turnsMax: 100, now: 1 });
     if (!isTold) continue;
     const words = new Map<string, Turn["shows"]>([[commit, phase === "deploying" ? "pending" : "ended"]]);
-    for (const it of fatesToTell(known, { isReady: phase === "ready" }, { relation })) words.set(it.commit, it.fate);
+    for (const it of fatesToReport(known, { isReady: phase === "ready" }, { relation })) words.set(it.commit, it.fate);
     known = shown(known, words);
   }
   return new Map(known.turns.map((it) => [it.commit, it]));
