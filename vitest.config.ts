@@ -16,6 +16,8 @@ const histories = [
 /** Suites that need more than Node. */
 const withPrograms = ["test/{alerts,e2e,node,package,page}/**", "test/deploy/chart/**", "test/contract/**/*.real.test.ts"];
 
+const setupFiles = ["test/seed-properties.ts"];
+
 export default defineConfig({
   test: {
     // Vitest would leave one core to itself, which it hardly uses.
@@ -28,11 +30,12 @@ export default defineConfig({
           exclude: ["**/node_modules/**", ...withPrograms, ...withNock, ...histories],
           // The files of a process share their modules: to load them anew for each file takes half of the time.
           isolate: false,
+          setupFiles,
           testTimeout: 20_000,
         },
       },
-      { test: { name: "nock", include: withNock, testTimeout: 20_000 } },
-      { test: { name: "histories", include: histories, isolate: false, testTimeout: 60_000 } },
+      { test: { name: "nock", include: withNock, setupFiles, testTimeout: 20_000 } },
+      { test: { name: "histories", include: histories, isolate: false, setupFiles, testTimeout: 60_000 } },
       {
         test: {
           name: "e2e",
