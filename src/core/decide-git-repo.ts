@@ -1,6 +1,6 @@
 import { asksForBundles, forgetBundles, reportBundles } from "./news/bundle-news.ts";
 import type { CoreEffect } from "./state/core-effect.ts";
-import type { CoreState } from "./state/core-state.ts";
+import { type CoreState, recheckRules } from "./state/core-state.ts";
 import { consider } from "./delivery/deciding/consider.ts";
 import { knowledgeOf } from "./state/knowledge-of.ts";
 import type { GitRepoRecord } from "./fleet/record.ts";
@@ -119,11 +119,14 @@ function reportBundlesByTargets(
 /** Passes the GitRepo's verdicts to its group, which reports them. */
 function takeMember(state: CoreState, gitRepo: GitRepoRecord, judged: readonly JudgedMember[]): void {
   const { repositoryGroups, toJudge } = state;
+  const former = repositoryGroups.groupUidOf(gitRepo.uid);
   const changed =
     judged.length === 0
       ? repositoryGroups.remove(gitRepo.uid)
       : repositoryGroups.put(gitRepo.uid, { group: groupsIn(state)(gitRepo), judged });
   for (const uid of changed) toJudge.add(uid);
+  // A pinned GitRepo can change its group without any change of its own (state/groups-in.ts).
+  if (former !== null && repositoryGroups.get(former) === null) recheckRules(state, gitRepo);
 }
 
 /**

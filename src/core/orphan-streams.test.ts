@@ -2,6 +2,7 @@ import { expect, test, vi } from "vitest";
 import { cluster, gitRepo, notification, type Rollout, shaOf } from "../../bench/rollout-objects.ts";
 import { CorePlayer } from "../../test/samples/core-player.ts";
 import { modifiedRollout, put } from "../../test/samples/rollout-inputs.ts";
+import type { GitRepoRecord } from "./fleet/record.ts";
 import type { CoreInput } from "./step.ts";
 
 function rollout(name: string, repository: string): Rollout {
@@ -44,4 +45,16 @@ test("a group loses its member when a GitRepo of another repository takes the na
   expect(orphansOf(player)).toEqual([[`github.com/acme/shop@${shaOf("shop")}`, "removed"]]);
   player.rest(removed("shop"));
   expect(player.state.gitRepos.named("fleet-default/shop")?.uid).toBe("new-shop");
+});
+
+/** The input for a GitRepo of the repository "shop" that has these fields now. */
+const changed = (name: string, fields: Partial<GitRepoRecord>) =>
+  put({ ...gitRepo(rollout(name, "shop")), kind: "GitRepo" }, name, fields);
+
+test("the group of a pinned GitRepo becomes an orphan when the GitRepo joins the only branch that is left", () => {
+  const player = playerWith({ group: "repository" });
+  player.rest(...changed("a", { branch: "main", revision: "" }), ...changed("b", { branch: "release", revision: "" }));
+  player.rest(removed("b"));
+  player.rest(...changed("shop", { annotations: { note: "has it judged again" } }));
+  expect(orphansOf(player)).toContainEqual([`github.com/acme/shop@${shaOf("shop")}`, "unreported"]);
 });

@@ -19,7 +19,7 @@ import { handoverDueMs, isInAnotherShard } from "./shards/handover.ts";
 import { type OthersDocuments, arrive, askForArrivals, forgetGitRepo, leave, takeOver } from "./shards/take-over.ts";
 import type { CoreEffect } from "./state/core-effect.ts";
 import { passPoll } from "./rollout/track.ts";
-import type { CoreState } from "./state/core-state.ts";
+import { type CoreState, recheckRules } from "./state/core-state.ts";
 import { takeOpenBundles } from "./news/bundle-news.ts";
 import { decideTouched } from "./decide-touched.ts";
 import {
@@ -172,7 +172,7 @@ function takeRecordChange(state: CoreState, change: RecordChange): void {
   if (kind === "Cluster" || kind === "ClusterGroup") touchClusters(state);
 }
 
-/** Follows a GitRepo that was created, changed or deleted. Its siblings may gain or lose a context that it claims. */
+/** Follows a GitRepo that was created, changed or deleted. */
 function takeGitRepo(state: CoreState, uid: string): void {
   const after = state.inventory.view(uid)?.gitRepo ?? null;
   const before = state.gitRepos.replace(uid, after);
@@ -181,10 +181,8 @@ function takeGitRepo(state: CoreState, uid: string): void {
   if (before === null && after !== null) arrive(state, after);
   if (!state.isSynced || hasSameRules(before, after)) return;
   for (const gitRepo of [before, after].filter((it) => it !== null)) {
-    const repository = repositoryKeyOf(gitRepo.repo);
-    state.toCheckForOrphans.push(gitRepo);
-    state.notifications.contextOwners.delete(repository);
-    touchGitRepos(state, repository);
+    recheckRules(state, gitRepo);
+    touchGitRepos(state, repositoryKeyOf(gitRepo.repo));
   }
 }
 

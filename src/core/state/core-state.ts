@@ -7,6 +7,7 @@ import type { GitRepoReference } from "../fleet/record.ts";
 import { GitRepoIndex } from "./git-repo-index.ts";
 import { type Handover, newHandover } from "../shards/handover.ts";
 import { History } from "../history/history.ts";
+import { repositoryKeyOf } from "../history/parse-repository.ts";
 import type { IsOwnHost } from "../notification/git-hub-site.ts";
 import type { RepositoryPolicy } from "../notification/repository-policy.ts";
 import { type NotificationSet, newNotificationSet } from "./notification-set.ts";
@@ -80,4 +81,10 @@ export function newCoreState({
     reportAtMs: 0,
     isReportDue: false,
   };
+}
+
+/** Notes that the GitRepo may have other rules or another group now. Its siblings may then gain or lose a context. */
+export function recheckRules({ toCheckForOrphans, notifications }: CoreState, gitRepo: GitRepoReference): void {
+  toCheckForOrphans.push(gitRepo);
+  notifications.contextOwners.delete(repositoryKeyOf(gitRepo.repo));
 }
