@@ -26,10 +26,8 @@ export const limits = {
   deliveryBytesMax: 65_536,
   /** Commits of one repository that are remembered. */
   knownCommitsMax: 10_000,
-  /** GitRepos whose rules are cached: ten times a thousand. Beyond this the cache is cleared and refilled on demand. */
+  /** GitRepos whose rules and parsed addresses are cached. Beyond this a cache is cleared and refilled on demand. */
   gitReposKnownMax: 10_000,
-  /** Parsed repository addresses, cached likewise: ten times as many as Fleet advises to watch (fleet-facts §5). */
-  parsedRepositoriesMax: 1_000,
   /** Receivers' answers are read for their status and a short error text only. */
   responseBytesMax: 65_536,
   /** GitHub cuts requests at 10 s: an attempt of unknown outcome is settled after that (github-facts §1.7). */
@@ -188,6 +186,8 @@ export const limits = {
   /** Writes of a Delivery that fail are tried again between these. */
   saveRetryMinMs: 500,
   saveRetryMaxMs: 30_000,
+  /** Writes of Deliveries in flight in one namespace. Each needs a connection, and a TLS handshake costs more than a write. */
+  savesInFlightMax: 8,
   /**
    * After this many failed writes in a row (some 5 s), waiting messages count as failing. One or two failures are only a conflict
    * or a restart of the API server.

@@ -102,7 +102,7 @@ describe("bounds are those of src/core/limits.ts", () => {
 
   test.each([
     ["docs/webhooks.md", `${amount(limits.templateSourceMax)} characters of source`],
-    ["docs/troubleshooting.md", `longer than ${amount(limits.templateSourceMax)} characters`],
+    ["docs/delivery.md", `At most ${limits.savesInFlightMax} parts`],
     ["docs/webhooks.md", `${amount(limits.templateOutputMax)} of output`],
     ["docs/webhooks.md", `${amount(limits.templateStepsMax)} steps`],
     [

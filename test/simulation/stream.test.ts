@@ -131,7 +131,10 @@ describe("one stream through crashes, lost answers and failed writes", () => {
 
   test("counter-test: with intents that are not stored before the send, the order breaks", () => {
     const forget = (state: DeliveryState) => {
-      for (const stream of state.streams.values()) stream.stored = storedNow(stream);
+      for (const stream of state.streams.values()) {
+        stream.stored = storedNow(stream);
+        state.active.add(stream);
+      }
     };
     expect(allOf(sampleRule("webhook"), forget).length).toBeGreaterThan(0);
   });

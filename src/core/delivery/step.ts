@@ -31,7 +31,7 @@ export function take(state: DeliveryState, input: DeliveryInput, now: number): D
 }
 
 /**
- * Returns the sends and writes that are due (see `DeliveryEffect` for their order). It visits every stream with a queued message,
+ * Returns the sends and writes that are due (see `DeliveryEffect` for their order). It visits every active stream and every part,
  * so call it once after all inputs were taken and considered, and at `dueMs`.
  */
 export function handOut(state: DeliveryState, now: number): DeliveryEffect[] {

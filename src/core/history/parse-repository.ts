@@ -18,7 +18,7 @@ export function parseRepository(repo: string): Repository | null {
   const before = known.get(repo);
   if (before !== undefined) return before;
   const repository = parse(repo);
-  if (known.size >= limits.parsedRepositoriesMax) known.clear();
+  if (known.size >= limits.gitReposKnownMax) known.clear();
   known.set(repo, repository);
   return repository;
 }

@@ -26,7 +26,8 @@ export function dispatch(state: DeliveryState, now: number): DeliveryEffect[] {
     }
     const rule = ruleToSendBy(state, stream);
     if (rule === null) continue;
-    advance(state, { stream, rule }, now);
+    advance(state, stream, now);
+    if (stream.head.phase === "storing") state.active.delete(stream);
     const [message] = stream.queue;
     if (message === undefined || stream.head.phase !== "stored" || stream.head.notBeforeMs > now) continue;
     const address = addressOf(rule, stream.repo);
@@ -35,7 +36,7 @@ export function dispatch(state: DeliveryState, now: number): DeliveryEffect[] {
     due.push({ stream, rule, message, address, failures: failures === null ? 0 : failures + stream.head.failures });
   }
   due.sort((a, b) => a.failures - b.failures || urgency(a) - urgency(b));
-  return due.flatMap((it) => (endpoints.roomFromMs(it.address) > now ? [] : [send(state, it, now)]));
+  return due.flatMap((it) => (endpoints.roomFromMs(it.address) > now ? [] : send(state, it, now)));
 }
 
 /** A message that may leave now, if its endpoint still has room when it is its turn. */
@@ -80,13 +81,11 @@ function isSilenced(stream: StreamState): boolean {
 }
 
 /** Moves the head towards the phase "stored", as far as possible now. */
-function advance(state: DeliveryState, { stream, rule }: { stream: StreamState; rule: Rule }, now: number): void {
+function advance(state: DeliveryState, stream: StreamState, now: number): void {
   const { head } = stream;
-  if (head.phase === "parked" && head.notBeforeMs <= now) setPhase(stream, "queued", now);
-  if (head.phase === "parked" || head.phase === "sending") return;
-  renameChanged(stream, rule);
   const [message] = stream.queue;
   if (message === undefined) return;
+  if (head.phase === "parked" && head.notBeforeMs <= now) setPhase(stream, "queued", now);
   if (head.phase === "queued") {
     const placed = numbered(stream, message);
     stream.queue[0] = placed;
@@ -98,23 +97,21 @@ function advance(state: DeliveryState, { stream, rule }: { stream: StreamState; 
   } else if (head.phase === "storing" && isCovered(stream, message)) setPhase(stream, "stored", head.notBeforeMs);
 }
 
-/** A changed template or destination changes the head's body. The head must be stored under a new id before it is sent. */
-function renameChanged(stream: StreamState, rule: Rule): void {
-  const [message] = stream.queue;
-  if (message === undefined || !traitsOf(rule.config.type).repeatsMessage || message.id === "") return;
-  if (withWebhookId(message, stream.key, rule).id === message.id) return;
-  stream.queue[0] = { ...message, id: "" };
-  setPhase(stream, "queued", stream.head.notBeforeMs);
-}
-
-function send(state: DeliveryState, { stream, rule, message, address }: Due, now: number): DeliveryEffect {
+function send(state: DeliveryState, { stream, rule, message, address }: Due, now: number): DeliveryEffect[] {
   const { head } = stream;
+  // A changed template or destination makes another body. The message must be stored under a new id before it is sent.
+  if (traitsOf(rule.config.type).repeatsMessage && withWebhookId(message, stream.key, rule).id !== message.id) {
+    stream.queue[0] = { ...message, id: "" };
+    setPhase(stream, "queued", head.notBeforeMs);
+    advance(state, stream, now);
+    return [];
+  }
   state.endpoints.begin(address);
   state.inFlight.set(stream.key, address);
   head.leftMs = now;
   stream.unanswered = null;
   setPhase(stream, "sending", now);
-  return { kind: "send", send: { stream: stream.key, rule, message, verify: head.verify } };
+  return [{ kind: "send", send: { stream: stream.key, rule, message, verify: head.verify } }];
 }
 
 /** A lower value is sent first: outcomes before progress, then the message that has waited longest. */

@@ -1,3 +1,4 @@
+import { limits } from "../../limits.ts";
 import { adopt } from "./adopt.ts";
 import type { DeliveryDocument } from "../stream/delivery-document.ts";
 import type { DeliveryEffect } from "../stream/effect.ts";
@@ -18,18 +19,31 @@ export type SaveInput =
     }
   | { readonly kind: "saveFailed"; readonly namespace: string; readonly name: string; readonly reason: string };
 
-/** Writes every part whose time has come: one write for all that has changed in it by then. */
+/**
+ * Returns a `save` or `remove` for each Delivery (`Part`) that is due, the longest due first, up to `limits.savesInFlightMax` in
+ * each namespace. One write has all that has changed in the Delivery by then.
+ */
 export function saveDue(state: DeliveryState, now: number): DeliveryEffect[] {
-  const effects: DeliveryEffect[] = [];
-  for (const part of state.parts) if (partDueMs(part, state) <= now) effects.push(save(state, part, now));
-  return effects;
+  const roomIn = roomForSaves(state);
+  const due = [...state.parts].filter((part) => partDueMs(part, state) <= now);
+  due.sort((one, other) => partDueMs(one, state) - partDueMs(other, state));
+  const chosen = [...Map.groupBy(due, (it) => it.namespace)].flatMap(([namespace, parts]) => parts.slice(0, roomIn(namespace)));
+  return chosen.map((part) => save(state, part, now));
 }
 
-/** The next time when `saveDue` has a part to write; Infinity if there is none. */
+/** The next time when `saveDue` has a part to write; Infinity if there is none, or if a write must end first. */
 export function saveDueMs(state: DeliveryState): number {
+  const roomIn = roomForSaves(state);
   let next = Infinity;
-  for (const part of state.parts) next = Math.min(next, partDueMs(part, state));
+  for (const part of state.parts) if (roomIn(part.namespace) > 0) next = Math.min(next, partDueMs(part, state));
   return next;
+}
+
+/** Counts by namespace, so that writes which hang in one (on an admission webhook, for example) delay no other namespace. */
+function roomForSaves({ parts }: DeliveryState): (namespace: string) => number {
+  const inFlight = new Map<string, number>();
+  for (const { saving, namespace } of parts) if (saving !== null) inFlight.set(namespace, (inFlight.get(namespace) ?? 0) + 1);
+  return (namespace) => limits.savesInFlightMax - (inFlight.get(namespace) ?? 0);
 }
 
 export function learnSave(state: DeliveryState, input: SaveInput, now: number): DeliveryEffect[] {
@@ -40,6 +54,7 @@ export function learnSave(state: DeliveryState, input: SaveInput, now: number): 
     case "saved": {
       const { failures } = part;
       saved(part);
+      for (const stream of part.streams.values()) state.active.add(stream);
       for (const other of state.parts) if (other.after === part) other.after = null;
       if (part.streams.size === 0 && part.dirtySinceMs === Infinity) removePart(state, part);
       return [{ kind: "note", note: { kind: "saved", delivery, failures } }];

@@ -21,7 +21,10 @@ export interface DeliveryState {
   readonly endpoints: Endpoints;
   /** The address of each message in flight, by stream key. The stream may be gone or have a new address when the answer comes. */
   readonly inFlight: Map<string, Address>;
-  /** Streams that may have queued messages. `dispatch` visits them, and removes those with an empty queue. */
+  /**
+   * The streams that `dispatch` visits. It removes those that have no message or that wait for a write. A stream is added when it
+   * gets a message, and when its part is saved.
+   */
   readonly active: Set<StreamState>;
   /**
    * Uids of the GitRepos that changed and were not judged since. Their streams send nothing, because a message or a rule may be

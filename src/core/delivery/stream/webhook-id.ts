@@ -3,21 +3,14 @@ import type { Message } from "../../message/message.ts";
 import type { Rule } from "../../notification/rule.ts";
 import { traitsOf } from "./traits.ts";
 
-/** The rule for which a message's id is known to be right. Every step checks the id of each waiting message, without hashing. */
-const checkedForRule = new WeakMap<Message, Rule | null>();
-
 /**
  * Sets the `webhook-id`, by which a receiver knows a repetition (Standard Webhooks 1.0). A retry or a restart sends the same id
  * with the same body. A changed template or destination makes another body, and so another id. The hash includes `createdMs`,
  * because a recreated GitRepo or a deleted Delivery restarts the sequence.
  */
 export function withWebhookId(message: Message, stream: string, rule: Rule | null): Message {
-  if (checkedForRule.get(message) === rule) return message;
   const place = [stream, message.epoch, message.commit, message.event, message.sequence, message.createdMs, bodyKey(rule)];
-  const id = `msg_${hash("sha256", place.join("\n"), "base64url").slice(0, 27)}`;
-  const identified = id === message.id ? message : { ...message, id };
-  checkedForRule.set(identified, rule);
-  return identified;
+  return { ...message, id: `msg_${hash("sha256", place.join("\n"), "base64url").slice(0, 27)}` };
 }
 
 function bodyKey(rule: Rule | null): string {

@@ -1,0 +1,54 @@
+import { expect, test } from "vitest";
+import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
+import { step } from "../../../../test/samples/step-delivery.ts";
+import { limits } from "../../limits.ts";
+import { consider } from "../deciding/consider.ts";
+import { dueMs } from "../step.ts";
+import type { DeliveryEffect } from "../stream/effect.ts";
+import { newDeliveryState } from "../stream/state.ts";
+
+const startMs = 1_000_000;
+const savesOf = (effects: readonly DeliveryEffect[]) => effects.flatMap((it) => (it.kind === "save" ? [it.document] : []));
+
+/** Queues one message in each of more Deliveries than may be written at a time. Each destination has its own Delivery. */
+function burst() {
+  const state = newDeliveryState("");
+  const knowledge = { relation: () => "ahead" as const, pullRequests: () => [] };
+  const fail = ({ destination = "hook-0", namespace = "shop", commit = "a" }, now: number) => {
+    const rule = sampleRule("webhook", { destination });
+    const gitRepo = sampleGitRepo({ namespace, uid: namespace, commit });
+    for (const phase of ["deploying", "failed"] as const)
+      consider(state, { rule, rollout: sampleRollout(commit, phase, { gitRepo }), memory: "", knowledge }, now);
+  };
+  for (let index = 0; index <= limits.savesInFlightMax; index += 1) fail({ destination: `hook-${index}` }, startMs);
+  const saves = savesOf(step(state, null, startMs));
+  const firstSaved = { kind: "saved", namespace: "shop", name: saves[0]?.name ?? "" } as const;
+  return { state, fail, saves, firstSaved };
+}
+
+test("a burst has a bounded number of writes in flight, and the engine rests until one ends", () => {
+  const { state, saves } = burst();
+  expect(saves).toHaveLength(limits.savesInFlightMax);
+  expect(dueMs(state)).toBe(Infinity);
+});
+
+test("a Delivery that changes again does not overtake one that has waited longer", () => {
+  const { state, fail, firstSaved } = burst();
+  fail({ commit: "b" }, startMs + 1);
+  expect(savesOf(step(state, firstSaved, startMs + 2)).map((it) => it.spec.destination)).toEqual([
+    `hook-${limits.savesInFlightMax}`,
+  ]);
+});
+
+test("writes that hang in one namespace delay no other namespace", () => {
+  const { state, fail } = burst();
+  fail({ namespace: "pay" }, startMs + 1);
+  expect(savesOf(step(state, null, startMs + 1)).map((it) => it.namespace)).toEqual(["pay"]);
+});
+
+test("a stream that waits for a write is not visited until that write ends, and then sends at once", () => {
+  const { state, firstSaved } = burst();
+  expect(state.active.size).toBe(0);
+  const sends = step(state, firstSaved, startMs).filter((it) => it.kind === "send");
+  expect(sends.map(({ send }) => send.rule.destination)).toEqual(["hook-0"]);
+});
