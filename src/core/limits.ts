@@ -13,9 +13,9 @@ export const limits = {
   /** Commits that wait for a descendant's outcome, for each stream. */
   replacedMax: 50,
   /** Commits remembered by a stream that marks commits, waiting ones included. At 90 bytes each, a seventh of a Delivery. */
-  turnsMax: 100,
+  seenCommitsMax: 100,
   /** The same for a stream that marks no commits: a webhook's queue may fill all but 8 KiB of a Delivery. */
-  unmarkedTurnsMax: 8,
+  unmarkedSeenCommitsMax: 8,
   /** Pull requests of one rollout. */
   pullRequestsMax: 100,
   /** A message as stored. */

@@ -53,8 +53,10 @@ export const nothingShown: Shown = { id: 0, text: "" };
 
 /**
  * Performs the `writes` of a message (see `statusWrites`), one at a time in each slot (repository, sha, mark).
- * The same mark is never written twice. Each write is remembered, and if a slot's content is unknown (after a restart or a lost
- * answer), GitHub is asked first. The first write that needs a retry ends the try, and the next try skips the finished writes.
+ * A write is skipped if GitHub already shows the same text. Each write is remembered. If a slot's content is unknown (after a
+ * restart or a lost answer), GitHub is asked first.
+ *
+ * The first write that needs a retry ends the try, and the next try skips the finished writes.
  * Commits other than the running commit may be gone from GitHub (rebased heads, rewritten history). That only adds a remark.
  */
 export async function markCommits(mark: CommitMark, marking: Marking, signal: AbortSignal): Promise<Outcome> {
@@ -139,7 +141,7 @@ async function put(place: Place, write: StatusWrite): Promise<Put> {
         shown = await mark.ask(place, write);
         memory.set(JSON.stringify(shown));
       }
-      if (isSettled({ over: write.over, wanted }, (shown ?? nothingShown).text)) return { kind: "delivered" };
+      if (shouldSkipWrite({ over: write.over, wanted }, (shown ?? nothingShown).text)) return { kind: "delivered" };
       isWrite = true;
       memory.set(writing);
       const id = await mark.write({ ...place, headers: worth(worthOf(write)) }, write, shown ?? nothingShown);
@@ -178,7 +180,8 @@ function isFresh({ message, verify }: Attempt, { sha }: StatusWrite): boolean {
   return sha === message.commit && !verify && message.relation === "ahead" && message.epoch === 0;
 }
 
-function isSettled({ over, wanted }: Pick<StatusWrite, "over"> & { wanted: string }, shown: string): boolean {
+/** True if GitHub already shows this text, or shows a state that this write may not replace (`over`). */
+function shouldSkipWrite({ over, wanted }: Pick<StatusWrite, "over"> & { wanted: string }, shown: string): boolean {
   if (shown === wanted) return true;
   const isPending = shown.startsWith("pending ");
   switch (over) {

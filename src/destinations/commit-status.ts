@@ -20,10 +20,12 @@ export const commitStatus: Destination<CommitStatusConfig> = {
   type: "commitStatus",
   async apply(attempt, io, signal): Promise<Outcome> {
     const { message, stream, config, instance } = attempt;
-    const place = placeName(config, message);
-    if (place === "") return templateFailed("commitStatus.context", "produces an empty name");
-    const context = templateContext(message, stream);
-    const targetUrl = rendered("commitStatus.targetUrl", () => renderUrl(config, { source: config.targetUrl, context }));
+    const statusName = placeName(config, message);
+    if (statusName === "") return templateFailed("commitStatus.context", "produces an empty name");
+    const templateData = templateContext(message, stream);
+    const targetUrl = rendered("commitStatus.targetUrl", () =>
+      renderUrl(config, { source: config.targetUrl, context: templateData }),
+    );
     if (typeof targetUrl !== "string") return targetUrl;
     const writes: StatusWrite[] = [];
     for (const write of statusWrites(message, config)) {
@@ -31,7 +33,7 @@ export const commitStatus: Destination<CommitStatusConfig> = {
       if (typeof description !== "string") return description;
       writes.push({ ...write, description });
     }
-    const mark = statusMark({ context: statusContext({ name: instance.name, place }), targetUrl });
+    const mark = statusMark({ context: statusContext({ name: instance.name, place: statusName }), targetUrl });
     return await markCommits(mark, { attempt, io, writes }, signal);
   },
 };

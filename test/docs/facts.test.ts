@@ -110,7 +110,7 @@ describe("bounds are those of src/core/limits.ts", () => {
       `${limits.webhookTimeoutMinMs / 1_000} to ${seconds(limits.webhookTimeoutMaxMs)}, ${seconds(webhookTimeoutDefaultMs)} by default`,
     ],
     ["docs/guarantees.md", `${seconds(limits.retryMinMs)} to ${limits.retryMaxMs / 60_000} min`],
-    ["docs/guarantees.md", `The last ${limits.turnsMax} commits`],
+    ["docs/guarantees.md", `The last ${limits.seenCommitsMax} commits`],
     ["docs/guarantees.md", `${limits.queuedMessagesMax} messages or ${limits.queuedBytesMax / 1_024} KiB`],
     ["docs/guarantees.md", `At most ${limits.replacedMax} commits`],
     ["docs/guarantees.md", `${limits.giveUpMs / 3_600_000} h`],

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { fatesToReport } from "../../src/core/delivery/deciding/fates.ts";
-import { type Turn, noHistory, observe, shown } from "../../src/core/delivery/stream/rollout-history.ts";
+import { type SeenCommit, noHistory, observe, shown } from "../../src/core/delivery/stream/rollout-history.ts";
 import { KnownCommits } from "../../src/core/history/known-commits.ts";
 import type { CommitNode } from "../../src/core/history/relation.ts";
 import { type GitGraph, GitGraphs } from "./git-graph.ts";
@@ -21,7 +21,7 @@ type Walk = typeof walks extends fc.Arbitrary<infer T> ? T : never;
 const at = (history: readonly CommitNode[], place: number) => history[place % history.length]?.sha ?? "";
 
 /** The status of each commit after the walk's last commit runs and all messages are sent. */
-function shownAtLast(history: readonly CommitNode[], walk: Walk): ReadonlyMap<string, Turn> {
+function shownAtLast(history: readonly CommitNode[], walk: Walk): ReadonlyMap<string, SeenCommit> {
   const commits = new KnownCommits();
   commits.add(history);
   const relation = (base: string, head: string) => commits.relation({ base, head }) ?? "unknownYet";
@@ -30,9 +30,9 @@ function shownAtLast(history: readonly CommitNode[], walk: Walk): ReadonlyMap<st
   for (const { place, phase, isTold } of [...walk, ...last]) {
     const commit = at(history, place);
     const key = { gitRepoUid: "u", commit, generation: 1, forceSyncGeneration: 0 };
-    known = observe(known, { phase, key }, { turnsMax: 100, now: 1 });
+    known = observe(known, { phase, key }, { seenCommitsMax: 100, now: 1 });
     if (!isTold) continue;
-    const words = new Map<string, Turn["shows"]>([[commit, phase === "deploying" ? "pending" : "ended"]]);
+    const words = new Map<string, SeenCommit["shows"]>([[commit, phase === "deploying" ? "pending" : "ended"]]);
     for (const it of fatesToReport(known, { isReady: phase === "ready" }, { relation })) words.set(it.commit, it.fate);
     known = shown(known, words);
   }
@@ -40,7 +40,7 @@ function shownAtLast(history: readonly CommitNode[], walk: Walk): ReadonlyMap<st
 }
 
 /** The statuses that a commit may show. They follow from its relation (by `git rev-list`) to the running commit. */
-function allowed(git: GitGraph, { commit, outcome }: Turn, runs: string): readonly string[] {
+function allowed(git: GitGraph, { commit, outcome }: SeenCommit, runs: string): readonly string[] {
   const contains = (one: string, other: string) => git.range({ base: "", head: one }).includes(other);
   const own = outcome === "open" ? [] : ["ended"];
   if (commit === runs) return ["ended"];

@@ -1,8 +1,8 @@
 import type { BundleDeploymentRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
 import { Alarm } from "./alarm.ts";
-import { isApplied } from "./is-applied.ts";
-import { isConfirmed } from "./is-confirmed.ts";
+import { whyNotApplied } from "./is-applied.ts";
+import { whyNotConfirmed } from "./is-confirmed.ts";
 import type { Division, Scope } from "./scope.ts";
 import { type Health, steadySinceMs } from "./health.ts";
 import { appliedSubject, confirmedSubject } from "./subjects.ts";
@@ -34,8 +34,8 @@ export function bundleStates(
   const alarm = new Alarm(now);
   const isSettled =
     memory.appliedMs !== Infinity &&
-    isApplied(appliedSubject(memory, view, now), memory.rule.applied).length === 0 &&
-    isConfirmed(confirmedSubject(memory, view.gitRepo, now), memory.rule.confirmed).length === 0;
+    whyNotApplied(appliedSubject(memory, view, now), memory.rule.applied).length === 0 &&
+    whyNotConfirmed(confirmedSubject(memory, view.gitRepo, now), memory.rule.confirmed).length === 0;
   const correcting = new Set([...view.bundles.values()].filter((it) => it.correctsDrift).map((it) => it.name));
   const scopes = new Map(targets.map((it): [string, Scope] => [it.target, { view, memory, ...it, modified: "failure" }]));
   const states = new Map(targets.map((it): [string, BundleState[]] => [it.target, []]));

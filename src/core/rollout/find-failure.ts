@@ -61,7 +61,7 @@ const mayLast: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
 const hasGrace: ReadonlySet<ReasonCode> = new Set<ReasonCode>(["JobFailed", "NotAccepted", "BundleError"]);
 /** Reasons that end when other clusters make room. They are not failures while some cluster's wait is excused. */
 const waitsForOthers: ReadonlySet<ReasonCode> = new Set<ReasonCode>(["OutOfSync", "ContentNotCurrent", "BundlePartitions"]);
-/** Reasons that wait for Fleet's controllers. The rest of C is the agent's work, which `verdictOf` judges. */
+/** Reasons that wait for Fleet's controllers. The rest of rule C is the agent's work, which `verdictOf` judges. */
 const controllerReasons: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
   "OutOfSync",
   "ContentNotCurrent",

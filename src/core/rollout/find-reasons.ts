@@ -1,8 +1,8 @@
 import type { BundleRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
 import type { Broken } from "./clause.ts";
-import { isApplied } from "./is-applied.ts";
-import { isConfirmed, isSha } from "./is-confirmed.ts";
+import { whyNotApplied } from "./is-applied.ts";
+import { whyNotConfirmed, isSha } from "./is-confirmed.ts";
 import type { Scope } from "./scope.ts";
 import { rankOf } from "./rank-of.ts";
 import type { Reason, ReasonCode } from "./rollout.ts";
@@ -13,18 +13,18 @@ import type { Tally } from "./tally-clusters.ts";
 export interface Findings {
   /** Ordered by importance, at most `limits.reasonsMax`; empty if the whole rule holds. */
   readonly reasons: readonly Reason[];
-  /** All of A and B that does not hold, in this order. */
+  /** All of rules A and B that does not hold, in this order. */
   readonly ofRollout: readonly Reason[];
   /** Since when the whole rule holds; Infinity if it does not. */
   readonly heldSinceMs: number;
 }
 
-/** Puts the parts of the rule together: A, A confirmed, B, C, at least one target, and as many BundleDeployments as Bundles want. */
+/** Checks all of `ReadyRule`, that there is at least one cluster, and that each Bundle has all of its BundleDeployments. */
 export function findReasons(scope: Scope, tally: Tally, now: number): Findings {
   const { view, memory } = scope;
   const isAppliedNow = memory.appliedMs !== Infinity;
-  const applied = isApplied(appliedSubject(memory, view, now), memory.rule.applied);
-  const confirmed = isAppliedNow ? isConfirmed(confirmedSubject(memory, view.gitRepo, now), memory.rule.confirmed) : [];
+  const applied = whyNotApplied(appliedSubject(memory, view, now), memory.rule.applied);
+  const confirmed = isAppliedNow ? whyNotConfirmed(confirmedSubject(memory, view.gitRepo, now), memory.rule.confirmed) : [];
   const ofRollout = [...applied, ...confirmed].map((it) => ofGitRepo(scope, it));
   const bundles = bundlesOf(scope, tally);
   ofRollout.push(...bundles.reasons);

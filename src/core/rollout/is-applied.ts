@@ -16,7 +16,7 @@ export interface AppliedSubject {
 }
 
 /**
- * A: the commit's bundles are in the API (fleet-facts §1.3). The Job must have been seen to complete, because the GitRepo's
+ * Rule A: the commit's bundles are in the API (fleet-facts §1.3). The Job must have been seen to complete, because the GitRepo's
  * `Ready` and `gitJobStatus` prove nothing while it runs (fleet-facts §1.2, W1). A later poll and the bundles' labels can replace
  * a missed Job (a restart, a gap in the watch). They never replace a Job that was seen to fail: on Fleet 0.13 a deleted failed
  * Job leaves no trace.
@@ -58,7 +58,7 @@ export const appliedClauses: readonly Clause<AppliedSubject>[] = [
   },
 ];
 
-/** The broken clauses of A; empty if the commit's bundles are in the API. */
-export function isApplied(subject: AppliedSubject, clauses = appliedClauses): readonly Broken[] {
+/** The broken clauses of rule A; empty if the commit's bundles are in the API. */
+export function whyNotApplied(subject: AppliedSubject, clauses = appliedClauses): readonly Broken[] {
   return allBroken(clauses, subject);
 }

@@ -7,7 +7,7 @@ export interface BundleSubject {
 }
 
 /**
- * B: a bundle has the commit and Fleet's controller has brought it to all of its targets (fleet-facts §1.3). `partitions[].unavailable` lags
+ * Rule B: a bundle has the commit and Fleet's controller has brought it to all of its targets (fleet-facts §1.3). `partitions[].unavailable` lags
  * one reconcile and stays 0 while paused, and up to Fleet 0.15 the status can describe the old content (W3): B alone is never enough.
  */
 export const bundleClauses: readonly Clause<BundleSubject>[] = [
@@ -58,6 +58,6 @@ function readyMessage(bundle: BundleRecord): string {
 }
 
 /** The first thing that keeps a bundle from being current with the commit; null if nothing does. */
-export function isBundleCurrent(subject: BundleSubject, clauses = bundleClauses): Broken | null {
+export function whyBundleNotCurrent(subject: BundleSubject, clauses = bundleClauses): Broken | null {
   return firstBroken(clauses, subject);
 }

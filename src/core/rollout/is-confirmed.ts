@@ -5,14 +5,14 @@ import { type Broken, type Clause, allBroken, broken } from "./clause.ts";
 export interface ConfirmedSubject {
   readonly gitRepo: GitRepoRecord;
   readonly commit: string;
-  /** Since when it is known that the branch's head was still the commit after A first held; Infinity if it is not known. */
+  /** Since when it is known that the branch's head was still the commit after rule A first held; Infinity if it is not known. */
   readonly confirmedMs: number;
-  /** GitHub said after A first held that another commit is the branch's head, and Fleet may be about to follow. */
+  /** GitHub said after rule A first held that another commit is the branch's head, and Fleet may be about to follow. */
   readonly isHeadMoved: boolean;
 }
 
 /**
- * A confirmed: the Job clones the branch's head and not the commit that it is named after, so what was deployed is that commit only if the
+ * Confirmation: the Job clones the branch's head and not the commit that it is named after, so what was deployed is that commit only if the
  * head was still the commit afterwards (fleet-facts §1.3).
  */
 export const confirmedClauses: readonly Clause<ConfirmedSubject>[] = [
@@ -39,7 +39,7 @@ export const confirmedClauses: readonly Clause<ConfirmedSubject>[] = [
 ];
 
 /** The clauses that keep an applied commit from being confirmed; empty if it is confirmed. */
-export function isConfirmed(subject: ConfirmedSubject, clauses = confirmedClauses): readonly Broken[] {
+export function whyNotConfirmed(subject: ConfirmedSubject, clauses = confirmedClauses): readonly Broken[] {
   return allBroken(clauses, subject);
 }
 

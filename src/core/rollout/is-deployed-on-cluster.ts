@@ -7,7 +7,7 @@ export interface ClusterSubject {
 }
 
 /**
- * C: one bundle runs on one cluster with the commit's content (fleet-facts §1.3). `status.display.state` and `GetDeploymentState`
+ * Rule C: one bundle runs on one cluster with the commit's content (fleet-facts §1.3). `status.display.state` and `GetDeploymentState`
  * do not help: they are one update behind, or Ready while all three ids are old (W4). The order matters, because the first broken
  * clause is reported.
  */
@@ -85,11 +85,11 @@ export const clusterClauses: readonly Clause<ClusterSubject>[] = [
 const modifiedClauseNames: ReadonlySet<string> = new Set(["nonModified", "readyCondition"]);
 
 /** The first thing that keeps the content from running there; null if nothing does. */
-export function isDeployedOnCluster(subject: ClusterSubject, clauses = clusterClauses): Broken | null {
+export function whyNotDeployed(subject: ClusterSubject, clauses = clusterClauses): Broken | null {
   return firstBroken(clauses, subject);
 }
 
-/** True if the whole of C holds but for live resources that differ from the commit. */
+/** True if the whole of rule C holds but for live resources that differ from the commit. */
 export function isOnlyModified(subject: ClusterSubject, clauses = clusterClauses): boolean {
   return (
     !subject.deployment.nonModified &&

@@ -42,11 +42,11 @@ export interface RolloutMemory {
 
   readonly job: JobMemory;
   readonly polls: PollMemory;
-  /** Since when A holds without a break, and when it first held for the Job that was seen last. */
+  /** Since when rule A holds without a break, and when it first held for the Job that was seen last. */
   appliedMs: number;
   firstAppliedMs: number;
   /**
-   * Only a poll after this time confirms the commit. It is `status.lastPollingTriggered` when A first held, or the Job's
+   * Only a poll after this time confirms the commit. It is `status.lastPollingTriggered` when rule A first held, or the Job's
    * completion if that is later: a poll from before the completion may be seen after it.
    */
   firstAppliedPollMs: number;
@@ -54,7 +54,7 @@ export interface RolloutMemory {
   branchHead: BranchHead | null;
   /** A commit that Fleet polled and does not take (Accepted=False), and since when. */
   refused: { readonly commit: string; readonly sinceMs: number } | null;
-  /** Since when each part of A does not hold. */
+  /** Since when each part of rule A does not hold. */
   readonly waits: Map<ReasonCode, number>;
   /** Since when there are as many BundleDeployments as the Bundles want, and since when not. */
   countsMs: number;

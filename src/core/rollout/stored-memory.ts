@@ -25,7 +25,7 @@ const stored = z.object({
   wanted: z.boolean(),
   /** null: the rollout was not stuck. */
   stuckSinceMs: z.number().nullable(),
-  /** Since when parts of A do not hold. */
+  /** Since when parts of rule A do not hold. */
   waits: z.record(z.string(), z.number()),
   /** By `troubleKey`: [brokenMs, errorMs or null]. */
   troubles: z.record(z.string(), z.tuple([z.number(), z.number().nullable()])),
@@ -39,7 +39,7 @@ const stored = z.object({
 });
 
 /**
- * Serializes the part of a memory that must survive a restart: the rollout's key and start, its Job's outcome, whether A was
+ * Serializes the part of a memory that must survive a restart: the rollout's key and start, its Job's outcome, whether rule A was
  * confirmed, and the start of lasting problems (so that restarts cannot postpone a deadline for ever). The text changes only a
  * few times in a rollout. `changesMs`: when it will change by time alone; Infinity if never.
  */

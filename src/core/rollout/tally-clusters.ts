@@ -17,7 +17,7 @@ export interface Tally {
   readonly failures: readonly ClusterFailure[];
   /** The reason of the first BundleDeployment that is past its deadline without an error; null if there is none. */
   readonly overdue: Reason | null;
-  /** Since when C holds for all of the scope; Infinity if it does not. */
+  /** Since when rule C holds for all of the scope; Infinity if it does not. */
   readonly okMs: number;
   /** True if some of the GitRepo's clusters are out of the scope. */
   readonly isPartial: boolean;

@@ -1,7 +1,7 @@
 import type { GitRepoView } from "../fleet/inventory.ts";
 import type { BundleDeploymentRecord, BundleRecord } from "../fleet/record.ts";
-import { isBundleCurrent, partitionClauseNames } from "./is-bundle-current.ts";
-import { isDeployedOnCluster, isOnlyModified } from "./is-deployed-on-cluster.ts";
+import { whyBundleNotCurrent, partitionClauseNames } from "./is-bundle-current.ts";
+import { whyNotDeployed, isOnlyModified } from "./is-deployed-on-cluster.ts";
 import { type RolloutMemory, troubleKey } from "./memory.ts";
 import { type Health, follow, newHealth } from "./health.ts";
 import { followAnswer, reportedByAgent, newlyCheckedIn, ofFormerWork } from "./track-answers.ts";
@@ -41,7 +41,7 @@ function followBundle(memory: RolloutMemory, bundle: BundleRecord, now: number):
   const known = memory.bundles.get(bundle.uid);
   const health = known ?? open(memory.bundles, { memory, uid: bundle.uid, deploymentId: "" }, now);
   const subject = { bundle, commit: memory.key?.commit ?? "" };
-  const found = isBundleCurrent(subject, memory.rule.bundle);
+  const found = whyBundleNotCurrent(subject, memory.rule.bundle);
   const isSound =
     found === null || memory.rule.bundle.every((it) => partitionClauseNames.has(it.name) || it.broken(subject) === null);
   const wasOk = health.hasBeenOk;
@@ -71,7 +71,7 @@ function followDeployment(
   if (isGiven) noteChanged(memory);
   const answer = followAnswer(memory, { health, deployment, cluster: view.clusterOf(deployment), isGiven });
   if (answer === "back") health.brokenMs = Infinity;
-  const broken = isDeployedOnCluster(subject, rule.cluster);
+  const broken = whyNotDeployed(subject, rule.cluster);
   const found = answer === "open" ? ofFormerWork(broken) : broken;
   const isSound = found === null || (found.code === "Modified" && isOnlyModified(subject, rule.cluster));
   const wasOk = health.hasBeenOk;

@@ -2,8 +2,8 @@ import type { GitRepoView } from "../fleet/inventory.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
 import { formerOf } from "./former-commit.ts";
-import { isApplied } from "./is-applied.ts";
-import { isConfirmed } from "./is-confirmed.ts";
+import { whyNotApplied } from "./is-applied.ts";
+import { whyNotConfirmed } from "./is-confirmed.ts";
 import { type BranchHead, type RolloutMemory, isSameKey } from "./memory.ts";
 import { newHealth } from "./health.ts";
 import { appliedSubject, confirmedSubject } from "./subjects.ts";
@@ -18,7 +18,7 @@ export { type BranchHead, type RolloutMemory, newMemory } from "./memory.ts";
  * Costs O(changed objects).
  *
  * A rollout **begins** when its key changes: the former rollout is forgotten, except for each deploymentID. Then its Job, polls,
- * bundles and clusters are **followed**. The commit is first **applied** (rule A), then **confirmed** by a later poll.
+ * bundles and clusters are **followed**. The commit is first **applied**, then **confirmed** (ready-rule.ts).
  */
 export function track(memory: RolloutMemory, view: GitRepoView, now: number): void {
   const { gitRepo } = view;
@@ -35,7 +35,7 @@ export function track(memory: RolloutMemory, view: GitRepoView, now: number): vo
   followObjects(memory, view, now);
   followApplied(memory, view, now);
   if (isShownByPoll && memory.polls.newestMs > memory.firstAppliedPollMs) memory.confirmedMs = Math.min(memory.confirmedMs, now);
-  if (!memory.hasHeld) memory.hasHeld = holds(memory, view, now);
+  if (!memory.hasHeld) memory.hasHeld = meetsReadyRule(memory, view, now);
   memory.trackedMs = now;
 }
 
@@ -118,7 +118,8 @@ function forgetApplied(memory: RolloutMemory): void {
 function followPolls({ polls, key }: RolloutMemory, gitRepo: GitRepoRecord, isNew: boolean): boolean {
   if (gitRepo.gitPolling?.status === "False") return false;
   const hasPolled = gitRepo.lastPollingMs > polls.newestMs;
-  // The poll that brings another commit does not show this one; `pollingCommit` is absent on Fleet 0.13, and on 0.14 a webhook beats it.
+  // A poll that finds another commit does not confirm this one. Only a changed `pollingCommit` shows that: Fleet 0.13 has none,
+  // and on 0.14 a git webhook can bring a commit while the field still has the older one.
   const bringsAnother = gitRepo.pollingCommit !== key?.commit && gitRepo.pollingCommit !== polls.pollingCommit;
   const denies = gitRepo.pollingCommit !== "" && gitRepo.pollingCommit !== key?.commit;
   polls.newestMs = Math.max(polls.newestMs, gitRepo.lastPollingMs);
@@ -129,7 +130,7 @@ function followPolls({ polls, key }: RolloutMemory, gitRepo: GitRepoRecord, isNe
 }
 
 function followApplied(memory: RolloutMemory, view: GitRepoView, now: number): void {
-  const broken = isApplied(appliedSubject(memory, view, now), memory.rule.applied);
+  const broken = whyNotApplied(appliedSubject(memory, view, now), memory.rule.applied);
   const codes = new Set<ReasonCode>(broken.map((it) => it.code));
   for (const code of memory.waits.keys()) if (!codes.has(code)) memory.waits.delete(code);
   for (const code of codes) if (!memory.waits.has(code)) memory.waits.set(code, now);
@@ -144,10 +145,10 @@ function followApplied(memory: RolloutMemory, view: GitRepoView, now: number): v
   memory.progressMs = now;
 }
 
-/** True if the whole rule is met on all clusters, not counting the hold (`settle`). */
-function holds(memory: RolloutMemory, view: GitRepoView, now: number): boolean {
+/** True if all conditions of `ReadyRule` are met on all clusters, even if `timing.settle` has not passed. */
+function meetsReadyRule(memory: RolloutMemory, view: GitRepoView, now: number): boolean {
   if (memory.appliedMs === Infinity || memory.countsMs === Infinity || view.bundleDeployments.size === 0) return false;
-  if (isConfirmed(confirmedSubject(memory, view.gitRepo, now), memory.rule.confirmed).length > 0) return false;
+  if (whyNotConfirmed(confirmedSubject(memory, view.gitRepo, now), memory.rule.confirmed).length > 0) return false;
   for (const { soundMs } of memory.bundles.values()) if (soundMs === Infinity) return false;
   for (const { code } of memory.deployments.values()) if (code !== null) return false;
   return true;

@@ -40,13 +40,13 @@ export function consider(
   if (attachment.kind === "postponed")
     return { wakeAtMs: attachment.untilMs, isReportDue: false, effects: withdraw(state, { stream, rule }, now) };
   const known = withHistoryDeadline(knowledge, { stream, rule }, now);
-  // A former holder or a lost answer may have left something open. It is settled first; usually there is nothing to do.
+  // Queue the messages that a late write of the former Lease holder has set aside (storage/adopt.ts). Usually there are none.
   const unplaced = stream.unplaced.length;
   const effects = noted("fellOff", stream, requeueUnplaced({ stream, rule }, known));
   if (stream.unplaced.length < unplaced) markUnsaved(state, stream, { isUrgent: false, now });
   rewindPullRequestBase(stream, known);
-  const turnsMax = traitsOf(rule.config.type).marksCommits ? limits.turnsMax : limits.unmarkedTurnsMax;
-  const history = observe(stream.history, rollout, { turnsMax, now });
+  const seenCommitsMax = traitsOf(rule.config.type).marksCommits ? limits.seenCommitsMax : limits.unmarkedSeenCommitsMax;
+  const history = observe(stream.history, rollout, { seenCommitsMax, now });
   const decision = decide({ stream, rule, rollout, history }, known, now);
   const { conditionError } = stream;
   remember(state, { stream, rule, rollout, memory, decision }, now);

@@ -4,7 +4,7 @@ import type { Fate } from "../../message/message.ts";
 import type { EventType } from "../../notification/rule.ts";
 import type { Knowledge } from "./knowledge.ts";
 import type { MovedPullRequests } from "./moved-pull-requests.ts";
-import { type RolloutHistory, type Turn, hasRun, isOpen, showsSuccess } from "../stream/rollout-history.ts";
+import { type RolloutHistory, type SeenCommit, hasRun, isOpen, showsSuccess } from "../stream/rollout-history.ts";
 
 interface Found {
   readonly isReady: boolean;
@@ -59,10 +59,14 @@ export function fatesToReport(
  * | is in the running commit, or ran itself and shows no outcome  | deployed before the current commit |
  * | is newer than the running commit, which was deployed after it | rolled back                        |
  * | shows an outcome                                              | unchanged                          |
- * | waits                                                         | follows the current commit         |
+ * | is pending, and a force-push removed it                       | rewritten (error)                  |
+ * | is pending, and the current commit is still deploying         | waiting (pending)                  |
+ * | is pending, and cannot be compared with the current commit    | unrelated (error)                  |
+ * | is pending, and Fleet went back to a commit that failed       | left behind (failure)              |
+ * | is pending, and is in the current commit, which failed        | failed with it                     |
  */
 export function fateOf(
-  turn: Turn,
+  turn: SeenCommit,
   { turns, runs }: RolloutHistory,
   relation: (base: string, head: string) => RelationOrUnknown,
 ): Fate["fate"] | null | "unknownYet" {

@@ -114,7 +114,7 @@ function send(state: DeliveryState, { stream, rule, message, address }: Due, now
   return [{ kind: "send", send: { stream: stream.key, rule, message, verify: head.verify } }];
 }
 
-/** A lower value is sent first: outcomes before progress, then the message that has waited longest. */
+/** A lower value is sent first: successes and failures before progress, then the message that has waited longest. */
 function urgency({ stream, message }: Due): number {
   return (meansUnsettled(message.event) ? 1 : 0) * Number.MAX_SAFE_INTEGER + stream.triedSinceMs;
 }

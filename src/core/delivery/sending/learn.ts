@@ -8,7 +8,7 @@ import { traitsOf } from "../stream/traits.ts";
 import { isWaiting, type Outcome } from "../stream/outcome.ts";
 import { dropHead, giveUp, shiftHead } from "../stream/queue.ts";
 import { reportOthersAgain, reportAgain } from "./report-again.ts";
-import { type Turn, shown } from "../stream/rollout-history.ts";
+import { type SeenCommit, shown } from "../stream/rollout-history.ts";
 import { meansDeployed } from "../stream/event-meaning.ts";
 import { standingAfter } from "../stream/standing.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
@@ -110,8 +110,8 @@ function deliver(state: DeliveryState, { stream, message }: { stream: StreamStat
 }
 
 /** The state that each commit shows after the message. */
-function shownAfter(message: Message): ReadonlyMap<string, Turn["shows"]> {
-  const shows = new Map<string, Turn["shows"]>(message.fates.map(({ commit, fate }) => [commit, fate]));
+function shownAfter(message: Message): ReadonlyMap<string, SeenCommit["shows"]> {
+  const shows = new Map<string, SeenCommit["shows"]>(message.fates.map(({ commit, fate }) => [commit, fate]));
   if (message.event === "GitRepoRolledBack") shows.set(message.commit, "rolledBack");
   if (message.event !== "GitRepoRemoved")
     shows.set(positionOf(message).commit, message.event === "GitRepoDeploying" ? "pending" : "ended");

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { type RolloutHistory, type Turn, hasRun, isOpen, showsSuccess } from "../stream/rollout-history.ts";
+import { type RolloutHistory, type SeenCommit, hasRun, isOpen, showsSuccess } from "../stream/rollout-history.ts";
 import type { ReceiverPosition } from "../stream/receiver-position.ts";
 
 export const storedHistory = z.object({
@@ -26,7 +26,7 @@ export interface FormerFields {
 }
 
 export function formerFieldsOf({ turns, runs, attempt }: RolloutHistory): FormerFields {
-  const last = (is: (turn: Turn) => boolean) => turns.findLast(is)?.commit ?? "";
+  const last = (is: (turn: SeenCommit) => boolean) => turns.findLast(is)?.commit ?? "";
   return {
     ran: last(showsSuccess),
     mayHaveRan: last((it) => hasRun(it) && it.shows === "unknown"),
@@ -38,7 +38,7 @@ export function formerFieldsOf({ turns, runs, attempt }: RolloutHistory): Former
 }
 
 const ran = { outcome: "ran", shows: "ended" } as const;
-const afterEvent: Partial<Record<ReceiverPosition["event"], Partial<Turn>>> = {
+const afterEvent: Partial<Record<ReceiverPosition["event"], Partial<SeenCommit>>> = {
   GitRepoReady: ran,
   GitRepoRolledBack: ran,
   GitRepoFailed: { outcome: "failed", shows: "ended" },
@@ -55,8 +55,8 @@ export function historyOf(
   },
 ): RolloutHistory {
   const { acknowledged, possible, runs = "", readyAttempt: attempt = "" } = former;
-  const turns = new Map<string, Turn>();
-  const put = (commit: string, fields: Partial<Turn>) => {
+  const turns = new Map<string, SeenCommit>();
+  const put = (commit: string, fields: Partial<SeenCommit>) => {
     if (commit === "") return;
     const before = turns.get(commit) ?? { commit, outcome: "open", shows: "" };
     turns.delete(commit);

@@ -17,8 +17,8 @@ export interface Enqueued {
 }
 
 /**
- * Withdraws all messages that are not in flight, and returns their number. The next message inherits the pause, the failures and
- * `verify` of the head that it replaces.
+ * Withdraws all messages that are not in flight, and returns their number. The next message inherits the retry time, the failure
+ * count and `verify` (read GitHub before writing) of the queue's first message, its head.
  */
 export function withdrawWaiting(stream: StreamState): number {
   if (stream.queue.length === 0) return 0;

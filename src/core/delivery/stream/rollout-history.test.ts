@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import type { RolloutPhase } from "../../rollout/rollout.ts";
 import { type RolloutHistory, intended, noHistory, observe, ranBefore, shown } from "./rollout-history.ts";
 
-function look(history: RolloutHistory, commit: string, phase: RolloutPhase, turnsMax = 4): RolloutHistory {
+function look(history: RolloutHistory, commit: string, phase: RolloutPhase, seenCommitsMax = 4): RolloutHistory {
   const key = { gitRepoUid: "u", commit, generation: 1, forceSyncGeneration: 0 };
-  return observe(history, { phase, key }, { turnsMax, now: 1 });
+  return observe(history, { phase, key }, { seenCommitsMax, now: 1 });
 }
 
 const textOf = ({ turns, runs }: RolloutHistory) =>

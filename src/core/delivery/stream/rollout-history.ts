@@ -5,7 +5,7 @@ import { attemptOf } from "./receiver-position.ts";
 /** The commits that Fleet was seen to deploy, and the state that each shows. deciding/fates.ts derives fates from this. */
 export interface RolloutHistory {
   /** Oldest first, each commit once: a commit that returns moves to the end. The last is Fleet's current commit. */
-  readonly turns: readonly Turn[];
+  readonly turns: readonly SeenCommit[];
   /** The commit that was last seen ready; "" if none was since the GitRepo was created. */
   readonly runs: string;
   /** The attempt (`attemptOf`) that was ready. If it fails later, a receiver that knows it as ready sees a degradation. */
@@ -14,7 +14,7 @@ export interface RolloutHistory {
   readonly readyMs: number;
 }
 
-export interface Turn {
+export interface SeenCommit {
   readonly commit: string;
   /** The observed result. ill: the commit ran, and has failed since. */
   readonly outcome: "open" | "ran" | "ill" | "failed";
@@ -30,7 +30,7 @@ const outcomes = { deploying: "open", ready: "ran", failed: "failed" } as const;
 export function observe(
   history: RolloutHistory,
   { phase, key, former }: Pick<Rollout, "phase" | "key" | "former">,
-  { turnsMax, now }: { readonly turnsMax: number; readonly now: number },
+  { seenCommitsMax, now }: { readonly seenCommitsMax: number; readonly now: number },
 ): RolloutHistory {
   const { turns, ...running } = former?.hasSettled === true ? stillRunning(history, former.commit, now) : history;
   const { commit } = key;
@@ -40,8 +40,8 @@ export function observe(
   const isAnother = phase === "ready" && attemptOf(key) !== history.attempt;
   if (isSame && before.outcome === outcome && !isAnother && turns === history.turns) return history;
   const runs = isAnother ? { runs: commit, attempt: attemptOf(key), readyMs: now } : running;
-  const turn: Turn = { commit, outcome, shows: before?.shows ?? "" };
-  return { ...runs, turns: newest([...turns.filter((it) => it !== before), turn], { runs: runs.runs, turnsMax }) };
+  const turn: SeenCommit = { commit, outcome, shows: before?.shows ?? "" };
+  return { ...runs, turns: newest([...turns.filter((it) => it !== before), turn], { runs: runs.runs, seenCommitsMax }) };
 }
 
 /** Records that every cluster runs `commit`, although another commit replaced it before it was judged ready. */
@@ -54,17 +54,20 @@ function stillRunning(history: RolloutHistory, commit: string, now: number): Rol
 }
 
 /** A commit keeps its outcome while Fleet tries it again. */
-function outcomeAfter(before: Turn["outcome"], seen: "open" | "ran" | "failed"): Turn["outcome"] {
+function outcomeAfter(before: SeenCommit["outcome"], seen: "open" | "ran" | "failed"): SeenCommit["outcome"] {
   if (seen === "open") return before;
   return seen === "failed" && (before === "ran" || before === "ill") ? "ill" : seen;
 }
 
-/** Trims to `turnsMax`: the oldest closed turns go first, then open ones. The running and the current commit always stay. */
-function newest(turns: readonly Turn[], { runs, turnsMax }: { runs: string; turnsMax: number }): readonly Turn[] {
-  if (turns.length <= turnsMax) return turns;
+/** Trims to `seenCommitsMax`: the oldest closed turns go first, then open ones. The running and the current commit always stay. */
+function newest(
+  turns: readonly SeenCommit[],
+  { runs, seenCommitsMax }: { runs: string; seenCommitsMax: number },
+): readonly SeenCommit[] {
+  if (turns.length <= seenCommitsMax) return turns;
   const others = turns.slice(0, -1).filter((it) => it.commit !== runs);
   const { ended = [], open = [] } = Object.groupBy(others, (it) => (isOpen(it) ? "open" : "ended"));
-  const forgotten = new Set([...ended, ...open].slice(0, turns.length - turnsMax));
+  const forgotten = new Set([...ended, ...open].slice(0, turns.length - seenCommitsMax));
   return turns.filter((it) => !forgotten.has(it));
 }
 
@@ -83,7 +86,7 @@ export function intended(history: RolloutHistory, commit: string, message: Pick<
 }
 
 /** Records the state that the receiver now shows for each commit in `states`. */
-export function shown(history: RolloutHistory, states: ReadonlyMap<string, Turn["shows"]>): RolloutHistory {
+export function shown(history: RolloutHistory, states: ReadonlyMap<string, SeenCommit["shows"]>): RolloutHistory {
   return { ...history, turns: history.turns.map((it) => ({ ...it, shows: states.get(it.commit) ?? it.shows })) };
 }
 
@@ -98,19 +101,19 @@ export function runningNothing({ turns }: RolloutHistory): RolloutHistory {
   return { ...noHistory, turns: [...turns.slice(0, -1), ...last] };
 }
 
-export function mayBePending({ turns }: RolloutHistory): readonly Turn[] {
+export function mayBePending({ turns }: RolloutHistory): readonly SeenCommit[] {
   return turns.filter(isOpen);
 }
 
-export function isOpen({ shows }: Turn): boolean {
+export function isOpen({ shows }: SeenCommit): boolean {
   return shows === "unknown" || shows === "pending" || shows === "waiting";
 }
 
-export function hasRun({ outcome }: Turn): boolean {
+export function hasRun({ outcome }: SeenCommit): boolean {
   return outcome === "ran" || outcome === "ill";
 }
 
-export function showsSuccess(turn: Turn): boolean {
+export function showsSuccess(turn: SeenCommit): boolean {
   return turn.shows === "deployed" || turn.shows === "ran" || (turn.shows === "ended" && hasRun(turn));
 }
 
