@@ -22,7 +22,7 @@ export function renderTable({ machine, server, isQuick, results }: Report): stri
   return `${lines.join("\n")}\n`;
 }
 
-/** What, value with unit, floor, aim and whether it is met. */
+/** The cells of a row: name, value with unit, floor, aim and whether it is met. */
 export function cellsOf({ what, value, unit, floor, aim }: Measure): readonly string[] {
   const shownFloor = floor === null ? "" : `floor ${numberText(floor)}`;
   const shownAim = aim === null ? "" : `aim ${aim.text}: ${aim.isMet ? "yes" : "no"}`;

@@ -151,7 +151,7 @@ function startApiServer(folder: string, { etcdUrl, port }: { etcdUrl: string; po
     `--service-account-key-file=${join(folder, "service-account.key")}`,
     `--token-auth-file=${join(folder, "tokens.csv")}`,
     "--authorization-mode=RBAC",
-    // Nobody makes the default ServiceAccounts here: there is no controller-manager.
+    // Default ServiceAccounts are not created here: there is no controller-manager.
     "--disable-admission-plugins=ServiceAccount",
     "--profiling=false",
   ]);

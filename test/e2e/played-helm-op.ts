@@ -36,7 +36,7 @@ export class PlayedHelmOp {
     await this.#report({ Installed: true, Deployed: error ?? true, Ready: true, Monitored: true });
   }
 
-  /** Somebody changes a Deployment of the chart on each cluster by hand. */
+  /** Changes a Deployment of the chart on each cluster by hand. */
   async drift(): Promise<void> {
     const patch = JSON.stringify({ spec: { replicas: 3 } });
     const modifiedStatus = [{ kind: "Deployment", apiVersion: "apps/v1", namespace: "shop", name: "web", patch }];

@@ -57,7 +57,7 @@ export class ShardedCluster {
     for (const each of this.shards) if (each.name === shard) each.feed(...inputs);
   }
 
-  /** Somebody changes the label of "shop"; the bundles stay where they are. */
+  /** Changes the label of "shop"; the bundles stay where they are. */
   move(to: string): void {
     for (const gitRepo of this.#shown.values()) if (gitRepo.name === "shop") this.#show({ ...gitRepo, shard: to });
   }

@@ -30,7 +30,7 @@ export function observe(world: ChaosWorld, startsMs: readonly number[]): Observe
     gitHub: { latestStatuses: () => latest(statuses(world)), made: () => [], comments: () => comments(world), trespasses: [] },
     truth: world.truth,
     wanted: world.wanted,
-    // Nobody waits for an answer since before there was somebody to ask.
+    // A wait for an answer cannot begin before the process that asks.
     questions: { wasUnknowable: ({ forMs }, [, toMs]) => toMs - Math.min(...startsMs) >= forMs },
     gitRepos: world.gitRepos,
     find(name) {
@@ -60,7 +60,7 @@ export function observe(world: ChaosWorld, startsMs: readonly number[]): Observe
     pollingIntervalMs: world.pollingIntervalMs,
     skewMs: 0,
     staleMaxMs: lateMs,
-    // Nobody changes anything on the clusters by hand.
+    // The clusters are never changed by hand.
     unseenMs: 0,
   };
 }
