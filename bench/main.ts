@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { hasRealServer } from "./api-server.ts";
 import type { Figure, FigureResult } from "./figure.ts";
-import { burst } from "./figures/burst.ts";
+import { burst, largeBurst } from "./figures/burst.ts";
 import { latency } from "./figures/latency.ts";
 import { growth } from "./figures/growth.ts";
 import { scale } from "./figures/scale.ts";
@@ -20,7 +20,7 @@ import { renderTable } from "./table.ts";
  *   --quick                tiny sizes, some seconds in all: shows that the bench still runs
  *   --simulated            on the simulated API server, though a real one is there
  */
-const figures: readonly Figure[] = [latency, burst, slowReceivers, scale, growth, start, simulate];
+const figures: readonly Figure[] = [latency, burst, largeBurst, slowReceivers, scale, growth, start, simulate];
 
 const { values } = parseArgs({
   options: {
