@@ -27,5 +27,5 @@ USER 65532:65532
 # 3000: GitHub's webhooks. 9090: metrics, health, readiness.
 EXPOSE 3000 9090
 # The same flags as in package.json: no code from strings (templates come from tenants), and a heap that stays small.
-ENTRYPOINT ["node", "--disallow-code-generation-from-strings", "--max-semi-space-size=2", "--optimize-for-size", "src/main.js"]
+ENTRYPOINT ["node", "--disallow-code-generation-from-strings", "--max-semi-space-size=4", "--heap-growing-percent=25", "src/main.js"]
 CMD ["run"]

@@ -6,7 +6,7 @@ import { setTimeout as delay } from "node:timers/promises";
 
 /** The entry point has the same extension as this file: .js if the code was compiled ahead of time. */
 const program = resolve(import.meta.dirname, `../src/main${extname(import.meta.filename)}`);
-const flags = ["--disallow-code-generation-from-strings", "--max-semi-space-size=2", "--optimize-for-size"];
+const flags = ["--disallow-code-generation-from-strings", "--max-semi-space-size=4", "--heap-growing-percent=25"];
 
 export interface ProductProcessOptions {
   /** Another executable to run. Default: this Node, with the flags that the image uses. */

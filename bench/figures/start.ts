@@ -8,7 +8,7 @@ import { withWorld, type World } from "../world.ts";
 const root = resolve(import.meta.dirname, "../..");
 /** As bin/signalman sets it: the first start fills it. */
 const compileCache = resolve(root, "node_modules/.cache/signalman");
-const flags = ["--disallow-code-generation-from-strings", "--max-semi-space-size=2", "--optimize-for-size"];
+const flags = ["--disallow-code-generation-from-strings", "--max-semi-space-size=4", "--heap-growing-percent=25"];
 
 /** Figure 6: from the start of the process to `/readyz`, and what an idle process takes. The best of a few: the machine does other things. */
 export const start: Figure = {
