@@ -10,7 +10,7 @@ import { startControlPlane } from "../test/control-plane/start.ts";
 
 const root = resolve(import.meta.dirname, "..");
 
-/** Where a figure's objects live. */
+/** The API server that holds a benchmark's objects. */
 export interface ApiServer {
   readonly kind: "real" | "simulated";
   readonly kubeconfigPath: string;
@@ -18,7 +18,7 @@ export interface ApiServer {
   stop(): Promise<void>;
 }
 
-/** True where the real server's binaries are: test/control-plane/build.sh makes them, KUBEBUILDER_ASSETS names them. */
+/** True if the real server's binaries exist. test/control-plane/build.sh builds them; KUBEBUILDER_ASSETS names their folder. */
 export function hasRealServer(): boolean {
   const folder = process.env["KUBEBUILDER_ASSETS"] ?? join(root, "test/control-plane/bin");
   return existsSync(join(folder, "kube-apiserver")) && existsSync(join(folder, "etcd"));

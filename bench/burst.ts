@@ -11,9 +11,9 @@ export interface Burst {
   readonly count: number;
   /** How many receivers there are; each gets a message about every GitRepo. */
   readonly receivers: number;
-  /** How the receivers behave, before anything is sent. */
+  /** Sets up the receivers' behaviour before any message is sent. */
   readonly prepare: (world: World) => void;
-  /** Messages that count: those to one receiver may never come. */
+  /** The number of messages to wait for. Messages to a hanging receiver may never arrive. */
   readonly expected: number;
 }
 
@@ -26,7 +26,7 @@ export interface BurstResult {
   readonly writesPerMessage: number;
   readonly cpuMsPerMessage: number;
   readonly longestHoldMs: number;
-  /** The same number of requests by a program that only posts, to the same receiver. */
+  /** The rate of a program that only posts the same number of requests to the same receiver. */
   readonly floorPerSecond: number;
   readonly floorCpuMsPerMessage: number;
 }
@@ -34,8 +34,8 @@ export interface BurstResult {
 const withinMs = 60_000;
 
 /**
- * One write that changes every GitRepo at once: all wait for live resources that somebody has modified, and the Notification stops to mind
- * (`modified: ignore`). No API server takes a thousand changes at the same time.
+ * Measures a burst in which one write makes every GitRepo ready. All GitRepos wait because of modified live resources, and then
+ * the Notification is set to `modified: ignore`. An API server could not take a thousand separate changes at once.
  */
 export function measureBurst({ server, count, receivers, prepare, expected }: Burst): Promise<BurstResult> {
   return withWorld(server, async (world) => {
@@ -51,7 +51,7 @@ export function measureBurst({ server, count, receivers, prepare, expected }: Bu
     accepted(await api.client.patch(path, { spec: { modified: "ignore" } }));
     const came = await receiver.untilArrived(expected, withinMs);
     if (came < expected) throw new Error(`${came} of ${expected} messages came within ${withinMs} ms`);
-    // Those to a receiver that hangs are not counted.
+    // Messages to a receiver that hangs are not counted.
     const times = receiver.arrivals.slice(0, expected).map(({ atMs }) => atMs - begunMs);
     // Wait until the acknowledgements are stored, so that those writes are counted too.
     await delay(1_500);

@@ -2,7 +2,7 @@ import type { ApiServer } from "./api-server.ts";
 
 /** The settings of a measurement. */
 export interface Measuring {
-  /** Tiny sizes: shows that the bench runs, and says nothing about speed. */
+  /** True for tiny sizes, which only check that the benchmark runs. */
   readonly isQuick: boolean;
   /** The kind of API server that this machine can start. */
   readonly server: ApiServer["kind"];
@@ -13,7 +13,7 @@ export interface Measure {
   readonly what: string;
   readonly value: number;
   readonly unit: string;
-  /** The same done by a program that does nothing else, in the same run; null where nothing can be less. */
+  /** The result of a minimal program that does only this work, in the same run; null if there is no such baseline. */
   readonly floor: number | null;
   /** The design's goal for this figure; null if it has none. */
   readonly aim: { readonly text: string; readonly isMet: boolean } | null;
@@ -44,7 +44,7 @@ export function atLeast(value: number, min: number, text: string): Measure["aim"
   return { text: `≥ ${text}`, isMet: value >= min };
 }
 
-/** The value below which a share of them lies (0.5: the median); NaN of none. */
+/** The value below which `share` of the values lie (0.5: the median); NaN for an empty list. */
 export function percentile(values: readonly number[], share: number): number {
   const sorted = values.toSorted((one, other) => one - other);
   return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? Number.NaN;

@@ -10,24 +10,24 @@ import { ApiClient } from "../test/contract/api-client.ts";
 
 const path = "/apis/fleet.cattle.io/v1alpha1/bundledeployments";
 const firstVersion = 1_000_000;
-/** As many as a socket takes at once: what waits behind it shows as a product that is slower than this server. */
+/** The events that a socket accepts in one write. Backpressure then means that the product is slower than this server. */
 const eventsInWrite = 50;
 
-/** A BundleDeployment as `rollout-objects` makes it; the server adds what is the server's. */
+/** A BundleDeployment from rollout-objects.ts, without the fields that the server adds. */
 interface Unversioned {
   readonly metadata: { readonly name: string; readonly namespace: string };
 }
 
 /**
- * A simulated API server that can say a hundred thousand changes in some seconds: BundleDeployments come from a function, not from a store,
- * and a watch gets them as fast as it reads. Everything else is the simulated server's own.
+ * A simulated API server that can send 100,000 changes in a few seconds. BundleDeployments come from a function, not from a
+ * store, and a watch gets them as fast as it reads. The ordinary simulated server handles everything else.
  */
 export interface FloodServer {
   readonly kubeconfigPath: string;
   readonly client: ApiClient;
   /** Sets the objects that a list request returns, by index. */
   show(count: number, objectAt: (index: number) => Unversioned): void;
-  /** Tells every open watch of so many changes, then a bookmark; resolves when they are written. Throws where no watch is open. */
+  /** Sends `changes` events and a bookmark to every open watch. Resolves when they are written; throws if no watch is open. */
   flood(changes: number, objectAt: (index: number) => { readonly place: number; readonly object: Unversioned }): Promise<void>;
   stop(): Promise<void>;
 }

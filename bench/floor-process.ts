@@ -22,7 +22,7 @@ export class FloorProcess {
     if (line.value !== "ready") throw new Error(`the floor said ${JSON.stringify(line.value)} in place of "ready"`);
   }
 
-  /** Its next line of JSON. */
+  /** Reads the next line of JSON that the process prints. */
   async says(): Promise<Readonly<Record<string, number>>> {
     const line = await this.#lines.next();
     if (line.done === true) throw new Error("the floor ended");

@@ -1,11 +1,11 @@
 /**
- * The floors: programs that do one thing of what the product does, and nothing else, each as a process of its own as the product is.
+ * The floors are baselines: minimal programs that each do one part of the product's work, in a separate process.
  *
- *   node bench/floor.ts watch-post KUBECONFIG URL    posts once for each BundleDeployment that gets ready
- *   node bench/floor.ts post URL COUNT               posts so many times, 64 at once
+ *   node bench/floor.ts watch-post KUBECONFIG URL    posts once for each BundleDeployment that becomes ready
+ *   node bench/floor.ts post URL COUNT               posts COUNT times, 64 at once
  *   node bench/floor.ts list KUBECONFIG              reads and parses all BundleDeployments, then the events of a watch
  *
- * Each prints "ready" once it stands, and JSON lines after that.
+ * Each prints "ready" once it has started, and JSON lines after that.
  */
 import { readFileSync } from "node:fs";
 import { Agent, request } from "undici";

@@ -15,10 +15,10 @@ import { renderTable } from "./table.ts";
 /**
  * `npm run bench`: measures the figures of the design, each beside its floor, and prints one table.
  *
- *   --only latency,burst   these alone
+ *   --only latency,burst   only these figures
  *   --json FILE            the same as JSON
  *   --quick                tiny sizes, some seconds in all: shows that the bench still runs
- *   --simulated            on the simulated API server, though a real one is there
+ *   --simulated            on the simulated API server, even if a real one is available
  */
 const figures: readonly Figure[] = [latency, burst, largeBurst, slowReceivers, scale, growth, start, simulate];
 

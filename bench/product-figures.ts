@@ -4,7 +4,7 @@ import type { ProductProcess } from "../simulator/product-process.ts";
 export interface ProcessFigures {
   readonly rssMb: number;
   readonly cpuSeconds: number;
-  /** Longest hold of the event loop since the last reading, in ms (prom-client begins anew with each). */
+  /** The longest event loop delay since the last reading, in ms. prom-client resets it at each reading. */
   readonly longestHoldMs: number;
   readonly writes: number;
   readonly gitHubRequests: number;

@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import type { AddressInfo } from "node:net";
 
 export interface Arrival {
-  /** `performance.now()` when the request's head was there. */
+  /** `performance.now()` when the request's headers arrived. */
   readonly atMs: number;
   readonly path: string;
   readonly body: string;
@@ -11,17 +11,20 @@ export interface Arrival {
 
 const serversCount = 10;
 
-/** A webhook's receiver that does as little as it can: `answer` decides what becomes of a request, 204 at once by default. */
+/** A minimal webhook receiver. `answer` handles each request, by default with an immediate 204. */
 export interface Receiver {
   readonly url: string;
-  /** Of ten servers on ports of their own, `url` the first: the product's limits are an origin's. An arrival's path is the server's number: "/3". */
+  /**
+   * The URLs of ten servers; `url` is the first. Each has its own port, because the product's limits apply per origin. An
+   * arrival's path is the server's number: "/3".
+   */
   readonly urls: readonly string[];
   /** In order of arrival. */
   readonly arrivals: Arrival[];
   answer: (path: string, response: ServerResponse) => void;
-  /** Which requests are arrivals; all by default. */
+  /** Which requests count as arrivals; all by default. */
   counts: (path: string) => boolean;
-  /** Resolves once so many have come since the start, or after `withinMs`; returns how many have. */
+  /** Resolves once `count` requests have arrived in total, or after `withinMs`. Returns the number of arrivals. */
   untilArrived(count: number, withinMs: number): Promise<number>;
   close(): Promise<void>;
 }

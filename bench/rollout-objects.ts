@@ -8,14 +8,14 @@ export interface Rollout {
   readonly clusters: readonly string[];
 }
 
-/** How far the agent of one cluster has come with what it was given. */
+/** The progress of one cluster's agent with a bundle. */
 export type Stage = "staged" | "applied" | "modified" | "ready";
 
 /** The namespace of the GitRepos and Bundles. */
 export const workspace = "fleet-default";
 const apiVersion = "fleet.cattle.io/v1alpha1";
 const time = "2026-11-23T13:11:49Z";
-/** A BundleDeployment of a real application has 5 to 6 KB: what it deployed is listed in its status. */
+/** A BundleDeployment of a real application has 5 to 6 KB, because its status lists the deployed resources. */
 const resourcesInBundle = 28;
 
 /** A commit's SHA, the same for the same text. */
@@ -29,8 +29,8 @@ export function namespaceOf(cluster: string): string {
 }
 
 /**
- * Pinned to its commit (`spec.revision`), so that no poll and no question to the host has to confirm it: figures measure what comes
- * after the last change.
+ * A GitRepo pinned to its commit (`spec.revision`), so that no poll or GitHub request has to confirm the commit. The figures
+ * measure only the work after the last change.
  */
 export function gitRepo({ gitRepo: name, commit, repo, clusters }: Rollout) {
   const count = clusters.length;
@@ -60,7 +60,7 @@ export function gitRepo({ gitRepo: name, commit, repo, clusters }: Rollout) {
   };
 }
 
-/** The Job that wrote the bundles, at its successful end. */
+/** The completed Job that wrote the bundles. */
 export function job({ gitRepo: name, commit }: Rollout, { uid, generation }: { uid: string; generation: number }) {
   const owner = { apiVersion, kind: "GitRepo", name, uid, controller: true, blockOwnerDeletion: true };
   const ended = { status: "True", lastProbeTime: time, lastTransitionTime: time, reason: "CompletionsReached", message: "" };
@@ -184,7 +184,7 @@ export function cluster(name: string) {
   };
 }
 
-/** Sends what becomes of every GitRepo to one address, at once. */
+/** A Notification that reports every GitRepo to `destinations` without delay. */
 export function notification(destinations: readonly unknown[], modified: "failure" | "ignore" = "failure") {
   return {
     apiVersion: "signalman.dev/v1alpha1",

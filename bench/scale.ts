@@ -24,7 +24,7 @@ import { accepted, create, createNamespace, pathOf } from "./write-objects.ts";
 
 export interface Scale {
   readonly gitRepos: number;
-  /** Each GitRepo goes to all of them. */
+  /** Each GitRepo deploys to all clusters. */
   readonly clusters: number;
   /** Changes of each BundleDeployment in a rollout: an even number, the last one makes it ready. */
   readonly changesEach: number;
@@ -52,7 +52,7 @@ interface Stand {
   readonly receiver: Receiver;
 }
 
-/** A rollout of every GitRepo to every cluster, at once, told to GitHub and to a webhook. */
+/** A rollout of every GitRepo to every cluster, at once, reported to GitHub and to a webhook. */
 export function measureScale(scale: Scale): Promise<ScaleResult> {
   return withStand(async (stand) => {
     const { api, github, receiver } = stand;
@@ -137,7 +137,7 @@ function rolloutsOf({ gitRepos, clusters }: Scale, word: string): readonly Rollo
   }));
 }
 
-/** Everything but the BundleDeployments, which the flood server invents. */
+/** Creates all objects except the BundleDeployments, which the flood server generates. */
 async function prepare({ api: { client }, github, receiver }: Stand, rollouts: readonly Rollout[]): Promise<void> {
   for (const name of [workspace, "signalman"]) await createNamespace(client, name);
   for (const name of rollouts[0]?.clusters ?? []) await create(client, cluster(name));
@@ -154,7 +154,7 @@ async function prepare({ api: { client }, github, receiver }: Stand, rollouts: r
   await create(client, notification(destinations));
 }
 
-/** The next commit of every GitRepo, up to its Bundle: what follows is the clusters'. */
+/** Moves every GitRepo and its Bundle to the next commit. `flood` then changes the BundleDeployments. */
 async function moveOn({ api: { client }, github }: Stand, from: readonly Rollout[], to: readonly Rollout[]): Promise<void> {
   for (const [index, rollout] of to.entries()) {
     await push(github, rollout, [from[index]?.commit ?? ""]);
@@ -180,7 +180,7 @@ function showReady(api: FloodServer, rollouts: readonly Rollout[]): void {
   api.show(rollouts.length * clusters.length, (place) => objectAt(rollouts, place, "ready"));
 }
 
-/** Stage by stage over everything, as a rollout without partitions goes; returns the number of changes. */
+/** Advances all BundleDeployments stage by stage, like a rollout without partitions. Returns the number of changes. */
 async function flood(api: FloodServer, rollouts: readonly Rollout[], changesEach: number): Promise<number> {
   const count = rollouts.length * (rollouts[0]?.clusters.length ?? 0);
   const changes = count * changesEach;

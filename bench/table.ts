@@ -29,7 +29,7 @@ export function cellsOf({ what, value, unit, floor, aim }: Measure): readonly st
   return [what, `${numberText(value)} ${unit}`.trim(), shownFloor, shownAim];
 }
 
-/** Three digits that count: 0.02, 4.57, 81.3, 2,095. */
+/** Three significant digits: 0.02, 4.57, 81.3, 2,095. */
 export function numberText(value: number): string {
   const digits = Math.abs(value) >= 100 ? 0 : Math.abs(value) >= 10 ? 1 : 2;
   return value.toLocaleString("en-US", { minimumFractionDigits: digits, maximumFractionDigits: digits });

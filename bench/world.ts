@@ -9,11 +9,11 @@ import { create, createNamespace } from "./write-objects.ts";
 export interface World {
   readonly api: ApiServer;
   readonly receiver: Receiver;
-  /** The product as a process of its own, with package.json's flags; `untilReady` by default. */
+  /** Starts the product as a separate process and waits until it is ready. */
   startProduct(): Promise<ProductProcess>;
 }
 
-/** No figure that uses this address asks GitHub anything. */
+/** A placeholder address for benchmarks that make no request to GitHub. */
 const noGitHub = "http://127.0.0.1:1";
 
 /** Gives a fresh world to `work`, and takes everything down after it. */

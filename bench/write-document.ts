@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import { cellsOf, type Report } from "./table.ts";
 
 /**
- * Puts what runs have written into docs/performance.md, between its marks:
+ * Writes benchmark reports into docs/performance.md, between its markers:
  *
  *   node bench/write-document.ts REPORT.json…
  */

@@ -16,7 +16,7 @@ const plurals: Readonly<Record<string, string>> = {
   Job: "jobs",
   Notification: "notifications",
 };
-/** Requests at once: more make a real API server no faster on two cores. */
+/** Concurrent requests: more make a real API server no faster on two cores. */
 const atOnce = 16;
 
 /** Writes one object and its status; returns its uid. */
@@ -36,7 +36,7 @@ export async function createNamespace(client: ApiClient, name: string): Promise<
   if (answer.code !== 409) accepted(answer);
 }
 
-/** The clusters, and everything that Fleet has of the rollouts, every agent at `stage`. */
+/** Creates the clusters and all Fleet objects of the rollouts, with every agent at `stage`. */
 export async function createRollouts(client: ApiClient, rollouts: readonly Rollout[], stage: Stage): Promise<void> {
   const clusters = [...new Set(rollouts.flatMap((it) => it.clusters))];
   await inParallel(clusters, async (name) => {
@@ -54,7 +54,7 @@ export function pathOf(object: Written): string {
   return `${collectionOf(object)}/${object.metadata.name}`;
 }
 
-/** Throws what the server refused. */
+/** Throws if the server refused the request. */
 export function accepted(answer: ApiAnswer): ApiAnswer {
   if (answer.code < 300) return answer;
   throw new Error(`the API server answered ${answer.code}: ${JSON.stringify(answer.body)}`);

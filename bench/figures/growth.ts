@@ -3,7 +3,7 @@ import { measureScale } from "../scale.ts";
 
 const clusters = 1_000;
 
-/** Figure 5: what one BundleDeployment more costs. */
+/** Figure 5: the cost of each additional BundleDeployment. */
 export const growth: Figure = {
   name: "growth",
   title: "Growth with the fleet",

@@ -6,11 +6,11 @@ import { bundleDeployment, type Rollout, shaOf } from "../rollout-objects.ts";
 import { notify, withWorld, type World } from "../world.ts";
 import { createRollouts, writeStatus } from "../write-objects.ts";
 
-/** Between two changes: what the first one caused is over, and they are singles. */
+/** The pause between two changes, so that their work does not overlap. */
 const pauseMs = 40;
 const lateMs = 5_000;
 
-/** Figure 1: from the write of the last status to the request on the wire, `settle: 0s`, one GitRepo after the other. */
+/** Figure 1: the time from the last status write to the webhook request, with `settle: 0s` and one GitRepo at a time. */
 export const latency: Figure = {
   name: "latency",
   title: "Last status change → request on the wire",
@@ -52,7 +52,7 @@ async function measureFloor(world: World, rollouts: readonly Rollout[]): Promise
   const floor = new FloorProcess("watch-post", world.api.kubeconfigPath, `${world.receiver.url}/floor`);
   try {
     await floor.ready();
-    // A watch that was just opened begins with what has changed since.
+    // Let the new watch catch up with earlier changes first.
     await delay(500);
     return await measure(world, rollouts);
   } finally {

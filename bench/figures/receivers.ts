@@ -5,12 +5,12 @@ import { atLeast } from "../figure.ts";
 import type { World } from "../world.ts";
 
 const slowMs = 50;
-/** `limits.hostInFlightMax` messages at once, each after 50 ms; a single webhook gets three quarters of them. */
+/** `limits.hostInFlightMax` messages at once, each taking 50 ms; a single webhook gets three quarters of them. */
 const slowPerSecondMax = 64 / (slowMs / 1_000);
 const receivers = 10;
 const hanging = "/9";
 
-/** Figure 3: the burst with a receiver that takes its time, and with ten of which one hangs. */
+/** Figure 3: the burst with one slow receiver, and with ten receivers of which one hangs. */
 export const slowReceivers: Figure = {
   name: "receivers",
   title: "The burst, with receivers that are slow or hang",

@@ -2,9 +2,9 @@ import { check } from "../../simulator/checkers/index.ts";
 import { play } from "../../simulator/simulation/play.ts";
 import { atLeast, type Figure } from "../figure.ts";
 
-/** Seeds do not move: the same worlds each time. */
+/** The seeds are fixed, so that every run plays the same worlds. */
 const firstSeed = 1;
-/** So many pass before the measure: until then the machine compiles, which takes as long as the worlds do. */
+/** Worlds played before measuring. During these, V8's compilation takes as long as the worlds themselves. */
 const warmUpWorlds = 3_000;
 
 /** Figure 7: how many random worlds the simulation plays and checks in a second of CPU, in one process. */

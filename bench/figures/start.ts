@@ -6,11 +6,14 @@ import { readFigures } from "../product-figures.ts";
 import { withWorld, type World } from "../world.ts";
 
 const root = resolve(import.meta.dirname, "../..");
-/** As bin/signalman sets it: the first start fills it. */
+/** The compile cache, as in bin/signalman. The first start fills it. */
 const compileCache = resolve(root, "node_modules/.cache/signalman");
 const flags = ["--disallow-code-generation-from-strings", "--max-semi-space-size=4", "--heap-growing-percent=25"];
 
-/** Figure 6: from the start of the process to `/readyz`, and what an idle process takes. The best of a few: the machine does other things. */
+/**
+ * Figure 6: the time from process start to `/readyz`, and the resources of an idle process. Takes the best of a few runs, because
+ * the machine has other load.
+ */
 export const start: Figure = {
   name: "start",
   title: "Start, and an idle process",

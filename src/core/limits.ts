@@ -1,12 +1,10 @@
-/**
- * Every bound of the program, with its reason. Durations end in Ms, sizes in Bytes or Max. Nothing else in `src/` may invent one.
- */
+/** All limits and their reasons. Durations end in Ms, sizes in Bytes or Max. No other file in `src/` may define a limit. */
 export const limits = {
-  /** GitHub refuses longer ones with 422; in code points (github-facts §1.1). */
+  /** In code points. GitHub refuses a longer description with 422 (github-facts §1.1). */
   statusDescriptionMax: 140,
-  /** A condition's text is for one line of a description or one fenced block; Fleet's can be 1 MB. */
+  /** A condition's message is shown in one line or one fenced block. Fleet's messages can reach 1 MB. */
   conditionMessageMax: 2_000,
-  /** Names in texts: three fit into 140 characters; a page can show more. */
+  /** Names listed in a rollout. Three fit into 140 characters; a page can show more. */
   listedClustersMax: 20,
   namesInDescriptionMax: 3,
   reasonsMax: 20,
@@ -22,7 +20,10 @@ export const limits = {
   messageBytesMax: 4_096,
   /** `order: every`, for each stream. */
   queuedMessagesMax: 200,
-  /** The text of one part of a Delivery (the object is a fifth larger: quotes are escaped there); etcd's own limit is 1.5 MB, and such a write takes some 10 ms. */
+  /**
+   * The streams of one Delivery, as text. Escaped quotes make the object a fifth larger. Such a write takes about 10 ms; etcd's
+   * own limit is 1.5 MB.
+   */
   deliveryBytesMax: 65_536,
   /** Commits of one repository that are remembered. */
   knownCommitsMax: 10_000,
@@ -41,7 +42,7 @@ export const limits = {
   patchLengthMax: 10_000,
   /** A check-in may be this late. If it is later, the agent was away. */
   checkinLateMs: 60_000,
-  /** An agent that did not check in for so long is offline (fleet-facts §2.4). */
+  /** An agent that did not check in for this long is offline (fleet-facts §2.4). */
   offlineMinMs: 2_700_000,
 
   // -- core/history
@@ -51,7 +52,7 @@ export const limits = {
   askAgainMs: 3_600_000,
   /** While a commit is unknown for now, GitHub is asked this often. */
   askUnknownCommitMs: 10_000,
-  /** A question that could not be answered is asked again between these (doubling). */
+  /** The range of the exponential backoff for a history request that failed. */
   askRetryMinMs: 1_000,
   askRetryMaxMs: 300_000,
   /** A branch's head is asked for at most this often for each branch. */
@@ -77,7 +78,7 @@ export const limits = {
   parkedMs: 3_600_000,
   /** A GitRepo that a bug of ours kept from being judged is judged again after this, even if nothing changes. */
   defectPauseMs: 300_000,
-  /** After an attempt of unknown outcome nothing is written before this has passed since it began (GitHub cuts requests there). */
+  /** After an unknown outcome, writes wait until this long after the attempt began. GitHub ends requests by then. */
   unknownOutcomeMs: 10_000,
   /** Requests in flight to one host, from all webhooks that go there. */
   hostInFlightMax: 64,
@@ -100,7 +101,7 @@ export const limits = {
   gitHubAnswerBytesMax: 16 * 2 ** 20,
   /** Failures in a row after which an endpoint gets one probe at a time. */
   breakerFailures: 5,
-  /** The longest rest of an endpoint after a probe that failed. A message that failed itself waits for its own pause too. */
+  /** An endpoint's longest pause after a failed probe. A failed message also waits for its own backoff. */
   breakerPauseMaxMs: 60_000,
   /** A rollout that has not been applied for this long is shown as pending even if it may turn out to change nothing. */
   pendingAfterMs: 30_000,
@@ -124,7 +125,7 @@ export const limits = {
   looseUpdateShare: 0.2,
   /** Slots whose content is known to this process; one costs some 150 bytes. */
   slotsKnownMax: 20_000,
-  /** GitHub delivers no larger webhook (github-facts §1.9). */
+  /** The largest webhook payload that GitHub delivers (github-facts §1.9). */
   hookBytesMax: 26_214_400,
   /** GitHub is asked this often for missed hooks. Hooks older than `hookMissedMs` are no longer useful. */
   hooksFetchedMs: 60_000,
@@ -139,7 +140,7 @@ export const limits = {
   serverCloseMs: 2_000,
   /** Commits of one range whose pull requests are looked for: ten pages of compare. */
   rangeCommitsMax: 1_000,
-  /** Between two verdicts on a GitRepo, for each of its BundleDeployments: 10 ms for 1,000 clusters, a quarter of a second for 25,000. */
+  /** The pause between two verdicts on a GitRepo, per BundleDeployment: 10 ms for 1,000 clusters, 250 ms for 25,000. */
   judgePauseMs: 0.01,
   /** One turn judges GitRepos until their BundleDeployments add up to this: some 7 ms, besides the turn's other work. */
   decidedObjectsMax: 1_000,
@@ -161,7 +162,7 @@ export const limits = {
   reportMs: 10_000,
   /** The second write merges changes that other shards made meanwhile. The next report merges later ones. */
   statusWritesMax: 2,
-  /** A failed status write is retried between these: the API server is usually back soon, but a missing right needs a person. */
+  /** The backoff range for a failed status write. The API server is usually back soon; a missing permission needs a person. */
   statusRetryMinMs: 1_000,
   statusRetryMaxMs: 300_000,
   /** Notifications whose status is remembered, at some 1 KB each; one that was forgotten is read before it is written. */
@@ -171,19 +172,19 @@ export const limits = {
   /** Writes of a Delivery with unknown outcome whose content is remembered. More than a handful in a row is rare. */
   ownWritesMax: 8,
   /**
-   * Streams of one part. A single message waits for the write of its whole part, and a write takes longer the more is in it (measured: p50 27.5 ms
-   * from the change to the request with 90, 17.2 ms with 20); a burst is still one write for twenty messages.
+   * Streams of one part. A message waits for the write of its whole part, and larger parts are slower (p50 from change to
+   * request: 27.5 ms with 90 streams, 17.2 ms with 20). A burst still needs only one write for 20 messages.
    */
   streamsInPartMax: 20,
   /** Endpoints whose failures are remembered: some 300 bytes each. One that is forgotten gets `breakerFailures` more tries. */
   endpointsMax: 10_000,
-  /** Cursors of a deleted Notification are kept under its name. */
+  /** The streams of a deleted Notification are kept this long, under its name. */
   orphanKeptMs: 86_400_000,
   /** The streams of an arriving GitRepo are read this often until the former shard has released them, usually within seconds. */
   handoverRetryMs: 2_000,
   /** A shard that has not released a GitRepo by then is down: its Lease expires in 15 s, and a dead watch shows within 2 min. */
   handoverMaxMs: 300_000,
-  /** Writes of a Delivery that fail are tried again between these. */
+  /** The backoff range for a failed write of a Delivery. */
   saveRetryMinMs: 500,
   saveRetryMaxMs: 30_000,
   /** Writes of Deliveries in flight in one namespace. Each needs a connection, and a TLS handshake costs more than a write. */
@@ -197,7 +198,7 @@ export const limits = {
   // -- core/message, core/template, http, destinations/webhook
   /** Three names and an error must fit into a description; Kubernetes allows cluster names of 253, people use 63. */
   nameInTextMax: 63,
-  /** In a description an error keeps at least this much room: names give way first. */
+  /** The minimum room for an error in a description. Names are dropped first. */
   errorInDescriptionMin: 40,
   /** One line for a chat. */
   summaryMax: 300,
@@ -215,7 +216,7 @@ export const limits = {
   templateSourceMax: 32_768,
   /** Blocks open at once, counted before parsing: Handlebars' parser copies its stack for every token. */
   templateOpenBlocksMax: 200,
-  /** Blocks and subexpressions inside one another: people need 5; the evaluator recurses. */
+  /** The nesting depth of blocks and subexpressions. Real templates need 5, and the evaluator is recursive. */
   templateDepthMax: 50,
   /** Nesting of lists and objects in a template's data: the documented object has 5 levels, and printing recurses. */
   templateDataDepthMax: 100,
@@ -240,7 +241,7 @@ export const limits = {
   // -- kubernetes, telemetry
   /** One read or write of one object; the API server itself ends a request after 60 s. */
   kubernetesRequestMs: 10_000,
-  /** One page of a list, however slowly it comes. */
+  /** The timeout for one page of a list, even if data is still arriving. */
   kubernetesPageMs: 60_000,
   /** Objects asked for in one page: at 5 to 15 KB each a page is about 1 MB. */
   kubernetesPageItemsMax: 100,
@@ -252,17 +253,17 @@ export const limits = {
   kubernetesRetryAfterMaxMs: 120_000,
   /** Tokens and certificates are read again this often (client-go: a minute), and after a 401. */
   credentialsMs: 30_000,
-  /** A watch asks the server to end it after a random time between these, so that many do not come back at once (client-go: 5 to 10 min). */
+  /** The range of a watch's random server-side timeout, so that watches do not reconnect together (client-go: 5 to 10 min). */
   watchLifeMinMs: 240_000,
   watchLifeMaxMs: 480_000,
-  /** A watch that is silent for a random time between these is taken for dead: the server sends a bookmark about every minute. */
+  /** A watch is dead after a random time in this range without data. The server sends a bookmark about every minute. */
   watchIdleMinMs: 90_000,
   watchIdleMaxMs: 120_000,
   /** A watch that was cut after this time was healthy: it is opened again at once. */
   watchShortMs: 10_000,
   /** A watch that lasts this long resets the count of failures. */
   watchHealthyMs: 60_000,
-  /** Lists and watches that fail are tried again between these, doubling, with jitter. */
+  /** The range of the exponential backoff, with jitter, for failed lists and watches. */
   reconnectMinMs: 500,
   reconnectMaxMs: 30_000,
   /** Everything is listed again this often, ±20 %, to find and count changes that a watch missed. */
@@ -280,7 +281,7 @@ export const limits = {
   /** The pause between two checks of a replica's requirements in the cluster: if all are met, and if one is missing. */
   requirementsCheckMs: 60_000,
   requirementsRetryMs: 2_000,
-  /** Between two looks at a mounted Secret: the kubelet itself takes up to two minutes. */
+  /** The pause between two checks of a mounted Secret. The kubelet itself takes up to two minutes to update it. */
   restartCheckMs: 10_000,
   /**
    * Two pauses between reads of the Lease plus one read that timed out. After a longer gap a replica may have missed a holder.
@@ -288,18 +289,18 @@ export const limits = {
   leaseUnwatchedMs: 10_000,
   /** events.k8s.io/v1 refuses longer notes. */
   kubernetesEventNoteBytesMax: 1_024,
-  /** The API server forgets events after an hour; the same one is written again no sooner. */
+  /** The API server deletes events after an hour. An identical event is not written again before that. */
   kubernetesEventRepeatMs: 3_600_000,
   kubernetesEventsRememberedMax: 1_000,
 
   // -- core/notification
-  /** Destinations of one Notification: one for each receiver; a stream is kept for each one and GitRepo. */
+  /** Destinations of one Notification, one per receiver. Each has a stream for each GitRepo. */
   destinationsMax: 20,
-  /** Clusters whose target is remembered, for each division into targets; one costs some 150 bytes. Beyond it they are looked up anew. */
+  /** Clusters whose target is cached, per set of targets, at about 150 bytes each. A full cache is cleared. */
   claimsMax: 20_000,
   /** `when`, in characters. */
   conditionMax: 1_024,
-  /** Brackets of `when` inside one another: people need 5; CEL's parser recurses. */
+  /** The nesting depth of brackets in `when`. Real conditions need 5, and CEL's parser is recursive. */
   conditionDepthMax: 50,
   /** Steps of one evaluation of `when`, each 1 µs at most. The longest condition over 100 pull requests takes some 45,000. */
   conditionStepsMax: 50_000,
@@ -317,9 +318,9 @@ export const limits = {
    * killed process is back within it.
    */
   newGitRepoMs: 60_000,
-  /** A GitRepo that was made longer ago than this when it is first seen is not announced any more. */
+  /** A GitRepo that is older than this when it is first seen is not reported as added. */
   addedMsMax: 86_400_000,
-  /** Clusters are looked at this often at most: each of a thousand checks in every 15 min. */
+  /** The minimum pause between two checks of all clusters. A thousand clusters may each check in every 15 min. */
   clustersPauseMs: 1_000,
   /** Targets of one Notification: stages and regions; each is a stream and a status context of every GitRepo. */
   targetsMax: 20,
@@ -343,7 +344,7 @@ export const limits = {
   headerNameMax: 100,
   /** Servers take 8 KiB for all headers together; ours and 20 of these stay well below. */
   headerValueMax: 256,
-  /** `1h30m`: no duration that is allowed needs more. */
+  /** The length of a duration such as `1h30m`. Every allowed duration fits. */
   durationTextMax: 20,
   /** A settle time beyond this would hide deployments rather than confirm them. */
   settleMaxMs: 600_000,
@@ -356,7 +357,7 @@ export const limits = {
   webhookTimeoutMaxMs: 30_000,
   /** A file of Notifications: 8 MiB of YAML take some 10 s to parse. An endless source (a device, a pipe) is read no further. */
   sourceBytesMax: 8_388_608,
-  /** Aliases of one YAML document: enough for any honest file, and too few to make a small one huge. */
+  /** Aliases of one YAML document: enough for any real file, and too few to make a small one huge. */
   yamlAliasesMax: 100,
   /** Problems of one Notification that are reported at once; the others follow when these are fixed. */
   problemsMax: 20,
@@ -377,7 +378,7 @@ export const limits = {
    * Changed objects remembered for each GitRepo, so that tracking reads only those. A reader further behind reads all objects.
    */
   changesMax: 4_096,
-  /** Texts of BundleDeployments that are shared (ids, commits, names); beyond it sharing starts anew. */
+  /** Strings that BundleDeployments share (ids, commits, names). A full pool starts again empty. */
   sharedTextsMax: 100_000,
   /** A failed Job is a failure after this: Fleet replaces a Job whose commit has moved within 5 s (fleet-facts §1.1, step 3). */
   jobFailedMs: 5_000,
@@ -393,7 +394,7 @@ export const limits = {
   branchHeadMovedMs: 60_000,
   /** A branch head that did not confirm a rollback is requested again after this. */
   branchHeadAgainMs: 300_000,
-  /** A cluster that was ready for less has not recovered (a crash loop): its deadline runs on. */
+  /** A cluster that was ready for less than this has not recovered (a crash loop): its deadline keeps running. */
   steadyMinMs: 15_000,
   /** A relapse counts as a failure only after it has lasted this long: a short dip is not a crash loop. */
   relapseMinMs: 60_000,
@@ -404,21 +405,24 @@ export const limits = {
   steadyMaxMs: 600_000,
   /** A problem that lasts this long is stored, so that a restart does not postpone its deadline. Most rollouts have none. */
   storedSinceMs: 30_000,
-  /** Clusters whose trouble is stored: one that fails is enough for the rollout to fail. */
+  /** Clusters whose problem is stored. One failed cluster is enough to fail the rollout. */
   storedTroublesMax: 4,
-  /** GitRepos of a group whose rollout is stored: one that fails is enough for the group to fail. At some 1 KB each they leave room in a Delivery. */
+  /** Group members whose rollout is stored. One failed member fails the group. At about 1 KB each, they fit into a Delivery. */
   storedMembersMax: 10,
   /** The stored length of a failed Job's message. */
   storedMessageMax: 300,
 
   // -- setup
-  /** For a person to read GitHub's page and press its button; GitHub's code is good for an hour. */
+  /** The time for a user to read GitHub's page and press its button. GitHub's code is valid for an hour. */
   setupMs: 900_000,
   /** Tries to store the App's keys, which GitHub returns only once. */
   setupStoreTries: 3,
 
   // -- wait
-  /** How often a commit's status is looked at: a workflow's token has 1,000 requests an hour for its whole repository (github-facts §1.7). */
+  /**
+   * The polling interval for a commit's status. A workflow's token has 1,000 requests an hour for its whole repository
+   * (github-facts §1.7).
+   */
   waitLookMs: 10_000,
   /** GitHub's API may not know a pushed commit for some seconds. A commit that stays unknown is not in this repository. */
   waitUnknownCommitMs: 30_000,
@@ -429,11 +433,14 @@ export const limits = {
   // -- github
   /** GitHub asks for a second between two writes (github-facts §1.7). */
   gitHubWriteGapMs: 1_000,
-  /** GitHub takes 900 points a minute (github-facts §1.7): 60 writes of 5 points, each with two reads before it, leave 480 for questions. */
+  /**
+   * GitHub allows 900 points a minute (github-facts §1.7). 60 writes of 5 points, each after two reads, leave 480 points for
+   * history requests.
+   */
   gitHubQuestionGapMs: 125,
-  /** Requests that writes may need in an hour: GitHub takes 500 writes (github-facts §1.7), each with up to two reads before it. */
+  /** Requests that writes may need in an hour: GitHub allows 500 writes (github-facts §1.7), each after up to two reads. */
   gitHubWritesNeedHourly: 1_500,
-  /** Writes that leave for one owner in an hour: GitHub takes 500, those of people and of other programs included (github-facts §1.7). */
+  /** Writes per owner and hour. GitHub allows 500, including those of people and other programs (github-facts §1.7). */
   gitHubWritesHourly: 480,
   /** A write that exceeds the budget is checked again after this: a more important message may have replaced it. */
   gitHubRoomAskedMs: 60_000,
@@ -443,7 +450,7 @@ export const limits = {
   gitHubReasonMax: 300,
   /** Repositories whose installation is cached: an entry costs some 150 bytes, and a miss costs one request. */
   installationsKnownMax: 10_000,
-  /** One repository without the App is asked for again so often: 60 of GitHub's 5,000 requests an hour. */
+  /** A repository without the App is checked again this often, which costs 60 of GitHub's 5,000 requests an hour. */
   installationAskedMs: 60_000,
   renamesKnownMax: 1_000,
   /** A renamed repository's address is looked up again after this: another repository may have taken the old name. */

@@ -124,7 +124,7 @@ function take(state: CoreState, input: CoreInput, now: number): CoreEffect[] {
       if (state.history.answer(input, now)) touchRepository(state, input.inquiry.repository);
       return [];
     case "pushed":
-      // An App hears of every repository that it is installed on. A GitRepo that names this one later asks GitHub instead.
+      // An App receives pushes of all its repositories. Skip unused ones: a GitRepo that is added later asks GitHub instead.
       if (state.gitRepos.of(repositoryKey(input.repository)).length === 0) return [];
       state.history.learn(input.repository, input.commits);
       touchRepository(state, input.repository);

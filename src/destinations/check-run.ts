@@ -136,13 +136,13 @@ interface Run {
   readonly output: { readonly title: string | null; readonly summary: string | null };
 }
 
-/** `stale` is GitHub's own word for a run that has been in progress for 14 days (github-facts §1.2). */
+/** `stale` is GitHub's conclusion for a run that has been in progress for 14 days (github-facts §1.2). */
 function readRun({ conclusion, output }: Run): Omit<RunText, "detailsUrl"> {
   const state = conclusion === null || conclusion === "stale" ? "pending" : (states[conclusion] ?? "error");
   return { state, title: output.title ?? "", summary: output.summary ?? "" };
 }
 
-/** Pages are long: their hash is remembered. GitHub may give line ends and white space at the end back in another form. */
+/** Pages are long, so only their hash is kept. GitHub may change line ends and trailing white space. */
 function textOf({ state, title, summary, detailsUrl }: RunText): string {
   const page = summary.replaceAll("\r\n", "\n").trimEnd();
   return `${state} ${title}\n${hash("sha256", page, "base64url")} ${detailsUrl}`;

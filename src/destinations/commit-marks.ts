@@ -116,7 +116,7 @@ function notBefore(outcome: Outcome, ms: number): Outcome {
   return outcome;
 }
 
-/** The commit that a message says is running, or on its way. */
+/** The commit that the message reports as running or deploying. */
 export function runningCommit({ rolledBackTo, commit }: Message): string {
   return rolledBackTo || commit;
 }

@@ -98,7 +98,7 @@ function deploymentMark(marked: Marked): CommitMark {
   const stateOf = (write: StatusWrite) => (isRunning(write) ? runningState[write.state] : formerState(write));
   return {
     slotOf: () => `deployment ${key}`,
-    // The commit may have got another deployment since, or its own one may have been closed.
+    // The commit may have a newer deployment by now, or its deployment may have been closed.
     isAbout: ({ text }, write) => (text.split("\n")[1] ?? "") === rolloutOf(write),
     writesOnce: false,
     textOf: (write) =>

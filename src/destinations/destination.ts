@@ -10,11 +10,11 @@ export type { CommentRow } from "../core/message/comment-row.ts";
 
 /** All I/O of a destination. `replay` and `render` pass their own implementation, to run the same `apply` without a network. */
 export interface DestinationIo {
-  /** An authenticated Octokit for the repository's installation (or token); throws `NotInstalledError`. Retry and throttle plugins off. */
+  /** An Octokit for the repository's installation or token, without retries or throttling. Throws `NotInstalledError`. */
   github(repository: Repository, signal: AbortSignal): Promise<Octokit>;
   /** The login that writes our comments and statuses ("signalman[bot]", or the token's user). Needed to find them again. */
   botLogin(repository: Repository, signal: AbortSignal): Promise<string>;
-  /** The only way out for webhooks (http/client). Never follows redirects; reads the body to a bound. */
+  /** The only HTTP client for webhooks (http/client). Never follows redirects, and limits the size of the response. */
   http(request: HttpRequest, signal: AbortSignal): Promise<HttpResponse>;
   /** Reads a Secret by GET on each use; throws `SecretMissingError`. Returns `maskedSecret` in commands that send nothing. */
   secret(reference: SecretReference, signal: AbortSignal): Promise<string>;
@@ -43,7 +43,7 @@ export interface Attempt<Config extends DestinationConfig = DestinationConfig> {
   readonly message: Message;
   readonly stream: string;
   readonly instance: Instance;
-  /** null: the GitRepo's `repo` is on no host that GitHub destinations speak to. */
+  /** null if the GitRepo's `repo` is not on a host that GitHub destinations can write to. */
   readonly repository: Repository | null;
   /** True if an earlier attempt may have arrived: ask before writing. */
   readonly verify: boolean;

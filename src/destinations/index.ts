@@ -13,7 +13,7 @@ type Destinations = { readonly [Type in DestinationConfig["type"]]: Destination<
 /** Every destination, one line each (docs/adding-a-destination.md). */
 export const destinations: Destinations = { commitStatus, checkRun, pullRequestComment, deployment, repositoryDispatch, webhook };
 
-/** Brings a message to the destination of its rule. */
+/** Sends a message to the destination of its rule. */
 export async function applyTo(attempt: Omit<Attempt, "config">, io: DestinationIo, signal: AbortSignal): Promise<Outcome> {
   const { config } = attempt.rule;
   const destination = destinations[config.type] as Destination<DestinationConfig>;

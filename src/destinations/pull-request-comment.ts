@@ -19,8 +19,8 @@ import { remarkOf } from "./remark.ts";
 import { writerKey } from "./writer-key.ts";
 
 /**
- * One comment for each pull request that came in with a rollout or went away with it, edited in place. It is found by author and marker over all pages
- * and never read as state: its rows come from the cursors. Created at an outcome; an edit notifies nobody.
+ * One comment on each pull request that a rollout adds or removes. It is created at an outcome and then edited in place, which
+ * sends no notification. It is found by author and marker over all pages. Its rows come from the streams, never from GitHub.
  */
 export const pullRequestComment: Destination<PullRequestCommentConfig> = {
   type: "pullRequestComment",
@@ -162,7 +162,9 @@ function remember(memory: SlotMemory, { id, body }: { id: unknown; body: string 
   memory.set(typeof id === "number" ? JSON.stringify({ id, hash: hashOf(body) } satisfies Known) : null);
 }
 
-/** Ours is the first comment with the marker by our own login: others can plant the marker. All pages, at most `limits.commentPagesMax`. */
+/**
+ * Finds the first comment with the marker and our login (others can copy the marker), in at most `limits.commentPagesMax` pages.
+ */
 async function find(
   { octokit, repository, pullRequest }: Place,
   { marker, io, signal }: { marker: string; io: DestinationIo; signal: AbortSignal },

@@ -10,7 +10,7 @@ import { withoutSecrets } from "./without-secrets.ts";
 interface AnswerContext {
   /** The receiver's name in error messages. */
   readonly receiver: string;
-  /** Everything secret that the request was made with: a receiver may repeat it. */
+  /** All secrets used in the request. The response may repeat them. */
   readonly secrets: Iterable<string>;
 }
 
@@ -41,7 +41,10 @@ function answerIn(body: string): unknown {
   }
 }
 
-/** The fields in which receivers say why: Slack and Google `error`, Telegram `description`, DingTalk and WeCom `errmsg`, Lark and Zulip `msg`. */
+/**
+ * The fields that hold a receiver's reason: `error` (Slack, Google), `description` (Telegram), `errmsg` (DingTalk, WeCom) and
+ * `msg` (Lark, Zulip).
+ */
 const reasonFields = ["error", "errmsg", "msg", "message", "description"];
 
 /**

@@ -2,7 +2,7 @@ import type { Outcome, ParkCode } from "../core/delivery/stream/outcome.ts";
 import { retryAfterUntil } from "../http/retry-after.ts";
 import type { HttpResponse } from "../http/request.ts";
 
-/** Statuses below 500 that heal by waiting (RFC 9110, 6585, 8470): time-out, too early, too many requests. */
+/** Temporary errors below 500 (RFC 9110, 6585, 8470): time-out, too early, too many requests. */
 const passing = new Set([408, 425, 429]);
 
 const parkCodes: Readonly<Record<number, ParkCode>> = { 401: "Unauthorized", 403: "Unauthorized", 404: "NotFound", 410: "Gone" };

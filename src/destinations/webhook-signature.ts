@@ -13,10 +13,10 @@ interface Signed {
 }
 
 /**
- * `webhook-signature` as Standard Webhooks 1.0 has it: one signature (HMAC-SHA256) for each secret, parted by a space. A receiver that knows either
- * of them accepts the request.
+ * The `webhook-signature` of Standard Webhooks 1.0: one HMAC-SHA256 signature per secret, separated by a space. A receiver that
+ * knows either secret accepts the request.
  *
- * @throws UnusableSecretError, and what `io.secret` throws.
+ * @throws UnusableSecretError, and the errors of `io.secret`.
  */
 export async function webhookSignature(signing: WebhookSigning, secrets: UsableSecrets, signed: Signed): Promise<string> {
   const signatures: string[] = [];

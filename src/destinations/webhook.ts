@@ -99,7 +99,7 @@ function usableUrl(value: string, refuse: (why: string) => never): string {
   return value;
 }
 
-/** A template that failed, with the field that it stands in. */
+/** A template error, with the field that holds the template. */
 class FieldError extends Error {
   override readonly name = "FieldError";
 }

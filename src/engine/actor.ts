@@ -120,7 +120,7 @@ export class Actor {
     try {
       return await applyTo(attempt, { ...io(send), rows, now: () => clock.now() }, signal);
     } catch (error) {
-      // A destination that throws has a defect; what it wrote before that is unknown.
+      // An exception is a bug in the destination, which may already have written something.
       return { kind: "unknown", reason: `unexpected: ${textOf(error)}` };
     }
   }

@@ -16,7 +16,7 @@ export class Engine {
   readonly #clock: Clock;
   readonly #actor: Actor;
   readonly #schedule: (turn: () => void) => void;
-  /** Waiting inputs. Bounded by what the reflectors may hand over in one turn of the event loop, and by one answer for each effect. */
+  /** Waiting inputs. Bounded by the reflectors' limit for one turn of the event loop, plus one result for each effect. */
   #inputs: CoreInput[] = [];
   #isTurnDue = false;
   #inFlight = 0;

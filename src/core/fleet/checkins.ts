@@ -1,7 +1,7 @@
 import { limits } from "../limits.ts";
 import type { ClusterRecord } from "./record.ts";
 
-/** For how long an agent may be silent before its cluster counts as offline: Fleet's own proposal (fleet-facts §2.4), milliseconds. */
+/** The time in ms without a check-in after which a cluster is offline. This is Fleet's own proposal (fleet-facts §2.4). */
 export function silenceMaxMs({ checkinIntervalMs }: ClusterRecord): number {
   return Math.max(3 * checkinIntervalMs, limits.offlineMinMs);
 }

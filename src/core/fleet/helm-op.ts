@@ -2,8 +2,8 @@ import { type RawObject, nameOf, urlOf } from "./raw-value.ts";
 import type { FleetKind, FleetObjectKind } from "./record.ts";
 
 /**
- * Fleet deploys a chart without git by a HelmOp. To the core it is one more GitRepo: its chart stands for the repository, the chart's version for the
- * commit (fleet-facts §3). Only its name tells the two apart, as kubectl writes it: `helmop/shop`. No GitRepo has a "/" in its own.
+ * A HelmOp deploys a chart without git. The core treats it as a GitRepo, with the chart as the repository and the chart's version
+ * as the commit (fleet-facts §3). Only the name differs: `helmop/shop`, as in kubectl. A GitRepo's name never has a "/".
  */
 const prefix = "helmop/";
 /** No real version is longer. */

@@ -15,7 +15,7 @@ import type {
 import { isSameRecord } from "./same-record.ts";
 import { StringPool } from "./string-pool.ts";
 
-/** The Jobs of one GitRepo that were seen to end, in that order, deleted ones too; `count` grows by one with each, `recent` is bounded. */
+/** A GitRepo's Jobs in the order in which they were seen to end, deleted ones too. `count` counts all; `recent` is bounded. */
 export interface EndedJobs {
   readonly count: number;
   readonly recent: readonly JobRecord[];
@@ -24,13 +24,13 @@ export interface EndedJobs {
 /** Everything about one GitRepo. The collections are live: read them before the next `apply`, and don't keep them. */
 export interface GitRepoView {
   readonly gitRepo: GitRepoRecord;
-  /** The Jobs that it owns, by uid. */
+  /** The Jobs that the GitRepo owns, by uid. */
   readonly jobs: ReadonlyMap<string, JobRecord>;
   readonly endedJobs: EndedJobs;
   /** By uid. */
   readonly bundles: ReadonlyMap<string, BundleRecord>;
   readonly bundleDeployments: ReadonlyMap<string, BundleDeploymentRecord>;
-  /** Notes the uid of each Bundle and BundleDeployment that came, changed or went. */
+  /** Notes the uid of each Bundle and BundleDeployment that was added, changed or deleted. */
   readonly changes: Pick<ChangeLog, "version" | "since">;
   /** The cluster of a BundleDeployment; null if it is not known (yet). */
   clusterOf(deployment: BundleDeploymentRecord): ClusterRecord | null;
@@ -73,7 +73,7 @@ export class Inventory {
   readonly #pool = new StringPool();
   #scopesMade = 0;
 
-  /** Takes one change and returns the uids of the GitRepos that it concerns: those are to be judged anew. */
+  /** Applies one change and returns the uids of the affected GitRepos, which must be judged again. */
   apply(change: RecordChange): ReadonlySet<string> {
     const touched = new Set<string>();
     const uid = change.kind === "put" ? change.record.uid : change.uid;
@@ -121,7 +121,7 @@ export class Inventory {
     return this.#clusterGroupsVersion;
   }
 
-  /** Names of the ClusterGroups that the cluster is in: those of its namespace that select its labels, as Fleet has it. */
+  /** Names of the ClusterGroups that the cluster is in: those of its namespace that select its labels, as in Fleet. */
   groupsOf({ namespace, labels }: ClusterRecord): ReadonlySet<string> {
     const names = new Set<string>();
     for (const { name, selector } of this.#clusterGroups.get(namespace)?.values() ?? []) {
@@ -244,7 +244,7 @@ export class Inventory {
     if (scope.gitRepo === null && scope.bundles.size === 0 && scope.bundleDeployments.size === 0) this.#scopes.delete(key);
   }
 
-  /** Ended Jobs are remembered as long as their GitRepo is there. */
+  /** Ended Jobs are remembered as long as their GitRepo exists. */
   #forgetJobs(gitRepoUid: string): void {
     if (!this.#records.has(gitRepoUid) && this.#jobs.get(gitRepoUid)?.present.size === 0) this.#jobs.delete(gitRepoUid);
   }
@@ -266,7 +266,7 @@ export class Inventory {
     }
   }
 
-  /** A group that changed may have any cluster of its namespace. */
+  /** A group that changed may select any cluster of its namespace. */
   #touchClustersOf(namespace: string, touched: Set<string>): void {
     this.#clusterGroupsVersion += 1;
     for (const cluster of this.#clusters.values()) if (cluster.namespace === namespace) this.#touchCluster(cluster, touched);

@@ -67,7 +67,7 @@ function hasFailed(entry: RawObject): boolean {
   return flagOf(objectOf(entry["summary"])["error"]);
 }
 
-/** `ConfigMap shop/settings differs in data.color`, `… is missing`. Fleet's patch has the values too, and may be a Secret's: they are left out. */
+/** `ConfigMap shop/settings differs in data.color`, `… is missing`. Omits the patch's values, which may come from a Secret. */
 function modifiedMessage(entry: RawObject | undefined): string {
   if (entry === undefined) return "";
   const resource = resourceOf(entry);

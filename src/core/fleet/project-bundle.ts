@@ -4,7 +4,7 @@ import { readMetadata } from "./metadata.ts";
 import { type RawObject, flagOf, listOf, nameOf, numberOf, objectOf } from "./raw-value.ts";
 import type { BundleRecord } from "./record.ts";
 
-/** A Bundle that belongs to a GitRepo or a HelmOp; null for every other one: a hand-made one has no commit. */
+/** A Bundle that belongs to a GitRepo or a HelmOp; null for other Bundles, which have no commit. */
 export function projectBundle(object: RawObject): BundleRecord | null {
   const metadata = readMetadata(object);
   if (metadata === null) return null;

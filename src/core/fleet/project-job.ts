@@ -4,8 +4,8 @@ import { type RawObject, listOf, nameOf, numberOf, objectOf, timeMsOf } from "./
 import type { JobRecord } from "./record.ts";
 
 /**
- * A Job of `batch/v1` that Fleet made for a GitRepo; null for every other Job. Fleet writes the commit and the generation that it is for
- * as annotations, and the forced sync as a label (fleet-facts §1.1, step 3).
+ * A Job of `batch/v1` that Fleet made for a GitRepo; null for every other Job. Fleet writes the commit and the generation that it
+ * is for as annotations, and the forced sync as a label (fleet-facts §1.1, step 3).
  */
 export function projectJob(object: RawObject): JobRecord | null {
   const metadata = readMetadata(object);
@@ -34,7 +34,7 @@ function isFleetGitRepo(owner: RawObject): boolean {
   return owner["kind"] === "GitRepo" && nameOf(owner["apiVersion"]).startsWith("fleet.cattle.io/") && nameOf(owner["uid"]) !== "";
 }
 
-/** Kubernetes: a Job has ended exactly when `Complete` or `Failed` is True; `SuccessCriteriaMet` and `FailureTarget` come before. */
+/** A Job has ended exactly when `Complete` or `Failed` is True. `SuccessCriteriaMet` and `FailureTarget` are set earlier. */
 function readOutcome(status: RawObject): Pick<JobRecord, "outcome" | "message"> {
   const failed = conditionOf(status, "Failed");
   if (failed?.status === "True") return { outcome: "failed", message: failed.message };

@@ -1,6 +1,6 @@
 /**
- * Readers for a value of unknown shape. Each gives what was asked for or its neutral value ("", 0, false, empty): Fleet omits false and 0,
- * and an object edited by hand may hold anything. None throws.
+ * Readers for a value of unknown shape. Each returns the requested type or a default ("", 0, false, empty), and never throws.
+ * Fleet omits false and 0, and an object edited by hand may hold anything.
  */
 import { limits } from "../limits.ts";
 import { addressWithoutCredentials, withoutCredentials } from "./without-credentials.ts";
@@ -21,13 +21,13 @@ export function flagOf(value: unknown): boolean {
   return value === true;
 }
 
-/** A finite number, or one written as text (labels and annotations hold "3"). */
+/** A finite number, or one written as a string (labels and annotations hold "3"). */
 export function numberOf(value: unknown): number {
   const number = typeof value === "string" && value !== "" ? Number(value) : value;
   return typeof number === "number" && Number.isFinite(number) ? number : 0;
 }
 
-/** A name, an id, a SHA: without control characters, and never longer than any that Kubernetes would take. */
+/** A name, id or SHA, without control characters and cut to a length that fits every valid Kubernetes name. */
 export function nameOf(value: unknown): string {
   return typeof value === "string" ? clean(value, limits.identifierMax) : "";
 }
@@ -62,14 +62,14 @@ export function durationMsOf(value: unknown): number {
   return sumMs;
 }
 
-/** Labels or annotations: entries that are text. */
+/** Labels or annotations: the entries whose values are strings. */
 export function textsOf(value: unknown): Readonly<Record<string, string>> {
   const texts: Record<string, string> = {};
   for (const [key, text] of Object.entries(objectOf(value))) if (typeof text === "string") texts[key] = nameOf(text);
   return texts;
 }
 
-// oxlint-disable-next-line no-control-regex -- they are what is looked for: C0 but \t and \n, DEL, C1, bidirectional overrides
+// oxlint-disable-next-line no-control-regex -- matches them on purpose: C0 but \t and \n, DEL, C1, bidirectional overrides
 const control = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u202a-\u202e\u2066-\u2069]/g;
 
 function clean(text: string, codePointsMax: number): string {

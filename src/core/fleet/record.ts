@@ -160,7 +160,7 @@ export interface ClusterRecord {
   readonly lastSeenMs: number;
   /** The time of the agent's first check-in after it counted as offline (checkins.ts); 0 if that was not seen. */
   readonly backMs: number;
-  /** `spec.agentCheckinInterval`-like interval, Fleet's default 15 min if unset. */
+  /** Fleet's `agentCheckinInterval`, from Signalman's settings; Fleet's default 15 min if unset. */
   readonly checkinIntervalMs: number;
 }
 

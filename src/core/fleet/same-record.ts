@@ -8,7 +8,7 @@ export function isSameRecord(one: FleetRecord, other: FleetRecord): boolean {
   return isSameValue(one, other);
 }
 
-/** Compares the values in records: texts, numbers, flags, null, and flat objects of those (conditions, labels). */
+/** Compares the values in records: strings, numbers, booleans, null, and flat objects of those (conditions, labels). */
 export function isSameValue(one: unknown, other: unknown): boolean {
   if (Object.is(one, other)) return true;
   if (typeof one !== "object" || typeof other !== "object" || one === null || other === null) return false;

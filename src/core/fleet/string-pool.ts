@@ -2,8 +2,8 @@ import { limits } from "../limits.ts";
 import type { BundleDeploymentRecord } from "./record.ts";
 
 /**
- * Lets records share equal texts: the three ids of a BundleDeployment are mostly one, and 25,000 of them have one commit and few bundles,
- * which is half of their memory.
+ * Lets records share equal strings, which are half of their memory. A BundleDeployment's three ids are usually equal, and 25,000
+ * BundleDeployments have one commit and few bundles.
  */
 export class StringPool {
   readonly #texts = new Map<string, string>();

@@ -9,7 +9,10 @@
 const userInfo =
   /(\bhttps?:\/\/)[^\s"\\/?#]*(?:@|(?=…$))|(:\/\/)(?!\[)[^\s"\\/?#:@]*:(?!\d*(?:[\s"/?#]|$))(?:(?!:\/\/)[^\s"\\@])*(?:@(?!sha\d+:)(?:[^\s"\\/?#@]*@)*|(?=…$))/gi;
 
-/** A text in which no URL has a user and a password any more: `https://bot:token@github.com/acme/shop` is `https://github.com/acme/shop`. */
+/**
+ * Removes user and password from every URL in a text: `https://bot:token@github.com/acme/shop` becomes
+ * `https://github.com/acme/shop`.
+ */
 export function withoutCredentials(text: string): string {
   return text.includes("://") && mayHaveCredentials(text) ? text.replace(userInfo, "$1$2") : text;
 }

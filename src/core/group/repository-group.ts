@@ -35,7 +35,7 @@ export function placeOfRepository({ namespace, repo }: Pick<GitRepoRecord, "name
   return `${namespace}/${repository === null ? cut(repo, limits.globLengthMax) : repositoryKey(repository)}`;
 }
 
-/** A shard's process knows its own GitRepos only: they are a group of their own. "" for the empty shard. */
+/** A shard's process knows only its own GitRepos, so they form a separate group. "" for the empty shard. */
 export function ofShard(shard: string): string {
   return shard === "" ? "" : ` [${shard}]`;
 }

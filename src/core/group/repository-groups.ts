@@ -49,7 +49,7 @@ export class RepositoryGroups {
     return this.#groupOf.get(gitRepoUid) ?? null;
   }
 
-  /** The GitRepo is gone, or in no group any more. */
+  /** Removes a GitRepo that was deleted or is no longer in a group. */
   remove(gitRepoUid: string): readonly string[] {
     const uid = this.#groupOf.get(gitRepoUid);
     if (uid === undefined) return [];

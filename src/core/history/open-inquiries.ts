@@ -11,7 +11,7 @@ interface OwnerQueue {
 
 /**
  * The questions that have no final answer yet. Each one waits in its owner's queue, is in flight, or is paused after an answer
- * that told nothing. A step reads only the front of each queue, so its cost does not grow with the number of questions.
+ * that was of no use. A step reads only the front of each queue, so its cost does not grow with the number of questions.
  */
 export class OpenInquiries {
   readonly #byKey = new Map<string, OpenInquiry>();

@@ -5,8 +5,8 @@ import type { Message } from "./message.ts";
 const sequenceDigits = 16;
 
 /**
- * The same event as a CloudEvent 1.0, structured. A source is a stream, so that `sequence` (the CloudEvents extension of that name) is
- * the order in which its events happened. A pure function of the message: a retry sends the same bytes.
+ * The event as a structured CloudEvent 1.0. Each stream is one source, so the `sequence` extension gives the order of its events.
+ * A pure function of the message: a retry sends the same bytes.
  */
 export function cloudEvent(message: Message, stream: string): string {
   const { gitRepo, cluster } = message;

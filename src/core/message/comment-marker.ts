@@ -1,4 +1,4 @@
-/** Which comment of a pull request is ours: PR × instance × shard × Notification × destination. */
+/** Identifies our comment on a pull request: PR × instance × shard × Notification × destination. */
 export interface CommentOwner {
   /** `name` is `SIGNALMAN_NAME`, `cluster` the uid of the namespace kube-system. */
   readonly instance: { readonly name: string; readonly cluster: string; readonly shard: string };

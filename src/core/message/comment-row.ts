@@ -1,4 +1,4 @@
-/** One row of a pull request's comment: the state of that pull request in one stream (GitRepo × target), from its cursor. */
+/** One row of a pull request's comment: the state of that pull request in one stream (GitRepo × target). */
 export interface CommentRow {
   /** `namespace/name`. */
   readonly gitRepo: string;

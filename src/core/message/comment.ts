@@ -60,7 +60,7 @@ const importance: Readonly<Record<CommentRow["state"], number>> = {
   deployed: 3,
 };
 
-/** Two notes, the frame of the folded table, and the line ends between. */
+/** Space for two notes, the frame of the folded table, and the line ends between them. */
 const reservedForNotes = 600;
 
 class Budget {
@@ -114,7 +114,7 @@ function clusters({ ready, total, offline }: CommentRow): string {
   return offline > 0 ? `${ready}/${total}, ${offline} offline` : `${ready}/${total}`;
 }
 
-/** The full SHA: GitHub shortens and links it. Anything else that Fleet may show as a commit is text. */
+/** The full SHA, which GitHub shortens and links. Any other value is shown as plain text. */
 function commit(sha: string): string {
   return /^[0-9a-f]{7,64}$/.test(sha) ? sha : name(sha);
 }

@@ -83,7 +83,7 @@ export function reportedMetadata({
   return { ...(hasSome(labels) && { labels }), ...(hasSome(annotations) && { annotations }) };
 }
 
-/** The pull requests that came and went, as a message has them. */
+/** The added and removed pull requests, as fields of a message. */
 export function reportedMoves({
   pullRequests,
   arrivedPullRequests: arrived,

@@ -20,7 +20,7 @@ const wrappers = [
   /^rpc error$/,
 ];
 
-/** `State(n) [Cluster ns/name: message]` and `State(n) [Bundle name: message]`, as Fleet sums up what is not ready. */
+/** `State(n) [Cluster ns/name: message]` and `State(n) [Bundle name: message]`, Fleet's summaries of unready objects. */
 const aggregate =
   /^(ErrApplied|NotReady|Modified|OutOfSync|Pending|WaitApplied|Missing|Orphaned)\(\d+\) \[(?:Cluster|Bundle) [^\s:\]]+(?:: (.*))?\]$/s;
 
@@ -34,7 +34,10 @@ export function errorLine(message: string): string {
   return rephrase(unwrap(oneLine(withoutAdvice(own))));
 }
 
-/** The whole message for a fenced block: line ends kept, at most `max` code points, and no dump of a live object (it may be a Secret's). */
+/**
+ * The whole message for a fenced block, with line ends, in at most `max` code points. Dumps of live objects are removed, because
+ * they may hold a Secret's values.
+ */
 export function errorBlock(message: string, max: number = limits.conditionMessageMax): string {
   return cut(withoutDump(printable(message.slice(0, 4 * max))).trim(), max);
 }
@@ -106,7 +109,7 @@ function unwrap(line: string): string {
   }
 }
 
-/** Turns the best known sentences into shorter ones; each rule has a recording or a source beside its test. */
+/** Shortens well-known error messages; each rule has a recording or a source beside its test. */
 function rephrase(line: string): string {
   return (
     withoutDump(line)

@@ -3,7 +3,7 @@ import type { MessageRollout } from "./message.ts";
 import { countReady, progress } from "./progress.ts";
 import type { Sentence } from "./sentence.ts";
 
-/** Why a rollout failed: which clusters, or at which step, and the essence of what Fleet said. */
+/** Explains why a rollout failed: the clusters or the step, and the cause from Fleet's message. */
 export function failureSentence(rollout: MessageRollout): Sentence {
   const { failure, clusters } = rollout;
   if (failure === null) return { head: `Failed; ${countReady(rollout)}` };

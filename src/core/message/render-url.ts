@@ -37,7 +37,7 @@ function pathOf(url: string): readonly string[] {
   return path.split("/");
 }
 
-/** As URLs are read (WHATWG): `%2e` is a dot too. */
+/** URL parsers (WHATWG) also read `%2e` as a dot. */
 function isDots(segment: string): boolean {
   return /^(?:\.|%2e){1,2}$/i.test(segment);
 }

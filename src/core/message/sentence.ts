@@ -2,13 +2,13 @@ import { limits } from "../limits.ts";
 import { cut, lengthOf } from "../template/cut.ts";
 import { listNames } from "./names.ts";
 
-/** A sentence of three parts: `head: names: reason`. Only the head is never shortened for the others. */
+/** A sentence of three parts: `head: names: reason`. Names and reason are shortened before the head. */
 export interface Sentence {
   readonly head: string;
   readonly names?: readonly string[];
   /** The total number, if `names` is incomplete. */
   readonly count?: number;
-  /** One line: from `errorLine` or of our own making. */
+  /** One line: from `errorLine` or our own text. */
   readonly reason?: string;
 }
 

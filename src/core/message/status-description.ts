@@ -13,7 +13,7 @@ export interface CommitState {
   readonly description: string;
 }
 
-/** The status on `message.commit`. For GitRepoRolledBack that is the newer commit, which went away. */
+/** The status on `message.commit`. For GitRepoRolledBack that is the newer commit, which was rolled back. */
 export function statusDescription(message: Message): CommitState {
   const { rollout } = message;
   const { gitRepos } = rollout;
@@ -36,7 +36,7 @@ export function statusDescription(message: Message): CommitState {
     case "ClusterOnline":
     case "GitRepoUnreadable":
     case "GitRepoReadable":
-      // Refused by schema for every destination that shows a status.
+      // The schema refuses these events for every destination that shows a status.
       throw new Error(`${message.event} has no commit status`);
     case "GitRepoRemoved":
       return commitState("error", { head: "GitRepo deleted before this commit was deployed" });

@@ -83,7 +83,7 @@ function reasonOf({ rollout: { failure } }: Message): Pick<Sentence, "reason"> {
   return failure === null ? {} : { reason: errorLine(failure.message) };
 }
 
-/** A whole sentence as the reason of another. */
+/** Uses a whole sentence as the `reason` of another sentence. */
 function reason({ gitRepo }: Message, sentence: Sentence): Pick<Sentence, "reason"> {
   return { reason: writeSentence({ ...sentence, head: rewordForHelmOp(gitRepo.name, sentence.head) }, limits.summaryMax) };
 }

@@ -58,7 +58,7 @@ interface BundleToReport {
   readonly division: Division;
   readonly reported: ReportedBundles;
   readonly bundle: BundleState;
-  /** Keys of the open streams whose BundleDeployment is there. */
+  /** Keys of the open streams whose BundleDeployment exists. */
   readonly present: Set<string>;
 }
 

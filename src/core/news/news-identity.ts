@@ -37,7 +37,7 @@ export function clusterSubject({ name }: { readonly name: string }): string {
   return `cluster/${name}`;
 }
 
-/** The stream of one cluster. Without the target: a cluster that moves between targets goes on in its stream. */
+/** The stream of one cluster. It has no target, so a cluster that moves between targets keeps its stream. */
 export function clusterIdentity({ notification, destination }: ReportingRule, cluster: Named): StreamIdentity {
   const subject = clusterSubject(cluster);
   return { notification, destination, gitRepoNamespace: cluster.namespace, gitRepoName: "", target: "", subject };

@@ -28,7 +28,7 @@ export const answerRoot: Root = new Map([["answer", null]]);
 
 /**
  * Finds all problems of a condition; empty if it is valid. Unknown names are errors, as in templates. Types are checked as far as
- * possible without an event: comparing a text with a number is always a mistake.
+ * possible without an event: comparing a string with a number is always a mistake.
  */
 export function checkCondition(source: string, root: Root = eventRoot): readonly ConditionProblem[] {
   let parsed: Parsed;
@@ -220,7 +220,7 @@ class Checker {
   }
 }
 
-/** Names that CEL itself has. */
+/** CEL's built-in type names. */
 const types = new Set(["bool", "bytes", "double", "int", "list", "map", "null_type", "string", "type", "uint"]);
 
 function constantShape(kind: string | undefined): Shape | null {

@@ -14,7 +14,7 @@ const charactersPerStep = 64;
  */
 export class ConditionMeter {
   #left = 0;
-  /** Compiled patterns, kept for one evaluation only: RE2 may store a state (1 KB) for nearly every letter that it reads. */
+  /** Compiled patterns, kept for one evaluation only: RE2 may store a state (1 KB) for nearly every character that it reads. */
   readonly #patterns = new Map<string, RE2JS>();
 
   /** Begins an evaluation. */
@@ -33,7 +33,7 @@ export class ConditionMeter {
     );
   }
 
-  /** Charges for an operation that reads whole texts but does not look into lists or objects. */
+  /** Charges for an operation that reads whole strings but does not look into lists or objects. */
   chargeTexts(values: readonly unknown[]): void {
     for (const it of values) {
       if (typeof it === "string" || it instanceof Uint8Array) this.charge(it.length / charactersPerStep);

@@ -62,7 +62,7 @@ export function compileCondition(source: string): Condition {
   };
 }
 
-/** CEL's integers are BigInt: a JavaScript number would be a double, and `5 / 2` something else. */
+/** CEL's integers are BigInt. A JavaScript number would be a double, which changes the result of `5 / 2`. */
 function asInput(value: unknown): unknown {
   if (typeof value === "number") return Number.isInteger(value) ? BigInt(value) : value;
   if (Array.isArray(value)) return value.map(asInput);

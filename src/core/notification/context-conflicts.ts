@@ -83,7 +83,7 @@ function ofTarget({ target, targets }: Rule): string {
   return targets.targets.length > 1 ? " of the clusters outside of all targets" : "";
 }
 
-/** Negative if the first goes before the other. */
+/** Negative if the first argument has priority. */
 export function byAge(one: Rule, other: Rule): number {
   const byCreation = one.creationMs - other.creationMs;
   if (byCreation !== 0) return byCreation;

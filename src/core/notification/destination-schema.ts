@@ -52,7 +52,7 @@ function complainOfTypes({ github, webhook }: WrittenDestination): Complaint[] {
   return [{ code: "DestinationType", message: "github and webhook are both set. Make one destination for each." }];
 }
 
-/** Every name of `events` (former-events.ts), as CEL has it: `__true__` is its name for the field `true`. */
+/** Every name of `events` (former-events.ts), in CEL's spelling: `__true__` is its name for the field `true`. */
 const eventsNames = ["events", ...formerEventsNames.map((it) => (it === "true" ? "__true__" : it))];
 const eventsCel: readonly CelRule[] = [
   ...eventsNames.map((field) => ({
@@ -89,7 +89,7 @@ export const destinationSchema = overridingSchema(secretSchema);
 /** A destination of a target of a ClusterNotification. */
 export const clusterTargetDestinationSchema = overridingSchema(clusterSecretSchema);
 
-/** A destination of a ClusterNotification: nothing is above it, so it is complete. */
+/** A destination of a ClusterNotification: it inherits nothing, so it must be complete. */
 export const clusterDestinationSchema = checked(z.strictObject({ ...common, ...types(clusterSecretSchema) }), {
   complain: (destination) => [...complainOfTypes(destination), ...incompletenessOf(destination)],
   cel: [

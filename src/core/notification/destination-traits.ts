@@ -25,6 +25,6 @@ export interface DestinationTraits {
   readonly repeatsMessage: boolean;
   /** The destination shows a row in a pull request's comment. The row is kept with the stream. */
   readonly keepsRow: boolean;
-  /** An outcome says which pull requests came in with it: history is asked for them. */
+  /** An outcome lists the pull requests that came in with the commit, which needs git history. */
   readonly namesPullRequests: boolean;
 }

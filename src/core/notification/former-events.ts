@@ -2,8 +2,9 @@ type Fields = Readonly<Record<string, unknown>>;
 type Path = readonly (string | number)[];
 
 /**
- * `events` was named `on` at first, and goes on working under that name. YAML 1.1, which kubectl and the API server read, takes the bare word `on` for
- * true: `on: [GitRepoReady]` is stored as `"true": [GitRepoReady]`. So the CRDs take all three, and everything after `withEvents` knows `events` alone.
+ * `on` is the former name of `events`, and still works. kubectl and the API server read YAML 1.1, in which a bare `on` means
+ * true: `on: [GitRepoReady]` is stored as `"true": [GitRepoReady]`. So the CRDs accept all three names. Code after `withEvents`
+ * sees only `events`.
  */
 export const formerEventsNames = ["on", "true"] as const;
 

@@ -17,9 +17,9 @@ export const storedAccount = z.object({
 
 /** An account that is used in place of Signalman's own App or token. Secrets are only named here, and read on use. */
 export interface GitHubAccount {
-  /** Base of the API, without a slash at its end; "": the GitHub that Signalman itself speaks to. */
+  /** The API's base URL, without a trailing slash; "" for Signalman's own GitHub. */
   readonly apiUrl: string;
-  /** Certificates of the authorities that are trusted there; absent: the system's. */
+  /** The CA certificates to trust for this API. Default: the system's. */
   readonly ca?: SecretReference;
   readonly credentials: GitHubCredentials;
 }

@@ -4,7 +4,7 @@ export interface GitHubSite {
   readonly apiUrl: string;
   /** Base URL of the web pages. */
   readonly webUrl: string;
-  /** The hosts of its repositories, as GitRepos name them: small letters, no port. */
+  /** The hosts of its repositories, as GitRepos name them: lowercase, no port. */
   readonly hosts: ReadonlySet<string>;
 }
 
@@ -32,12 +32,12 @@ export function siteOfApi(apiUrl: string): GitHubSite {
 
 export const gitHubCom = siteAtHost("github.com");
 
-/** The GitHub that Signalman itself speaks to, as the settings say. */
+/** Signalman's own GitHub, from its settings. */
 export function ownSite({ gheHost, gitHubApiUrl }: { gheHost: string; gitHubApiUrl: string }): GitHubSite {
   if (gheHost !== "") return siteAtHost(gheHost);
   if (gitHubApiUrl === "") return gitHubCom;
   const site = siteOfApi(gitHubApiUrl);
   const hasOwnRepositories = cloudHost.test(new URL(gitHubApiUrl).hostname) || gitHubApiUrl.endsWith("/api/v3");
-  // Any other base is another way to github.com, as through a gateway.
+  // Any other base URL is treated as a gateway to github.com.
   return hasOwnRepositories ? site : { ...site, hosts: new Set([...gitHubCom.hosts, ...site.hosts]) };
 }

@@ -20,7 +20,7 @@ const fieldsOf = (kind: "GitRepo" | "HelmOp") => ({
 const namespacesOf = (kind: "GitRepo" | "HelmOp") =>
   setOf(pattern("namespaces"), { max: limits.globsMax }).describe(`Patterns; one of them must match the ${kind}'s namespace.`);
 
-/** Which GitRepos a Notification is about. */
+/** Selects the GitRepos of a Notification. */
 export const gitReposSchema = z
   .strictObject(fieldsOf("GitRepo"))
   .partial()
@@ -32,7 +32,7 @@ export const clusterGitReposSchema = z
   .partial()
   .describe("The GitRepos to report. Default: all, in every namespace.");
 
-/** Which HelmOps a Notification is about beside its GitRepos. */
+/** Selects the HelmOps that a Notification reports in addition to its GitRepos. */
 export const helmOpsSchema = z
   .strictObject(fieldsOf("HelmOp"))
   .partial()

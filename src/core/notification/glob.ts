@@ -2,8 +2,8 @@
 export type Glob = (name: string) => boolean;
 
 /**
- * Compiles a pattern for names. `*` matches any letters or none, `?` exactly one, and every other character itself. A match takes
- * at most name × pattern steps: each `*` takes the first position at which the next part fits, with no backtracking.
+ * Compiles a pattern for names. `*` matches any characters or none, `?` exactly one, and every other character itself. A match
+ * takes at most name × pattern steps: each `*` takes the first position at which the next part fits, with no backtracking.
  */
 export function compileGlob(pattern: string): Glob {
   const [head = "", ...rest] = pattern.split("*");

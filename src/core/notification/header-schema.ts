@@ -83,7 +83,7 @@ function complain(headers: Record<string, string>): readonly Complaint[] {
 const celNames = (names: Readonly<Record<string, string>>) =>
   `(?i)^(${reservedPrefixes.join("|")}|(${Object.keys(names).join("|")})$)`;
 
-/** The name of a header whose value is a secret: `Authorization` may be one. */
+/** The name of a header whose value is a secret: `Authorization` is allowed here. */
 export const headerNameSchema = text({
   max: limits.headerNameMax,
   pattern: namePattern,

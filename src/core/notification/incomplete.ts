@@ -53,7 +53,7 @@ function unusedTls({ github }: WrittenDestination): readonly Complaint[] {
   return [{ code: "UnusedField", path: ["github", "tls"], message }];
 }
 
-/** One status cannot have the name of each of its GitRepos. */
+/** Refuses `gitRepo.name` in a group's context, because all GitRepos of the group share one status. */
 function splitGroup({ github }: WrittenDestination): readonly Complaint[] {
   const { group, context = "" } = github?.commitStatus ?? {};
   if (group !== "repository" || context === "" || !namesGitRepo(context)) return [];

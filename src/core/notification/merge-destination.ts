@@ -39,7 +39,7 @@ function mergeGitHub(upper: WrittenGitHub, lower: WrittenGitHub | undefined): Wr
   };
 }
 
-/** The fields that are there: `undefined` overrides nothing. */
+/** The fields that are set: `undefined` overrides nothing. */
 function given<T extends object>(fields: T): Partial<T> {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as Partial<T>;
 }

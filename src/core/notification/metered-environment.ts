@@ -45,7 +45,7 @@ function chargeCall(meter: ConditionMeter, name: string, values: readonly Value[
   else if (name === "@in") meter.chargeDeep(other);
   else meter.chargeTexts(values);
   if (name === "_+_") for (const it of values) if (isCelList(it)) meter.charge(it.size);
-  // In the worst case, a partial match starts at every letter.
+  // In the worst case, a partial match starts at every character.
   if (name === "contains" && typeof one === "string" && typeof other === "string")
     meter.charge((one.length * other.length) / 4_096);
   // Parsing a number takes quadratic time: each digit multiplies the value of all digits before it.

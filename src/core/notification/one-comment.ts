@@ -16,8 +16,8 @@ const shared = {
 type Shared = keyof typeof shared;
 
 /**
- * All targets of a Notification share the comment of a destination: two texts would overwrite each other, and two authors cannot edit one
- * comment.
+ * All targets of a Notification share a destination's comment, so they must agree on its body and account. Two bodies would
+ * overwrite each other, and two authors cannot edit one comment.
  */
 export function complainOfComments({ destinations, targets = [] }: WrittenDestinations): readonly Complaint[] {
   const inherited = new Set(destinations.map((it) => it.name));

@@ -7,7 +7,7 @@ import { clusterNotificationSchema, notificationSchema } from "./resource-schema
 import type { NotificationIdentity, Problem } from "./rule.ts";
 import { pathAsWritten, withEvents } from "./former-events.ts";
 
-/** `identity` is as far as it could be read: names may be "". */
+/** `identity` may be incomplete: a name that could not be read is "". */
 export type ParsedNotification =
   | { readonly kind: "valid"; readonly notification: Notification }
   | {

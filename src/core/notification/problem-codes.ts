@@ -1,8 +1,8 @@
 import type { TemplateProblemCode } from "../template/template-problem.ts";
 
 /**
- * Every code that a problem of a Notification may have, with what it means. Codes are stable: scripts and alerts may rely on them.
- * docs/troubleshooting.md explains exactly these.
+ * All problem codes of a Notification, with their meanings. Codes are stable: scripts and alerts may rely on them.
+ * docs/troubleshooting.md explains exactly these codes.
  */
 export const problemCodes = {
   AmbiguousYaml: "A word without quotes that kubectl reads as true or false",

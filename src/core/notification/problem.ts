@@ -10,7 +10,7 @@ import { contentOf, fieldsOf, isRequired, schemaAt } from "./schema-at.ts";
 type Issue = z.core.$ZodIssue;
 type Path = readonly (string | number)[];
 
-/** Fields that a ClusterNotification has and a Notification has not, with what to do. */
+/** Fields that only a ClusterNotification has, each with the remedy for a Notification that sets it. */
 const clusterOnly: Readonly<Record<string, string>> = {
   namespaces: "Only a ClusterNotification has it; a Notification is about the GitRepos of its own namespace.",
   namespace: "Only a ClusterNotification has it; a Notification reads the Secrets of its own namespace.",
@@ -74,7 +74,7 @@ function problemsOf(issue: Issue, place: Place): readonly Problem[] {
     case "too_small":
       return Array.isArray(value) ? [problem("TooFew", `The list is empty. Add an entry${orRemove(place)}.`)] : [];
     case "too_big":
-      // If a text is given for a list, zod reports the wrong type and also checks the text's length. Skip that second issue.
+      // If a string is given for a list, zod reports the wrong type and also checks the string's length. Skip that second issue.
       if (!Array.isArray(value)) return [];
       return [problem("TooMany", `${value.length} entries; at most ${String(issue.maximum)} are allowed. Remove some.`)];
     default:
@@ -93,7 +93,7 @@ function orRemove({ schema, path }: Place): string {
   return isRequired(schema, path) ? "" : ", or remove the field";
 }
 
-/** The remedy for an object that is null or a plain value. A text in its place was probably meant for one of its fields. */
+/** The remedy for an object that is null or a plain value. A string in its place was probably meant for one of its fields. */
 function fillObject(place: Place): string {
   const { needed, choice: required } = contentOf(place.schema, place.path);
   const fields = Object.keys(fieldsOf(schemaAt(place.schema, place.path)) ?? {});
@@ -159,7 +159,7 @@ const durationFields = new Set(["settle", "errorGrace", "notReadyDeadline", "max
 const secretFields = new Set<string | number>(["headers", "url", "urlSecretRef", "auth", "signing", "tls", "body"]);
 
 function shown(path: Path, value: unknown): string {
-  // A text in place of a webhook is probably its URL.
+  // A string in place of a webhook is probably its URL.
   const isSecret = value !== null && (path.at(-1) === "webhook" || path.some((it) => secretFields.has(it)));
   return isSecret && typeof value !== "object" ? (typeNames[typeof value] ?? "something else") : found(value);
 }

@@ -15,7 +15,7 @@ import { anyRepository, type RepositoryPolicy, settlePolicy } from "./repository
 import type { NotificationIdentity, Rule, Target, TargetSet } from "./rule.ts";
 
 export interface Resolution {
-  /** The rules for the Clusters of a namespace, suspended ones included; which GitRepos a Notification selects does not matter. */
+  /** The rules for the Clusters of a namespace, suspended ones included. A Notification's GitRepo selector is ignored. */
   clusterRulesOf(namespace: string): readonly Rule[];
   /** Problems that do not depend on a GitRepo, such as destinations that no level completes. These make no rules. */
   readonly problems: readonly NotificationProblem[];
@@ -155,7 +155,7 @@ function onceForEach(make: Resolution["rulesOf"]): Resolution["rulesOf"] {
   };
 }
 
-/** The levels that reach a GitRepo. */
+/** The levels that select a GitRepo. */
 interface Selection {
   readonly over: readonly Level[];
   readonly under: readonly Level[];
@@ -188,7 +188,7 @@ function levelsOf(notifications: readonly Notification[], kind: "Notification" |
     .map((notification) => ({ notification, selects: compileMatcher(notification) }));
 }
 
-/** Rules are made for each GitRepo; conditions are kept as long as the Notifications are the same. */
+/** Caches compiled conditions until a Notification changes, because many rules share a condition. */
 function compileOnce(): RuleFrame["conditionOf"] {
   const known = new Map<string, Condition>();
   return (source) => {

@@ -48,8 +48,8 @@ export interface TargetSet {
 }
 
 /**
- * One destination of one Notification for one target, resolved: every default filled in, every level applied. Everything after `core/notification`
- * reads rules and never a Notification.
+ * One destination of one Notification for one target, with all defaults and levels applied. Code after `core/notification` reads
+ * only rules, never a Notification.
  */
 export interface Rule {
   readonly notification: NotificationIdentity;

@@ -11,7 +11,7 @@ export function schemaAt(schema: z.core.$ZodType, path: readonly PropertyKey[]):
   return current;
 }
 
-/** The fields of an object's schema; null if it is no object with fields of its own. */
+/** The fields of an object's schema; null if it is not an object with fields of its own. */
 export function fieldsOf(schema: z.core.$ZodType | null): Readonly<Record<string, z.core.$ZodType>> | null {
   return schema instanceof z.ZodObject ? schema.shape : null;
 }

@@ -3,7 +3,7 @@ import { limits } from "../limits.ts";
 import type { ProblemCode } from "./problem-codes.ts";
 import { printable } from "./found.ts";
 
-/** A rule of the API server's, in CEL. `fieldPath` names the field that the rule is about, below the schema that has it. */
+/** A CEL validation rule for the API server. `fieldPath` names the checked field, relative to the rule's schema. */
 export interface CelRule {
   readonly rule: string;
   readonly message: string;
@@ -74,7 +74,7 @@ interface TextOptions {
   readonly cel?: readonly CelRule[];
 }
 
-/** A text with bounds, a pattern, and an error that says what is allowed. */
+/** A string with bounds, a pattern, and an error that says what is allowed. */
 export function text(options: TextOptions): z.ZodString {
   const { min = 1, max, pattern, code, allowed, isSecret = false, complain, cel = [] } = options;
   const form = pattern === undefined ? null : new RegExp(pattern, "u");
@@ -93,7 +93,7 @@ export function text(options: TextOptions): z.ZodString {
   });
 }
 
-/** A list that may not name the same thing twice; sent to the API server as a set. */
+/** A list without duplicates; sent to the API server as a set. */
 export function setOf<S extends z.ZodType>(item: S, { max }: { max: number }): z.ZodArray<S> {
   const schema = checked(z.array(item).min(1).max(max), {
     complain: (values) => {
@@ -111,7 +111,7 @@ export function setOf<S extends z.ZodType>(item: S, { max }: { max: number }): z
   return schema.meta({ "x-kubernetes-list-type": "set" });
 }
 
-/** A map of texts with at most `max` entries. */
+/** A map of strings with at most `max` entries. */
 export function mapOf(
   key: z.ZodString,
   value: z.ZodString,

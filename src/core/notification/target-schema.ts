@@ -14,7 +14,7 @@ const resourceName = (what: string) =>
     allowed: `the name of ${what}. Use lowercase letters, digits, "-" and "."`,
   });
 
-/** Rancher takes display names as people write them. */
+/** Rancher's display names are free text. */
 const clusterName = text({
   max: limits.labelValueMax,
   pattern: "^[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$",

@@ -4,7 +4,7 @@ import { durationPattern, formatDuration, parseDuration } from "./duration.ts";
 import { found } from "./found.ts";
 import { text } from "./schema-parts.ts";
 
-/** A duration as a text, between two bounds (milliseconds, both included). */
+/** A duration string between two bounds (milliseconds, both included). */
 export function durationText({ minMs, maxMs }: { minMs: number; maxMs: number }): z.ZodString {
   const [min, max] = [formatDuration(minMs), formatDuration(maxMs)];
   return text({

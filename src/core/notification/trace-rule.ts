@@ -119,7 +119,7 @@ function at(value: unknown, path: Path): unknown {
   return path.reduce<unknown>((it, key) => (it as Readonly<Record<string | number, unknown>> | undefined)?.[key], value);
 }
 
-/** The rule's fields that can be defaults. Empty texts are left out. */
+/** The rule's fields that can be defaults. Empty strings are left out. */
 function defaultsOf({ events, order, config }: Rule): readonly TracedField[] {
   const byDefault = (field: Path, value: unknown): TracedField => ({ field, value, from: null });
   const both = [byDefault(["events"], [...events]), byDefault(["order"], order)];

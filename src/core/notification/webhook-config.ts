@@ -13,7 +13,7 @@ export type WebhookAuth =
   | { readonly kind: "basic"; readonly username: SecretReference; readonly password: SecretReference }
   | { readonly kind: "header"; readonly name: string; readonly secret: SecretReference };
 
-/** Requests are signed with both, so that a receiver may know either of them while the secret is changed (Standard Webhooks 1.0). */
+/** Requests are signed with both secrets, so that a receiver can use either during a rotation (Standard Webhooks 1.0). */
 export interface WebhookSigning {
   readonly current: SecretReference;
   readonly previous: SecretReference | null;
@@ -30,7 +30,7 @@ export interface WebhookConfig {
   readonly type: "webhook";
   /** A template; scheme and host are written out in it. "" if `urlSecret` is set. */
   readonly url: string;
-  /** Set if the URL is a secret; no template then. */
+  /** Set if the URL is in a Secret. Such a URL is not a template. */
   readonly urlSecret: SecretReference | null;
   readonly method: WebhookMethod;
   /** Values are templates. */
@@ -48,7 +48,7 @@ export interface WebhookConfig {
   readonly timeoutMs: number;
 }
 
-/** Requests of these methods have no content (RFC 9110 §9.3.1: a body of theirs means nothing, and some servers refuse it). */
+/** False for methods whose requests have no body (RFC 9110 §9.3.1: a body has no meaning, and some servers refuse it). */
 export function hasBody(method: WebhookMethod): boolean {
   return method !== "GET" && method !== "HEAD";
 }

@@ -78,9 +78,11 @@ function complainOfUrl(value: string, remedy: string): Complaint | null {
 
 const inserted = /\{\{[^{}]*\}\}/g;
 
-/** True if host and port are usable. DNS allows labels of 1 to 63 letters and names of up to 253. No server listens on port 0. */
+/**
+ * True if host and port are usable. DNS allows labels of 1 to 63 characters and names of up to 253. No server listens on port 0.
+ */
 function hasHost(value: string): boolean {
-  // URL takes `https:///x` for `https://x`; other parsers do not.
+  // `URL` reads `https:///x` as `https://x`; other parsers do not.
   const url = /^https?:\/\/[^/?#:]/u.test(value) ? URL.parse(value.replaceAll(inserted, "x")) : null;
   if (url === null || url.port === "0") return false;
   const name = url.hostname.replace(/\.$/, "");

@@ -1,4 +1,4 @@
-/** Asks whether moments have passed, and keeps the next one that has not: when the answers may change by time alone. */
+/** Checks whether deadlines have passed, and remembers the next one: the time at which a result may change without input. */
 export class Alarm {
   readonly now: number;
   #nextMs = Infinity;
@@ -7,7 +7,7 @@ export class Alarm {
     this.now = now;
   }
 
-  /** The next moment that was asked about and has not passed; Infinity if none. */
+  /** The earliest checked deadline that has not passed; Infinity if none. */
   get nextMs(): number {
     return this.#nextMs;
   }

@@ -1,8 +1,8 @@
 import type { ReasonCode } from "./rollout.ts";
 
 /**
- * One clause of the rule that says when a commit is deployed (fleet-facts §1.3). The rule is a list of them, so that a test can leave one out
- * and show what goes wrong then.
+ * One clause of the rule that decides when a commit is deployed (fleet-facts §1.3). The rule is a list of clauses, so that a test
+ * can omit one and show why it is needed.
  */
 export interface Clause<Subject> {
   /** The name in fleet-facts: "job", "nonModified", … Unique in its list. */

@@ -84,7 +84,7 @@ function overdue(
     // Not failures: a missed Job with all bundles labelled (a poll will confirm it), and a commit with nothing to deploy.
     if (code === "JobNotSeen" && isLabelled) continue;
     if (code === "NoBundles" && memory.appliedMs !== Infinity) continue;
-    // It may be another target's cluster that is not available.
+    // The unavailable cluster may belong to another target.
     if (code === "BundlePartitions" && tally.isPartial) continue;
     const isOver = alarm.passed(Math.max(sinceMs, memory.progressMs) + timing.notReadyDeadlineMs);
     if (isOver && (found === null || rankOf(code) < rankOf(found.code))) found = candidate;

@@ -13,7 +13,7 @@ import type { Tally } from "./tally-clusters.ts";
 export interface Findings {
   /** Ordered by importance, at most `limits.reasonsMax`; empty if the whole rule holds. */
   readonly reasons: readonly Reason[];
-  /** All of rules A and B that does not hold, in this order. */
+  /** The broken clauses of rules A and B, in this order. */
   readonly ofRollout: readonly Reason[];
   /** Since when the whole rule holds; Infinity if it does not. */
   readonly heldSinceMs: number;
@@ -39,7 +39,7 @@ export function findReasons(scope: Scope, tally: Tally, now: number): Findings {
   return { reasons: reasons.slice(0, limits.reasonsMax), ofRollout, heldSinceMs };
 }
 
-/** Bundles keep the shard that their GitRepo had when its last Job ran: after it has moved, the next Job brings them along. */
+/** Bundles keep the shard that their GitRepo had at its last Job. After a move, the next Job moves them to the new shard. */
 function whereBundlesAre({ view, memory }: Scope, now: number): ReasonCode {
   const isJobDue = memory.job.outcome === "unfinished" || now < memory.startedMs + limits.watchLagMs;
   return view.gitRepo.hasDeployments && !isJobDue ? "BundlesElsewhere" : "NoBundles";

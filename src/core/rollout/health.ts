@@ -6,13 +6,13 @@ import type { ReasonCode } from "./rollout.ts";
  * The state of one Bundle or BundleDeployment for the rollout's commit: **ok** (`code` null) or **broken** for a reason. `follow`
  * makes the transitions.
  *
- * - `okMs`: since when it is ok without a break. The hold counts from here.
- * - `brokenMs`: since when it is broken. Deadlines count from here. A recovery of seconds does not reset it; new work (a changed
- *   deploymentID) and the end of an excused wait do.
- * - `unhealthyMs` adds up if it has **relapsed**: resources that were ready fail again and again, for longer than they are healthy in
+ * - `okMs`: the time when the object last became ok. The hold counts from here.
+ * - `brokenMs`: the time when it broke. Deadlines count from here. A recovery of seconds does not reset this time; new work (a
+ *   changed deploymentID) and the end of an excused wait do.
+ * - `unhealthyMs` adds up if it has **relapsed**: resources that were ready fail repeatedly, for longer than they are healthy in
  *   between (a crash loop).
- * - `errorMs`: since when applying fails. The agent's retries hide the error briefly and do not reset it; success, a wait for a
- *   dependency and new work do.
+ * - `errorMs`: the time when applying began to fail. The agent's retries hide the error briefly and do not reset this time;
+ *   success, a wait for a dependency and new work do.
  */
 export interface Health {
   code: ReasonCode | null;
@@ -35,7 +35,7 @@ export interface Health {
   /** Infinity while nothing fails. */
   errorMs: number;
   errorMessage: string;
-  /** A resource has failed and is not on its way (`nonReadyStatus[].summary.error`). */
+  /** A resource has failed and is not progressing (`nonReadyStatus[].summary.error`). */
   isResourceError: boolean;
   /** BundleDeployments only: the last deploymentID seen, "" before. */
   deploymentId: string;
@@ -44,7 +44,7 @@ export interface Health {
   /** Only the first change of the deploymentID and the first ok count as progress, so that progress cannot repeat for ever. */
   hasMoved: boolean;
   hasBeenOk: boolean;
-  /** Of a BundleDeployment: the agent had something to do, or failed at it, since the rollout began or this process looked. */
+  /** BundleDeployments only: the agent had work, or failed at it, since the rollout began or this process first saw it. */
   hasWorked: boolean;
 }
 
@@ -54,7 +54,7 @@ export interface Trouble {
   readonly errorMs: number;
   /** 0 unless the BundleDeployment had relapsed. */
   readonly unhealthyMs: number;
-  /** See `RolloutMemory.unanswered`; null if the agent was heard. */
+  /** See `RolloutMemory.unanswered`; null if the agent has answered. */
   readonly givenMs: number | null;
 }
 
@@ -80,14 +80,14 @@ export function newHealth(deploymentId: string, trouble: Trouble | undefined): H
   };
 }
 
-/** Waits that are no failure, however long. */
+/** Waits that are not failures, however long they last. */
 export const isExcused: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
   "Paused",
   "DependencyWait",
   "OffSchedule",
   "WaitingForValues",
 ]);
-/** Codes under which an error that was seen before still stands: the agent is about to try again, or has not said yet. */
+/** Codes that keep an earlier error: the agent is about to retry, or has not reported yet. */
 const keepsError: ReadonlySet<ReasonCode> = new Set<ReasonCode>(["WaitApplied", "OutOfSync", "BundleNotObserved"]);
 const isWork: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
   "OutOfSync",

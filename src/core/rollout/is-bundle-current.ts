@@ -7,8 +7,9 @@ export interface BundleSubject {
 }
 
 /**
- * Rule B: a bundle has the commit and Fleet's controller has brought it to all of its targets (fleet-facts §1.3). `partitions[].unavailable` lags
- * one reconcile and stays 0 while paused, and up to Fleet 0.15 the status can describe the old content (W3): B alone is never enough.
+ * Rule B: a bundle has the commit, and Fleet's controller has passed it to all of its targets (fleet-facts §1.3). B alone is
+ * never enough: `partitions[].unavailable` lags one reconcile and stays 0 while paused, and up to Fleet 0.15 the status can
+ * describe the old content (W3).
  */
 export const bundleClauses: readonly Clause<BundleSubject>[] = [
   {
@@ -31,7 +32,7 @@ export const bundleClauses: readonly Clause<BundleSubject>[] = [
   ...partitionClauses(),
 ];
 
-/** Clauses about all of a bundle's clusters together, which say nothing about some of them (a target of a Notification). */
+/** Clauses about all of a bundle's clusters together. They do not apply to a subset, such as a Notification's target. */
 export const partitionClauseNames: ReadonlySet<string> = new Set(partitionClauses().map((it) => it.name));
 
 function partitionClauses(): readonly Clause<BundleSubject>[] {

@@ -12,8 +12,8 @@ export interface ConfirmedSubject {
 }
 
 /**
- * Confirmation: the Job clones the branch's head and not the commit that it is named after, so what was deployed is that commit only if the
- * head was still the commit afterwards (fleet-facts §1.3).
+ * Confirmation: the Job clones the branch's head, not the commit that it is named after. So the deployed content is that commit
+ * only if the commit was still the head afterwards (fleet-facts §1.3).
  */
 export const confirmedClauses: readonly Clause<ConfirmedSubject>[] = [
   {
@@ -32,7 +32,7 @@ export const confirmedClauses: readonly Clause<ConfirmedSubject>[] = [
     broken: ({ gitRepo }) => (gitRepo.branch !== "" && gitRepo.revision !== "" ? broken("BranchAndRevision") : null),
   },
   {
-    // A revision that was just changed can get a Job under the old commit's name first (fleet-facts §1.5); the next poll ends that.
+    // After a revision changes, a Job may be named after the old commit until the next poll (fleet-facts §1.5).
     name: "revision",
     broken: ({ gitRepo, commit }) => (isSha(gitRepo.revision) && gitRepo.revision !== commit ? broken("AwaitingPoll") : null),
   },
@@ -48,7 +48,7 @@ export function isPollTooLate({ pollingDisabled, pollingIntervalMs }: GitRepoRec
   return pollingDisabled || pollingIntervalMs > limits.confirmingPollMaxMs;
 }
 
-/** Fleet takes 40 or 64 hex digits for a commit without asking the remote (fleet-facts §1.4). */
+/** Fleet treats 40 or 64 hex digits as a commit without asking the remote (fleet-facts §1.4). */
 export function isSha(revision: string): boolean {
   return /^(?:[0-9a-f]{40}|[0-9a-f]{64})$/.test(revision);
 }

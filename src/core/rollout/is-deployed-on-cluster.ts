@@ -7,9 +7,9 @@ export interface ClusterSubject {
 }
 
 /**
- * Rule C: one bundle runs on one cluster with the commit's content (fleet-facts §1.3). `status.display.state` and `GetDeploymentState`
- * do not help: they are one update behind, or Ready while all three ids are old (W4). The order matters, because the first broken
- * clause is reported.
+ * Rule C: one bundle runs on one cluster with the commit's content (fleet-facts §1.3). `status.display.state` and
+ * `GetDeploymentState` do not help: they are one update behind, or Ready while all three ids are old (W4). The order matters,
+ * because the first broken clause is reported.
  */
 export const clusterClauses: readonly Clause<ClusterSubject>[] = [
   {
@@ -81,7 +81,7 @@ export const clusterClauses: readonly Clause<ClusterSubject>[] = [
   },
 ];
 
-/** Live resources differ and nothing else is wrong: Fleet then also says Ready=False. */
+/** The clauses that break if only live resources differ. Fleet then also reports Ready=False. */
 const modifiedClauseNames: ReadonlySet<string> = new Set(["nonModified", "readyCondition"]);
 
 /** The first thing that keeps the content from running there; null if nothing does. */
@@ -89,7 +89,7 @@ export function whyNotDeployed(subject: ClusterSubject, clauses = clusterClauses
   return firstBroken(clauses, subject);
 }
 
-/** True if the whole of rule C holds but for live resources that differ from the commit. */
+/** True if the whole of rule C holds except for live resources that differ from the commit. */
 export function isOnlyModified(subject: ClusterSubject, clauses = clusterClauses): boolean {
   return (
     !subject.deployment.nonModified &&

@@ -16,7 +16,7 @@ export interface Judgement {
   readonly wantsBranchHeadAfterMs: number | null;
 }
 
-/** Says how far the rollout is, all clusters together. */
+/** Judges the rollout on all clusters together. */
 export function judge({ view, memory, timing, modified }: Subject & Standards, now: number): Judgement {
   const whole: TargetStandards = { timing, modified, target: "" };
   const [judgement] = judgeTargets({ view, memory, targets: [whole], claimOn: () => wholeClaim }, now).values();
@@ -72,7 +72,7 @@ function judgeScope(scope: Scope, tally: Tally, alarm: Alarm): Judgement {
   };
 }
 
-/** The one place that says the phase. */
+/** The only function that decides the phase. */
 function phaseOf(
   { failure, findings, settleMs }: { failure: boolean; findings: Findings; settleMs: number },
   alarm: Alarm,

@@ -52,11 +52,11 @@ export interface RolloutMemory {
   firstAppliedPollMs: number;
   confirmedMs: number;
   branchHead: BranchHead | null;
-  /** A commit that Fleet polled and does not take (Accepted=False), and since when. */
+  /** A commit that Fleet polled but refuses (Accepted=False), and since when. */
   refused: { readonly commit: string; readonly sinceMs: number } | null;
   /** Since when each part of rule A does not hold. */
   readonly waits: Map<ReasonCode, number>;
-  /** Since when there are as many BundleDeployments as the Bundles want, and since when not. */
+  /** The time since which the number of BundleDeployments matches the Bundles, and the time since which it does not. */
   countsMs: number;
   countsBrokenMs: number;
 
@@ -67,7 +67,7 @@ export interface RolloutMemory {
   readonly unanswered: Map<string, number>;
   /** Troubles restored after a restart, by `troubleKey`. Each is applied when its object is seen again. */
   troubles: ReadonlyMap<string, Trouble>;
-  /** The version of the view's change log that was seen; -1: everything is to be looked at. */
+  /** The version of the view's change log that was seen; -1: all objects must be read. */
   version: number;
   trackedMs: number;
 }
@@ -78,14 +78,14 @@ export interface JobMemory {
   /** `status.completionTime`; 0 if it was not seen. */
   completedMs: number;
   uid: string;
-  /** Ended Jobs of the view that were looked at. */
+  /** The number of the view's ended Jobs that were already processed. */
   endedCount: number;
-  /** `status.lastPollingTriggered` when a Job was last missed: a later poll can stand for it. */
+  /** `status.lastPollingTriggered` when a Job was last missed: a later poll can replace that Job. */
   missedPollMs: number;
 }
 
 export interface PollMemory {
-  /** The newest `status.lastPollingTriggered` seen: a whole-status write can take it back (seen). */
+  /** The newest `status.lastPollingTriggered` seen. A write of the whole status was observed to set it back. */
   newestMs: number;
   pollingCommit: string;
   /** Since when polls were seen to fail; Infinity if they do not. */

@@ -1,6 +1,6 @@
 import type { GitRepoRecord } from "../fleet/record.ts";
 
-/** One attempt to bring one commit of a GitRepo to its clusters. */
+/** One attempt to deploy one commit of a GitRepo to its clusters. */
 export interface RolloutKey {
   readonly gitRepoUid: string;
   readonly commit: string;
@@ -9,14 +9,15 @@ export interface RolloutKey {
 }
 
 /**
- * deploying: on its way, or waiting (`waitingFor` says for what) · ready: deployed by the rule of fleet-facts §1.3 and held for `settle`
- * · failed: Fleet will not mend it by itself, or has not within its grace.
+ * - deploying: in progress, or waiting (see `waitingFor`).
+ * - ready: deployed by the rule of fleet-facts §1.3, and held for `settle`.
+ * - failed: Fleet will not fix the problem by itself, or has not fixed it within the grace period.
  */
 export type RolloutPhase = "deploying" | "ready" | "failed";
 
 /** A reason why a rollout is not ready: the clause, its subject, and since when. Texts for people are made in `core/message`. */
 export interface Reason {
-  /** Stable code: one for each clause of the rule, e.g. "JobUnfinished", "AwaitingPoll", "BundleCommit", "WaitApplied", "Paused". */
+  /** A stable code for each clause, e.g. "JobUnfinished", "AwaitingPoll", "BundleCommit", "WaitApplied", "Paused". */
   readonly code: ReasonCode;
   readonly bundle: string;
   /** Display name of the cluster; "" if the reason is about no cluster. */
@@ -108,10 +109,7 @@ export interface GitRepoCounts {
   readonly waitingNames: readonly string[];
 }
 
-/**
- * The verdict about one rollout in one scope (GitRepo × target). A value: everything downstream (events, messages, `explain`) is derived
- * from it and from nothing else.
- */
+/** The verdict on one rollout in one scope (GitRepo × target). Events, messages and `explain` derive from this value alone. */
 export interface Rollout {
   readonly gitRepo: GitRepoRecord;
   /** "" for the unnamed target. */

@@ -28,7 +28,7 @@ export function confirmedSubject(memory: RolloutMemory, gitRepo: GitRepoRecord, 
   return { gitRepo, commit: key?.commit ?? "", confirmedMs, isHeadMoved };
 }
 
-/** A Job was missed (a restart, a gap in the watch): a later poll and the labels of all bundles must do (fleet-facts §1.3). */
+/** If a Job was missed (a restart, a watch gap), a later poll and the labels of all bundles replace it (fleet-facts §1.3). */
 function isAppliedWithoutJob(memory: RolloutMemory, { gitRepo, bundles }: GitRepoView, now: number): boolean {
   if (now < memory.startedMs + limits.watchLagMs || bundles.size === 0) return false;
   if (!isPollTooLate(gitRepo) && memory.polls.newestMs <= memory.job.missedPollMs) return false;

@@ -36,7 +36,7 @@ interface ClusterStatus {
   status: Status;
 }
 
-/** A scope that is being tallied, with the moments that matter to it. */
+/** A scope that is being tallied, with its deadlines. */
 interface Counted {
   readonly scope: Scope;
   readonly alarm: Alarm;
@@ -56,8 +56,8 @@ interface Count extends Counted {
 type Seen = { readonly deployment: BundleDeploymentRecord; readonly health: Health };
 
 /**
- * Goes over all BundleDeployments of one GitRepo once and counts each in the scope of its target; a target that is not among the scopes counts
- * nowhere. A cluster that may be any target's (`Division.claimOn`) keeps all of them from being ready, and is no failure.
+ * Counts each BundleDeployment of one GitRepo in the scope of its target, in one pass. Targets without a scope are skipped. A
+ * cluster whose target is unknown (`Division.claimOn`) keeps all targets from being ready, but is not a failure.
  */
 export function tallyClusters(
   scopes: readonly Counted[],

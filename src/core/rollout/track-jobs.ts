@@ -58,7 +58,7 @@ function deniesFailure({ gitJobStatus, pollingCommit }: GitRepoRecord): boolean 
   return gitJobStatus !== "Failed" && pollingCommit !== "";
 }
 
-/** Fleet names a Job after its commit, so there is at most one; an older generation's that still runs or failed counts as well. */
+/** Fleet names a Job after its commit, so there is at most one. A running or failed Job of an older generation counts too. */
 function presentJob(view: GitRepoView, commit: string): JobRecord | null {
   let found: JobRecord | null = null;
   for (const job of view.jobs.values()) {

@@ -6,7 +6,7 @@ import { type RolloutMemory, troubleKey } from "./memory.ts";
 import { type Health, follow, newHealth } from "./health.ts";
 import { followAnswer, reportedByAgent, newlyCheckedIn, ofFormerWork } from "./track-answers.ts";
 
-/** Follows the Bundles and BundleDeployments that came, changed or went since the last time (all of them after a new rollout began). */
+/** Follows the Bundles and BundleDeployments added, changed or deleted since the last call, or all if the rollout is new. */
 export function followObjects(memory: RolloutMemory, view: GitRepoView, now: number): void {
   const changed = memory.version === -1 ? null : view.changes.since(memory.version);
   if (changed === null) followAll(memory, view, now);
@@ -111,7 +111,7 @@ function noteChanged(memory: RolloutMemory): void {
   if (!memory.hasHeld) memory.isChanged = true;
 }
 
-/** Since when there are as many BundleDeployments as the Bundles want: more or fewer means that some cluster cannot be seen yet. */
+/** Tracks whether the number of BundleDeployments matches the Bundles. A mismatch means that a cluster is not visible yet. */
 function followCounts(memory: RolloutMemory, view: GitRepoView, now: number): void {
   let desired = 0;
   for (const { desiredReady } of view.bundles.values()) desired += desiredReady;

@@ -13,7 +13,7 @@ import type { GitRepoRecord, GitRepoReference } from "../fleet/record.ts";
  * of a stream, the later one counts.
  */
 export interface Handover {
-  /** GitRepos that came and are not taken over yet, by uid. */
+  /** GitRepos that arrived in this shard and are not taken over yet, by uid. */
   readonly arrivals: Map<string, Arrival>;
   /** True while a `takeOver` effect is unanswered. Only one runs at a time, for all arrivals that are due. */
   isInFlight: boolean;

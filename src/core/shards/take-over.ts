@@ -29,7 +29,7 @@ export function leave({ handover }: ShardState, { uid, namespace, name, repo }: 
   handover.elsewhere.set(`${namespace}/${name}`, { uid, namespace, repo });
 }
 
-/** The GitRepo has come into this shard: made, moved, or listed at the start. */
+/** Records that a GitRepo arrived in this shard: it was created, moved, or listed at the start. */
 export function arrive({ handover }: ShardState, gitRepo: GitRepoRecord): void {
   handover.elsewhere.delete(nameOf(gitRepo));
   handover.arrivals.set(gitRepo.uid, { gitRepo, sinceMs: Infinity, askAtMs: 0, outcome: "" });

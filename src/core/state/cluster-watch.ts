@@ -1,10 +1,10 @@
-/** When the clusters are looked at. */
+/** The schedule for checking clusters. */
 export interface ClusterWatch {
-  /** Infinity: nothing to look for. */
+  /** Infinity if no check is due. */
   dueMs: number;
   lookedMs: number;
   /** Since when this process knows the clusters. */
   syncedMs: number;
-  /** How far our time is ahead of the date by which agents check in. */
+  /** How far the core's time is ahead of the system clock, by which check-ins are dated. */
   aheadMs: number;
 }

@@ -50,7 +50,7 @@ export interface CoreState {
   isReportDue: boolean;
 }
 
-/** `repositoryPolicy` is asked of every GitRepo before anything is written for it on GitHub. */
+/** `repositoryPolicy` is checked for every GitRepo before anything is written for it on GitHub. */
 export function newCoreState({
   shard,
   repositoryPolicy,

@@ -25,7 +25,7 @@ function isSelectedByLabels({ notifications }: CoreState, identity: StreamIdenti
   return known !== null && selectsWithLabels(known, { namespace: identity.gitRepoNamespace, name: identity.gitRepoName });
 }
 
-/** After a restart the labels of a GitRepo that is gone are not known: a rule of a Notification that selects by them is not found. */
+/** After a restart, a deleted GitRepo's labels are unknown, so this lookup misses rules that select by label. */
 export function ruleWithoutLabels(state: CoreState, identity: StreamIdentity & { repo: string }): Rule | null {
   const gitRepo = {
     namespace: identity.gitRepoNamespace,

@@ -1,7 +1,7 @@
 import { fieldNames, type Shape } from "./shape.ts";
 import type { CallExpression, HelperName } from "./syntax.ts";
 
-/** A helper's arguments, as far as they are known before there is an event; null: refused already. */
+/** The static shapes of a helper's arguments; null for an argument that was already refused. */
 type Shapes = readonly (Shape | null)[];
 
 const text: Shape = { kind: "text" };

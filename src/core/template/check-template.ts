@@ -173,7 +173,7 @@ class Checker {
   }
 }
 
-/** "There is no field …", and what was probably meant: a name that is nearly the same, or the same name elsewhere in the context. */
+/** "There is no field …", with a suggestion: a similar name, or the same name elsewhere in the context. */
 function unknownField(
   path: PathExpression,
   { root, shape, part, reached }: { root: Shape; shape: Shape; part: string; reached: string },

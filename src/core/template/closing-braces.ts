@@ -1,6 +1,6 @@
 /**
- * Finds each `}` that follows the end of a tag at once, as in `{"text": {{json summary}}}`, and masks it by one character that the source does
- * not have, so that every position stays what it was. Reads tags as Handlebars' lexer does: comments, strings and [segments] may hold braces.
+ * Masks each `}` that directly follows a tag, as in `{"text": {{json summary}}}`. The mask is one character that is not in the
+ * source, so positions do not change. Reads tags like Handlebars' lexer: comments, strings and [segments] may hold braces.
  */
 export class ClosingBraces {
   readonly #source: string;

@@ -1,7 +1,7 @@
 /** Shows where something was cut off. */
 export const ellipsis = "…";
 
-/** The length of a text in code points, which is what GitHub's limits are taken to count (github-facts §1.1). */
+/** The length of a text in code points, which we assume is the unit of GitHub's limits (github-facts §1.1). */
 export function lengthOf(text: string): number {
   let length = 0;
   for (const _ of text) length += 1;

@@ -18,7 +18,7 @@ export function escapeMarkdown(text: string): string {
     .replace(/^(\d{1,9})(?=[.)])/, "$1\\");
 }
 
-/** Untrusted text inside of an HTML element of a Markdown page, such as `<summary>`: no element or Markdown of its own, no references. */
+/** Escapes untrusted text for an HTML element in Markdown, such as `<summary>`. It cannot add HTML, Markdown or references. */
 export function escapeHtmlInMarkdown(text: string): string {
   return breakReferences(oneLine(text)).replaceAll(
     /[&<>"\\`*_~|[\]$]/g,

@@ -222,7 +222,7 @@ function isPresent(value: unknown): boolean {
   return value !== null && value !== undefined;
 }
 
-/** Handlebars' idea of nothing: false, null, "", an empty list; but not 0. */
+/** The values that Handlebars treats as empty: false, null, "", an empty list; but not 0. */
 function isEmpty(value: unknown): boolean {
   return Array.isArray(value) ? value.length === 0 : !value && value !== 0;
 }

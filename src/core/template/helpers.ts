@@ -13,7 +13,7 @@ export interface HelperResult {
 }
 
 const nowhere: ReadonlySet<Escaping> = new Set();
-/** In a URL nothing is safe, and in Markdown JSON is not. */
+/** The formats in which JSON needs no further escaping. It is not safe in a URL or in Markdown. */
 const whereJsonIs: ReadonlySet<Escaping> = new Set<Escaping>(["json", "html", "text"]);
 const whereMarkdownIs: ReadonlySet<Escaping> = new Set<Escaping>(["markdown"]);
 
@@ -56,7 +56,7 @@ export function callHelper(name: HelperName, [value, other]: readonly unknown[])
   }
 }
 
-/** Compares two numbers by value, or two texts by their letters (which also orders ISO times). False for any other pair. */
+/** Compares two numbers by value, or two strings by character (which also orders ISO times). False for any other pair. */
 function isLess(one: unknown, other: unknown): boolean {
   if (typeof one === "number" && typeof other === "number") return one < other;
   return typeof one === "string" && typeof other === "string" && one < other;

@@ -18,7 +18,7 @@ export interface ParsedTemplate {
 }
 
 /**
- * Parses a template by Handlebars' own grammar (4.7) and white space rules, and takes over what is supported: expressions, paths,
+ * Parses a template by Handlebars' own grammar (4.7) and white space rules, and keeps the supported parts: expressions, paths,
  * if, unless, each, with, else chains, literals, subexpressions, hash arguments, white space control, comments.
  */
 export function parseTemplate(source: string): ParsedTemplate {

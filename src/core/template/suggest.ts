@@ -2,7 +2,7 @@
 const suffixLengthMin = 4;
 
 /**
- * The candidate that was probably meant: at most a third of the letters, and no more than 3, are different; else the only one
+ * The candidate that was probably meant: at most a third of the characters, and no more than 3, are different; else the only one
  * that ends with the word, as GitRepoReady does with "ready". null if none is near.
  */
 export function nearest(word: string, candidates: Iterable<string>): string | null {
@@ -21,7 +21,7 @@ export function nearest(word: string, candidates: Iterable<string>): string | nu
   return another === undefined ? only : null;
 }
 
-/** How many letters must be put in, left out, changed or exchanged with their neighbour; `limit` if it is at least that many. */
+/** The edit distance (insertions, deletions, changes and swaps of adjacent characters), capped at `limit`. */
 function differences(a: string, b: string, limit: number): number {
   if (Math.abs(a.length - b.length) >= limit || a.length > 64) return limit;
   let beforePrevious: number[] = [];

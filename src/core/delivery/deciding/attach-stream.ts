@@ -16,7 +16,7 @@ type Attachment = { readonly kind: "attached" } | { readonly kind: "postponed"; 
 
 /**
  * Attaches the stream to the rule and the GitRepo that it reports from now on. `isDeserted`: every GitRepo of the group that had
- * the last reported commit is gone. The commit of the others is then no rollback: the stream begins anew.
+ * the last reported commit is gone. The commit of the others is then no rollback: the stream starts again.
  */
 export function attachStream(
   state: DeliveryState,

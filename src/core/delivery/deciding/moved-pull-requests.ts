@@ -19,7 +19,7 @@ interface RolloutRange {
   readonly rule: Rule;
   readonly event: EventType;
   readonly commit: string;
-  /** With GitRepoRolledBack the newer commit that went away. */
+  /** For GitRepoRolledBack: the newer commit that was rolled back. */
   readonly rolledBackFrom: string;
 }
 

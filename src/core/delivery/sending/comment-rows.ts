@@ -68,7 +68,7 @@ export function commentRows(
     const since = pullRequestBase || origin;
     return since === "" || !isIn(since) || (pullRequestBase === "" && since === mergeCommit);
   };
-  /** A pull request that is deployed stays so while a later commit is in progress or fails. */
+  /** A deployed pull request stays deployed while a later commit is in progress or fails. */
   const rowFor = (other: StreamState): CommentRow | null => {
     const latest = relevantRow(shownRow(other));
     if (latest?.state === "rolledBack" || latest?.state === "rewritten" || latest?.state === "removed") return latest;

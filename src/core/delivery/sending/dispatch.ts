@@ -39,7 +39,7 @@ export function dispatch(state: DeliveryState, now: number): DeliveryEffect[] {
   return due.flatMap((it) => (endpoints.roomFromMs(it.address) > now ? [] : send(state, it, now)));
 }
 
-/** A message that may leave now, if its endpoint still has room when it is its turn. */
+/** A message that may be sent now, if its endpoint still has room when its turn comes. */
 interface Due {
   readonly stream: StreamState;
   readonly rule: Rule;

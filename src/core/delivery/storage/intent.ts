@@ -28,7 +28,7 @@ export function intend(stream: StreamState, message: Message): void {
   );
 }
 
-/** If a commit fails after it ran, its pull requests change from "deployed" to "failed". The next success must name them again. */
+/** If a commit fails after it ran, its pull requests change from "deployed" to "failed". The next success names them again. */
 function reopenPullRequests(stream: StreamState, failedCommit: string): void {
   const { history, pullRequestBase } = stream;
   const before = deployedBefore(history, failedCommit);

@@ -100,7 +100,7 @@ export class Endpoints {
     return known !== undefined && isProbing(known) ? (known.failuresOf.get(repository) ?? 0) : null;
   }
 
-  /** A request leaves; `settle` must follow. */
+  /** Records the start of a request; `settle` must follow. */
   begin({ endpoint, host }: Address): void {
     const known = this.#known.get(endpoint) ?? { inFlight: 0, failures: 0, failuresOf: new Map(), pausedUntilMs: 0 };
     this.#known.set(endpoint, known);

@@ -30,7 +30,7 @@ export interface Part {
   bytes: number;
   /** Digests of content that this process loaded or may have written. A conflict with such content has nothing to adopt. */
   ours: readonly string[];
-  /** The part that took streams from this one: it must be stored before this one is written without them. */
+  /** The part that took streams from this part. It must be stored before this part is written without those streams. */
   after: Part | null;
 }
 

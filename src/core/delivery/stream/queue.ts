@@ -91,7 +91,7 @@ function unparkFor(stream: StreamState, message: Message): void {
 export function numbered(stream: StreamState, message: Message): Message {
   if (message.id !== "") return message;
   const { unanswered } = stream;
-  // Under `every` each message is numbered before the one before it has left.
+  // Under `every` each message is numbered before the previous message is sent.
   if (stream.rule?.order === "every") stream.unanswered = null;
   const isRepetition = unanswered !== null && isSameEvent(unanswered, message);
   const placed = isRepetition
@@ -148,7 +148,7 @@ export function giveUp(stream: StreamState): void {
   resetHead(stream);
 }
 
-/** Drops the oldest messages that are not under way until count and bytes are within their bounds. */
+/** Drops the oldest messages that are not in flight until count and bytes are within their bounds. */
 function dropOverflow(stream: StreamState): number {
   const first = stream.head.phase === "queued" ? 0 : 1;
   const before = stream.dropped;

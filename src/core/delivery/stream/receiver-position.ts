@@ -9,7 +9,7 @@ import type { RolloutKey } from "../../rollout/rollout.ts";
  */
 export interface ReceiverPosition extends Position {
   readonly event: EventType | "any";
-  /** Which attempt at the commit (`attemptOf`): a forced sync or a changed spec makes another one. */
+  /** The attempt at the commit (`attemptOf`). A forced sync or a changed spec starts a new attempt. */
   readonly attempt: string;
   /** The newer commit that the receiver saw before the step back to `commit`; "" outside a rollback. */
   readonly rolledBackFrom: string;
@@ -47,7 +47,7 @@ export function positionAfter(message: Message): ReceiverPosition {
   return { ...position, event: message.endedIn ?? position.event };
 }
 
-/** Names one attempt to bring one commit: short, for comparing only. */
+/** A short id of one attempt to deploy a commit, used only for comparing. */
 export function attemptOf({ commit, generation, forceSyncGeneration }: RolloutKey): string {
   return `${commit.slice(0, 12)}/${generation}/${forceSyncGeneration}`;
 }

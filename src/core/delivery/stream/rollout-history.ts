@@ -59,7 +59,7 @@ function outcomeAfter(before: SeenCommit["outcome"], seen: "open" | "ran" | "fai
   return seen === "failed" && (before === "ran" || before === "ill") ? "ill" : seen;
 }
 
-/** Trims to `seenCommitsMax`: the oldest closed turns go first, then open ones. The running and the current commit always stay. */
+/** Trims to `seenCommitsMax`, oldest first and closed commits before open ones. The running and the current commit stay. */
 function newest(
   turns: readonly SeenCommit[],
   { runs, seenCommitsMax }: { runs: string; seenCommitsMax: number },

@@ -12,7 +12,7 @@ export interface DeliveryState {
   readonly streamsAbout: Map<string, Set<StreamState>>;
   /** The streams with `orphanedFor` set. `sweepOrphans` checks which of them can be forgotten. */
   readonly orphans: Set<StreamState>;
-  /** The part in which a stream lies, by the stream's key. */
+  /** The part that holds each stream, by the stream's key. */
   readonly partOf: Map<string, Part>;
   /** The parts of a group, in the order of their numbers. */
   readonly groups: Map<string, Part[]>;

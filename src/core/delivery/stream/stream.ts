@@ -29,7 +29,7 @@ export type Orphaned = "removed" | "vacant" | "moved" | "unreported" | "muted" |
 export interface StreamState extends Standing {
   readonly key: string;
   readonly identity: StreamIdentity;
-  /** The GitRepo's uid and repository: another uid with the same repository goes on in a new epoch. */
+  /** The GitRepo's uid and repository: another uid with the same repository continues in a new epoch. */
   gitRepoUid: string;
   repo: string;
   /** The GitRepos of the group, if the stream is about a group. Known once one of them was judged. */
@@ -94,7 +94,7 @@ export interface StreamState extends Standing {
   dropped: number;
   lastSentMs: number;
   lastError: string;
-  /** The rollout's memory as core/rollout wants it kept: opaque here. */
+  /** The rollout's memory, serialized by core/rollout and opaque here. */
   rolloutMemory: string;
   /** Grows with every save. */
   revision: number;

@@ -13,7 +13,7 @@ export interface DeploymentConfig {
   /** Templates for the URLs of the environment and of its log; "" for no link. */
   readonly environmentUrl: string;
   readonly logUrl: string;
-  /** null: as GitHub decides. */
+  /** null: GitHub's default applies. */
   readonly production: boolean | null;
   readonly transient: boolean;
 }
