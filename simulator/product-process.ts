@@ -6,7 +6,7 @@ import { setTimeout as delay } from "node:timers/promises";
 
 /** The entry point has the same extension as this file: .js if the code was compiled ahead of time. */
 const program = resolve(import.meta.dirname, `../src/main${extname(import.meta.filename)}`);
-const flags = ["--disallow-code-generation-from-strings", "--max-semi-space-size=4", "--heap-growing-percent=25"];
+export const nodeFlags = ["--disallow-code-generation-from-strings", "--max-semi-space-size=4", "--heap-growing-percent=25"];
 
 export interface ProductProcessOptions {
   /** Another executable to run. Default: this Node, with the flags that the image uses. */
@@ -65,7 +65,7 @@ export class ProductProcess {
   /** Resolves once the process listens. Rejects if it exits first. */
   async start(): Promise<void> {
     const { program: other, args, env } = this.#options;
-    const command = other === undefined ? [...flags, program, "run", ...args] : ["run", ...args];
+    const command = other === undefined ? [...nodeFlags, program, "run", ...args] : ["run", ...args];
     const child = spawn(other ?? process.execPath, command, {
       env: { ...env, PATH: process.env["PATH"], NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"] },
       stdio: ["ignore", "pipe", "pipe"],

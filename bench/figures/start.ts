@@ -1,6 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { nodeFlags } from "../../simulator/product-process.ts";
 import { atMost, type Figure } from "../figure.ts";
 import { readFigures } from "../product-figures.ts";
 import { withWorld, type World } from "../world.ts";
@@ -8,7 +9,6 @@ import { withWorld, type World } from "../world.ts";
 const root = resolve(import.meta.dirname, "../..");
 /** The compile cache, as in bin/signalman. The first start fills it. */
 const compileCache = resolve(root, "node_modules/.cache/signalman");
-const flags = ["--disallow-code-generation-from-strings", "--max-semi-space-size=4", "--heap-growing-percent=25"];
 
 /**
  * Figure 6: the time from process start to `/readyz`, and the resources of an idle process. Takes the best of a few runs, because
@@ -57,7 +57,7 @@ async function startOnce(world: World, idleMs: number): Promise<{ readyMs: numbe
 /** Runs a program that prints a list of numbers `rounds` times, and returns the smallest number at each index. */
 function best(rounds: number, program: string): readonly number[] {
   const lists = Array.from({ length: rounds }, () => {
-    const output = execFileSync(process.execPath, [...flags, "--input-type=module", "-e", program], {
+    const output = execFileSync(process.execPath, [...nodeFlags, "--input-type=module", "-e", program], {
       cwd: root,
       encoding: "utf8",
       env: { ...process.env, NODE_COMPILE_CACHE: compileCache },
