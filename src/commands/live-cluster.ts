@@ -62,8 +62,8 @@ export class LiveCluster {
 
   /** Throws MissingGitRepoError. */
   gitRepo({ namespace, name }: { namespace: string; name: string }, now: number): LiveGitRepo {
-    const gitRepo = [...this.inventory.gitRepos()].find((it) => it.namespace === namespace && it.name === name);
-    const view = gitRepo === undefined ? null : this.inventory.view(gitRepo.uid);
+    const gitRepo = this.inventory.gitRepo(namespace, name);
+    const view = gitRepo === null ? null : this.inventory.view(gitRepo.uid);
     if (view === null) throw new MissingGitRepoError({ namespace, name }, this.inventory.gitRepos());
     const stored = this.#storedMemory(view.gitRepo.uid);
     const memory = stored ?? newMemory();

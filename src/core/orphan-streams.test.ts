@@ -44,7 +44,7 @@ test("a group loses its member when a GitRepo of another repository takes the na
   player.rest(...put({ ...gitRepo(rollout("shop", "store")), kind: "GitRepo" }, "new-shop"));
   expect(orphansOf(player)).toEqual([[`github.com/acme/shop@${shaOf("shop")}`, "removed"]]);
   player.rest(removed("shop"));
-  expect(player.state.gitRepos.named("fleet-default/shop")?.uid).toBe("new-shop");
+  expect(player.state.inventory.gitRepo("fleet-default", "shop")?.uid).toBe("new-shop");
 });
 
 /** The input for a GitRepo of the repository "shop" that has these fields now. */

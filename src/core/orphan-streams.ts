@@ -51,13 +51,13 @@ function gitReposOfStreams(state: CoreState): (stream: StreamState) => readonly 
   const groupOf = groupsIn(state);
   const known = new Map<string, ReadonlyMap<string, readonly GitRepoRecord[]>>();
   return (stream) => {
-    const name = gitRepoNameOf(stream);
-    if (!isOfGroup(stream.identity)) return [state.gitRepos.named(name)].filter((it) => it !== null);
+    const { gitRepoNamespace, gitRepoName } = stream.identity;
+    if (!isOfGroup(stream.identity)) return [state.inventory.gitRepo(gitRepoNamespace, gitRepoName)].filter((it) => it !== null);
     const repository = repositoryKeyOf(stream.repo);
     const groups =
       known.get(repository) ?? Map.groupBy(state.gitRepos.of(repository), (it) => `${it.namespace}/${groupOf(it).name}`);
     known.set(repository, groups);
-    return groups.get(name) ?? [];
+    return groups.get(gitRepoNameOf(stream)) ?? [];
   };
 }
 
@@ -70,7 +70,7 @@ function check(
   if (!state.seesHelmOps && helmOpNameOf(stream.identity.gitRepoName) !== null) return;
   const reason = orphanedFor(state, stream, gitRepos);
   if (reason === "removed") {
-    const isUnwanted = hadNoSubscriber(stream);
+    const isUnwanted = hadNoListener(stream);
     const isNews = stream.orphanedFor !== "removed" && !isUnwanted;
     if (isUnwanted) withdrawWaiting(stream);
     setFinalRule(ruleForDeletedGitRepo(state, stream), stream);
@@ -134,7 +134,7 @@ function haveMembersLeft({ gitRepos, inventory, handover }: CoreState, { identit
  * True if no rule selected the GitRepo any more, or the GitRepo itself was suspended: its removal is then not reported. If only
  * the Notification is suspended, the message waits instead.
  */
-function hadNoSubscriber(stream: StreamState): boolean {
+function hadNoListener(stream: StreamState): boolean {
   return stream.orphanedFor === "unreported" || stream.orphanedFor === "suspended";
 }
 

@@ -12,6 +12,7 @@ import type {
   JobRecord,
   RecordChange,
 } from "./record.ts";
+import { keyOf, placeOf } from "./record-key.ts";
 import { isSameRecord } from "./same-record.ts";
 import { StringPool } from "./string-pool.ts";
 
@@ -101,6 +102,11 @@ export class Inventory {
       changes: scope.changes,
       clusterOf: (deployment) => this.cluster(deployment.clusterNamespace, deployment.clusterName),
     };
+  }
+
+  /** The GitRepo that has this name now; null if there is none. */
+  gitRepo(namespace: string, name: string): GitRepoRecord | null {
+    return this.#scopes.get(keyOf(namespace, name))?.gitRepo ?? null;
   }
 
   *gitRepos(): Generator<GitRepoRecord> {
@@ -276,24 +282,4 @@ export class Inventory {
 function noteChange(scope: Scope, uid: string, touched: Set<string>): void {
   scope.changes.note(uid);
   if (scope.gitRepo !== null) touched.add(scope.gitRepo.uid);
-}
-
-/** The record's key in the indexes. While it stays the same, an update just replaces the old record. */
-function placeOf(record: FleetRecord): string {
-  switch (record.kind) {
-    case "GitRepo":
-    case "Cluster":
-    case "ClusterGroup":
-      return keyOf(record.namespace, record.name);
-    case "Job":
-      return record.gitRepoUid;
-    case "Bundle":
-      return keyOf(record.namespace, record.gitRepoName);
-    case "BundleDeployment":
-      return `${keyOf(record.bundleNamespace, record.gitRepoName)} ${keyOf(record.clusterNamespace, record.clusterName)}`;
-  }
-}
-
-function keyOf(namespace: string, name: string): string {
-  return `${namespace}/${name}`;
 }

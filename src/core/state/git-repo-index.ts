@@ -2,13 +2,11 @@ import type { GitRepoRecord } from "../fleet/record.ts";
 import { repositoryKeyOf } from "../history/parse-repository.ts";
 
 /**
- * Finds GitRepos by name and by repository. The GitRepos of one repository share its history, status contexts and groups, so a
+ * Finds GitRepos by repository. The GitRepos of one repository share its history, status contexts and groups, so a
  * change of one GitRepo concerns these siblings and no others.
  */
 export class GitRepoIndex {
   readonly #byUid = new Map<string, GitRepoRecord>();
-  /** By `namespace/name`. */
-  readonly #byName = new Map<string, GitRepoRecord>();
   /** By `repositoryKeyOf`, then by uid. */
   readonly #byRepository = new Map<string, Map<string, GitRepoRecord>>();
 
@@ -24,11 +22,6 @@ export class GitRepoIndex {
     return before;
   }
 
-  /** `name` is `namespace/name`. */
-  named(name: string): GitRepoRecord | null {
-    return this.#byName.get(name) ?? null;
-  }
-
   of(repositoryKey: string): readonly GitRepoRecord[] {
     return [...(this.#byRepository.get(repositoryKey)?.values() ?? [])];
   }
@@ -38,16 +31,13 @@ export class GitRepoIndex {
     const siblings = this.#byRepository.get(key) ?? new Map<string, GitRepoRecord>();
     this.#byRepository.set(key, siblings.set(gitRepo.uid, gitRepo));
     this.#byUid.set(gitRepo.uid, gitRepo);
-    this.#byName.set(`${gitRepo.namespace}/${gitRepo.name}`, gitRepo);
   }
 
-  #remove({ uid, namespace, name, repo }: GitRepoRecord): void {
+  #remove({ uid, repo }: GitRepoRecord): void {
     const key = repositoryKeyOf(repo);
     const siblings = this.#byRepository.get(key);
     siblings?.delete(uid);
     if (siblings?.size === 0) this.#byRepository.delete(key);
     this.#byUid.delete(uid);
-    // After a gap in the watch, a new GitRepo of the same name may have arrived first.
-    if (this.named(`${namespace}/${name}`)?.uid === uid) this.#byName.delete(`${namespace}/${name}`);
   }
 }
