@@ -8,7 +8,7 @@ import type { StreamState } from "../../src/core/delivery/stream/stream.ts";
  * worlds. Files of earlier versions are never changed: stored-streams.test.ts asks that each later version reads them.
  */
 const [version = ""] = process.argv.slice(2);
-if (!/^\d+\.\d+\.\d+$/.test(version)) throw new Error("usage: node test/upgrade/write-stored.ts 1.2.3");
+if (!/^\d+\.\d+\.\d+(-[0-9a-f]{7})?$/.test(version)) throw new Error("usage: node test/upgrade/write-stored.ts 1.2.3[-COMMIT]");
 
 const worlds = 400;
 const kept = new Map<string, string>();
