@@ -1,9 +1,18 @@
 import type { CoreState } from "./state/core-state.ts";
 import type { GitRepoRecord } from "./fleet/record.ts";
+import { targetOf } from "./state/cluster-claims.ts";
 import { groupsIn } from "./state/groups-in.ts";
 import { isGrouping } from "./group/repository-group.ts";
 import { repositoryKeyOf } from "./history/parse-repository.ts";
-import { byAge, claimedNameOf, conflictOf, nameOf, markNameOf, type Settled } from "./notification/context-conflicts.ts";
+import {
+  byAge,
+  claimedNameOf,
+  conflictOf,
+  nameOf,
+  markNameOf,
+  type RuleProblem,
+  type Settled,
+} from "./notification/context-conflicts.ts";
 import type { ContextOwner, ContextOwners } from "./notification/context-owner.ts";
 import type { Rule } from "./notification/rule.ts";
 
@@ -50,6 +59,16 @@ export function withoutLostContexts(state: CoreState, gitRepo: GitRepoRecord, ru
       return conflictOf(rule, { winner, gitRepo, place: markNameOf(rule, gitRepo), other });
     }),
   };
+}
+
+/** False for a problem of the clusters outside of all targets, while the GitRepo has no such cluster. */
+export function hasEffect({ inventory }: CoreState, gitRepo: GitRepoRecord, { outsideOf }: RuleProblem): boolean {
+  if (outsideOf === undefined) return true;
+  const deployments = inventory.view(gitRepo.uid)?.bundleDeployments.values() ?? [];
+  return [...deployments].some(({ clusterNamespace, clusterName }) => {
+    const cluster = inventory.cluster(clusterNamespace, clusterName);
+    return cluster !== null && targetOf(outsideOf, { cluster, groups: inventory.groupsOf(cluster) }) === "";
+  });
 }
 
 /** All GitRepos of a group are one owner. */

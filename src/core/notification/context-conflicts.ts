@@ -4,11 +4,16 @@ import type { CommitPlace } from "./github/git-hub-type.ts";
 import { type IsOwnHost, siteOfApi } from "./git-hub-site.ts";
 import type { SelectedGitRepo } from "./match.ts";
 import type { NotificationProblem } from "./notification.ts";
-import type { NotificationIdentity, Rule } from "./rule.ts";
+import type { NotificationIdentity, Rule, TargetSet } from "./rule.ts";
 
 export interface Settled {
   readonly rules: readonly Rule[];
-  readonly problems: readonly NotificationProblem[];
+  readonly problems: readonly RuleProblem[];
+}
+
+export interface RuleProblem extends NotificationProblem {
+  /** Set if the problem concerns only clusters outside of these targets. Often there are none, and then nothing is missing. */
+  readonly outsideOf?: TargetSet;
 }
 
 /**
@@ -21,7 +26,7 @@ export function settleContexts(rules: readonly Rule[], gitRepo: SelectedGitRepo,
   const rivals = rules.filter((it) => claimedNameOf(it, gitRepo, isOwnHost) !== "").sort(byAge);
   const winners = new Map<string, Rule>();
   const losers = new Set<Rule>();
-  const problems: NotificationProblem[] = [];
+  const problems: RuleProblem[] = [];
   for (const rule of rivals) {
     const place = markNameOf(rule, gitRepo);
     const winner = winners.get(place.toLowerCase());
@@ -63,7 +68,7 @@ interface Conflict {
 }
 
 /** The problem that is reported for the rule that lost the name. */
-export function conflictOf(rule: Rule, { winner, gitRepo: { namespace, name }, place, other }: Conflict): NotificationProblem {
+export function conflictOf(rule: Rule, { winner, gitRepo: { namespace, name }, place, other }: Conflict): RuleProblem {
   const { notification } = rule;
   const isAmongTargets = other === null && rule.target !== winner.target && nameOf(notification) === nameOf(winner.notification);
   const where = other === null ? "" : ` for GitRepo ${other.namespace}/${other.name} of the same repository`;
@@ -73,14 +78,28 @@ export function conflictOf(rule: Rule, { winner, gitRepo: { namespace, name }, p
   const writer = isAmongTargets ? "" : `${nameOf(winner.notification)}, `;
   const message =
     `Destination "${rule.destination}"${ofTarget(rule)} is not sent for GitRepo ${namespace}/${name}: ${writer}destination ` +
-    `"${winner.destination}"${ofTarget(winner)} writes ${nameOfPlace(winner, place)} already${where}. ${remedy}`;
-  return { notification, problem: { code: "ContextConflict", path: ["spec", "destinations"], message } };
+    `"${winner.destination}"${ofTarget(winner)} writes ${nameOfPlace(winner, place)} already${where}. ${remedy}${other === null ? overrideHint(rule, winner) : ""}`;
+  return {
+    notification,
+    problem: { code: "ContextConflict", path: ["spec", "destinations"], message },
+    ...(isOutsideTargets(rule) && { outsideOf: rule.targets }),
+  };
+}
+
+/** A Notification beside a ClusterNotification is usually meant to change it, which only the same names do. */
+function overrideHint({ notification: own }: Rule, { notification, destination }: Rule): string {
+  if (own.kind !== "Notification" || notification.kind !== "ClusterNotification") return "";
+  return ` To override it, name the Notification "${notification.name}" and its destination "${destination}".`;
 }
 
 /** If a Notification has targets, its destinations are sent for each of them, and for the clusters that none claims. */
-function ofTarget({ target, targets }: Rule): string {
-  if (target !== "") return ` of target "${target}"`;
-  return targets.targets.length > 1 ? " of the clusters outside of all targets" : "";
+function isOutsideTargets({ target, targets }: Rule): boolean {
+  return target === "" && targets.targets.length > 1;
+}
+
+function ofTarget(rule: Rule): string {
+  if (rule.target !== "") return ` of target "${rule.target}"`;
+  return isOutsideTargets(rule) ? " of the clusters outside of all targets" : "";
 }
 
 /** Negative if the first argument has priority. */

@@ -73,6 +73,6 @@ export class ClusterClaims {
 }
 
 /** The first target that matches claims the cluster; the last one matches all. */
-function targetOf({ targets }: TargetSet, subject: { cluster: ClusterRecord; groups: ReadonlySet<string> }): string {
+export function targetOf({ targets }: TargetSet, subject: { cluster: ClusterRecord; groups: ReadonlySet<string> }): string {
   return targets.find(({ match }) => match === null || matchesCluster(match, subject))?.name ?? "";
 }
