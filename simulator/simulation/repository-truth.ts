@@ -1,5 +1,5 @@
 import type { CommitNode, PullRequest } from "../../src/core/history/relation.ts";
-import type { BundleOutcome, FleetGit, FleetTree } from "../world/fleet-content.ts";
+import { type FleetGit, type FleetTree, outcomesOf } from "../world/fleet-content.ts";
 
 export interface TrueCommit {
   readonly sha: string;
@@ -41,8 +41,7 @@ export class RepositoryTruth {
 
   add(commit: Omit<TrueCommit, "contains" | "isGood">): TrueCommit {
     const contains = new Set([commit.sha, ...commit.parents.flatMap((parent) => [...this.commit(parent).contains])]);
-    const outcomes = [...commit.tree.values()].map((bundle): BundleOutcome["kind"] => bundle.outcome.kind);
-    const added = { ...commit, contains, isGood: outcomes.every((kind) => kind === "ok") };
+    const added = { ...commit, contains, isGood: outcomesOf(commit.tree).every(({ kind }) => kind === "ok") };
     this.commits.set(commit.sha, added);
     return added;
   }

@@ -1,5 +1,6 @@
-import type { FleetTree } from "../world/fleet-content.ts";
+import { type FleetTree, releaseOn } from "../world/fleet-content.ts";
 import type { Fleet } from "../world/fleet.ts";
+import { labelsOf } from "./simulated-notification.ts";
 
 interface Held {
   readonly fromMs: number;
@@ -81,11 +82,10 @@ export class TruthTimeline {
 
   /** The states of a tree on the clusters while the GitRepo existed, oldest first. */
   standings({ gitRepo, tree }: { gitRepo: string; tree: FleetTree }): readonly Standing[] {
-    const wanted = textOf(tree);
     const held = this.#held.get(gitRepo) ?? [];
     return held.flatMap((it, index) => {
       if (it.signature === null) return [];
-      return [{ fromMs: it.fromMs, toMs: held[index + 1]?.fromMs ?? Infinity, kind: standingOf(linesOf(it), wanted) }];
+      return [{ fromMs: it.fromMs, toMs: held[index + 1]?.fromMs ?? Infinity, kind: standingOf(linesOf(it, tree)) }];
     });
   }
 
@@ -96,29 +96,35 @@ export class TruthTimeline {
     { gitRepo, tree, target }: { gitRepo: string; tree: FleetTree; target?: string },
     [fromMs, toMs]: readonly [fromMs: number, toMs: number],
   ): boolean {
-    const wanted = textOf(tree);
     const held = this.#held.get(gitRepo) ?? [];
     return held.some((it, index) => {
       const untilMs = held[index + 1]?.fromMs ?? Infinity;
-      return it.fromMs <= toMs && untilMs > fromMs && clustersHold(linesOf(it, target), wanted);
+      return it.fromMs <= toMs && untilMs > fromMs && clustersHold(linesOf(it, tree, target));
     });
   }
 }
 
-function standingOf(lines: readonly string[], wanted: string): Standing["kind"] {
-  if (lines.some((it) => it.startsWith(offlineMark))) return "unknown";
-  if (clustersHold(lines, wanted)) return "held";
-  const unchanged = lines.map((it) => it.replaceAll(changedMark, ""));
-  return clustersHold(unchanged, wanted) ? "drifted" : "denied";
+/** One cluster: what it runs, and what a tree wants it to run. */
+interface Line {
+  readonly runs: string;
+  readonly wanted: string;
 }
 
-function linesOf({ signature, targets }: Held, target?: string): readonly string[] {
-  const lines = signature === null || signature === "" ? [] : signature.split("\n");
+function standingOf(lines: readonly Line[]): Standing["kind"] {
+  if (lines.some((it) => it.runs.startsWith(offlineMark))) return "unknown";
+  if (clustersHold(lines)) return "held";
+  const unchanged = lines.map(({ runs, wanted }) => ({ runs: runs.replaceAll(changedMark, ""), wanted }));
+  return clustersHold(unchanged) ? "drifted" : "denied";
+}
+
+function linesOf({ signature, targets }: Held, tree: FleetTree, target?: string): readonly Line[] {
+  const texts = signature === null || signature === "" ? [] : signature.split("\n");
+  const lines = texts.map((runs, index) => ({ runs, wanted: textOf(tree, targets[index] ?? "") }));
   return target === undefined ? lines : lines.filter((_, index) => targets[index] === target);
 }
 
-function clustersHold(lines: readonly string[], wanted: string): boolean {
-  return lines.length > 0 && lines.every((cluster) => cluster === wanted || holdsMore(cluster, wanted));
+function clustersHold(lines: readonly Line[]): boolean {
+  return lines.length > 0 && lines.every(({ runs, wanted }) => runs === wanted || holdsMore(runs, wanted));
 }
 
 /** A bundle that was removed while a cluster was offline stays there, and no Fleet object shows it (docs/guarantees.md). */
@@ -147,9 +153,10 @@ function signatureOf(
     .join("\n");
 }
 
-function textOf(tree: FleetTree): string {
+/** The content and the values that a tree has for the clusters of a target. */
+export function textOf(tree: FleetTree, target: string): string {
   return [...tree]
-    .map(([path, { manifest }]) => `${path}=${manifest}`)
+    .map(([path, content]) => `${path}=${releaseOn(content, labelsOf(target)).manifest}`)
     .sort()
     .join(";");
 }

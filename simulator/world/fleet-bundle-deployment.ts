@@ -1,5 +1,5 @@
 import { conditionOf, type FleetCondition } from "./fleet-conditions.ts";
-import { manifestId } from "./fleet-content.ts";
+import { manifestId, releaseOn } from "./fleet-content.ts";
 import type {
   BundleDeploymentSpec,
   BundleDeploymentState,
@@ -30,15 +30,15 @@ export function writeDeployment(
   if (known === undefined && move === "keep") return false;
   const isPaused = bundle.paused;
   const holds = isPaused || move !== "move";
-  const { sha, manifest, outcome, forceSyncGeneration } = bundle;
+  const { sha, forceSyncGeneration } = bundle;
   const keeps = holds && known !== undefined;
-  const stagedDeploymentID = move === "keep" ? (known?.spec.stagedDeploymentID ?? "") : wantedId(bundle);
+  const stagedDeploymentID = move === "keep" ? (known?.spec.stagedDeploymentID ?? "") : wantedId(bundle, cluster);
   const spec: BundleDeploymentSpec = {
     stagedDeploymentID,
     deploymentID: holds ? (known?.spec.deploymentID ?? "") : stagedDeploymentID,
     paused: isPaused,
     forceSyncGeneration,
-    content: keeps ? known.spec.content : { manifest, sha, outcome },
+    content: keeps ? known.spec.content : { ...releaseOn(bundle, cluster.labels), sha },
   };
   if (known !== undefined) {
     const isChanged = JSON.stringify({ spec, labels: labelsOf(known) }) !== known.written;

@@ -41,8 +41,20 @@ export function writeBundle(context: FleetContext, gitRepo: GitRepoState, { path
   const identity = { namespace: gitRepo.namespace, name: bundleName(gitRepo, path) };
   const known = context.bundles.get(keyOf(identity));
   const { paused, forceSyncGeneration, targets, labels } = gitRepo.spec;
-  const { manifest, outcome, dependsOn = [], rollout = null } = content;
-  const written = { inherited: labels, commit, sha, manifest, outcome, dependsOn, rollout, paused, forceSyncGeneration, targets };
+  const { manifest, outcome, options = [], dependsOn = [], rollout = null } = content;
+  const written = {
+    inherited: labels,
+    commit,
+    sha,
+    manifest,
+    outcome,
+    options,
+    dependsOn,
+    rollout,
+    paused,
+    forceSyncGeneration,
+    targets,
+  };
   if (known !== undefined) {
     Object.assign(known, written);
     putBundle(context, known);
@@ -123,16 +135,15 @@ function writeBundleStatus(
   bundle: BundleState,
   { before, generation, plan }: { before: readonly TargetView[]; generation: number; plan: RolloutPlan },
 ): void {
-  const wanted = wantedId(bundle);
   const items = before.map(({ cluster, spec, status }): SummaryItem => {
     const name = keyOf(cluster);
     // The wanted ID is paired with the old staged ID. So a paused Bundle shows WaitApplied, and a first pass is never Ready.
-    const ids = { deploymentID: wanted, stagedDeploymentID: spec?.stagedDeploymentID ?? "" };
+    const ids = { deploymentID: wantedId(bundle, cluster), stagedDeploymentID: spec?.stagedDeploymentID ?? "" };
     return { title: `Cluster ${name}`, name, status, state: spec === null ? "Pending" : deploymentState(ids, status ?? {}) };
   });
   const unavailable = before.filter(isUnavailable).length;
   const moved = before.filter((view) => view.spec !== null && !isUnavailable(view) && hasMoved(bundle, view)).length;
-  const newlyCreated = before.filter(({ spec }) => spec === null).length;
+  const newlyCreated = before.filter(({ cluster, spec }) => spec === null && plan.moves.get(cluster.name) !== "keep").length;
   const summary = summaryOf(items);
   const message = readyMessage(items);
   const state = worstState(items);
@@ -185,7 +196,10 @@ function bundleLabels({
 }
 
 function bundleSpec(
-  bundle: Pick<BundleState, "gitRepo" | "manifest" | "dependsOn" | "rollout" | "paused" | "forceSyncGeneration" | "targets">,
+  bundle: Pick<
+    BundleState,
+    "gitRepo" | "manifest" | "options" | "dependsOn" | "rollout" | "paused" | "forceSyncGeneration" | "targets"
+  >,
 ): Record<string, unknown> {
   const targets = bundle.targets.map(writtenTarget);
   return {
@@ -199,17 +213,23 @@ function bundleSpec(
     ...(bundle.rollout === null ? {} : { rolloutStrategy: writtenStrategy(bundle.rollout) }),
     targetCustomizationMode: "FirstMatch",
     targetRestrictions: targets,
-    targets,
+    targets: [...bundle.options.map(({ matchLabels }) => ({ clusterSelector: { matchLabels } })), ...targets],
+    // The values themselves are in a Secret.
+    ...(bundle.options.length === 0 ? {} : { valuesHash: sha256(JSON.stringify(bundle.options)) }),
   };
 }
 
-function writtenStrategy({ maxUnavailable, partitions }: RolloutStrategy): Record<string, unknown> {
+function writtenStrategy({ partitions, ...counts }: RolloutStrategy): Record<string, unknown> {
   return {
-    maxUnavailable,
     maxUnavailablePartitions: 0,
-    partitions: partitions.map(({ clusters, ...partition }) => ({
-      clusterSelector: { matchExpressions: [{ key: "name", operator: "In", values: clusters }] },
-      ...partition,
-    })),
+    ...counts,
+    // By default Fleet makes partitions only from 200 clusters on.
+    ...(counts.autoPartitionSize !== undefined && { autoPartitionThreshold: 1 }),
+    ...(partitions !== undefined && {
+      partitions: partitions.map(({ selector, ...partition }) => ({
+        clusterSelector: { matchExpressions: [selector] },
+        ...partition,
+      })),
+    }),
   };
 }

@@ -19,21 +19,70 @@ export interface BundleContent {
   /** Identifies the content: equal strings mean equal content. */
   readonly manifest: string;
   readonly outcome: BundleOutcome;
+  /** A cluster gets the first entry that it matches, as with `targetCustomizations`. Default: no values. */
+  readonly options?: readonly BundleOptions[];
   /** Paths of the bundles that must be ready on a cluster before this bundle is applied there. Default: none. */
   readonly dependsOn?: readonly string[];
   /** Absent: one partition of all clusters, which may all be unavailable at once. */
   readonly rollout?: RolloutStrategy;
 }
 
-/** `rolloutStrategy` of a fleet.yaml, with limits as cluster counts. A cluster outside all partitions is never deployed to. */
+/** The Helm values that a fleet.yaml gives to the clusters with these labels. They are no part of the content. */
+export interface BundleOptions {
+  readonly matchLabels: Labels;
+  /** Identifies the values: equal strings mean equal values. */
+  readonly values: string;
+  /** What the values do to content that is sound. */
+  readonly outcome: BundleOutcome;
+}
+
+/** `rolloutStrategy` of a fleet.yaml, with limits as counts. */
 export interface RolloutStrategy {
+  /** Default: all clusters. */
+  readonly maxUnavailable?: number;
+  /** Default: 0. */
+  readonly maxUnavailablePartitions?: number;
+  /** The size of the partitions that Fleet makes if none are named. It takes the clusters in the order of their names. */
+  readonly autoPartitionSize?: number;
+  /** A cluster outside all partitions is never deployed to. */
+  readonly partitions?: readonly NamedPartition[];
+}
+
+export interface NamedPartition {
+  readonly name: string;
   readonly maxUnavailable: number;
-  readonly partitions: readonly {
-    readonly name: string;
-    readonly maxUnavailable: number;
-    /** Cluster names. Each cluster also has its name in the label `name`. */
-    readonly clusters: readonly string[];
-  }[];
+  /** Selects clusters by one label. */
+  readonly selector: { readonly key: string; readonly operator: "In" | "NotIn"; readonly values: readonly string[] };
+}
+
+type Labels = Readonly<Record<string, string>>;
+
+/** A bundle as one cluster should run it. */
+export interface Release {
+  /** The content, rendered with the values. */
+  readonly manifest: string;
+  readonly values: string;
+  readonly outcome: BundleOutcome;
+}
+
+/** What a cluster with these labels should run. */
+export function releaseOn({ manifest, outcome, options }: Omit<BundleContent, "rollout">, labels: Labels): Release {
+  const own = options?.find(({ matchLabels }) => hasLabels(labels, matchLabels));
+  if (own === undefined) return { manifest, values: "", outcome };
+  return {
+    manifest: `${manifest} with ${own.values}`,
+    values: own.values,
+    outcome: outcome.kind === "ok" ? own.outcome : outcome,
+  };
+}
+
+export function hasLabels(labels: Labels, wanted: Labels): boolean {
+  return Object.entries(wanted).every(([key, value]) => labels[key] === value);
+}
+
+/** Every outcome that a commit can have on some cluster. */
+export function outcomesOf(tree: FleetTree): readonly BundleOutcome[] {
+  return [...tree.values()].flatMap(({ outcome, options = [] }) => [outcome, ...options.map((it) => it.outcome)]);
 }
 
 /** The bundles of one commit: path in the repository → content. */

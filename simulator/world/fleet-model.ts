@@ -1,6 +1,15 @@
 import type { Agenda, Running } from "./agenda.ts";
 import type { FleetCondition } from "./fleet-conditions.ts";
-import type { BundleOutcome, RolloutStrategy, FleetGit, FleetTree } from "./fleet-content.ts";
+import {
+  type BundleOptions,
+  type BundleOutcome,
+  type FleetGit,
+  type FleetTree,
+  hasLabels,
+  type Release,
+  releaseOn,
+  type RolloutStrategy,
+} from "./fleet-content.ts";
 import type { FleetObjects } from "./fleet-objects.ts";
 import type { FleetTimings } from "./fleet-timings.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
@@ -81,6 +90,7 @@ export interface BundleState {
   sha: string;
   manifest: string;
   outcome: BundleOutcome;
+  options: readonly BundleOptions[];
   dependsOn: readonly string[];
   rollout: RolloutStrategy | null;
   paused: boolean;
@@ -118,7 +128,7 @@ export interface BundleDeploymentSpec {
   readonly paused: boolean;
   readonly forceSyncGeneration: number;
   /** The content behind the deploymentIDs, for the agent and for the record of the cluster's true state. */
-  readonly content: { readonly manifest: string; readonly sha: string; readonly outcome: BundleOutcome };
+  readonly content: Release & { readonly sha: string };
 }
 
 export interface BundleDeploymentStatus {
@@ -203,7 +213,7 @@ export function targetedClusters(context: FleetContext, targets: readonly FleetT
 
 function takes({ clusterName, matchLabels }: FleetTarget, { name, labels }: ClusterState): boolean {
   if (clusterName !== undefined && clusterName !== name) return false;
-  return Object.entries(matchLabels).every(([key, value]) => labels[key] === value);
+  return hasLabels(labels, matchLabels);
 }
 
 /** True if the cluster runs every bundle of the tree, unmodified and healthy, and no other bundle of the GitRepo. */
@@ -213,6 +223,11 @@ export function isLive(cluster: ClusterState, gitRepo: GitRepoState, tree: Fleet
   if (live.length !== tree.size) return false;
   return live.every(([key, content]) => {
     const wanted = tree.get(key.slice(prefix.length));
-    return wanted?.manifest === content.manifest && content.isWhole && content.isHealthy;
+    return (
+      wanted !== undefined &&
+      releaseOn(wanted, cluster.labels).manifest === content.manifest &&
+      content.isWhole &&
+      content.isHealthy
+    );
   });
 }

@@ -1,7 +1,8 @@
-import { manifestId, sha256 } from "./fleet-content.ts";
-import type { BundleState } from "./fleet-model.ts";
+import { manifestId, releaseOn, sha256 } from "./fleet-content.ts";
+import type { BundleState, ClusterState } from "./fleet-model.ts";
 
-/** `manifestID:hash of the options`. The options include forceSync, so a forced sync changes every ID. */
-export function wantedId({ manifest, forceSyncGeneration, gitRepo }: BundleState): string {
-  return `${manifestId(manifest)}:${sha256(`${gitRepo.name}/${forceSyncGeneration}`)}`;
+/** `manifestID:hash of the cluster's options`. The options include forceSync, so a forced sync changes every ID. */
+export function wantedId(bundle: BundleState, { labels }: ClusterState): string {
+  const { manifest, forceSyncGeneration, gitRepo } = bundle;
+  return `${manifestId(manifest)}:${sha256(`${gitRepo.name}/${forceSyncGeneration}${releaseOn(bundle, labels).values}`)}`;
 }

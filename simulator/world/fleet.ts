@@ -56,7 +56,7 @@ const defaultNamespace = "fleet-default";
 /**
  * A model of Fleet 0.16 and its clusters, based on the recordings. Its methods are the actions of git servers, users and agents.
  * `advance` moves time forward, and Fleet's writes go to `objects` one by one, each when it is due. The result depends only on
- * the actions, their times and the seed. Not modelled: HelmOps, and rollout partition settings other than cluster counts.
+ * the actions, their times and the seed. Not modelled: HelmOps, and rollout limits in percent.
  *
  * `runs`, `holds` and `isTrue` are the ground truth: what the clusters really run, whatever Fleet reports.
  */

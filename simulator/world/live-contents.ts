@@ -1,5 +1,6 @@
 /** The content of one bundle that really runs on one cluster. */
 export interface LiveContent {
+  /** The content, rendered with the cluster's values. */
   readonly manifest: string;
   /** The commit that it was cloned from. */
   readonly sha: string;

@@ -96,8 +96,8 @@ const strategies: readonly (readonly [RegExp, RolloutStrategy])[] = [
     {
       maxUnavailable: 1,
       partitions: [
-        { name: "p1", maxUnavailable: 1, clusters: ["d1"] },
-        { name: "p2", maxUnavailable: 1, clusters: ["d2", "d3"] },
+        { name: "p1", maxUnavailable: 1, selector: { key: "name", operator: "In", values: ["d1"] } },
+        { name: "p2", maxUnavailable: 1, selector: { key: "name", operator: "In", values: ["d2", "d3"] } },
       ],
     },
   ],
@@ -105,7 +105,11 @@ const strategies: readonly (readonly [RegExp, RolloutStrategy])[] = [
     /first, 3 partitions/,
     {
       maxUnavailable: 1,
-      partitions: ["d1", "d2", "d3"].map((name, index) => ({ name: `p${index + 1}`, maxUnavailable: 0, clusters: [name] })),
+      partitions: ["d1", "d2", "d3"].map((name, index) => ({
+        name: `p${index + 1}`,
+        maxUnavailable: 0,
+        selector: { key: "name", operator: "In", values: [name] },
+      })),
     },
   ],
 ];
