@@ -1,6 +1,6 @@
 import { hash } from "node:crypto";
+import type { RestEndpointMethodTypes } from "@octokit/rest";
 import type { Outcome } from "../core/delivery/stream/outcome.ts";
-import { limits } from "../core/limits.ts";
 import { templateContext } from "../core/message/event-document.ts";
 import { renderUrl } from "../core/message/render-url.ts";
 import { checkRunPage } from "../core/message/check-run-page.ts";
@@ -91,7 +91,7 @@ function checkRunMark(
 }
 
 async function fetchShown(
-  { octokit, repository, signal }: MarkPlace,
+  place: MarkPlace,
   {
     sha,
     name,
@@ -100,28 +100,36 @@ async function fetchShown(
     isLinked,
   }: { sha: string; name: string; externalId: string; io: DestinationIo; isLinked: boolean },
 ): Promise<Shown> {
+  const runs = await checkRunsOfApp(place, { ref: sha, check_name: name, filter: "all" }, io);
+  const ours = runs.find((it) => it.external_id === externalId);
+  if (ours === undefined) return nothingShown;
+  return { id: ours.id, text: textOf({ ...readRun(ours), detailsUrl: isLinked ? (ours.details_url ?? "") : "" }) };
+}
+
+type DescribedRun = RestEndpointMethodTypes["checks"]["get"]["response"]["data"];
+/** A check run as GitHub lists it. GitHub's description of its API lacks `stale`. */
+export type ListedRun = Omit<DescribedRun, "conclusion"> & { readonly conclusion: DescribedRun["conclusion"] | "stale" };
+
+/** Our App's check runs on a commit, newest first. Without `filter`, GitHub lists only the newest run of each name. */
+export async function checkRunsOfApp(
+  { octokit, repository, signal }: Pick<MarkPlace, "octokit" | "repository" | "signal">,
+  query: { ref: string; check_name?: string; filter?: "all" },
+  io: DestinationIo,
+): Promise<readonly ListedRun[]> {
   const login = await io.botLogin(repository, signal);
-  for (let page = 1; page <= limits.statusPagesMax; page += 1) {
-    const { data } = await octokit.rest.checks.listForRef({
-      owner: repository.owner,
-      repo: repository.name,
-      ref: sha,
-      check_name: name,
-      filter: "all",
-      per_page: 100,
-      page,
-      request: { signal },
-    });
+  const names = { owner: repository.owner, repo: repository.name };
+  const ours: ListedRun[] = [];
+  for (let page = 1; page <= pagesMax; page += 1) {
+    const { data } = await octokit.rest.checks.listForRef({ ...names, ...query, per_page: 100, page, request: { signal } });
     const runs = wholeList(data.check_runs);
-    const [ours] = runs
-      .filter((it) => it.external_id === externalId && `${it.app?.slug}[bot]` === login)
-      .toSorted((one, other) => other.id - one.id);
-    if (ours !== undefined)
-      return { id: ours.id, text: textOf({ ...readRun(ours), detailsUrl: isLinked ? (ours.details_url ?? "") : "" }) };
+    ours.push(...runs.filter((it) => `${it.app?.slug}[bot]` === login));
     if (runs.length < 100) break;
   }
-  return nothingShown;
+  return ours.toSorted((one, other) => other.id - one.id);
 }
+
+/** Pages of 100 check runs that are read for one commit. Every job of every workflow is a check run too. */
+const pagesMax = 50;
 
 interface RunText {
   readonly state: string;
@@ -131,13 +139,8 @@ interface RunText {
   readonly detailsUrl: string;
 }
 
-interface Run {
-  readonly conclusion: string | null;
-  readonly output: { readonly title: string | null; readonly summary: string | null };
-}
-
 /** `stale` is GitHub's conclusion for a run that has been in progress for 14 days (github-facts §1.2). */
-function readRun({ conclusion, output }: Run): Omit<RunText, "detailsUrl"> {
+function readRun({ conclusion, output }: ListedRun): Omit<RunText, "detailsUrl"> {
   const state = conclusion === null || conclusion === "stale" ? "pending" : (states[conclusion] ?? "error");
   return { state, title: output.title ?? "", summary: output.summary ?? "" };
 }

@@ -23,3 +23,22 @@ test('"Re-run" writes our check runs as they are, in place, and nobody else\'s',
   await under.close();
   expect(github.world.violations).toEqual([]);
 });
+
+test("our run is found behind 150 runs of another App, and `stale` is not written back", async () => {
+  const under = await destinationUnderTest({ asApp: true });
+  const { first: sha, shop, world } = under.github;
+  for (let id = 1; id <= 151; id += 1) shop.checkRuns.add(sha, { name: `run ${id}` }, { id, nowMs: world.now() });
+  const octokit = await under.io().github(acmeShop, neverAborted);
+  const written: object[] = [];
+  // The simulated GitHub has one App, and lets no run grow stale.
+  octokit.hook.after("request", ({ data }, options) => {
+    if (options.method === "PATCH") written.push(options);
+    const { check_runs: listed = [] } = data as { check_runs?: { id: number }[] };
+    for (const run of listed) Object.assign(run, run.id === 1 ? { conclusion: "stale" } : { app: { slug: "github-actions" } });
+  });
+  await rerunChecks({ repository: acmeShop, sha }, under.io({ github: async () => octokit }), neverAborted);
+  await under.close();
+  expect(written).toMatchObject([{ check_run_id: 1 }]);
+  expect(written[0]).not.toHaveProperty("conclusion");
+  expect(world.violations).toEqual([]);
+});

@@ -1,6 +1,5 @@
 import type { Repository } from "../core/history/relation.ts";
-import { wholeList } from "../github/whole-list.ts";
-import { checkSlot } from "./check-run.ts";
+import { checkRunsOfApp, checkSlot, type ListedRun } from "./check-run.ts";
 import { slotOn } from "./commit-marks.ts";
 import type { DestinationIo } from "./destination.ts";
 import { inSettledSlot } from "./in-settled-slot.ts";
@@ -8,7 +7,7 @@ import { inSettledSlot } from "./in-settled-slot.ts";
 /**
  * Handles a click on "Re-run". GitHub then clears the check suite's outcome until its runs are written again (github-facts §1.2).
  * Our runs are already up to date, so each is read and written back unchanged. This happens inside the run's slot, so no newer
- * write can come between. Rejects with Octokit's errors.
+ * write can come between. Rejects if a run was not written.
  */
 export async function rerunChecks(
   { repository, sha }: { repository: Repository; sha: string },
@@ -16,28 +15,27 @@ export async function rerunChecks(
   signal: AbortSignal,
 ): Promise<void> {
   const octokit = await io.github(repository, signal);
-  const login = await io.botLogin(repository, signal);
-  const names = { owner: repository.owner, repo: repository.name };
-  const newest = async (name?: string) => {
-    const query = { ...names, ref: sha, per_page: 100, ...(name !== undefined && { check_name: name }), request: { signal } };
-    const { data } = await octokit.rest.checks.listForRef(query);
-    return wholeList(data.check_runs).filter((it) => `${it.app?.slug}[bot]` === login);
-  };
-  for (const { name } of await newest()) {
-    await inSettledSlot(io, slotOn({ repository, sha }, checkSlot(name, "")), async () => {
-      const [run] = await newest(name);
+  const place = { octokit, repository, signal };
+  for (const { name } of await checkRunsOfApp(place, { ref: sha }, io)) {
+    const outcome = await inSettledSlot(io, slotOn({ repository, sha }, checkSlot(name, "")), async () => {
+      const [run] = await checkRunsOfApp(place, { ref: sha, check_name: name }, io);
       if (run === undefined) return { kind: "delivered" };
-      const { title, summary } = run.output;
       await octokit.rest.checks.update({
-        ...names,
+        owner: repository.owner,
+        repo: repository.name,
         check_run_id: run.id,
-        ...(run.conclusion === null
-          ? { status: "in_progress" as const }
-          : { status: "completed" as const, conclusion: run.conclusion as "success" }),
-        output: { title: title ?? name, summary: summary ?? "" },
+        ...stateOf(run),
+        output: { title: run.output.title ?? name, summary: run.output.summary ?? "" },
         request: { signal },
       });
       return { kind: "delivered" };
     });
+    if (outcome.kind === "retry") throw new Error(outcome.reason);
   }
+}
+
+/** Only GitHub may set `stale`, and a completed run cannot be reopened. So a stale run keeps its state until the rollout ends. */
+function stateOf({ conclusion }: ListedRun) {
+  if (conclusion === null) return { status: "in_progress" } as const;
+  return conclusion === "stale" ? {} : ({ status: "completed", conclusion } as const);
 }

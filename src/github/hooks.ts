@@ -14,8 +14,10 @@ export interface HookHandlers {
   readonly onPushed: (repository: Repository, commits: readonly CommitNode[]) => void;
   /** An installation was added, removed or changed, so parked messages may succeed now. */
   readonly onInstalled: () => void;
-  /** A user asked to re-run the checks on a commit. */
-  readonly onRerequested?: (repository: Repository, sha: string) => void;
+  /** A user asked to re-run the checks on a commit. If this rejects, the webhook is not handled yet. */
+  readonly onRerequested?: (repository: Repository, sha: string) => Promise<void> | void;
+  /** True while this replica holds the Lease. Absent for commands that need no webhooks. */
+  readonly isWorking?: () => boolean;
 }
 
 /**
@@ -24,32 +26,33 @@ export interface HookHandlers {
  */
 export function listenToHooks(
   probot: Probot,
-  { log, metrics, onPushed, onInstalled, onRerequested = () => {} }: HookHandlers,
+  { log, metrics, onPushed, onInstalled, onRerequested = () => {}, isWorking = () => true }: HookHandlers,
 ): void {
   const handled = new Set<string>();
   /** Records the id only after success, because a redelivery of a failed webhook has the same id (github-facts §1.9). */
-  const once = (id: string, handle: () => void) => {
+  const once = async (id: string, handle: () => Promise<void> | void) => {
     if (handled.has(id)) return;
-    handle();
+    await handle();
     handled.add(id);
     const [oldest] = handled;
     if (handled.size > limits.hooksRememberedMax && oldest !== undefined) handled.delete(oldest);
   };
   probot.onAny(({ name }) => metrics.count("signalman_hooks_total", { event: name, outcome: "taken" }));
-  probot.on("push", ({ id, payload }) => {
+  probot.on("push", async ({ id, payload }) => {
     const repository = parseRepository(payload.repository.clone_url);
     if (repository === null || payload.forced) return;
     const commits = chain(payload);
-    if (commits.length > 0) once(id, () => onPushed(repository, commits));
+    if (commits.length > 0) await once(id, () => onPushed(repository, commits));
   });
-  const rerun = (id: string, { clone_url }: { clone_url: string }, sha: string) => {
+  const rerun = async (id: string, { clone_url }: { clone_url: string }, sha: string) => {
     const repository = parseRepository(clone_url);
-    if (repository !== null) once(id, () => onRerequested(repository, sha));
+    // A standby writes nothing. It leaves the click to the next poll, which may be its own after a failover.
+    if (repository !== null && isWorking()) await once(id, () => onRerequested(repository, sha));
   };
   probot.on("check_run.rerequested", ({ id, payload }) => rerun(id, payload.repository, payload.check_run.head_sha));
   probot.on("check_suite.rerequested", ({ id, payload }) => rerun(id, payload.repository, payload.check_suite.head_sha));
-  probot.on(["installation", "installation_repositories"], ({ id, name }) => {
-    once(id, () => {
+  probot.on(["installation", "installation_repositories"], async ({ id, name }) => {
+    await once(id, () => {
       log.info({ hook: name }, "installations changed");
       onInstalled();
     });

@@ -34,8 +34,6 @@ export interface StartGitHubOptions extends HookHandlers {
   readonly settings: Settings;
   readonly clock: Clock;
   readonly metrics: Metrics;
-  /** True while this replica holds the Lease. Absent for commands that need no webhooks. */
-  readonly isWorking?: () => boolean;
   /** See PacedFetchOptions. */
   readonly onDeparture?: () => void;
   /** For the GitHub instance in the settings; the global fetch by default. */

@@ -15,6 +15,12 @@ const appFile = z.object({
 /** Permissions that not every team wants, by the name that `setup --with` takes. */
 export type AppExtra = (typeof appExtras)[number];
 
+/**
+ * The webhook's address without a public URL. GitHub lists deliveries only for a webhook that is on, and Signalman reads that list
+ * (github/missed-hooks.ts). Nobody can own a name below .invalid (RFC 2606), so nobody else gets the payloads.
+ */
+const nowhere = "https://signalman.invalid";
+
 interface ManifestOptions {
   /** The App's name; "" uses the name in app.yml. */
   readonly name: string;
@@ -27,8 +33,7 @@ interface ManifestOptions {
 
 /**
  * The manifest of the App to register, with the permissions and events of app.yml
- * (https://docs.github.com/en/apps/sharing-github-apps/registering-a-github-app-from-a-manifest). Without a public URL, the
- * webhook is off and the App subscribes to no events. Throws if `appYaml` is invalid.
+ * (https://docs.github.com/en/apps/sharing-github-apps/registering-a-github-app-from-a-manifest). Throws if `appYaml` is invalid.
  */
 export function appManifest(
   appYaml: string,
@@ -37,11 +42,11 @@ export function appManifest(
   const { default_events, default_permissions, ...app } = appFile.parse(parse(appYaml));
   const isWriting = extras.includes("checks");
   // "Re-run" on a check arrives as a check_run or check_suite event.
-  const events = isWriting ? [...default_events, "check_run", "check_suite"] : default_events;
+  const events = [...(publicUrl === "" ? [] : default_events), ...(isWriting ? ["check_run", "check_suite"] : [])];
   const permissions = { ...default_permissions, ...(isWriting && { checks: "write" }) };
   const hook =
-    publicUrl === ""
+    events.length === 0
       ? { hook_attributes: { url: app.url, active: false } }
-      : { hook_attributes: { url: `${publicUrl}${hooksPath}`, active: true }, default_events: events };
+      : { hook_attributes: { url: `${publicUrl || nowhere}${hooksPath}`, active: true }, default_events: events };
   return { ...app, default_permissions: permissions, ...(name !== "" && { name }), redirect_url: redirectUrl, ...hook };
 }
