@@ -4,6 +4,7 @@ import { symlink, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import manifest from "../package.json" with { type: "json" };
 import { verbs } from "./settings/setting.ts";
 
 const root = join(import.meta.dirname, "..");
@@ -28,6 +29,10 @@ test("--help succeeds; a missing or unknown verb is an error", () => {
   expect(signalman(["--help"])).toMatchObject({ status: 0, stderr: "" });
   expect(signalman([])).toMatchObject({ status: 2, stdout: "" });
   expect(signalman(["chekc"]).stderr).toMatch(/^signalman: there is no verb "chekc"\. Did you mean check\?\n/);
+});
+
+test("--version prints the version of package.json", () => {
+  expect(signalman(["--version"])).toEqual({ status: 0, stdout: `signalman ${manifest.version}\n`, stderr: "" });
 });
 
 test("check is a process with an exit code, through a link too", async () => {

@@ -2,6 +2,7 @@ import { overview } from "./settings/settings-help.ts";
 import { type Verb, verbs } from "./settings/setting.ts";
 import { stopOnSignals } from "./stop-on-signals.ts";
 import { nearest } from "./core/template/suggest.ts";
+import { version } from "./telemetry/version.ts";
 import type { Command, Invocation } from "./commands/invocation.ts";
 
 /** Finds the command of a verb and runs it; returns the exit code. */
@@ -11,6 +12,10 @@ async function main([verb = "", ...args]: readonly string[], surroundings: Omit<
   if (known !== undefined) return (await commands[known]())({ ...surroundings, args });
   if (["help", "--help", "-h"].includes(verb)) {
     stdout.write(overview());
+    return 0;
+  }
+  if (["version", "--version"].includes(verb)) {
+    stdout.write(`signalman ${version}\n`);
     return 0;
   }
   const meant = nearest(verb, verbs);

@@ -2,6 +2,7 @@ import { oneLine } from "../core/template/one-line.ts";
 import { systemClock } from "../clock/system-clock.ts";
 import { readSettings } from "../settings/settings.ts";
 import { createLog, type Log } from "../telemetry/log.ts";
+import { version } from "../telemetry/version.ts";
 import { withoutSecrets } from "../secrets/without-secrets.ts";
 import { printSettings } from "../settings/print-settings.ts";
 import type { Invocation } from "./invocation.ts";
@@ -17,14 +18,17 @@ export async function run(invocation: Invocation): Promise<number> {
   try {
     const { settings, remark } = gitHubAccess(read.settings);
     const signalman = await startSignalman(settings, log);
-    log.info({ ops: signalman.opsUrl, app: signalman.appUrl }, "started");
+    log.info({ version, ops: signalman.opsUrl, app: signalman.appUrl }, "started");
     if (remark !== "") log.warn(remark);
     await ended(settings.restartOn, { signal: invocation.signal ?? new AbortController().signal, log });
     await signalman.stop();
     log.info("stopped");
     return 0;
   } catch (error) {
-    log.fatal({ error }, `cannot start: ${withoutSecrets(oneLine(error instanceof Error ? error.message : String(error)))}`);
+    log.fatal(
+      { version, error },
+      `cannot start: ${withoutSecrets(oneLine(error instanceof Error ? error.message : String(error)))}`,
+    );
     return 1;
   }
 }

@@ -58,7 +58,7 @@ export const verbTexts: Readonly<Record<Verb, { readonly operands: string; reado
 /** `signalman --help`. */
 export function overview(): string {
   const rows = verbs.map((verb) => [`${verb} ${verbTexts[verb].operands}`.trim(), verbTexts[verb].does] as const);
-  return `Usage: signalman VERB [FLAGS] …\n\n${rows.map(row).join("")}\nsignalman VERB --help lists a verb's flags and variables.\n`;
+  return `Usage: signalman VERB [FLAGS] …\n\n${rows.map(row).join("")}\nsignalman VERB --help lists a verb's flags and variables. signalman --version prints the version.\n`;
 }
 
 /** `signalman VERB --help`: every flag and variable of the verb. */
