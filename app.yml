@@ -1,7 +1,8 @@
 # GitHub App manifest (docs: github.com/settings/apps/new?manifest). It requests only the permissions that Signalman needs.
 name: Signalman
 description: Reports what Rancher Fleet deployed where, as commit statuses and pull-request comments.
-url: https://github.com/signalman-dev/signalman
+# The App's home page. GitHub requires one, and shows it to readers of a check run.
+url: https://fleet.rancher.io
 public: false
 default_permissions:
   # Commit statuses on deployed commits and on the heads of merged pull requests.

@@ -88,7 +88,7 @@ export class Connections {
       metrics: await createMetrics(),
       onPushed: () => {},
       onInstalled: () => {},
-      fetch: observedFetch(globalThis.fetch, onWrite),
+      fetch: observedFetch(http.ownFetch, onWrite),
       guardedFetch: (ca) => observedFetch(http.fetchTrusting(ca), onWrite),
     });
   }

@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { request as httpRequest } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Readable, Writable } from "node:stream";
+import { Readable } from "node:stream";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { type GitHubUnderTest, gitHubUnderTest } from "../../simulator/faces/github-api-under-test.ts";
 import { type KubernetesApi, startKubernetesApi } from "../../simulator/faces/kubernetes-api.ts";
@@ -10,6 +10,7 @@ import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
 import { until } from "../../test/kubernetes/simulated-cluster.ts";
 import { followManifest, pageAt, startForm } from "../../test/samples/browser.ts";
+import { Terminal } from "../../test/samples/setup-terminal.ts";
 import { setup } from "./setup.ts";
 
 let github: GitHubUnderTest;
@@ -30,23 +31,6 @@ afterEach(async () => {
   await rm(folder, { recursive: true, force: true });
   expect(github.world.violations).toEqual([]);
 });
-
-/** Collects the output of a running `setup`, and signals when it prints the URL of its page. */
-class Terminal extends Writable {
-  text = "";
-  readonly #page = Promise.withResolvers<string>();
-
-  override _write(chunk: unknown, _: BufferEncoding, done: () => void): void {
-    this.text += String(chunk);
-    const [, url] = /^Open (\S+)/m.exec(this.text) ?? [];
-    if (url !== undefined) this.#page.resolve(url);
-    done();
-  }
-
-  get page(): Promise<string> {
-    return this.#page.promise;
-  }
-}
 
 interface Running {
   readonly terminal: Terminal;
@@ -138,6 +122,16 @@ describe("the manifest flow", () => {
     expect(Object.keys(secretData())).toEqual(["APP_ID", "PRIVATE_KEY", "GITHUB_API_URL"]);
     expect(terminal.text).not.toMatch(/webhook|--no-app|publicUrl/);
   });
+
+  test('with checks and no public address the webhook is on, so that GitHub lists clicks on "Re-run"', async () => {
+    const { terminal, exitCode } = started("--with=checks");
+    await followManifest(await terminal.page);
+    expect(await exitCode).toBe(0);
+    expect(github.world.manifests.registered).toMatchObject([
+      { manifest: { hookUrl: "https://signalman.invalid/api/github/webhooks", events: ["check_run", "check_suite"] } },
+    ]);
+    expect(terminal.text).toContain("Leave them on");
+  });
 });
 
 describe("which requests are accepted", () => {
@@ -154,7 +148,7 @@ describe("which requests are accepted", () => {
     expect(await pageAt(`${origin}/registered?code=a%0Ab&state=${state}`)).toMatchObject({ status: 400 });
     expect(await pageAt(`${origin}/`)).toMatchObject({ status: 404 });
     expect(await statusUnder(`evil.example:${port}`, page)).toBe(421);
-    expect(github.world.requests).toEqual([]);
+    expect(github.world.requests.map((it) => it.path)).toEqual(["/rate_limit"]);
     await followManifest(page);
     expect(await exitCode).toBe(0);
   });
@@ -172,7 +166,7 @@ describe("which requests are accepted", () => {
       signalman setup: GitHub did not return the App's keys: GitHub does not know the code: it was used, or is older than an hour. Run setup again; if GitHub lists an App without a key, delete it there.
       "
     `);
-    expect(github.world.requests).toHaveLength(1);
+    expect(github.world.requests.filter((it) => it.method === "POST")).toHaveLength(1);
   });
 
   test("it is served on 127.0.0.1 alone, loads nothing and is kept nowhere", async () => {

@@ -5,6 +5,7 @@ import { oneLine } from "../core/template/one-line.ts";
 import { systemClock } from "../clock/system-clock.ts";
 import { ownSite } from "../core/notification/git-hub-site.ts";
 import { convertManifest, type RegisteredApp } from "../github/convert-manifest.ts";
+import { type AnonymousAccess, reachGitHub } from "../github/reach-git-hub.ts";
 import { readSettings, type Settings } from "../settings/settings.ts";
 import { printSettings } from "../settings/print-settings.ts";
 import { clusterProblem } from "./cluster-problem.ts";
@@ -30,7 +31,11 @@ export async function setup(invocation: Invocation): Promise<number> {
     const namespace = settings.namespace || "signalman";
     const secret = new AppSecret({ client: await connections.kubernetes(), namespace });
     await secret.check(signal);
-    return (await register({ settings, secret, invocation }, until)) ? 0 : 1;
+    const { ownFetch: fetch } = await connections.http();
+    const gitHub = { apiUrl: ownSite(settings).apiUrl, fetch, now: () => systemClock.now() };
+    // The browser may have a proxy that this process lacks. It would then register an App whose keys cannot be fetched.
+    await reachGitHub(gitHub, signal);
+    return (await register({ settings, secret, gitHub, invocation }, until)) ? 0 : 1;
   } catch (error) {
     stderr.write(`signalman setup: ${oneLine(problemOf(error))}\n`);
     return 1;
@@ -42,10 +47,11 @@ export async function setup(invocation: Invocation): Promise<number> {
 interface Registering {
   readonly settings: Settings;
   readonly secret: AppSecret;
+  readonly gitHub: AnonymousAccess;
   readonly invocation: Invocation;
 }
 
-async function register({ settings, secret, invocation }: Registering, until: AbortSignal): Promise<boolean> {
+async function register({ settings, secret, gitHub, invocation }: Registering, until: AbortSignal): Promise<boolean> {
   const { stdout, stderr } = invocation;
   const { organization, appName, publicUrl, port, appExtras: extras } = settings;
   const owner = organization === "" ? "" : `/organizations/${encodeURIComponent(organization)}`;
@@ -58,7 +64,7 @@ async function register({ settings, secret, invocation }: Registering, until: Ab
       onReady: (url) =>
         stdout.write(`Open ${url} in a browser on this machine, and continue to GitHub. Press Ctrl-C to cancel.\n`),
       complete: async (code) => {
-        const completed = await complete(code, { settings, secret });
+        const completed = await complete(code, { settings, secret, gitHub });
         (completed.isDone ? stdout : stderr).write(completed.text);
         return completed;
       },
@@ -78,13 +84,13 @@ interface Completed {
 }
 
 /** Exchanges the code and stores the keys. Cannot be cancelled: the App exists, and GitHub returns its keys only once. */
-async function complete(code: string, { settings, secret }: Omit<Registering, "invocation">): Promise<Completed> {
+async function complete(code: string, { settings, secret, gitHub }: Omit<Registering, "invocation">): Promise<Completed> {
   const failed = (text: string): Completed => {
     return { page: refusalPage(502, text), isDone: false, text: `signalman setup: ${oneLine(text)}\n` };
   };
   let app: RegisteredApp;
   try {
-    app = await convertManifest(code, { apiUrl: ownSite(settings).apiUrl, now: () => systemClock.now() });
+    app = await convertManifest(code, gitHub);
   } catch (error) {
     return failed(`GitHub did not return the App's keys: ${problemOf(error)}. ${again}`);
   }
@@ -127,10 +133,14 @@ function nextSteps(
   return [
     `${oneLine(name)} is registered (${url}), and its keys are in Secret ${secret.name}. Next steps:`,
     ...steps.map((it, index) => `  ${index + 1}. ${it}`),
+    ...(publicUrl === "" && settings.appExtras.includes("checks") ? [failingHooks] : []),
     `If Signalman already runs in namespace ${namespace}, it loads the keys automatically within two minutes.`,
     "",
   ].join("\n");
 }
+
+const failingHooks =
+  'GitHub will list the App\'s webhooks as failed. Leave them on: Signalman finds each click on "Re-run" in that list.';
 
 const again = "Run setup again; if GitHub lists an App without a key, delete it there.";
 

@@ -1,7 +1,7 @@
 import { createHttpClient, type HttpClient } from "../http/client.ts";
 import type { Settings } from "../settings/settings.ts";
 
-/** The HTTP client for webhooks, with the configured egress guard and proxies. For `onDeparture`, see HttpClientOptions. */
+/** The HTTP client, with the configured egress guard and proxies. For `onDeparture`, see HttpClientOptions. */
 export function startHttpClient(settings: Settings, onDeparture: () => void = () => {}): HttpClient {
   const { strictEgress, allowEgress, httpsProxy, httpProxy, noProxy } = settings;
   return createHttpClient({

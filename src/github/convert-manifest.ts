@@ -1,8 +1,6 @@
-import { Octokit } from "@octokit/rest";
 import { limits } from "../core/limits.ts";
 import { gitHubFailure } from "./failure.ts";
-import { silent } from "./token-clients.ts";
-import { versionedFetch } from "./versioned-fetch.ts";
+import { type AnonymousAccess, anonymousClient } from "./reach-git-hub.ts";
 
 /** A GitHub App's details, which GitHub returns only once, at registration. */
 export interface RegisteredApp {
@@ -20,11 +18,8 @@ export interface RegisteredApp {
  * Exchanges a manifest code for the App (POST /app-manifests/{code}/conversions). This works only once, and GitHub never returns
  * the keys again. Error messages contain neither the code nor the keys. The caller cannot abort, because the App already exists.
  */
-export async function convertManifest(
-  code: string,
-  { apiUrl, now }: { readonly apiUrl: string; readonly now: () => number },
-): Promise<RegisteredApp> {
-  const octokit = new Octokit({ baseUrl: apiUrl, log: silent, request: { fetch: versionedFetch(globalThis.fetch) } });
+export async function convertManifest(code: string, access: AnonymousAccess): Promise<RegisteredApp> {
+  const octokit = anonymousClient(access);
   const signal = AbortSignal.timeout(limits.gitHubRequestMs);
   let data;
   try {
@@ -32,7 +27,7 @@ export async function convertManifest(
   } catch (error) {
     if ((error as { status?: unknown }).status === 404)
       throw new Error("GitHub does not know the code: it was used, or is older than an hour", { cause: error });
-    throw new Error(gitHubFailure(error, now()).reason.replaceAll(code, "***"), { cause: error });
+    throw new Error(gitHubFailure(error, access.now()).reason.replaceAll(code, "***"), { cause: error });
   }
   const { id, name, html_url: url, pem: privateKey, webhook_secret: webhookSecret } = data;
   const isApp = Number.isSafeInteger(id) && id > 0 && typeof privateKey === "string" && privateKey.includes("PRIVATE KEY-----");

@@ -4,6 +4,7 @@ import { oneLine } from "../core/template/one-line.ts";
 import { SecretMissingError } from "../secrets/secret-missing-error.ts";
 import { UnusableSecretError } from "../secrets/unusable-secret-error.ts";
 import { EgressRefusedError } from "../http/egress.ts";
+import { ProxyError } from "../http/proxy-tunnel.ts";
 import { KubernetesError } from "../kubernetes/kubernetes-error.ts";
 import { type GraphqlError, hasRateLimitError } from "./complaint.ts";
 import { NotInstalledError } from "./not-installed-error.ts";
@@ -135,7 +136,7 @@ const beforeSending = new Set([
 ]);
 
 function isNeverSent(error: unknown): boolean {
-  return causes(error).some((it) => beforeSending.has(String((it as { code?: unknown }).code)));
+  return causes(error).some((it) => it instanceof ProxyError || beforeSending.has(String((it as { code?: unknown }).code)));
 }
 
 /** The error and what caused it: Octokit wraps fetch's error, which wraps the connection's. */

@@ -1,11 +1,12 @@
+import { Agent } from "undici";
 import { limits } from "../core/limits.ts";
 import type { HttpRequest, HttpResponse } from "./request.ts";
 import { ConnectionPools, type MakeConnector } from "./connection-pools.ts";
 import type { Resolve } from "./resolve.ts";
-import { createEgressGuard, type EgressSettings } from "./egress.ts";
+import { createEgressGuard, type EgressGuard, type EgressSettings } from "./egress.ts";
 import { Exchange } from "./exchange.ts";
 import { createGuardedConnector } from "./guarded-connector.ts";
-import { type Fetch, guardedFetch } from "./guarded-fetch.ts";
+import { type Fetch, fetchThrough, guardedFetch } from "./guarded-fetch.ts";
 import { HttpError } from "./http-error.ts";
 import { noProxies, type ProxySettings } from "./proxy-choice.ts";
 
@@ -19,7 +20,7 @@ export interface HttpClientOptions {
   readonly resolve?: Resolve;
 }
 
-/** The client for every request to an address that a Notification names. */
+/** The client for every request but those to Kubernetes. */
 export interface HttpClient {
   /**
    * Sends one request and reads the response, whatever its status. Follows no redirect. `timeoutMs` covers the whole exchange. If
@@ -30,17 +31,19 @@ export interface HttpClient {
   request(request: HttpRequest, signal: AbortSignal): Promise<HttpResponse>;
   /** A `fetch` with the same guard, for Octokit, if a Notification names the host. See GuardedFetch. */
   readonly fetchTrusting: (ca: string | null) => Fetch;
+  /** A `fetch` for the GitHub in the settings. It uses the proxies but no guard, because the administrator chose the address. */
+  readonly ownFetch: Fetch;
   /** Closes every connection at once. */
   close(): Promise<void>;
 }
 
+const noGuard: EgressGuard = { refusal: () => null, trustsName: () => true };
+
 /** @throws RangeError for an entry of `egress.allow` that is neither an address, a CIDR nor a host suffix. */
 export function createHttpClient({ egress, proxies = noProxies, onDeparture, resolve }: HttpClientOptions): HttpClient {
   const guard = createEgressGuard(egress);
-  const connector: MakeConnector = (tls) => {
-    const options = { tls, timeoutMs: limits.connectMs, proxies, ...(resolve !== undefined && { resolve }) };
-    return createGuardedConnector(guard, options);
-  };
+  const options = { timeoutMs: limits.connectMs, proxies, ...(resolve !== undefined && { resolve }) };
+  const connector: MakeConnector = (tls) => createGuardedConnector(guard, { ...options, tls });
   const pools = new ConnectionPools(connector, {
     connections: limits.hostInFlightMax,
     // The timer of each exchange covers headers and body.
@@ -48,6 +51,7 @@ export function createHttpClient({ egress, proxies = noProxies, onDeparture, res
     bodyTimeout: 0,
   });
   const guarded = guardedFetch(connector);
+  const own = new Agent({ connect: createGuardedConnector(noGuard, { ...options, tls: {} }), allowH2: false });
   return {
     async request(request, signal) {
       const { method, headers, body, receiver, timeoutMs } = request;
@@ -59,8 +63,9 @@ export function createHttpClient({ egress, proxies = noProxies, onDeparture, res
       });
     },
     fetchTrusting: guarded.fetchTrusting,
+    ownFetch: fetchThrough(own),
     async close() {
-      await Promise.all([pools.close(), guarded.close()]);
+      await Promise.all([pools.close(), guarded.close(), own.destroy()]);
     },
   };
 }

@@ -1,4 +1,4 @@
-import { fetch as undiciFetch } from "undici";
+import { type Dispatcher, fetch as undiciFetch } from "undici";
 import { limits } from "../core/limits.ts";
 import { ConnectionPools, type MakeConnector } from "./connection-pools.ts";
 
@@ -21,13 +21,17 @@ export function guardedFetch(connector: MakeConnector): GuardedFetch {
     connections: limits.gitHubInFlightMax + limits.gitHubQuestionsMax,
     maxResponseSize: limits.gitHubAnswerBytesMax,
   });
-  // Node's types of `fetch` are those of the undici inside of it, which may be another version.
-  const fetch = undiciFetch as unknown as (input: unknown, init: object) => Promise<Response>;
   return {
     fetchTrusting: (ca) => async (input, init) => {
       const dispatcher = pools.of(ca === null ? undefined : { ca, client: null });
-      return await fetch(input, { ...init, dispatcher, redirect: "manual" });
+      return await fetchThrough(dispatcher)(input, { ...init, redirect: "manual" });
     },
     close: () => pools.close(),
   };
+}
+
+export function fetchThrough(dispatcher: Dispatcher): Fetch {
+  // Node's types of `fetch` are those of the undici inside of it, which may be another version.
+  const fetch = undiciFetch as unknown as (input: unknown, init: object) => Promise<Response>;
+  return async (input, init) => await fetch(input, { ...init, dispatcher });
 }

@@ -11,6 +11,7 @@ export interface ProxySettings {
 /** One entry of NO_PROXY. */
 export type ProxyException =
   | { readonly kind: "all" }
+  | { readonly kind: "unreadable"; readonly entry: string }
   | { readonly kind: "cidr"; readonly cidr: readonly [ipaddr.IPv4 | ipaddr.IPv6, number] }
   | { readonly kind: "host"; readonly name: string; readonly isBelowOnly: boolean; readonly port: string };
 
@@ -35,8 +36,7 @@ export function proxyFor({ https, http, except }: ProxySettings, target: ProxyTa
  * - An address or CIDR matches requests to an IP literal.
  * - `example.com` matches that host and its subdomains.
  * - `.example.com` and `*.example.com` match only the subdomains.
- *
- * @throws Error whose message completes "NO_PROXY "x" …".
+ * - Any other entry matches nothing.
  */
 export function parseNoProxy(text: string): readonly ProxyException[] {
   return text
@@ -53,15 +53,15 @@ function exceptionOf(entry: string): ProxyException {
   if (isIP(bare) !== 0) return { kind: "cidr", cidr: [ipaddr.parse(bare), isIP(bare) === 4 ? 32 : 128] };
   const [, dot, name, port = ""] = /^(\*?\.)?([a-z0-9_][-a-z0-9_.]*?)\.?(?::(\d{1,5}))?$/.exec(entry) ?? [];
   if (name !== undefined) return { kind: "host", name, isBelowOnly: dot !== undefined, port };
-  throw new Error(
-    `has ${JSON.stringify(entry)} in it, which is neither *, a CIDR, an address nor a host. Allowed: "10.0.0.0/8,.example.com".`,
-  );
+  return { kind: "unreadable", entry };
 }
 
 function isExcepted(exception: ProxyException, { hostname, port }: ProxyTarget): boolean {
   switch (exception.kind) {
     case "all":
       return true;
+    case "unreadable":
+      return false;
     case "cidr": {
       if (isIP(hostname) === 0) return false;
       const address = ipaddr.process(hostname);

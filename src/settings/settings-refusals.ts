@@ -7,7 +7,10 @@ import type { Settings } from "./settings-table.ts";
 
 /** Problems that prevent the start although each setting is valid by itself. */
 export function refusals(verb: Verb, settings: Settings): readonly SettingProblem[] {
-  const ofRun = verb === "run" ? [...partRefusals(settings), ...nameRefusals(settings), ...runtimeRefusals()] : [];
+  const ofRun =
+    verb === "run"
+      ? [...partRefusals(settings), ...nameRefusals(settings), ...proxyRefusals(settings), ...runtimeRefusals()]
+      : [];
   // Only run answers hooks.
   const app = verb === "run" && settings.app;
   return [...gitHubRefusals({ ...settings, app }, verb), ...ofRun, ...hostRefusals(settings)];
@@ -66,6 +69,16 @@ function nameRefusals({ name }: Settings): readonly SettingProblem[] {
   if (name !== trialInstance) return [];
   const message = `SIGNALMAN_NAME (--name) is "${name}", which is reserved for "signalman send". Choose another name.`;
   return [{ code: "InvalidSetting", message }];
+}
+
+/** Only `run` has a NO_PROXY of its own. A terminal or a runner shares it with programs that know other forms, such as `<local>`. */
+function proxyRefusals({ noProxy }: Settings): readonly SettingProblem[] {
+  return noProxy
+    .filter((it) => it.kind === "unreadable")
+    .map(({ entry }) => ({
+      code: "InvalidSetting",
+      message: `NO_PROXY has ${JSON.stringify(entry)} in it, which is neither *, a CIDR, an address nor a host. Allowed: "10.0.0.0/8,.example.com".`,
+    }));
 }
 
 function missing(message: string): SettingProblem {

@@ -1,13 +1,12 @@
 import { limits } from "../core/limits.ts";
 import { parseAllowedEgress } from "../http/egress.ts";
-import { parseNoProxy } from "../http/proxy-choice.ts";
+import { proxySettings } from "./proxy-settings.ts";
 import type { Setting, Verb } from "./setting.ts";
 import {
   parseDurationWithin,
   parseInteger,
   parseName,
   parseOneOf,
-  parseProxy,
   parseRepositoryGrant,
   parseText,
   parseUrl,
@@ -216,39 +215,7 @@ export const settingsTable = {
     description:
       "Lets GitRepos of the namespace report to the GitHub repository; * and ? are wildcards in both. Required outside fleet-default and fleet-local. Can be repeated.",
   },
-  httpsProxy: {
-    flag: null,
-    variable: "HTTPS_PROXY",
-    otherVariable: "https_proxy",
-    placeholder: "URL",
-    parse: parseProxy,
-    fallback: "",
-    isSecret: true,
-    usedBy: webhookSenders,
-    description:
-      "Proxy for webhooks to https:// addresses; http://HOST:PORT or https://HOST:PORT, with USER:PASSWORD@ if the proxy needs them.",
-  },
-  httpProxy: {
-    flag: null,
-    variable: "HTTP_PROXY",
-    otherVariable: "http_proxy",
-    placeholder: "URL",
-    parse: parseProxy,
-    fallback: "",
-    isSecret: true,
-    usedBy: webhookSenders,
-    description: "Proxy for webhooks to http:// addresses.",
-  },
-  noProxy: {
-    flag: null,
-    variable: "NO_PROXY",
-    otherVariable: "no_proxy",
-    placeholder: "HOSTS",
-    parse: parseNoProxy,
-    fallback: [],
-    usedBy: webhookSenders,
-    description: "Comma-separated hosts (including subdomains), addresses and CIDRs to reach without a proxy, or * for all.",
-  },
+  ...proxySettings,
   host: {
     flag: "host",
     variable: "HOST",

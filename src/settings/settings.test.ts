@@ -275,8 +275,10 @@ test("proxy variables may be uppercase or lowercase; an invalid proxy is refused
   expect(
     refusedFor(["--no-app"], { HTTPS_PROXY: "http://ann:p%40ss@proxy.example:3128", http_proxy: "proxy.example:8080" }),
   ).toEqual([]);
-  expect(refusedFor(["--no-app"], { https_proxy: "socks5://ann:hunter2@proxy.example", NO_PROXY: ".svc, a b" })).toEqual([
+  expect(refusedFor(["--no-app"], { https_proxy: "socks5://ann:hunter2@proxy.example" })).toEqual([
     "InvalidSetting: HTTPS_PROXY is not a proxy: use http://HOST:PORT or https://HOST:PORT, and percent-encode the user and password.",
-    'InvalidSetting: NO_PROXY ".svc, a b" has "a b" in it, which is neither *, a CIDR, an address nor a host. Allowed: "10.0.0.0/8,.example.com".',
+  ]);
+  expect(refusedFor(["--no-app"], { NO_PROXY: ".svc, a b" })).toEqual([
+    'InvalidSetting: NO_PROXY has "a b" in it, which is neither *, a CIDR, an address nor a host. Allowed: "10.0.0.0/8,.example.com".',
   ]);
 });

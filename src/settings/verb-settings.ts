@@ -126,6 +126,16 @@ export const verbSettings = {
     description:
       "Name of the commit's status, as GitHub shows it: fleet/NAMESPACE/GITREPO, with the target in brackets. Required.",
   },
+  waitBranch: {
+    flag: "branch",
+    variable: "GITHUB_REF_NAME",
+    placeholder: "NAME",
+    parse: parseText,
+    fallback: "",
+    usedBy: ["wait"],
+    description:
+      "The branch on which to look for a newer commit that deployed this one, if Fleet skipped it. Default: the workflow's branch, else the repository's default branch.",
+  },
   waitTimeoutMs: {
     flag: "timeout",
     variable: null,
@@ -161,7 +171,7 @@ export const verbSettings = {
     fallback: "",
     usedBy: ["setup"],
     description:
-      "URL at which GitHub reaches Signalman (your Ingress). Webhooks go to URL/api/github/webhooks. Without it, the App sends no webhooks.",
+      "URL at which GitHub reaches Signalman (your Ingress). Webhooks go to URL/api/github/webhooks. Without it, no webhooks arrive.",
   },
   appExtras: {
     flag: "with",
