@@ -7,3 +7,4 @@ resources:
   - crds/deliveries.yaml
   - signalman.yaml
   - secrets-all-namespaces.yaml
+  - tenant-roles.yaml

@@ -2,7 +2,7 @@
 #
 # Installs Signalman in Fleet's management cluster, without Helm.
 #
-#   kubectl apply -k deploy        # the CRDs, and everything in this file and in secrets-all-namespaces.yaml
+#   kubectl apply -k deploy        # this file, and the others that kustomization.yaml names
 #
 # The GitHub App's keys come from the Secret `signalman-github-app` (APP_ID, PRIVATE_KEY, WEBHOOK_SECRET).
 # Create it before or after you apply this file.
@@ -50,7 +50,7 @@ rules:
   - apiGroups: [events.k8s.io]
     resources: [events]
     verbs: [create]
-  # The uid of kube-system identifies this cluster in the markers of pull-request comments.
+  # The uid of kube-system identifies a new installation in the markers of pull-request comments.
   - apiGroups: [""]
     resources: [namespaces]
     resourceNames: [kube-system]
@@ -123,8 +123,8 @@ spec:
       terminationGracePeriodSeconds: 30
       securityContext:
         runAsNonRoot: true
-        runAsUser: 65532
         runAsGroup: 65532
+        runAsUser: 65532
         seccompProfile:
           type: RuntimeDefault
       # Replicas are spread so that one failed node does not stop them all.

@@ -6,7 +6,13 @@ type: application
 version: 0.1.0
 appVersion: 0.1.0
 kubeVersion: ">= 1.30.0-0"
-home: https://github.com/signalman-dev/signalman
-sources:
-  - https://github.com/signalman-dev/signalman
 keywords: [fleet, rancher, gitops, github, notifications]
+# These are for Rancher's catalog. Its form is questions.yaml.
+annotations:
+  catalog.cattle.io/display-name: Signalman
+  catalog.cattle.io/namespace: signalman
+  catalog.cattle.io/release-name: signalman
+  # The chart is offered only in the cluster `local`, where Fleet's controllers run.
+  catalog.cattle.io/scope: management
+  catalog.cattle.io/kube-version: ">= 1.30.0-0"
+  catalog.cattle.io/os: linux

@@ -26,6 +26,8 @@ ingress:
   annotations: {}
   # The certificate's Secret. Empty: the controller's own certificate.
   tlsSecretName: ""
+  # OpenShift needs Prefix: it makes no Route for an Exact path.
+  pathType: Exact
 
 # Which namespaces may report to which GitHub repositories, such as team-a=acme/shop or team-*=acme/*.
 # fleet-default and fleet-local may report to all repositories, unless an entry matches them.
@@ -75,6 +77,11 @@ disruptionBudget:
 # Whether replicas on one node are avoided (ScheduleAnyway), forbidden (DoNotSchedule) or allowed ("").
 spreadOverNodes: ScheduleAnyway
 
+# The Pod's user and group. On OpenShift set both to null: it assigns the user itself.
+podSecurityContext:
+  runAsUser: 65532
+  runAsGroup: 65532
+
 nodeSelector: {}
 tolerations: []
 priorityClassName: ""
@@ -107,12 +114,18 @@ dashboard:
   labels:
     grafana_dashboard: "1"
 
-# A first ClusterNotification: commit statuses and pull-request comments for every GitRepo of the cluster.
+rancherBackup:
+  # Creates the ResourceSet `signalman`, for a Backup to name. This needs rancher-backup.
+  enabled: false
+
+# A first ClusterNotification: commit statuses and pull-request comments in every namespace that repositoryPolicy allows.
 # The first install also creates its CRD, so use `--wait`. The object is kept if you uninstall or set this to false again.
 # To remove it: `kubectl delete clusternotification NAME`.
 clusterNotification:
   enabled: false
   name: deployments
+  # `unchanged` for each destination that does not set it. skip: a GitRepo that a commit does not change is left out.
+  unchanged: ""
   spec:
     destinations:
       - name: status
@@ -121,3 +134,8 @@ clusterNotification:
       - name: pr
         github:
           pullRequestComment: {}
+
+global:
+  cattle:
+    # The image's registry, if image.repository names none. Rancher fills this in.
+    systemDefaultRegistry: ""

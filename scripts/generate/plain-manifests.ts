@@ -13,7 +13,7 @@ const made = "# Made by `npm run generate` from deploy/chart. Do not edit.\n#\n"
 /** Helm makes a release's namespace itself, and has no labels for it. */
 const signalmanHead = `# Installs Signalman in Fleet's management cluster, without Helm.
 #
-#   kubectl apply -k deploy        # the CRDs, and everything in this file and in secrets-all-namespaces.yaml
+#   kubectl apply -k deploy        # this file, and the others that kustomization.yaml names
 #
 # The GitHub App's keys come from the Secret \`signalman-github-app\` (APP_ID, PRIVATE_KEY, WEBHOOK_SECRET).
 # Create it before or after you apply this file.
@@ -48,6 +48,16 @@ const plainManifests: Readonly<Record<string, PlainManifest>> = {
     head: `# In place of secrets-all-namespaces.yaml: Signalman may read the Secrets of one namespace (here fleet-default), and of no other.
 # \`resourceNames\` narrows it to single Secrets.
 `,
+  },
+  "deploy/tenant-roles.yaml": {
+    templates: ["tenant-roles.yaml"],
+    set: [],
+    head: "# Roles for the people who write or read Notifications. Bind them in a workspace: docs/guide/rancher.md.\n",
+  },
+  "deploy/rancher-backup.yaml": {
+    templates: ["rancher-backup.yaml"],
+    set: ["rancherBackup.enabled=true"],
+    head: "# Tells rancher-backup what belongs to Signalman. A Backup must name this set: docs/guide/rancher.md.\n",
   },
   "deploy/pod-monitor.yaml": {
     templates: ["pod-monitor.yaml"],

@@ -30,8 +30,11 @@ spec:
       terminationGracePeriodSeconds: 30
       securityContext:
         runAsNonRoot: true
-        runAsUser: 65532
-        runAsGroup: 65532
+        {{- range $field, $id := $values.podSecurityContext }}
+        {{- if not (kindIs "invalid" $id) }}
+        {{ $field }}: {{ int64 $id }}
+        {{- end }}
+        {{- end }}
         seccompProfile:
           type: RuntimeDefault
       {{- with $values.spreadOverNodes }}

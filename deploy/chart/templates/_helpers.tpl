@@ -19,7 +19,11 @@ matchExpressions:
   - { key: app.kubernetes.io/name, operator: In, values: [signalman, signalman-shard] }
 {{- end }}
 
+{{/* The image. As in Docker, the first part of its name is a registry if it has a dot or a port, or is localhost. */}}
 {{- define "signalman.image" -}}
+{{- if not (regexMatch "^([^/]*[.:][^/]*|localhost)/" .Values.image.repository) -}}
+{{- with ((.Values.global).cattle).systemDefaultRegistry }}{{ trimSuffix "/" . }}/{{ end -}}
+{{- end -}}
 {{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
 {{- end }}
 

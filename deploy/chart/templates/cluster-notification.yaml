@@ -17,6 +17,10 @@ metadata:
     meta.helm.sh/release-name: {{ .Release.Name }}
     meta.helm.sh/release-namespace: {{ .Release.Namespace }}
     {{- end }}
+{{- $spec := deepCopy .Values.clusterNotification.spec }}
+{{- with $unchanged := .Values.clusterNotification.unchanged }}
+{{- range $spec.destinations }}{{ $_ := merge . (dict "unchanged" $unchanged) }}{{ end }}
+{{- end }}
 spec:
-  {{- toYaml .Values.clusterNotification.spec | nindent 2 }}
+  {{- toYaml $spec | nindent 2 }}
 {{- end }}

@@ -21,7 +21,7 @@ spec:
       http:
         paths:
           - path: /api/github/webhooks
-            pathType: Exact
+            pathType: {{ .Values.ingress.pathType | default "Exact" }}
             backend:
               service:
                 name: signalman

@@ -34,7 +34,7 @@ rules:
   - apiGroups: [events.k8s.io]
     resources: [events]
     verbs: [create]
-  # The uid of kube-system identifies this cluster in the markers of pull-request comments.
+  # The uid of kube-system identifies a new installation in the markers of pull-request comments.
   - apiGroups: [""]
     resources: [namespaces]
     resourceNames: [kube-system]

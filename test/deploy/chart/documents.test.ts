@@ -11,7 +11,7 @@ import { helm, podsOf, render, variablesOf } from "./render.ts";
 const folder = mkdtempSync(join(tmpdir(), "signalman-chart-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** The one block of docs/install.md that is marked with a word. */
+/** The one block of the documents that is marked with a word. */
 function block(mark: string): string {
   const found = readDocuments().flatMap(({ blocks }) => blocks.filter(({ info }) => info === `yaml ${mark}`));
   if (found.length !== 1) throw new Error(`${found.length} blocks say \`yaml ${mark}\``);
@@ -41,6 +41,15 @@ test("the chart accepts every value that install.md shows", () => {
     "RoleBinding team-a/signalman-secrets",
     "RoleBinding team-b/signalman-secrets",
   ]);
+});
+
+test("the values for OpenShift leave the user open, and give a path that becomes a Route", () => {
+  const objects = render({
+    valuesFile: valuesFile("openshift.yaml", block("openshift")),
+    set: ["publicUrl=https://a.example.com"],
+  });
+  expect(podsOf(objects)["securityContext"]).toEqual({ runAsNonRoot: true, seccompProfile: { type: "RuntimeDefault" } });
+  expect(objects.get("Ingress signalman")).toMatchObject({ spec: { rules: [{ http: { paths: [{ pathType: "Prefix" }] } }] } });
 });
 
 interface FleetYaml {

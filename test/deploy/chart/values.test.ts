@@ -13,7 +13,9 @@ describe("what is installed", () => {
   test("by default: one Deployment, with its roles and CRDs, and no Ingress", () => {
     expect([...byDefault.keys()].toSorted()).toEqual([
       "ClusterRole signalman",
+      "ClusterRole signalman-editor",
       "ClusterRole signalman-secrets",
+      "ClusterRole signalman-viewer",
       "ClusterRoleBinding signalman",
       "ClusterRoleBinding signalman-secrets",
       "CustomResourceDefinition clusternotifications.signalman.dev",
@@ -142,6 +144,15 @@ describe("the settings of `run`", () => {
   });
 });
 
+test("clusterNotification.unchanged applies to the destinations that do not set it, and only on request", () => {
+  const flags = ['--set-json=clusterNotification.spec.destinations=[{"name":"a"},{"name":"b","unchanged":"report"}]'];
+  const specWith = (...set: string[]) =>
+    render({ flags, set: ["clusterNotification.enabled=true", ...set] }).get("ClusterNotification deployments")?.["spec"];
+  const own = { name: "b", unchanged: "report" };
+  expect(specWith()).toEqual({ destinations: [{ name: "a" }, own] });
+  expect(specWith("clusterNotification.unchanged=skip")).toEqual({ destinations: [{ name: "a", unchanged: "skip" }, own] });
+});
+
 test("each shard's Deployment has its own selector", () => {
   const objects = render({ set: ["shards={eu,us}"] });
   const selectors = [...objects.values()]
@@ -159,6 +170,7 @@ describe("invalid values are refused with a remedy", () => {
   const refused: readonly (readonly [string, readonly string[], RegExp])[] = [
     ["a misspelt value", ["imgae.tag=1"], /imgae.* not allowed/],
     ["a misspelt nested value", ["github.secretname=app"], /github.*secretname.* not allowed/],
+    ["root as the user", ["podSecurityContext.runAsUser=0"], /runAsUser.* 1/],
     ["a wrong type", ["replicas=two"], /replicas.*integer/],
     ["a variable that the chart needs itself", ["env.PORT=1"], /env.PORT cannot be changed/],
     ["an invalid policy", ["repositoryPolicy={acme/shop}"], /repositoryPolicy.0.*does not match/i],
@@ -181,9 +193,7 @@ describe("invalid values are refused with a remedy", () => {
 test("values.yaml has every value that the schema knows, and explains it", () => {
   const text = readFileSync(join(chart, "values.yaml"), "utf8");
   const schema = JSON.parse(readFileSync(join(chart, "values.schema.json"), "utf8")) as Schema;
-  // Helm's own place for values of several charts.
-  const { global: _, ...properties } = schema.properties ?? {};
-  expect(namesOf({ properties })).toEqual(valuesOf(parse(text) as object, { properties }));
+  expect(namesOf(schema)).toEqual(valuesOf(parse(text) as object, schema));
 });
 
 interface Schema {

@@ -1,0 +1,46 @@
+# The form that Rancher shows for this chart. It takes its defaults from values.yaml.
+questions:
+  - variable: image.repository
+    group: Image
+    label: Repository
+    description: Where you pushed the image, such as registry.example.com/signalman.
+    type: string
+    required: true
+  - variable: image.pullSecrets
+    group: Image
+    label: Pull Secrets
+    type: array[string]
+  - variable: github.enabled
+    group: GitHub
+    label: Report to GitHub
+    description: After the install, `signalman setup` creates the GitHub App.
+    type: boolean
+  - variable: clusterNotification.enabled
+    group: GitHub
+    label: Write commit statuses and pull-request comments
+    type: boolean
+  - variable: repositoryPolicy
+    group: GitHub
+    label: Repositories that a workspace may report to
+    description: Such as team-a=acme/shop. fleet-default and fleet-local need no entry.
+    type: array[string]
+  - variable: publicUrl
+    group: GitHub
+    label: Public URL
+    description: Creates an Ingress for GitHub's webhooks. Signalman also works without them.
+    type: string
+  - variable: rancherBackup.enabled
+    group: Backup and monitoring
+    label: Create a ResourceSet for backups
+    description: Needs Rancher Backups.
+    type: boolean
+  - variable: podMonitor.enabled
+    group: Backup and monitoring
+    label: Collect metrics
+    description: Needs Rancher Monitoring.
+    type: boolean
+  - variable: alerts.enabled
+    group: Backup and monitoring
+    label: Create alerts
+    description: Needs the metrics.
+    type: boolean

@@ -1,0 +1,30 @@
+# Made by `npm run generate` from deploy/chart. Do not edit.
+#
+# Roles for the people who write or read Notifications. Bind them in a workspace: docs/guide/rancher.md.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: signalman-editor
+  labels:
+    app.kubernetes.io/name: signalman
+rules:
+  - apiGroups: [signalman.dev]
+    resources: [notifications]
+    verbs: [get, list, watch, create, update, patch, delete, deletecollection]
+  - apiGroups: [signalman.dev]
+    resources: [deliveries]
+    verbs: [get, list, watch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: signalman-viewer
+  labels:
+    app.kubernetes.io/name: signalman
+rules:
+  - apiGroups: [signalman.dev]
+    resources: [notifications]
+    verbs: [get, list, watch]
+  - apiGroups: [signalman.dev]
+    resources: [deliveries]
+    verbs: [get, list, watch]
