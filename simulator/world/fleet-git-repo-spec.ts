@@ -14,6 +14,7 @@ interface Written {
   readonly repo?: string;
   readonly branch?: string;
   readonly revision?: string;
+  readonly paths?: readonly string[];
   readonly pollingInterval?: string;
   readonly targets?: readonly WrittenTarget[];
   readonly paused?: boolean;
@@ -35,6 +36,7 @@ export function readGitRepoSpec({ metadata, spec }: KubernetesObject, { branch =
     repo,
     branch: written.branch ?? (revision === "" ? branchDefault : branch),
     revision,
+    ...(written.paths !== undefined && { paths: written.paths }),
     pollingIntervalMs: written.pollingInterval === undefined ? pollingIntervalMsDefault : durationMs(written.pollingInterval),
     targets: (written.targets ?? []).flatMap(readTarget),
     paused: written.paused ?? false,
@@ -56,6 +58,7 @@ export function writtenSpec(spec: GitRepoSpec): Written {
     // §1.1).
     ...(revision === "" ? { branch } : { revision }),
     ...(forceSyncGeneration === 0 ? {} : { forceSyncGeneration }),
+    ...(spec.paths !== undefined && { paths: spec.paths }),
     ...(paused ? { paused } : {}),
     pollingInterval: duration(pollingIntervalMs),
     repo,

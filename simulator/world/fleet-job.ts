@@ -3,7 +3,7 @@ import { removeBundle, writeBundle } from "./fleet-bundle.ts";
 import { sha256, wantedCommit } from "./fleet-content.ts";
 import type { FleetTree } from "./fleet-content.ts";
 import { shardLabel } from "./shard-label.ts";
-import { timestamp, type FleetContext, type GitRepoState, type JobState } from "./fleet-model.ts";
+import { inPaths, timestamp, type FleetContext, type GitRepoState, type JobState } from "./fleet-model.ts";
 
 /** The commit and the GitRepo generations for which a Job is made. */
 export interface Attempt {
@@ -104,8 +104,9 @@ function clone({ git }: FleetContext, { spec }: GitRepoState): Cloned | { readon
     const sha = wantedCommit(git, spec);
     const tree = sha === null ? null : git.tree(spec.repo, sha);
     if (sha === null || tree === null) return { problem: `fatal: reference is not a tree: ${sha ?? spec.branch}` };
-    for (const { outcome } of tree.values()) if (outcome.kind === "jobFails") return { problem: outcome.message };
-    return { sha, tree };
+    const own = inPaths(tree, spec);
+    for (const { outcome } of own.values()) if (outcome.kind === "jobFails") return { problem: outcome.message };
+    return { sha, tree: own };
   } catch (error) {
     return { problem: error instanceof Error ? error.message : String(error) };
   }

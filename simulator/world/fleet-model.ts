@@ -27,6 +27,8 @@ export interface GitRepoSpec {
   readonly branch: string;
   /** A full SHA, a tag, or "". If it is set, the branch is ignored. */
   readonly revision: string;
+  /** The folders that it deploys. Absent: the whole repository. */
+  readonly paths?: readonly string[];
   readonly pollingIntervalMs: number;
   readonly targets: readonly FleetTarget[];
   readonly paused: boolean;
@@ -216,11 +218,17 @@ function takes({ clusterName, matchLabels }: FleetTarget, { name, labels }: Clus
   return hasLabels(labels, matchLabels);
 }
 
+/** The bundles of a commit that lie in the GitRepo's folders. */
+export function inPaths(tree: FleetTree, { paths }: GitRepoSpec): FleetTree {
+  if (paths === undefined) return tree;
+  return new Map([...tree].filter(([path]) => paths.some((it) => path === it || path.startsWith(`${it}/`))));
+}
+
 /** True if the cluster runs every bundle of the tree, unmodified and healthy, and no other bundle of the GitRepo. */
 export function isLive(cluster: ClusterState, gitRepo: GitRepoState, tree: FleetTree): boolean {
   const prefix = liveKey(gitRepo, "");
   const live = [...cluster.live].filter(([key]) => key.startsWith(prefix));
-  if (live.length !== tree.size) return false;
+  if (live.length !== inPaths(tree, gitRepo.spec).size) return false;
   return live.every(([key, content]) => {
     const wanted = tree.get(key.slice(prefix.length));
     return (
