@@ -1,4 +1,3 @@
-import type { DeliveryDocument } from "../core/delivery/stream/delivery-document.ts";
 import { restoreStream } from "../core/delivery/storage/stored-stream.ts";
 import type { StreamState } from "../core/delivery/stream/stream.ts";
 import { type GitRepoView, Inventory } from "../core/fleet/inventory.ts";
@@ -27,12 +26,16 @@ export interface LiveGitRepo {
 /** A snapshot of all Fleet objects in the cluster, and of the streams that `run` stored. */
 export class LiveCluster {
   readonly inventory: Inventory;
+  readonly deliveries: readonly KubernetesObject[];
   /** By key. */
   readonly #streams: ReadonlyMap<string, StreamState>;
 
-  private constructor(inventory: Inventory, documents: readonly DeliveryDocument[]) {
+  private constructor(inventory: Inventory, deliveries: readonly KubernetesObject[]) {
     this.inventory = inventory;
-    const streams = documents.flatMap((it) => it.spec.streams.map(restoreStream)).filter((it) => it !== null);
+    this.deliveries = deliveries;
+    const streams = deliveries
+      .flatMap((it) => fromDeliveryObject(it).spec.streams.map(restoreStream))
+      .filter((it) => it !== null);
     this.#streams = new Map(streams.map((it) => [it.key, it]));
   }
 
@@ -42,7 +45,7 @@ export class LiveCluster {
     { checkinIntervalMs, signal }: { checkinIntervalMs: number; signal: AbortSignal },
   ): Promise<LiveCluster> {
     const inventory = new Inventory();
-    const documents: DeliveryDocument[] = [];
+    const deliveries: KubernetesObject[] = [];
     const missing = await missingKinds(client, signal);
     const reads = kindsWithout(missing).map(({ kind, resource }) => {
       const onItem = (object: unknown) => {
@@ -51,13 +54,13 @@ export class LiveCluster {
       };
       return listEach(client, { resource, onItem }, signal);
     });
-    const onDelivery = (object: unknown) => documents.push(fromDeliveryObject(object as KubernetesObject));
+    const onDelivery = (object: unknown) => deliveries.push(object as KubernetesObject);
     const stored = listEach(client, { resource: resources.deliveries, onItem: onDelivery }, signal).catch((error: unknown) => {
       // Before Signalman is installed nothing is stored.
       if (!(error instanceof KubernetesError) || error.reason !== "KindMissing") throw error;
     });
     await Promise.all([...reads, stored]);
-    return new LiveCluster(inventory, documents);
+    return new LiveCluster(inventory, deliveries);
   }
 
   /** Throws MissingGitRepoError. */

@@ -4,6 +4,7 @@ import type { KubernetesObject } from "./kubernetes-object.ts";
 /** Holds the nonce of the write that produced the stored object. */
 const writeAnnotation = "signalman.dev/write";
 const shardLabel = "signalman.dev/shard";
+const installationLabel = "signalman.dev/installation";
 
 /** Selects the Deliveries of one shard. */
 export function deliverySelector(shard: string): string {
@@ -20,22 +21,30 @@ export interface DeliveryWrite {
   readonly nonce: string;
   /** The version that is to be replaced; "" for a new object. */
   readonly resourceVersion: string;
+  /** `Installation.id`. */
+  readonly installation: string;
 }
 
 /** Converts a document to an object of the CRD `deliveries.signalman.dev`. */
-export function toDeliveryObject({ namespace, name, spec }: DeliveryDocument, { nonce, resourceVersion }: DeliveryWrite) {
+export function toDeliveryObject({ namespace, name, spec }: DeliveryDocument, write: DeliveryWrite) {
+  const { nonce, resourceVersion, installation } = write;
   return {
     apiVersion: "signalman.dev/v1alpha1",
     kind: "Delivery",
     metadata: {
       namespace,
       name,
-      labels: { [shardLabel]: spec.shard },
+      labels: { [shardLabel]: spec.shard, [installationLabel]: installation },
       annotations: { [writeAnnotation]: nonce },
       ...(resourceVersion === "" ? {} : { resourceVersion }),
     },
     spec,
   };
+}
+
+/** The id of the installation that wrote the object; "" if it was a version that stored none. */
+export function installationOf({ metadata }: KubernetesObject): string {
+  return metadata.labels?.[installationLabel] ?? "";
 }
 
 export function nonceOf({ metadata }: KubernetesObject): string {

@@ -3,15 +3,16 @@ import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { deliveryDocument } from "../../test/contract/kubernetes-delivery-store.ts";
 import { startMs, until, useSimulatedCluster, write } from "../../test/kubernetes/simulated-cluster.ts";
 import { KubernetesDeliveryStore } from "./delivery-store.ts";
+import { Installation } from "./installation.ts";
 
 const cluster = useSimulatedCluster();
 const { signal } = new AbortController();
 const identity = { namespace: "default", name: "status-1" };
 const say = (...streams: string[]) => deliveryDocument("default", { streams });
 
-function newStore(): KubernetesDeliveryStore {
+function newStore(installation = new Installation("cluster"), shard = ""): KubernetesDeliveryStore {
   let writes = 0;
-  return new KubernetesDeliveryStore({ client: cluster().client, shard: "", nonce: () => `nonce-${(writes += 1)}` });
+  return new KubernetesDeliveryStore({ client: cluster().client, shard, installation, nonce: () => `nonce-${(writes += 1)}` });
 }
 
 const stored = () => (cluster().objects.find(kinds.delivery, identity)?.["spec"] as { streams: string[] } | undefined)?.streams;
@@ -123,4 +124,54 @@ test("a Delivery with invalid fields loads with defaults for those fields, and k
 test("loading throws if the server cannot be read, so that nothing is decided on an unknown state", async () => {
   cluster().api.faults.add({ fault: { kind: "status", code: 500, reason: "InternalError", message: "broken" } });
   await expect(newStore().load(signal)).rejects.toThrow("broken");
+});
+
+describe("the installation's id", () => {
+  const saveIn = (clusterUid: string, name: string) => newStore(new Installation(clusterUid)).save({ ...say("1"), name }, signal);
+
+  /** Starts on the stored Deliveries as if they were in this cluster. Returns the id. */
+  async function startIn(clusterUid: string, shard = ""): Promise<string> {
+    const installation = new Installation(clusterUid);
+    await newStore(installation, shard).load(signal);
+    return installation.id;
+  }
+
+  function saveWithoutId(): void {
+    const metadata = { name: identity.name, labels: { "signalman.dev/shard": "" } };
+    cluster().objects.create(kinds.delivery, { metadata, spec: say("1").spec }, { nowMs: startMs, namespace: "default" });
+  }
+
+  test("survives two moves, although Signalman ran in the second cluster before the restore", async () => {
+    await saveIn("second", "a");
+    await saveIn("first", "b");
+    expect([await startIn("second"), await startIn("third")]).toEqual(["first", "first"]);
+  });
+
+  test("is the same in a shard that is added after a move", async () => {
+    await saveIn("first", "a");
+    expect(await startIn("second", "eu")).toBe("first");
+  });
+
+  test("is kept if a running process writes over a restored Delivery", async () => {
+    const store = newStore(new Installation("second"));
+    await store.load(signal);
+    await saveIn("first", identity.name);
+    expect(await store.save(say("2"), signal)).toMatchObject({ kind: "conflict" });
+    expect(await store.save(say("2"), signal)).toEqual({ kind: "saved" });
+    expect(await startIn("second")).toBe("first");
+  });
+
+  test("is added to an earlier version's Deliveries at the start", async () => {
+    saveWithoutId();
+    expect([await startIn("first"), await startIn("second")]).toEqual(["first", "first"]);
+    expect(stored()).toEqual(["1"]);
+  });
+
+  test.each(["cut", "loseAnswer"] as const)("holds nothing up if adding it fails (%s)", async (kind) => {
+    saveWithoutId();
+    cluster().api.faults.add({ fault: { kind }, when: isWrite, times: 1 });
+    const store = newStore();
+    expect(await store.load(signal)).toEqual([say("1")]);
+    expect(await store.save(say("2"), signal)).toEqual({ kind: "saved" });
+  });
 });

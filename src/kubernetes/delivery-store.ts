@@ -1,7 +1,15 @@
 import type { DeliveryDocument } from "../core/delivery/stream/delivery-document.ts";
 import type { DeliveryStore, SaveAnswer } from "../ports/ports.ts";
 import type { KubernetesClient } from "./client.ts";
-import { deliverySelector, fromDeliveryObject, nonceOf, othersSelector, toDeliveryObject } from "./delivery-object.ts";
+import {
+  deliverySelector,
+  fromDeliveryObject,
+  installationOf,
+  nonceOf,
+  othersSelector,
+  toDeliveryObject,
+} from "./delivery-object.ts";
+import type { Installation } from "./installation.ts";
 import { KubernetesError } from "./kubernetes-error.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
 import { listEach } from "./list-each.ts";
@@ -11,6 +19,7 @@ import { resources } from "./resources.ts";
 export interface KubernetesDeliveryStoreOptions {
   readonly client: KubernetesClient;
   readonly shard: string;
+  readonly installation: Installation;
   /** Never the same twice: `crypto.randomUUID`. */
   readonly nonce: () => string;
 }
@@ -46,9 +55,34 @@ export class KubernetesDeliveryStore implements DeliveryStore {
 
   /** All Deliveries of the shard. Throws KubernetesError. */
   async load(signal: AbortSignal): Promise<readonly DeliveryDocument[]> {
-    const objects = await this.#list(deliverySelector(this.#options.shard), signal);
+    const { shard, installation } = this.#options;
+    const objects = await this.#list(deliverySelector(shard), signal);
     this.#known.clear();
-    return objects.map((object) => this.#learn(object));
+    const documents = objects.map((object) => this.#learn(object));
+    // A new shard belongs to the installation of the others.
+    if (objects.length === 0) {
+      for (const other of await this.#list(othersSelector(shard), signal)) installation.learnFrom(other);
+    }
+    await this.#relabel(objects, signal);
+    return documents;
+  }
+
+  /**
+   * Gives the installation's id to Deliveries that lack it, because a backup may come before their next message. A failure does
+   * not hold up reporting: every save writes the id too.
+   */
+  async #relabel(objects: readonly KubernetesObject[], signal: AbortSignal): Promise<void> {
+    for (const object of objects.filter((it) => installationOf(it) !== this.#options.installation.id)) {
+      const document = fromDeliveryObject(object);
+      const known = this.#knownOf(document);
+      const nonce = this.#options.nonce();
+      try {
+        this.#learn(await this.#write(document, { nonce, resourceVersion: known.resourceVersion }, signal));
+      } catch {
+        this.#leaveOpen(known, nonce);
+        return;
+      }
+    }
   }
 
   /** Throws KubernetesError. */
@@ -106,9 +140,9 @@ export class KubernetesDeliveryStore implements DeliveryStore {
     write: { readonly nonce: string; readonly resourceVersion: string },
     signal: AbortSignal,
   ): Promise<KubernetesObject> {
-    const { client } = this.#options;
+    const { client, installation } = this.#options;
     const { namespace, name } = document;
-    const object = toDeliveryObject(document, write);
+    const object = toDeliveryObject(document, { ...write, installation: installation.id });
     const options = { signal, isMetadataEnough: true };
     if (write.resourceVersion === "") return client.create(resourcePath(resources.deliveries, { namespace }), object, options);
     return client.replace(resourcePath(resources.deliveries, { namespace, name }), object, options);
@@ -174,6 +208,7 @@ export class KubernetesDeliveryStore implements DeliveryStore {
   }
 
   #learn(object: KubernetesObject): DeliveryDocument {
+    this.#options.installation.learnFrom(object);
     const document = fromDeliveryObject(object);
     this.#known.set(keyOf(document), { resourceVersion: object.metadata.resourceVersion, open: new Set() });
     return document;

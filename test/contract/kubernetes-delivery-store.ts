@@ -5,6 +5,7 @@ import { systemClock } from "../../src/clock/system-clock.ts";
 import { KubernetesClient } from "../../src/kubernetes/client.ts";
 import { loadCredentials } from "../../src/kubernetes/credentials.ts";
 import { KubernetesDeliveryStore } from "../../src/kubernetes/delivery-store.ts";
+import { Installation } from "../../src/kubernetes/installation.ts";
 import type { ContractTargetSource } from "./contract-target.ts";
 import { useContractWorld } from "./contract-world.ts";
 
@@ -39,7 +40,7 @@ export function kubernetesDeliveryStoreContract(source: ContractTargetSource): v
     const credentials = await loadCredentials({ kind: "text", kubeconfig: world().target.kubeconfig }, systemClock);
     const client = new KubernetesClient({ credentials, clock: systemClock });
     try {
-      await work(new KubernetesDeliveryStore({ client, shard, nonce: randomUUID }));
+      await work(new KubernetesDeliveryStore({ client, shard, installation: new Installation("cluster"), nonce: randomUUID }));
     } finally {
       await client.close();
     }

@@ -9,6 +9,7 @@ import type { Rollout, RolloutPhase } from "../../core/rollout/rollout.ts";
 import { systemClock } from "../../clock/system-clock.ts";
 import { GitHubRepositoryHost } from "../../github/repository-host.ts";
 import { clusterUid } from "../../kubernetes/cluster-uid.ts";
+import { Installation } from "../../kubernetes/installation.ts";
 import type { Settings } from "../../settings/settings.ts";
 import { assumedSite } from "../assumed-site.ts";
 import type { Connections } from "../connections.ts";
@@ -68,7 +69,9 @@ export async function liveTrials(
     const message = isGrouping(rule) ? asGroup(single.message) : single.message;
     trials.push({ rule, message, stream: streamKeyOf(rule, message), unfit: unfitness(rollout, event) });
   }
-  return { trials, problems, remarks: [...remarks], clusterUid: await clusterUid(client, signal) };
+  const installation = new Installation(await clusterUid(client, signal));
+  for (const delivery of cluster.deliveries) installation.learnFrom(delivery);
+  return { trials, problems, remarks: [...remarks], clusterUid: installation.id };
 }
 
 interface Judged {

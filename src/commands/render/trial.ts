@@ -24,7 +24,7 @@ export interface Trials {
   readonly problems: readonly NotificationProblem[];
   /** Facts that could not be found out. */
   readonly remarks: readonly string[];
-  /** For comment markers: the uid of the namespace kube-system, or a placeholder for a sample. */
+  /** For comment markers: the uid of the cluster in which the installation began, or a placeholder for a sample. */
   readonly clusterUid: string;
 }
 

@@ -19,6 +19,7 @@ import type { GitHub } from "../../github/start-github.ts";
 import type { HttpClient } from "../../http/client.ts";
 import type { KubernetesClient } from "../../kubernetes/client.ts";
 import { KubernetesDeliveryStore } from "../../kubernetes/delivery-store.ts";
+import { Installation } from "../../kubernetes/installation.ts";
 import { KubernetesEvents } from "../../kubernetes/kubernetes-events.ts";
 import { NotificationStatusWriter } from "../../kubernetes/notification-status.ts";
 import { pause } from "../../clock/pause.ts";
@@ -55,19 +56,22 @@ export class Term {
   readonly engine: Engine;
   readonly #options: TermOptions;
   readonly #held: AbortSignal;
+  readonly #store: KubernetesDeliveryStore;
   #watch: FleetWatch | null = null;
   #ownIo!: Omit<DestinationIo, "rows" | "now">;
 
   constructor(options: TermOptions, held: AbortSignal) {
     this.#options = options;
     this.#held = held;
-    const { clock, instance, settings, github } = options;
+    const { clock, instance, settings, github, kubernetes: client } = options;
+    const installation = new Installation(instance.cluster);
+    this.#store = new KubernetesDeliveryStore({ client, shard: instance.shard, installation, nonce: randomUUID });
     const state = newCoreState({
       shard: instance.shard,
       repositoryPolicy: repositoryPolicy(settings.repositoryPolicy),
       isOwnHost: github.isOwnHost,
     });
-    this.engine = new Engine({ state, clock, actor: this.#actor() });
+    this.engine = new Engine({ state, clock, actor: this.#actor(installation) });
     held.addEventListener("abort", () => this.#end(), { once: true });
     void this.#begin();
   }
@@ -136,17 +140,7 @@ export class Term {
     log.info("the caches are filled; reporting starts now");
   }
 
-  get #store(): KubernetesDeliveryStore {
-    this.#madeStore ??= new KubernetesDeliveryStore({
-      client: this.#options.kubernetes,
-      shard: this.#options.instance.shard,
-      nonce: randomUUID,
-    });
-    return this.#madeStore;
-  }
-  #madeStore: KubernetesDeliveryStore | undefined;
-
-  #actor(): Actor {
+  #actor(installation: Installation): Actor {
     const { clock, github, http, instance, log, metrics, kubernetes: client, identity } = this.#options;
     const events = new KubernetesEvents({ client, clock, instance: identity, nonce: randomUUID });
     const reporter = new Reporter({
@@ -177,7 +171,10 @@ export class Term {
       host: new GitHubRepositoryHost({ clientsOf: clients, clock, log }),
       io: ({ rule }) => ioOf(rule.account),
       slots,
-      instance,
+      // The id is read for each message, because it is known only once the Deliveries are.
+      get instance() {
+        return { ...instance, cluster: installation.id };
+      },
       note,
       signal: this.#held,
     });
