@@ -1,6 +1,8 @@
 # All values, with their defaults. values.schema.json rejects any other value.
 
 image:
+  # Used if the repository names no registry.
+  registry: ""
   # The repository that you pushed the image to. There is no published image.
   repository: signalman
   # Default: the chart's appVersion.
@@ -137,5 +139,5 @@ clusterNotification:
 
 global:
   cattle:
-    # The image's registry, if image.repository names none. Rancher fills this in.
+    # Replaces image.registry. Rancher fills this in.
     systemDefaultRegistry: ""

@@ -22,7 +22,7 @@ matchExpressions:
 {{/* The image. As in Docker, the first part of its name is a registry if it has a dot or a port, or is localhost. */}}
 {{- define "signalman.image" -}}
 {{- if not (regexMatch "^([^/]*[.:][^/]*|localhost)/" .Values.image.repository) -}}
-{{- with ((.Values.global).cattle).systemDefaultRegistry }}{{ trimSuffix "/" . }}/{{ end -}}
+{{- with ((.Values.global).cattle).systemDefaultRegistry | default .Values.image.registry }}{{ trimSuffix "/" . }}/{{ end -}}
 {{- end -}}
 {{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
 {{- end }}
@@ -37,7 +37,6 @@ matchExpressions:
 {{- with $values.proxy.https }}{{ $_ := set $variables "HTTPS_PROXY" . }}{{ end -}}
 {{- with $values.proxy.http }}{{ $_ := set $variables "HTTP_PROXY" . }}{{ end -}}
 {{- with $values.proxy.exclude }}{{ $_ := set $variables "NO_PROXY" (join "," .) }}{{ end -}}
-{{- if or $values.proxy.https $values.proxy.http }}{{ $_ := set $variables "NODE_USE_ENV_PROXY" "1" }}{{ end -}}
 {{- if $values.github.enabled }}{{ $_ := set $variables "RESTART_ON" "/etc/signalman/github" }}{{ end -}}
 {{- if $values.certificateAuthorities.configMapName -}}
 {{- $_ := set $variables "NODE_EXTRA_CA_CERTS" (printf "/etc/signalman/authorities/%s" $values.certificateAuthorities.key) -}}

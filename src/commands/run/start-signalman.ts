@@ -46,6 +46,7 @@ export async function startSignalman(settings: Settings, log: Log): Promise<Sign
     log,
     metrics,
     onDeparture,
+    fetch: http.ownFetch,
     guardedFetch: http.fetchTrusting,
     ...hookHandlers(() => term),
   });

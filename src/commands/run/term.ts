@@ -13,7 +13,6 @@ import { SlotMemories } from "../../engine/slot-memories.ts";
 import type { SecretReference } from "../../core/notification/rule.ts";
 import type { Clock } from "../../clock/clock.ts";
 import { AccountClients } from "../../github/account-clients.ts";
-import { gitHubFailure } from "../../github/failure.ts";
 import { GitHubRepositoryHost } from "../../github/repository-host.ts";
 import type { GitHub } from "../../github/start-github.ts";
 import type { HttpClient } from "../../http/client.ts";
@@ -85,13 +84,10 @@ export class Term {
     this.#end();
   }
 
-  /** Handles a click on "Re-run" of a check. Never throws. */
-  rerunChecks(repository: Repository, sha: string): void {
-    const { clock, log } = this.#options;
-    const io = { ...this.#ownIo, now: () => clock.now(), rows: () => null };
-    rerunChecks({ repository, sha }, io, this.#held).catch((error: unknown) => {
-      log.warn({ sha, reason: gitHubFailure(error, clock.now()).reason }, "the checks on a commit could not be written again");
-    });
+  /** Handles a click on "Re-run" of a check. Rejects if the checks were not written. */
+  async rerunChecks(repository: Repository, sha: string): Promise<void> {
+    const io = { ...this.#ownIo, now: () => this.#options.clock.now(), rows: () => null };
+    await rerunChecks({ repository, sha }, io, this.#held);
   }
 
   #end(): void {

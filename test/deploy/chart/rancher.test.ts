@@ -12,10 +12,12 @@ test.each([
   ["registry.example.com/signalman", "mirror.example.com", "registry.example.com/signalman:v1"],
   ["registry:5000/signalman", "mirror.example.com", "registry:5000/signalman:v1"],
   ["localhost/signalman", "mirror.example.com", "localhost/signalman:v1"],
-  ["signalman", "", "signalman:v1"],
+  ["signalman", "", "ghcr.io/signalman:v1"],
 ])("the repository %s with Rancher's registry %j is %s", (repository, registry, image) => {
   const set = [`image.repository=${repository}`, "image.tag=v1", `global.cattle.systemDefaultRegistry=${registry}`];
-  expect(podsOf(render({ set: [...set, "global.cattle.clusterId=local"] })).containers[0].image).toBe(image);
+  expect(podsOf(render({ set: [...set, "image.registry=ghcr.io", "global.cattle.clusterId=local"] })).containers[0].image).toBe(
+    image,
+  );
 });
 
 test("the Pod's user and group can be set", () => {

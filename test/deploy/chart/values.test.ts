@@ -102,7 +102,6 @@ describe("the settings of `run`", () => {
       AGENT_CHECKIN_INTERVAL: "1h",
       HTTPS_PROXY: "http://proxy.example.com:3128",
       LOG_LEVEL: "debug",
-      NODE_USE_ENV_PROXY: "1",
       NO_PROXY: "10.0.0.0/8,.example.com",
       REPOSITORY_POLICY: "team-a=acme/shop,team-*=acme/*",
       SIGNALMAN_NAME: "eu",
