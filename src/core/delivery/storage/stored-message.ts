@@ -103,6 +103,7 @@ export const storedMessage = z.looseObject({
   endedIn: event.optional(),
   unheard: text.optional(),
   mayHaveOutcome: z.literal(true).optional(),
+  isUnchanged: z.literal(true).optional(),
   isRestated: z.literal(true).optional(),
 } satisfies Shape<Omit<Message, "runningUnreported"> & { unheard: string }>);
 
