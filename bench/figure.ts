@@ -27,7 +27,7 @@ export interface FigureResult {
   readonly curve?: Readonly<Record<string, readonly number[]>>;
 }
 
-/** One figure of docs/performance.md. */
+/** One figure of docs/reference/performance.md. */
 export interface Figure {
   readonly name: string;
   readonly title: string;

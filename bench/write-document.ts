@@ -3,11 +3,11 @@ import { resolve } from "node:path";
 import { cellsOf, type Report } from "./table.ts";
 
 /**
- * Writes benchmark reports into docs/performance.md, between its markers:
+ * Writes benchmark reports into docs/reference/performance.md, between its markers:
  *
  *   node bench/write-document.ts REPORT.json…
  */
-const file = resolve(import.meta.dirname, "../docs/performance.md");
+const file = resolve(import.meta.dirname, "../docs/reference/performance.md");
 const marks = /<!-- bench -->\n[\s\S]*<!-- \/bench -->/;
 const barWidth = 40;
 

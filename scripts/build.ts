@@ -1,6 +1,6 @@
 /**
  * Compiles Signalman into `dist/`, for the image and the npm package: `node scripts/build.ts`. The result is plain JavaScript
- * without dependencies; docs/decisions/0008-native-tools.md says why.
+ * without dependencies; docs/internals/decisions/0008-native-tools.md says why.
  */
 import { copyFile, mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";

@@ -7,9 +7,8 @@ import { wrapProse } from "./wrap/wrap-prose.ts";
 const root = join(import.meta.dirname, "..");
 const isCheck = process.argv.includes("--check");
 const named = process.argv.slice(2).filter((it) => !it.startsWith("--"));
-// docs/reference is generated.
-const files =
-  named.length > 0 ? named : ["README.md", ...globSync("docs/**/*.md", { cwd: root, exclude: ["docs/reference/**"] })];
+const generated = ["docs/reference/{events,notification,settings}.md"];
+const files = named.length > 0 ? named : ["README.md", ...globSync("docs/**/*.md", { cwd: root, exclude: generated })];
 
 for (const file of files) {
   const before = readFileSync(join(root, file), "utf8");

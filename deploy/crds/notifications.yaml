@@ -1681,7 +1681,7 @@ spec:
                           - "False"
                           - Unknown
                       reason:
-                        description: "One word: Valid, or the code of the first problem (docs/troubleshooting.md)."
+                        description: "One word: Valid, or the code of the first problem (docs/reference/troubleshooting.md)."
                         type: string
                         maxLength: 1024
                       message:

@@ -38,7 +38,7 @@ destination (by \`name\`) and field by field; a list or a map is one field. An o
 \`urlSecretRef\` of a webhook does not inherit \`auth\`, \`headers\`, \`signing\` or \`tls\`. An override that changes the
 destination's type inherits nothing.
 
-\`signalman check FILE\` lists the problems in a file before you apply it; [troubleshooting](../troubleshooting.md) explains each code.
+\`signalman check FILE\` lists the problems in a file before you apply it; [troubleshooting](troubleshooting.md) explains each code.
 
 \`\`\`yaml
 apiVersion: signalman.dev/v1alpha1

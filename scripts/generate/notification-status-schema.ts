@@ -4,7 +4,10 @@ import type { NotificationStatus } from "../../src/kubernetes/notification-statu
 const condition = z.strictObject({
   type: z.string().max(316).describe("Ready: the Notification can be used. Delivering: its messages arrive."),
   status: z.enum(["True", "False", "Unknown"]),
-  reason: z.string().max(1_024).describe("One word: Valid, or the code of the first problem (docs/troubleshooting.md)."),
+  reason: z
+    .string()
+    .max(1_024)
+    .describe("One word: Valid, or the code of the first problem (docs/reference/troubleshooting.md)."),
   message: z.string().max(32_768).describe("What is wrong, what is allowed, and what to do."),
   lastTransitionTime: z.string().meta({ format: "date-time" }).describe("When status last changed."),
   observedGeneration: z.number().int().optional().describe("The generation of the spec that this condition describes."),

@@ -82,7 +82,7 @@ interface GitRepoClaims {
   readonly conditions?: readonly { readonly type: string; readonly status: string }[];
 }
 
-/** The fields of a `format: event` body (docs/webhooks.md) that stories read. */
+/** The fields of a `format: event` body (docs/reference/webhooks.md) that stories read. */
 export interface EventBody {
   readonly type: string;
   readonly stream: string;

@@ -1,6 +1,6 @@
 import { branchName, resolveReference, type GitCommit, type GitComparison, type GitHistory } from "./git-history.ts";
 
-/** A commit as a recording's first line has it (docs/recordings.md#the-format). */
+/** A commit as a recording's first line has it (docs/reference/recordings.md#the-format). */
 export interface RecordedCommit {
   readonly sha: string;
   readonly parents: readonly string[];

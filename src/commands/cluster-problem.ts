@@ -2,7 +2,7 @@ import { oneLine } from "../core/template/one-line.ts";
 import { KubernetesError } from "../kubernetes/kubernetes-error.ts";
 import { MissingGitRepoError } from "./missing-git-repo-error.ts";
 
-/** Why a command cannot use the cluster. The codes are stable; docs/troubleshooting.md explains exactly these. */
+/** Why a command cannot use the cluster. The codes are stable; docs/reference/troubleshooting.md explains exactly these. */
 export const clusterProblemCodes = [
   "ClusterCredentials",
   "ClusterForbidden",

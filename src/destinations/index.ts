@@ -10,7 +10,7 @@ import { webhook } from "./webhook.ts";
 
 type Destinations = { readonly [Type in DestinationConfig["type"]]: Destination<Extract<DestinationConfig, { type: Type }>> };
 
-/** Every destination, one line each (docs/adding-a-destination.md). */
+/** Every destination, one line each (docs/internals/adding-a-destination.md). */
 export const destinations: Destinations = { commitStatus, checkRun, pullRequestComment, deployment, repositoryDispatch, webhook };
 
 /** Sends a message to the destination of its rule. */

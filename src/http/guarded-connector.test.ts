@@ -122,7 +122,7 @@ describe("the egress guard checks each connection", () => {
   });
 });
 
-describe("the egress guard also applies through a proxy (docs/decisions/0009)", () => {
+describe("the egress guard also applies through a proxy (docs/internals/decisions/0009)", () => {
   let authority: Authority;
   beforeAll(() => {
     authority = createAuthority("receivers");

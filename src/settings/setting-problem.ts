@@ -1,4 +1,4 @@
-/** Why a command may refuse to start. Stable; docs/troubleshooting.md explains exactly these. */
+/** Why a command may refuse to start. Stable; docs/reference/troubleshooting.md explains exactly these. */
 export const settingProblemCodes = [
   "InvalidSetting",
   "MissingSetting",

@@ -28,8 +28,8 @@ test("every destination in src/destinations/ is in the list, and every type has 
   for (const [name, { type }] of Object.entries(destinations)) expect(type).toBe(name);
 });
 
-test("every type has a row in docs/github.md, its test, and a place in the reference", () => {
-  const page = readFileSync(join(root, "docs/github.md"), "utf8");
+test("every type has a row in docs/reference/github.md, its test, and a place in the reference", () => {
+  const page = readFileSync(join(root, "docs/reference/github.md"), "utf8");
   const reference = readFileSync(join(root, "docs/reference/notification.md"), "utf8");
   const tests = readdirSync(join(root, "src/destinations")).map((it) => it.replace(".test.ts", ".ts"));
   for (const name of gitHubTypeNames) {

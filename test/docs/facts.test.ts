@@ -27,7 +27,7 @@ const rowsOf = (file: string) =>
   new Map([...textOf(file).matchAll(/^\| `([^`]+)` \| (.*) \|$/gm)].map(([, name = "", rest = ""]) => [name, rest.split(" | ")]));
 
 describe("configuration.md", () => {
-  const rows = rowsOf("docs/configuration.md");
+  const rows = rowsOf("docs/reference/configuration.md");
 
   test("lists the default events of each destination type", () => {
     expect([...rows.keys()].filter((it) => /^(?:GitRepo|Bundle|Cluster)[A-Z]/.test(it))).toEqual([...webhookEvents]);
@@ -64,7 +64,7 @@ describe("github.md", () => {
       contents: "Contents",
       metadata: "Metadata",
     };
-    const text = textOf("docs/github.md").replaceAll("\n", " ");
+    const text = textOf("docs/reference/github.md").replaceAll("\n", " ");
     const told = [...text.matchAll(/\*\*([A-Z][a-z ]+)\*\* \((read|read and write)\)/g)].map(([, name, right]) => [name, right]);
     // `setup --with checks` adds the `checks` permission to the defaults.
     const wanted = Object.entries({ ...app.default_permissions, checks: "write" }).map(([name, right]) => [
@@ -75,7 +75,7 @@ describe("github.md", () => {
   });
 
   test("`run` accepts each documented way to authenticate to GitHub", () => {
-    const text = textOf("docs/github.md");
+    const text = textOf("docs/reference/github.md");
     const ways = [...text.matchAll(/^\| (?:a GitHub App|a token|not at all)[^|]*\| ([^|]*)\| ([^|]*)\|$/gm)];
     expect(ways).toHaveLength(4);
     const values: Readonly<Record<string, string>> = { APP_ID: "1", PRIVATE_KEY: samplePrivateKey };
@@ -92,7 +92,7 @@ describe("github.md", () => {
   });
 
   test("where GitHub's webhooks go", () => {
-    expect(textOf("docs/github.md")).toContain(hooksPath);
+    expect(textOf("docs/reference/github.md")).toContain(hooksPath);
   });
 });
 
@@ -101,12 +101,12 @@ describe("bounds are those of src/core/limits.ts", () => {
   const seconds = (ms: number) => `${ms / 1_000} s`;
 
   test.each([
-    ["docs/webhooks.md", `${amount(limits.templateSourceMax)} characters of source`],
-    ["docs/delivery.md", `At most ${limits.savesInFlightMax} parts`],
-    ["docs/webhooks.md", `${amount(limits.templateOutputMax)} of output`],
-    ["docs/webhooks.md", `${amount(limits.templateStepsMax)} steps`],
+    ["docs/reference/webhooks.md", `${amount(limits.templateSourceMax)} characters of source`],
+    ["docs/internals/delivery.md", `At most ${limits.savesInFlightMax} parts`],
+    ["docs/reference/webhooks.md", `${amount(limits.templateOutputMax)} of output`],
+    ["docs/reference/webhooks.md", `${amount(limits.templateStepsMax)} steps`],
     [
-      "docs/webhooks.md",
+      "docs/reference/webhooks.md",
       `${limits.webhookTimeoutMinMs / 1_000} to ${seconds(limits.webhookTimeoutMaxMs)}, ${seconds(webhookTimeoutDefaultMs)} by default`,
     ],
     ["docs/guarantees.md", `${seconds(limits.retryMinMs)} to ${limits.retryMaxMs / 60_000} min`],
@@ -120,24 +120,24 @@ describe("bounds are those of src/core/limits.ts", () => {
     ["docs/guarantees.md", `${limits.gitHubInFlightMax} messages at a time`],
     ["docs/guarantees.md", `no sooner than ${seconds(limits.unknownOutcomeMs)}`],
     ["docs/guarantees.md", `after ${limits.commitUnknownForNowMs / 60_000} min`],
-    ["docs/operations.md", `at most ${limits.deliveryBytesMax / 1_024} KiB`],
-    ["docs/operations.md", `renewed for ${seconds(limits.leaseDurationMs)}`],
-    ["docs/operations.md", `abandoned within ${seconds(limits.shutdownMs)}`],
-    ["docs/operations.md", `at most ${1_000 / limits.gitHubQuestionGapMs} a second`],
+    ["docs/guide/operating.md", `at most ${limits.deliveryBytesMax / 1_024} KiB`],
+    ["docs/guide/operating.md", `renewed for ${seconds(limits.leaseDurationMs)}`],
+    ["docs/guide/operating.md", `abandoned within ${seconds(limits.shutdownMs)}`],
+    ["docs/guide/operating.md", `at most ${1_000 / limits.gitHubQuestionGapMs} a second`],
     [
-      "docs/operations.md",
+      "docs/guide/operating.md",
       `${amount(limits.gitHubWritesNeedHourly)} requests an hour (half of a limit that is below ${amount(2 * limits.gitHubWritesNeedHourly)})`,
     ],
-    ["docs/configuration.md", `for ${limits.orphanKeptMs / 3_600_000} h`],
-    ["docs/configuration.md", `at most every ${seconds(limits.pendingUpdateMs)}`],
-    ["docs/configuration.md", `at least ${seconds(limits.errorGraceMinMs)}`],
+    ["docs/reference/configuration.md", `for ${limits.orphanKeptMs / 3_600_000} h`],
+    ["docs/reference/configuration.md", `at most every ${seconds(limits.pendingUpdateMs)}`],
+    ["docs/reference/configuration.md", `at least ${seconds(limits.errorGraceMinMs)}`],
   ])("%s: %s", (file, text) => {
     expect(textOf(file).replaceAll(/\s+/g, " ")).toContain(text);
   });
 });
 
 describe("code-map.md", () => {
-  const named = new Set(documents.get("docs/code-map.md")?.codes.map(({ text }) => text));
+  const named = new Set(documents.get("docs/internals/code-map.md")?.codes.map(({ text }) => text));
 
   test("names every folder and top-level file of the core", () => {
     const entries = readdirSync(join(root, "src/core"), { withFileTypes: true }).filter((it) => !it.name.endsWith(".test.ts"));
@@ -149,13 +149,13 @@ describe("code-map.md", () => {
 
   test("lists the core's folders in the order that lint enforces", () => {
     const [, list = ""] = /const coreRooms = \[([^\]]*)\]/.exec(readFileSync(join(root, "lint/rooms.js"), "utf8")) ?? [];
-    const told = [...textOf("docs/code-map.md").matchAll(/^\| `core\/([^`]+)` \|/gm)].map(([, room]) => room);
+    const told = [...textOf("docs/internals/code-map.md").matchAll(/^\| `core\/([^`]+)` \|/gm)].map(([, room]) => room);
     expect(told).toEqual(list.match(/[\w./]+/g));
   });
 });
 
 test("webhooks.md documents every helper", () => {
-  const told = [...textOf("docs/webhooks.md").matchAll(/^\| `\{\{(\w+)(?: \w+)+\}\}`/gm)].map(([, name]) => name);
+  const told = [...textOf("docs/reference/webhooks.md").matchAll(/^\| `\{\{(\w+)(?: \w+)+\}\}`/gm)].map(([, name]) => name);
   expect(new Set(told)).toEqual(new Set(helperNames));
 });
 
@@ -167,7 +167,7 @@ test("README.md: the demo's output comes from its story", () => {
 });
 
 test("the Secret that setup creates, and that github.md creates by hand, is the one that the Deployment reads", () => {
-  const blocks = documents.get("docs/github.md")?.blocks ?? [];
+  const blocks = documents.get("docs/reference/github.md")?.blocks ?? [];
   expect(blocks.flatMap(({ text }) => /create secret generic (\S+)/.exec(text)?.[1] ?? [])).toEqual([secretName]);
   expect(readFileSync(join(root, "deploy/signalman.yaml"), "utf8")).toContain(`name: ${secretName}`);
 });
@@ -180,7 +180,7 @@ test("the README's table has every verb", () => {
 test("every variable in the documents is a real setting", () => {
   const known = new Set(Object.values(settingsTable).map((it) => it.variable));
   const named = [...documents.values()]
-    .filter(({ file }) => !file.startsWith("docs/reference/"))
+    .filter(({ file }) => !/^docs\/reference\/(events|notification|settings)\.md$/.test(file))
     .flatMap(({ file, codes }) => {
       const variables = codes.filter(({ text }) => /^[A-Z]{2,}(_[A-Z]+)+$/.test(text));
       return variables.map(({ line, text }) => ({ place: `${file}:${line}`, text }));

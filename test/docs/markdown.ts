@@ -19,7 +19,7 @@ export interface Link {
 }
 
 export interface Document {
-  /** From the root: "docs/webhooks.md". */
+  /** From the root: "docs/reference/webhooks.md". */
   readonly file: string;
   readonly blocks: readonly Block[];
   /** Inline links outside of blocks and code, with their anchors. */

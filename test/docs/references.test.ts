@@ -42,6 +42,6 @@ function leadsSomewhere(reference: string): boolean {
   const [file = "", anchor = ""] = reference.split("#");
   if (file.startsWith("docs/")) return anchor === "" ? documents.has(file) : documents.get(file)?.anchors.has(anchor) === true;
   const [name = "", section = ""] = reference.split(" §");
-  const lines = documents.get(`docs/${name}.md`)?.prose ?? [];
+  const lines = documents.get(`docs/internals/${name}.md`)?.prose ?? [];
   return lines.some(({ text }) => /^#+ ([\d.]*\d)\.? /.exec(text)?.[1] === section);
 }

@@ -23,7 +23,7 @@ const story: readonly (readonly [commit: string, phase: RolloutPhase, what: stri
   ["a", "ready", "pinned to a"],
 ];
 
-/** The state of a commit status stream after each step of a story, as rows for the table in docs/delivery.md. */
+/** The state of a commit status stream after each step of a story, as rows for the table in docs/internals/delivery.md. */
 export function streamMemory(): string[][] {
   const state = newDeliveryState("");
   let now = 0;

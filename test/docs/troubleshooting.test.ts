@@ -26,8 +26,8 @@ const deliveringCodes: Readonly<
   Unauthorized: true,
 };
 
-test("docs/troubleshooting.md explains exactly the existing codes, in order", async () => {
-  const page = await readFile(join(import.meta.dirname, "../../docs/troubleshooting.md"), "utf8");
+test("docs/reference/troubleshooting.md explains exactly the existing codes, in order", async () => {
+  const page = await readFile(join(import.meta.dirname, "../../docs/reference/troubleshooting.md"), "utf8");
   const sections = page.split(/^## /m).slice(1);
   const told = sections.map((section) => [...section.matchAll(/^### (\w+)\n\n(\S)/gm)].map((it) => it[1]));
   expect(told).toEqual([

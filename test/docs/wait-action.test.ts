@@ -15,7 +15,7 @@ interface Workflow {
 }
 
 const action = parse(readFileSync(join(root, "wait/action.yml"), "utf8")) as Action;
-const page = parseDocument("waiting.md", readFileSync(join(root, "docs/waiting.md"), "utf8"));
+const page = parseDocument("waiting.md", readFileSync(join(root, "docs/guide/waiting.md"), "utf8"));
 const workflow = parse(page.blocks.find(({ info }) => info === "yaml")?.text ?? "") as Workflow;
 
 test("the example workflow continues when its commit's status is success", async () => {

@@ -31,7 +31,7 @@ const logLevel = () =>
   shell(`kubectl get deployment signalman --namespace=signalman --output=json |
     node -p 'JSON.parse(require("fs").readFileSync(0)).spec.template.spec.containers[0].env.find(({ name }) => name === "LOG_LEVEL").value'`);
 
-test("Helm adopts and updates an installation made with kubectl, as docs/install.md describes", async () => {
+test("Helm adopts and updates an installation made with kubectl, as docs/reference/install.md describes", async () => {
   await shell("kubectl apply -k deploy/");
   const uid = await uidOfKind();
   await expect(shell(install)).rejects.toThrow("cannot be imported into the current release");

@@ -10,7 +10,7 @@ import type { ProductProcess } from "../../simulator/product-process.ts";
 import { Stage } from "./stage.ts";
 import { until } from "./until.ts";
 
-const page = resolve(import.meta.dirname, "../../docs/story.md");
+const page = resolve(import.meta.dirname, "../../docs/reference/story.md");
 const namespace = "fleet-default";
 const api = `/apis/signalman.dev/v1alpha1/namespaces/${namespace}/notifications`;
 const fleetApi = `/apis/fleet.cattle.io/v1alpha1/namespaces/${namespace}`;
@@ -74,7 +74,7 @@ class Page {
   next(info: string): { readonly text: string; readonly start: number } {
     const fence = `\n\`\`\`${info}\n`;
     const at = this.#text.indexOf(fence, this.#position);
-    if (at < 0) throw new Error(`docs/story.md has no further block "${info}"`);
+    if (at < 0) throw new Error(`docs/reference/story.md has no further block "${info}"`);
     const start = at + fence.length;
     this.#position = this.#text.indexOf("```", start);
     return { text: this.#text.slice(start, this.#position), start };
@@ -136,7 +136,7 @@ function byAddress([one]: readonly [string, unknown], [other]: readonly [string,
   return one < other ? -1 : 1;
 }
 
-test("docs/story.md shows the real messages about a GitRepo, its bundles and its clusters, in three stages", async () => {
+test("docs/reference/story.md shows the real messages about a GitRepo, its bundles and its clusters, in three stages", async () => {
   const story = new Page();
   const notification = story.next("yaml story").text.replaceAll("https://", `${stage.faces[1]?.url}/`);
   await create(api, parse(notification));

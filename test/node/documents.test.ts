@@ -10,7 +10,7 @@ beforeAll(async () => {
   stage = await Stage.start();
   const labels = { "pod-security.kubernetes.io/enforce": "restricted" };
   await apply({ apiVersion: "v1", kind: "Namespace", metadata: { name: namespace, labels } });
-  operations = new Reader("docs/operations.md", "Update, go back, uninstall");
+  operations = new Reader("docs/guide/operating.md", "Update, go back, uninstall");
 });
 afterAll(async () => stage?.stop());
 
@@ -32,7 +32,7 @@ test("README.md installs it: by its chart, under restricted Pod Security", async
   await expectReported();
 });
 
-test("docs/operations.md updates it and goes back", async () => {
+test("docs/guide/operating.md updates it and goes back", async () => {
   for (const command of ["helm upgrade", "helm rollback"]) {
     await operations.runs(command);
     await shell(rolledOut);
@@ -40,7 +40,7 @@ test("docs/operations.md updates it and goes back", async () => {
   }
 });
 
-test("docs/operations.md uninstalls it: Notifications and Deliveries are kept at first, then removed too", async () => {
+test("docs/guide/operating.md uninstalls it: Notifications and Deliveries are kept at first, then removed too", async () => {
   await operations.runs("helm uninstall");
   // Helm returns while the Pods are still ending.
   await until("the Pods have ended", async () => !(await left()).some((it) => it.startsWith("pod/")));

@@ -16,7 +16,7 @@ interface Workflow {
   };
 }
 
-const page = parseDocument("github-actions.md", readFileSync(join(root, "docs/github-actions.md"), "utf8"));
+const page = parseDocument("github-actions.md", readFileSync(join(root, "docs/reference/github-actions.md"), "utf8"));
 const example = page.blocks.find(({ info }) => info === "yaml")?.text ?? "";
 const action = parse(readFileSync(join(root, "action.yml"), "utf8")) as Action;
 

@@ -19,7 +19,7 @@ test(
     });
     const all = Object.values(writes).reduce((sum, it) => sum + it, 0);
     expect(all).toBeLessThanOrEqual(limits.gitHubWritesHourly);
-    const document = readFileSync(new URL("../../docs/performance.md", import.meta.url), "utf8");
+    const document = readFileSync(new URL("../../docs/reference/performance.md", import.meta.url), "utf8");
     expect(document).toContain(`**${all} writes an hour, ${(all * 24).toLocaleString("en")} a day**`);
   },
 );

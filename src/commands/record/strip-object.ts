@@ -1,7 +1,7 @@
 import { addressWithoutCredentials } from "../../core/fleet/without-credentials.ts";
 
 /**
- * Removes the fields that a recording must not or need not contain (docs/recordings.md#the-format): managedFields, bundle
+ * Removes the fields that a recording must not or need not contain (docs/reference/recordings.md#the-format): managedFields, bundle
  * contents (a count stays), template and Helm values, and the Jobs' pod templates with their environment.
  */
 export function stripObject(object: unknown): unknown {

@@ -2,7 +2,7 @@ import type { TemplateProblemCode } from "../template/template-problem.ts";
 
 /**
  * All problem codes of a Notification, with their meanings. Codes are stable: scripts and alerts may rely on them.
- * docs/troubleshooting.md explains exactly these codes.
+ * docs/reference/troubleshooting.md explains exactly these codes.
  */
 export const problemCodes = {
   AmbiguousYaml: "A word without quotes that kubectl reads as true or false",

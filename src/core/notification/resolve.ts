@@ -46,7 +46,7 @@ interface Level {
 }
 
 /**
- * Applies the levels (docs/configuration.md#two-levels), and the targets within them. For one GitRepo:
+ * Applies the levels (docs/reference/configuration.md#two-levels), and the targets within them. For one GitRepo:
  *
  * 1. A ClusterNotification that selects the GitRepo applies with all its destinations and targets.
  * 2. So does a Notification that selects it.

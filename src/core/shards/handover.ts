@@ -2,7 +2,7 @@ import { type StreamState, gitRepoNameOf } from "../delivery/stream/stream.ts";
 import type { GitRepoRecord, GitRepoReference } from "../fleet/record.ts";
 
 /**
- * A GitRepo moves between shards when its shard label changes (docs/decisions/0013-a-git-repo-takes-its-streams-along.md).
+ * A GitRepo moves between shards when its shard label changes (docs/internals/decisions/0013-a-git-repo-takes-its-streams-along.md).
  *
  * The former shard (`leave`) sends nothing more about it. Requests in flight finish, then its streams are stored as **moved**.
  *

@@ -23,7 +23,7 @@ export interface NotificationReport {
 export interface NotificationWarning {
   readonly notification: NotificationIdentity;
   readonly uid: string;
-  /** CamelCase, stable; docs/troubleshooting.md explains each. */
+  /** CamelCase, stable; docs/reference/troubleshooting.md explains each. */
   readonly code: "Abandoned";
   readonly message: string;
 }

@@ -36,7 +36,7 @@ function reopenPullRequests(stream: StreamState, failedCommit: string): void {
   if (hasRun && history.readyMs > 0) stream.pullRequestBase = before;
 }
 
-/** A message may be sent only if a stored intent covers it (docs/decisions/0002-possible-is-stored-before-the-send.md). */
+/** A message may be sent only if a stored intent covers it (docs/internals/decisions/0002-possible-is-stored-before-the-send.md). */
 export function isCovered(stream: StreamState, message: Message): boolean {
   if (traitsOf(stream.destinationType).repeatsMessage) return stream.stored.messageId === message.id;
   // Store a new mark name before using it, so that its marks can be closed after a crash.

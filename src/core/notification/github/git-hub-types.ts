@@ -7,7 +7,7 @@ import { deployment } from "./deployment.ts";
 import { pullRequestComment } from "./pull-request-comment.ts";
 import { repositoryDispatch } from "./repository-dispatch.ts";
 
-/** Every type of GitHub destination, by its name in a Notification. To add a type, see docs/adding-a-destination.md. */
+/** Every type of GitHub destination, by its name in a Notification. To add a type, see docs/internals/adding-a-destination.md. */
 export const gitHubTypes = { commitStatus, checkRun, pullRequestComment, deployment, repositoryDispatch } as const;
 
 export type GitHubTypeName = keyof typeof gitHubTypes;
