@@ -1,3 +1,4 @@
+import { type FleetTree, type Release, releaseOn } from "../world/fleet-content.ts";
 import type { SimulatedWorld } from "../simulation/simulated-world.ts";
 import { receivers } from "../simulation/simulated-notification.ts";
 import type { Hook } from "../simulation/ledger.ts";
@@ -72,7 +73,7 @@ function wasSo(world: SimulatedWorld, { hook, type, timestampMs, gitRepo, commit
   const fromMs = Math.min(hook.sinceMs, timestampMs) - knownLateMs - world.skewMs;
   const absence = absences.find((it) => it.fromMs <= hook.ms && hook.ms < it.toMs);
   const span = [Math.min(fromMs, (absence?.fromMs ?? Infinity) - knownLateMs), hook.ms] as const;
-  const content = repository.commit(commit).tree.get(path);
+  const content = releaseOf(repository.commit(commit).tree, path);
   const wanted = `${path}=${content?.manifest}`;
   // A bundle that fails at once looks healthy to its agent for some seconds (fleet-facts §1.2, W8). If the watch is cut in that
   // time, the hold can end before the failure is seen.
@@ -89,7 +90,13 @@ function wasSo(world: SimulatedWorld, { hook, type, timestampMs, gitRepo, commit
 /** If a Job cloned a later commit than its own, that content fails under the earlier commit's SHA (docs/guarantees.md). */
 function laterFails({ commits }: RepositoryTruth, { commit, path }: { commit: string; path: string }): boolean {
   const later = [...commits.values()].filter((it) => it.sha !== commit && it.contains.has(commit));
-  return later.some(({ tree }) => (tree.get(path)?.outcome.kind ?? "ok") !== "ok");
+  return later.some(({ tree }) => (releaseOf(tree, path)?.outcome.kind ?? "ok") !== "ok");
+}
+
+/** Worlds with bundle events have no targets, so their clusters have no labels. */
+function releaseOf(tree: FleetTree, path: string): Release | undefined {
+  const content = tree.get(path);
+  return content && releaseOn(content, {});
 }
 
 /** The clusters in the order that the truth timeline uses. Every GitRepo targets all clusters. */
@@ -114,10 +121,10 @@ function lastWords(world: SimulatedWorld, told: readonly ToldNews[]): Violation[
     const { tree } = repository.commit(commit);
     // If the Job fails, the bundles are still those of an earlier commit.
     if ([...tree.values()].some(({ outcome }) => outcome.kind === "jobFails")) return [];
-    return [...tree].flatMap(([path, { manifest }]) =>
+    return [...tree].flatMap(([path, content]) =>
       targeted(world).flatMap((cluster, index): Violation[] => {
         const where = { gitRepo: name, cluster: index, span: [world.nowMs, world.nowMs] as const };
-        const isWell = world.truth.heldOn(where, (bundles) => bundles.includes(`${path}=${manifest}`));
+        const isWell = world.truth.heldOn(where, (bundles) => bundles.includes(`${path}=${releaseOn(content, {}).manifest}`));
         const ours = told.filter((it) => it.uid === uid && it.path === path && it.cluster === cluster && it.hook.isTaken);
         // A receiver drops a late message unless its sequence is greater than the last one (docs/guarantees.md).
         const [last] = ours.toSorted((one, other) => other.hook.sequence - one.hook.sequence);

@@ -5,6 +5,8 @@ export interface TrueCommit {
   readonly sha: string;
   readonly parents: readonly string[];
   readonly tree: FleetTree;
+  /** Absent if no test reads it. */
+  readonly message?: string;
   readonly pushedMs: number;
   /** When the host's API begins to show the commit; Infinity if never. */
   readonly knownMs: number;
