@@ -5,22 +5,25 @@ import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
 import type { ApiClient } from "../contract/api-client.ts";
 import { ObjectPlayer } from "./object-player.ts";
 
+/** Owners come before what they own. */
+const mirroredKinds = Object.values(fleetKinds).filter((it) => it.kind !== "Namespace");
+
 /** The objects of a simulated Fleet. Each write is repeated on a real API server, in order for each GitRepo. */
 export class MirroredObjects {
   readonly objects: KubernetesObjects;
-  readonly #player: ObjectPlayer;
+  readonly #client: ApiClient;
+  #player: ObjectPlayer;
   readonly #lanes = new Map<string, Promise<void>>();
   /** Writes that are not at the API server yet. */
   waiting = 0;
 
   constructor(client: ApiClient, namespace: string) {
+    this.#client = client;
     this.#player = new ObjectPlayer(client, 0);
     this.objects = new KubernetesObjects({ nowMs: Date.now() });
     this.objects.create(kinds.namespace, { metadata: { name: namespace } }, { nowMs: Date.now() });
-    const mirrored = new Set<string>(Object.values(fleetKinds).map((it) => it.kind));
-    mirrored.delete("Namespace");
     this.objects.subscribe(({ type, kind, object }) => {
-      if (!mirrored.has(kind.kind)) return;
+      if (!mirroredKinds.some((it) => it.kind === kind.kind)) return;
       const lane = laneOf(object);
       this.waiting += 1;
       this.#lanes.set(lane, this.#play(this.#lanes.get(lane), { ms: 0, type, object: structuredClone(object) }));
@@ -30,6 +33,19 @@ export class MirroredObjects {
   /** Ends when all that was written so far is at the API server; rejects where it refused something. */
   async written(): Promise<void> {
     await Promise.all(this.#lanes.values());
+  }
+
+  /** Holds the writes back while `empty` empties the API server, then creates every object again, with a new uid. */
+  async recreate(empty: () => Promise<void>): Promise<void> {
+    const objects = structuredClone(mirroredKinds.flatMap((kind) => this.objects.list(kind).items));
+    const recreated = (async () => {
+      await this.written();
+      await empty();
+      this.#player = new ObjectPlayer(this.#client, 0);
+      for (const object of objects) await this.#player.play({ ms: 0, type: "ADDED", object });
+    })();
+    for (const lane of this.#lanes.keys()) this.#lanes.set(lane, recreated);
+    await recreated;
   }
 
   async #play(before: Promise<void> | undefined, change: Parameters<ObjectPlayer["play"]>[0]): Promise<void> {

@@ -84,7 +84,17 @@ export async function clear(client: ApiClient): Promise<void> {
   await shell(`kubectl delete namespace ${namespace} --ignore-not-found
     kubectl get crds --output=name | { grep -E 'fleet.cattle.io|signalman.dev' || true; } | xargs --no-run-if-empty kubectl delete
     kubectl delete clusterroles,clusterrolebindings ${label}
-    kubectl delete jobs,secrets --all --namespace=${workspace}`);
+    kubectl delete jobs,secrets,rolebindings --all --namespace=${workspace}`);
+}
+
+/** Gives kube-system a new uid. The API server never deletes that namespace, so it is removed from the node's own etcd. */
+export async function renewClusterUid(): Promise<void> {
+  const uid = () => shell("kubectl get namespace kube-system --output=jsonpath={.metadata.uid}");
+  const before = await uid();
+  // The script enters the node's network, so no other etcd on this machine can be reached.
+  await shell(`test/node/cluster/inside.sh etcdctl del /registry/namespaces/kube-system`);
+  await apply({ apiVersion: "v1", kind: "Namespace", metadata: { name: "kube-system" } });
+  if ((await uid()) === before) throw new Error("kube-system has kept its uid");
 }
 
 interface Stored {

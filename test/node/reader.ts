@@ -6,7 +6,7 @@ import { readDocuments } from "../docs/markdown.ts";
 import { followManifest } from "../samples/browser.ts";
 import { commandMs, root } from "./cluster.ts";
 
-/** Follows a section of a document: runs its commands unchanged and in order, and opens a page that a command prints. */
+/** Follows a section of a document, or all of it by its title: runs its commands unchanged and in order, and opens a page that a command prints. */
 export class Reader {
   readonly #section: string;
   readonly #blocks: string[];
@@ -19,14 +19,14 @@ export class Reader {
   }
 
   /** Runs the next block, which must contain `subject`. Returns its output. */
-  async runs(subject: string): Promise<string> {
+  async runs(subject: string, env: Readonly<Record<string, string>> = {}): Promise<string> {
     const block = this.#blocks.shift() ?? "";
     expect(block, `the next command of ${this.#section}`).toContain(subject);
     const path = [join(import.meta.dirname, "bin"), process.env["PATH"]].join(":");
     const child = spawn("bash", ["-euo", "pipefail", "-c", block], {
       cwd: root,
       timeout: commandMs,
-      env: { ...process.env, ...this.#env, PATH: path },
+      env: { ...process.env, ...this.#env, ...env, PATH: path },
     });
     let printed = "";
     let page = "";
@@ -51,8 +51,9 @@ export class Reader {
 function commandsBelow(file: string, heading: string): string[] {
   const { prose = [], blocks = [] } = readDocuments().find((it) => it.file === file) ?? {};
   const headings = prose.filter(({ text }) => /^##? /.test(text));
-  const index = headings.findIndex(({ text }) => text === `## ${heading}`);
-  if (index < 0) throw new Error(`${file} has no heading "## ${heading}"`);
-  const [from = 0, to = Infinity] = [headings[index]?.line, headings[index + 1]?.line];
+  const index = headings.findIndex(({ text }) => text.endsWith(`# ${heading}`));
+  if (index < 0) throw new Error(`${file} has no heading "${heading}"`);
+  const next = index === 0 ? undefined : headings[index + 1];
+  const [from = 0, to = Infinity] = [headings[index]?.line, next?.line];
   return blocks.filter((it) => it.info === "sh" && it.line > from && it.line < to).map((it) => it.text);
 }

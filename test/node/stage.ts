@@ -7,7 +7,7 @@ import type { ApiClient } from "../contract/api-client.ts";
 import { installCrds } from "../control-plane/apply.ts";
 import { MirroredObjects } from "../e2e/mirrored-objects.ts";
 import { PlayedFleet } from "../e2e/played-fleet.ts";
-import { administrator, apply, clear, root, workspace } from "./cluster.ts";
+import { administrator, apply, clear, renewClusterUid, root, workspace } from "./cluster.ts";
 
 /** The node's network has this address for everything that is not in the cluster. */
 const outside = "10.99.0.10";
@@ -34,8 +34,7 @@ export class Stage {
 
   static async start(): Promise<Stage> {
     const client = await administrator();
-    await clear(client);
-    await installCrds(client, [join(root, "test/control-plane/fleet-crds.yaml")]);
+    await reset(client);
     const now = () => Date.now();
     const github = createGitHubWorld({ now });
     const receiver = createReceiverWorld({ now });
@@ -54,6 +53,14 @@ export class Stage {
     await mirrored.written();
     await Promise.all([gitHubFace.close(), receiverFace.close()]);
     await client.close();
+  }
+
+  /** Imitates a new cluster into which only Rancher's own backup is restored: every uid is new, and Signalman is missing. */
+  async moveRancher(): Promise<void> {
+    await this.#parts.mirrored.recreate(async () => {
+      await reset(this.client);
+      await renewClusterUid();
+    });
   }
 
   /** The content of the Secret `signalman-github-app`: an App's keys, and the URL of this GitHub. */
@@ -96,6 +103,11 @@ export class Stage {
     }
     return [...byId.values()];
   }
+}
+
+async function reset(client: ApiClient): Promise<void> {
+  await clear(client);
+  await installCrds(client, [join(root, "test/control-plane/fleet-crds.yaml")]);
 }
 
 interface Parts {

@@ -6,7 +6,7 @@ source "$(dirname "${BASH_SOURCE[0]}")/settings.sh"
 
 kubernetes_version=1.34
 packages=(containerd runc containernetworking-plugins buildah debootstrap dnsmasq-base conntrack iptables iproute2 etcd-server
-  openssl gcc libc6-dev)
+  etcd-client openssl gcc libc6-dev)
 
 if [ "$(id -u)" -ne 0 ]; then
   echo "node: needs root, for containers and a network of their own; run it as root on Debian 12" >&2

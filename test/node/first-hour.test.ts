@@ -1,0 +1,111 @@
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { parseDocument } from "yaml";
+import { readDocuments } from "../docs/markdown.ts";
+import { until } from "../e2e/until.ts";
+import { namespace, refusal, shell, workspace } from "./cluster.ts";
+import { backUp, restore } from "./rancher-backup.ts";
+import { Reader } from "./reader.ts";
+import { Stage } from "./stage.ts";
+
+const file = "docs/guide/first-hour.md";
+const blocks = readDocuments().find((it) => it.file === file)?.blocks ?? [];
+const [shownStatus, shownMessage] = blocks.filter(({ info }) => info === "text").map(({ text }) => text);
+
+let stage: Stage;
+let page: Reader;
+let folder: string;
+/** The kubeconfig of a member of the page's team, who has no rights at first. */
+let tenant: string;
+let firstCommit: string;
+beforeAll(async () => {
+  stage = await Stage.start();
+  await stage.fleet.commit("shop");
+  stage.fleet.addGitRepo("shop");
+  page = new Reader(file, "The first hour", { GITHUB_API_URL: stage.gitHubUrl, SLACK_URL: `${stage.receiverUrl}/slack` });
+  folder = await mkdtemp(join(tmpdir(), "signalman-tenant-"));
+  tenant = join(folder, "kubeconfig");
+  const kubeconfig = parseDocument(await readFile(process.env["KUBECONFIG"] ?? "", "utf8"));
+  kubeconfig.setIn(["users", 0, "user", "as"], "tenant");
+  kubeconfig.setIn(["users", 0, "user", "as-groups"], ["shop-team"]);
+  await writeFile(tenant, String(kubeconfig));
+});
+afterAll(async () => {
+  await stage?.stop();
+  await rm(folder, { recursive: true, force: true });
+});
+
+const comments = (number: number) => stage.github.comments("acme/shop", number).map(({ body }) => body);
+const chat = () => stage.receiver.accepted().map(({ body }) => body);
+
+/** Merges a pull request, and waits for its comment and for the status that the page shows. */
+async function merge(number: number): Promise<string> {
+  const sha = await stage.fleet.commit("shop");
+  stage.fleet.pullRequest("shop", { number, sha });
+  await until("the status is green", () => stage.status("shop", sha) === `success ${shownStatus}`);
+  await until("the pull request has its comment", () => comments(number).join().includes("Deployed"));
+  return sha;
+}
+
+test("the page leads from a clone to a status and a comment", async () => {
+  await page.runs("docker build");
+  await page.runs("bin/signalman setup");
+  stage.github.install("acme/shop");
+  await page.runs("helm upgrade --install");
+  await page.runs("kubectl wait");
+  firstCommit = await merge(1);
+  expect(await page.runs("bin/signalman explain")).toContain(firstCommit.slice(0, 7));
+});
+
+test("it leads on to a Slack message, with a tenant's rights for the Notification", async () => {
+  await page.runs("kubectl create secret");
+  expect(await refusal(`KUBECONFIG=${tenant} kubectl create -f docs/recipes/slack.yaml`)).toContain("Forbidden");
+  await page.runs("kubectl create rolebinding");
+  await page.runs("kubectl apply", { KUBECONFIG: tenant });
+  const sha = await merge(2);
+  await until("Slack has a message", () => chat().length > 0);
+  expect(chat()).toEqual([expect.stringContaining(String(shownMessage).replace("4f2a91c", sha.slice(0, 7)))]);
+  expect(await page.runs("kubectl get", { KUBECONFIG: tenant })).toMatch(/^delivery.* slack /m);
+  page.isDone();
+});
+
+test("an editor writes only the Notifications of the workspace, and a viewer only reads", async () => {
+  await shell(`kubectl create rolebinding viewers --namespace=${workspace} --clusterrole=signalman-viewer --group=viewers`);
+  for (const [group, action, answer] of [
+    ["shop-team", "delete notifications", "yes"],
+    ["shop-team", "create notifications --namespace=fleet-local", "no"],
+    ["shop-team", "update deliveries", "no"],
+    ["viewers", "list notifications", "yes"],
+    ["viewers", "list deliveries", "yes"],
+    ["viewers", "patch notifications", "no"],
+  ]) {
+    const printed = await shell(`kubectl auth can-i --as=tenant --as-group=${group} --namespace=${workspace} ${action} || true`);
+    expect(printed.trim(), `${group}: ${action}`).toBe(answer);
+  }
+});
+
+test("restored into a cluster with new uids, it edits its comments and repeats nothing", async () => {
+  const rancher = new Reader("docs/guide/rancher.md", "Rancher and OpenShift");
+  await rancher.runs("kubectl label secret");
+  rancher.isDone();
+  const values = await shell(`helm get values signalman --namespace=${namespace} --output=yaml`);
+  await shell(`kubectl scale deployment/signalman --namespace=${namespace} --replicas=0`);
+  await until("the Pods have ended", async () => (await shell(`kubectl get pods --namespace=${namespace}`)) === "");
+  const backup = await backUp();
+
+  await stage.moveRancher();
+  // This install also shows that the image runs as a user such as OpenShift assigns.
+  const user = "--set=podSecurityContext.runAsUser=1000680000,podSecurityContext.runAsGroup=0";
+  const install = `helm install signalman deploy/chart --namespace=${namespace} --create-namespace --wait --values=- ${user}`;
+  await shell(install, { input: values });
+  await restore(backup);
+  await shell(`kubectl wait notification/slack --namespace=${workspace} --for=condition=Ready --timeout=90s`);
+
+  stage.fleet.now.changeGitRepo("shop", { revision: firstCommit });
+  await until("the rollback is reported", () => comments(2).join().includes("Rolled back") && chat().length > 1);
+  expect([comments(1).length, comments(2).length]).toEqual([1, 1]);
+  expect(chat().slice(1)).toEqual([expect.stringContaining("GitRepoRolledBack")]);
+  expect(stage.github.violations).toEqual([]);
+});
