@@ -326,6 +326,13 @@ spec:
                         type: string
                         minLength: 1
                         maxLength: 1024
+                      unchanged:
+                        description: skip leaves out the GitRepos and targets that a commit does not change. A new failure, its end and a rollback are
+                          still sent. Default report; for a deployment, skip.
+                        type: string
+                        enum:
+                          - report
+                          - skip
                       order:
                         description: latest sends the newest state once the receiver is reachable; every sends each message, in order. Default latest.
                         type: string
@@ -1142,7 +1149,7 @@ spec:
                             - rule: "!has(self.github) || !has(self.webhook)"
                               message: github and webhook are both set; make one destination for each
                             - rule: has(self.github) || has(self.webhook) || has(self.events) || has(self.on) || has(self.__true__) || has(self.when) ||
-                                has(self.order) || has(self.suspend)
+                                has(self.unchanged) || has(self.order) || has(self.suspend)
                               message: a destination needs github, webhook, or a field that overrides an inherited destination
                             - rule: "!has(self.github) || !has(self.events) || self.events.all(it, it in ['GitRepoDeploying', 'GitRepoReady', 'GitRepoFailed',
                                 'GitRepoRolledBack'])"
@@ -1195,6 +1202,13 @@ spec:
                               type: string
                               minLength: 1
                               maxLength: 1024
+                            unchanged:
+                              description: skip leaves out the GitRepos and targets that a commit does not change. A new failure, its end and a rollback are
+                                still sent. Default report; for a deployment, skip.
+                              type: string
+                              enum:
+                                - report
+                                - skip
                             order:
                               description: latest sends the newest state once the receiver is reachable; every sends each message, in order. Default latest.
                               type: string

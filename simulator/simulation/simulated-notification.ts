@@ -75,7 +75,7 @@ export function simulatedNotification(
   if (marksMore)
     destinations.push(
       { name: "check", github: { checkRun: {} } },
-      { name: "environment", github: { deployment: {} } },
+      { name: "environment", unchanged: "report", github: { deployment: {} } },
       { name: "workflows", github: { repositoryDispatch: {} } },
     );
   if (isGrouped) destinations.push({ name: "group", github: { commitStatus: { group: "repository" } } });

@@ -3,6 +3,7 @@ import { isOfCluster } from "./news/cluster-news.ts";
 import type { CoreState } from "./state/core-state.ts";
 import type { Knowledge } from "./delivery/deciding/knowledge.ts";
 import { knowledgeOf } from "./state/knowledge-of.ts";
+import { reportFailureGone } from "./news/failure-gone.ts";
 import { takeRule } from "./news/news.ts";
 import { setFinalRule, orphan, resume } from "./delivery/deciding/orphan.ts";
 import { withdrawWaiting } from "./delivery/stream/queue.ts";
@@ -75,7 +76,10 @@ function check(
     if (isUnwanted) withdrawWaiting(stream);
     setFinalRule(ruleForDeletedGitRepo(state, stream), stream);
     if (isNews) reportRemoved(state, stream, now);
+    reportFailureGone(state.delivery, { stream, rule: stream.rule }, now);
   }
+  if (reason === "unreported")
+    reportFailureGone(state.delivery, { stream, rule: ruleOfLostTarget(state, stream, gitRepos) }, now);
   if (reason !== null) orphan(state.delivery, { stream, reason, knowledge: knowledgeIn(state, stream, now) }, now);
   // A GitRepo of this name exists again but is not judged yet. Keep the stream's pending marks and messages until then.
   else if (stream.identity.subject === gitRepoSubject && stream.orphanedFor !== "") {
@@ -95,7 +99,19 @@ export function vacate(state: CoreState, { rule, gitRepo }: { rule: Rule; gitRep
   if (stream === undefined) return;
   // After a restart only this line gives the stream a rule for the rest of its queue.
   if (rule.order === "every") stream.rule = rule;
+  reportFailureGone(state.delivery, { stream, rule }, now);
   orphan(state.delivery, { stream, reason: "vacant", knowledge: knowledgeIn(state, stream, now) }, now);
+}
+
+/**
+ * The rule for the last message of a target that was taken out of its Notification; null if more than the target is gone. After a
+ * restart the target's own rule is unknown, and the unnamed target's rule takes its place.
+ */
+function ruleOfLostTarget(state: CoreState, { identity, rule }: StreamState, gitRepos: readonly GitRepoRecord[]): Rule | null {
+  const spec = state.notifications.known.get(keyOf(identity.notification))?.notification?.spec;
+  if (spec === undefined || spec.suspend === true || identity.target === "") return null;
+  if (spec.targets?.some((it) => it.name === identity.target) === true) return null;
+  return rule ?? gitRepos.flatMap((it) => rulesOf(state, it)).find((it) => isRuleOf(it, { ...identity, target: "" })) ?? null;
 }
 
 /** Asks the history of the repository that the stream last reported on. */

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { sampleRollout } from "../samples/rollout.ts";
 import { fatesToReport } from "../../src/core/delivery/deciding/fates.ts";
 import { type SeenCommit, noHistory, observe, shown } from "../../src/core/delivery/stream/rollout-history.ts";
 import { KnownCommits } from "../../src/core/history/known-commits.ts";
@@ -30,7 +31,7 @@ function shownAtLast(history: readonly CommitNode[], walk: Walk): ReadonlyMap<st
   for (const { place, phase, isTold } of [...walk, ...last]) {
     const commit = at(history, place);
     const key = { gitRepoUid: "u", commit, generation: 1, forceSyncGeneration: 0 };
-    known = observe(known, { phase, key }, { seenCommitsMax: 100, now: 1 });
+    known = observe(known, sampleRollout(key.commit, phase, { key }), { seenCommitsMax: 100, now: 1 });
     if (!isTold) continue;
     const words = new Map<string, SeenCommit["shows"]>([[commit, phase === "deploying" ? "pending" : "ended"]]);
     for (const it of fatesToReport(known, { isReady: phase === "ready" }, { relation })) words.set(it.commit, it.fate);

@@ -102,6 +102,7 @@ export function sampleRule(type: DestinationConfig["type"], fields: Partial<Rule
     targets: undivided(standards),
     events: new Set(defaults[type]),
     when: null,
+    unchanged: "report",
     order: "latest",
     ...standards,
     suspended: false,

@@ -1,4 +1,3 @@
-import type { BundleOutcome, FleetTree } from "../../simulator/world/fleet-content.ts";
 import { namespace } from "../../simulator/simulation/simulated-notification.ts";
 import type { FaultPlace } from "../../simulator/simulation/fault-plan.ts";
 import { outages } from "../../simulator/simulation/outage-acts.ts";
@@ -12,6 +11,7 @@ import { received } from "./received.ts";
 import { type Act, durationMs, receivedMark, type Scenario } from "./scenario.ts";
 import { settingOf } from "./scenario-setting.ts";
 import { faultAt, ScriptedFaults } from "./scripted-faults.ts";
+import { treeOf } from "./tree-of.ts";
 import { WrittenAnew } from "./written-anew.ts";
 
 /** How long a scenario continues after its last action. Every grace period, deadline and first retry ends by then. */
@@ -41,8 +41,10 @@ class Player {
   #shown = 0;
   readonly #places = new Places();
   readonly #written = new WrittenAnew();
+  readonly #setting: Scenario["setting"];
 
   constructor({ setting }: Scenario) {
+    this.#setting = setting;
     const seams = { ...noSeams, notification: (object: unknown) => this.#written.apply(object) };
     this.#world = new SimulatedWorld({ seed: 1, seams, setting: settingOf(setting, this.#faults) });
   }
@@ -185,7 +187,7 @@ class Player {
     repository.add({
       sha,
       parents,
-      tree: treeOf({ sha, outcome: options.get("outcome") ?? "ok", before: parents[0] && repository.commit(parents[0]).tree }),
+      tree: treeOf(repository, { sha, parents, options }),
       pushedMs: nowMs,
       knownMs: Math.max(ownMs, ...parents.map((parent) => repository.commit(parent).knownMs)),
       pullRequest:
@@ -220,7 +222,13 @@ class Player {
 
   #addGitRepo(gitRepo: GitRepoOfWorld): void {
     gitRepo.isThere = true;
-    this.#world.fleet.addGitRepo({ namespace, name: gitRepo.name, repo: gitRepo.repository.url });
+    const paths = this.#setting.gitRepos.find(({ name }) => name === gitRepo.name)?.paths ?? [];
+    this.#world.fleet.addGitRepo({
+      namespace,
+      name: gitRepo.name,
+      repo: gitRepo.repository.url,
+      ...(paths.length > 0 && { paths }),
+    });
   }
 
   /** `cluster c1 to prod` gives it the label `stage`. */
@@ -283,10 +291,4 @@ class Player {
     for (const [sha, name] of this.#names) named = named.replaceAll(sha, name).replaceAll(sha.slice(0, 7), name);
     return named;
   }
-}
-
-function treeOf({ sha, outcome, before }: { sha: string; outcome: string; before: FleetTree | "" | undefined }): FleetTree {
-  if (outcome === "same" && before) return before;
-  const kind = (outcome === "same" ? "ok" : outcome) as BundleOutcome["kind"];
-  return new Map([["web", { manifest: `web ${sha} ${kind}`, outcome: { kind, message: `it is ${kind}` } }]]);
 }

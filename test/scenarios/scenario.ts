@@ -9,7 +9,7 @@ export interface Act {
 /** The initial setup, from the lines that begin with `clusters`, `gitrepo`, `destinations`, `targets`, `timing` or `shards`. */
 export interface ScenarioSetting {
   readonly clusters: readonly string[];
-  readonly gitRepos: readonly { readonly name: string; readonly repository: string }[];
+  readonly gitRepos: readonly { readonly name: string; readonly repository: string; readonly paths?: readonly string[] }[];
   readonly destinations: readonly string[];
   readonly timing: Readonly<Record<string, string>>;
   /** Each has the clusters whose label `stage` is its name. */
@@ -44,7 +44,7 @@ export function parseScenario(text: string): Scenario {
     return words.length === 0 ? [] : [{ line, words }];
   });
   const valuesOf = (word: string) => all.filter(({ words }) => words[0] === word).map(({ words }) => words.slice(1));
-  const gitRepos = valuesOf("gitrepo").map(([name = "", repository = name]) => ({ name, repository }));
+  const gitRepos = valuesOf("gitrepo").map(([name = "", repository = name, ...paths]) => ({ name, repository, paths }));
   const pairs = valuesOf("timing").flat();
   const timing = Object.fromEntries(pairs.flatMap((name, index) => (index % 2 === 0 ? [[name, pairs[index + 1] ?? ""]] : [])));
   const setting = {

@@ -70,7 +70,7 @@ export function compose(rollout: Rollout, content: MessageContent, now: number):
   };
 }
 
-function reportedText({ author, firstLine }: CommitText): CommitText {
+export function reportedText({ author, firstLine }: CommitText): CommitText {
   return { author: cut(oneLine(author), titleMax), firstLine: cut(oneLine(firstLine), titleMax) };
 }
 

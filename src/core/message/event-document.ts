@@ -29,6 +29,7 @@ export function sentDocument(message: Message): EventData {
     relation: reportedRelation(message),
     rolledBackTo: message.rolledBackTo,
     rolledBackFrom: message.rolledBackFrom,
+    endsFailure: message.endsFailure === true,
     rollout: {
       phase: rollout.phase,
       applied: rollout.applied,

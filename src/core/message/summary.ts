@@ -35,6 +35,8 @@ function happened(message: Message): Sentence {
     case "GitRepoAdded":
       return { head: `${sourceKindOf(message.gitRepo.name)} added` };
     case "GitRepoRemoved":
+      if (message.endsFailure === true)
+        return { head: `${commit} no longer fails here: the ${sourceKindOf(message.gitRepo.name)} or the target is gone` };
       return { head: `${sourceKindOf(message.gitRepo.name)} deleted` };
     case "GitRepoDeploying":
       return { head: `deploying ${commit}`, ...reason(message, progress(rollout)) };

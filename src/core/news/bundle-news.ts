@@ -9,6 +9,7 @@ import { attemptOf, possiblePositions } from "../delivery/stream/receiver-positi
 import { withdraw } from "../delivery/deciding/withdraw.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
+import { mayAskFor } from "../message/asks-for.ts";
 import { composeNews } from "../message/compose-news.ts";
 import type { Message } from "../message/message.ts";
 import { bundleEvents } from "../notification/destination-events.ts";
@@ -22,8 +23,8 @@ const eventOf = { deployed: "BundleDeployed", failed: "BundleFailed", drifted: "
   EventType
 >;
 
-export function asksForBundles({ events }: Rule): boolean {
-  return bundleEvents.some((it) => events.has(it));
+export function asksForBundles(rule: Rule): boolean {
+  return bundleEvents.some((it) => mayAskFor(rule, { type: it }));
 }
 
 /**

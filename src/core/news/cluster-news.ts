@@ -8,6 +8,7 @@ import { type StreamIdentity, type StreamState, streamKey } from "../delivery/st
 import { silenceMaxMs } from "../fleet/checkins.ts";
 import type { ClusterRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
+import { asksFor, mayAskFor } from "../message/asks-for.ts";
 import { composeNews } from "../message/compose-news.ts";
 import type { Message } from "../message/message.ts";
 import { clusterEvents } from "../notification/destination-events.ts";
@@ -75,7 +76,7 @@ function reportToRules(state: CoreState, { rules, namespace, clusters, open }: C
     const message = cluster.lastSeenMs === 0 ? null : messageOf({ rule, cluster, event }, now);
     if (!isKnown) count += 1;
     // A rule that asks only for `ClusterOnline` must still remember which clusters went offline.
-    const isSilent = isFirstSight || !rule.events.has(event);
+    const isSilent = isFirstSight || (message !== null && asksFor(rule, message).kind === "no");
     if (isSilent && !isKnown && message !== null) rememberNews(state.delivery, { identity, rule, message }, now);
     else effects.push(...reportNews(state.delivery, { identity, rule, message, isQuiet: !isOffline }, now).effects);
   }
@@ -164,8 +165,8 @@ export function isOfCluster({ gitRepoName }: StreamIdentity): boolean {
   return gitRepoName === "";
 }
 
-function asksForClusters({ events }: Rule): boolean {
-  return clusterEvents.some((it) => events.has(it));
+function asksForClusters(rule: Rule): boolean {
+  return clusterEvents.some((it) => mayAskFor(rule, { type: it }));
 }
 
 function nameOf({ notification, destination }: Rule): string {

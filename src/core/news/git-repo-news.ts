@@ -8,6 +8,7 @@ import { withdraw } from "../delivery/deciding/withdraw.ts";
 import { possiblePositions } from "../delivery/stream/receiver-position.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
+import { mayAskFor } from "../message/asks-for.ts";
 import { composeNews } from "../message/compose-news.ts";
 import type { Rule } from "../notification/rule.ts";
 import { keyOf } from "../state/notification-set.ts";
@@ -28,7 +29,7 @@ export function reportAdded(
   const known = state.delivery.streams.get(streamKey(identity));
   // A waiting message is sent by the current rule, whether that asks for `GitRepoAdded` or `GitRepoRemoved`.
   if (known !== undefined) takeRule(state.delivery, { stream: known, rule }, now);
-  if (!rule.events.has("GitRepoAdded"))
+  if (!mayAskFor(rule, { type: "GitRepoAdded" }))
     return known?.queue.at(-1)?.event === "GitRepoAdded" ? withdraw(state.delivery, { stream: known, rule }, now) : [];
   const isNews = gitRepo.creationMs > rule.creationMs && (now - gitRepo.creationMs <= limits.addedMsMax || known !== undefined);
   if (!isNews) return [];
@@ -51,7 +52,7 @@ export function reportRemoved(state: CoreState, stream: StreamState, now: number
     identity.target === ""
       ? stream.rule
       : ruleForDeletedGitRepo(state, { ...stream, identity: { ...identity, target: "" }, rule: null });
-  if (rule === null || !rule.events.has("GitRepoRemoved")) return;
+  if (rule === null || !mayAskFor(rule, { type: "GitRepoRemoved" })) return;
   if (rule.suspended && !state.notifications.known.has(keyOf(rule.notification))) return;
   const own = { uid: stream.gitRepoUid, ...named, repo: stream.repo };
   const last = restoredMemory(state, own);
@@ -65,6 +66,6 @@ export function reportRemoved(state: CoreState, stream: StreamState, now: number
   reportNews(state.delivery, { identity: gitRepoIdentity(rule, gitRepo), rule, message, isQuiet: false }, now);
 }
 
-export function asksForGitRepos({ events }: Rule): boolean {
-  return events.has("GitRepoAdded") || events.has("GitRepoRemoved");
+export function asksForGitRepos(rule: Rule): boolean {
+  return mayAskFor(rule, { type: "GitRepoAdded" }) || mayAskFor(rule, { type: "GitRepoRemoved" });
 }

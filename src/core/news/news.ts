@@ -1,5 +1,6 @@
 import type { Message } from "../message/message.ts";
-import { eventDocument } from "../message/event-document.ts";
+import { asksFor } from "../message/asks-for.ts";
+import { standingOf } from "../delivery/stream/standing.ts";
 import type { Rule } from "../notification/rule.ts";
 import type { DeliveryEffect } from "../delivery/stream/effect.ts";
 import { resume } from "../delivery/deciding/orphan.ts";
@@ -28,15 +29,15 @@ export interface News {
 
 /** Passes a subject's current state to its stream. `isOpen`: the stream still has a message to send or a state to remember. */
 export function reportNews(state: DeliveryState, news: News, now: number): { isOpen: boolean; effects: DeliveryEffect[] } {
-  const { identity, rule, message, isQuiet } = news;
+  const { identity, rule, isQuiet } = news;
   const known = state.streams.get(streamKey(identity));
   if (known !== undefined) takeRule(state, { stream: known, rule }, now);
-  if (message === null) return { isOpen: known !== undefined, effects: [] };
+  if (news.message === null) return { isOpen: known !== undefined, effects: [] };
+  const endsFailure = isQuiet && known !== undefined && standingOf(known, rule).hasOpenFailure;
+  const message: Message = { ...news.message, ...(endsFailure && { endsFailure }) };
   if (known !== undefined && known.gitRepoUid !== message.gitRepo.uid) forgetFormer(known, message);
   if (known !== undefined && isReported(known, { rule, message })) return settle(state, { stream: known, rule, isQuiet }, now);
-  const answer = rule.events.has(message.event)
-    ? (rule.when?.ask(eventDocument(message)) ?? { kind: "yes" })
-    : { kind: "no" as const };
+  const answer = asksFor(rule, message);
   if (answer.kind !== "yes") {
     const undecided = answer.kind === "error" ? noteUndecided(state, { identity, rule, message, error: answer.error }) : [];
     if (known === undefined) return { isOpen: false, effects: undecided };
@@ -76,6 +77,7 @@ export function rememberNews(
 ): void {
   const stream = begin(state, { identity, rule, message }, now);
   stream.acknowledged = positionOf(message);
+  stream.hasOpenFailure = message.rollout.failure !== null;
   markUnsaved(state, stream, { isUrgent: false, now });
 }
 

@@ -5,13 +5,14 @@ import { pollingSubject } from "./news-identity.ts";
 import { streamKey } from "../delivery/stream/stream.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
+import { asksFor, mayAskFor } from "../message/asks-for.ts";
 import { composeNews } from "../message/compose-news.ts";
 import { pollingEvents } from "../notification/destination-events.ts";
 import type { Rule } from "../notification/rule.ts";
 import type { RolloutMemory } from "../rollout/track.ts";
 
-export function asksForPolling({ events }: Rule): boolean {
-  return pollingEvents.some((it) => events.has(it));
+export function asksForPolling(rule: Rule): boolean {
+  return pollingEvents.some((it) => mayAskFor(rule, { type: it }));
 }
 
 /**
@@ -37,7 +38,7 @@ export function reportPolling(
   const event = isUnreadable ? "GitRepoUnreadable" : "GitRepoReadable";
   const content = { event, target, gitRepo, key: memory.key, startedMs: gitRepo.gitPollingMs || now } as const;
   const message = composeNews({ ...content, failure: isUnreadable ? (gitRepo.gitPolling?.message ?? "") : "" }, now);
-  if (isKnown || rule.events.has(event)) {
+  if (isKnown || asksFor(rule, message).kind !== "no") {
     return {
       wakeAtMs: Infinity,
       effects: reportNews(state.delivery, { identity, rule, message, isQuiet: !isUnreadable }, now).effects,

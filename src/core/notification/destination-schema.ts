@@ -33,6 +33,12 @@ const common = {
     .describe(
       "A CEL expression over the event's data. The event is sent only if it is true. Otherwise the event is treated as if it were not in `events`.",
     ),
+  unchanged: z
+    .enum(["report", "skip"])
+    .optional()
+    .describe(
+      "skip leaves out the GitRepos and targets that a commit does not change. A new failure, its end and a rollback are still sent. Default report; for a deployment, skip.",
+    ),
   order: z
     .enum(["latest", "every"])
     .optional()
@@ -76,7 +82,7 @@ const overridingSchema = (secret: SecretSchema) =>
         message: "github and webhook are both set; make one destination for each",
       },
       {
-        rule: `has(self.github) || has(self.webhook) || ${eventsNames.map((it) => `has(self.${it})`).join(" || ")} || has(self.when) || has(self.order) || has(self.suspend)`,
+        rule: `has(self.github) || has(self.webhook) || ${eventsNames.map((it) => `has(self.${it})`).join(" || ")} || has(self.when) || has(self.unchanged) || has(self.order) || has(self.suspend)`,
         message: "a destination needs github, webhook, or a field that overrides an inherited destination",
       },
       ...eventsCel,

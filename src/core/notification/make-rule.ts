@@ -37,6 +37,8 @@ export function makeRule(frame: RuleFrame, destination: WrittenDestination): Rul
     targets: frame.targets,
     events: new Set(events ?? byDefault),
     when: destination.when === undefined ? null : frame.conditionOf(destination.when),
+    // A deployment on GitHub says that something was deployed.
+    unchanged: destination.unchanged ?? (config.type === "deployment" ? "skip" : "report"),
     order,
     timing: frame.target.timing,
     modified: frame.target.modified,

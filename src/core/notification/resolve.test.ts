@@ -30,6 +30,7 @@ describe("defaults", () => {
       targets: expect.objectContaining({ targets: [expect.objectContaining({ name: "", match: null })] }) as unknown,
       events: new Set(["GitRepoDeploying", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack"]),
       when: null,
+      unchanged: "report",
       order: "latest",
       timing: { settleMs: 15_000, errorGraceMs: 180_000, notReadyDeadlineMs: 600_000, maxHoldMs: 600_000 },
       modified: "failure",

@@ -64,6 +64,8 @@ export interface Rule {
   readonly events: ReadonlySet<EventType>;
   /** The condition that an event must meet to be sent; null if there is none. */
   readonly when: Condition | null;
+  /** "skip": a commit is not reported for a GitRepo that it does not change. */
+  readonly unchanged: "report" | "skip";
   readonly order: "latest" | "every";
   readonly timing: Timing;
   readonly modified: "failure" | "ignore";

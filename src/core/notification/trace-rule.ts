@@ -59,7 +59,7 @@ export function traceRule(rule: Rule, levels: Levels): TracedRule {
 }
 
 const addresses = new Set(["url", "urlSecretRef", "apiUrl"]);
-const order = ["match", "events", "when", "order", "webhook", "github", "timing", "modified"];
+const order = ["match", "events", "when", "unchanged", "order", "webhook", "github", "timing", "modified"];
 const rankOf = ({ field }: TracedField) => order.indexOf(String(field[0]));
 /** `suspend` is listed separately, in `suspendedBy`. */
 const isShown = ({ field }: TracedField) => field[0] !== "suspend";
@@ -120,9 +120,13 @@ function at(value: unknown, path: Path): unknown {
 }
 
 /** The rule's fields that can be defaults. Empty strings are left out. */
-function defaultsOf({ events, order, config }: Rule): readonly TracedField[] {
+function defaultsOf({ events, unchanged, order, config }: Rule): readonly TracedField[] {
   const byDefault = (field: Path, value: unknown): TracedField => ({ field, value, from: null });
-  const both = [byDefault(["events"], [...events]), byDefault(["order"], order)];
+  const both = [
+    byDefault(["events"], [...events]),
+    ...(unchanged === "skip" ? [byDefault(["unchanged"], unchanged)] : []),
+    byDefault(["order"], order),
+  ];
   if (config.type !== "webhook") {
     const configured = Object.entries(config).filter(([name, value]) => name !== "type" && value !== "");
     return [...both, ...configured.map(([name, value]) => byDefault(["github", config.type, name], value))];

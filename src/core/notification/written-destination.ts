@@ -7,6 +7,7 @@ export interface WrittenDestination {
   readonly name: string;
   readonly events?: readonly EventType[] | undefined;
   readonly when?: string | undefined;
+  readonly unchanged?: "report" | "skip" | undefined;
   readonly order?: "latest" | "every" | undefined;
   readonly suspend?: boolean | undefined;
   readonly github?: WrittenGitHub | undefined;

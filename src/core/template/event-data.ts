@@ -134,6 +134,9 @@ export const eventDataSchema = z.strictObject({
   rolledBackFrom: z
     .string()
     .describe('For events about the older commit during a rollback, the newer commit that was rolled back; else ""'),
+  endsFailure: z
+    .boolean()
+    .describe("True if a failure is over: the commit recovered, another commit runs, or the failing GitRepo or target is gone"),
   rollout,
   target: z
     .strictObject({ name: z.string().describe('The target\'s name; "" for the clusters that match no target') })

@@ -7,7 +7,7 @@ import { attachStream } from "./attach-stream.ts";
 import { type Knowledge, withHistoryDeadline } from "./knowledge.ts";
 import { traitsOf } from "../stream/traits.ts";
 import { enqueue } from "../stream/queue.ts";
-import { observe, shown } from "../stream/rollout-history.ts";
+import { type RolloutHistory, isLeftOutSuccess, leftOut, observe, shown } from "../stream/rollout-history.ts";
 import { type DeliveryState, openStream, markUnsaved } from "../stream/state.ts";
 import { shownText } from "../stream/shown-text.ts";
 import type { StreamState } from "../stream/stream.ts";
@@ -51,9 +51,9 @@ export function consider(
   const { conditionError } = stream;
   remember(state, { stream, rule, rollout, memory, decision }, now);
   // An unconfirmed commit may come from a late git webhook, so it is not added to the stream's history.
-  if (decision.kind !== "unconfirmed" && !isSuspendedOrBaseline(decision) && history !== stream.history) {
-    stream.history = history;
-    markUnsaved(state, stream, { isUrgent: false, now });
+  if (decision.kind !== "unconfirmed" && !isSuspendedOrBaseline(decision)) {
+    const isLeftOut = rollout.phase !== "deploying" && decision.kind === "nothing" && decision.reason === "notAsked";
+    keepHistory(state, { stream, history: isLeftOut ? leftOut(history) : history }, now);
   }
   // Keep `awaitsHistorySinceMs` after `maxHold`, or the next pass waits again and withdraws this message.
   if (decision.kind !== "awaitHistory" && !known.hasGuessed) stream.awaitsHistorySinceMs = Infinity;
@@ -66,6 +66,20 @@ export function consider(
   if (stream.queue.length > 0) state.active.add(stream);
   const wakeAtMs = decision.kind === "nothing" || decision.kind === "awaitHistory" ? decision.wakeAtMs : Infinity;
   return { wakeAtMs, isReportDue, effects };
+}
+
+function keepHistory(
+  state: DeliveryState,
+  { stream, history }: { stream: StreamState; history: RolloutHistory },
+  now: number,
+): void {
+  if (history === stream.history) return;
+  const before = stream.history.turns.at(-1);
+  // A success that was left out takes its pull requests with it. Until it is replaced, `when` may still let it through.
+  if (before !== undefined && isLeftOutSuccess(before) && before.commit !== history.turns.at(-1)?.commit)
+    stream.pullRequestBase = before.commit;
+  stream.history = history;
+  markUnsaved(state, stream, { isUrgent: false, now });
 }
 
 interface Decided extends Pass {

@@ -1,21 +1,21 @@
-import { admit, type Admitted } from "../../history/admit.ts";
+import { admit } from "../../history/admit.ts";
 import { limits } from "../../limits.ts";
-import { compose } from "../../message/compose.ts";
-import { eventDocument } from "../../message/event-document.ts";
-import type { Fate, Message } from "../../message/message.ts";
+import { asksFor, mayAskFor, mayAskWithHistory } from "../../message/asks-for.ts";
+import type { Message } from "../../message/message.ts";
 import { pendingFromMs } from "../../message/pending-from.ts";
-import type { EventType, Rule } from "../../notification/rule.ts";
+import type { Rule } from "../../notification/rule.ts";
 import type { Rollout } from "../../rollout/rollout.ts";
-import { fatesOfMerges, fatesToReport } from "./fates.ts";
+import { type Draft, bareMessage, isSkipped, withPullRequests } from "./draft.ts";
+import { fatesToReport } from "./fates.ts";
 import type { Knowledge } from "./knowledge.ts";
+import { nextEvent, restatedEvent } from "./next-event.ts";
 import { traitsOf } from "../stream/traits.ts";
-import { movedPullRequests } from "./moved-pull-requests.ts";
-import { type RolloutHistory, deployedBefore, ranBefore } from "../stream/rollout-history.ts";
-import { isNews, looksSettled, meansUnsettled, wasDeployed } from "../stream/event-meaning.ts";
+import type { RolloutHistory } from "../stream/rollout-history.ts";
+import { looksSettled } from "../stream/event-meaning.ts";
 import { shownText } from "../stream/shown-text.ts";
-import { type Standing, standingOf } from "../stream/standing.ts";
-import { type StepBack, stepBack } from "./step-back.ts";
-import { type ReceiverPosition, attemptOf, possiblePositions } from "../stream/receiver-position.ts";
+import { standingOf } from "../stream/standing.ts";
+import { stepBack } from "./step-back.ts";
+import { possiblePositions } from "../stream/receiver-position.ts";
 import { withRunningUnreported } from "./running-unreported.ts";
 import type { Pass } from "./pass.ts";
 
@@ -78,7 +78,7 @@ export function decide(
   const fates = rollout.former?.hasSettled === false ? all.filter(({ fate }) => fate !== "failed") : all;
   const event = news ?? restatedEvent(positions, { rule, rollout, fates });
   if (event === null) return nothing("said");
-  if (!rule.events.has(event)) return nothing("notAsked");
+  if (!mayAskFor(rule, { type: event })) return nothing("notAsked");
   const isRestated = news === null;
   const draft: Draft = {
     stream,
@@ -102,58 +102,23 @@ function isNew({ gitRepo: { creationMs } }: Rollout, rule: Rule, now: number): b
   return creationMs > rule.creationMs && now - creationMs <= limits.newGitRepoMs;
 }
 
-interface Draft extends Pass {
-  readonly standing: Standing;
-  readonly admission: Admitted;
-  readonly event: EventType;
-  readonly rolledBackFrom: string;
-  /** The stream's history, including this rollout. */
-  readonly history: RolloutHistory;
-  /** The new states of other commits. */
-  readonly fates: readonly Fate[];
-  /** True if the event was already reported, and only its text or another commit's fate may have changed. */
-  readonly isRestated: boolean;
-}
-
 /** Composes the message, and runs the checks that need its content. */
 function decideDraft(
   draft: Draft,
   { knowledge, historyDeadlineMs }: { knowledge: Knowledge; historyDeadlineMs: number },
   now: number,
 ): Decision {
-  const { stream, standing, rule, rollout, admission, event, rolledBackFrom } = draft;
-  const { commit } = rollout.key;
-  // GitRepoRolledBack itself reports the fate of the commit that was rolled back.
-  const fates = draft.fates.filter((it) => event !== "GitRepoRolledBack" || it.commit !== rolledBackFrom);
-  const moved = movedPullRequests(
-    { ...rangeBefore(draft, commit), origin: stream.origin, rule, event, commit, rolledBackFrom },
-    knowledge,
-  );
-  if (moved === null) return { kind: "awaitHistory", reason: "pullRequests", wakeAtMs: historyDeadlineMs };
-  const { marksCommits } = traitsOf(rule.config.type);
-  const ofMerges = marksCommits && !draft.isRestated ? fatesOfMerges(moved, { event, history: stream.history }) : [];
-  const message = compose(
-    rollout,
-    {
-      event,
-      epoch: admission.epoch,
-      relation: admission.relation,
-      previousCommit: admission.base,
-      rolledBackFrom,
-      ...moved,
-      commitText: knowledge.commitText?.(event === "GitRepoRolledBack" ? rolledBackFrom : commit) ?? null,
-      fates: [...fates, ...ofMerges],
-      mayHaveOutcome: mayBeKnown(draft),
-      isRestated: draft.isRestated,
-    },
-    now,
-  );
-  const answer = rule.when?.ask(eventDocument(message)) ?? { kind: "yes" };
+  const { stream, standing, rule, rollout } = draft;
+  const bare = bareMessage(draft, now);
+  if (isSkipped(draft, bare) || !mayAskWithHistory(rule, bare)) return nothing("notAsked");
+  const message = withPullRequests(draft, bare, knowledge);
+  if (message === null) return { kind: "awaitHistory", reason: "pullRequests", wakeAtMs: historyDeadlineMs };
+  const answer = asksFor(rule, message);
   if (answer.kind === "error") return { kind: "undecided", message, error: answer.error };
   if (answer.kind === "no") return nothing("notAsked");
   // After a try with an unknown outcome, the text at the receiver is unknown.
   const isShown = !stream.head.verify && shownText(rule.config.type, message) === standing.shownText;
-  if (draft.isRestated && isShown && fates.length === 0) return nothing("said");
+  if (draft.isRestated && isShown && draft.fates.length === 0) return nothing("said");
   // A destination that has shown nothing of this rollout yet uses the shorter pauses of a status.
   const { pauseMs, share, ofPullRequestMs } =
     restating[standing.shownText === "" ? "closely" : traitsOf(rule.config.type).followsText];
@@ -161,54 +126,6 @@ function decideDraft(
   const soonestMs = stream.lastSentMs + Math.max(pauseMs, (now - rollout.startedMs) * share, ofPullRequestsMs);
   if (draft.isRestated && soonestMs > now) return nothing("tooSoon", soonestMs);
   return { kind: "say", message };
-}
-
-/** The commits that ran and were deployed before `commit`. A webhook continues from its last message, GitHub from the history. */
-function rangeBefore({ standing, rule, history }: Draft, commit: string): { runs: string; pullRequestBase: string } {
-  const { pullRequestBase } = standing;
-  if (traitsOf(rule.config.type).repeatsMessage) return { runs: history.runs === commit ? "" : history.runs, pullRequestBase };
-  // A repeated outcome names the same pull requests as the first outcome.
-  const isAgain = pullRequestBase === commit && history.readyMs > 0;
-  return { runs: ranBefore(history, commit), pullRequestBase: isAgain ? deployedBefore(history, commit) : pullRequestBase };
-}
-
-/** True if the receiver may know the commit, and so perhaps its outcome, even from a message that arrived only in part. */
-function mayBeKnown({ standing, rollout }: Draft): boolean {
-  return possiblePositions(standing).some((it) => it.commit === rollout.key.commit);
-}
-
-function nextEvent(
-  { stream, standing, rule, rollout }: Pass & { standing: Standing },
-  back: StepBack,
-  now: number,
-): EventType | null {
-  const positions = possiblePositions(standing);
-  const { acknowledged } = standing;
-  const { phase, key } = rollout;
-  // Without an acknowledged position the receiver may know nothing, so every phase is news.
-  if (acknowledged !== null && !positions.some((it) => isNews(rollout, it))) return null;
-  if (phase === "deploying") return "GitRepoDeploying";
-  if (phase === "ready") return back.isOpen ? "GitRepoRolledBack" : "GitRepoReady";
-  // A receiver that does not ask for GitRepoReady can get GitRepoDegraded without an earlier success.
-  const isReadyKnown =
-    !rule.events.has("GitRepoReady") ||
-    (acknowledged !== null && positions.every((it) => it.commit === key.commit && wasDeployed(it.event)));
-  if (!isReadyKnown || attemptOf(key) !== stream.history.attempt) return "GitRepoFailed";
-  // A mark on GitHub must not stay green if the commit was ready only for a moment (a crash loop).
-  const isMark = traitsOf(rule.config.type).followsText !== "never" && !rule.events.has("GitRepoDegraded");
-  return isMark && now - stream.history.readyMs <= limits.unhealthyAfterSuccessMs ? "GitRepoFailed" : "GitRepoDegraded";
-}
-
-/** The event to send again, so that GitHub shows the current text ("31/40 clusters ready") and the fates of other commits. */
-function restatedEvent(
-  positions: readonly ReceiverPosition[],
-  { rule, rollout, fates }: Pick<Draft, "rule" | "rollout" | "fates">,
-): EventType | null {
-  const last = positions.at(-1);
-  if (traitsOf(rule.config.type).followsText === "never" || last?.commit !== rollout.key.commit) return null;
-  if (rollout.phase === "deploying") return meansUnsettled(last.event) ? "GitRepoDeploying" : null;
-  if (rollout.phase === "ready") return fates.length > 0 ? "GitRepoReady" : null;
-  return last.event === "GitRepoFailed" || last.event === "GitRepoDegraded" ? last.event : null;
 }
 
 /** The pause before a text update is the longest of: `pauseMs`, a share of the rollout's age, and a time per pull request. */

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { sampleRollout } from "../../../../test/samples/rollout.ts";
 import type { RelationOrUnknown } from "../../history/relation.ts";
 import { fateOf, fatesToReport } from "./fates.ts";
 import { type RolloutHistory, type SeenCommit, intended, observe } from "../stream/rollout-history.ts";
@@ -50,7 +51,7 @@ test("fates are cached until the rollout history or the known git history change
   look(history, 2);
   expect(questions).toBe(2 * (asked[0] ?? 0));
   const key = { gitRepoUid: "u", commit: "e", generation: 1, forceSyncGeneration: 0 };
-  look(observe(history, { phase: "deploying", key }, { seenCommitsMax: 9, now: 1 }), 2);
+  look(observe(history, sampleRollout(key.commit, "deploying", { key }), { seenCommitsMax: 9, now: 1 }), 2);
   expect(questions).toBeGreaterThan(2 * (asked[0] ?? 0));
 });
 
@@ -61,6 +62,6 @@ test("an unacknowledged shared failure is repeated while the commit is unhealthy
   const attempted = intended(unhealthy, "c", { event: "GitRepoFailed", fates: fatesOf(unhealthy, false) });
   expect(fatesOf(attempted, false)).toEqual([{ commit: "b", fate: "failed", isRevised: true }]);
   const key = { gitRepoUid: "u", commit: "c", generation: 1, forceSyncGeneration: 0 };
-  const healthy = observe(attempted, { phase: "ready", key }, { seenCommitsMax: 9, now: 2 });
+  const healthy = observe(attempted, sampleRollout(key.commit, "ready", { key }), { seenCommitsMax: 9, now: 2 });
   expect(fatesOf(healthy, true)).toEqual([{ commit: "b", fate: "deployed", isRevised: true }]);
 });

@@ -29,7 +29,7 @@ export function fatesToReport(
   const others = history.turns.slice(0, -1);
   const crowded = new Set(others.filter(isOpen).slice(0, -limits.replacedMax));
   const fates = others.flatMap((turn): readonly Fate[] => {
-    if (turn.shows === "" && !hasRun(turn)) return [];
+    if (turn.shows === "" && (!hasRun(turn) || (turn.isLeftOut === true && turn.change === "none"))) return [];
     const ownFate = fateOf(turn, history, relation);
     const fate = ownFate === "waiting" && crowded.has(turn) ? "crowdedOut" : ownFate;
     // An unknown fate is reported later, and does not delay the fates of other commits.

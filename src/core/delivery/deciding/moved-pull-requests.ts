@@ -2,6 +2,8 @@ import type { PullRequest } from "../../history/relation.ts";
 import type { Departed } from "../../message/message.ts";
 import type { EventType, Rule } from "../../notification/rule.ts";
 import type { Knowledge } from "./knowledge.ts";
+import { type Span, reportedSpans } from "./own-change.ts";
+import type { SeenCommit } from "../stream/rollout-history.ts";
 import { traitsOf } from "../stream/traits.ts";
 
 /** See the same fields of `Message`. */
@@ -16,6 +18,7 @@ interface RolloutRange {
   readonly runs: string;
   readonly pullRequestBase: string;
   readonly origin: string;
+  readonly turns: readonly SeenCommit[];
   readonly rule: Rule;
   readonly event: EventType;
   readonly commit: string;
@@ -28,7 +31,7 @@ export function movedPullRequests(outcome: RolloutRange, knowledge: Knowledge): 
   const { rule, event, commit, rolledBackFrom } = outcome;
   const isBack = event === "GitRepoRolledBack";
   if (!traitsOf(rule.config.type).namesPullRequests || (!isBack && event !== "GitRepoReady" && event !== "GitRepoFailed"))
-    return { pullRequests: [], arrivedPullRequests: [], departed: noneDeparted };
+    return noneMoved;
   const pullRequests = isBack ? knowledge.pullRequests(commit, rolledBackFrom) : arrivals(outcome, knowledge);
   const arrivedPullRequests = isBack && !traitsOf(rule.config.type).repeatsMessage ? arrivedWith(outcome, knowledge) : [];
   const departed =
@@ -38,17 +41,27 @@ export function movedPullRequests(outcome: RolloutRange, knowledge: Knowledge): 
 }
 
 const noneDeparted: Departed = { commit: "", pullRequests: [] };
+export const noneMoved: MovedPullRequests = { pullRequests: [], arrivedPullRequests: [], departed: noneDeparted };
 
 /**
  * The pull requests that came in with `commit`. A failure counts from the running commit, even if that is not reported yet.
  * Otherwise the range starts after the last commit reported as deployed or, if there is none, with `origin` itself.
  */
-export function arrivals(
-  { event, runs, pullRequestBase, origin, commit }: Omit<RolloutRange, "rule" | "rolledBackFrom">,
-  knowledge: Knowledge,
-): readonly PullRequest[] | null {
-  if (event === "GitRepoFailed" && runs !== "") return knowledge.pullRequests(runs, commit);
-  if (pullRequestBase !== "") return knowledge.pullRequests(pullRequestBase, commit);
+export function arrivals(range: Omit<RolloutRange, "rolledBackFrom">, knowledge: Knowledge): readonly PullRequest[] | null {
+  const { event, runs, pullRequestBase, origin, commit } = range;
+  const whole = { base: event === "GitRepoFailed" && runs !== "" ? runs : pullRequestBase, head: commit };
+  const spans = reportedSpans(whole, range);
+  const ends = spans.flatMap(({ base, head }) => [base, head]).filter((it) => it !== whole.base && it !== commit);
+  const relations = ends.map((it) => knowledge.relation(it, commit));
+  if (relations.includes("unknownYet")) return null;
+  // After a rollback or a force-push, the commits that Fleet showed do not divide the range.
+  const parts = relations.every((it) => it === "ahead") ? spans : [whole];
+  const found = parts.map((span) => pullRequestsIn(span, origin, knowledge));
+  return found.every((it) => it !== null) ? found.flat() : null;
+}
+
+function pullRequestsIn({ base, head: commit }: Span, origin: string, knowledge: Knowledge): readonly PullRequest[] | null {
+  if (base !== "") return knowledge.pullRequests(base, commit);
   const first = knowledge.pullRequests("", origin || commit);
   if (origin === "" || origin === commit) return first;
   const relation = knowledge.relation(origin, commit);

@@ -88,7 +88,7 @@ function leftPullRequests({ stream, reason, knowledge }: Required<Left>): readon
   const { acknowledged, row, rule, pullRequestBase, origin, history } = stream;
   if (!isGone(reason) || acknowledged === null || row === null || row.state === "removed" || rule === null) return [];
   const since = { runs: "", pullRequestBase: deployedBefore(history, pullRequestBase), origin };
-  return arrivals({ ...since, event: "GitRepoReady", commit: acknowledged.commit }, knowledge);
+  return arrivals({ ...since, rule, turns: history.turns, event: "GitRepoReady", commit: acknowledged.commit }, knowledge);
 }
 
 /** True while an orphan needs an answer about git history before it can close its marks or comment rows. */
@@ -205,6 +205,7 @@ function closingRule(
     targets: undivided(standards),
     events: new Set(["GitRepoRemoved"]),
     when: null,
+    unchanged: "report",
     order: "latest",
     ...standards,
     suspended: false,
@@ -213,7 +214,8 @@ function closingRule(
   };
 }
 
-function closingMessage(stream: StreamState, moved: Pick<Message, "fates" | "pullRequests">, now: number): Message {
+/** The last message of an orphan. It leaves the receiver at the commit that it has. */
+export function closingMessage(stream: StreamState, moved: Pick<Message, "fates" | "pullRequests">, now: number): Message {
   const { commit = "", epoch = 0, rolledBackFrom = "" } = possiblePositions(stream).at(-1) ?? {};
   const { gitRepoNamespace: namespace, gitRepoName: name, target } = stream.identity;
   const gitRepo = { uid: stream.gitRepoUid, namespace, name, repo: stream.repo, branch: "", revision: "" };

@@ -6,7 +6,7 @@ import { meansDeployed } from "../stream/event-meaning.ts";
 import type { Standing } from "../stream/standing.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
-import { type ReceiverPosition, attemptOf, positionAfter } from "../stream/receiver-position.ts";
+import { type ReceiverPosition, positionAfter } from "../stream/receiver-position.ts";
 import type { Pass } from "./pass.ts";
 
 // Events that a receiver did not ask for still change its standing, and the next message is compared with that standing.
@@ -17,10 +17,12 @@ import type { Pass } from "./pass.ts";
  */
 export function noteReady(state: DeliveryState, { stream, rule, rollout }: Pass, now: number): void {
   const position = lastPosition(stream, rule);
-  const attempt = attemptOf(rollout.key);
   const isRecovered = position?.commit === rollout.key.commit && !meansDeployed(position.event);
-  if (traitsOf(stream.destinationType).marksCommits || (stream.history.attempt === attempt && !isRecovered)) return;
-  noteRunningUnreported(stream, rule, position?.commit === rollout.key.commit ? "" : rollout.key.commit);
+  const running = position?.commit === rollout.key.commit ? "" : rollout.key.commit;
+  const isNoted = ((lastKeptMessage(stream, rule) ?? stream).runningUnreported ?? "") === running && !isRecovered;
+  if (traitsOf(stream.destinationType).marksCommits || isNoted) return;
+  stream.hasOpenFailure = false;
+  noteRunningUnreported(stream, rule, running);
   if (isRecovered) endLast(stream, rule, "GitRepoReady");
   markUnsaved(state, stream, { isUrgent: false, now });
 }

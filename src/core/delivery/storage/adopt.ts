@@ -50,6 +50,7 @@ function adoptStream(state: DeliveryState, { stream, other }: { stream: StreamSt
   // A message that we know as unanswered is older than what the other process delivered, and must not be repeated after it.
   if (isFurther) Object.assign(stream, standingFields(other), { unanswered: null });
   else stream.possible = [...unknown, ...stream.possible];
+  stream.hasOpenFailure = other.hasOpenFailure || (stream.hasOpenFailure && !isFurther);
   adoptQueue(stream, other);
   // Decide again with the adopted state. That also queues the unplaced messages.
   if (followsHistory(stream)) state.toJudge.add(stream.gitRepoUid);

@@ -22,6 +22,7 @@ export function intend(stream: StreamState, message: Message): void {
   const event = isCoarse || !isAlone ? "any" : position.event;
   if (message.event === "GitRepoFailed" && message.pullRequests.length > 0 && !repeatsMessage)
     reopenPullRequests(stream, position.commit);
+  stream.hasOpenFailure ||= message.rollout.failure !== null;
   stream.history = intended(stream.history, position.commit, message);
   stream.possible = [...stream.possible.filter((it) => it.epoch !== position.epoch), { ...position, event }].slice(
     -limits.possibleMax,

@@ -3,7 +3,16 @@ import { type RolloutHistory, type SeenCommit, hasRun, isOpen, showsSuccess } fr
 import type { ReceiverPosition } from "../stream/receiver-position.ts";
 
 export const storedHistory = z.object({
-  turns: z.array(z.object({ commit: z.string(), outcome: z.string(), shows: z.string() })),
+  turns: z.array(
+    z.object({
+      commit: z.string(),
+      outcome: z.string(),
+      shows: z.string(),
+      change: z.string().optional(),
+      isRecovery: z.literal(true).optional(),
+      isLeftOut: z.literal(true).optional(),
+    } satisfies Record<keyof SeenCommit, z.ZodType>),
+  ),
   runs: z.string(),
   attempt: z.string(),
   readyMs: z.number(),

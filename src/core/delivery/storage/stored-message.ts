@@ -102,6 +102,7 @@ export const storedMessage = z.looseObject({
   commitText: z.looseObject({ author: text, firstLine: text } satisfies Shape<CommitText>).optional(),
   endedIn: event.optional(),
   unheard: text.optional(),
+  endsFailure: z.literal(true).optional(),
   mayHaveOutcome: z.literal(true).optional(),
   isUnchanged: z.literal(true).optional(),
   isRestated: z.literal(true).optional(),

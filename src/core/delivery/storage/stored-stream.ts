@@ -3,6 +3,8 @@ import { addressWithoutCredentials, withoutCredentials } from "../../fleet/witho
 import { storedAccount } from "../../notification/git-hub-account.ts";
 import { gitHubTypeNames } from "../../notification/github/git-hub-types.ts";
 import type { Message } from "../../message/message.ts";
+import { meansFailed } from "../stream/event-meaning.ts";
+import { possiblePositions } from "../stream/receiver-position.ts";
 import { traitsOf } from "../stream/traits.ts";
 import { type FormerFields, formerFieldsOf, historyOf, storedHistory } from "./stored-history.ts";
 import { restoreMessage, storedMessage, storedRow, storeMessage } from "./stored-message.ts";
@@ -40,6 +42,7 @@ const storedStream = z.object({
   possible: z.array(storedPosition),
   deployed: z.string(),
   unheard: z.string().default(""),
+  hasOpenFailure: z.boolean().default(false),
   // Absent in an earlier version's data; `historyOf` then builds it.
   history: storedHistory.optional(),
   sequence: z.number(),
@@ -78,6 +81,7 @@ export function storeStream(stream: StreamState): string {
     possible: stream.possible,
     deployed: stream.pullRequestBase,
     unheard: stream.runningUnreported,
+    hasOpenFailure: stream.hasOpenFailure,
     history: stream.history,
     ...formerFieldsOf(stream.history),
     sequence: stream.sequence,
@@ -119,6 +123,8 @@ export function restoreStream(text: string): StreamState | null {
     queue: queue.map(restoreMessage),
     unanswered: unanswered && restoreMessage(unanswered),
   };
+  // An earlier version stored only the positions.
+  stream.hasOpenFailure ||= stream.runningUnreported === "" && possiblePositions(stream).some((it) => meansFailed(it.event));
   // Loaded intents cover no message: until our first write, a former holder's late write can still remove them.
   stream.stored.sequence = stored.sequence;
   stream.head.verify = stream.possible.length > 0;

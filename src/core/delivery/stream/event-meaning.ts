@@ -5,6 +5,10 @@ export function meansDeployed(event: ReceiverPosition["event"]): boolean {
   return event === "GitRepoReady" || event === "GitRepoRolledBack";
 }
 
+export function meansFailed(event: ReceiverPosition["event"]): boolean {
+  return event === "GitRepoFailed" || event === "GitRepoDegraded";
+}
+
 /** True if the event implies that the commit was deployed, even if it has degraded since. */
 export function wasDeployed(event: ReceiverPosition["event"]): boolean {
   return meansDeployed(event) || event === "GitRepoDegraded";

@@ -8,10 +8,16 @@ import { positionOf } from "./receiver-position.ts";
  * success names its pull requests. Its commit did run, so a failure names them only if that same commit fails.
  */
 export function closeGap(dropped: Message, behind: readonly Message[]): readonly Message[] {
-  const [next, ...others] = behind;
+  const [next, ...others] = dropped.endsFailure === true ? withEnd(behind) : behind;
   if (next === undefined) return [];
   const continued = { ...next, previousCommit: dropped.previousCommit, relation: relationOver(dropped, next) };
   return dropped.event === "GitRepoReady" ? withArrivals(dropped, [continued, ...others]) : [continued, ...others];
+}
+
+/** The next success ends the failure that the dropped message would have ended. */
+function withEnd(behind: readonly Message[]): readonly Message[] {
+  const success = behind.find(({ event }) => meansDeployed(event));
+  return behind.map((it) => (it === success ? { ...it, endsFailure: true } : it));
 }
 
 /** The relation of the next message's commit to the commit before the gap; "unknownEver" if that would need git history. */

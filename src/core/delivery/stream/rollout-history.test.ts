@@ -1,10 +1,11 @@
 import { expect, test } from "vitest";
+import { sampleRollout } from "../../../../test/samples/rollout.ts";
 import type { RolloutPhase } from "../../rollout/rollout.ts";
 import { type RolloutHistory, intended, noHistory, observe, ranBefore, shown } from "./rollout-history.ts";
 
 function look(history: RolloutHistory, commit: string, phase: RolloutPhase, seenCommitsMax = 4): RolloutHistory {
   const key = { gitRepoUid: "u", commit, generation: 1, forceSyncGeneration: 0 };
-  return observe(history, { phase, key }, { seenCommitsMax, now: 1 });
+  return observe(history, sampleRollout(key.commit, phase, { key }), { seenCommitsMax, now: 1 });
 }
 
 const textOf = ({ turns, runs }: RolloutHistory) =>

@@ -1,5 +1,6 @@
 import type { Fate, Message } from "../../message/message.ts";
 import type { Rollout } from "../../rollout/rollout.ts";
+import { looksSettled } from "./event-meaning.ts";
 import { attemptOf } from "./receiver-position.ts";
 
 /** The commits that Fleet was seen to deploy, and the state that each shows. deciding/fates.ts derives fates from this. */
@@ -20,6 +21,12 @@ export interface SeenCommit {
   readonly outcome: "open" | "ran" | "ill" | "failed";
   /** The state at the receiver. "": no message was ever intended · unknown: one may have arrived · ended: its own outcome. */
   readonly shows: "" | "unknown" | "pending" | "ended" | Fate["fate"];
+  /** Whether the commit changed the GitRepo. Absent if that was never seen: its changes then show with the next commit. */
+  readonly change?: "some" | "none" | undefined;
+  /** Set if the commit's success ended a failure: its own, or that of an earlier commit. */
+  readonly isRecovery?: true | undefined;
+  /** Set if the rule did not ask for the commit's outcome. The stream goes on as if it had been sent. */
+  readonly isLeftOut?: true | undefined;
 }
 
 export const noHistory: RolloutHistory = { turns: [], runs: "", attempt: "", readyMs: 0 };
@@ -29,19 +36,58 @@ const outcomes = { deploying: "open", ready: "ran", failed: "failed" } as const;
 /** Adds the rollout's current state to the history. Needs no git relations, so it works while GitHub is unavailable. */
 export function observe(
   history: RolloutHistory,
-  { phase, key, former }: Pick<Rollout, "phase" | "key" | "former">,
+  rollout: Rollout,
   { seenCommitsMax, now }: { readonly seenCommitsMax: number; readonly now: number },
 ): RolloutHistory {
+  const { phase, key, former } = rollout;
   const { turns, ...running } = former?.hasSettled === true ? stillRunning(history, former.commit, now) : history;
   const { commit } = key;
   const before = turns.find((it) => it.commit === commit);
   const isSame = before !== undefined && before === turns.at(-1);
-  const outcome = outcomeAfter(isSame ? before.outcome : "open", outcomes[phase]);
+  const turn = turnAfter(isSame ? before : { commit, outcome: "open", shows: before?.shows ?? "" }, rollout, turns);
   const isAnother = phase === "ready" && attemptOf(key) !== history.attempt;
-  if (isSame && before.outcome === outcome && !isAnother && turns === history.turns) return history;
+  if (turn === before && !isAnother && turns === history.turns) return history;
   const runs = isAnother ? { runs: commit, attempt: attemptOf(key), readyMs: now } : running;
-  const turn: SeenCommit = { commit, outcome, shows: before?.shows ?? "" };
   return { ...runs, turns: newest([...turns.filter((it) => it !== before), turn], { runs: runs.runs, seenCommitsMax }) };
+}
+
+/** Returns `turn` itself if the rollout shows nothing new about it. */
+function turnAfter(turn: SeenCommit, rollout: Rollout, turns: readonly SeenCommit[]): SeenCommit {
+  const outcome = outcomeAfter(turn.outcome, outcomes[rollout.phase]);
+  const change = turn.change === "some" ? "some" : (changeOf(rollout) ?? turn.change);
+  if (outcome === turn.outcome) return change === turn.change ? turn : { ...turn, change };
+  if (outcome !== "ran") return { ...turn, outcome, change };
+  const { commit, shows } = turn;
+  if (!isFailing(turns)) return { commit, shows, outcome, change };
+  // A commit that mends a broken fleet.yaml may change no cluster, but its author waits for the outcome.
+  return { commit, shows, outcome, change: turn.outcome === "open" ? "some" : change, isRecovery: true };
+}
+
+/** `Rollout.changed` is also false while Fleet has not yet handed the commit to the clusters. */
+function changeOf(rollout: Rollout): SeenCommit["change"] {
+  if (rollout.changed) return "some";
+  return rollout.phase === "ready" || rollout.failure?.kind === "cluster" || looksSettled(rollout) ? "none" : undefined;
+}
+
+/** True if the last outcome among `turns` is a failure. */
+export function isFailing(turns: readonly SeenCommit[]): boolean {
+  return (turns.findLast((it) => it.outcome !== "open")?.outcome ?? "ran") !== "ran";
+}
+
+/** Records that the rule did not ask for the current commit's outcome. A degradation says nothing about the success before it. */
+export function leftOut(history: RolloutHistory): RolloutHistory {
+  const turn = history.turns.at(-1);
+  if (turn === undefined || turn.isLeftOut === true || turn.outcome === "ill") return history;
+  return { ...history, turns: history.turns.with(-1, { ...turn, isLeftOut: true }) };
+}
+
+export function isLeftOutSuccess(turn: SeenCommit | undefined): boolean {
+  return turn?.isLeftOut === true && hasRun(turn);
+}
+
+/** True if the commit's outcome was delivered or left out. */
+export function isDealtWith({ shows, isLeftOut }: SeenCommit): boolean {
+  return shows === "ended" || isLeftOut === true;
 }
 
 /** Records that every cluster runs `commit`, although another commit replaced it before it was judged ready. */
@@ -59,15 +105,24 @@ function outcomeAfter(before: SeenCommit["outcome"], seen: "open" | "ran" | "fai
   return seen === "failed" && (before === "ran" || before === "ill") ? "ill" : seen;
 }
 
-/** Trims to `seenCommitsMax`, oldest first and closed commits before open ones. The running and the current commit stay. */
+/**
+ * Trims to `seenCommitsMax`, oldest first: unchanged commits that the next one stands for, then closed commits, then open ones.
+ * The running and the current commit stay.
+ */
 function newest(
   turns: readonly SeenCommit[],
   { runs, seenCommitsMax }: { runs: string; seenCommitsMax: number },
 ): readonly SeenCommit[] {
   if (turns.length <= seenCommitsMax) return turns;
   const others = turns.slice(0, -1).filter((it) => it.commit !== runs);
-  const { ended = [], open = [] } = Object.groupBy(others, (it) => (isOpen(it) ? "open" : "ended"));
-  const forgotten = new Set([...ended, ...open].slice(0, turns.length - seenCommitsMax));
+  const isAlike = (it: SeenCommit, next?: SeenCommit) => it.change === next?.change && it.outcome === next?.outcome;
+  const alike = new Set(turns.filter((it, index) => it.shows === "" && it.change !== "some" && isAlike(it, turns[index + 1])));
+  const {
+    spare = [],
+    ended = [],
+    open = [],
+  } = Object.groupBy(others, (it) => (alike.has(it) ? "spare" : isOpen(it) ? "open" : "ended"));
+  const forgotten = new Set([...spare, ...ended, ...open].slice(0, turns.length - seenCommitsMax));
   return turns.filter((it) => !forgotten.has(it));
 }
 
@@ -125,5 +180,5 @@ export function ranBefore({ turns, runs }: RolloutHistory, commit: string): stri
 
 /** The last other commit reported as deployed. The pull requests of `commit` count from there, also in a repeated outcome. */
 export function deployedBefore({ turns }: RolloutHistory, commit: string): string {
-  return turns.findLast((it) => it.commit !== commit && it.shows === "ended" && hasRun(it))?.commit ?? "";
+  return turns.findLast((it) => it.commit !== commit && isDealtWith(it) && hasRun(it))?.commit ?? "";
 }

@@ -19,21 +19,29 @@ export interface Standing {
   pullRequestBase: string;
   /** A running commit that the rule did not ask to report, or "". Going back from it is still a rollback. */
   runningUnreported: string;
+  /** True if the receiver may have got a failure, and nothing has ended it since. */
+  hasOpenFailure: boolean;
   /** The last text sent beside the event, such as a status description. If it changes, the event is sent again. */
   shownText: string;
 }
 
-export function standingAfter({ destinationType, possible, pullRequestBase }: Standing, message: Message): Standing {
+export function standingAfter(
+  { destinationType, possible, pullRequestBase, hasOpenFailure }: Standing,
+  message: Message,
+): Standing {
   const position = positionOf(message);
   const isDeployed = meansDeployed(position.event);
   // Keep the coarse intent of a deploying commit: it is still stored, and covers the coming outcome.
   const isOpen = message.event === "GitRepoDeploying";
+  const hasRecovered =
+    isDeployed || message.endsFailure === true || message.endedIn !== undefined || Boolean(message.runningUnreported);
   return {
     destinationType,
     acknowledged: positionAfter(message),
     possible: isOpen ? possible.filter((it) => isSamePosition(it, position) && it.event === "any") : [],
     pullRequestBase: isDeployed ? position.commit : pullRequestBase,
     runningUnreported: message.runningUnreported ?? "",
+    hasOpenFailure: !hasRecovered && (hasOpenFailure || message.rollout.failure !== null),
     shownText: isOpen && !isUnderWayShown(destinationType, message) ? "" : shownText(destinationType, message),
   };
 }

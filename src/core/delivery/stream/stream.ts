@@ -106,13 +106,11 @@ export function isPending({ queue, orphanedFor }: StreamState): boolean {
 }
 
 /** True if the queued messages must not be sent. A vacant stream with `order: every` still sends its whole queue. */
-export function isMuted({ orphanedFor, rule }: Pick<StreamState, "orphanedFor" | "rule">): boolean {
-  return (
-    orphanedFor === "muted" ||
-    orphanedFor === "suspended" ||
-    orphanedFor === "unreported" ||
-    (orphanedFor === "vacant" && rule?.order !== "every")
-  );
+export function isMuted({ orphanedFor, rule, queue }: Pick<StreamState, "orphanedFor" | "rule" | "queue">): boolean {
+  if (orphanedFor === "muted" || orphanedFor === "suspended") return true;
+  const isLeft = orphanedFor === "unreported" || (orphanedFor === "vacant" && rule?.order !== "every");
+  // The end of a failure is still sent for a target that is gone (core/news/failure-gone.ts).
+  return isLeft && !(queue.at(-1)?.event === "GitRepoRemoved" && queue.at(-1)?.endsFailure === true);
 }
 
 export function streamKey(identity: StreamIdentity): string {
@@ -142,6 +140,7 @@ export function newStream(identity: StreamIdentity): StreamState {
     stored: { possible: [], markName: "", messageId: "", sequence: 0 },
     pullRequestBase: "",
     runningUnreported: "",
+    hasOpenFailure: false,
     history: noHistory,
     sequence: 0,
     queue: [],

@@ -1,0 +1,97 @@
+import type { Admitted } from "../../history/admit.ts";
+import { compose, reportedMoves, reportedText } from "../../message/compose.ts";
+import type { Fate, Message } from "../../message/message.ts";
+import type { EventType } from "../../notification/rule.ts";
+import { meansDeployed, meansFailed } from "../stream/event-meaning.ts";
+import { possiblePositions } from "../stream/receiver-position.ts";
+import { type RolloutHistory, deployedBefore, ranBefore } from "../stream/rollout-history.ts";
+import type { Standing } from "../stream/standing.ts";
+import { traitsOf } from "../stream/traits.ts";
+import { fatesOfMerges } from "./fates.ts";
+import type { Knowledge } from "./knowledge.ts";
+import { movedPullRequests, noneMoved } from "./moved-pull-requests.ts";
+import { untoldTurns } from "./own-change.ts";
+import type { Pass } from "./pass.ts";
+
+/** An event that was chosen for a stream, with all that its message is made from. */
+export interface Draft extends Pass {
+  readonly standing: Standing;
+  readonly admission: Admitted;
+  readonly event: EventType;
+  readonly rolledBackFrom: string;
+  /** The stream's history, including this rollout. */
+  readonly history: RolloutHistory;
+  /** The new states of other commits. */
+  readonly fates: readonly Fate[];
+  /** True if the event was already reported, and only its text or another commit's fate may have changed. */
+  readonly isRestated: boolean;
+}
+
+/** The message without the parts that GitHub must be asked for. */
+export function bareMessage(draft: Draft, now: number): Message {
+  const { standing, rollout, admission, event, rolledBackFrom, history, isRestated } = draft;
+  const { epoch, relation, base: previousCommit } = admission;
+  // The outcome of a change that was replaced too soon comes with this commit's outcome.
+  const isOwed = untoldTurns(draft, history.turns).some((it) => it.change === "some");
+  const changed = rollout.changed || (isOwed && rollout.phase !== "deploying");
+  const endsFailure = rollout.phase === "ready" && (standing.hasOpenFailure || history.turns.at(-1)?.isRecovery === true);
+  const isForwards = rolledBackFrom === "" && relation !== "diverged";
+  const isAsBefore = rollout.phase === "failed" ? false : !standing.hasOpenFailure || rollout.phase === "deploying";
+  // GitRepoRolledBack itself reports the fate of the commit that was rolled back.
+  const fates = draft.fates.filter((it) => event !== "GitRepoRolledBack" || it.commit !== rolledBackFrom);
+  const content = {
+    event,
+    epoch,
+    relation,
+    previousCommit,
+    rolledBackFrom,
+    fates,
+    mayHaveOutcome: mayBeKnown(draft),
+    isRestated,
+  };
+  return {
+    ...compose({ ...rollout, changed }, { ...content, ...noneMoved }, now),
+    ...(endsFailure && { endsFailure }),
+    ...(!changed && !isOwed && isForwards && isAsBefore && { isUnchanged: true }),
+  };
+}
+
+/** True if `unchanged: skip` leaves the message out. An outcome is still sent if the receiver waits for one. */
+export function isSkipped({ rule, standing, isRestated }: Draft, { rollout, fates, isUnchanged }: Message): boolean {
+  if (rule.unchanged !== "skip" || isRestated) return false;
+  if (rollout.phase === "deploying") return !rollout.changed;
+  const isShown = rollout.phase === "ready" ? meansDeployed : meansFailed;
+  return isUnchanged === true && fates.length === 0 && possiblePositions(standing).every((it) => isShown(it.event));
+}
+
+/** Completes the bare message from git history. null: an answer is missing. */
+export function withPullRequests(draft: Draft, bare: Message, knowledge: Knowledge): Message | null {
+  const { stream, rule, rollout, event, rolledBackFrom, history } = draft;
+  const { commit } = rollout.key;
+  const range = { ...rangeBefore(draft, commit), origin: stream.origin, turns: history.turns };
+  const moved = movedPullRequests({ ...range, rule, event, commit, rolledBackFrom }, knowledge);
+  if (moved === null) return null;
+  const { marksCommits } = traitsOf(rule.config.type);
+  const ofMerges = marksCommits && !draft.isRestated ? fatesOfMerges(moved, { event, history: stream.history }) : [];
+  const text = knowledge.commitText?.(bare.commit);
+  return {
+    ...bare,
+    ...reportedMoves(moved),
+    ...(text && { commitText: reportedText(text) }),
+    fates: [...bare.fates, ...ofMerges],
+  };
+}
+
+/** The commits that ran and were deployed before `commit`. A webhook continues from its last message, GitHub from the history. */
+function rangeBefore({ standing, rule, history }: Draft, commit: string): { runs: string; pullRequestBase: string } {
+  const { pullRequestBase } = standing;
+  if (traitsOf(rule.config.type).repeatsMessage) return { runs: history.runs === commit ? "" : history.runs, pullRequestBase };
+  // A repeated outcome names the same pull requests as the first outcome.
+  const isAgain = pullRequestBase === commit && history.readyMs > 0;
+  return { runs: ranBefore(history, commit), pullRequestBase: isAgain ? deployedBefore(history, commit) : pullRequestBase };
+}
+
+/** True if the receiver may know the commit, and so perhaps its outcome, even from a message that arrived only in part. */
+function mayBeKnown({ standing, rollout }: Draft): boolean {
+  return possiblePositions(standing).some((it) => it.commit === rollout.key.commit);
+}

@@ -1,0 +1,47 @@
+import { limits } from "../../limits.ts";
+import { mayAskFor } from "../../message/asks-for.ts";
+import type { EventType } from "../../notification/rule.ts";
+import { isNews, meansUnsettled, wasDeployed } from "../stream/event-meaning.ts";
+import { type ReceiverPosition, attemptOf, possiblePositions } from "../stream/receiver-position.ts";
+import { isLeftOutSuccess } from "../stream/rollout-history.ts";
+import type { Standing } from "../stream/standing.ts";
+import { traitsOf } from "../stream/traits.ts";
+import type { Draft } from "./draft.ts";
+import type { Pass } from "./pass.ts";
+import type { StepBack } from "./step-back.ts";
+
+/** The event that brings the receiver to the rollout's state; null if it is there already. */
+export function nextEvent(
+  { stream, standing, rule, rollout }: Pass & { standing: Standing },
+  back: StepBack,
+  now: number,
+): EventType | null {
+  const positions = possiblePositions(standing);
+  const { acknowledged } = standing;
+  const { phase, key } = rollout;
+  // Without an acknowledged position the receiver may know nothing, so every phase is news.
+  if (acknowledged !== null && !positions.some((it) => isNews(rollout, it))) return null;
+  if (phase === "deploying") return "GitRepoDeploying";
+  if (phase === "ready") return back.isOpen ? "GitRepoRolledBack" : "GitRepoReady";
+  // A receiver that does not ask for GitRepoReady can get GitRepoDegraded without an earlier success.
+  const isReadyKnown =
+    !mayAskFor(rule, { type: "GitRepoReady" }) ||
+    isLeftOutSuccess(stream.history.turns.at(-1)) ||
+    (acknowledged !== null && positions.every((it) => it.commit === key.commit && wasDeployed(it.event)));
+  if (!isReadyKnown || attemptOf(key) !== stream.history.attempt) return "GitRepoFailed";
+  // A mark on GitHub must not stay green if the commit was ready only for a moment (a crash loop).
+  const isMark = traitsOf(rule.config.type).followsText !== "never" && !rule.events.has("GitRepoDegraded");
+  return isMark && now - stream.history.readyMs <= limits.unhealthyAfterSuccessMs ? "GitRepoFailed" : "GitRepoDegraded";
+}
+
+/** The event to send again, so that GitHub shows the current text ("31/40 clusters ready") and the fates of other commits. */
+export function restatedEvent(
+  positions: readonly ReceiverPosition[],
+  { rule, rollout, fates }: Pick<Draft, "rule" | "rollout" | "fates">,
+): EventType | null {
+  const last = positions.at(-1);
+  if (traitsOf(rule.config.type).followsText === "never" || last?.commit !== rollout.key.commit) return null;
+  if (rollout.phase === "deploying") return meansUnsettled(last.event) ? "GitRepoDeploying" : null;
+  if (rollout.phase === "ready") return fates.length > 0 ? "GitRepoReady" : null;
+  return last.event === "GitRepoFailed" || last.event === "GitRepoDegraded" ? last.event : null;
+}

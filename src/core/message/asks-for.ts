@@ -1,0 +1,23 @@
+import type { Answer } from "../notification/condition.ts";
+import type { Rule } from "../notification/rule.ts";
+import type { SeenData } from "../template/event-data.ts";
+import { eventDocument } from "./event-document.ts";
+import type { Message } from "./message.ts";
+
+/** Whether the rule lets the message through. `events` and `when` are one filter: no caller can tell which of them said no. */
+export function asksFor({ events, when }: Rule, message: Message): Answer {
+  if (!events.has(message.event)) return { kind: "no" };
+  return when?.ask(eventDocument(message)) ?? { kind: "yes" };
+}
+
+/** False if the rule refuses every event with these fields. In CEL, a missing field is an error only if the result needs it. */
+export function mayAskFor({ events, when }: Rule, known: Pick<SeenData, "type"> & Partial<SeenData>): boolean {
+  return events.has(known.type) && when?.ask(known).kind !== "no";
+}
+
+/** False if the rule refuses the message whatever git history says. GitHub need not be asked then. */
+export function mayAskWithHistory(rule: Rule, message: Message): boolean {
+  if (rule.when === null) return rule.events.has(message.event);
+  const { pullRequests: _pullRequests, commitAuthor: _author, commitMessage: _message, ...known } = eventDocument(message);
+  return mayAskFor(rule, known);
+}

@@ -1,0 +1,19 @@
+import type { RepositoryTruth } from "../../simulator/simulation/repository-truth.ts";
+import type { BundleOutcome, FleetTree } from "../../simulator/world/fleet-content.ts";
+
+interface NewCommit {
+  readonly sha: string;
+  readonly parents: readonly string[];
+  readonly options: ReadonlyMap<string, string>;
+}
+
+/** The first parent's tree, with new content in the folders that `at` names. */
+export function treeOf(repository: RepositoryTruth, { sha, parents: [parent], options }: NewCommit): FleetTree {
+  const outcome = options.get("outcome") ?? "ok";
+  const tree = new Map(parent === undefined ? [] : repository.commit(parent).tree);
+  if (outcome === "same" && parent !== undefined) return tree;
+  const kind = (outcome === "same" ? "ok" : outcome) as BundleOutcome["kind"];
+  for (const path of (options.get("at") ?? "web").split(","))
+    tree.set(path, { manifest: `${path} ${sha} ${kind}`, outcome: { kind, message: `it is ${kind}` } });
+  return tree;
+}
