@@ -95,7 +95,7 @@ function typeOf(schema: StructuralSchema): string {
     case "boolean":
       return "`true`, `false`";
     default:
-      return schema.type ?? "";
+      return schema.type ?? (schema["x-kubernetes-int-or-string"] === true ? "integer or string" : "");
   }
 }
 

@@ -26,6 +26,7 @@ const kept = [
   "minItems",
   "maxItems",
   "maxProperties",
+  "x-kubernetes-int-or-string",
   "x-kubernetes-list-type",
   "x-kubernetes-list-map-keys",
   "x-kubernetes-validations",

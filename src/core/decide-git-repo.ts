@@ -160,7 +160,7 @@ function divisionOf(
   return {
     view,
     memory,
-    targets: targets.targets.map(({ name, timing, modified }) => ({ target: name, timing, modified })),
+    targets: targets.targets.map((it) => ({ ...it, target: it.name })),
     claimOn: (deployment) => clusterClaims.claimOn(targets, { deployment, inventory }, now),
   };
 }

@@ -1,4 +1,4 @@
-/** All limits and their reasons. Durations end in Ms, sizes in Bytes or Max. No other file in `src/` may define a limit. */
+/** Limits and their reasons. Durations end in Ms, sizes in Bytes or Max. */
 export const limits = {
   /** In code points. GitHub refuses a longer description with 422 (github-facts §1.1). */
   statusDescriptionMax: 140,
@@ -199,7 +199,7 @@ export const limits = {
   /** Three names and an error must fit into a description; Kubernetes allows cluster names of 253, people use 63. */
   nameInTextMax: 63,
   /** The minimum room for an error in a description. Names are dropped first. */
-  errorInDescriptionMin: 40,
+  errorInDescriptionMin: 80,
   /** One line for a chat. */
   summaryMax: 300,
   /** A cell of a comment: `namespace/name` of Kubernetes' usual 63 each, and some room. */
@@ -405,9 +405,7 @@ export const limits = {
   steadyMaxMs: 600_000,
   /** A problem that lasts this long is stored, so that a restart does not postpone its deadline. Most rollouts have none. */
   storedSinceMs: 30_000,
-  /** Clusters whose problem is stored. One failed cluster is enough to fail the rollout. */
-  storedTroublesMax: 4,
-  /** Group members whose rollout is stored. One failed member fails the group. At about 1 KB each, they fit into a Delivery. */
+  /** Group members whose rollout is stored. One failed member fails the group. */
   storedMembersMax: 10,
   /** The stored length of a failed Job's message. */
   storedMessageMax: 300,

@@ -52,10 +52,10 @@ test("is created once for a commit and updated in place: in progress, then its o
 test("a failure has a page with a table of clusters and errors", async () => {
   await apply(message("GitRepoFailed"));
   expect(shown()).toEqual([
-    'completed failure 2/40 clusters failed: c1, c7: Deployment.apps "web": spec.selector: field is immutable',
+    'completed failure 2/40 clusters failed: c1, c7: shop-web: Deployment.apps "web": spec.selector: field is immutable',
   ]);
   expect(runs()[0]?.summary?.replace(commit.slice(0, 7), "COMMIT")).toMatchInlineSnapshot(`
-    "fleet-default/shop: COMMIT failed: 2/40 clusters failed: c1, c7: Deployment.apps "web": spec.selector: field is immutable
+    "fleet-default/shop: COMMIT failed: 2/40 clusters failed: c1, c7: shop-web: Deployment.apps "web": spec.selector: field is immutable
 
     | Clusters | | |
     |---|---|---|

@@ -54,7 +54,10 @@ describe("which commits a message writes to", () => {
   test("GitRepos that a rollout did not change make no pending, unless it is not applied for over 30 s", () => {
     const unchanged = (applied: boolean, ageMs: number) =>
       statusWrites(
-        sampleMessage("GitRepoDeploying", { createdMs: ageMs, rollout: { changed: false, applied, startedMs: 0 } }),
+        sampleMessage("GitRepoDeploying", {
+          createdMs: ageMs,
+          rollout: { changed: false, applied, confirming: applied, startedMs: 0 },
+        }),
         withHeads,
       );
     expect(unchanged(false, limits.pendingAfterMs - 1)).toEqual([]);

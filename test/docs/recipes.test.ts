@@ -52,7 +52,7 @@ test("each recipe's messages for a failure and for the recovery", async () => {
   expect(told.join("\n\n")).toMatchInlineSnapshot(`
     "docs/recipes/discord.yaml GitRepoFailed
     POST ***
-    {"content":"fleet-default/shop: 4f2a91c failed: 2/40 clusters failed: c1, c7: Deployment.apps \\"web\\": spec.selector: field is immutable","allowed_mentions":{"parse":[]}}
+    {"content":"fleet-default/shop: 4f2a91c failed: 2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable","allowed_mentions":{"parse":[]}}
 
     docs/recipes/discord.yaml GitRepoReady
     POST ***
@@ -76,7 +76,7 @@ test("each recipe's messages for a failure and for the recovery", async () => {
 
     docs/recipes/grafana.yaml GitRepoFailed
     POST https://grafana.example.com/api/annotations
-    {"text":"fleet-default/shop: 4f2a91c failed: 2/40 clusters failed: c1, c7: Deployment.apps \\"web\\": spec.selector: field is immutable","tags":["fleet","GitRepoFailed","fleet-default/shop"]}
+    {"text":"fleet-default/shop: 4f2a91c failed: 2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable","tags":["fleet","GitRepoFailed","fleet-default/shop"]}
 
     docs/recipes/grafana.yaml GitRepoReady
     POST https://grafana.example.com/api/annotations
@@ -84,7 +84,7 @@ test("each recipe's messages for a failure and for the recovery", async () => {
 
     docs/recipes/mattermost.yaml GitRepoFailed
     POST ***
-    {"username":"Fleet","text":"fleet-default/shop: 4f2a91c failed: 2/40 clusters failed: c1, c7: Deployment.apps \\"web\\": spec.selector: field is immutable"}
+    {"username":"Fleet","text":"fleet-default/shop: 4f2a91c failed: 2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable"}
 
     docs/recipes/mattermost.yaml GitRepoReady
     POST ***
@@ -92,7 +92,7 @@ test("each recipe's messages for a failure and for the recovery", async () => {
 
     docs/recipes/pagerduty.yaml GitRepoFailed
     POST https://events.pagerduty.com/v2/enqueue
-    {"routing_key":"YOUR-ROUTING-KEY","event_action":"trigger","dedup_key":"fleet/fleet-default/shop/","payload":{"summary":"fleet-default/shop: 4f2a91c failed: 2/40 clusters failed: c1, c7: Deployment.apps \\"web\\": spec.selector: field is immutable","severity":"error","source":"fleet-default/shop","custom_details":{"commit":"4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f"}}}
+    {"routing_key":"YOUR-ROUTING-KEY","event_action":"trigger","dedup_key":"fleet/fleet-default/shop/","payload":{"summary":"fleet-default/shop: 4f2a91c failed: 2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable","severity":"error","source":"fleet-default/shop","custom_details":{"commit":"4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f"}}}
 
     docs/recipes/pagerduty.yaml GitRepoReady
     POST https://events.pagerduty.com/v2/enqueue
@@ -100,7 +100,7 @@ test("each recipe's messages for a failure and for the recovery", async () => {
 
     docs/recipes/slack-api.yaml GitRepoFailed
     POST https://slack.com/api/chat.postMessage
-    {"channel":"#deploys","text":"Fleet: GitRepoFailed","blocks":[{"type":"section","text":{"type":"plain_text","emoji":false,"text":"fleet-default/shop: 4f2a91c failed: 2/40 clusters failed: c1, c7: Deployment.apps \\"web\\": spec.selector: field is immutable"}}]}
+    {"channel":"#deploys","text":"Fleet: GitRepoFailed","blocks":[{"type":"section","text":{"type":"plain_text","emoji":false,"text":"fleet-default/shop: 4f2a91c failed: 2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable"}}]}
 
     docs/recipes/slack-api.yaml GitRepoReady
     POST https://slack.com/api/chat.postMessage
@@ -108,7 +108,7 @@ test("each recipe's messages for a failure and for the recovery", async () => {
 
     docs/recipes/slack.yaml GitRepoFailed
     POST ***
-    {"text":"Fleet: GitRepoFailed","blocks":[{"type":"section","text":{"type":"plain_text","emoji":false,"text":"fleet-default/shop: 4f2a91c failed: 2/40 clusters failed: c1, c7: Deployment.apps \\"web\\": spec.selector: field is immutable"}}]}
+    {"text":"Fleet: GitRepoFailed","blocks":[{"type":"section","text":{"type":"plain_text","emoji":false,"text":"fleet-default/shop: 4f2a91c failed: 2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable"}}]}
 
     docs/recipes/slack.yaml GitRepoReady
     POST ***
@@ -116,7 +116,7 @@ test("each recipe's messages for a failure and for the recovery", async () => {
 
     docs/recipes/teams.yaml GitRepoFailed
     POST ***
-    {"type":"message","attachments":[{"contentType":"application/vnd.microsoft.card.adaptive","content":{"type":"AdaptiveCard","version":"1.4","body":[{"type":"RichTextBlock","inlines":[{"type":"TextRun","text":"fleet-default/shop: 4f2a91c failed: 2/40 clusters failed: c1, c7: Deployment.apps \\"web\\": spec.selector: field is immutable"}]}]}}]}
+    {"type":"message","attachments":[{"contentType":"application/vnd.microsoft.card.adaptive","content":{"type":"AdaptiveCard","version":"1.4","body":[{"type":"RichTextBlock","inlines":[{"type":"TextRun","text":"fleet-default/shop: 4f2a91c failed: 2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable"}]}]}}]}
 
     docs/recipes/teams.yaml GitRepoReady
     POST ***

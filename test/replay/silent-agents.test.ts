@@ -13,14 +13,13 @@ test("a fix is not reported as failed for the previous commit's error while the 
   expect(await statusesOf("real-pods/0.16.1-01-fixes-while-the-agent-is-away.jsonl.gz")).toMatchInlineSnapshot(`
     [
       "17ec19f success: Deployed to 1/1 clusters",
-      "8a72e9b pending: 0/1 clusters ready, 1 updating: local",
-      "8a72e9b failure: 1/1 clusters failed: local: pre-upgrade hooks failed: resource Job/chart/migrate not ready. status: Failed, message: Job Failed. failed: 1/1",
-      "9c00841 pending: 0/1 clusters ready, 1 updating: local: last error, from before this commit: pre-upgrade hooks failed: resource Job/chart/migrate not ready.…",
+      "8a72e9b pending: 0/1 clusters ready, 1 updating: local: chart-app: pre-upgrade hooks … not ready. status: Failed, message: Job Failed. failed: 1/1",
+      "8a72e9b failure: 1/1 clusters failed: local: chart-app: pre-upgrade hooks … Job/chart/migrate not ready. status: Failed, message: Job Failed. failed: 1/1",
+      "9c00841 pending: 0/1 clusters ready, 1 updating: local: last error, from before this commit: … not ready. status: Failed, message: Job Failed. failed: 1/1",
       "9c00841 success: Deployed to 1/1 clusters",
-      "8dc5932 pending: 0/1 clusters ready, 1 updating: local",
-      "8dc5932 failure: 1/1 clusters failed: local: Deployment.apps "chartweb": spec.selector: field is immutable",
+      "8dc5932 failure: 1/1 clusters failed: local: chart-app: Deployment.apps "chartweb": spec.selector: field is immutable",
       "24e2395 pending: 0/1 clusters ready, 1 updating: local: last error, from before this commit: Deployment.apps "chartweb": spec.selector: field is immutable",
-      "24e2395 pending: 0/1 clusters ready, 1 updating: local",
+      "24e2395 pending: 0/1 clusters ready, 1 updating: local: chart-app: Deployment chart/chartweb: new Pods are not ready",
       "24e2395 success: Deployed to 1/1 clusters",
     ]
   `);
@@ -31,7 +30,7 @@ test("Pods that were not ready at their agent's last report do not count as fail
   expect(await statusesOf("real-pods/0.16.1-02-agent-away-while-pods-start.jsonl.gz", timing)).toMatchInlineSnapshot(`
     [
       "041ec39 success: Deployed to 1/1 clusters",
-      "fc4a24c pending: 0/1 clusters ready, 1 updating: local",
+      "fc4a24c pending: 0/1 clusters ready, 1 updating: local: slow-db: Deployment slow/db: new Pods are not ready",
       "fc4a24c pending: 0/1 clusters ready, 1 updating: local: waiting for slow-db",
       "fc4a24c success: Deployed to 1/1 clusters",
     ]

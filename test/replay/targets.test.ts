@@ -148,7 +148,7 @@ describe("two bundles, one of which fails on d2 (recording 14), with d1 in dev a
     expect(prod.map((it) => `${it.sha.slice(0, 7)} ${it.state} ${it.description}`)).toMatchInlineSnapshot(`
       [
         "80397a5 pending 0/1 clusters ready, 1 updating: display-d2",
-        "646406e pending Waiting for Fleet to apply this commit",
+        "646406e pending 0/1 clusters ready, 1 updating: display-d2",
         "80397a5 pending Replaced by 646406e; waiting for it",
         "80397a5 error No longer reported",
         "646406e error No longer reported",

@@ -51,10 +51,8 @@ test("a commit is deployed if every cluster says so, regardless of Fleet's parti
     return story.told;
   };
   const counts: Partial<BundleRecord>[] = [
-    { partitionsCount: 1 },
-    { partitionsCount: 3 },
-    { partitionsUnavailable: 1 },
-    { unavailablePartitions: 1 },
+    { withheld: { partition: "", clusters: [], isComplete: false } },
+    { withheld: { partition: "dev", clusters: [], isComplete: false } },
   ];
   expect(counts.map(told)).toEqual(counts.map(() => ["GitRepoReady second"]));
 });
@@ -146,7 +144,7 @@ test("a failure in another target does not fail this target, however the content
     story.deployment("c0", prod);
     story.pass(minuteMs);
     story.push("second");
-    story.bundle({ partitionsUnavailable: "deployed" in dev ? 1 : 0 });
+    story.bundle({ withheld: "deployed" in dev ? { partition: "dev", clusters: [], isComplete: false } : null });
     story.deployment("c0", prod);
     story.deployment("c1", dev);
     story.pass(hourMs);
@@ -160,8 +158,8 @@ test("a failure in another target does not fail this target, however the content
     "nothing is new in prod": told(unchanged, inRegistry),
   }).toEqual({
     "all are well": ["prod: GitRepoReady second", "dev: GitRepoReady second"],
-    "dev is ill": ["prod: GitRepoReady second", "dev: GitRepoFailed second"],
-    "dev is ill, in a registry": ["prod: GitRepoReady second", "dev: GitRepoFailed second"],
+    "dev is ill": ["dev: GitRepoFailed second", "prod: GitRepoReady second"],
+    "dev is ill, in a registry": ["dev: GitRepoFailed second", "prod: GitRepoReady second"],
     "dev is ill, and nothing is new in prod": ["dev: GitRepoFailed second"],
     "nothing is new in prod": ["prod: GitRepoReady second", "dev: GitRepoReady second"],
   });

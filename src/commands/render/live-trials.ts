@@ -85,8 +85,8 @@ function judged({ targets, target }: Rule, { live, cluster, claims, now }: Judge
   const division: Division = {
     ...live,
     // The start of the hold is not stored, so a rollout that only waits for the hold counts as deployed.
-    targets: targets.targets.map(({ name, timing, modified }) => {
-      return { target: name, timing: { ...timing, settleMs: 0 }, modified };
+    targets: targets.targets.map(({ name, timing, ...standards }) => {
+      return { ...standards, target: name, timing: { ...timing, settleMs: 0 } };
     }),
     claimOn: (deployment) => claims.claimOn(targets, { deployment, inventory: cluster.inventory }, now),
   };

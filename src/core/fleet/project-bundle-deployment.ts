@@ -48,18 +48,21 @@ export function projectBundleDeployment(object: RawObject): BundleDeploymentReco
       (newest, it) => Math.max(newest, timeMsOf(objectOf(it)["lastUpdateTime"])),
       0,
     ),
-    resourceMessage: nonReadyMessage(nonReady) || modifiedMessage(listOf(status["modifiedStatus"]).map(objectOf)[0]),
+    resourceMessage: nonReadyMessage(nonReady) || modifiedMessage(listOf(status["modifiedStatus"]).map(objectOf)),
     resourceError: nonReady.some(hasFailed),
     shard: metadata.shard,
   };
 }
+
+/** Kubernetes' words for old Pods that stay until the new ones are ready. They read as if the old Pods were the problem. */
+const rollingUpdate = /^(?:Pending termination: \d+|Updated: \d+\/\d+)$/;
 
 /** `Deployment shop/web: Replicas: 0/1`. Prefers a failed resource to one that is still progressing. */
 function nonReadyMessage(entries: readonly RawObject[]): string {
   const entry = entries.find(hasFailed) ?? entries[0];
   if (entry === undefined) return "";
   const texts = listOf(objectOf(entry["summary"])["message"]).filter((it) => typeof it === "string");
-  const details = texts.map((it) => it.replace(/\.$/, "")).join(", ");
+  const details = texts.map((it) => it.replace(/\.$/, "").replace(rollingUpdate, "new Pods are not ready")).join(", ");
   return messageOf(`${resourceOf(entry)}: ${details || "not ready"}`);
 }
 
@@ -68,13 +71,20 @@ function hasFailed(entry: RawObject): boolean {
 }
 
 /** `ConfigMap shop/settings differs in data.color`, `… is missing`. Omits the patch's values, which may come from a Secret. */
-function modifiedMessage(entry: RawObject | undefined): string {
+function modifiedMessage(entries: readonly RawObject[]): string {
+  const entry = entries.find((it) => !isMissingJob(it)) ?? entries[0];
   if (entry === undefined) return "";
   const resource = resourceOf(entry);
+  // No object shows whether the Job succeeded, failed or was deleted by hand.
+  if (isMissingJob(entry)) return messageOf(`${resource} is missing: drop its ttlSecondsAfterFinished, or make it a Helm hook`);
   if (flagOf(entry["missing"])) return messageOf(`${resource} is missing`);
   if (flagOf(entry["delete"])) return messageOf(`${resource} is not in the commit`);
   const fields = patchedFields(entry["patch"]);
   return messageOf(`${resource} differs${fields === "" ? "" : ` in ${fields}`}`);
+}
+
+function isMissingJob(entry: RawObject): boolean {
+  return entry["kind"] === "Job" && flagOf(entry["missing"]);
 }
 
 function resourceOf(entry: RawObject): string {

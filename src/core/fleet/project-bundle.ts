@@ -1,8 +1,9 @@
 import { conditionOf } from "./condition.ts";
 import { chartOf, helmOpNameOf, sourceNameOf } from "./helm-op.ts";
 import { readMetadata } from "./metadata.ts";
-import { type RawObject, flagOf, listOf, nameOf, numberOf, objectOf } from "./raw-value.ts";
+import { type RawObject, flagOf, nameOf, numberOf, objectOf } from "./raw-value.ts";
 import type { BundleRecord } from "./record.ts";
+import { withheldOf } from "./withheld.ts";
 
 /** A Bundle that belongs to a GitRepo or a HelmOp; null for other Bundles, which have no commit. */
 export function projectBundle(object: RawObject): BundleRecord | null {
@@ -12,7 +13,6 @@ export function projectBundle(object: RawObject): BundleRecord | null {
   if (gitRepoName === "") return null;
   const spec = objectOf(object["spec"]);
   const status = objectOf(object["status"]);
-  const partitions = listOf(status["partitions"]).map(objectOf);
   return {
     kind: "Bundle",
     uid: metadata.uid,
@@ -27,16 +27,10 @@ export function projectBundle(object: RawObject): BundleRecord | null {
     generation: metadata.generation,
     observedGeneration: numberOf(status["observedGeneration"]),
     paused: flagOf(spec["paused"]),
-    unavailablePartitions: numberOf(status["unavailablePartitions"]),
-    partitionsUnavailable: sum(partitions, "unavailable"),
-    partitionsCount: sum(partitions, "count"),
+    withheld: withheldOf({ spec, status }),
     desiredReady: numberOf(objectOf(status["summary"])["desiredReady"]),
     correctsDrift: flagOf(objectOf(spec["correctDrift"])["enabled"]),
     ready: conditionOf(status, "Ready"),
     shard: metadata.shard,
   };
-}
-
-function sum(partitions: readonly RawObject[], field: string): number {
-  return partitions.reduce((total, partition) => total + numberOf(partition[field]), 0);
 }

@@ -1,4 +1,5 @@
 import type { LabelSelector } from "./label-selector.ts";
+import type { Withheld } from "./withheld.ts";
 
 /**
  * Fleet's objects, reduced to the fields that Signalman needs. A raw object is projected to a record at decoding and is never
@@ -95,11 +96,8 @@ export interface BundleRecord {
   readonly generation: number;
   readonly observedGeneration: number;
   readonly paused: boolean;
-  /** `status.unavailablePartitions`. */
-  readonly unavailablePartitions: number;
-  /** Sum of `status.partitions[].unavailable` and of `status.partitions[].count`. */
-  readonly partitionsUnavailable: number;
-  readonly partitionsCount: number;
+  /** null if the rollout strategy holds no cluster back. */
+  readonly withheld: Withheld | null;
   readonly desiredReady: number;
   /** `spec.correctDrift.enabled`. */
   readonly correctsDrift: boolean;
@@ -146,6 +144,9 @@ export interface BundleDeploymentRecord {
   readonly resourceError: boolean;
   readonly shard: string;
 }
+
+/** Where a BundleDeployment is, or was. */
+export type Place = Pick<BundleDeploymentRecord, "clusterNamespace" | "clusterName" | "bundleName">;
 
 export interface ClusterRecord {
   readonly kind: "Cluster";

@@ -10,7 +10,7 @@ const rule = sampleRule("commitStatus");
 const member = (uid: string, startedMs: number, phase: Rollout["phase"] = "deploying") => {
   const key = { gitRepoUid: uid, commit: "a", generation: 1, forceSyncGeneration: 0 };
   const rollout = sampleRollout("a", phase, { startedMs, gitRepo: sampleGitRepo({ name: uid }) });
-  return { rule, rollout, memory: storeMemory({ ...newMemory(), key, startedMs }).text };
+  return { rule, rollout, memory: storeMemory({ ...newMemory(), key, startedMs, commitMs: startedMs }).text };
 };
 
 test("only the memories of the oldest long-running rollouts are kept", () => {

@@ -3,11 +3,15 @@ import type { RolloutMemory } from "../rollout/memory.ts";
 import { restoreMemory } from "../rollout/stored-memory.ts";
 import type { JudgedMember } from "./repository-groups.ts";
 
+/** Half of what the CRD allows for one stream. The memory of a GitRepo grows with its clusters. */
+const memoriesBytesMax = 131_072;
+
 /**
  * The rollout memories that a group's stream stores, one a line, so that a restart postpones no deadline. Keeps only the oldest
  * rollouts that have not been ready for a while: one failed member is enough for the group to fail.
  */
 export function memoriesOf(judged: readonly JudgedMember[], now: number): string {
+  let bytes = 0;
   return judged
     .filter(
       ({ memory, rollout }) => memory !== "" && rollout.phase !== "ready" && now - rollout.startedMs >= limits.storedSinceMs,
@@ -17,6 +21,7 @@ export function memoriesOf(judged: readonly JudgedMember[], now: number): string
     })
     .slice(0, limits.storedMembersMax)
     .map((it) => it.memory)
+    .filter((it) => (bytes += it.length) <= memoriesBytesMax)
     .join("\n");
 }
 

@@ -123,7 +123,7 @@ function reportedRollout(rollout: Rollout): MessageRollout {
     bundles: rollout.bundles,
     startedMs: rollout.startedMs,
     failure: failure && {
-      kind: failure.kind,
+      ...failure,
       message: shortenError(failure.message, messageTextMax),
       clusters: failure.clusters
         .slice(0, limits.namesInDescriptionMax)

@@ -1,6 +1,7 @@
 import { limits } from "../limits.ts";
 import { cut } from "../template/cut.ts";
 import { oneLine, printable } from "../template/one-line.ts";
+import { cutToCause } from "./cut-to-cause.ts";
 
 /** Go wraps errors as `action: cause: cause`. These patterns match actions that mean nothing to a user of Fleet. */
 const wrappers = [
@@ -34,6 +35,12 @@ export function errorLine(message: string): string {
   return rephrase(unwrap(oneLine(withoutAdvice(own))));
 }
 
+/** `shop-web: the cause`; "" for an empty message. */
+export function bundleErrorLine({ bundle, message }: { bundle: string; message: string }): string {
+  const line = errorLine(message);
+  return line === "" || bundle === "" ? line : `${cut(oneLine(bundle), limits.nameInTextMax)}: ${line}`;
+}
+
 /**
  * The whole message for a fenced block, with line ends, in at most `max` code points. Dumps of live objects are removed, because
  * they may hold a Secret's values.
@@ -44,7 +51,7 @@ export function errorBlock(message: string, max: number = limits.conditionMessag
 
 /** Returns the whole error message if it fits, else only its cause (`errorLine`). At most `max` code points. */
 export function shortenError(message: string, max: number): string {
-  return message.length <= max ? message : cut(errorLine(message), max);
+  return message.length <= max ? message : cutToCause(errorLine(message), max);
 }
 
 /** Picks the error from Fleet's list of states. If no entry has an error, picks a resource's own message. */
@@ -118,7 +125,11 @@ function rephrase(line: string): string {
       .replace(/^((?:\w+\.)*\w+ "[^"]*") is invalid: \[?/, "$1: ")
       .replace(/: (?:Forbidden|Required value|Unsupported value|Duplicate value): /, ": ")
       .replace(/: Invalid value: (?:.{0,2000}: )?(?=field is immutable)/, ": ")
-      .replace(/: Invalid value: "([^"]*)": /, ': "$1": ')
+      .replace(/: Invalid value: ("[^"]*"|-?\d+): /, ": $1: ")
+      .replace(/ReplicaSet "[^"]*" has timed out progressing, /, "new Pods are not ready, ")
+      .replace(/(targeting error: cluster \S+) in namespace \S+: (?:failed to render helm values template: )?/, "$1: ")
+      .replace(/template: values:\d+:\d+: executing "values" at <[^>]*>: /, "")
+      .replace(/Pending termination: \d+/, "new Pods are not ready")
       .replace(/^Get "([^"?]*)[^"]*": dial tcp \S+: /, "$1: ")
       // Fleet omits the opening bracket in some messages.
       .replace(/^(\S+ \S+) \[?(?:progressing|failed|error)\] /, "$1: ")

@@ -1,5 +1,6 @@
-import { errorLine } from "./error-text.ts";
+import { bundleErrorLine, errorLine } from "./error-text.ts";
 import type { MessageRollout } from "./message.ts";
+import { listNames } from "./names.ts";
 import { countReady, progress } from "./progress.ts";
 import type { Sentence } from "./sentence.ts";
 
@@ -12,7 +13,7 @@ export function failureSentence(rollout: MessageRollout): Sentence {
     case "cluster": {
       const named = failure.clusters.map((it) => it.cluster);
       const names = [...new Set(named.length > 0 ? named : clusters.failedNames)];
-      const own = failure.clusters.map((it) => errorLine(it.message)).find((it) => it !== "");
+      const own = failure.clusters.map(bundleErrorLine).find((it) => it !== "");
       return {
         head: `${clusters.failed}/${clusters.total} clusters failed`,
         names,
@@ -25,6 +26,8 @@ export function failureSentence(rollout: MessageRollout): Sentence {
         ? { head: `Not deployed in time, ${countReady(rollout)}`, reason }
         : { head: "Fleet did not apply this commit in time", reason };
     case "job":
+      if (failure.uninstalled === undefined) return { head: "Fleet could not apply this commit", reason };
+      return { head: `Fleet uninstalled ${listNames(failure.uninstalled, 0)}, then could not apply this commit`, reason };
     case "accepted":
     case "bundle":
     case "repository":
@@ -34,5 +37,7 @@ export function failureSentence(rollout: MessageRollout): Sentence {
 
 /** Describes the problem of a commit that was deployed before: the failure, or the clusters that are no longer ready. */
 export function degradedSentence(rollout: MessageRollout): Sentence {
+  if (rollout.failure?.kind === "bundle")
+    return { head: "Fleet cannot update a bundle", reason: errorLine(rollout.failure.message) };
   return rollout.failure === null ? progress(rollout) : failureSentence(rollout);
 }

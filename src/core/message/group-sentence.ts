@@ -1,5 +1,5 @@
 import type { GitRepoCounts } from "../rollout/rollout.ts";
-import { errorLine } from "./error-text.ts";
+import { bundleErrorLine, errorLine } from "./error-text.ts";
 import type { MessageRollout } from "./message.ts";
 import type { Sentence } from "./sentence.ts";
 
@@ -13,7 +13,7 @@ export function groupProgress({ total, ready, failed, waitingNames }: GitRepoCou
 
 /** `2/200 GitRepos failed: pay, shop: image not found`. */
 export function groupFailure({ total, failed, failedNames }: GitRepoCounts, { failure }: MessageRollout): Sentence {
-  const own = failure?.clusters.map((it) => errorLine(it.message)).find((it) => it !== "");
+  const own = failure?.clusters.map(bundleErrorLine).find((it) => it !== "");
   const reason = own ?? errorLine(failure?.message ?? "");
   return { head: `${failed}/${total} GitRepos failed`, names: failedNames, count: failed, reason };
 }

@@ -2,26 +2,18 @@ import { expect, test } from "vitest";
 import { limits } from "../limits.ts";
 import { pendingFromMs } from "./pending-from.ts";
 
-const clusters = {
-  total: 2,
-  ready: 0,
-  failed: 0,
-  offline: 0,
-  paused: 0,
-  updating: 2,
-  offlineNames: [],
-  pausedNames: [],
-  failedNames: [],
-  updatingNames: [],
-};
-const paused = { ...clusters, updating: 1, paused: 1, pausedNames: ["c1"] };
+const rollout = { changed: false, applied: true, confirming: false, waitingFor: [], startedMs: 5 };
 
 test("a commit that changes something is pending at once, one that changes nothing never", () => {
-  expect(pendingFromMs({ changed: true, applied: false, clusters, startedMs: 5 })).toBe(-Infinity);
-  expect(pendingFromMs({ changed: false, applied: true, clusters, startedMs: 5 })).toBe(Infinity);
+  expect(pendingFromMs({ ...rollout, changed: true, applied: false })).toBe(-Infinity);
+  expect(pendingFromMs(rollout)).toBe(Infinity);
 });
 
-test("a commit whose effect is unknown (not applied yet, or paused) is pending after a while", () => {
-  expect(pendingFromMs({ changed: false, applied: false, clusters, startedMs: 5 })).toBe(5 + limits.pendingAfterMs);
-  expect(pendingFromMs({ changed: false, applied: true, clusters: paused, startedMs: 5 })).toBe(5 + limits.pendingAfterMs);
-});
+test.each(["Paused", "ClusterCommit", "BundleNotObserved"] as const)(
+  "a commit that waits (%s) is pending after a while",
+  (code) => {
+    const waitingFor = [{ code, bundle: "", cluster: "", message: "", sinceMs: 5 }];
+    expect(pendingFromMs({ ...rollout, applied: false })).toBe(5 + limits.pendingAfterMs);
+    expect(pendingFromMs({ ...rollout, waitingFor })).toBe(5 + limits.pendingAfterMs);
+  },
+);

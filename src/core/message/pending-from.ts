@@ -1,17 +1,14 @@
 import { limits } from "../limits.ts";
 import type { MessageRollout } from "./message.ts";
+import { isConfirming } from "./progress.ts";
 
 /**
  * The time from which a commit is shown as pending, in milliseconds since the epoch: at once (-Infinity) if it changes something,
- * after a delay if that is not known yet, never (Infinity) if it changes nothing. A paused deployment is only staged and keeps
- * its deploymentID, so its changes are unknown until the pause ends.
+ * never (Infinity) if it changes nothing and its outcome is near, and otherwise after a delay.
  */
-export function pendingFromMs({
-  changed,
-  applied,
-  clusters,
-  startedMs,
-}: Pick<MessageRollout, "changed" | "applied" | "clusters" | "startedMs">): number {
-  if (changed) return -Infinity;
-  return applied && clusters.paused === 0 ? Infinity : startedMs + limits.pendingAfterMs;
+export function pendingFromMs(
+  rollout: Pick<MessageRollout, "changed" | "applied" | "confirming" | "waitingFor" | "startedMs">,
+): number {
+  if (rollout.changed) return -Infinity;
+  return rollout.applied && isConfirming(rollout) ? Infinity : rollout.startedMs + limits.pendingAfterMs;
 }

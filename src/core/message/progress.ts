@@ -2,7 +2,8 @@ import type { Reason, ReasonCode } from "../rollout/rollout.ts";
 import type { MessageRollout } from "./message.ts";
 import { limits } from "../limits.ts";
 import { oneLine } from "../template/one-line.ts";
-import { errorLine } from "./error-text.ts";
+import { bundleErrorLine, errorLine } from "./error-text.ts";
+import { listNames } from "./names.ts";
 import type { Sentence } from "./sentence.ts";
 
 /** The reasons that remain when every cluster has the commit and the success only needs to be confirmed. */
@@ -13,25 +14,41 @@ const confirmations: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
   "JobNotSeen",
 ]);
 
+export function isConfirming({ confirming, waitingFor }: Pick<MessageRollout, "confirming" | "waitingFor">): boolean {
+  return confirming || waitingFor.every((it) => confirmations.has(it.code));
+}
+
 /** Describes how far an unfinished rollout is and why it waits. */
 export function progress(rollout: MessageRollout): Sentence {
   const { clusters, waitingFor } = rollout;
   const has = (code: ReasonCode) => waitingFor.some((it) => it.code === code);
   const isAllReady = clusters.total > 0 && clusters.ready === clusters.total;
-  const isConfirming = rollout.confirming || waitingFor.every((it) => confirmations.has(it.code));
-  if (isAllReady && isConfirming) return { head: `${countReady(rollout)}, confirming` };
+  const cause = waitingFor.map(causeOf).find((it) => it !== "");
+  const why = cause === undefined ? {} : { reason: cause };
+  if (isAllReady && isConfirming(rollout)) return { head: `${countReady(rollout)}, confirming` };
+  if (has("BranchAndRevision"))
+    return { head: "The GitRepo sets both branch and revision, so what runs is not known; set only one" };
   if (has("BundlesElsewhere")) return { head: "Bundles stay in another shard until the next commit or forced sync" };
-  if (!rollout.applied && !(isConfirming && waitingFor.length > 0)) return { head: "Waiting for Fleet to apply this commit" };
+  if (!rollout.applied && !(isConfirming(rollout) && waitingFor.length > 0))
+    return { head: "Waiting for Fleet to apply this commit", ...(has("NotAccepted") && why) };
   if (has("NoBundles")) return { head: "No bundles in the paths of this GitRepo" };
+  if (has("BundleError")) return { head: "Fleet cannot update a bundle", ...why };
   if (clusters.total === 0) return { head: "No clusters match this GitRepo" };
   if (isAllReady) return { head: `${countReady(rollout)}, waiting for Fleet` };
   if (clusters.paused > 0 && clusters.ready + clusters.paused === clusters.total) return { head: paused(clusters.paused) };
-  return { ...clusterGroups(rollout), ...(standing(waitingFor) === "" ? {} : { reason: standing(waitingFor) }) };
+  // The names of offline or paused clusters would seem to belong to another cluster's error.
+  const isMixed = cause !== undefined && clusters.offline + clusters.paused > 0;
+  return { ...clusterGroups(rollout), ...why, ...(isMixed && { names: [] }) };
 }
 
 /** `31/40 clusters ready`. */
 export function countReady({ clusters }: Pick<MessageRollout, "clusters">): string {
   return `${clusters.ready}/${clusters.total} clusters ready`;
+}
+
+/** `; offline: c10`, the clusters that a success leaves out (`maxOffline`); "" if there are none. */
+export function leftOut({ clusters: { offline, offlineNames } }: Pick<MessageRollout, "clusters">): string {
+  return offline === 0 ? "" : `; offline: ${listNames(offlineNames, offline)}`;
 }
 
 function paused(count: number): string {
@@ -56,17 +73,48 @@ function clusterGroups(rollout: MessageRollout): Sentence {
   return { head, names: last.names, count: last.count };
 }
 
-/** Describes a wait that may last long but is not a failure, so that users see why the commit is still pending. */
-function standing(waitingFor: readonly Reason[]): string {
-  for (const { code, message } of waitingFor) {
-    if (code === "DependencyWait") {
-      const bundles = /not ready: \[([^\]]*)\]/.exec(message)?.[1];
-      return bundles === undefined ? "waiting for another bundle" : oneLine(`waiting for ${bundles.split(" ").join(", ")}`);
-    }
-    if (code === "OffSchedule") return "outside of the schedule";
-    if (code === "WaitingForValues") return "waiting for Helm values";
-    if (code === "Modified") return errorLine(message) || "live resources differ";
-    if (code === "AwaitingAgent") return `last error, from before this commit: ${errorLine(message)}`;
+/** Tells a reader without access to the clusters what a pending commit waits for; "" if the counts say it all. */
+function causeOf(reason: Reason): string {
+  const { code, message } = reason;
+  switch (code) {
+    case "NotAccepted":
+    case "BundleError":
+    case "ErrApplied":
+    case "NotInstalled":
+    case "NotMonitored":
+    case "WaitApplied":
+      return bundleErrorLine(reason);
+    case "NotReady":
+      // The counts of Pods change all the time, and each change would be another status.
+      return bundleErrorLine({ ...reason, message: message.replace(podCounts, ": Pods are not ready") });
+    case "Modified":
+      return bundleErrorLine(reason) || "live resources differ";
+    case "AwaitingAgent":
+      return `last error, from before this commit: ${errorLine(message)}`;
+    case "DependencyWait":
+      return oneLine(dependencyOf(message));
+    case "OffSchedule":
+      return "outside of the schedule";
+    case "WaitingForValues":
+      return "waiting for Helm values";
+    case "OutOfSync":
+    case "ContentNotCurrent":
+      return errorLine(message) || "held back by the rolloutStrategy";
+    case "BundlePartitions":
+      return `may be ${errorLine(message)}`;
+    default:
+      return "";
   }
-  return "";
+}
+
+const podCounts = /: (?:Deployment does not have minimum availability, )?(?:Replicas|Available|Ready|Current): \d+\/\d+$/;
+
+function dependencyOf(message: string): string {
+  const labels = /no bundles matching labels (.*) in namespace/.exec(message)?.[1];
+  if (labels !== undefined) {
+    const name = /bundle-name=([^,]+)/.exec(labels)?.[1] ?? `with labels ${labels}`;
+    return `dependsOn: bundle ${name} does not exist on the cluster`;
+  }
+  const bundles = /not ready: \[([^\]]*)\]/.exec(message)?.[1];
+  return `waiting for ${bundles?.split(" ").join(", ") ?? "another bundle"}`;
 }

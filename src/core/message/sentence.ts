@@ -1,5 +1,6 @@
 import { limits } from "../limits.ts";
 import { cut, lengthOf } from "../template/cut.ts";
+import { cutToCause } from "./cut-to-cause.ts";
 import { listNames } from "./names.ts";
 
 /** A sentence of three parts: `head: names: reason`. Names and reason are shortened before the head. */
@@ -13,17 +14,17 @@ export interface Sentence {
 }
 
 /**
- * Writes a sentence of at most `max` code points. To fit, it first drops all names but one, then the end of the reason, then the
+ * Writes a sentence of at most `max` code points. To fit, it first drops all names but one, then the middle of the reason, then the
  * last name. A name is shown only if the reason keeps `limits.errorInDescriptionMin` code points.
  */
 export function writeSentence({ head, names = [], count = names.length, reason = "" }: Sentence, max: number): string {
-  const reserved = reason === "" ? 0 : Math.min(lengthOf(reason), limits.errorInDescriptionMin) + 2;
   let start = head;
   for (let shown = Math.min(names.length, limits.namesInDescriptionMax); shown > 0; shown -= 1) {
     const withNames = `${head}: ${listNames(names, count, shown)}`;
+    const reserved = reason === "" ? 0 : Math.min(lengthOf(reason), shown > 1 ? max : limits.errorInDescriptionMin) + 2;
     if (lengthOf(withNames) + reserved > max) continue;
     start = withNames;
     break;
   }
-  return cut(reason === "" ? start : `${start}: ${reason}`, max);
+  return cut(reason === "" ? start : `${start}: ${cutToCause(reason, Math.max(1, max - lengthOf(start) - 2))}`, max);
 }

@@ -104,7 +104,7 @@ describe("success", () => {
 describe("failure names what failed and the essence of why", () => {
   test("clusters", () => {
     expect(failed({})).toMatchInlineSnapshot(
-      `"failure: 2/40 clusters failed: c1, c7: Deployment.apps "web": spec.selector: field is immutable"`,
+      `"failure: 2/40 clusters failed: c1, c7: shop-web: Deployment.apps "web": spec.selector: field is immutable"`,
     );
   });
   test("the Job", () => {
@@ -127,15 +127,15 @@ describe("failure names what failed and the essence of why", () => {
       `"failure: Rolled back to 1d0c3e2 on 40/40 clusters"`,
     );
   });
-  test("long names are shortened before the error, and the error is cut at its end", () => {
+  test("long names are shortened before the error, and the error keeps its cause", () => {
     const clusters = ["a", "b", "c"].map((it) => ({
       cluster: it.repeat(60),
       bundle: "",
-      message: `field is immutable ${"x".repeat(200)}`,
+      message: `${"x".repeat(200)}: field is immutable`,
     }));
     const text = failed({ clusters: { failed: 3 }, failure: { kind: "cluster", message: "", clusters } });
     expect(text).toMatchInlineSnapshot(
-      `"failure: 3/40 clusters failed: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa and 2 more: field is immutable xxxxxxxxxxxxxxxxxxxxxxxxx…"`,
+      `"failure: 3/40 clusters failed: xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx…xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx: field is immutable"`,
     );
     expect(lengthOf(text) - "failure: ".length).toBe(140);
   });

@@ -3,7 +3,7 @@ import { degradedSentence, failureSentence } from "./failure-sentence.ts";
 import { groupFailure, groupProgress } from "./group-sentence.ts";
 import type { Fate, Message } from "./message.ts";
 import { shortSha } from "./names.ts";
-import { countReady, progress } from "./progress.ts";
+import { countReady, leftOut, progress } from "./progress.ts";
 import { type Sentence, writeSentence } from "./sentence.ts";
 import { withoutEmoji } from "./without-emoji.ts";
 
@@ -22,7 +22,10 @@ export function statusDescription(message: Message): CommitState {
     case "GitRepoDeploying":
       return commitState("pending", gitRepos === undefined ? progress(rollout) : groupProgress(gitRepos));
     case "GitRepoReady":
-      return commitState("success", gitRepos === undefined ? deployed(message) : groupProgress(gitRepos));
+      return commitState(
+        "success",
+        gitRepos === undefined ? deployed(message) : { head: `${groupProgress(gitRepos).head}${leftOut(rollout)}` },
+      );
     case "GitRepoFailed":
       return commitState("failure", gitRepos === undefined ? failureSentence(rollout) : groupFailure(gitRepos, rollout));
     case "GitRepoDegraded":
@@ -88,12 +91,14 @@ function rolledBack(message: Message): string {
 
 function deployed(message: Message): Sentence {
   const { rollout } = message;
-  return { head: rollout.changed ? `Deployed ${onClusters(message, "to")}` : `No changes; ${countReady(rollout)}` };
+  return {
+    head: rollout.changed ? `Deployed ${onClusters(message, "to")}` : `No changes; ${countReady(rollout)}${leftOut(rollout)}`,
+  };
 }
 
 function onClusters({ rollout: { clusters, gitRepos } }: Message, preposition: "to" | "on"): string {
-  if (gitRepos !== undefined) return `in ${gitRepos.ready}/${gitRepos.total} GitRepos`;
-  return `${preposition} ${clusters.ready}/${clusters.total} clusters`;
+  if (gitRepos !== undefined) return `in ${gitRepos.ready}/${gitRepos.total} GitRepos${leftOut({ clusters })}`;
+  return `${preposition} ${clusters.ready}/${clusters.total} clusters${leftOut({ clusters })}`;
 }
 
 function commitState(state: CommitState["state"], sentence: Sentence): CommitState {

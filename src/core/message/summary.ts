@@ -6,7 +6,7 @@ import { errorLine } from "./error-text.ts";
 import { degradedSentence, failureSentence } from "./failure-sentence.ts";
 import type { Message } from "./message.ts";
 import { shortSha } from "./names.ts";
-import { countReady, progress } from "./progress.ts";
+import { countReady, leftOut, progress } from "./progress.ts";
 import { type Sentence, writeSentence } from "./sentence.ts";
 
 /**
@@ -43,8 +43,8 @@ function happened(message: Message): Sentence {
     case "GitRepoReady":
       return {
         head: rollout.changed
-          ? `${commit} deployed to ${ready}/${total} clusters`
-          : `${commit} changes nothing; ${countReady(rollout)}`,
+          ? `${commit} deployed to ${ready}/${total} clusters${leftOut(rollout)}`
+          : `${commit} changes nothing; ${countReady(rollout)}${leftOut(rollout)}`,
       };
     case "GitRepoFailed":
       return { head: `${commit} failed`, ...reason(message, failureSentence(rollout)) };
@@ -65,7 +65,9 @@ function happened(message: Message): Sentence {
     case "GitRepoReadable":
       return { head: "Fleet reads the repository again" };
     case "GitRepoRolledBack":
-      return { head: `${commit} rolled back to ${shortSha(message.rolledBackTo)} on ${ready}/${total} clusters` };
+      return {
+        head: `${commit} rolled back to ${shortSha(message.rolledBackTo)} on ${ready}/${total} clusters${leftOut(rollout)}`,
+      };
   }
 }
 

@@ -11,6 +11,7 @@ import type { Message } from "../message/message.ts";
 import { wholeClaim } from "../rollout/scope.ts";
 import { newMemory } from "../rollout/memory.ts";
 import { readyRule } from "../rollout/ready-rule.ts";
+import { newAssignment } from "../rollout/assignment.ts";
 import { newHealth, type Health } from "../rollout/health.ts";
 
 const now = Date.UTC(2026, 10, 23);
@@ -30,7 +31,7 @@ function failedEverywhere(clusters: number) {
   const memory = newMemory();
   memory.key = { gitRepoUid: "u", commit: "a".repeat(40), generation: 1, forceSyncGeneration: 0 };
   const broken: Partial<Health> = { code: "ErrApplied", errorMs: 0, brokenMs: 0, codeMs: 0, message: "no" };
-  for (const { uid } of deployments) memory.deployments.set(uid, { ...newHealth("", undefined), ...broken });
+  for (const { uid } of deployments) memory.deployments.set(uid, assigned(broken));
   const bundleDeployments = new Map(deployments.map((it) => [it.uid, it]));
   const view = {
     gitRepo: sampleGitRepo(),
@@ -107,7 +108,7 @@ test("a failed bundle that is removed and returns healthy is reported, even if i
   report({ ...division, view: { ...division.view, bundleDeployments: new Map() } }, now + 1_000);
   // A new process knows only from the streams which events were reported.
   state.reportedBundles.clear();
-  const well: Health = { ...newHealth("", undefined), code: null, okMs: 0 };
+  const well = assigned({ code: null, okMs: 0 });
   const settled = { appliedMs: 0, rule: { ...readyRule, applied: [], confirmed: [] } };
   const healed = { ...division.memory, ...settled, deployments: new Map([["uid-0", well]]) };
   report({ ...division, memory: healed }, now + 2_000);
@@ -131,3 +132,13 @@ test("a bundle event that a former holder stored late is sent, even if the bundl
   reportBundles(state, { rules: [every], division: healed }, now);
   expect([...state.delivery.streams.values()].map((it) => [it.rule, it.queue.length])).toEqual([[every, 1]]);
 });
+
+function assigned(health: Partial<Health>) {
+  const place = { clusterNamespace: "fleet-default", clusterName: "c0", bundleName: "web" };
+  return {
+    ...newAssignment({ wantedId: "", givenId: "", key: "" }),
+    place,
+    labelledMs: 0,
+    health: { ...newHealth(), ...health },
+  };
+}

@@ -48,7 +48,7 @@ test("the error for every bad Notification says where, what was found, what is a
     UnknownField spec.destination: There is no field "destination" here. Did you mean "destinations"?
 
     # a field of nobody
-    UnknownField spec.slack: There is no field "slack" here. Allowed: suspend, timing, modified, gitRepos, helmOps, destinations, targets.
+    UnknownField spec.slack: There is no field "slack" here. Allowed: suspend, timing, maxOffline, modified, gitRepos, helmOps, destinations, targets.
 
     # spec is a text
     WrongType spec: Found "yes please"; expected an object. Add its required fields: destinations.
@@ -178,8 +178,8 @@ test("the error for every bad Notification says where, what was found, what is a
     MissingField spec.targets[0].match: "match" is required. Add it: an object.
 
     # names of JavaScript as fields
-    UnknownField spec.__proto__: There is no field "__proto__" here. Allowed: suspend, timing, modified, gitRepos, helmOps, destinations, targets.
-    UnknownField spec.constructor: There is no field "constructor" here. Allowed: suspend, timing, modified, gitRepos, helmOps, destinations, targets.
+    UnknownField spec.__proto__: There is no field "__proto__" here. Allowed: suspend, timing, maxOffline, modified, gitRepos, helmOps, destinations, targets.
+    UnknownField spec.constructor: There is no field "constructor" here. Allowed: suspend, timing, maxOffline, modified, gitRepos, helmOps, destinations, targets.
 
     # an invisible letter
     UnknownValue spec.destinations[0].events[0]: Found "GitRepoReady\\u{202e}\\u0007"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable" or "GitRepoReadable". Did you mean "GitRepoReady"?

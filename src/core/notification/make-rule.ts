@@ -57,6 +57,7 @@ export function mergeTiming(...levels: readonly (WrittenTiming | undefined)[]): 
   return {
     settleMs: pick("settle", timingDefaults.settleMs),
     errorGraceMs: pick("errorGrace", timingDefaults.errorGraceMs),
+    ...(levels.some((it) => it?.errorGrace !== undefined) && { isErrorGraceChosen: true }),
     notReadyDeadlineMs: pick("notReadyDeadline", timingDefaults.notReadyDeadlineMs),
     maxHoldMs: pick("maxHold", timingDefaults.maxHoldMs),
   };

@@ -4,6 +4,7 @@ import type { GitHubAccount } from "./git-hub-account.ts";
 import type { GitHubConfig } from "./github/git-hub-types.ts";
 import type { EventType } from "./event-types.ts";
 import type { Timing } from "../rollout/rollout.ts";
+import type { Standards } from "../rollout/scope.ts";
 import type { WebhookConfig } from "./webhook-config.ts";
 
 export { eventTypes, type EventType } from "./event-types.ts";
@@ -31,13 +32,12 @@ export interface ClusterMatch {
   readonly clusterSelector?: LabelSelector | undefined;
 }
 
-export interface Target {
+export interface Target extends Standards {
   /** "" for the unnamed target. */
   readonly name: string;
   /** null matches every cluster that no earlier target claims. */
   readonly match: ClusterMatch | null;
   readonly timing: Timing;
-  readonly modified: "failure" | "ignore";
 }
 
 /** The targets of a Notification, in the order in which they claim clusters. The unnamed target always exists and is last. */

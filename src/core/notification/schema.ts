@@ -5,6 +5,7 @@ import { clusterGitReposSchema, clusterHelmOpsSchema, gitReposSchema, helmOpsSch
 import { checked } from "./schema-parts.ts";
 import { complainOfComments } from "./one-comment.ts";
 import { clusterTargetsSchema, targetsSchema } from "./target-schema.ts";
+import { maxOfflineSchema } from "./max-offline-schema.ts";
 import { timingSchema } from "./timing-schema.ts";
 import { complainOfNames } from "./unique-names.ts";
 
@@ -14,6 +15,11 @@ export const apiVersion = "signalman.dev/v1alpha1";
 const common = {
   suspend: z.boolean().optional().describe("true mutes the whole Notification. Default false."),
   timing: timingSchema.optional(),
+  maxOffline: maxOfflineSchema
+    .optional()
+    .describe(
+      'How many offline clusters an outcome may leave out: a number, or a percentage such as "10%" (rounded down). Never all, and never one that failed. Default 0.',
+    ),
   modified: z
     .enum(["failure", "ignore"])
     .optional()

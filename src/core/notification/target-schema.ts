@@ -3,6 +3,7 @@ import { limits } from "../limits.ts";
 import { clusterTargetDestinationSchema, destinationSchema } from "./destination-schema.ts";
 import { labelSelectorSchema } from "./label-selector-schema.ts";
 import { checked, type Complaint, dnsLabelPattern, dnsNamePattern, text } from "./schema-parts.ts";
+import { maxOfflineSchema } from "./max-offline-schema.ts";
 import { timingSchema } from "./timing-schema.ts";
 import { complainOfNames } from "./unique-names.ts";
 
@@ -62,6 +63,7 @@ const common = {
   ),
   suspend: z.boolean().optional().describe("true mutes the target. Default false."),
   timing: timingSchema.optional(),
+  maxOffline: maxOfflineSchema.optional().describe("Overrides spec.maxOffline for this target."),
   modified: z.enum(["failure", "ignore"]).optional().describe("Overrides spec.modified for this target."),
 };
 

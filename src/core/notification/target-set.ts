@@ -58,13 +58,15 @@ interface Levels {
   readonly lower: WrittenSpec | null;
 }
 
-/** Merges `timing` and `modified`. On each level, the target's value wins over the spec's. */
+/** Merges `timing`, `modified` and `maxOffline`. On each level, the target's value wins over the spec's. */
 function standards(
   { upper, lower }: Levels,
   { above, below }: { above?: WrittenTarget | undefined; below?: WrittenTarget | undefined },
-): Pick<Target, "timing" | "modified"> {
+): Omit<Target, "name" | "match"> {
   const levels = [below, lower, above, upper];
+  const maxOffline = levels.find((it) => it?.maxOffline !== undefined)?.maxOffline;
   return {
+    ...(maxOffline !== undefined && { maxOffline }),
     timing: mergeTiming(...levels.map((it) => it?.timing)),
     modified: levels.find((it) => it?.modified !== undefined)?.modified ?? "failure",
   };

@@ -59,7 +59,7 @@ export function traceRule(rule: Rule, levels: Levels): TracedRule {
 }
 
 const addresses = new Set(["url", "urlSecretRef", "apiUrl"]);
-const order = ["match", "events", "when", "unchanged", "order", "webhook", "github", "timing", "modified"];
+const order = ["match", "events", "when", "unchanged", "order", "webhook", "github", "timing", "modified", "maxOffline"];
 const rankOf = ({ field }: TracedField) => order.indexOf(String(field[0]));
 /** `suspend` is listed separately, in `suspendedBy`. */
 const isShown = ({ field }: TracedField) => field[0] !== "suspend";
@@ -146,6 +146,7 @@ function ofTarget({ target, targets }: Rule, levels: Levels): readonly TracedFie
     ...(resolved.match === null ? [] : [[["match"], resolved.match] as [Path, unknown]]),
     ...Object.entries(timing).map(([name, ms]): [Path, unknown] => [["timing", name], formatDuration(ms)]),
     [["modified"], resolved.modified],
+    ...(resolved.maxOffline === undefined ? [] : [[["maxOffline"], resolved.maxOffline] as [Path, unknown]]),
   ];
   return fields.map(([field, value]) => ({ field, value, from: originOf(field, { target, levels }) }));
 }

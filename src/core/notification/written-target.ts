@@ -9,6 +9,7 @@ interface WrittenStandards {
   readonly suspend?: boolean | undefined;
   readonly timing?: WrittenTiming | undefined;
   readonly modified?: "failure" | "ignore" | undefined;
+  readonly maxOffline?: number | string | undefined;
 }
 
 /** One entry of `spec.targets`, of either kind, as it is written. */

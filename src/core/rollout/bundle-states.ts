@@ -4,9 +4,10 @@ import { Alarm } from "./alarm.ts";
 import { whyNotApplied } from "./is-applied.ts";
 import { whyNotConfirmed } from "./is-confirmed.ts";
 import type { Division, Scope } from "./scope.ts";
-import { type Health, steadySinceMs } from "./health.ts";
+import type { Assignment } from "./assignment.ts";
+import { steadySinceMs } from "./health.ts";
 import { appliedSubject, confirmedSubject } from "./subjects.ts";
-import { verdictOf } from "./verdict-of.ts";
+import { graceEndMs, verdictOf } from "./verdict-of.ts";
 import { healthMessage } from "./health-message.ts";
 
 /**
@@ -40,30 +41,35 @@ export function bundleStates(
   const scopes = new Map(targets.map((it): [string, Scope] => [it.target, { view, memory, ...it, modified: "failure" }]));
   const states = new Map(targets.map((it): [string, BundleState[]] => [it.target, []]));
   for (const deployment of view.bundleDeployments.values()) {
-    const health = memory.deployments.get(deployment.uid);
+    const assignment = memory.deployments.get(deployment.uid);
     const target = claimOn(deployment)?.target;
     const scope = target === undefined ? undefined : scopes.get(target);
-    if (health === undefined || scope === undefined) continue;
+    if (assignment === undefined || scope === undefined) continue;
+    const { health, hasMoved } = assignment;
     const isCorrected = correcting.has(deployment.bundleName);
-    const state = stateOf({ deployment, health, scope }, { isSettled, isCorrected, alarm });
+    const state = stateOf({ deployment, assignment, scope }, { isSettled, isCorrected, alarm });
     const message = healthMessage(health);
-    states.get(scope.target)?.push({ deployment, state, isNew: health.hasMoved || health.hasWorked, message });
+    states.get(scope.target)?.push({ deployment, state, isNew: hasMoved || health.hasWorked, message });
   }
   return { states, wakeAtMs: alarm.nextMs };
 }
 
 function stateOf(
-  { deployment, health, scope }: { deployment: BundleDeploymentRecord; health: Health; scope: Scope },
+  { deployment, assignment, scope }: { deployment: BundleDeploymentRecord; assignment: Assignment; scope: Scope },
   { isSettled, isCorrected, alarm }: { isSettled: boolean; isCorrected: boolean; alarm: Alarm },
 ): BundleState["state"] {
-  const { timing } = scope;
+  const { timing, memory } = scope;
+  const { health, labelledMs } = assignment;
+  if (labelledMs === Infinity) return "open";
   if (health.code === null) {
-    const okMs = steadySinceMs(health, timing.notReadyDeadlineMs);
+    const okMs = Math.max(labelledMs, steadySinceMs(health, timing.notReadyDeadlineMs));
     return isSettled && alarm.passed(okMs + timing.settleMs) ? "deployed" : "open";
   }
   if (health.code === "Modified" && !isCorrected) {
     return alarm.passed(health.codeMs + Math.max(timing.settleMs, limits.errorGraceMinMs)) ? "drifted" : "open";
   }
+  // Drift can be older than its correction, which begins with a rollout.
+  if (health.code === "Modified" && !alarm.passed(graceEndMs(health, memory.startedMs, timing))) return "open";
   const { status } = verdictOf({ health, cluster: scope.view.clusterOf(deployment), scope }, alarm);
   return status === "failed" ? "failed" : "open";
 }

@@ -2,6 +2,11 @@ import { rewordForHelmOp } from "../fleet/helm-op.ts";
 import { limits } from "../limits.ts";
 import type { Alarm } from "./alarm.ts";
 import type { Findings } from "./find-reasons.ts";
+import { healthMessage } from "./health-message.ts";
+import { waitsForOthers } from "./held-back.ts";
+import { isUnreadable, jobFailure } from "./job-failure.ts";
+import type { Judged } from "./judge-deployment.ts";
+import { graceEndMs } from "./verdict-of.ts";
 import type { Scope } from "./scope.ts";
 import { overdueSentence } from "./overdue-sentence.ts";
 import { rankOf } from "./rank-of.ts";
@@ -10,28 +15,59 @@ import type { Tally } from "./tally-clusters.ts";
 
 /**
  * Finds a problem that Fleet will not fix by itself, or has not fixed within its grace (fleet-facts §2.3); null if there is none.
- * The order is: the Job, a refusal, a bundle, clusters, and last any work that is overdue without an error.
+ * The order is: the Job, a refusal, a bundle, clusters, and last any work that is overdue without an error. A failure of the commit's own goes before one that it found.
  */
 export function findFailure(scope: Scope, found: { tally: Tally; findings: Findings }, alarm: Alarm): Failure | null {
   const { tally, findings } = found;
-  // Compute both before returning, so that the alarm knows when another failure may become due.
-  const ofGitRepo = jobFailure(findings, alarm) ?? refusal(scope, findings, alarm) ?? bundleFailure(scope, findings, alarm);
+  const ofJob = failedJob(scope, findings, alarm);
   const late = overdue(scope, found, alarm);
-  if (ofGitRepo !== null) return ofGitRepo;
-  if (tally.failures.length > 0) {
-    const first = tally.failures.find((it) => it.message !== "") ?? tally.failures[0];
-    return { kind: "cluster", message: first?.message ?? "", clusters: tally.failures };
-  }
-  const overdueReason = tally.overdue ?? late;
-  if (overdueReason === null) return null;
-  return { kind: "deadline", message: rewordForHelmOp(scope.view.gitRepo.name, overdueSentence(overdueReason)), clusters: [] };
+  // All are computed, so that the alarm knows when another failure may become due.
+  const failures = [
+    refusal(scope, findings, alarm),
+    ...bundleFailures(scope, alarm),
+    clusterFailure(scope, tally),
+    late === null ? null : deadlineFailure(scope, late),
+  ].filter((it) => it !== null);
+  return ofJob ?? failures.find((it) => it.standingSinceMs === undefined) ?? failures[0] ?? null;
 }
 
-function jobFailure({ ofRollout }: Findings, alarm: Alarm): Failure | null {
+function failedJob(scope: Scope, { ofRollout }: Findings, alarm: Alarm): Failure | null {
   const failed = ofRollout.filter((it) => it.code === "JobFailed");
   const [first] = failed;
-  if (first === undefined || !alarm.passed(first.sinceMs + limits.jobFailedMs)) return null;
-  return { kind: "job", message: failed.find((it) => it.message !== "")?.message ?? "", clusters: [] };
+  if (first === undefined || !alarm.passed(first.sinceMs + limits.jobFailedMs) || isUnreadable(scope)) return null;
+  return jobFailure(scope, failed);
+}
+
+function clusterFailure(scope: Scope, { failing }: Tally): Failure | null {
+  const own = failing.filter((it) => it.standingSinceMs === Infinity);
+  const ordered = [...own, ...failing.filter((it) => it.standingSinceMs !== Infinity)];
+  const reason = ordered[0]?.reason ?? null;
+  if (reason === null) return null;
+  const standing = own.length === 0 ? standingOf(failing) : {};
+  if ((own.length === 0 ? failing : own).every((it) => it.verdict.isOverdue))
+    return { ...deadlineFailure(scope, reason), ...standing };
+  const clusters = ordered
+    .filter((it) => !it.verdict.isOverdue)
+    .slice(0, limits.listedClustersMax)
+    .map(({ cluster, deployment, assignment }) => ({
+      cluster,
+      bundle: deployment.bundleName,
+      message: healthMessage(assignment.health),
+    }));
+  return { kind: "cluster", message: clusters.find((it) => it.message !== "")?.message ?? "", clusters, ...standing };
+}
+
+/** The oldest problem gives the time. The newest gives the cause, because the older ones have been reported. */
+function standingOf(
+  failing: readonly Pick<Judged, "standingSinceMs" | "changedBy">[],
+): Pick<Failure, "standingSinceMs" | "causeCommit"> {
+  const sorted = failing.toSorted((one, other) => one.standingSinceMs - other.standingSinceMs);
+  const causeCommit = sorted.findLast((it) => it.changedBy !== "")?.changedBy;
+  return { standingSinceMs: sorted[0]?.standingSinceMs ?? 0, ...(causeCommit !== undefined && { causeCommit }) };
+}
+
+function deadlineFailure({ view }: Scope, reason: Reason): Failure {
+  return { kind: "deadline", message: rewordForHelmOp(view.gitRepo.name, overdueSentence(reason)), clusters: [] };
 }
 
 function refusal({ timing }: Scope, { ofRollout }: Findings, alarm: Alarm): Failure | null {
@@ -42,10 +78,14 @@ function refusal({ timing }: Scope, { ofRollout }: Findings, alarm: Alarm): Fail
 }
 
 /** A bundle's error gets the grace too: an error from before the commit can stay for a while if the controller is down. */
-function bundleFailure({ timing }: Scope, { ofRollout }: Findings, alarm: Alarm): Failure | null {
-  const graceMs = Math.max(timing.errorGraceMs, limits.errorGraceMinMs);
-  const first = ofRollout.find((it) => it.code === "BundleError" && alarm.passed(it.sinceMs + graceMs));
-  return first === undefined ? null : { kind: "bundle", message: `${first.bundle}: ${first.message}`, clusters: [] };
+function bundleFailures({ view, memory, timing }: Scope, alarm: Alarm): readonly Failure[] {
+  return [...memory.bundles].flatMap(([uid, { health, labelledMs, changedBy }]): Failure[] => {
+    const { code, errorMs, message } = health;
+    if (code !== "BundleError" || labelledMs === Infinity || !alarm.passed(graceEndMs(health, errorMs, timing))) return [];
+    const isStanding = changedBy !== memory.key?.commit && errorMs < memory.commitMs;
+    const standing = isStanding ? standingOf([{ standingSinceMs: errorMs, changedBy }]) : {};
+    return [{ kind: "bundle", message: `${view.bundles.get(uid)?.name}: ${message}`, clusters: [], ...standing }];
+  });
 }
 
 /** Waits that may last: for a person, for another commit, for a poll. They are reported, but are not failures. */
@@ -59,8 +99,6 @@ const mayLast: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
 ]);
 /** Reasons that have a grace of their own. */
 const hasGrace: ReadonlySet<ReasonCode> = new Set<ReasonCode>(["JobFailed", "NotAccepted", "BundleError"]);
-/** Reasons that end when other clusters make room. They are not failures while some cluster's wait is excused. */
-const waitsForOthers: ReadonlySet<ReasonCode> = new Set<ReasonCode>(["OutOfSync", "ContentNotCurrent", "BundlePartitions"]);
 /** Reasons that wait for Fleet's controllers. The rest of rule C is the agent's work, which `verdictOf` judges. */
 const controllerReasons: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
   "OutOfSync",
@@ -70,22 +108,22 @@ const controllerReasons: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
 ]);
 
 /** Finds work that Fleet's controllers should have finished long ago, counted from the rollout's last progress. */
-function overdue(
-  { memory, timing }: Scope,
-  { tally, findings }: { tally: Tally; findings: Findings },
-  alarm: Alarm,
-): Reason | null {
+function overdue(scope: Scope, { tally, findings }: { tally: Tally; findings: Findings }, alarm: Alarm): Reason | null {
+  const { memory, timing } = scope;
+  const broken = new Set(findings.ofRollout.filter((it) => it.code === "BundleError").map((it) => it.bundle));
   const candidates = [...findings.ofRollout, ...tally.reasons.filter((it) => controllerReasons.has(it.code))];
   const isLabelled = !candidates.some((it) => it.code === "BundleCommit" || it.code === "NoBundles");
   let found: Reason | null = null;
   for (const candidate of candidates) {
-    const { code, sinceMs } = candidate;
-    if (mayLast.has(code) || hasGrace.has(code) || (tally.isExcused && waitsForOthers.has(code))) continue;
+    const { code, sinceMs, bundle } = candidate;
+    if (mayLast.has(code) || hasGrace.has(code) || broken.has(bundle)) continue;
+    // Fleet is right to wait for a cluster that has failed or is excused.
+    if (waitsForOthers.has(code) && (tally.isExcused || tally.blockers.has(bundle))) continue;
+    if (code === "ClusterMissing" && tally.blockers.size > 0) continue;
+    if (code === "GenerationNotObserved" && isUnreadable(scope)) continue;
     // Not failures: a missed Job with all bundles labelled (a poll will confirm it), and a commit with nothing to deploy.
     if (code === "JobNotSeen" && isLabelled) continue;
     if (code === "NoBundles" && memory.appliedMs !== Infinity) continue;
-    // The unavailable cluster may belong to another target.
-    if (code === "BundlePartitions" && tally.isPartial) continue;
     const isOver = alarm.passed(Math.max(sinceMs, memory.progressMs) + timing.notReadyDeadlineMs);
     if (isOver && (found === null || rankOf(code) < rankOf(found.code))) found = candidate;
   }

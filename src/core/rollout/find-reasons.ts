@@ -1,4 +1,3 @@
-import type { BundleRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
 import type { Broken } from "./clause.ts";
 import { whyNotApplied } from "./is-applied.ts";
@@ -17,6 +16,10 @@ export interface Findings {
   readonly ofRollout: readonly Reason[];
   /** Since when the whole rule holds; Infinity if it does not. */
   readonly heldSinceMs: number;
+  /** Since when the commit is applied and confirmed. Valid only if `ofRollout` has no reason against that. */
+  readonly confirmedMs: number;
+  /** Since when rule B holds for the bundles that the commit changed. */
+  readonly ownBundlesOkMs: number;
 }
 
 /** Checks all of `ReadyRule`, that there is at least one cluster, and that each Bundle has all of its BundleDeployments. */
@@ -26,7 +29,7 @@ export function findReasons(scope: Scope, tally: Tally, now: number): Findings {
   const applied = whyNotApplied(appliedSubject(memory, view, now), memory.rule.applied);
   const confirmed = isAppliedNow ? whyNotConfirmed(confirmedSubject(memory, view.gitRepo, now), memory.rule.confirmed) : [];
   const ofRollout = [...applied, ...confirmed].map((it) => ofGitRepo(scope, it));
-  const bundles = bundlesOf(scope, tally);
+  const bundles = bundlesOf(scope);
   ofRollout.push(...bundles.reasons);
   if (memory.countsMs === Infinity && view.bundles.size > 0) ofRollout.push(reason("ClusterMissing", memory.countsBrokenMs));
   if (view.bundles.size === 0) ofRollout.push(reason(whereBundlesAre(scope, now), memory.startedMs));
@@ -34,9 +37,9 @@ export function findReasons(scope: Scope, tally: Tally, now: number): Findings {
   const reasons = [...ofRollout, ...tally.reasons].sort((one, other) => rankOf(one.code) - rankOf(other.code));
   // A commit that is cloned by its SHA needs no poll, so a poll does not restart the hold.
   const isConfirmedByPoll = memory.confirmedMs !== Infinity && !isSha(view.gitRepo.revision);
-  const confirmedMs = isConfirmedByPoll ? memory.confirmedMs : memory.firstAppliedMs;
-  const heldSinceMs = Math.max(memory.appliedMs, confirmedMs, memory.countsMs, bundles.okMs, tally.okMs);
-  return { reasons: reasons.slice(0, limits.reasonsMax), ofRollout, heldSinceMs };
+  const confirmedMs = Math.max(memory.appliedMs, isConfirmedByPoll ? memory.confirmedMs : memory.firstAppliedMs);
+  const heldSinceMs = Math.max(confirmedMs, memory.countsMs, bundles.okMs, tally.okMs);
+  return { reasons: reasons.slice(0, limits.reasonsMax), ofRollout, heldSinceMs, confirmedMs, ownBundlesOkMs: bundles.ownOkMs };
 }
 
 /** Bundles keep the shard that their GitRepo had at its last Job. After a move, the next Job moves them to the new shard. */
@@ -53,21 +56,16 @@ function ofGitRepo({ memory }: Scope, { code, message }: Broken): Reason {
   return { code, bundle: "", cluster: "", message, sinceMs: memory.waits.get(code) ?? memory.firstAppliedMs };
 }
 
-function bundlesOf(scope: Scope, tally: Tally): { reasons: Reason[]; okMs: number } {
-  const { view, memory } = scope;
-  const reasons: Reason[] = [];
-  let okMs = -Infinity;
-  for (const bundle of view.bundles.values()) {
-    const health = memory.bundles.get(bundle.uid);
-    if (health === undefined) continue;
-    // Partition counts can stay stale for ever (fleet-facts §1.6). Use them only if nothing else shows a cluster's content (W4).
-    const sinceMs = tally.needsPartitions.has(bundle.name) ? health.okMs : health.soundMs;
-    okMs = Math.max(okMs, sinceMs);
-    if (sinceMs === Infinity && health.code !== null) reasons.push(ofBundle(bundle, health.code, health));
+function bundlesOf({ view, memory }: Scope): { reasons: Reason[]; okMs: number; ownOkMs: number } {
+  const found = { reasons: [] as Reason[], okMs: -Infinity, ownOkMs: -Infinity };
+  for (const { uid, name: bundle } of view.bundles.values()) {
+    const assignment = memory.bundles.get(uid);
+    if (assignment === undefined) continue;
+    const { health, labelledMs, changedBy } = assignment;
+    found.okMs = Math.max(found.okMs, health.okMs, labelledMs);
+    if (changedBy === memory.key?.commit) found.ownOkMs = Math.max(found.ownOkMs, health.okMs);
+    if (labelledMs === Infinity) found.reasons.push({ ...reason("BundleCommit", memory.startedMs), bundle });
+    else if (health.code !== null) found.reasons.push({ ...reason(health.code, health.codeMs), bundle, message: health.message });
   }
-  return { reasons, okMs };
-}
-
-function ofBundle(bundle: BundleRecord, code: Reason["code"], health: { message: string; codeMs: number }): Reason {
-  return { code, bundle: bundle.name, cluster: "", message: health.message, sinceMs: health.codeMs };
+  return found;
 }

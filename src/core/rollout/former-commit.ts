@@ -6,9 +6,9 @@ import type { Scope } from "./scope.ts";
 
 /** The ending rollout's commit if it is healthy on every cluster; otherwise the previous value of `former`. */
 export function formerOf({ key, deployments, former }: RolloutMemory): RolloutMemory["former"] {
-  const healths = [...deployments.values()];
-  if (key === null || healths.length === 0 || healths.some((it) => it.code !== null)) return former;
-  return { commit: key.commit, sinceMs: Math.max(...healths.map((it) => it.okMs)) };
+  let sinceMs = -Infinity;
+  for (const { health, labelledMs } of deployments.values()) sinceMs = Math.max(sinceMs, health.okMs, labelledMs);
+  return key !== null && Number.isFinite(sinceMs) ? { commit: key.commit, sinceMs } : former;
 }
 
 /**
@@ -17,9 +17,9 @@ export function formerOf({ key, deployments, former }: RolloutMemory): RolloutMe
  */
 export function stillRunning({ view, memory, timing }: Scope, alarm: Alarm): FormerCommit | undefined {
   const { former, key, rule } = memory;
-  if (former === null || former.commit === key?.commit) return undefined;
+  if (former === null || former.commit === key?.commit || memory.removed.bundles.size > 0) return undefined;
   const { commit, sinceMs } = former;
   for (const deployment of view.bundleDeployments.values())
-    if (whyNotDeployed({ deployment, commit }, rule.cluster) !== null) return undefined;
+    if (whyNotDeployed({ deployment, commit, reach: "reached" }, rule.cluster) !== null) return undefined;
   return { commit, hasSettled: alarm.passed(sinceMs + timing.settleMs) };
 }

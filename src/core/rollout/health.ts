@@ -3,7 +3,7 @@ import type { Broken } from "./clause.ts";
 import type { ReasonCode } from "./rollout.ts";
 
 /**
- * The state of one Bundle or BundleDeployment for the rollout's commit: **ok** (`code` null) or **broken** for a reason. `follow`
+ * The state of one Bundle or BundleDeployment, whichever commit it names: **ok** (`code` null) or **broken** for a reason. `follow`
  * makes the transitions.
  *
  * - `okMs`: the time when the object last became ok. The hold counts from here.
@@ -21,10 +21,7 @@ export interface Health {
   codeMs: number;
   /** Infinity while broken. */
   okMs: number;
-  /**
-   * Like `okMs`, but ignores problems that only some scopes count: modified resources of a BundleDeployment (`modified: ignore`),
-   * and a Bundle's clusters outside of the target.
-   */
+  /** Like `okMs`, but ignores modified resources, which some scopes do not count (`modified: ignore`). */
   soundMs: number;
   /** Infinity before it was broken. */
   brokenMs: number;
@@ -35,49 +32,56 @@ export interface Health {
   /** Infinity while nothing fails. */
   errorMs: number;
   errorMessage: string;
+  /** Since when it shows an error that no retry mends; Infinity if it does not. */
+  permanentMs: number;
   /** A resource has failed and is not progressing (`nonReadyStatus[].summary.error`). */
   isResourceError: boolean;
-  /** BundleDeployments only: the last deploymentID seen, "" before. */
-  deploymentId: string;
   /** BundleDeployments only: the last `reportedMs` seen. */
   reportedMs: number;
-  /** Only the first change of the deploymentID and the first ok count as progress, so that progress cannot repeat for ever. */
-  hasMoved: boolean;
+  /** Only the first ok counts as progress, so that progress cannot repeat for ever. */
   hasBeenOk: boolean;
   /** BundleDeployments only: the agent had work, or failed at it, since the rollout began or this process first saw it. */
   hasWorked: boolean;
 }
 
 /** The stored times of a Bundle or BundleDeployment that was broken when an earlier process ended. */
-export interface Trouble {
-  readonly brokenMs: number;
-  readonly errorMs: number;
+export interface Trouble extends Readonly<Pick<Health, "brokenMs" | "codeMs" | "errorMs" | "permanentMs">> {
   /** 0 unless the BundleDeployment had relapsed. */
   readonly unhealthyMs: number;
-  /** See `RolloutMemory.unanswered`; null if the agent has answered. */
-  readonly givenMs: number | null;
+  /** See `RolloutMemory.unanswered`; Infinity if the agent has answered. */
+  readonly givenMs: number;
 }
 
-export function newHealth(deploymentId: string, trouble: Trouble | undefined): Health {
-  const hasRelapsed = trouble !== undefined && trouble.unhealthyMs > 0;
+export function newHealth(): Health {
   return {
     code: "ClusterMissing",
     message: "",
     codeMs: Infinity,
     okMs: Infinity,
     soundMs: Infinity,
-    brokenMs: trouble?.brokenMs ?? Infinity,
-    unhealthyMs: trouble?.unhealthyMs ?? 0,
-    hasRelapsed,
-    errorMs: trouble?.errorMs ?? Infinity,
+    brokenMs: Infinity,
+    unhealthyMs: 0,
+    hasRelapsed: false,
+    errorMs: Infinity,
+    permanentMs: Infinity,
     errorMessage: "",
     isResourceError: false,
-    deploymentId,
     reportedMs: 0,
-    hasMoved: false,
-    hasBeenOk: hasRelapsed,
+    hasBeenOk: false,
     hasWorked: false,
   };
+}
+
+/** Continues the deadlines of an earlier process, for the problems that still show. */
+export function backdate(health: Health, trouble: Trouble): void {
+  health.unhealthyMs = trouble.unhealthyMs;
+  health.hasRelapsed = trouble.unhealthyMs > 0;
+  health.hasBeenOk ||= health.hasRelapsed;
+  if (health.code === null) return;
+  health.brokenMs = Math.min(health.brokenMs, trouble.brokenMs);
+  health.codeMs = Math.min(health.codeMs, trouble.codeMs);
+  if (health.errorMs !== Infinity || keepsError.has(health.code)) health.errorMs = Math.min(health.errorMs, trouble.errorMs);
+  if (health.permanentMs !== Infinity) health.permanentMs = Math.min(health.permanentMs, trouble.permanentMs);
 }
 
 /** Waits that are not failures, however long they last. */
@@ -99,14 +103,22 @@ const isWork: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
 ]);
 const isError: ReadonlySet<ReasonCode> = new Set<ReasonCode>(["ErrApplied", "BundleError"]);
 
-/** Updates the health with the current finding. `isNewWork`: the content to deploy changed, so earlier problems do not count. */
-export function follow(
-  health: Health,
-  { found, isSound, isNewWork }: { found: Broken | null; isSound: boolean; isNewWork: boolean },
-  now: number,
-): void {
+export interface Finding {
+  readonly found: Broken | null;
+  readonly isSound: boolean;
+  /** What the agent has to deploy has changed, so earlier problems do not count. */
+  readonly isNewWork: boolean;
+  readonly isPermanent: boolean;
+}
+
+/** Updates the health with the current finding. */
+export function follow(health: Health, { found, isSound, isNewWork, isPermanent }: Finding, now: number): void {
   const code = found?.code ?? null;
   if (isNewWork) {
+    health.okMs = Infinity;
+    health.soundMs = Infinity;
+    health.codeMs = Infinity;
+    health.permanentMs = Infinity;
     health.brokenMs = Infinity;
     health.errorMs = Infinity;
     health.errorMessage = "";
@@ -126,6 +138,8 @@ export function follow(
     health.hasWorked ||= isWork.has(code);
     followError(health, { code, message: found?.message ?? "" }, now);
   }
+  if (isPermanent) health.permanentMs = Math.min(health.permanentMs, now);
+  else if (code === null || !keepsError.has(code)) health.permanentMs = Infinity;
   if (health.code !== code || health.codeMs === Infinity) health.codeMs = now;
   health.code = code;
   health.message = found?.message ?? "";
@@ -137,7 +151,7 @@ export function follow(
 function endCode(health: Health, now: number): void {
   const { code, codeMs, hasBeenOk } = health;
   // An excused wait does not count towards the deadline.
-  if (code !== null && isExcused.has(code)) health.brokenMs = Infinity;
+  if (code !== null && (isExcused.has(code) || code === "BundlePartitions")) health.brokenMs = Infinity;
   if (code === "NotReady" && hasBeenOk) health.unhealthyMs += now - codeMs;
 }
 

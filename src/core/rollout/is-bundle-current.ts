@@ -7,9 +7,8 @@ export interface BundleSubject {
 }
 
 /**
- * Rule B: a bundle has the commit, and Fleet's controller has passed it to all of its targets (fleet-facts §1.3). B alone is
- * never enough: `partitions[].unavailable` lags one reconcile and stays 0 while paused, and up to Fleet 0.15 the status can
- * describe the old content (W3).
+ * Rule B: a bundle has the commit, and Fleet's controller has processed it (fleet-facts §1.3). B alone is never enough: up to
+ * Fleet 0.15 the status can describe the old content (W3).
  */
 export const bundleClauses: readonly Clause<BundleSubject>[] = [
   {
@@ -21,42 +20,21 @@ export const bundleClauses: readonly Clause<BundleSubject>[] = [
     broken: ({ bundle, commit }) => ((bundle.commit ?? commit) === commit ? null : broken("BundleCommit")),
   },
   {
-    // Rendering and targeting errors have the reason "Error" and leave the generation unobserved (fleet-facts §2.2).
-    name: "observedGeneration",
-    broken: ({ bundle }) => {
-      if (bundle.observedGeneration === bundle.generation) return null;
-      const isError = bundle.ready?.status === "False" && bundle.ready.reason === "Error";
-      return isError ? broken("BundleError", bundle.ready.message) : broken("BundleNotObserved");
-    },
+    // A cluster that joins can break the targeting of a generation that was observed long ago (fleet-facts §2.2).
+    name: "noError",
+    broken: ({ bundle: { ready } }) =>
+      ready?.status === "False" && ready.reason === "Error" && !summary.test(ready.message)
+        ? broken("BundleError", ready.message)
+        : null,
   },
-  ...partitionClauses(),
+  {
+    name: "observedGeneration",
+    broken: ({ bundle }) => (bundle.observedGeneration === bundle.generation ? null : broken("BundleNotObserved")),
+  },
 ];
 
-/** Clauses about all of a bundle's clusters together. They do not apply to a subset, such as a Notification's target. */
-export const partitionClauseNames: ReadonlySet<string> = new Set(partitionClauses().map((it) => it.name));
-
-function partitionClauses(): readonly Clause<BundleSubject>[] {
-  return [
-    {
-      name: "unavailablePartitions",
-      broken: ({ bundle }) => (bundle.unavailablePartitions === 0 ? null : broken("BundlePartitions", readyMessage(bundle))),
-    },
-    {
-      name: "partitionsUnavailable",
-      broken: ({ bundle }) => (bundle.partitionsUnavailable === 0 ? null : broken("BundlePartitions", readyMessage(bundle))),
-    },
-    {
-      // Fleet counts a cluster in each partition that it matches.
-      name: "partitionsCount",
-      broken: ({ bundle }) =>
-        bundle.partitionsCount >= bundle.desiredReady ? null : broken("BundlePartitions", readyMessage(bundle)),
-    },
-  ];
-}
-
-function readyMessage(bundle: BundleRecord): string {
-  return bundle.ready?.status === "False" ? bundle.ready.message : "";
-}
+/** `NotReady(2) [Cluster …]`. After an error is over, its reason stays beside such a message until all clusters are ready. */
+const summary = /^\w+\(\d+\)/;
 
 /** The first thing that keeps a bundle from being current with the commit; null if nothing does. */
 export function whyBundleNotCurrent(subject: BundleSubject, clauses = bundleClauses): Broken | null {

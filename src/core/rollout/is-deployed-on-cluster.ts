@@ -1,13 +1,15 @@
 import type { BundleDeploymentRecord } from "../fleet/record.ts";
+import type { Reach } from "./assignment.ts";
 import { type Broken, type Clause, broken, firstBroken } from "./clause.ts";
 
 export interface ClusterSubject {
   readonly deployment: BundleDeploymentRecord;
   readonly commit: string;
+  readonly reach: Reach;
 }
 
 /**
- * Rule C: one bundle runs on one cluster with the commit's content (fleet-facts §1.3). `status.display.state` and
+ * Rule C: one bundle runs on one cluster with the commit's content and options (fleet-facts §1.3). `status.display.state` and
  * `GetDeploymentState` do not help: they are one update behind, or Ready while all three ids are old (W4). The order matters,
  * because the first broken clause is reported.
  */
@@ -22,11 +24,11 @@ export const clusterClauses: readonly Clause<ClusterSubject>[] = [
   },
   {
     name: "notPaused",
-    broken: ({ deployment }) => (deployment.paused ? broken("Paused") : null),
+    broken: ({ deployment }) => (deployment.paused && !isIdle(deployment) ? broken("Paused") : null),
   },
   {
     name: "notOffSchedule",
-    broken: ({ deployment }) => (deployment.offSchedule ? broken("OffSchedule") : null),
+    broken: ({ deployment }) => (deployment.offSchedule && !isIdle(deployment) ? broken("OffSchedule") : null),
   },
   {
     name: "notWaitingForValues",
@@ -45,6 +47,12 @@ export const clusterClauses: readonly Clause<ClusterSubject>[] = [
         : broken("ContentNotCurrent"),
   },
   {
+    // W4 again: no label names the options. An agent that still has other work reports on that first.
+    name: "options",
+    broken: ({ deployment, reach }) =>
+      reach === "withheld" && deployment.appliedDeploymentId === deployment.deploymentId ? broken("ContentNotCurrent") : null,
+  },
+  {
     name: "applied",
     broken: ({ deployment }) => {
       const { deploymentId, appliedDeploymentId } = deployment;
@@ -60,6 +68,10 @@ export const clusterClauses: readonly Clause<ClusterSubject>[] = [
   {
     name: "ready",
     broken: ({ deployment }) => (deployment.isReady ? null : broken("NotReady", resourceText(deployment))),
+  },
+  {
+    name: "reached",
+    broken: ({ reach }) => (reach === "unknown" ? broken("BundlePartitions") : null),
   },
   {
     name: "nonModified",
@@ -81,6 +93,17 @@ export const clusterClauses: readonly Clause<ClusterSubject>[] = [
   },
 ];
 
+/** True if the agent has nothing to do, so that a pause or a schedule holds nothing back. */
+function isIdle({
+  stagedDeploymentId,
+  deploymentId,
+  appliedDeploymentId,
+  isReady,
+  nonModified,
+}: BundleDeploymentRecord): boolean {
+  return stagedDeploymentId === deploymentId && deploymentId === appliedDeploymentId && isReady && nonModified;
+}
+
 /** The clauses that break if only live resources differ. Fleet then also reports Ready=False. */
 const modifiedClauseNames: ReadonlySet<string> = new Set(["nonModified", "readyCondition"]);
 
@@ -98,7 +121,7 @@ export function isOnlyModified(subject: ClusterSubject, clauses = clusterClauses
 }
 
 /** True if the label `content-name` shows which content the cluster has: Fleet ≥ 0.14, not OCI, not HelmOps. */
-export function namesContent({ contentIsManifest, contentName }: BundleDeploymentRecord): boolean {
+function namesContent({ contentIsManifest, contentName }: BundleDeploymentRecord): boolean {
   return contentIsManifest && contentName !== "";
 }
 

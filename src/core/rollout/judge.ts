@@ -1,9 +1,10 @@
 import { limits } from "../limits.ts";
 import { Alarm } from "./alarm.ts";
 import { findFailure } from "./find-failure.ts";
+import { afterOwnChanges } from "./standing-failure.ts";
 import { stillRunning } from "./former-commit.ts";
 import { type Findings, findReasons } from "./find-reasons.ts";
-import type { Reason, ReasonCode, Rollout, RolloutPhase } from "./rollout.ts";
+import type { Failure, Reason, ReasonCode, Rollout, RolloutPhase } from "./rollout.ts";
 import { type Tally, tallyClusters } from "./tally-clusters.ts";
 import { isWanted, wantsBranchHead } from "./is-wanted.ts";
 import { type Division, type Scope, type Standards, type Subject, type TargetStandards, wholeClaim } from "./scope.ts";
@@ -17,8 +18,8 @@ export interface Judgement {
 }
 
 /** Judges the rollout on all clusters together. */
-export function judge({ view, memory, timing, modified }: Subject & Standards, now: number): Judgement {
-  const whole: TargetStandards = { timing, modified, target: "" };
+export function judge({ view, memory, ...standards }: Subject & Standards, now: number): Judgement {
+  const whole: TargetStandards = { ...standards, target: "" };
   const [judgement] = judgeTargets({ view, memory, targets: [whole], claimOn: () => wholeClaim }, now).values();
   if (judgement === undefined) throw new Error("one target was given and none was judged");
   return judgement;
@@ -36,14 +37,20 @@ export function judge({ view, memory, timing, modified }: Subject & Standards, n
  */
 export function judgeTargets({ view, memory, targets, claimOn }: Division, now: number): ReadonlyMap<string, Judgement> {
   const scopes = targets.map((target) => ({ scope: { view, memory, ...target }, alarm: new Alarm(now) }));
-  const tallied = tallyClusters(scopes, claimOn);
+  const tallied = tallyClusters(scopes, { view, memory, claimOn });
   return new Map(tallied.map(({ scope, alarm, tally }) => [scope.target, judgeScope(scope, tally, alarm)]));
 }
 
 function judgeScope(scope: Scope, tally: Tally, alarm: Alarm): Judgement {
   const { view, memory, timing, target } = scope;
   const findings = findReasons(scope, tally, alarm.now);
-  const failure = findFailure(scope, { tally, findings }, alarm);
+  const found = findFailure(scope, { tally, findings }, alarm);
+  const isStanding = found?.standingSinceMs !== undefined;
+  const { failure, isConfirming } =
+    isStanding && found.kind !== "job"
+      ? afterOwnChanges({ scope, tally, findings }, found, alarm)
+      : { failure: found, isConfirming: false };
+  const change = changeOf(scope, tally, found);
   const phase = phaseOf({ failure: failure !== null, findings, settleMs: timing.settleMs }, alarm);
   if (memory.refused !== null) alarm.passed(memory.refused.sinceMs + limits.refusedMs);
   if (memory.job.outcome === "notSeen") alarm.passed(memory.startedMs + limits.watchLagMs);
@@ -58,11 +65,12 @@ function judgeScope(scope: Scope, tally: Tally, alarm: Alarm): Judgement {
       phase,
       applied: memory.appliedMs !== Infinity,
       confirming,
-      waitingFor: confirming ? [settling(findings)] : findings.reasons,
+      waitingFor: confirming || isConfirming ? [settling(findings)] : findings.reasons,
       failure,
       clusters: tally.counts,
       bundles: view.bundles.size,
-      changed: memory.isChanged,
+      changed: change !== "none",
+      ...(change === "inherited" && { isChangeInherited: true }),
       startedMs: memory.startedMs,
       wanted: isWanted(memory, view.gitRepo),
       ...(former !== undefined && { former }),
@@ -70,6 +78,13 @@ function judgeScope(scope: Scope, tally: Tally, alarm: Alarm): Judgement {
     wakeAtMs: alarm.nextMs,
     wantsBranchHeadAfterMs,
   };
+}
+
+/** The ids do not show what a commit changes if Fleet cannot apply it. It then counts as a change if the failure is new. */
+function changeOf({ memory }: Scope, { change }: Tally, failure: Failure | null): Tally["change"] {
+  if (failure === null || failure.kind === "cluster" || memory.hasHeld) return change;
+  if (failure.standingSinceMs === undefined) return "own";
+  return failure.kind === "job" ? "none" : change;
 }
 
 /** The only function that decides the phase. */
@@ -82,7 +97,7 @@ function phaseOf(
   return alarm.passed(findings.heldSinceMs + settleMs) ? "ready" : "deploying";
 }
 
-function settling({ heldSinceMs }: Findings): Reason {
+function settling({ heldSinceMs, confirmedMs }: Findings): Reason {
   const code: ReasonCode = "Settling";
-  return { code, bundle: "", cluster: "", message: "", sinceMs: heldSinceMs };
+  return { code, bundle: "", cluster: "", message: "", sinceMs: heldSinceMs === Infinity ? confirmedMs : heldSinceMs };
 }

@@ -1,7 +1,9 @@
+import type { BundleRecord, Place } from "../fleet/record.ts";
+import type { Assignment, Recalled } from "./assignment.ts";
 import type { JobOutcome } from "./is-applied.ts";
 import { type ReadyRule, readyRule } from "./ready-rule.ts";
 import type { ReasonCode, RolloutKey } from "./rollout.ts";
-import type { Health, Trouble } from "./health.ts";
+import type { Trouble } from "./health.ts";
 
 /** A branch's head as its host reported it. `askedMs`: when the request was sent, to order the answer among other facts. */
 export interface BranchHead {
@@ -30,11 +32,14 @@ export interface RolloutMemory {
   /** The GitRepo's branch and revision, which are known from nowhere else once it is deleted. */
   followed: { readonly branch: string; readonly revision: string };
   startedMs: number;
-  /**
-   * True if a deploymentID moved since the last rollout for which the rule held, or that is not known (the GitRepo's first, a
-   * restart).
-   */
-  isChanged: boolean;
+  /** The start of the first attempt at this commit. A problem that is older is not the commit's. */
+  commitMs: number;
+  /** What the rollout has taken away: by `namespace/name` the clusters that lost a bundle, and the names of those bundles. */
+  readonly removed: { readonly clusters: Map<string, Place>; readonly bundles: Set<string> };
+  /** True if something changed, but a restart has lost on which clusters. */
+  isChangedEverywhere: boolean;
+  /** The first of the Jobs that failed alike before this rollout; null if the last Job succeeded. */
+  failedJob: { readonly commit: string; readonly cause: string; readonly sinceMs: number } | null;
   /** True once the whole rule held. Later changes do not belong to the rollout. */
   hasHeld: boolean;
   /** The time of the rollout's last progress. A repeated step does not count. */
@@ -61,11 +66,14 @@ export interface RolloutMemory {
   countsBrokenMs: number;
 
   /** By uid. */
-  readonly bundles: Map<string, Health>;
-  readonly deployments: Map<string, Health>;
+  readonly bundles: Map<string, Assignment>;
+  readonly deployments: Map<string, Assignment & { readonly place: Place }>;
+  readonly bundlesByName: Map<string, BundleRecord>;
   /** Uid of a BundleDeployment with unanswered work → its cluster's last check-in when the work was given (track-answers.ts). */
   readonly unanswered: Map<string, number>;
-  /** Troubles restored after a restart, by `troubleKey`. Each is applied when its object is seen again. */
+  /** What an earlier process stored, by `assignmentKey`; empty after the first look at the objects. */
+  recalled: ReadonlyMap<string, Recalled>;
+  /** The same in the format of 0.1.0, by `troubleKey`. */
   troubles: ReadonlyMap<string, Trouble>;
   /** The version of the view's change log that was seen; -1: all objects must be read. */
   version: number;
@@ -103,7 +111,10 @@ export function newMemory(rule: ReadyRule = readyRule): RolloutMemory {
     shown: null,
     followed: { branch: "", revision: "" },
     startedMs: Infinity,
-    isChanged: true,
+    commitMs: Infinity,
+    removed: { clusters: new Map(), bundles: new Set() },
+    isChangedEverywhere: false,
+    failedJob: null,
     hasHeld: false,
     progressMs: 0,
     job: { outcome: "notSeen", message: "", completedMs: 0, uid: "", endedCount: 0, missedPollMs: 0 },
@@ -120,6 +131,8 @@ export function newMemory(rule: ReadyRule = readyRule): RolloutMemory {
     bundles: new Map(),
     deployments: new Map(),
     unanswered: new Map(),
+    bundlesByName: new Map(),
+    recalled: new Map(),
     troubles: new Map(),
     version: -1,
     trackedMs: 0,
@@ -135,7 +148,7 @@ export function isSameKey(one: RolloutKey, other: RolloutKey): boolean {
   );
 }
 
-/** A stored trouble's key, short to save space. Two objects with the same key would only share their times. */
+/** The key under which 0.1.0 stored a trouble. */
 export function troubleKey(uid: string): string {
   return uid.slice(0, 8);
 }

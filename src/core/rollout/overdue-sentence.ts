@@ -9,19 +9,18 @@ const sentences: Partial<Record<ReasonCode, string>> = {
   NoBundles: "the commit brought no bundles",
   BundleCommit: "the bundle still has another commit",
   BundleNotObserved: "Fleet has not processed the bundle",
-  BundlePartitions: "Fleet counts clusters of a partition as not available",
   BundleDeleting: "the bundle is still being deleted",
   ClusterMissing: "a cluster has no BundleDeployment yet",
   ClusterCommit: "the cluster's BundleDeployment still has another commit",
-  OutOfSync: "Fleet holds the new content back from the cluster",
-  ContentNotCurrent: "Fleet has not given the new content to the cluster",
-  WaitApplied: "the agent has not applied the new content and reports no error",
+  OutOfSync: "the rolloutStrategy holds the change back",
+  ContentNotCurrent: "Fleet has not given the change to the cluster",
+  WaitApplied: "see fleet-agent's log: the change is not applied",
   AwaitingAgent: "the agent has not reported on the new content",
   NotMonitored: "the agent does not report on the resources",
 };
 
 /**
- * `the agent has not applied the new content and reports no error (bundle shop-web, cluster c7)`. Names no duration, so that the
+ * `Fleet has not given the change to the cluster (bundle shop-web, cluster c7)`. Names no duration, so that the
  * text of a failure stays the same and is reported once.
  */
 export function overdueSentence({ code, bundle, cluster, message }: Reason): string {

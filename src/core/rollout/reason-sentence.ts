@@ -19,7 +19,7 @@ const sentences: Readonly<Record<ReasonCode, readonly [part: "A" | "B" | "C" | "
   BundlesElsewhere: ["B", "the GitRepo's bundles stay in another shard until the next commit or forced sync"],
   BundleCommit: ["B", "the bundle still has another commit"],
   BundleNotObserved: ["B", "Fleet has not processed the bundle"],
-  BundlePartitions: ["B", "Fleet counts clusters of a partition as not available"],
+  BundlePartitions: ["C", "Fleet has stopped at a partition, and does not show whether the commit changes this cluster"],
   BundleError: ["B", "Fleet cannot render or target the bundle"],
   BundleDeleting: ["B", "the bundle is still being deleted"],
   NoTargets: ["C", "no cluster matches the GitRepo"],
@@ -38,7 +38,7 @@ const sentences: Readonly<Record<ReasonCode, readonly [part: "A" | "B" | "C" | "
   OffSchedule: ["C", "outside of the cluster's schedule"],
   WaitingForValues: ["C", "waits for Helm values"],
   Offline: ["C", "its agent is offline"],
-  ContentNotCurrent: ["C", "Fleet has not given the new content to the cluster"],
+  ContentNotCurrent: ["C", "Fleet has not given the new content or options to the cluster"],
   Settling: ["hold", "everything is ready, and must stay ready for the settle time before success is reported"],
 };
 

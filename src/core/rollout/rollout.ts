@@ -76,6 +76,12 @@ export interface Failure {
   readonly message: string;
   /** At most `limits.listedClustersMax` entries, sorted by name; `clusters.failed` has the count. */
   readonly clusters: readonly ClusterFailure[];
+  /** Set if all that fails began to fail before this commit, and the commit did not touch it: the time when it began. */
+  readonly standingSinceMs?: number;
+  /** With `standingSinceMs`: the earlier commit whose change never ran, if there is one. */
+  readonly causeCommit?: string;
+  /** The first few bundles that a failed Job had already deleted. */
+  readonly uninstalled?: readonly string[];
 }
 export interface ClusterFailure {
   readonly cluster: string;
@@ -126,8 +132,13 @@ export interface Rollout {
   readonly failure: Failure | null;
   readonly clusters: ClusterCounts;
   readonly bundles: number;
-  /** True if a deploymentID moved since the last rollout for which the rule held (or it is the GitRepo's first). */
+  /**
+   * True if a cluster of the target gets other content or options with this rollout, or Fleet cannot apply the commit. An earlier
+   * change that is still on its way counts too.
+   */
   readonly changed: boolean;
+  /** Set if `changed` is true only because of an earlier change. */
+  readonly isChangeInherited?: true;
   readonly startedMs: number;
   /**
    * True if Fleet is known to want this commit: `spec.revision` pins it, GitHub says that it is the branch's head, or two later
@@ -151,6 +162,8 @@ export interface FormerCommit {
 export interface Timing {
   readonly settleMs: number;
   readonly errorGraceMs: number;
+  /** Set if a user chose the grace. It then covers also the errors that no retry mends. */
+  readonly isErrorGraceChosen?: true;
   readonly notReadyDeadlineMs: number;
   readonly maxHoldMs: number;
 }

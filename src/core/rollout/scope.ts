@@ -1,6 +1,7 @@
 import type { GitRepoView } from "../fleet/inventory.ts";
-import type { BundleDeploymentRecord } from "../fleet/record.ts";
+import type { Place } from "../fleet/record.ts";
 import type { RolloutMemory } from "./memory.ts";
+import type { Timing } from "./rollout.ts";
 
 /** The GitRepo to judge. `track` must have updated `memory` from `view`. */
 export interface Subject {
@@ -12,6 +13,8 @@ export interface Subject {
 export interface Standards {
   readonly timing: JudgeTiming;
   readonly modified: "failure" | "ignore";
+  /** How many offline clusters an outcome may leave out: a number, or a percentage such as "10%". Absent: none. */
+  readonly maxOffline?: number | string;
 }
 
 export interface TargetStandards extends Standards {
@@ -37,15 +40,10 @@ export interface Division extends Subject {
   /** Each target once. */
   readonly targets: readonly TargetStandards[];
   /** The claim on a BundleDeployment's cluster; null if the cluster was never seen: then any target may have it. */
-  readonly claimOn: (deployment: BundleDeploymentRecord) => Claim | null;
+  readonly claimOn: (deployment: Place) => Claim | null;
 }
 
-/** Durations of a Notification, milliseconds. */
-export interface JudgeTiming {
-  readonly settleMs: number;
-  readonly errorGraceMs: number;
-  readonly notReadyDeadlineMs: number;
-}
+export type JudgeTiming = Omit<Timing, "maxHoldMs">;
 
 /** The claim on every cluster if there is only the unnamed target. */
 export const wholeClaim: Claim = { target: "", movedMs: -Infinity, from: "" };

@@ -1,8 +1,9 @@
 import { z } from "zod";
 import { limits } from "../limits.ts";
 import { Alarm } from "./alarm.ts";
-import { type RolloutMemory, newMemory, troubleKey } from "./memory.ts";
-import type { Health, Trouble } from "./health.ts";
+import { type RolloutMemory, newMemory } from "./memory.ts";
+import type { Trouble } from "./health.ts";
+import { recallAssignments, storeAssignments, storedAssignments } from "./stored-assignments.ts";
 
 const stored = z.object({
   key: z.object({
@@ -15,6 +16,7 @@ const stored = z.object({
   branch: z.string().default(""),
   revision: z.string().default(""),
   startedMs: z.number(),
+  /** Whether anything changed, on any cluster. Read only if `objects` is absent. */
   changed: z.boolean(),
   held: z.boolean(),
   job: z.enum(["notSeen", "unfinished", "complete", "failed"]),
@@ -27,20 +29,27 @@ const stored = z.object({
   stuckSinceMs: z.number().nullable(),
   /** Since when parts of rule A do not hold. */
   waits: z.record(z.string(), z.number()),
-  /** By `troubleKey`: [brokenMs, errorMs or null]. */
+  /** Absent in the format of 0.1.0, which has the three fields below instead. */
+  objects: storedAssignments
+    .extend({
+      commitMs: z.number(),
+      removed: z.array(z.object({ clusterNamespace: z.string(), clusterName: z.string(), bundleName: z.string() })),
+      removedBundles: z.array(z.string()),
+      everywhere: z.boolean(),
+      failedJob: z.object({ commit: z.string(), cause: z.string(), sinceMs: z.number() }).nullable(),
+    })
+    .optional(),
+  /** By `troubleKey`: [brokenMs, errorMs or null]. Written empty, because 0.1.0 requires the field. */
   troubles: z.record(z.string(), z.tuple([z.number(), z.number().nullable()])),
-  /** By `troubleKey`: `Health.unhealthyMs` of relapsed BundleDeployments. Absent if an earlier version stored the memory. */
+  /** By `troubleKey`: `Health.unhealthyMs` of relapsed BundleDeployments. */
   relapses: z.record(z.string(), z.number()).default({}),
-  /**
-   * By `troubleKey`: the entries of `RolloutMemory.unanswered` that still show an older error or have waited long. Absent if an
-   * earlier version stored the memory.
-   */
+  /** By `troubleKey`: entries of `RolloutMemory.unanswered`. */
   unanswered: z.record(z.string(), z.number()).default({}),
 });
 
 /**
  * Serializes the part of a memory that must survive a restart: the rollout's key and start, its Job's outcome, whether rule A was
- * confirmed, and the start of lasting problems (so that restarts cannot postpone a deadline for ever). The text changes only a
+ * confirmed, and the assignments (so that a restart changes no count and no deadline). The text changes only a
  * few times in a rollout. `changesMs`: when it will change by time alone; Infinity if never.
  */
 export function storeMemory(memory: RolloutMemory): { readonly text: string; readonly changesMs: number } {
@@ -48,11 +57,14 @@ export function storeMemory(memory: RolloutMemory): { readonly text: string; rea
   if (key === null) return { text: "", changesMs: Infinity };
   const alarm = new Alarm(trackedMs);
   const isOld = (sinceMs: number) => alarm.passed(sinceMs + limits.storedSinceMs);
-  const value: z.infer<typeof stored> = {
+  const assignments = storeAssignments(memory, alarm);
+  const { clusters, bundles } = memory.removed;
+  const everywhere = memory.isChangedEverywhere || clusters.size > limits.listedClustersMax;
+  const value: z.input<typeof stored> = {
     key,
     ...memory.followed,
     startedMs: memory.startedMs,
-    changed: memory.isChanged,
+    changed: everywhere || clusters.size > 0 || assignments.commits.some((it) => it !== ""),
     held: memory.hasHeld,
     job: job.outcome,
     jobMessage: job.message.slice(0, limits.storedMessageMax),
@@ -61,22 +73,15 @@ export function storeMemory(memory: RolloutMemory): { readonly text: string; rea
     wanted: memory.polls.later >= 2,
     stuckSinceMs: !memory.hasHeld && isOld(memory.progressMs) ? memory.progressMs : null,
     waits: Object.fromEntries([...memory.waits].filter(([, sinceMs]) => isOld(sinceMs))),
-    troubles: oldestTroubles(memory, isOld),
-    relapses: Object.fromEntries(
-      [...memory.deployments]
-        .filter(([, { hasRelapsed, okMs }]) => hasRelapsed && !alarm.passed(okMs + limits.steadyMaxMs))
-        .slice(0, limits.storedTroublesMax)
-        .map(([uid, { unhealthyMs }]) => [troubleKey(uid), unhealthyMs]),
-    ),
-    unanswered: Object.fromEntries(
-      [...memory.unanswered]
-        .filter(([uid]) => {
-          const health = memory.deployments.get(uid);
-          return health !== undefined && health.code !== null && (health.code === "AwaitingAgent" || isOld(health.brokenMs));
-        })
-        .slice(0, limits.storedTroublesMax)
-        .map(([uid, givenMs]) => [troubleKey(uid), givenMs]),
-    ),
+    objects: {
+      ...assignments,
+      commitMs: memory.commitMs,
+      removed: everywhere ? [] : [...clusters.values()],
+      removedBundles: [...bundles].sort().slice(0, limits.listedClustersMax),
+      everywhere,
+      failedJob: memory.failedJob,
+    },
+    troubles: {},
   };
   return { text: JSON.stringify(value), changesMs: alarm.nextMs };
 }
@@ -90,8 +95,6 @@ export function restoreMemory(text: string): RolloutMemory | null {
   memory.key = value.key;
   memory.followed = { branch: value.branch, revision: value.revision };
   memory.startedMs = value.startedMs;
-  // A deploymentID may have changed while no process was watching.
-  memory.isChanged = value.changed || !value.held;
   memory.hasHeld = value.held;
   memory.progressMs = value.stuckSinceMs ?? Infinity;
   memory.job.outcome = value.job;
@@ -104,24 +107,24 @@ export function restoreMemory(text: string): RolloutMemory | null {
   }
   memory.polls.later = value.wanted ? 2 : 0;
   for (const [code, sinceMs] of Object.entries(value.waits)) memory.waits.set(code as never, sinceMs);
-  memory.troubles = new Map(
-    [...new Set([value.troubles, value.relapses, value.unanswered].flatMap(Object.keys))].map((uid): [string, Trouble] => {
-      const [brokenMs, errorMs] = value.troubles[uid] ?? [Infinity, null];
-      const givenMs = value.unanswered[uid] ?? null;
-      return [uid, { brokenMs, errorMs: errorMs ?? Infinity, unhealthyMs: value.relapses[uid] ?? 0, givenMs }];
-    }),
-  );
+  const { objects } = value;
+  memory.commitMs = objects?.commitMs ?? value.startedMs;
+  memory.isChangedEverywhere = objects?.everywhere ?? value.changed;
+  memory.failedJob = objects?.failedJob ?? null;
+  for (const it of objects?.removed ?? []) memory.removed.clusters.set(`${it.clusterNamespace}/${it.clusterName}`, it);
+  for (const it of objects?.removedBundles ?? []) memory.removed.bundles.add(it);
+  if (objects === undefined) memory.troubles = formerTroubles(value);
+  else memory.recalled = recallAssignments(objects, value.startedMs);
   return memory;
 }
 
-function oldestTroubles(memory: RolloutMemory, isOld: (sinceMs: number) => boolean): Record<string, [number, number | null]> {
-  const found: [uid: string, health: Health][] = [];
-  for (const healths of [memory.bundles, memory.deployments]) {
-    for (const entry of healths) if (entry[1].code !== null && isOld(entry[1].brokenMs)) found.push(entry);
-  }
-  const oldest = found.sort(([, one], [, other]) => one.brokenMs - other.brokenMs).slice(0, limits.storedTroublesMax);
-  return Object.fromEntries(
-    oldest.map(([uid, { brokenMs, errorMs }]) => [troubleKey(uid), [brokenMs, errorMs === Infinity ? null : errorMs]]),
+function formerTroubles({ troubles, relapses, unanswered }: z.infer<typeof stored>): ReadonlyMap<string, Trouble> {
+  return new Map(
+    [troubles, relapses, unanswered].flatMap(Object.keys).map((key): [string, Trouble] => {
+      const [brokenMs, errorMs] = troubles[key] ?? [Infinity, null];
+      const times = { brokenMs, codeMs: brokenMs, errorMs: errorMs ?? Infinity, permanentMs: Infinity };
+      return [key, { ...times, unhealthyMs: relapses[key] ?? 0, givenMs: unanswered[key] ?? Infinity }];
+    }),
   );
 }
 

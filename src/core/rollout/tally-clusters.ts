@@ -1,39 +1,28 @@
-import type { BundleDeploymentRecord, ClusterRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
 import type { Alarm } from "./alarm.ts";
-import { namesContent } from "./is-deployed-on-cluster.ts";
+import { countClusters } from "./count-clusters.ts";
+import { type Blockers, blockersOf, withBlocker } from "./held-back.ts";
+import { type Judged, isLabelled, judgeDeployment } from "./judge-deployment.ts";
+import { leaveOutOffline } from "./leave-out-offline.ts";
 import type { Division, Scope } from "./scope.ts";
-import type { ClusterCounts, ClusterFailure, Reason, ReasonCode } from "./rollout.ts";
-import type { Health } from "./health.ts";
-import { verdictOf } from "./verdict-of.ts";
-import { healthMessage } from "./health-message.ts";
+import type { ClusterCounts, Reason } from "./rollout.ts";
 
 /** The summary of a scope's BundleDeployments. */
 export interface Tally {
   readonly counts: ClusterCounts;
+  /** The BundleDeployments that an outcome waits for. */
+  readonly judged: readonly Judged[];
+  /** Those that count as failed, sorted by cluster and bundle; empty until one has outlasted its grace. */
+  readonly failing: readonly Judged[];
   /** One for each BundleDeployment that breaks rule C; at most `limits.reasonsMax` for each code. */
   readonly reasons: readonly Reason[];
-  /** BundleDeployments that failed, at most `limits.listedClustersMax`, sorted by cluster and bundle. */
-  readonly failures: readonly ClusterFailure[];
-  /** The reason of the first BundleDeployment that is past its deadline without an error; null if there is none. */
-  readonly overdue: Reason | null;
   /** Since when rule C holds for all of the scope; Infinity if it does not. */
   readonly okMs: number;
-  /** True if some of the GitRepo's clusters are out of the scope. */
-  readonly isPartial: boolean;
+  /** Whose change the scope's clusters got with this rollout, or have to get: the commit's own, or an earlier commit's. */
+  readonly change: "own" | "inherited" | "none";
   /** True if some cluster, in any scope, has an excused wait: other clusters may have to wait for it. */
   readonly isExcused: boolean;
-  /** Names of bundles for which only the partitions show whether a cluster in the scope has the content (Fleet 0.13, OCI). */
-  readonly needsPartitions: ReadonlySet<string>;
-}
-
-type Status = keyof typeof severity;
-/** A cluster has the status of its worst bundle. */
-const severity = { ready: 0, updating: 1, paused: 2, offline: 3, failed: 4 } as const;
-
-interface ClusterStatus {
-  readonly name: string;
-  status: Status;
+  readonly blockers: Blockers;
 }
 
 /** A scope that is being tallied, with its deadlines. */
@@ -42,178 +31,113 @@ interface Counted {
   readonly alarm: Alarm;
 }
 
-/** The running totals of one scope. */
-interface Count extends Counted {
-  readonly clusters: Map<string, ClusterStatus>;
-  readonly reasons: Map<ReasonCode, Reason[]>;
-  readonly failures: ClusterFailure[];
-  readonly needsPartitions: Set<string>;
-  deployments: number;
-  overdue: Reason | null;
-  okMs: number;
+/** The part of a GitRepo that belongs to one scope. */
+interface Share extends Counted {
+  readonly judged: Judged[];
+  /** When a cluster last came from another target, or went to one. */
+  movedMs: number;
 }
 
-type Seen = { readonly deployment: BundleDeploymentRecord; readonly health: Health };
-
 /**
- * Counts each BundleDeployment of one GitRepo in the scope of its target, in one pass. Targets without a scope are skipped. A
- * cluster whose target is unknown (`Division.claimOn`) keeps all targets from being ready, but is not a failure.
+ * Counts each BundleDeployment of one GitRepo in the scope of its target. Targets without a scope are skipped. A cluster whose
+ * target is unknown (`Division.claimOn`) keeps all targets from being ready, but is not a failure.
  */
 export function tallyClusters(
   scopes: readonly Counted[],
-  claimOn: Division["claimOn"],
+  { view, memory, claimOn }: Omit<Division, "targets">,
 ): readonly (Counted & { readonly tally: Tally })[] {
-  const counts = new Map(scopes.map((it) => [it.scope.target, newCount(it)]));
-  let isExcused = false;
-  const [first] = scopes;
-  for (const deployment of first?.scope.view.bundleDeployments.values() ?? []) {
-    const health = first?.scope.memory.deployments.get(deployment.uid);
-    if (health === undefined) continue;
+  const shares = scopes.map((it): Share => ({ ...it, judged: [], movedMs: -Infinity }));
+  const byTarget = new Map(shares.map((it) => [it.scope.target, it]));
+  const unknown: Reason[] = [];
+  for (const deployment of view.bundleDeployments.values()) {
+    const assignment = memory.deployments.get(deployment.uid);
+    if (assignment === undefined) continue;
     const claim = claimOn(deployment);
     if (claim === null) {
-      for (const count of counts.values()) noteUnknown(count, { deployment, health });
+      const { bundleName: bundle, clusterName: cluster } = deployment;
+      unknown.push({ code: "ClusterMissing", bundle, cluster, message: "", sinceMs: assignment.health.codeMs });
       continue;
     }
-    const count = counts.get(claim.target);
-    if (count !== undefined && countDeployment(count, { deployment, health })) isExcused = true;
-    if (claim.movedMs !== -Infinity) for (const it of [claim.target, claim.from]) noteMove(counts.get(it), claim.movedMs);
+    const share = byTarget.get(claim.target);
+    share?.judged.push(judgeDeployment({ deployment, assignment, scope: share.scope }, share.alarm));
+    for (const it of [share, byTarget.get(claim.from)]) if (it !== undefined) it.movedMs = Math.max(it.movedMs, claim.movedMs);
   }
-  return [...counts.values()].map((count) => ({ scope: count.scope, alarm: count.alarm, tally: tallyOf(count, isExcused) }));
-}
-
-function newCount({ scope, alarm }: Counted): Count {
-  return {
-    scope,
-    alarm,
-    clusters: new Map(),
-    reasons: new Map(),
-    failures: [],
-    needsPartitions: new Set(),
-    deployments: 0,
-    overdue: null,
-    okMs: -Infinity,
-  };
-}
-
-/** Returns whether the BundleDeployment has an excused wait. */
-function countDeployment(count: Count, { deployment, health }: Seen): boolean {
-  const { scope, alarm, clusters, reasons, failures } = count;
-  const cluster = scope.view.clusterOf(deployment);
-  const { status, okMs, isOverdue, isExcused } = verdictOf({ health, cluster, scope }, alarm);
-  count.deployments += 1;
-  // A BundleDeployment whose deploymentID changed in this rollout has the rollout's content.
-  if (!namesContent(deployment) && !health.hasMoved) count.needsPartitions.add(deployment.bundleName);
-  count.okMs = Math.max(count.okMs, status === "ready" ? okMs : Infinity);
-  const name = noteCluster(clusters, { deployment, cluster, status });
-  if (status === "ready") return isExcused;
-  const reason = reasonOf({ deployment, health, cluster: name, lastSeenMs: cluster?.lastSeenMs ?? 0, status });
-  noteReason(reasons, reason);
-  if (isOverdue) count.overdue ??= reason;
-  else if (status === "failed")
-    noteFailure(failures, { cluster: name, bundle: deployment.bundleName, message: healthMessage(health) });
-  return isExcused;
-}
-
-function noteMove(count: Count | undefined, movedMs: number): void {
-  if (count !== undefined) count.okMs = Math.max(count.okMs, movedMs);
-}
-
-function noteUnknown(count: Count, { deployment, health }: Seen): void {
-  count.okMs = Infinity;
-  const { bundleName, clusterName } = deployment;
-  noteReason(count.reasons, {
-    code: "ClusterMissing",
-    bundle: bundleName,
-    cluster: clusterName,
-    message: "",
-    sinceMs: health.codeMs,
+  const emptied = new Set([...memory.removed.clusters.values()].map((it) => claimOn(it)?.target));
+  const isExcused = shares.some(({ judged }) => judged.some((it) => it.verdict.isExcused));
+  const blockers = blockersOf(shares);
+  return shares.map((share) => {
+    const { scope, alarm } = share;
+    const tally = tallyOf(share, { unknown, blockers });
+    const change = memory.isChangedEverywhere || emptied.has(scope.target) ? "own" : tally.change;
+    return { scope, alarm, tally: { ...tally, change, isExcused } };
   });
 }
 
-function tallyOf({ scope, clusters, reasons, failures, ...count }: Count, isExcused: boolean): Tally {
+function tallyOf(
+  share: Share,
+  { unknown, blockers }: { unknown: readonly Reason[]; blockers: Blockers },
+): Omit<Tally, "isExcused"> {
+  const { scope } = share;
+  const failing = failingOf(share);
+  const counts = countClusters(share.judged, new Set(failing));
+  const judged = leaveOutOffline(share.judged, counts, scope);
+  const reasons = [...unknown, ...judged.flatMap((it) => it.reason ?? [])];
   return {
-    counts: countClusters(clusters),
-    reasons: [...reasons.values()].flat(),
-    failures: failures.sort(byClusterAndBundle).slice(0, limits.listedClustersMax),
-    overdue: count.overdue,
-    okMs: count.okMs,
-    isPartial: count.deployments < scope.memory.deployments.size,
-    isExcused,
-    needsPartitions: count.needsPartitions,
+    counts,
+    judged,
+    failing,
+    reasons: [...Map.groupBy(reasons, (it) => it.code).values()]
+      .flatMap((it) => it.slice(0, limits.reasonsMax))
+      .map((it) => withBlocker(it, scope, blockers)),
+    okMs: unknown.length > 0 ? Infinity : Math.max(share.movedMs, okMsOf(judged)),
+    change: changeOf(judged, scope),
+    blockers,
   };
 }
 
-function noteCluster(
-  clusters: Map<string, ClusterStatus>,
-  { deployment, cluster, status }: { deployment: BundleDeploymentRecord; cluster: ClusterRecord | null; status: Status },
-): string {
-  const key = `${deployment.clusterNamespace}/${deployment.clusterName}`;
-  const known = clusters.get(key);
-  if (known === undefined) {
-    const name = cluster?.displayName ?? deployment.clusterName;
-    clusters.set(key, { name, status });
-    return name;
-  }
-  if (severity[status] > severity[known.status]) known.status = status;
-  return known.name;
+/** Since when all of them run the commit; Infinity if one does not. */
+export function okMsOf(judged: readonly Judged[]): number {
+  return judged.reduce((ms, { verdict, assignment }) => Math.max(ms, verdict.okMs, assignment.labelledMs), -Infinity);
 }
 
-function reasonOf({
-  deployment,
-  health,
-  cluster,
-  lastSeenMs,
-  status,
-}: {
-  deployment: BundleDeploymentRecord;
-  health: Health;
-  cluster: string;
-  lastSeenMs: number;
-  status: Status;
-}): Reason {
-  const { bundleName: bundle } = deployment;
-  // The last message of an offline agent may be out of date.
-  if (status === "offline") return { code: "Offline", bundle, cluster, message: "", sinceMs: lastSeenMs };
-  const code = health.code ?? "NotReady";
-  const message = health.errorMessage || health.message;
-  return { code, bundle, cluster, message, sinceMs: health.codeMs };
+/** Pods that are not ready for this long are not just starting, if the same Pods have failed on another cluster. */
+const notStartingMs = 30_000;
+
+/** Once one cluster has failed, every cluster that shows an error counts: a webhook is not corrected a second later. */
+function failingOf({ judged, scope, alarm }: Share): readonly Judged[] {
+  const labelled = judged.filter(isLabelled);
+  const failed = labelled.filter((it) => it.verdict.status === "failed");
+  if (failed.length === 0) return [];
+  const isUnready = (it: Judged) => it.assignment.health.code === "NotReady";
+  const unready = new Set(failed.filter(isUnready).map((it) => it.deployment.bundleName));
+  const longMs = Math.min(notStartingMs, scope.timing.notReadyDeadlineMs / 2);
+  const failsAlike = (it: Judged) =>
+    isUnready(it) && unready.has(it.deployment.bundleName) && alarm.passed(it.assignment.health.brokenMs + longMs);
+  // An old failure does not take the grace from the commit's own work.
+  const isOnlyStanding = failed.every((it) => it.standingSinceMs !== Infinity);
+  const alike = labelled
+    .filter((it) => it.verdict.status === "updating" && (!isOnlyStanding || it.standingSinceMs !== Infinity))
+    .filter((it) => it.verdict.showsError || failsAlike(it));
+  return [...failed, ...alike].sort(
+    (one, other) =>
+      compareText(one.cluster, other.cluster) || compareText(one.deployment.bundleName, other.deployment.bundleName),
+  );
 }
 
-function noteReason(reasons: Map<ReasonCode, Reason[]>, reason: Reason): void {
-  const known = reasons.get(reason.code);
-  if (known === undefined) reasons.set(reason.code, [reason]);
-  else if (known.length < limits.reasonsMax) known.push(reason);
-}
-
-/** Sorted and cut now and then, so that a thousand failing clusters do not make a long list. */
-function noteFailure(failures: ClusterFailure[], failure: ClusterFailure): void {
-  failures.push(failure);
-  if (failures.length < limits.listedClustersMax * 10) return;
-  failures.sort(byClusterAndBundle).length = limits.listedClustersMax;
-}
-
-function byClusterAndBundle(one: ClusterFailure, other: ClusterFailure): number {
-  return compareText(one.cluster, other.cluster) || compareText(one.bundle, other.bundle);
+/**
+ * An earlier commit's change that has not run yet arrives with this rollout, and so counts for it. It does not if it has had its
+ * own outcome: it failed, or `maxOffline` left its cluster out.
+ */
+function changeOf(judged: readonly Judged[], { memory, view, maxOffline = 0 }: Scope): Tally["change"] {
+  // For a target whose clusters have all just joined, everything is new.
+  if (judged.some((it) => it.changedBy === memory.key?.commit) || judged.every((it) => it.assignment.staged !== "no"))
+    return "own";
+  if (judged.some((it) => it.verdict.status === "failed" && it.standingSinceMs !== Infinity)) return "none";
+  const wasAway = ({ verdict, deployment }: Judged) =>
+    verdict.status === "offline" || (view.clusterOf(deployment)?.backMs ?? 0) >= memory.commitMs;
+  return judged.some((it) => it.changedBy !== "" && (maxOffline === 0 || !wasAway(it))) ? "inherited" : "none";
 }
 
 function compareText(one: string, other: string): number {
   return one < other ? -1 : one > other ? 1 : 0;
-}
-
-function countClusters(clusters: ReadonlyMap<string, ClusterStatus>): ClusterCounts {
-  const names: Record<Status, string[]> = { ready: [], updating: [], paused: [], offline: [], failed: [] };
-  for (const { name, status } of clusters.values()) names[status].push(name);
-  const listed = (status: Status) => names[status].sort(compareText).slice(0, limits.listedClustersMax);
-  return {
-    total: clusters.size,
-    ready: names.ready.length,
-    failed: names.failed.length,
-    offline: names.offline.length,
-    paused: names.paused.length,
-    updating: names.updating.length,
-    offlineNames: listed("offline"),
-    pausedNames: listed("paused"),
-    failedNames: listed("failed"),
-    updatingNames: listed("updating"),
-  };
 }

@@ -1,6 +1,7 @@
 import type { GitRepoView } from "../fleet/inventory.ts";
 import type { GitRepoRecord, JobRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
+import { isCloneError } from "./job-failure.ts";
 import type { RolloutMemory } from "./memory.ts";
 import type { RolloutKey } from "./rollout.ts";
 
@@ -26,8 +27,9 @@ export function followJobs(memory: RolloutMemory, view: GitRepoView, now: number
   if (present !== null) setJob(memory, present);
   else if (job.outcome === "unfinished" || (job.outcome === "failed" && deniesFailure(gitRepo))) missJob(memory);
   if (job.outcome === "failed" && gitRepo.gitJobStatus === "Failed" && gitRepo.stalled?.status === "True") {
-    // The Job's own text says only that its backoff limit was reached.
-    job.message = gitRepo.stalled.message || job.message;
+    // The Job's own text says only that its backoff limit was reached. A failed poll overwrites `Stalled`.
+    const isOfPoll = gitRepo.stalled.message === gitRepo.gitPolling?.message;
+    if (!isOfPoll && !isCloneError(job.message)) job.message = gitRepo.stalled.message || job.message;
   }
   // The Job failed before this process watched. Trust `gitJobStatus` alone once it has lasted for a while.
   if (job.outcome === "notSeen" && gitRepo.gitJobStatus === "Failed" && hasFailedLong(memory, now)) {

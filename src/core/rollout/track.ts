@@ -3,9 +3,10 @@ import type { GitRepoRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
 import { formerOf } from "./former-commit.ts";
 import { whyNotApplied } from "./is-applied.ts";
-import { whyNotConfirmed } from "./is-confirmed.ts";
+import { isPollTooLate, isSha, whyNotConfirmed } from "./is-confirmed.ts";
 import { type BranchHead, type RolloutMemory, isSameKey } from "./memory.ts";
-import { newHealth } from "./health.ts";
+import { carryOver } from "./assignment.ts";
+import { failedJobOf } from "./job-failure.ts";
 import { appliedSubject, confirmedSubject } from "./subjects.ts";
 import type { ReasonCode, RolloutKey } from "./rollout.ts";
 import { followJobs } from "./track-jobs.ts";
@@ -17,7 +18,7 @@ export { type BranchHead, type RolloutMemory, newMemory } from "./memory.ts";
  * Updates the memory from the view. Call it after every change of the GitRepo's objects (one or a batch), and before `judge`.
  * Costs O(changed objects).
  *
- * A rollout **begins** when its key changes: the former rollout is forgotten, except for each deploymentID. Then its Job, polls,
+ * A rollout **begins** when its key changes: the former rollout is forgotten, except for the assignments. Then its Job, polls,
  * bundles and clusters are **followed**. The commit is first **applied**, then **confirmed** (ready-rule.ts).
  */
 export function track(memory: RolloutMemory, view: GitRepoView, now: number): void {
@@ -27,7 +28,9 @@ export function track(memory: RolloutMemory, view: GitRepoView, now: number): vo
   followRefusal(memory, gitRepo, now);
   const key = keyOf(memory, gitRepo, now);
   const isNew = memory.key === null || !isSameKey(memory.key, key);
-  if (isNew) begin(memory, key, now);
+  if (memory.key !== null && memory.trackedMs === 0) resume(memory, view, now);
+  if (isNew) begin(memory, { key, gitRepo }, now);
+  forgetRecalled(memory);
   // The rollout was not stuck when the former process ended, so its deadline starts again now.
   if (memory.progressMs === Infinity) memory.progressMs = now;
   const isShownByPoll = followPolls(memory, gitRepo, isNew);
@@ -83,27 +86,48 @@ function followRefusal(memory: RolloutMemory, gitRepo: GitRepoRecord, now: numbe
   }
 }
 
-function begin(memory: RolloutMemory, key: RolloutKey, now: number): void {
-  const hasBaseline = memory.version !== -1 && memory.deployments.size > 0;
+/** Compares the objects with what an earlier process stored, under that process's rollout. */
+function resume(memory: RolloutMemory, view: GitRepoView, now: number): void {
+  followObjects(memory, view, now);
+  memory.trackedMs = now;
+}
+
+function forgetRecalled(memory: RolloutMemory): void {
+  if (memory.recalled.size + memory.troubles.size === 0) return;
+  const hasLostObjects = memory.recalled.size > memory.bundles.size + memory.deployments.size;
+  memory.isChangedEverywhere ||= hasLostObjects && !memory.hasHeld;
+  memory.recalled = new Map();
+  memory.troubles = new Map();
+}
+
+function begin(memory: RolloutMemory, { key, gitRepo }: { key: RolloutKey; gitRepo: GitRepoRecord }, now: number): void {
+  const from = memory.key?.commit ?? "";
+  const needsNoPoll = isPollTooLate(gitRepo) || isSha(gitRepo.revision);
+  const isConfirmed = memory.hasHeld || memory.confirmedMs !== Infinity || (needsNoPoll && memory.firstAppliedMs !== Infinity);
   memory.former = formerOf(memory);
+  memory.failedJob = failedJobOf(memory);
+  for (const it of [...memory.bundles.values(), ...memory.deployments.values()])
+    carryOver(it, { from, to: key.commit, isConfirmed });
+  if (isConfirmed) {
+    memory.removed.clusters.clear();
+    memory.isChangedEverywhere = false;
+  }
+  if (from !== key.commit) {
+    memory.removed.bundles.clear();
+    memory.commitMs = now;
+  }
   memory.key = key;
   memory.startedMs = now;
   memory.progressMs = now;
-  // Changes of a rollout that was never deployed count for the next rollout.
-  memory.isChanged = !hasBaseline || (memory.isChanged && !memory.hasHeld);
   memory.hasHeld = false;
   Object.assign(memory.job, { outcome: "notSeen", message: "", completedMs: 0, uid: "", missedPollMs: memory.polls.newestMs });
   memory.polls.later = 0;
   memory.branchHead = null;
   memory.waits.clear();
-  memory.troubles = new Map();
   memory.countsMs = Infinity;
   memory.countsBrokenMs = Infinity;
   memory.appliedMs = Infinity;
   forgetApplied(memory);
-  memory.bundles.clear();
-  for (const [uid, { deploymentId, reportedMs }] of memory.deployments)
-    memory.deployments.set(uid, { ...newHealth(deploymentId, undefined), reportedMs });
   memory.version = -1;
 }
 
@@ -149,7 +173,7 @@ function followApplied(memory: RolloutMemory, view: GitRepoView, now: number): v
 function meetsReadyRule(memory: RolloutMemory, view: GitRepoView, now: number): boolean {
   if (memory.appliedMs === Infinity || memory.countsMs === Infinity || view.bundleDeployments.size === 0) return false;
   if (whyNotConfirmed(confirmedSubject(memory, view.gitRepo, now), memory.rule.confirmed).length > 0) return false;
-  for (const { soundMs } of memory.bundles.values()) if (soundMs === Infinity) return false;
-  for (const { code } of memory.deployments.values()) if (code !== null) return false;
+  for (const assignments of [memory.bundles, memory.deployments])
+    for (const { health, labelledMs } of assignments.values()) if (health.code !== null || labelledMs === Infinity) return false;
   return true;
 }

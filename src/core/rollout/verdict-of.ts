@@ -3,7 +3,6 @@ import type { ClusterRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
 import type { Alarm } from "./alarm.ts";
 import type { Scope } from "./scope.ts";
-import type { ReasonCode } from "./rollout.ts";
 import { isExcused, relapseDueMs, type Health, steadySinceMs } from "./health.ts";
 
 /** The verdict on one bundle on one cluster, in one scope. */
@@ -15,14 +14,22 @@ export interface Verdict {
   readonly isOverdue: boolean;
   /** The wait is not a failure, however long it lasts. */
   readonly isExcused: boolean;
+  /** The agent has reported an error, even if its grace is not over. An offline cluster: it had failed, or was about to. */
+  readonly showsError: boolean;
+  /** When it failed; Infinity if it has not. */
+  readonly failedMs: number;
 }
 
-const updating: Verdict = { status: "updating", okMs: Infinity, isOverdue: false, isExcused: false };
-const waiting: Verdict = { status: "updating", okMs: Infinity, isOverdue: false, isExcused: true };
-const paused: Verdict = { status: "paused", okMs: Infinity, isOverdue: false, isExcused: true };
-const offline: Verdict = { status: "offline", okMs: Infinity, isOverdue: false, isExcused: true };
-const failed: Verdict = { status: "failed", okMs: Infinity, isOverdue: false, isExcused: false };
-const overdue: Verdict = { status: "failed", okMs: Infinity, isOverdue: true, isExcused: false };
+const updating: Verdict = {
+  status: "updating",
+  okMs: Infinity,
+  isOverdue: false,
+  isExcused: false,
+  showsError: false,
+  failedMs: Infinity,
+};
+const waiting: Verdict = { ...updating, isExcused: true };
+const paused: Verdict = { ...waiting, status: "paused" };
 
 /**
  * Judges one BundleDeployment in one scope. The agent's work has a deadline for each cluster. The work of Fleet's controllers
@@ -37,55 +44,55 @@ export function verdictOf(
   if (scope.modified === "ignore" && health.soundMs !== Infinity) return readySince(health.soundMs);
   if (code === "Paused") return paused;
   if (isExcused.has(code)) return waiting;
-  if (agentReasons.has(code) && isOffline(cluster, alarm)) return offline;
   // A cluster that was offline gets the full deadline once it is back.
   const brokenMs = Math.max(health.brokenMs, cluster?.backMs ?? 0);
   const deadline = failsAt(health, { timing: scope.timing, brokenMs });
+  if (deadline === null) return updating;
   // An agent that has not checked in since may be offline, which shows only after 45 min, and its resources may be ready by now.
   // A check-in has the GitRepo judged again.
-  if (deadline?.needsCheckin === true && cluster !== null && cluster.lastSeenMs < health.brokenMs) return waiting;
-  if (deadline === null || !alarm.passed(deadline.atMs)) return updating;
-  return deadline.isOverdue ? overdue : failed;
+  const isUnproven = deadline.needsCheckin && cluster !== null && cluster.lastSeenMs < health.brokenMs;
+  const { isError, isOverdue, atMs } = deadline;
+  if (isOffline(cluster, alarm)) return { ...waiting, status: "offline", showsError: !isUnproven };
+  if (isUnproven) return waiting;
+  if (!alarm.passed(atMs)) return { ...updating, showsError: isError };
+  return { ...updating, status: "failed", isOverdue, showsError: isError, failedMs: atMs };
 }
 
 function readySince(okMs: number): Verdict {
-  return { status: "ready", okMs, isOverdue: false, isExcused: false };
+  return { ...updating, status: "ready", okMs };
 }
 
-const agentReasons: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
-  "WaitApplied",
-  "AwaitingAgent",
-  "ErrApplied",
-  "NotInstalled",
-  "NotReady",
-  "Modified",
-  "NotMonitored",
-]);
+/** The time at which an error that began at `sinceMs` becomes a failure. */
+export function graceEndMs({ permanentMs }: Health, sinceMs: number, timing: Scope["timing"]): number {
+  const endMs = sinceMs + Math.max(timing.errorGraceMs, limits.errorGraceMinMs);
+  return timing.isErrorGraceChosen === true ? endMs : Math.min(endMs, permanentMs + limits.errorGraceMinMs);
+}
 
 interface Deadline {
   readonly atMs: number;
+  readonly isError: boolean;
   readonly isOverdue: boolean;
   /** The status says only "not done", and is stale if the agent has gone silent. A failure then needs a later check-in. */
   readonly needsCheckin: boolean;
 }
 
-/** The time at which a problem becomes a failure if nothing changes; null if never. `brokenMs`: the start of its deadline. */
+/** The time at which a problem becomes a failure if nothing changes; null if it is not the agent's. `brokenMs`: the start of its deadline. */
 function failsAt(health: Health, { timing, brokenMs }: Pick<Scope, "timing"> & Pick<Health, "brokenMs">): Deadline | null {
-  const graceMs = Math.max(timing.errorGraceMs, limits.errorGraceMinMs);
   const { code, codeMs, errorMs } = health;
-  const error = { isOverdue: false, needsCheckin: false };
+  const error = { isError: true, isOverdue: false, needsCheckin: false };
   switch (code) {
     case "NotInstalled":
       // Helm's errors of this kind are not tried again (fleet-facts §2.1).
       return { ...error, atMs: codeMs + limits.errorGraceMinMs };
     case "ErrApplied":
-      return { ...error, atMs: errorMs + graceMs };
+      return { ...error, atMs: graceEndMs(health, errorMs, timing) };
     case "Modified":
-      return { ...error, atMs: codeMs + graceMs };
+      return { ...error, atMs: graceEndMs(health, codeMs, timing) };
     case "NotReady":
-      if (health.isResourceError) return { ...error, atMs: codeMs + graceMs };
+      if (health.isResourceError) return { ...error, atMs: graceEndMs(health, codeMs, timing) };
       return {
         atMs: Math.min(brokenMs + timing.notReadyDeadlineMs, relapseDueMs(health, timing.notReadyDeadlineMs)),
+        isError: false,
         isOverdue: false,
         // The agent reports each round of a crash loop, which shows that it is online.
         needsCheckin: !health.hasRelapsed,
@@ -94,8 +101,8 @@ function failsAt(health: Health, { timing, brokenMs }: Pick<Scope, "timing"> & P
     case "AwaitingAgent":
     case "NotMonitored":
       return errorMs === Infinity
-        ? { atMs: brokenMs + timing.notReadyDeadlineMs, isOverdue: true, needsCheckin: true }
-        : { ...error, atMs: errorMs + graceMs };
+        ? { atMs: brokenMs + timing.notReadyDeadlineMs, isError: false, isOverdue: true, needsCheckin: true }
+        : { ...error, atMs: graceEndMs(health, errorMs, timing) };
     default:
       return null;
   }

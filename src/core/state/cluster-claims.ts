@@ -1,5 +1,5 @@
 import type { Inventory } from "../fleet/inventory.ts";
-import type { BundleDeploymentRecord, ClusterRecord } from "../fleet/record.ts";
+import type { Place, ClusterRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
 import { matchesCluster } from "../notification/matches-cluster.ts";
 import type { TargetSet } from "../notification/rule.ts";
@@ -23,11 +23,7 @@ export class ClusterClaims {
   readonly #claims = new Map<string, Map<string, Known>>();
 
   /** null: the cluster was never seen. */
-  claimOn(
-    set: TargetSet,
-    { deployment, inventory }: { deployment: BundleDeploymentRecord; inventory: Inventory },
-    now: number,
-  ): Claim | null {
+  claimOn(set: TargetSet, { deployment, inventory }: { deployment: Place; inventory: Inventory }, now: number): Claim | null {
     if (set.targets.length === 1) return wholeClaim;
     const { clusterNamespace, clusterName } = deployment;
     const cluster = inventory.cluster(clusterNamespace, clusterName);

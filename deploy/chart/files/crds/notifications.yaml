@@ -53,7 +53,8 @@ spec:
                           message: expected 0s to 10m
                     errorGrace:
                       description: How long an error on a cluster may last before it counts as a failure. Fleet recovers from many errors by itself.
-                        Values below 10s count as 10s. Default 3m.
+                        Values below 10s count as 10s. Default 3m, and 10s for errors that no retry mends, such as an invalid
+                        manifest.
                       type: string
                       pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                       minLength: 1
@@ -79,6 +80,12 @@ spec:
                       x-kubernetes-validations:
                         - rule: duration(self) >= duration('0s') && duration(self) <= duration('168h')
                           message: expected 0s to 168h
+                maxOffline:
+                  description: 'How many offline clusters an outcome may leave out: a number, or a percentage such as "10%" (rounded down). Never
+                    all, and never one that failed. Default 0.'
+                  pattern: ^[0-9]{1,2}%$
+                  minimum: 0
+                  x-kubernetes-int-or-string: true
                 modified:
                   description: "How to treat live resources that differ from the commit: report a failure after errorGrace, or ignore the
                     difference. Default failure."
@@ -907,7 +914,8 @@ spec:
                                 message: expected 0s to 10m
                           errorGrace:
                             description: How long an error on a cluster may last before it counts as a failure. Fleet recovers from many errors by itself.
-                              Values below 10s count as 10s. Default 3m.
+                              Values below 10s count as 10s. Default 3m, and 10s for errors that no retry mends, such as an
+                              invalid manifest.
                             type: string
                             pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                             minLength: 1
@@ -933,6 +941,11 @@ spec:
                             x-kubernetes-validations:
                               - rule: duration(self) >= duration('0s') && duration(self) <= duration('168h')
                                 message: expected 0s to 168h
+                      maxOffline:
+                        description: Overrides spec.maxOffline for this target.
+                        pattern: ^[0-9]{1,2}%$
+                        minimum: 0
+                        x-kubernetes-int-or-string: true
                       modified:
                         description: Overrides spec.modified for this target.
                         type: string

@@ -53,6 +53,9 @@ const rollout = z.looseObject({
       kind: text,
       message: text,
       clusters: z.array(z.looseObject({ cluster: text, bundle: text, message: text })),
+      standingSinceMs: number.optional(),
+      causeCommit: text.optional(),
+      uninstalled: texts.optional(),
     } satisfies Shape<Failure>)
     .nullable(),
   waitingFor: z.array(

@@ -1,0 +1,75 @@
+import { type RawObject, listOf, nameOf, numberOf, objectOf } from "./raw-value.ts";
+
+/**
+ * The clusters that a Bundle's rollout has not reached. Their BundleDeployments have the new commit's label and the old ids, so
+ * after a change of options alone only the Bundle shows that they wait (fleet-facts §1.2, W4).
+ */
+export interface Withheld {
+  /** The partition at which Fleet stopped; "" if the clusters are in no partition. Untrusted. */
+  readonly partition: string;
+  /** `namespace/name` of the clusters that are known to wait. */
+  readonly clusters: readonly string[];
+  /** False if more clusters may wait: Fleet names at most ten of a partition, and before 0.16 it counts them as ready. */
+  readonly isComplete: boolean;
+}
+
+/** null if Fleet has staged the Bundle for every cluster on which it changes something. */
+export function withheldOf({ spec, status }: { spec: RawObject; status: RawObject }): Withheld | null {
+  const partitions = listOf(status["partitions"]).map(objectOf);
+  const stop = stopOf(status, partitions);
+  const unreached = [...partitions.slice(stop + 1).map(waitingIn), outsideOf(status, partitions)].filter((it) => it.total > 0);
+  if (unreached.length === 0) return null;
+  const clusters = unreached.flatMap((it) => it.names);
+  // No object shows Fleet's version. This field has a default from 0.16 on, the first version that counts by the wanted id.
+  const countsByWantedId = spec["targetCustomizationMode"] !== undefined;
+  const isComplete = countsByWantedId && unreached.every((it) => it.names.length >= it.count);
+  if (isComplete && clusters.length === 0) return null;
+  const stopped = partitions[stop];
+  return { partition: stopped === undefined ? "" : nameOf(stopped["name"]) || String(stop + 1), clusters, isComplete };
+}
+
+/** The index of the last partition that Fleet is known to have staged; Infinity if it did not stop. */
+function stopOf(status: RawObject, partitions: readonly RawObject[]): number {
+  const allowed = numberOf(status["maxUnavailablePartitions"]);
+  if (numberOf(status["unavailablePartitions"]) <= allowed) return Infinity;
+  const unavailable = partitions.flatMap((it, index) => (isUnavailable(it) ? [index] : []));
+  // Counts that do not explain the stop are outdated. Fleet cannot have stopped before it passed the allowed number.
+  return unavailable[allowed] ?? allowed;
+}
+
+function isUnavailable(partition: RawObject): boolean {
+  const summary = objectOf(partition["summary"]);
+  const available = numberOf(summary["ready"]) + numberOf(summary["modified"]);
+  return numberOf(partition["count"]) - available > numberOf(partition["maxUnavailable"]);
+}
+
+/** Of `total` clusters, `count` have not applied the id that Fleet wants there. */
+interface Waiting {
+  readonly total: number;
+  readonly count: number;
+  readonly names: readonly string[];
+}
+
+function waitingIn(counted: RawObject): Waiting {
+  const summary = objectOf(counted["summary"]);
+  return {
+    total: numberOf(counted["count"] ?? summary["desiredReady"]),
+    count: numberOf(summary["waitApplied"]) + numberOf(summary["errApplied"]),
+    names: listOf(summary["nonReadyResources"])
+      .map(objectOf)
+      .filter((it) => it["bundleState"] === "WaitApplied" || it["bundleState"] === "ErrApplied")
+      .map((it) => nameOf(it["name"])),
+  };
+}
+
+/** The clusters that match no named partition. Fleet never stages anything for them. */
+function outsideOf(status: RawObject, partitions: readonly RawObject[]): Waiting {
+  return partitions.map(waitingIn).reduce(
+    (rest, { total, count, names }) => ({
+      total: rest.total - total,
+      count: rest.count - count,
+      names: rest.names.filter((it) => !names.includes(it)),
+    }),
+    waitingIn(status),
+  );
+}

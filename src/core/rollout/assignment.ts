@@ -1,0 +1,76 @@
+import type { BundleDeploymentRecord } from "../fleet/record.ts";
+import type { Withheld } from "../fleet/withheld.ts";
+import { limits } from "../limits.ts";
+import { type Health, type Trouble, newHealth } from "./health.ts";
+
+/**
+ * One bundle on one cluster: what it should run, how that runs, and which commit changed it. Verdicts, counts and `changed` all
+ * derive from this value. It outlives a rollout, so a commit that leaves it alone restarts no deadline and gets no blame.
+ *
+ * A Bundle as a whole has one too. Its ids are its generation.
+ */
+export interface Assignment {
+  /** What the cluster should run: the staged id, which covers content and options. */
+  wantedId: string;
+  /** What Fleet has told the agent to run. */
+  givenId: string;
+  /** Whether the cluster runs the wanted id well and, if not, why and since when. */
+  readonly health: Health;
+  /** The commit that last changed the wanted id; "" if that change ran before the rollout began. */
+  changedBy: string;
+  /** True once the wanted id has run well for more than a moment. Later problems are not the fault of `changedBy`. */
+  hasRun: boolean;
+  /** Since when the object has the rollout's commit as its label; Infinity if it has not. Until then the wanted id is old. */
+  labelledMs: number;
+  /** Whether the wanted id changed in this rollout: together with the label, or in a later update. */
+  staged: "no" | "withLabel" | "later";
+  /** True if the given id changed in this rollout. Only the first change is progress, so that progress cannot repeat for ever. */
+  hasMoved: boolean;
+  /** Identifies the object and its ids in storage (stored-assignments.ts). */
+  key: string;
+}
+
+/** What an earlier process knew about an object. */
+export interface Recalled extends Pick<Assignment, "changedBy" | "staged" | "hasRun"> {
+  readonly trouble: Trouble | undefined;
+}
+
+export function newAssignment(ids: Pick<Assignment, "wantedId" | "givenId" | "key">): Assignment {
+  return { ...ids, health: newHealth(), changedBy: "", hasRun: false, labelledMs: Infinity, staged: "no", hasMoved: false };
+}
+
+/** Call before the health changes: the time for which it was sound is lost afterwards. */
+export function noteRun(assignment: Assignment, now: number): void {
+  assignment.hasRun ||= now - assignment.health.soundMs >= limits.steadyMinMs;
+}
+
+export interface Succession {
+  readonly from: string;
+  readonly to: string;
+  /** False if the Job of `from` may have cloned `to`, or did not finish. */
+  readonly isConfirmed: boolean;
+}
+
+/** Takes an assignment into the next rollout. A change that has not run yet stays open, under the commit that made it. */
+export function carryOver(assignment: Assignment, { from, to, isConfirmed }: Succession): void {
+  const { changedBy, hasRun, health } = assignment;
+  // The watch of BundleDeployments can be ahead of the watch of GitRepos.
+  const isAhead = changedBy === to && to !== from;
+  if (changedBy === from && !isConfirmed) assignment.changedBy = to;
+  else if (!isAhead && (hasRun || health.soundMs !== Infinity)) assignment.changedBy = "";
+  assignment.labelledMs = Infinity;
+  assignment.staged = isAhead && !hasRun ? "withLabel" : "no";
+  assignment.hasMoved = false;
+  health.hasWorked = false;
+}
+
+/** Whether Fleet's rollout has come to a cluster, or has nothing for it. Otherwise its ids say nothing about the commit. */
+export type Reach = "reached" | "withheld" | "unknown";
+
+/** A change of the ids overrules the Bundle's status, which can stay outdated for ever (fleet-facts §1.6). */
+export function reachOf({ staged }: Assignment, deployment: BundleDeploymentRecord, withheld: Withheld | null): Reach {
+  if (withheld === null || staged === "later") return "reached";
+  // An id that came with the label may be the former commit's, if two updates were seen as one.
+  if (withheld.clusters.includes(`${deployment.clusterNamespace}/${deployment.clusterName}`)) return "withheld";
+  return withheld.isComplete || staged === "withLabel" ? "reached" : "unknown";
+}

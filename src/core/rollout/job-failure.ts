@@ -1,0 +1,54 @@
+import { hash } from "node:crypto";
+import { limits } from "../limits.ts";
+import type { RolloutMemory } from "./memory.ts";
+import type { Failure, Reason } from "./rollout.ts";
+import type { Subject } from "./scope.ts";
+
+/** The errors of Fleet's cloner, and of a poll for a revision or branch that does not exist. */
+export function isCloneError(message: string): boolean {
+  return /failed to (?:clone (?:main )?repo|reset clone dir|resolve revision)|commit not found for (?:revision|branch)/.test(
+    message,
+  );
+}
+
+/**
+ * True if Fleet cannot read the repository, and the bundles have the commit from an earlier attempt. After a mistyped `revision`
+ * or `branch`, Fleet names the failing Job after the commit that runs (fleet-facts §1.5). That commit is not at fault.
+ */
+export function isUnreadable({ view: { gitRepo, bundles }, memory }: Subject): boolean {
+  if (gitRepo.gitPolling?.status !== "False" && !isCloneError(memory.job.message)) return false;
+  return bundles.size > 0 && [...bundles.values()].every((it) => it.commit === memory.key?.commit);
+}
+
+/** The failure of a Job whose grace is over. `reasons`: those with the code "JobFailed". */
+export function jobFailure({ memory }: Subject, reasons: readonly Reason[]): Failure {
+  const message = reasons.find((it) => it.message !== "")?.message ?? "";
+  // The Job deletes the bundles that it no longer finds, before it fails.
+  const uninstalled = [...memory.removed.bundles].filter((it) => !memory.bundlesByName.has(it)).sort();
+  const before = uninstalled.length === 0 ? sameFailureBefore(memory) : null;
+  return {
+    kind: "job",
+    message,
+    clusters: [],
+    ...(uninstalled.length > 0 && { uninstalled: uninstalled.slice(0, limits.namesInDescriptionMax) }),
+    ...(before !== null && { standingSinceMs: before.sinceMs, causeCommit: before.commit }),
+  };
+}
+
+/** The value of `RolloutMemory.failedJob` for the rollout that follows this one. */
+export function failedJobOf(memory: RolloutMemory): RolloutMemory["failedJob"] {
+  const { job, key, waits, startedMs } = memory;
+  if (memory.firstAppliedMs !== Infinity || key === null) return null;
+  if (job.outcome !== "failed") return memory.failedJob;
+  const own = { commit: key.commit, cause: causeOf(job.message), sinceMs: waits.get("JobFailed") ?? startedMs };
+  return sameFailureBefore(memory) ?? own;
+}
+
+function sameFailureBefore({ failedJob, job, key }: RolloutMemory): RolloutMemory["failedJob"] {
+  return failedJob?.cause === causeOf(job.message) && failedJob.commit !== key?.commit ? failedJob : null;
+}
+
+/** A digest of a Job's log without its timestamps. */
+function causeOf(message: string): string {
+  return hash("sha1", message.replaceAll(/\d{4}-\d\d-\d\dT[\d:.]+/g, ""), "base64url");
+}

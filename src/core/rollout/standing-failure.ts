@@ -1,0 +1,36 @@
+import type { Alarm } from "./alarm.ts";
+import type { Findings } from "./find-reasons.ts";
+import { isLabelled } from "./judge-deployment.ts";
+import type { Failure } from "./rollout.ts";
+import type { Scope } from "./scope.ts";
+import { type Tally, okMsOf } from "./tally-clusters.ts";
+
+/**
+ * Decides when a failure from before the commit is the rollout's outcome: once the commit's own changes have run for `settle`, so
+ * that one report says what they did. `isConfirming`: they run, and only that time or a poll is missing.
+ */
+export function afterOwnChanges(
+  { scope, tally, findings }: { scope: Scope; tally: Tally; findings: Findings },
+  standing: Failure,
+  alarm: Alarm,
+): { readonly failure: Failure | null; readonly isConfirming: boolean } {
+  const { memory, timing } = scope;
+  const broken = new Set(findings.ofRollout.filter((it) => it.code === "BundleError").map((it) => it.bundle));
+  // A Bundle with an error passes no label on to its clusters.
+  const own = tally.judged.filter((it) =>
+    isLabelled(it) ? it.changedBy === memory.key?.commit : !broken.has(it.deployment.bundleName),
+  );
+  // Behind a failed partition, clusters may never get a BundleDeployment.
+  const isMissing = (code: string) => code === "ClusterMissing" && tally.change !== "own";
+  const isHandedOver = findings.ofRollout.every(({ code }) => code === "BundleError" || isMissing(code));
+  const ownOkMs = Math.max(okMsOf(own), findings.ownBundlesOkMs);
+  const settledMs = Math.max(ownOkMs, findings.confirmedMs) + timing.settleMs;
+  if (isHandedOver && alarm.passed(settledMs)) return { failure: standing, isConfirming: false };
+  // The commit's own changes can wait for days (a pause, an offline cluster). A failure that nobody has heard of must not.
+  const isUnheard = tally.failing.length > 0 && tally.failing.every((it) => it.verdict.failedMs > memory.commitMs);
+  if (isUnheard && alarm.passed(memory.commitMs + timing.notReadyDeadlineMs)) {
+    const { kind, message, clusters } = standing;
+    return { failure: { kind, message, clusters }, isConfirming: false };
+  }
+  return { failure: null, isConfirming: isHandedOver && settledMs !== Infinity };
+}
