@@ -15,6 +15,7 @@ spec:
         pullRequestComment: {}
     - name: chat
       events: [GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoUnreadable, GitRepoReadable]
+      unchanged: skip
       webhook:
         url: https://hooks.example.com/deploys
         format: template
