@@ -1,5 +1,7 @@
 # Discord: a channel webhook. Discord requires a User-Agent of this form; use your own URL and version.
-# The Secret "discord" has the webhook URL under the key "url". allowed_mentions disables all mentions.
+# The Secret "discord" has the webhook URL under the key "url". Append ?wait=true to that URL: without it Discord answers
+# before it has saved the message, and reports no error if it loses it.
+# allowed_mentions disables all mentions.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata:
@@ -8,10 +10,11 @@ metadata:
 spec:
   destinations:
     - name: discord
+      unchanged: skip
       webhook:
         urlSecretRef: { name: discord, key: url }
         headers:
-          User-Agent: DiscordBot (https://github.com/signalman-dev/signalman, 1)
+          User-Agent: DiscordBot (https://github.com/YOUR-ORG/signalman, 1)
         format: template
         body: |
           { "content": {{json (md summary)}}, "allowed_mentions": { "parse": [] } }

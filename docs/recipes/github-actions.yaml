@@ -10,9 +10,10 @@
 #       concurrency: deployed
 #       steps:
 #         - uses: actions/checkout@v4
-#           with: { ref: "${{ github.event.client_payload.data.commit }}" }
+#           with: { ref: "${{ github.event.client_payload.data.rolledBackTo || github.event.client_payload.data.commit }}" }
 #         - run: ./smoke-test
 #
+# After a rollback, "commit" is the one that was removed, and "rolledBackTo" the one that runs.
 # client_payload is the event (docs/reference/events.md) and its id. If GitHub's response is lost, an id may arrive twice.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
@@ -22,6 +23,7 @@ metadata:
 spec:
   destinations:
     - name: actions
+      unchanged: skip
       events: [GitRepoReady, GitRepoRolledBack]
       github:
         repositoryDispatch:

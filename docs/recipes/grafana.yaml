@@ -1,4 +1,4 @@
-# Grafana: an annotation for each outcome.
+# Grafana: an annotation for each outcome, at the event's time (in milliseconds), however late it is delivered.
 # The Secret "grafana" has a service account token under the key "token". The account must be able to write annotations.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
@@ -8,6 +8,7 @@ metadata:
 spec:
   destinations:
     - name: grafana
+      unchanged: skip
       order: every
       webhook:
         url: https://grafana.example.com/api/annotations
@@ -17,6 +18,7 @@ spec:
         format: template
         body: |
           {
+            "time": {{seconds timestamp}}000,
             "text": {{json summary}},
             "tags": ["fleet", "{{type}}", "{{gitRepo.namespace}}/{{gitRepo.name}}"{{#if target.name}}, "{{target.name}}"{{/if}}]
           }

@@ -8,6 +8,7 @@ metadata:
 spec:
   destinations:
     - name: mattermost
+      unchanged: skip
       webhook:
         urlSecretRef: { name: mattermost, key: url }
         format: template

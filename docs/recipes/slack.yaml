@@ -8,6 +8,7 @@ metadata:
 spec:
   destinations:
     - name: slack
+      unchanged: skip
       webhook:
         urlSecretRef: { name: slack, key: url }
         format: template

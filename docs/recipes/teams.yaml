@@ -9,6 +9,7 @@ metadata:
 spec:
   destinations:
     - name: teams
+      unchanged: skip
       webhook:
         urlSecretRef: { name: teams, key: url }
         format: template

@@ -32,7 +32,7 @@ test.each(notifications)("$place: what the example shows passes `check`", async 
 });
 
 test("an example that does not pass `check` would be found", async () => {
-  const text = (notifications[0]?.text ?? "").replace("commitStatus", "comitStatus");
+  const text = (notifications[0]?.text ?? "").replace("destinations", "destinatons");
   expect((await runCommand(check, ["-"], text)).exitCode).toBe(1);
 });
 

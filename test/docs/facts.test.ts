@@ -7,6 +7,7 @@ import { limits } from "../../src/core/limits.ts";
 import { timingDefaults, webhookTimeoutDefaultMs } from "../../src/core/notification/defaults.ts";
 import { defaultEvents, gitHubEvents, webhookEvents } from "../../src/core/notification/destination-events.ts";
 import { formatDuration } from "../../src/core/notification/duration.ts";
+import { gitHubTypes } from "../../src/core/notification/github/git-hub-types.ts";
 import type { EventType } from "../../src/core/notification/rule.ts";
 import { helperNames } from "../../src/core/template/syntax.ts";
 import { hooksPath } from "../../src/github/start-github.ts";
@@ -36,6 +37,13 @@ describe("configuration.md", () => {
       expect([event, gitHub]).toEqual([event, standing(event, { allowed: gitHubEvents, byDefault: gitHubEvents })]);
       expect([event, webhook]).toEqual([event, standing(event, { allowed: webhookEvents, byDefault: defaultEvents.webhook })]);
     }
+  });
+
+  test("names the one type of GitHub destination with other defaults", () => {
+    const others = Object.entries(gitHubTypes).flatMap(([type, { onByDefault }]) =>
+      gitHubEvents.filter((it) => !onByDefault.includes(it)).map((it) => `A \`${type}\` gets \`${it}\` only on request.`),
+    );
+    expect(textOf("docs/reference/configuration.md").match(/A `\w+` gets `\w+` only on request\./g)).toEqual(others);
   });
 
   test("the defaults of timing", () => {
@@ -76,15 +84,15 @@ describe("github.md", () => {
 
   test("`run` accepts each documented way to authenticate to GitHub", () => {
     const text = textOf("docs/reference/github.md");
-    const ways = [...text.matchAll(/^\| (?:a GitHub App|a token|not at all)[^|]*\| ([^|]*)\| ([^|]*)\|$/gm)];
+    const ways = [...text.matchAll(/^\| (?:a GitHub App|a token|not at all)[^|]*\| ([^|]*)\|$/gm)];
     expect(ways).toHaveLength(4);
     const values: Readonly<Record<string, string>> = { APP_ID: "1", PRIVATE_KEY: samplePrivateKey };
-    for (const [, variables = "", flags = ""] of ways) {
+    for (const [, variables = ""] of ways) {
       const named = [...variables.matchAll(/`([A-Z_]+)`/g)]
         .map(([, name = ""]) => name)
         .filter((it) => it !== "PRIVATE_KEY_PATH");
       const env = Object.fromEntries(named.map((it) => [it, values[it] ?? "x"]));
-      const read = readSettings("run", { args: [...flags.matchAll(/--[a-z-]+/g)].map(([flag]) => flag), env });
+      const read = readSettings("run", { args: [], env });
       // Code generation from strings is not under test here.
       const problems = read.kind === "refused" ? read.problems.filter((it) => it.code !== "UnsafeRuntime") : [];
       expect({ named, problems }).toEqual({ named, problems: [] });
@@ -120,12 +128,12 @@ describe("bounds are those of src/core/limits.ts", () => {
     ["docs/guarantees.md", `${limits.gitHubInFlightMax} messages at a time`],
     ["docs/guarantees.md", `no sooner than ${seconds(limits.unknownOutcomeMs)}`],
     ["docs/guarantees.md", `after ${limits.commitUnknownForNowMs / 60_000} min`],
-    ["docs/guide/operating.md", `at most ${limits.deliveryBytesMax / 1_024} KiB`],
-    ["docs/guide/operating.md", `renewed for ${seconds(limits.leaseDurationMs)}`],
-    ["docs/guide/operating.md", `abandoned within ${seconds(limits.shutdownMs)}`],
-    ["docs/guide/operating.md", `at most ${1_000 / limits.gitHubQuestionGapMs} a second`],
+    ["docs/reference/runtime.md", `at most ${limits.deliveryBytesMax / 1_024} KiB`],
+    ["docs/reference/runtime.md", `renewed for ${seconds(limits.leaseDurationMs)}`],
+    ["docs/reference/runtime.md", `abandoned within ${seconds(limits.shutdownMs)}`],
+    ["docs/reference/runtime.md", `at most ${1_000 / limits.gitHubQuestionGapMs} a second`],
     [
-      "docs/guide/operating.md",
+      "docs/reference/runtime.md",
       `${amount(limits.gitHubWritesNeedHourly)} requests an hour (half of a limit that is below ${amount(2 * limits.gitHubWritesNeedHourly)})`,
     ],
     ["docs/reference/configuration.md", `for ${limits.orphanKeptMs / 3_600_000} h`],
@@ -181,8 +189,10 @@ test("every variable in the documents is a real setting", () => {
   const known = new Set(Object.values(settingsTable).map((it) => it.variable));
   const named = [...documents.values()]
     .filter(({ file }) => !/^docs\/reference\/(events|notification|settings)\.md$/.test(file))
-    .flatMap(({ file, codes }) => {
-      const variables = codes.filter(({ text }) => /^[A-Z]{2,}(_[A-Z]+)+$/.test(text));
+    .flatMap(({ file, codes, blocks }) => {
+      // A variable that the page's own commands read belongs to the reader.
+      const isReaders = (name: string) => blocks.some(({ text }) => text.includes(`$${name}`));
+      const variables = codes.filter(({ text }) => /^[A-Z]{2,}(_[A-Z]+)+$/.test(text) && !isReaders(text));
       return variables.map(({ line, text }) => ({ place: `${file}:${line}`, text }));
     });
   expect(named.length).toBeGreaterThan(10);

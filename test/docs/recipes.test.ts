@@ -76,11 +76,11 @@ test("each recipe's messages for a failure and for the recovery", async () => {
 
     docs/recipes/grafana.yaml GitRepoFailed
     POST https://grafana.example.com/api/annotations
-    {"text":"fleet-default/shop: 4f2a91c failed: 2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable","tags":["fleet","GitRepoFailed","fleet-default/shop"]}
+    {"time":1795435260000,"text":"fleet-default/shop: 4f2a91c failed: 2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable","tags":["fleet","GitRepoFailed","fleet-default/shop"]}
 
     docs/recipes/grafana.yaml GitRepoReady
     POST https://grafana.example.com/api/annotations
-    {"text":"fleet-default/shop: 4f2a91c deployed to 40/40 clusters","tags":["fleet","GitRepoReady","fleet-default/shop"]}
+    {"time":1795435260000,"text":"fleet-default/shop: 4f2a91c deployed to 40/40 clusters","tags":["fleet","GitRepoReady","fleet-default/shop"]}
 
     docs/recipes/mattermost.yaml GitRepoFailed
     POST ***

@@ -21,7 +21,7 @@ export const anyRepository: RepositoryPolicy = () => true;
 const trustedNamespaces = new Set(["fleet-default", "fleet-local"]);
 
 /**
- * Decides which namespace may report to which repository (docs/reference/github.md#who-may-report-where). Without a policy, any author of a
+ * Decides which namespace may report to which repository (docs/guide/security.md#who-may-report-where). Without a policy, any author of a
  * GitRepo could write to every repository that the App is installed on: Fleet needs the author's credentials to read a
  * repository, but Signalman uses its own.
  *

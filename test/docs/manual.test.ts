@@ -1,0 +1,24 @@
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { root } from "./markdown.ts";
+
+const textsOf = (...patterns: string[]) => globSync(patterns, { cwd: root }).map((it) => readFileSync(join(root, it), "utf8"));
+const pages = textsOf("README.md", "docs/**/*.{md,yaml}").join("\n");
+
+test("the guide has at most 8,000 words, with its examples, its index and its terms", () => {
+  const guide = textsOf("docs/README.md", "docs/guide/**/*.md");
+  expect(guide.length).toBeGreaterThan(7);
+  expect(guide.join("\n").split(/\s+/).length).toBeLessThanOrEqual(8_000);
+});
+
+test("pages give figures for how long something lasts", () => {
+  expect(pages.match(/(?:some|a\s+few|several)\s+(?:days|hours|minutes|time)\b|for\s+a\s+time\b/g)).toBeNull();
+});
+
+test("pages run and install only the reader's own copy, at this version", () => {
+  const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as { version: string };
+  const sources = [...pages.matchAll(/(?:uses: |git(?:\+|::)https:\/\/github\.com\/)([\w-]+)\/signalman([^\s`]*)/g)];
+  const pinned = sources.map(([, owner, rest = ""]) => `${owner} ${rest.split(/[@#=]/)[1]}`);
+  expect(new Set(pinned)).toEqual(new Set([`YOUR-ORG v${version}`]));
+});
