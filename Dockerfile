@@ -7,6 +7,7 @@ COPY package.json package-lock.json ./
 # Install scripts stay off: they would fetch the npm package `node`'s own copy of Node, and the image has one.
 RUN npm ci --ignore-scripts --no-audit --no-fund
 COPY app.yml ./
+COPY bin/node-flags bin/
 COPY scripts/ scripts/
 COPY src/ src/
 COPY simulator/ simulator/
@@ -26,6 +27,6 @@ COPY --from=build /signalman/dist/ ./
 USER 65532:65532
 # 3000: GitHub's webhooks. 9090: metrics, health, readiness.
 EXPOSE 3000 9090
-# The same flags as in package.json: no code from strings (templates come from tenants), and a heap that stays small.
-ENTRYPOINT ["node", "--disallow-code-generation-from-strings", "--max-semi-space-size=4", "--heap-growing-percent=25", "src/main.js"]
+# The shell only reads Node's flags. After `exec`, Node is process 1 and gets the signals.
+ENTRYPOINT ["sh", "-c", "exec node $(cat bin/node-flags) src/main.js \"$@\"", "signalman"]
 CMD ["run"]

@@ -8,10 +8,5 @@ inputs:
     description: Files and folders with Notifications, separated by spaces or newlines. The wildcards * and ? are allowed.
     required: true
 runs:
-  using: composite
-  steps:
-    - shell: bash
-      env:
-        FILES: ${{ inputs.files }}
-      # $FILES is unquoted so that the shell splits the names and expands * and ?.
-      run: '"$GITHUB_ACTION_PATH/scripts/action.sh" check --output github -- $FILES'
+  using: node24
+  main: scripts/action/check.ts

@@ -56,7 +56,7 @@ export default defineConfig({
         },
       },
       {
-        // The npm package and the GitHub Action, installed as people do it.
+        // The files that `npm run release` has built, used as people use them.
         test: { name: "package", include: ["test/package/**/*.test.ts"], testTimeout: 400_000, hookTimeout: 200_000 },
       },
       {

@@ -1,13 +1,14 @@
 /**
- * Compiles Signalman into `dist/`, for the image and the npm package: `node scripts/build.ts`. The result is plain JavaScript
- * without dependencies; docs/internals/decisions/0008-native-tools.md says why.
+ * Compiles Signalman into `dist/`, for the image, the npm package and the actions: `node scripts/build.ts`. The result is plain
+ * JavaScript without dependencies; docs/internals/decisions/0008-native-tools.md says why.
  */
-import { copyFile, mkdir, readFile, rm, writeFile } from "node:fs/promises";
+import { cp, readFile, rm, writeFile } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";
 import { build, type Plugin } from "rolldown";
+import manifest from "../package.json" with { type: "json" };
 import { loadPageAssets } from "../simulator/page/page-assets.ts";
 import { generatedApi, notLoaded } from "../src/kubernetes/load-kube-config.ts";
-import { licencesOf } from "./build/licences.ts";
+import { billOf, bundledPackages, licencesOf } from "./build/bundled-packages.ts";
 
 const root = dirname(import.meta.dirname);
 const dist = join(root, "dist");
@@ -16,6 +17,9 @@ const onlyInTests = 'throw new Error("The simulated GitHub holds requests agains
 /** Modules that are replaced in `dist/`, by path suffix. */
 const replaced: Readonly<Record<string, () => Promise<string> | string>> = {
   [generatedApi]: () => notLoaded,
+  // With that replaced, the loader needs no module hooks, which Node 20 lacks.
+  "/src/kubernetes/load-kube-config.ts": () =>
+    'export const loadKubeConfig = async () => (await import("@kubernetes/client-node/dist/config.js")).KubeConfig;',
   // The page's assets are embedded, because building them needs the sources.
   "/simulator/page/page-assets.ts": async () => {
     const assets = JSON.stringify([...(await loadPageAssets())]);
@@ -50,14 +54,15 @@ function atItsPlace(path: string, text: string): string {
 await rm(dist, { recursive: true, force: true });
 const { output } = await build({
   cwd: root,
-  input: "src/main.ts",
+  input: { main: "scripts/build/entry.ts" },
+  transform: { target: manifest.engines.node.replace(">=", "node") },
   platform: "node",
   plugins: [modules],
   // The only calls of `eval` are in a dependency's Redis code, which never runs.
   checks: { eval: false },
   output: { dir: "dist/src", format: "esm", comments: false },
 });
-const files = output.flatMap((it) => (it.type === "chunk" ? it.moduleIds : []));
-await mkdir(dist, { recursive: true });
-await copyFile(join(root, "app.yml"), join(dist, "app.yml"));
-await writeFile(join(dist, "THIRD-PARTY-LICENSES.txt"), await licencesOf(files));
+const packages = await bundledPackages(output.flatMap((it) => (it.type === "chunk" ? it.moduleIds : [])));
+for (const file of ["app.yml", "bin/node-flags"]) await cp(join(root, file), join(dist, file));
+await writeFile(join(dist, "THIRD-PARTY-LICENSES.txt"), licencesOf(packages));
+await writeFile(join(dist, "signalman.cdx.json"), billOf(manifest, packages));

@@ -1,12 +1,15 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
+import { readFileSync } from "node:fs";
 import { extname, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as delay } from "node:timers/promises";
 
 /** The entry point has the same extension as this file: .js if the code was compiled ahead of time. */
 const program = resolve(import.meta.dirname, `../src/main${extname(import.meta.filename)}`);
-export const nodeFlags = ["--disallow-code-generation-from-strings", "--max-semi-space-size=4", "--heap-growing-percent=25"];
+export const nodeFlags = readFileSync(resolve(import.meta.dirname, "../bin/node-flags"), "utf8")
+  .trim()
+  .split(/\s+/);
 
 export interface ProductProcessOptions {
   /** Another executable to run. Default: this Node, with the flags that the image uses. */

@@ -70,7 +70,7 @@ test("run refuses to start where new Function works, and not with the flags of b
 
 test("the npm package's program says which Node it needs where this one is too old", () => {
   const old =
-    'data:text/javascript,Object.defineProperty(process, "versions", { value: { ...process.versions, node: "20.20.2" } })';
+    'data:text/javascript,Object.defineProperty(process, "versions", { value: { ...process.versions, node: "18.20.4" } })';
   const { status, stdout, stderr } = spawnSync(process.execPath, ["--import", old, join(root, "bin/signalman.cjs"), "check"], {
     encoding: "utf8",
     env,
@@ -79,6 +79,6 @@ test("the npm package's program says which Node it needs where this one is too o
   expect({ status, stdout, stderr }).toEqual({
     status: 2,
     stdout: "",
-    stderr: "signalman: this is Node 20.20.2, and 22.19 or newer is needed. Install it from https://nodejs.org.\n",
+    stderr: "signalman: this is Node 18.20.4, and 20.19 or newer is needed. Install it from https://nodejs.org.\n",
   });
 });

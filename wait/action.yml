@@ -13,6 +13,8 @@ inputs:
   repository:
     description: The repository on GitHub that has the commit, as OWNER/NAME.
     default: ${{ github.repository }}
+  branch:
+    description: The branch on which to look for a newer commit that deployed this one. By default the workflow's branch.
   timeout:
     description: How long to wait, such as 20m or 1h30m.
     default: 20m
@@ -20,13 +22,5 @@ inputs:
     description: A token that may read the repository's commit statuses.
     default: ${{ github.token }}
 runs:
-  using: composite
-  steps:
-    - shell: bash
-      env:
-        CONTEXT: ${{ inputs.context }}
-        COMMIT: ${{ inputs.commit }}
-        REPOSITORY: ${{ inputs.repository }}
-        TIMEOUT: ${{ inputs.timeout }}
-        GITHUB_TOKEN: ${{ inputs.token }}
-      run: '"$GITHUB_ACTION_PATH/../scripts/action.sh" wait "--repository=$REPOSITORY" "--commit=$COMMIT" "--context=$CONTEXT" "--timeout=$TIMEOUT"'
+  using: node24
+  main: ../scripts/action/wait.ts

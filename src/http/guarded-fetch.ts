@@ -33,5 +33,9 @@ export function guardedFetch(connector: MakeConnector): GuardedFetch {
 export function fetchThrough(dispatcher: Dispatcher): Fetch {
   // Node's types of `fetch` are those of the undici inside of it, which may be another version.
   const fetch = undiciFetch as unknown as (input: unknown, init: object) => Promise<Response>;
-  return async (input, init) => await fetch(input, { ...init, dispatcher });
+  return async (input, init) => {
+    // undici would also offer zstd, which Node 20 cannot read.
+    const headers = { "accept-encoding": "gzip", ...Object.fromEntries(new Headers(init?.headers)) };
+    return await fetch(input, { ...init, headers, dispatcher });
+  };
 }

@@ -1,82 +1,107 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
-import { parseDocument } from "../docs/markdown.ts";
+import { gitHubUnderTest } from "../../simulator/faces/github-api-under-test.ts";
+import { exampleWorkflows } from "./example-workflows.ts";
+import { emptyFolder, installNode, released } from "./files.ts";
 import { root, type, typeWell } from "./terminal.ts";
 
+type Texts = Readonly<Record<string, string>>;
 interface Action {
-  readonly inputs: Readonly<Record<string, unknown>>;
-  readonly runs: { readonly steps: readonly [{ readonly run: string; readonly env: Readonly<Record<string, string>> }] };
+  readonly inputs: Readonly<Record<string, { readonly default?: string }>>;
+  readonly runs: { readonly using: string; readonly main: string };
 }
 interface Workflow {
-  readonly jobs: {
-    readonly check: { readonly steps: readonly { readonly uses: string; readonly with?: Record<string, string> }[] };
-  };
+  readonly jobs: Readonly<Record<string, { readonly steps: readonly { readonly uses?: string; readonly with?: Texts }[] }>>;
 }
 
-const page = parseDocument("github-actions.md", readFileSync(join(root, "docs/reference/github-actions.md"), "utf8"));
-const example = page.blocks.find(({ info }) => info === "yaml")?.text ?? "";
-const action = parse(readFileSync(join(root, "action.yml"), "utf8")) as Action;
+function exampleInputs(action: string): Texts {
+  const steps = exampleWorkflows.flatMap((it) => Object.values((parse(it) as Workflow).jobs)).flatMap((it) => it.steps);
+  return steps.find((it) => it.uses?.includes(`/${action}@`))!.with!;
+}
 
-const good = readFileSync(join(root, "deploy/example-notification.yaml"), "utf8");
-const folder = mkdtempSync(join(tmpdir(), "signalman-action-"));
-afterAll(() => rmSync(folder, { recursive: true }));
+/** The files of a commit, as a runner downloads them. */
+async function download({ isRelease }: { isRelease: boolean }): Promise<string> {
+  const folder = emptyFolder();
+  await typeWell(["tar", ...(isRelease ? [] : ["--exclude=dist"]), "-xf", released("signalman-actions-VERSION.tgz")], { folder });
+  return folder;
+}
 
-test("actionlint finds nothing in the workflow to copy", () => {
-  const file = join(folder, "workflow.yaml");
-  writeFileSync(file, example);
-  expect(type(["actionlint", file], { folder })).toMatchObject({ status: 0, stdout: "" });
-  writeFileSync(file, example.replace("runs-on", "run-on"));
-  expect(type(["actionlint", file], { folder }).status).toBe(1);
+/** Runs a step as a runner does: `main` on its own Node, in the workspace, with each input in a variable. */
+async function step(
+  actionFolder: string,
+  given: Texts,
+  { folder = emptyFolder(), github = {}, env = {} }: { folder?: string; github?: Texts; env?: Texts } = {},
+) {
+  const { inputs, runs } = parse(readFileSync(join(actionFolder, "action.yml"), "utf8")) as Action;
+  expect(Object.keys(inputs)).toEqual(expect.arrayContaining(Object.keys(given)));
+  expect(runs.using).toBe(`node${Number.parseInt(process.versions.node)}`);
+  const variables = Object.entries(inputs).map(([name, it]) => {
+    const value = (given[name] ?? it.default ?? "").replace(/\$\{\{ github\.(\w+) \}\}/, (_, key: string) => github[key] ?? "");
+    return [`INPUT_${name.toUpperCase()}`, value] as const;
+  });
+  return await type([process.execPath, join(actionFolder, runs.main)], {
+    folder,
+    path: [node18],
+    env: { ...Object.fromEntries(variables), npm_config_ignore_scripts: "true", NODE_ENV: "production", ...env },
+  });
+}
+
+let node18 = "";
+beforeAll(async () => {
+  node18 = await installNode("18.20.4");
 });
 
-describe("the action's step, as a runner runs it", () => {
-  /** A runner gets the committed files, without installed packages. */
-  const actionPath = join(folder, "_actions/signalman");
-  const workspace = join(folder, "workspace");
-
-  beforeAll(() => {
-    mkdirSync(actionPath, { recursive: true });
-    mkdirSync(join(workspace, "notifications"), { recursive: true });
-    const archive = join(folder, "action.tar");
-    typeWell(["git", "archive", "--output", archive, "HEAD"], { folder: root });
-    typeWell(["tar", "--extract", "--file", archive], { folder: actionPath });
-    writeFileSync(join(workspace, "notifications/good.yaml"), good);
+describe.each([
+  ["a release's tag", true],
+  ["any other commit", false],
+])("from %s, with Node 18 on the PATH and ignore-scripts", (_, isRelease) => {
+  let actions = "";
+  beforeAll(async () => {
+    actions = await download({ isRelease });
   });
 
-  const step = (inputs: Readonly<Record<string, string>>) => {
-    const [{ run, env }] = action.runs.steps;
-    const filled = Object.entries(env).map(([name, value]) => [
-      name,
-      value.replaceAll(/\$\{\{ inputs\.(\w+) \}\}/g, (_, input: string) => inputs[input] ?? ""),
-    ]);
-    const script = join(folder, "step.sh");
-    writeFileSync(script, run);
-    return type(["bash", "--noprofile", "--norc", "-eo", "pipefail", script], {
-      folder: workspace,
-      env: { ...Object.fromEntries(filled), GITHUB_ACTION_PATH: actionPath, NODE_ENV: "production" },
-    });
-  };
+  test("check passes valid files, annotates invalid ones, and fails without files", async () => {
+    const folder = emptyFolder();
+    const good = readFileSync(join(root, "deploy/example-notification.yaml"), "utf8");
+    mkdirSync(join(folder, "notifications"));
+    writeFileSync(join(folder, "notifications/good.yaml"), good);
+    const first = await step(actions, exampleInputs("signalman"), { folder });
+    expect(first).toMatchObject({ status: 0, stderr: expect.stringContaining("Notifications checked: 1; errors: 0") as string });
+    expect(existsSync(join(actions, "node_modules"))).toBe(!isRelease);
+    expect(existsSync(join(actions, "node_modules/vitest"))).toBe(false);
 
-  test("installs itself, passes valid files, and annotates invalid ones", () => {
-    const inputs = (parse(example) as Workflow).jobs.check.steps.at(-1)?.with ?? {};
-    expect(Object.keys(action.inputs)).toEqual(expect.arrayContaining(Object.keys(inputs)));
-    const first = step(inputs);
-    expect(first.stderr).toContain("Notifications checked: 1; errors: 0");
-    expect(first).toMatchObject({ status: 0, stdout: expect.stringMatching(/^::group::.*\n::endgroup::\n$/s) as string });
+    writeFileSync(join(folder, "notifications/bad one.yaml"), good.replace("commitStatus", "comitStatus"));
+    const annotation = /^::error file=notifications\/bad one\.yaml,line=\d+,col=\d+,title=UnknownField::.*"commitStatus"/gm;
+    for (const files of ["notifications/**", "notifications/good.yaml\nnotifications/b?d*\n"]) {
+      const { status, stdout } = await step(actions, { files }, { folder });
+      expect([status, stdout.match(annotation)?.length]).toEqual([1, 1]);
+    }
+    expect((await step(actions, { files: "notifications/good.yaml none*" }, { folder })).status).toBe(2);
+    expect(await step(actions, {})).toMatchObject({ status: 2, stderr: expect.stringContaining("at least one file") as string });
+  });
 
-    writeFileSync(join(workspace, "notifications/bad one.yaml"), good.replace("commitStatus", "comitStatus"));
-    const annotation =
-      /^::error file=notifications\/bad one\.yaml,line=\d+,col=\d+,title=UnknownField::.*Did you mean "commitStatus"/m;
-    for (const files of ["notifications/", "notifications/good.yaml\nnotifications/bad*\n"]) {
-      expect(step({ files })).toMatchObject({ status: 1, stdout: expect.stringMatching(annotation) as string });
+  test("wait ends as the commit's status says", async () => {
+    const server = await gitHubUnderTest();
+    onTestFinished(() => server.close());
+    const inputs = exampleInputs("signalman/wait");
+    const writer = { account: server.world.account("signalman-bot"), appId: null };
+    const github = { sha: server.first, repository: "acme/shop", token: "ada-token" };
+    for (const [status, state] of (["success", "failure"] as const).entries()) {
+      server.shop.postStatus(server.first, { state, description: "Done", context: inputs["context"]!, targetUrl: null }, writer);
+      const ended = await step(join(actions, "wait"), inputs, { github, env: { GITHUB_API_URL: server.url } });
+      expect(ended).toEqual({ status, stdout: `${state}  Done\n`, stderr: "" });
     }
   });
+});
 
-  test("says what is missing where no files are named", () => {
-    expect(step({}).status).toBe(2);
-    expect(step({}).stderr).toContain("name at least one file");
-  });
+test("npm gets no token, and its failure names the remedy", async () => {
+  const programs = emptyFolder();
+  writeFileSync(join(programs, "npm"), "#!/bin/sh\n/usr/bin/env | /bin/grep -e hunter2 -e KEPT\nexit 7\n", { mode: 0o755 });
+  const env = { PATH: programs, ACTIONS_RUNTIME_TOKEN: "hunter2", KEPT: "yes" };
+  const { status, stdout } = await step(join(await download({ isRelease: false }), "wait"), { token: "hunter2" }, { env });
+  expect(status).toBe(2);
+  expect(stdout).toMatch(/KEPT=yes.*npm ci ended with 7\. Name a release's tag/s);
+  expect(stdout).not.toContain("hunter2");
 });

@@ -1,0 +1,76 @@
+/**
+ * Builds all that a release consists of into `release/`, with the version in package.json. Publishes nothing.
+ * `npm run release -- registry.example.com/signalman` names the image's repository, which becomes the chart's default.
+ */
+import { execFileSync, spawnSync } from "node:child_process";
+import { hash } from "node:crypto";
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { dirname } from "node:path";
+import { parseDocument } from "yaml";
+import { version } from "../src/telemetry/version.ts";
+import { findHelm } from "./generate/helm.ts";
+
+function fail(problem: string): never {
+  console.error(`release: ${problem}`);
+  process.exit(1);
+}
+
+function run(program: string, args: readonly string[], input = ""): void {
+  const { status, error } = spawnSync(program, args, { input, stdio: ["pipe", "inherit", "inherit"] });
+  if (status !== 0) fail(`"${[program, ...args].join(" ")}" ended with ${error?.message ?? status}.`);
+}
+
+function buildPackage(): void {
+  run(process.execPath, ["scripts/build.ts"]);
+  run("npm", ["pack", "--ignore-scripts", "--loglevel=warn", "--pack-destination=release"]);
+  cpSync("dist/signalman.cdx.json", `release/signalman-${version}.cdx.json`);
+}
+
+/** The files of the release's tag, which is what a runner downloads: the source, and the built program. */
+function buildActions(): void {
+  const files = `${execFileSync("git", ["ls-files", "-z"], { encoding: "utf8" })}dist\0`;
+  run("tar", ["-czf", `release/signalman-actions-${version}.tgz`, "--null", "-T", "-"], files);
+}
+
+function buildChart(helm: string, repository: string): void {
+  const copy = "release/chart";
+  cpSync("deploy/chart", copy, { recursive: true });
+  const values = parseDocument(readFileSync(`${copy}/values.yaml`, "utf8"));
+  // The host has a value of its own, so that Rancher's systemDefaultRegistry can replace it.
+  const [, registry = "", path = repository] = /^([^/]*[.:][^/]*)\/(.+)$/.exec(repository) ?? [];
+  values.setIn(["image", "registry"], registry);
+  values.setIn(["image", "repository"], path);
+  writeFileSync(`${copy}/values.yaml`, values.toString());
+  run(helm, ["package", copy, `--version=${version}`, `--app-version=${version}`, `--destination=${copy}`]);
+  // Helm's name for the file is the same as npm's for the package.
+  cpSync(`${copy}/signalman-${version}.tgz`, `release/signalman-chart-${version}.tgz`);
+  rmSync(copy, { recursive: true });
+}
+
+function buildImage(builder: string, repository: string): void {
+  const [image, file] = [`${repository}:${version}`, `release/signalman-image-${version}.tar`];
+  const isBuildah = builder === "buildah";
+  run(builder, ["build", ...(isBuildah ? ["--layers"] : []), "--tag", image, "."]);
+  run(builder, isBuildah ? ["push", "--quiet", image, `docker-archive:${file}:${image}`] : ["save", "--output", file, image]);
+}
+
+const [repository = "signalman", ...others] = process.argv.slice(2);
+if (others.length > 0 || !/^([a-z\d][a-z\d.-]*:\d+\/)?[a-z\d][a-z\d._/-]*$/.test(repository)) {
+  const found = JSON.stringify([repository, ...others].join(" "));
+  fail(`${found} is not an image's repository. Write it in lowercase and without a tag: registry.example.com/signalman.`);
+}
+const helm = findHelm() ?? fail("helm is not on the PATH. Install it, or set HELM to its path.");
+const builder =
+  ["buildah", "docker"].find((it) => spawnSync(it, ["--version"]).status === 0) ??
+  fail("neither buildah nor docker is on the PATH. Install one of them, for the image.");
+
+process.chdir(dirname(import.meta.dirname));
+rmSync("release", { recursive: true, force: true });
+mkdirSync("release");
+buildPackage();
+buildActions();
+buildChart(helm, repository);
+buildImage(builder, repository);
+const sums = readdirSync("release").map((name) => `${hash("sha256", readFileSync(`release/${name}`))}  ${name}\n`);
+writeFileSync("release/SHA256SUMS", sums.join(""));
+console.log(`\nrelease/ has:\n${sums.join("")}`);

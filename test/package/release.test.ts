@@ -1,0 +1,91 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { parse } from "yaml";
+import manifest from "../../package.json" with { type: "json" };
+import { findHelm } from "../../scripts/generate/helm.ts";
+import { exampleWorkflows } from "./example-workflows.ts";
+import { emptyFolder, released } from "./files.ts";
+import { root, type, typeWell } from "./terminal.ts";
+
+const { version } = manifest;
+const inRoot = { folder: root };
+
+async function clone(): Promise<{ folder: string }> {
+  const folder = emptyFolder();
+  await typeWell(["git", "clone", "--no-tags", "-c", "user.name=Test", "-c", "user.email=test@example.com", root, "."], {
+    folder,
+  });
+  return { folder };
+}
+
+test("the chart installs the image, whose entry point runs this version with Node's flags", async () => {
+  const archive = released("signalman-image-VERSION.tar");
+  const [{ RepoTags }] = JSON.parse(await typeWell(["tar", "-xOf", archive, "manifest.json"], inRoot)) as [
+    { RepoTags: [string] },
+  ];
+  const objects = await typeWell([findHelm()!, "template", released("signalman-chart-VERSION.tgz")], inRoot);
+  expect(objects).toContain(`image: "${RepoTags[0].replace("docker.io/library/", "")}"`);
+
+  const container = (await typeWell(["buildah", "from", "--quiet", `docker-archive:${archive}`], inRoot)).trim();
+  onTestFinished(async () => void (await typeWell(["buildah", "rm", container], inRoot)));
+  const inspected = JSON.parse(await typeWell(["buildah", "inspect", container], inRoot)) as {
+    OCIv1: { config: { Entrypoint: string[] } };
+  };
+  const signalman = (...args: string[]) =>
+    type(["buildah", "run", container, "--", ...inspected.OCIv1.config.Entrypoint, ...args], inRoot);
+  expect((await signalman("--version")).stdout).toBe(`signalman ${version}\n`);
+  // Without the flags, there would be UnsafeRuntime too.
+  expect((await signalman("run", "--no-app", "--no-watcher")).stderr.match(/\[\w+\]$/gm)).toEqual(["[SettingConflict]"]);
+});
+
+test("the bill has every dependency, and nothing that an audit of the dependencies would miss", async () => {
+  type Packages = readonly { name: string; version: string }[];
+  const idsOf = (packages: Packages) => packages.map((it) => `${it.name}@${it.version}`);
+  const bill = JSON.parse(readFileSync(released("signalman-VERSION.cdx.json"), "utf8")) as { components: Packages };
+  const audited = idsOf(JSON.parse(await typeWell(["npm", "query", "--package-lock-only", ".prod"], inRoot)) as Packages);
+  expect(idsOf(bill.components)).toEqual(expect.arrayContaining(Object.entries(manifest.dependencies).map((it) => it.join("@"))));
+  expect(idsOf(bill.components).filter((it) => !audited.includes(it))).toEqual([]);
+  expect(audited).not.toContain(`vitest@${manifest.devDependencies.vitest}`);
+});
+
+test("the checksums hold", async () => {
+  const sums = released("SHA256SUMS");
+  expect((await typeWell(["sha256sum", "--check", sums], { folder: dirname(sums) })).match(/: OK$/gm)).toHaveLength(5);
+});
+
+test("actionlint finds nothing in the repository's workflows, or in those to copy", async () => {
+  expect(await type(["actionlint"], inRoot)).toEqual({ status: 0, stdout: "", stderr: "" });
+  const folder = emptyFolder();
+  const lint = (text: string) => {
+    writeFileSync(join(folder, "workflow.yaml"), text);
+    return type(["actionlint", "workflow.yaml"], { folder });
+  };
+  for (const example of exampleWorkflows) expect(await lint(example)).toMatchObject({ status: 0, stdout: "" });
+  expect((await lint(exampleWorkflows[0]!.replace("runs-on", "run-on"))).status).toBe(1);
+});
+
+test("npm version leaves the old number in no manifest and no example, and makes the tag that publishes", async () => {
+  const inClone = await clone();
+  await typeWell(["npm", "version", "99.0.0"], { ...inClone, path: [dirname(process.execPath)] });
+  const find = async (text: string, ...places: string[]) =>
+    await type(["git", "grep", "-wF", text, "release-99.0.0", "--", ...places], inClone);
+  expect(await find(version, "deploy", "README.md")).toEqual({ status: 1, stdout: "", stderr: "" });
+  expect(await find(`v${version}`, "docs")).toEqual({ status: 1, stdout: "", stderr: "" });
+});
+
+test("the workflow tags the source with the built program, also when it runs a second time", async () => {
+  const { jobs } = parse(readFileSync(join(root, ".github/workflows/release.yaml"), "utf8")) as {
+    jobs: { publish: { steps: { name?: string; run: string }[] } };
+  };
+  const { run } = jobs.publish.steps.find((it) => it.name === "Tag the built actions")!;
+  const origin = await clone();
+  for (const { folder } of [await clone(), await clone()]) {
+    await typeWell(["git", "remote", "set-url", "origin", origin.folder], { folder });
+    await typeWell(["ln", "-s", join(root, "release")], { folder });
+    await typeWell(["bash", "-ec", run], { folder, env: { VERSION: version } });
+  }
+  await typeWell(["git", "checkout", `v${version}`], origin);
+  const env = { INPUT_FILES: "deploy/example-notification.yaml", PATH: "" };
+  expect(await type([process.execPath, "scripts/action/check.ts"], { ...origin, env })).toMatchObject({ status: 0, stdout: "" });
+});
