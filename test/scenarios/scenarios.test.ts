@@ -28,7 +28,7 @@ describe("some scenario shows", () => {
     ["unknown", /GitRepoReady b unknown$/],
     ["Waiting for Fleet", /pending "Waiting for Fleet to apply this commit"/],
     ["progress, with who is offline", /pending "1\/2 clusters ready, 1 offline: c2"/],
-    ["progress, with who is updating and offline", /pending "0\/3 clusters ready, 2 updating, 1 offline: c3"/],
+    ["progress, with who is updating and offline", /pending "0\/3 clusters ready, 2 updating, 1 offline: c3: on c1, /],
     ["confirming", /pending "2\/2 clusters ready, confirming"/],
     ["Paused", /pending "Paused: 2 clusters keep what they have"/],
     ["No clusters match", /pending "No clusters match this GitRepo"/],

@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import type { FormerFields } from "../../src/core/delivery/storage/stored-history.ts";
 import { restoreStream, storeStream } from "../../src/core/delivery/storage/stored-stream.ts";
 import type { StreamState } from "../../src/core/delivery/stream/stream.ts";
+import { restoreMemory } from "../../src/core/rollout/stored-memory.ts";
 
 const folder = join(import.meta.dirname, "stored");
 
@@ -62,4 +63,16 @@ describe("the fields that 0.1.0 stored instead of the history", () => {
       expect(written).toEqual(expect.arrayContaining(forms));
     });
   });
+});
+
+test.each(readdirSync(folder))("every rollout that %s remembered is read, with its deadlines", (file) => {
+  const texts = textsOf(file).flatMap((it) => restoreStream(it)?.rolloutMemory.split("\n").filter(Boolean) ?? []);
+  expect(texts.length).toBeGreaterThan(3);
+  for (const text of texts) {
+    const { key, startedMs, changed, held, troubles } = JSON.parse(text) as Record<string, unknown>;
+    const memory = restoreMemory(text);
+    expect(memory).toMatchObject({ key, startedMs, isChangedEverywhere: changed, hasHeld: held });
+    for (const [uid, [brokenMs, errorMs]] of Object.entries(troubles as Record<string, (number | null)[]>))
+      expect(memory?.troubles.get(uid)).toMatchObject({ brokenMs, errorMs: errorMs ?? Infinity });
+  }
 });

@@ -23,8 +23,8 @@ export function progress(rollout: MessageRollout): Sentence {
   const { clusters, waitingFor } = rollout;
   const has = (code: ReasonCode) => waitingFor.some((it) => it.code === code);
   const isAllReady = clusters.total > 0 && clusters.ready === clusters.total;
-  const cause = waitingFor.map(causeOf).find((it) => it !== "");
-  const why = cause === undefined ? {} : { reason: cause };
+  const cause = waitingFor.find((it) => causeOf(it) !== "");
+  const why = cause === undefined ? {} : { reason: causeOf(cause) };
   if (isAllReady && isConfirming(rollout)) return { head: `${countReady(rollout)}, confirming` };
   if (has("BranchAndRevision"))
     return { head: "The GitRepo sets both branch and revision, so what runs is not known; set only one" };
@@ -38,7 +38,7 @@ export function progress(rollout: MessageRollout): Sentence {
   if (clusters.paused > 0 && clusters.ready + clusters.paused === clusters.total) return { head: paused(clusters.paused) };
   // The names of offline or paused clusters would seem to belong to another cluster's error.
   const isMixed = cause !== undefined && clusters.offline + clusters.paused > 0;
-  return { ...clusterGroups(rollout), ...why, ...(isMixed && { names: [] }) };
+  return { ...clusterGroups(rollout), ...why, ...(isMixed && { reason: `on ${oneLine(cause.cluster)}, ${causeOf(cause)}` }) };
 }
 
 /** `31/40 clusters ready`. */

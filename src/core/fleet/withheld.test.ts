@@ -1,0 +1,33 @@
+import { expect, test } from "vitest";
+import { withheldOf } from "./withheld.ts";
+
+const spec = { targetCustomizationMode: "FirstMatch" };
+const summary = (count: number, waiting: readonly string[]) => ({
+  desiredReady: count,
+  ready: count - waiting.length,
+  waitApplied: waiting.length,
+  nonReadyResources: waiting.map((name) => ({ name, bundleState: "WaitApplied" })),
+});
+const partition = (name: string, ...waiting: string[]) => ({ name, count: 2, summary: summary(2, waiting) });
+
+test.each([
+  ["stopped at the first", [["a"], ["b"], ["c"]], 0, { partition: "p0", clusters: ["b", "c"], isComplete: true }],
+  ["stopped at the second", [[], ["b"], ["c"]], 0, { partition: "p1", clusters: ["c"], isComplete: true }],
+  ["one may be unavailable", [["a"], ["b"], ["c"]], 1, { partition: "p1", clusters: ["c"], isComplete: true }],
+  ["stopped at the last", [[], [], ["c"]], 0, null],
+  ["nothing is new behind the stop", [["a"], [], []], 0, null],
+])("partitions: %s", (...[, waiting, maxUnavailablePartitions, withheld]) => {
+  const partitions = waiting.map((it, index) => partition(`p${index}`, ...it));
+  const status = { partitions, maxUnavailablePartitions, unavailablePartitions: maxUnavailablePartitions + 1 };
+  expect(withheldOf({ spec, status })).toEqual(withheld);
+});
+
+test("before 0.16, clusters behind the stop may wait although they are counted as ready", () => {
+  const status = { partitions: [partition("staging"), partition("prod")], unavailablePartitions: 1 };
+  expect(withheldOf({ spec: {}, status })).toEqual({ partition: "staging", clusters: [], isComplete: false });
+});
+
+test("a cluster in no partition waits although Fleet has not stopped", () => {
+  const status = { partitions: [partition("staging", "a")], summary: summary(3, ["a", "z"]) };
+  expect(withheldOf({ spec, status })).toEqual({ partition: "", clusters: ["z"], isComplete: true });
+});
