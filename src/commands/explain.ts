@@ -1,21 +1,22 @@
 import { parseSourceName } from "../core/fleet/helm-op.ts";
-import { timingDefaults } from "../core/notification/defaults.ts";
-import { judge } from "../core/rollout/judge.ts";
+import type { Rule } from "../core/notification/rule.ts";
+import { KubernetesError } from "../kubernetes/kubernetes-error.ts";
 import { systemClock } from "../clock/system-clock.ts";
 import { readSettings, type Settings } from "../settings/settings.ts";
 import { printSettings } from "../settings/print-settings.ts";
 import { clusterProblem } from "./cluster-problem.ts";
 import { Connections } from "./connections.ts";
 import { explainRules } from "./explain/explain-rules.ts";
-import { explanation, explanationJson } from "./explain/explanation.ts";
+import { explanations, rolloutJson } from "./explain/explanation.ts";
 import { rulesJson, rulesText } from "./explain/rules-text.ts";
+import { overall, verdictsOf } from "./explain/verdicts.ts";
 import type { Invocation } from "./invocation.ts";
 import { LiveCluster } from "./live-cluster.ts";
 
 /**
- * `explain NS/GITREPO`, or `explain NS/helmop/NAME`: shows whether the commit is deployed. If not, shows which part of the rule
+ * `explain NS/GITREPO`, or `explain NS/helmop/NAME`: shows whether the commit is deployed, in each target. If not, shows which part of the rule
  * is not met, for which bundle and cluster, and since when. Uses the judge of `run`, with the cluster's current state and the
- * state that `run` stored. Exit codes: 0 deployed; 1 not (yet) deployed; 2 wrong usage.
+ * state that `run` stored. Exit codes: 0 deployed everywhere; 1 not (yet) deployed; 2 wrong usage.
  *
  * With `--notifications`: shows what is sent for the GitRepo, and where each field comes from.
  * Exit codes: 0 success; 1 a Notification has a problem; 2 wrong usage.
@@ -57,19 +58,46 @@ interface Answer {
 }
 
 /** Is the commit deployed? */
-async function deployment({ namespace, name, settings, connections }: Asked, signal: AbortSignal): Promise<Answer> {
+async function deployment(asked: Asked, signal: AbortSignal): Promise<Answer> {
+  const { namespace, name, settings, connections } = asked;
   const client = await connections.kubernetes();
   const cluster = await LiveCluster.look(client, { checkinIntervalMs: settings.agentCheckinIntervalMs, signal });
   const now = systemClock.now();
   const live = cluster.gitRepo({ namespace, name }, now);
-  // The start of the hold is not stored, so a rollout that only waits for the hold counts as deployed.
-  const timing = { ...timingDefaults, settleMs: 0 };
-  const { rollout } = judge({ ...live, timing, modified: "failure" }, now);
-  const text =
-    settings.explainOutput === "json"
-      ? explanationJson(rollout)
-      : explanation(rollout, { now, isRemembered: live.isRemembered, hasRun: live.isRemembered && live.memory.hasHeld });
-  return { text, isOk: rollout.phase === "ready" };
+  const { rules, remarks } = await rulesInForce(asked, signal);
+  const verdicts = verdictsOf(rules, { cluster, live, now });
+  const whole = overall(verdicts, { cluster, live, now });
+  const isOk = whole.phase === "ready";
+  if (settings.explainOutput === "json") {
+    const targets = verdicts.map(({ rollout, notifications }) => ({
+      target: rollout.target,
+      notifications,
+      ...rolloutJson(rollout),
+    }));
+    const json = { gitRepo: { namespace, name }, ...rolloutJson(whole), targets, remarks };
+    return { text: `${JSON.stringify(json, null, 2)}\n`, isOk };
+  }
+  const text = explanations(verdicts, { now, isRemembered: live.isRemembered });
+  return { text: [text, ...remarks.map((it) => `${it}\n`)].join(""), isOk };
+}
+
+/** The rules by which `run` judges the GitRepo. There are none before Signalman is installed. */
+async function rulesInForce(
+  { namespace, name, settings, connections }: Asked,
+  signal: AbortSignal,
+): Promise<{ rules: readonly Rule[]; remarks: readonly string[] }> {
+  try {
+    const { rules } = await explainRules(
+      await connections.kubernetes(),
+      { namespace, name, grants: settings.repositoryPolicy },
+      signal,
+    );
+    return { rules: rules.map((it) => it.rule).filter((it) => !it.suspended), remarks: [] };
+  } catch (error) {
+    if (!(error instanceof KubernetesError)) throw error;
+    const remark = `This is judged without targets and with the default settings, because the Notifications cannot be read: ${clusterProblem(error)}`;
+    return { rules: [], remarks: error.reason === "KindMissing" ? [] : [remark] };
+  }
 }
 
 /** Explains which messages are sent for the GitRepo. */

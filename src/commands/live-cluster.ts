@@ -3,7 +3,7 @@ import type { StreamState } from "../core/delivery/stream/stream.ts";
 import { type GitRepoView, Inventory } from "../core/fleet/inventory.ts";
 import { project } from "../core/fleet/project.ts";
 import type { RolloutMemory } from "../core/rollout/memory.ts";
-import { restoreMemory } from "../core/rollout/stored-memory.ts";
+import { memoryAmong } from "../core/state/restored-memory.ts";
 import { newMemory, track } from "../core/rollout/track.ts";
 import type { KubernetesClient } from "../kubernetes/client.ts";
 import { fromDeliveryObject } from "../kubernetes/delivery-object.ts";
@@ -30,7 +30,7 @@ export class LiveCluster {
   /** By key. */
   readonly #streams: ReadonlyMap<string, StreamState>;
 
-  private constructor(inventory: Inventory, deliveries: readonly KubernetesObject[]) {
+  constructor(inventory: Inventory, deliveries: readonly KubernetesObject[]) {
     this.inventory = inventory;
     this.deliveries = deliveries;
     const streams = deliveries
@@ -68,7 +68,7 @@ export class LiveCluster {
     const gitRepo = this.inventory.gitRepo(namespace, name);
     const view = gitRepo === null ? null : this.inventory.view(gitRepo.uid);
     if (view === null) throw new MissingGitRepoError({ namespace, name }, this.inventory.gitRepos());
-    const stored = this.#storedMemory(view.gitRepo.uid);
+    const stored = memoryAmong(this.streams, view.gitRepo.uid);
     const memory = stored ?? newMemory();
     track(memory, view, now);
     return { view, memory, isRemembered: stored !== null };
@@ -79,10 +79,7 @@ export class LiveCluster {
     return this.#streams.get(key) ?? null;
   }
 
-  #storedMemory(gitRepoUid: string): RolloutMemory | null {
-    for (const stream of this.#streams.values()) {
-      if (stream.gitRepoUid === gitRepoUid && stream.rolloutMemory !== "") return restoreMemory(stream.rolloutMemory);
-    }
-    return null;
+  get streams(): readonly StreamState[] {
+    return [...this.#streams.values()];
   }
 }

@@ -93,9 +93,9 @@ test("a selected HelmOp is reported as deployed, failed, drifted, downgraded and
   await told(": 1.2.3 deployed to 2/2 clusters");
   await helmOp.deploy({ version: "1.3.0-rc.1", error: 'Deployment.apps "web" is invalid' });
   await told("1.3.0-rc.1 failed");
-  const waiting = await explained(`${namespace}/HelmOps/shop`);
-  expect(waiting).toContain("fleet-default/helmop/shop  1.3.0-rc.1\n  not deployed yet; clusters: 0/2 ready");
-  expect(waiting).toContain('C  shop on berlin: the agent cannot apply the new content: Deployment.apps "web" is invalid');
+  const failed = await explained(`${namespace}/HelmOps/shop`);
+  expect(failed).toContain("fleet-default/helmop/shop  1.3.0-rc.1\n  failed; clusters: 0/2 ready");
+  expect(failed).toContain('shop on berlin: Deployment.apps "web" is invalid');
   await helmOp.deploy({ version: "1.2.4" });
   await told(": 1.2.4 deployed to 2/2 clusters");
   await helmOp.drift();

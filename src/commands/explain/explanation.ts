@@ -3,6 +3,7 @@ import { errorLine } from "../../core/message/error-text.ts";
 import { isoTime } from "../../core/message/event-document.ts";
 import { reasonSentence } from "../../core/rollout/reason-sentence.ts";
 import type { Reason, ReasonCode, Rollout } from "../../core/rollout/rollout.ts";
+import type { Verdict } from "./verdicts.ts";
 
 /** Facts about the rollout that the judgement does not hold. */
 export interface Explained {
@@ -13,16 +14,28 @@ export interface Explained {
   readonly hasRun: boolean;
 }
 
+/** One paragraph for each verdict. It names the Notifications only if they do not all say the same. */
+export function explanations(verdicts: readonly Verdict[], known: Omit<Explained, "hasRun">): string {
+  const namesIn = (some: readonly Verdict[]) => [...new Set(some.flatMap((it) => it.notifications))];
+  const byText = Map.groupBy(verdicts, ({ rollout, hasRun }) => explanation(rollout, { ...known, hasRun }));
+  const paragraphs = [...byText].map(([text, same]) => {
+    const names = namesIn(same);
+    return names.length === namesIn(verdicts).length ? text : `${text}  judged by ${names.join(", ")}\n`;
+  });
+  return paragraphs.join("\n");
+}
+
 /**
  * The judgement as text: the verdict, the cluster counts, and each unmet condition with its part of the rule. A failure is not
  * repeated under "waits for".
  */
 export function explanation(rollout: Rollout, explained: Explained): string {
-  const { gitRepo, key, failure, waitingFor, startedMs } = rollout;
+  const { gitRepo, target, key, failure, waitingFor, startedMs } = rollout;
   const { now, isRemembered } = explained;
   const since = startedMs < now ? `; since ${duration(now - startedMs)}` : "";
+  const subject = `${gitRepo.namespace}/${gitRepo.name}${target === "" ? "" : ` (${target})`}`;
   const lines = [
-    `${gitRepo.namespace}/${gitRepo.name}  ${key.commit === "" ? rewordForHelmOp(gitRepo.name, "(no commit yet)") : key.commit}`,
+    `${subject}  ${key.commit === "" ? rewordForHelmOp(gitRepo.name, "(no commit yet)") : key.commit}`,
     ...unreadable(rollout, now),
     `  ${verdict(rollout, explained)}; clusters: ${countsOf(rollout)}${since}`,
   ];
@@ -51,7 +64,7 @@ function unreadable({ gitRepo: { name, gitPolling, gitPollingMs } }: Rollout, no
 function verdict({ phase, waitingFor }: Rollout, { hasRun }: Explained): string {
   if (phase === "ready") return "deployed";
   const hasDrifted = waitingFor.length > 0 && waitingFor.every((it) => it.code === "Modified");
-  if (hasDrifted) return "deployed, and changed on the clusters since";
+  if (hasDrifted && (hasRun || phase !== "failed")) return "deployed, and changed on the clusters since";
   if (hasRun) return phase === "failed" ? "deployed, and failed since" : "deployed, but currently unhealthy";
   return phase === "failed" ? "failed" : "not deployed yet";
 }
@@ -88,18 +101,9 @@ function duration(ms: number): string {
   return seconds < 172_800 ? `${Math.round(seconds / 3_600)} h` : `${Math.round(seconds / 86_400)} d`;
 }
 
-/** The explanation as one JSON object. */
-export function explanationJson({
-  gitRepo: { namespace, name },
-  key,
-  phase,
-  clusters,
-  failure,
-  waitingFor,
-  startedMs,
-}: Rollout): string {
-  const json = {
-    gitRepo: { namespace, name },
+/** A verdict as it stands in the JSON output. */
+export function rolloutJson({ key, phase, clusters, failure, waitingFor, startedMs }: Rollout): object {
+  return {
     commit: key.commit,
     phase,
     startedTime: isoTime(startedMs),
@@ -111,5 +115,4 @@ export function explanationJson({
       sinceTime: isoTime(sinceMs),
     })),
   };
-  return `${JSON.stringify(json, null, 2)}\n`;
 }

@@ -1,10 +1,6 @@
-import { ClusterClaims } from "../../core/state/cluster-claims.ts";
 import type { Notification } from "../../core/notification/notification.ts";
 import { knownPolicy } from "../../core/notification/repository-policy.ts";
 import { resolveRules } from "../../core/notification/resolve.ts";
-import type { Rule } from "../../core/notification/rule.ts";
-import { judgeTargets } from "../../core/rollout/judge.ts";
-import type { Division } from "../../core/rollout/scope.ts";
 import type { Rollout, RolloutPhase } from "../../core/rollout/rollout.ts";
 import { systemClock } from "../../clock/system-clock.ts";
 import { GitHubRepositoryHost } from "../../github/repository-host.ts";
@@ -13,7 +9,8 @@ import { Installation } from "../../kubernetes/installation.ts";
 import type { Settings } from "../../settings/settings.ts";
 import { assumedSite } from "../assumed-site.ts";
 import type { Connections } from "../connections.ts";
-import { LiveCluster, type LiveGitRepo } from "../live-cluster.ts";
+import { LiveCluster } from "../live-cluster.ts";
+import { liveRollout } from "../live-rollout.ts";
 import { isGrouping } from "../../core/group/repository-group.ts";
 import { asGroup } from "./as-group.ts";
 import { type LiveEvent, phaseOfEvent } from "./live-events.ts";
@@ -57,10 +54,9 @@ export async function liveTrials(
         ]
       : [],
   );
-  const claims = new ClusterClaims();
   const trials: Trial[] = [];
   for (const rule of rules) {
-    const rollout = judged(rule, { live, cluster, claims, now });
+    const rollout = liveRollout(rule, { live, cluster, now });
     const key = streamKeyOf(rule, { event, gitRepo });
     const single = await liveMessage({ rule, rollout, event, stream: cluster.stream(key), host, now }, signal);
     if (single.unknown !== "") remarks.add(`history and pull requests are left out: ${single.unknown}`);
@@ -72,27 +68,6 @@ export async function liveTrials(
   const installation = new Installation(await clusterUid(client, signal));
   for (const delivery of cluster.deliveries) installation.learnFrom(delivery);
   return { trials, problems, remarks: [...remarks], clusterUid: installation.id };
-}
-
-interface Judged {
-  readonly live: LiveGitRepo;
-  readonly cluster: LiveCluster;
-  readonly claims: ClusterClaims;
-  readonly now: number;
-}
-
-function judged({ targets, target }: Rule, { live, cluster, claims, now }: Judged): Rollout {
-  const division: Division = {
-    ...live,
-    // The start of the hold is not stored, so a rollout that only waits for the hold counts as deployed.
-    targets: targets.targets.map(({ name, timing, ...standards }) => {
-      return { ...standards, target: name, timing: { ...timing, settleMs: 0 } };
-    }),
-    claimOn: (deployment) => claims.claimOn(targets, { deployment, inventory: cluster.inventory }, now),
-  };
-  const judgement = judgeTargets(division, now).get(target);
-  if (judgement === undefined) throw new Error(`target "${target}" is not in the rule's target set`);
-  return judgement.rollout;
 }
 
 const shown: Readonly<Record<RolloutPhase, string>> = { ready: "deployed", deploying: "still deploying", failed: "failed" };

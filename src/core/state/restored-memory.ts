@@ -1,4 +1,5 @@
 import type { CoreState } from "./core-state.ts";
+import type { StreamState } from "../delivery/stream/stream.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 import { memoryIn } from "../group/member-memories.ts";
 import { isOfGroup } from "../group/repository-group.ts";
@@ -7,15 +8,17 @@ import { restoreMemory } from "../rollout/stored-memory.ts";
 import type { RolloutMemory } from "../rollout/track.ts";
 import { streamsOf } from "./streams-of.ts";
 
-/**
- * The stored memory of a GitRepo's rollout, even of a deleted GitRepo. An orphan's copy may be older, so it is the last choice.
- */
+/** The stored memory of a GitRepo's rollout, even of a deleted GitRepo. */
 export function restoredMemory(
   state: CoreState,
   gitRepo: Pick<GitRepoRecord, "uid" | "namespace" | "name" | "repo">,
 ): RolloutMemory | null {
-  const { uid } = gitRepo;
-  const streams = streamsOf(state.delivery, [gitRepo]).filter(
+  return memoryAmong(streamsOf(state.delivery, [gitRepo]), gitRepo.uid);
+}
+
+/** Finds a GitRepo's memory in its own streams or in its group's. An orphan's copy may be older, so it is the last choice. */
+export function memoryAmong(all: readonly StreamState[], uid: string): RolloutMemory | null {
+  const streams = all.filter(
     ({ rolloutMemory, gitRepoUid, identity }) => rolloutMemory !== "" && (gitRepoUid === uid || isOfGroup(identity)),
   );
   const found = streams.flatMap(({ gitRepoUid, rolloutMemory, repo, orphanedFor }) => {

@@ -1,0 +1,51 @@
+import { nameOf } from "../../core/notification/context-conflicts.ts";
+import { timingDefaults } from "../../core/notification/defaults.ts";
+import type { Rule } from "../../core/notification/rule.ts";
+import { judge } from "../../core/rollout/judge.ts";
+import type { Rollout } from "../../core/rollout/rollout.ts";
+import { liveRollout, type Snapshot, storedOutcome } from "../live-rollout.ts";
+
+/** The verdict on the clusters of one target. */
+export interface Verdict {
+  readonly rollout: Rollout;
+  /** The Notifications that judge like this; empty if none selects the GitRepo. */
+  readonly notifications: readonly string[];
+  /** The commit was deployed there at some time, even if it is unhealthy now. */
+  readonly hasRun: boolean;
+}
+
+/** One verdict for each target that has clusters. Notifications with the same targets and settings share their verdicts. */
+export function verdictsOf(rules: readonly Rule[], snapshot: Snapshot): readonly Verdict[] {
+  const { live, cluster } = snapshot;
+  if (rules.length === 0) return [{ rollout: byDefaults(snapshot), notifications: [], hasRun: false }];
+  const alike = Map.groupBy(rules, (it) => JSON.stringify([it.targets.key, it.target]));
+  const verdicts = [...alike.values()].map((same): Verdict => {
+    // A destination that has sent nothing about the commit may have stored nothing about it.
+    const rollout = worstOf(same.map((it) => liveRollout(it, snapshot)));
+    const outcomes = new Set(same.map((it) => storedOutcome(it, rollout, cluster)));
+    const notifications = [...new Set(same.map((it) => nameOf(it.notification)))];
+    return { rollout, notifications, hasRun: outcomes.has("ran") || outcomes.has("ill") };
+  });
+  const occupied = verdicts.filter(({ rollout }) =>
+    live.view.bundleDeployments.size === 0 ? rollout.target === "" : rollout.clusters.total > 0,
+  );
+  return occupied.length > 0 ? occupied : verdicts;
+}
+
+/** The GitRepo as a whole: the worst verdict, with the counts of all clusters. */
+export function overall(verdicts: readonly Verdict[], snapshot: Snapshot): Rollout {
+  const worst = worstOf(verdicts.map((it) => it.rollout));
+  const { clusters } = byDefaults(snapshot);
+  return worst.clusters.total === clusters.total ? worst : { ...worst, clusters };
+}
+
+const badness = { ready: 0, deploying: 1, failed: 2 } as const;
+
+function worstOf(rollouts: readonly Rollout[]): Rollout {
+  return rollouts.reduce((worst, it) => (badness[it.phase] > badness[worst.phase] ? it : worst));
+}
+
+/** Nobody has watched the hold, so a rollout that only waits for it counts as deployed. */
+function byDefaults({ live, now }: Snapshot): Rollout {
+  return judge({ ...live, timing: { ...timingDefaults, settleMs: 0 }, modified: "failure" }, now).rollout;
+}

@@ -1,0 +1,63 @@
+import type { SeenCommit } from "../core/delivery/stream/rollout-history.ts";
+import { streamKey } from "../core/delivery/stream/stream.ts";
+import { limits } from "../core/limits.ts";
+import type { Rule } from "../core/notification/rule.ts";
+import { judgeTargets } from "../core/rollout/judge.ts";
+import type { Rollout } from "../core/rollout/rollout.ts";
+import type { Division } from "../core/rollout/scope.ts";
+import { ClusterClaims } from "../core/state/cluster-claims.ts";
+import type { LiveCluster, LiveGitRepo } from "./live-cluster.ts";
+
+/** One GitRepo in a snapshot of the cluster. */
+export interface Snapshot {
+  readonly cluster: LiveCluster;
+  readonly live: LiveGitRepo;
+  readonly now: number;
+}
+
+/**
+ * The verdict of `run` for one rule: its judge, with the rule's targets and settings. `run` does not store when the hold began,
+ * or when a young problem began. The outcome in the rule's stream stands in for these times.
+ */
+export function liveRollout(rule: Rule, snapshot: Snapshot): Rollout {
+  const rollout = judged(rule, snapshot, { holds: false });
+  const outcome = storedOutcome(rule, rollout, snapshot.cluster);
+  if (rollout.phase === "ready" && outcome === "open" && snapshot.now < lastChangeMs(rule, snapshot) + rule.timing.settleMs)
+    return judged(rule, snapshot, { holds: true });
+  if (rollout.phase !== "deploying" || (outcome !== "failed" && outcome !== "ill")) return rollout;
+  const aged = judged(rule, { ...snapshot, now: snapshot.now + limits.storedSinceMs }, { holds: false });
+  return aged.phase === "failed" ? aged : rollout;
+}
+
+/** What `run` last stored about the rollout's commit for this rule; null if nothing. */
+export function storedOutcome(rule: Rule, { gitRepo, key }: Rollout, cluster: LiveCluster): SeenCommit["outcome"] | null {
+  const stream = cluster.stream(
+    streamKey({ ...rule, gitRepoNamespace: gitRepo.namespace, gitRepoName: gitRepo.name, subject: "" }),
+  );
+  const turn = stream?.history.turns.at(-1);
+  return turn?.commit === key.commit ? turn.outcome : null;
+}
+
+function judged(rule: Rule, snapshot: Snapshot, { holds }: { holds: boolean }): Rollout {
+  const targets = rule.targets.targets.map((it) => ({
+    ...it,
+    target: it.name,
+    timing: holds ? it.timing : { ...it.timing, settleMs: 0 },
+  }));
+  const judgement = judgeTargets({ ...snapshot.live, targets, claimOn: claimsOf(rule, snapshot) }, snapshot.now).get(rule.target);
+  if (judgement === undefined) throw new Error(`target "${rule.target}" is not in the rule's target set`);
+  return judgement.rollout;
+}
+
+/** The hold cannot have begun before the rollout, or before the target's agents last reported. */
+function lastChangeMs(rule: Rule, snapshot: Snapshot): number {
+  const { view, memory } = snapshot.live;
+  const claimOn = claimsOf(rule, snapshot);
+  const own = [...view.bundleDeployments.values()].filter((it) => claimOn(it)?.target === rule.target);
+  return own.reduce((newestMs, it) => Math.max(newestMs, it.reportedMs), memory.startedMs);
+}
+
+function claimsOf({ targets }: Rule, { cluster: { inventory }, now }: Snapshot): Division["claimOn"] {
+  const claims = new ClusterClaims();
+  return (deployment) => claims.claimOn(targets, { deployment, inventory }, now);
+}
