@@ -23,6 +23,14 @@ describe("a recording has no Secrets and no contents", () => {
 
   test.each([
     ["BundleDeployment", { deploymentID: "d", options: { helm: {} }, stagedOptions: {} }, { deploymentID: "d" }],
+    [
+      "BundleDeployment",
+      {
+        helmChartOptions: {},
+        options: { helm: { repo: "oci://me:x@example.com/shop", version: "1.0.0", values: { password: "x" } } },
+      },
+      { helmChartOptions: {}, options: { helm: { repo: "oci://example.com/shop", version: "1.0.0" } } },
+    ],
     ["Job", { backoffLimit: 0, template: { spec: { containers: [] } } }, { backoffLimit: 0 }],
     ["Cluster", { paused: true, templateValues: { token: "x" } }, { paused: true }],
   ])("%s %j", (kind, spec, stripped) => {

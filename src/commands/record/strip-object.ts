@@ -1,3 +1,4 @@
+import { objectOf } from "../../core/fleet/raw-value.ts";
 import { addressWithoutCredentials } from "../../core/fleet/without-credentials.ts";
 
 /**
@@ -44,8 +45,9 @@ function stripSpec(kind: string | undefined, spec: Record<string, unknown>): Rec
       };
     }
     case "BundleDeployment": {
-      const { options: _, stagedOptions: __, ...kept } = spec;
-      return kept;
+      const { options, stagedOptions: _, ...kept } = spec;
+      if (spec["helmChartOptions"] === undefined) return kept;
+      return { ...kept, options: { helm: chart(objectOf(options)["helm"]) } };
     }
     case "Job": {
       const { template: _, ...kept } = spec;

@@ -2,6 +2,7 @@ import { readFile } from "node:fs/promises";
 import { promisify } from "node:util";
 import { gunzip } from "node:zlib";
 import { z } from "zod";
+import { withHelmOpCharts } from "./helm-op-charts.ts";
 
 const commit = z.looseObject({
   sha: z.string(),
@@ -53,7 +54,7 @@ export async function readRecording(file: string): Promise<Recording> {
     );
   const changes = lines.map(({ value }): Partial<RecordedChange> => value).filter(isChange);
   const startedMs = Date.parse(first.data.started ?? "");
-  return { meta: first.data, startedMs: Number.isNaN(startedMs) ? 0 : startedMs, changes };
+  return { meta: first.data, startedMs: Number.isNaN(startedMs) ? 0 : startedMs, changes: withHelmOpCharts(changes) };
 }
 
 /** Reads `--commits FILE`: JSON lines `{sha, parents, message, pullRequest?}`. */

@@ -54,6 +54,13 @@ describe("a HelmOp as the core sees it", () => {
     expect([commit, pollingCommit, accepted?.status]).toEqual(["1.2.3", "9.9.9", "False"]);
   });
 
+  test("it belongs to the shard of its Bundle, which gets only spec.labels", () => {
+    const labels = { "fleet.cattle.io/shard-ref": "east" };
+    const helmOp = { kind: "HelmOp", metadata: { ...metadata, labels } };
+    expect(project({ ...helmOp, spec: {} })).toMatchObject({ shard: "" });
+    expect(project({ ...helmOp, spec: { labels } })).toMatchObject({ shard: "east" });
+  });
+
   test("without any version, the reason is given", () => {
     expect(helmOp({ repo: oci }, { conditions: [refusal] }).gitPolling?.message).toBe(refusal.message);
     expect(helmOp({ repo: oci }).gitPolling?.message).toMatch(

@@ -8,11 +8,16 @@ import type { FleetKind, FleetObjectKind } from "./record.ts";
 const prefix = "helmop/";
 /** No real version is longer. */
 const versionMax = 64;
+const listedVersionsMax = 4;
 
 /** Rewords a sentence about a GitRepo ("commit" becomes "version") if the record is a HelmOp. */
 export function rewordForHelmOp(recordName: string, sentence: string): string {
   if (helmOpNameOf(recordName) === null) return sentence;
   return sentence
+    .replace(
+      /(?:the GitRepo's b|B)undles stay in another shard.*sync/,
+      "the Bundle is not seen: it was deleted, or is in another shard",
+    )
     .replace(
       /Fleet has made no Job for the commit|the Job that applies the commit was not seen to end/,
       "Fleet has made no Bundle with the version",
@@ -63,18 +68,35 @@ export interface Chart {
   readonly version: string;
   /** False if it is left to Fleet to find the version. */
   readonly isExact: boolean;
+  readonly isTarball: boolean;
 }
 
 /** The chart of `spec.helm`. A tarball's version is only in its file name, so its address changes and is left out of `name`. */
 export function chartOf(helm: RawObject): Chart {
   const [repo, chart] = [urlOf(helm["repo"]).replace(/\/+$/, ""), urlOf(helm["chart"])];
   const [, name, version] = /([^/]+?)(?:-(v?\d+\.\d[^/]*))?\.tgz$/i.exec(chart) ?? [];
-  if (name !== undefined) return { name, version: version ?? name, isExact: true };
+  if (name !== undefined) return { name, version: version ?? name, isExact: true, isTarball: true };
   const written = nameOf(helm["version"]);
-  return { name: [repo, chart].filter((it) => it !== "").join(" "), version: written, isExact: isVersion(written) };
+  return {
+    name: [repo, chart].filter((it) => it !== "").join(" "),
+    version: written,
+    isExact: isExact(written),
+    isTarball: false,
+  };
 }
 
 /** True for "1.2.3" and "v1.2.3-rc.1", and not for "1.x" or ">= 1". */
-export function isVersion(text: string): boolean {
+function isExact(text: string): boolean {
   return text.length <= versionMax && /^v?\d+\.\d+\.\d+(?:[-+][-+.0-9a-z]+)?$/i.test(text);
+}
+
+/** `1.0.0, 1.1.0`: the versions of a set of clusters, in the place of one commit. */
+export function versionsText(versions: ReadonlySet<string>): string {
+  const listed = [...versions].toSorted().slice(0, listedVersionsMax).join(", ");
+  return versions.size > listedVersionsMax ? `${listed} and ${versions.size - listedVersionsMax} more` : listed;
+}
+
+/** True for a version, a range or a list of them. Unlike a SHA, such a text must not be shortened. */
+export function isVersion(text: string): boolean {
+  return text.length <= listedVersionsMax * versionMax && /^[v*^~<>=!, ]*\d+[., ][-+.,*^~<>=!| 0-9a-z]+$/i.test(text);
 }

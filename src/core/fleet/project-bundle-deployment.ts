@@ -2,6 +2,7 @@ import { conditionOf } from "./condition.ts";
 import { helmOpNameOf, sourceNameOf } from "./helm-op.ts";
 import { patchedFields } from "./patched-fields.ts";
 import { readMetadata } from "./metadata.ts";
+import { clusterVersionOf } from "./project-helm-op.ts";
 import { type RawObject, flagOf, listOf, messageOf, nameOf, objectOf, timeMsOf } from "./raw-value.ts";
 import type { BundleDeploymentRecord } from "./record.ts";
 
@@ -28,6 +29,7 @@ export function projectBundleDeployment(object: RawObject): BundleDeploymentReco
     clusterName: nameOf(labels["fleet.cattle.io/cluster"]),
     // A target may have another version of the chart than its HelmOp.
     commit: isOfHelmOp ? null : nameOf(labels["fleet.cattle.io/commit"]),
+    ...(isOfHelmOp && clusterVersionOf(spec)),
     contentName: nameOf(labels["fleet.cattle.io/content-name"]),
     contentIsManifest:
       !isOfHelmOp && !flagOf(spec["ociContents"]) && Object.keys(objectOf(spec["helmChartOptions"])).length === 0,

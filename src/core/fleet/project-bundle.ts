@@ -1,6 +1,7 @@
 import { conditionOf } from "./condition.ts";
-import { chartOf, helmOpNameOf, sourceNameOf } from "./helm-op.ts";
+import { helmOpNameOf, sourceNameOf } from "./helm-op.ts";
 import { readMetadata } from "./metadata.ts";
+import { bundleVersionOf } from "./project-helm-op.ts";
 import { type RawObject, flagOf, nameOf, numberOf, objectOf } from "./raw-value.ts";
 import type { BundleRecord } from "./record.ts";
 import { withheldOf } from "./withheld.ts";
@@ -19,10 +20,9 @@ export function projectBundle(object: RawObject): BundleRecord | null {
     namespace: metadata.namespace,
     name: metadata.name,
     gitRepoName,
-    commit:
-      helmOpNameOf(gitRepoName) === null
-        ? nameOf(metadata.labels["fleet.cattle.io/commit"])
-        : chartOf(objectOf(spec["helm"])).version || null,
+    ...(helmOpNameOf(gitRepoName) === null
+      ? { commit: nameOf(metadata.labels["fleet.cattle.io/commit"]) }
+      : bundleVersionOf(spec)),
     deleting: metadata.deleting,
     generation: metadata.generation,
     observedGeneration: numberOf(status["observedGeneration"]),

@@ -92,6 +92,8 @@ export interface BundleRecord {
   readonly gitRepoName: string;
   /** Label `fleet.cattle.io/commit`, or the chart's version. null: it names no version, and matches any that its HelmOp shows. */
   readonly commit: string | null;
+  /** Set if a HelmOp's Bundle has a range in place of a version. */
+  readonly awaitsVersion?: true;
   readonly deleting: boolean;
   readonly generation: number;
   readonly observedGeneration: number;
@@ -119,6 +121,8 @@ export interface BundleDeploymentRecord {
   readonly clusterName: string;
   /** See `BundleRecord.commit`. */
   readonly commit: string | null;
+  /** For a HelmOp: the version that the cluster was given, or a range that only its agent resolves. */
+  readonly chartVersion?: string;
   /** Label `fleet.cattle.io/content-name`; "" on Fleet 0.13. */
   readonly contentName: string;
   /** OCI and HelmOps contents are not named by a manifest id, so W4's check does not apply to them. */

@@ -28,6 +28,7 @@ export function progress(rollout: MessageRollout): Sentence {
   if (isAllReady && isConfirming(rollout)) return { head: `${countReady(rollout)}, confirming` };
   if (has("BranchAndRevision"))
     return { head: "The GitRepo sets both branch and revision, so what runs is not known; set only one" };
+  if (has("AwaitingVersion")) return { head: "Waiting for Fleet's next poll to choose a version of the chart" };
   if (has("BundlesElsewhere")) return { head: "Bundles stay in another shard until the next commit or forced sync" };
   if (!rollout.applied && !(isConfirming(rollout) && waitingFor.length > 0))
     return { head: "Waiting for Fleet to apply this commit", ...(has("NotAccepted") && why) };

@@ -206,7 +206,7 @@ function messageOf(
       event,
       target: rule.target,
       gitRepo: view.gitRepo,
-      key: memory.key,
+      key: memory.key && { ...memory.key, commit: deployment.chartVersion ?? memory.key.commit },
       startedMs: memory.startedMs,
       cluster: {
         namespace: deployment.clusterNamespace,

@@ -94,6 +94,7 @@ const mayLast: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
   "BranchAndRevision",
   "NoTargets",
   "BundlesElsewhere",
+  "AwaitingVersion",
   "AwaitingPoll",
   "AwaitingBranchHead",
 ]);

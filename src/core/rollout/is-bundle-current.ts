@@ -20,6 +20,11 @@ export const bundleClauses: readonly Clause<BundleSubject>[] = [
     broken: ({ bundle, commit }) => ((bundle.commit ?? commit) === commit ? null : broken("BundleCommit")),
   },
   {
+    // Every edit of a HelmOp puts its range back into the Bundle. Fleet shows an error until the next poll resolves it.
+    name: "version",
+    broken: ({ bundle }) => (bundle.awaitsVersion === true ? broken("AwaitingVersion") : null),
+  },
+  {
     // A cluster that joins can break the targeting of a generation that was observed long ago (fleet-facts §2.2).
     name: "noError",
     broken: ({ bundle: { ready } }) =>

@@ -1,6 +1,7 @@
 import { limits } from "../limits.ts";
 import { Alarm } from "./alarm.ts";
 import { findFailure } from "./find-failure.ts";
+import { withOwnVersion } from "./helm-op-version.ts";
 import { afterOwnChanges } from "./standing-failure.ts";
 import { stillRunning } from "./former-commit.ts";
 import { type Findings, findReasons } from "./find-reasons.ts";
@@ -38,7 +39,12 @@ export function judge({ view, memory, ...standards }: Subject & Standards, now: 
 export function judgeTargets({ view, memory, targets, claimOn }: Division, now: number): ReadonlyMap<string, Judgement> {
   const scopes = targets.map((target) => ({ scope: { view, memory, ...target }, alarm: new Alarm(now) }));
   const tallied = tallyClusters(scopes, { view, memory, claimOn });
-  return new Map(tallied.map(({ scope, alarm, tally }) => [scope.target, judgeScope(scope, tally, alarm)]));
+  return new Map(
+    tallied.map(({ scope, alarm, tally }) => {
+      const judgement = judgeScope(scope, tally, alarm);
+      return [scope.target, { ...judgement, rollout: withOwnVersion(judgement.rollout, tally, { view, claimOn }) }];
+    }),
+  );
 }
 
 function judgeScope(scope: Scope, tally: Tally, alarm: Alarm): Judgement {

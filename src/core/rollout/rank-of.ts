@@ -17,6 +17,7 @@ const order: readonly ReasonCode[] = [
   "Modified",
   "NoBundles",
   "BundlesElsewhere",
+  "AwaitingVersion",
   "NoTargets",
   "DependencyWait",
   "Paused",

@@ -17,6 +17,7 @@ const sentences: Readonly<Record<ReasonCode, readonly [part: "A" | "B" | "C" | "
   AwaitingBranchHead: ["A", "the branch's head at GitHub must still be the commit"],
   NoBundles: ["B", "the commit brought no bundles"],
   BundlesElsewhere: ["B", "the GitRepo's bundles stay in another shard until the next commit or forced sync"],
+  AwaitingVersion: ["B", "Fleet's next poll must choose a version of the chart"],
   BundleCommit: ["B", "the bundle still has another commit"],
   BundleNotObserved: ["B", "Fleet has not processed the bundle"],
   BundlePartitions: ["C", "Fleet has stopped at a partition, and does not show whether the commit changes this cluster"],

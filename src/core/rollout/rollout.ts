@@ -43,6 +43,7 @@ export type ReasonCode =
   // B: every bundle
   | "NoBundles"
   | "BundlesElsewhere"
+  | "AwaitingVersion"
   | "BundleCommit"
   | "BundleNotObserved"
   | "BundlePartitions"
