@@ -248,16 +248,16 @@ spec:
                           has(self.unchanged) || has(self.order) || has(self.suspend)
                         message: a destination needs github, webhook, or a field that overrides an inherited destination
                       - rule: "!has(self.github) || !has(self.events) || self.events.all(it, it in ['GitRepoDeploying', 'GitRepoReady', 'GitRepoFailed',
-                          'GitRepoRolledBack'])"
-                        message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack
+                          'GitRepoRolledBack', 'GitRepoWaiting'])"
+                        message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoWaiting
                         fieldPath: .events
                       - rule: "!has(self.github) || !has(self.on) || self.on.all(it, it in ['GitRepoDeploying', 'GitRepoReady', 'GitRepoFailed',
-                          'GitRepoRolledBack'])"
-                        message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack
+                          'GitRepoRolledBack', 'GitRepoWaiting'])"
+                        message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoWaiting
                         fieldPath: .on
                       - rule: "!has(self.github) || !has(self.__true__) || self.__true__.all(it, it in ['GitRepoDeploying', 'GitRepoReady',
-                          'GitRepoFailed', 'GitRepoRolledBack'])"
-                        message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack
+                          'GitRepoFailed', 'GitRepoRolledBack', 'GitRepoWaiting'])"
+                        message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoWaiting
                       - rule: "[has(self.events), has(self.on), has(self.__true__)].filter(it, it).size() < 2"
                         message: events and its former name, on, are both set. Keep events
                     properties:
@@ -269,11 +269,11 @@ spec:
                         maxLength: 63
                       events:
                         description: "The events to send. Default for GitHub: GitRepoDeploying (except for repositoryDispatch), GitRepoReady,
-                          GitRepoFailed, GitRepoRolledBack. Default for a webhook: GitRepoReady, GitRepoFailed, GitRepoRolledBack,
-                          GitRepoDegraded."
+                          GitRepoFailed, GitRepoRolledBack, and for a comment GitRepoWaiting. Default for a webhook: GitRepoReady,
+                          GitRepoFailed, GitRepoRolledBack, GitRepoDegraded."
                         type: array
                         minItems: 1
-                        maxItems: 14
+                        maxItems: 15
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -281,6 +281,7 @@ spec:
                             - GitRepoAdded
                             - GitRepoRemoved
                             - GitRepoDeploying
+                            - GitRepoWaiting
                             - GitRepoReady
                             - GitRepoFailed
                             - GitRepoRolledBack
@@ -833,7 +834,7 @@ spec:
                         description: The former name of events. Write events.
                         type: array
                         minItems: 1
-                        maxItems: 14
+                        maxItems: 15
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -841,6 +842,7 @@ spec:
                             - GitRepoAdded
                             - GitRepoRemoved
                             - GitRepoDeploying
+                            - GitRepoWaiting
                             - GitRepoReady
                             - GitRepoFailed
                             - GitRepoRolledBack
@@ -856,7 +858,7 @@ spec:
                         description: The former name of events. Write events.
                         type: array
                         minItems: 1
-                        maxItems: 14
+                        maxItems: 15
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -864,6 +866,7 @@ spec:
                             - GitRepoAdded
                             - GitRepoRemoved
                             - GitRepoDeploying
+                            - GitRepoWaiting
                             - GitRepoReady
                             - GitRepoFailed
                             - GitRepoRolledBack
@@ -1045,16 +1048,16 @@ spec:
                                 has(self.unchanged) || has(self.order) || has(self.suspend)
                               message: a destination needs github, webhook, or a field that overrides an inherited destination
                             - rule: "!has(self.github) || !has(self.events) || self.events.all(it, it in ['GitRepoDeploying', 'GitRepoReady', 'GitRepoFailed',
-                                'GitRepoRolledBack'])"
-                              message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack
+                                'GitRepoRolledBack', 'GitRepoWaiting'])"
+                              message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoWaiting
                               fieldPath: .events
                             - rule: "!has(self.github) || !has(self.on) || self.on.all(it, it in ['GitRepoDeploying', 'GitRepoReady', 'GitRepoFailed',
-                                'GitRepoRolledBack'])"
-                              message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack
+                                'GitRepoRolledBack', 'GitRepoWaiting'])"
+                              message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoWaiting
                               fieldPath: .on
                             - rule: "!has(self.github) || !has(self.__true__) || self.__true__.all(it, it in ['GitRepoDeploying', 'GitRepoReady',
-                                'GitRepoFailed', 'GitRepoRolledBack'])"
-                              message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack
+                                'GitRepoFailed', 'GitRepoRolledBack', 'GitRepoWaiting'])"
+                              message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoWaiting
                             - rule: "[has(self.events), has(self.on), has(self.__true__)].filter(it, it).size() < 2"
                               message: events and its former name, on, are both set. Keep events
                           properties:
@@ -1066,11 +1069,11 @@ spec:
                               maxLength: 63
                             events:
                               description: "The events to send. Default for GitHub: GitRepoDeploying (except for repositoryDispatch), GitRepoReady,
-                                GitRepoFailed, GitRepoRolledBack. Default for a webhook: GitRepoReady, GitRepoFailed,
-                                GitRepoRolledBack, GitRepoDegraded."
+                                GitRepoFailed, GitRepoRolledBack, and for a comment GitRepoWaiting. Default for a webhook:
+                                GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded."
                               type: array
                               minItems: 1
-                              maxItems: 14
+                              maxItems: 15
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -1078,6 +1081,7 @@ spec:
                                   - GitRepoAdded
                                   - GitRepoRemoved
                                   - GitRepoDeploying
+                                  - GitRepoWaiting
                                   - GitRepoReady
                                   - GitRepoFailed
                                   - GitRepoRolledBack
@@ -1630,7 +1634,7 @@ spec:
                               description: The former name of events. Write events.
                               type: array
                               minItems: 1
-                              maxItems: 14
+                              maxItems: 15
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -1638,6 +1642,7 @@ spec:
                                   - GitRepoAdded
                                   - GitRepoRemoved
                                   - GitRepoDeploying
+                                  - GitRepoWaiting
                                   - GitRepoReady
                                   - GitRepoFailed
                                   - GitRepoRolledBack
@@ -1653,7 +1658,7 @@ spec:
                               description: The former name of events. Write events.
                               type: array
                               minItems: 1
-                              maxItems: 14
+                              maxItems: 15
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -1661,6 +1666,7 @@ spec:
                                   - GitRepoAdded
                                   - GitRepoRemoved
                                   - GitRepoDeploying
+                                  - GitRepoWaiting
                                   - GitRepoReady
                                   - GitRepoFailed
                                   - GitRepoRolledBack

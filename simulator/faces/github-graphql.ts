@@ -161,6 +161,7 @@ function pullRequestObject(request: GraphqlRequest, repository: GitHubRepository
       databaseId: pullRequest.id,
       number: pullRequest.number,
       title: pullRequest.title,
+      body: pullRequest.body ?? "",
       url: `${request.urls.web}/${repository.fullName}/pull/${pullRequest.number}`,
       state: merged ? "MERGED" : pullRequest.state.toUpperCase(),
       merged,

@@ -1,4 +1,5 @@
 import type { Repository } from "../../src/core/history/relation.ts";
+import { type DescribedCommit, revertedIn, revertedShas } from "../../src/core/history/reverts.ts";
 import { restUntil } from "../../src/github/rest-until.ts";
 import type { RepositoryHost } from "../../src/ports/ports.ts";
 import type { FaultPlan } from "./fault-plan.ts";
@@ -87,11 +88,10 @@ export class SimulatedHost implements RepositoryHost {
     const { base, head } = question;
     const isKnown = this.#knows(repository, head) && (base === "" || this.#knows(repository, base));
     if (!isKnown) return { kind: "commitNotKnown" };
-    return {
-      kind: "pullRequests",
-      pullRequests: repository.pullRequests(base, head),
-      commits: base === "" ? [] : repository.between(base, head),
-    };
+    const commits = base === "" ? [] : repository.between(base, head);
+    const range = commits.map(({ sha }) => ({ message: "", ...repository.commit(sha) }));
+    const { reverts, restored } = revertedIn(range, namedBefore(repository, range));
+    return { kind: "pullRequests", pullRequests: [...restored, ...repository.pullRequests(base, head)], reverts, commits };
   }
 
   /** null if GitHub answers. */
@@ -126,4 +126,11 @@ export class SimulatedHost implements RepositoryHost {
   #knows(repository: RepositoryTruth, sha: string): boolean {
     return repository.isKnown(sha, this.#options.now());
   }
+}
+
+/** The earlier commits that reverts among `commits` name, and those that these name, oldest first. */
+function namedBefore(repository: RepositoryTruth, commits: readonly DescribedCommit[]): readonly DescribedCommit[] {
+  const shas = commits.flatMap(({ message }) => revertedShas(message)).filter((sha) => commits.every((it) => it.sha !== sha));
+  const named = shas.map((sha) => ({ message: "", ...repository.commit(sha) }));
+  return named.length === 0 ? [] : [...namedBefore(repository, named), ...named];
 }

@@ -90,7 +90,7 @@ describe("which commits a message writes to", () => {
       "error unlessFinal",
       "error unlessFinal",
       "error pending",
-      "error unlessFinal",
+      "pending pending",
       "error pending",
     ]);
   });
@@ -194,7 +194,8 @@ describe("whatever a message is about", () => {
           if (role === "runs now") expect([state, over]).toEqual(["success", "unlessSuccess"]);
           if (role === "own" || role === "head") expect(over).toBe("anything");
           // Only the commit in progress and those that wait for it stay pending.
-          if (state === "pending") expect([message.event === "GitRepoDeploying" ? "own" : "waiting", "waiting"]).toContain(role);
+          if (state === "pending")
+            expect([message.event === "GitRepoDeploying" ? "own" : "waiting", "crowdedOut", "waiting"]).toContain(role);
         }
       }),
       { numRuns: 500 },

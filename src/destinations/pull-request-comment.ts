@@ -19,7 +19,7 @@ import { remarkOf } from "./remark.ts";
 import { writerKey } from "./writer-key.ts";
 
 /**
- * One comment on each pull request that a rollout adds or removes. It is created at an outcome and then edited in place, which
+ * One comment on each pull request that a rollout adds or removes. It is created at an outcome or after a long wait, and then edited in place, which
  * sends no notification. It is found by author and marker over all pages. Its rows come from the streams, never from GitHub.
  */
 export const pullRequestComment: Destination<PullRequestCommentConfig> = {
@@ -29,7 +29,8 @@ export const pullRequestComment: Destination<PullRequestCommentConfig> = {
     // An outcome goes on even without pull requests. The list is also empty if we have no access to GitHub, and that must show as
     // an error.
     const { pullRequests: merged, arrivedPullRequests = [], departed } = message;
-    const pullRequests = [...merged, ...arrivedPullRequests, ...(departed?.pullRequests ?? [])];
+    const reverted = message.reverts?.flatMap((it) => it.pullRequest ?? []) ?? [];
+    const pullRequests = [...merged, ...reverted, ...arrivedPullRequests, ...(departed?.pullRequests ?? [])];
     if (pullRequests.length === 0 && !outcomes.has(message.event)) return { kind: "delivered" };
     if (repository === null) return notOnGitHub(message.gitRepo.repo);
     const remarks: string[] = [];
@@ -119,7 +120,8 @@ async function reconcileComment(writing: Writing, io: DestinationIo, signal: Abo
   // This process has not written the comment yet, or the comment was deleted.
   const found = await find(place, { marker, io, signal });
   if (found !== null && (await edit(writing, found, signal))) return;
-  if (!outcomes.has(place.attempt.message.event)) return;
+  const { event } = place.attempt.message;
+  if (!outcomes.has(event) && event !== "GitRepoWaiting") return;
   progress.isWrite = true;
   memory.set(null);
   const { data } = await place.octokit.rest.issues.createComment({

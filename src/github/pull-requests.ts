@@ -1,5 +1,6 @@
 import type { Octokit } from "@octokit/rest";
-import type { CommitText, PullRequest, Repository } from "../core/history/relation.ts";
+import type { CommitNode, CommitText, PullRequest, Repository } from "../core/history/relation.ts";
+import { type DescribedCommit, type Revert, revertedIn, revertedShas } from "../core/history/reverts.ts";
 import { limits } from "../core/limits.ts";
 import { countedFor } from "./paced-fetch.ts";
 
@@ -7,6 +8,7 @@ import { countedFor } from "./paced-fetch.ts";
 interface Node {
   readonly number: number;
   readonly title: string;
+  readonly body?: string;
   readonly url: string;
   readonly merged: boolean;
   readonly mergedAt: string | null;
@@ -22,7 +24,6 @@ interface Answer {
   readonly nameWithOwner: string;
   readonly [commit: `c${number}`]: {
     readonly associatedPullRequests?: { readonly nodes: readonly (Node | null)[] };
-    /** Requested only for the last commit. */
     readonly message?: string;
     readonly author?: { readonly name: string | null } | null;
   } | null;
@@ -31,51 +32,131 @@ interface Answer {
 /** 50 commits with five pull requests each cost one point of GitHub's limit (github-facts §1.5). */
 const commitsInQuery = 50;
 const fields =
-  "number title url merged mergedAt mergeCommit{oid} baseRefName baseRepository{nameWithOwner} headRefOid author{login}";
+  "number title body url merged mergedAt mergeCommit{oid} baseRefName baseRepository{nameWithOwner} headRefOid author{login}";
+
+/** A revert of a revert is followed back this far. Each step costs a request. */
+const revertStepsMax = 4;
+
+interface Place {
+  readonly octokit: Octokit;
+  readonly repository: Repository;
+  readonly branch: string;
+}
+
+interface FoundCommit extends DescribedCommit {
+  readonly author: string;
+  readonly mergedAt: string;
+}
 
 /**
- * The pull requests that introduced the commits: oldest merge first, no duplicates, at most `limits.pullRequestsMax`. Also
- * returns the author and the subject line of the last commit.
- *
+ * The pull requests that the commits introduce or restore: oldest merge first, no duplicates, at most `limits.pullRequestsMax`.
+ * Also returns what the commits revert, and the author and the subject line of the last commit.
+ */
+export async function pullRequestsOf(
+  { commits, ...place }: Place & { commits: readonly CommitNode[] },
+  signal: AbortSignal,
+): Promise<{
+  readonly pullRequests: readonly PullRequest[];
+  readonly reverts: readonly Revert[];
+  readonly headText: CommitText | null;
+}> {
+  const range = await describe(place, commits, signal);
+  const { reverts, restored } = revertedIn(range, await revertedBefore(place, range, signal));
+  const oldestFirst = range.toSorted((a, b) => (a.mergedAt < b.mergedAt ? -1 : a.mergedAt > b.mergedAt ? 1 : 0));
+  const found = new Map([...restored, ...oldestFirst.flatMap((it) => it.pullRequest ?? [])].map((it) => [it.number, it]));
+  const head = range.find((it) => it.sha === commits.at(-1)?.sha && it.message !== "");
+  const headText = head === undefined ? null : { author: head.author, firstLine: head.message.split("\n", 1)[0] ?? "" };
+  return { pullRequests: [...found.values()].slice(-limits.pullRequestsMax), reverts, headText };
+}
+
+/** The commits before the range that its reverts name, and those that these name, oldest first. */
+async function revertedBefore(place: Place, range: readonly FoundCommit[], signal: AbortSignal): Promise<readonly FoundCommit[]> {
+  const earlier: FoundCommit[] = [];
+  let found = range;
+  for (let step = 0; step < revertStepsMax; step += 1) {
+    const named = new Set(found.flatMap((it) => [...revertedShas(it.message), ...(it.revertedMerges ?? [])]));
+    for (const { sha } of [...range, ...earlier]) named.delete(sha);
+    found = await describe(
+      place,
+      [...named].slice(-commitsInQuery).map((sha) => ({ sha, parents: [] })),
+      signal,
+    );
+    earlier.unshift(...found);
+  }
+  return earlier;
+}
+
+/** Adds the message and the pull request to each commit that GitHub knows. */
+async function describe(place: Place, commits: readonly CommitNode[], signal: AbortSignal): Promise<readonly FoundCommit[]> {
+  const found: FoundCommit[] = [];
+  const valid = commits.filter(({ sha }) => /^[0-9a-f]{40,64}$/.test(sha));
+  for (let start = 0; start < valid.length; start += commitsInQuery) {
+    const batch = valid.slice(start, start + commitsInQuery);
+    const objects = batch.map(
+      ({ sha }, index) =>
+        `c${index}:object(oid:"${sha}"){... on Commit{message author{name} associatedPullRequests(first:5){nodes{${fields}}}}}`,
+    );
+    const answer = await query<Answer>(place, `nameWithOwner ${objects.join(" ")}`, signal);
+    for (const [index, { sha, parents }] of batch.entries()) {
+      const commit = answer?.[`c${index}`];
+      if (!commit) continue;
+      const nodes = commit.associatedPullRequests?.nodes ?? [];
+      const here = nodes.filter((it) => it?.baseRepository?.nameWithOwner === answer.nameWithOwner);
+      const node = introducing(here, { sha, branch: place.branch });
+      found.push({
+        sha,
+        parents,
+        message: commit.message ?? "",
+        author: commit.author?.name ?? "",
+        pullRequest: node && toPullRequest(node, sha),
+        mergedAt: node?.mergedAt ?? "",
+        revertedMerges: node?.mergeCommit?.oid === sha ? await revertedMerges(place, node, signal) : [],
+      });
+    }
+  }
+  return found;
+}
+
+/** GitHub's Revert button writes "Reverts acme/shop#1" into the new pull request. A squashed commit may say nothing of it. */
+async function revertedMerges(
+  place: Place,
+  { body = "", baseRepository }: Node,
+  signal: AbortSignal,
+): Promise<readonly string[]> {
+  const [, repository, number] = /^Reverts ([\w./-]+)#(\d{1,9})[ \t]*$/m.exec(body) ?? [];
+  if (number === undefined || repository?.toLowerCase() !== baseRepository?.nameWithOwner.toLowerCase()) return [];
+  try {
+    const answer = await query<{ pullRequest: Pick<Node, "mergeCommit"> | null }>(
+      place,
+      `pullRequest(number:${Number(number)}){mergeCommit{oid}}`,
+      signal,
+    );
+    const sha = answer?.pullRequest?.mergeCommit?.oid;
+    return sha === undefined ? [] : [sha];
+  } catch (error) {
+    // The author can edit the text, and name an issue or nothing at all.
+    if ((error as { errors?: readonly { type?: string }[] }).errors?.[0]?.type === "NOT_FOUND") return [];
+    throw error;
+  }
+}
+
+async function query<Found>(
+  { octokit, repository: { owner, name } }: Place,
+  selection: string,
+  signal: AbortSignal,
+): Promise<Found | null> {
+  const answer = await octokit.graphql<{ repository: Found | null }>(
+    `query($owner:String!,$name:String!){repository(owner:$owner,name:$name){${selection}}}`,
+    { owner, name, headers: countedFor(owner), request: { signal } },
+  );
+  return answer.repository;
+}
+
+/**
  * GitHub also "associates" a commit with pull requests that only contain it (stacks, release branches, forks). A pull request
  * counts if it was merged in this repository, and either the commit is its merge commit or its base is the branch that Fleet
  * follows. If several count, the first one merged wins.
  */
-export async function pullRequestsOf(
-  { octokit, repository, shas, branch }: { octokit: Octokit; repository: Repository; shas: readonly string[]; branch: string },
-  signal: AbortSignal,
-): Promise<{ readonly pullRequests: readonly PullRequest[]; readonly headText: CommitText | null }> {
-  let headText: CommitText | null = null;
-  const found = new Map<number, { readonly pullRequest: PullRequest; readonly mergedAt: string }>();
-  for (let start = 0; start < shas.length; start += commitsInQuery) {
-    const batch = shas.slice(start, start + commitsInQuery).filter((it) => /^[0-9a-f]{40,64}$/.test(it));
-    if (batch.length === 0) continue;
-    const commits = batch.map(
-      (sha, index) =>
-        `c${index}:object(oid:"${sha}"){... on Commit{${sha === shas.at(-1) ? "message author{name} " : ""}associatedPullRequests(first:5){nodes{${fields}}}}}`,
-    );
-    const query = `query($owner:String!,$name:String!){repository(owner:$owner,name:$name){nameWithOwner ${commits.join(" ")}}}`;
-    const { owner, name } = repository;
-    const answer = await octokit.graphql<{ repository: Answer | null }>(query, {
-      owner,
-      name,
-      headers: countedFor(owner),
-      request: { signal },
-    });
-    for (const [index, sha] of batch.entries()) {
-      const { message, author } = answer.repository?.[`c${index}`] ?? {};
-      if (message !== undefined) headText = { author: author?.name ?? "", firstLine: message.split("\n", 1)[0] ?? "" };
-      const nodes = answer.repository?.[`c${index}`]?.associatedPullRequests?.nodes ?? [];
-      const here = nodes.filter((it) => it?.baseRepository?.nameWithOwner === answer.repository?.nameWithOwner);
-      const node = introducing(here, { sha, branch });
-      if (node !== null && !found.has(node.number))
-        found.set(node.number, { pullRequest: toPullRequest(node, sha), mergedAt: node.mergedAt ?? "" });
-    }
-  }
-  const oldestFirst = [...found.values()].sort((a, b) => (a.mergedAt < b.mergedAt ? -1 : a.mergedAt > b.mergedAt ? 1 : 0));
-  return { pullRequests: oldestFirst.slice(-limits.pullRequestsMax).map((it) => it.pullRequest), headText };
-}
-
 function introducing(nodes: readonly (Node | null)[], { sha, branch }: { sha: string; branch: string }): Node | null {
   const merged = nodes.filter((it): it is Node => it !== null && it.merged);
   const candidates = merged.filter((it) => it.mergeCommit?.oid === sha || branch === "" || it.baseRefName === branch);

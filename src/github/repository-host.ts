@@ -105,9 +105,8 @@ export class GitHubRepositoryHost implements RepositoryHost {
     const { repository } = question;
     return await this.#ask<HostAnswer<"pullRequests">>({ question, signal }, async (octokit) => {
       const commits = base === "" ? [{ sha: head, parents: [] }] : await commitRange({ octokit, repository, base, head }, signal);
-      const shas = commits.map((it) => it.sha);
-      const { pullRequests, headText } = await pullRequestsOf({ octokit, repository, shas, branch }, signal);
-      return { kind: "pullRequests", pullRequests, commits: commits.filter((it) => it.parents.length > 0), headText };
+      const found = await pullRequestsOf({ octokit, repository, commits, branch }, signal);
+      return { kind: "pullRequests", ...found, commits: commits.filter((it) => it.parents.length > 0) };
     });
   }
 

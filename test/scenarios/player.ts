@@ -102,10 +102,8 @@ class Player {
     resume: () => this.#suspend(false),
     context: ([context = ""]) => this.#write("status", { github: { commitStatus: { context } } }),
     destination: ([name = "", ...json]) => this.#write(name, JSON.parse(json.join(" ")) as object),
-    untarget: () => {
-      this.#written.spec["targets"] = undefined;
-      this.#world.putNotification(this.#world.notification);
-    },
+    untarget: () => this.#writeSpec("targets", undefined),
+    maxOffline: ([value = ""]) => this.#writeSpec("maxOffline", value.endsWith("%") ? value : Number(value)),
     unnotify: () => {
       this.#world.notification.isThere = false;
       this.#world.removeNotification(this.#world.notification);
@@ -154,7 +152,7 @@ class Player {
     const number = Number(options.get("as"));
     const onto = repository.head;
     const head = `${name}-head`;
-    this.#commit(head, { repository, parents: [onto], options });
+    this.#commit(head, { repository, parents: [onto], options: new Map([...options].filter(([it]) => it !== "reverts")) });
     this.#commit(name, {
       repository,
       parents: [onto, this.#sha(head)],
@@ -182,12 +180,15 @@ class Player {
     const sha = (this.#names.size + 1).toString(16).padStart(7, "c").padEnd(40, "0");
     this.#names.set(sha, name);
     const nowMs = this.#world.nowMs;
+    const reverts = options.get("reverts");
+    const reverted = reverts === undefined ? null : repository.commit(this.#sha(reverts));
     const unknown = options.get("unknown");
     const ownMs = unknown === "ever" ? Infinity : nowMs + (unknown === undefined ? 0 : durationMs(unknown));
     repository.add({
       sha,
       parents,
-      tree: treeOf(repository, { sha, parents, options }),
+      tree: treeOf(repository, { sha, parents, options, reverted }),
+      message: reverted === null ? name : `Revert "${reverts}"\n\nThis reverts commit ${reverted.sha}.`,
       pushedMs: nowMs,
       knownMs: Math.max(ownMs, ...parents.map((parent) => repository.commit(parent).knownMs)),
       pullRequest:
@@ -217,6 +218,11 @@ class Player {
 
   #write(destination: string, fields: object): void {
     this.#written.destinations.set(destination, fields);
+    this.#world.putNotification(this.#world.notification);
+  }
+
+  #writeSpec(field: string, value: unknown): void {
+    this.#written.spec[field] = value;
     this.#world.putNotification(this.#world.notification);
   }
 

@@ -1,14 +1,16 @@
-import type { RepositoryTruth } from "../../simulator/simulation/repository-truth.ts";
+import type { RepositoryTruth, TrueCommit } from "../../simulator/simulation/repository-truth.ts";
 import type { BundleOutcome, FleetTree } from "../../simulator/world/fleet-content.ts";
 
 interface NewCommit {
   readonly sha: string;
   readonly parents: readonly string[];
   readonly options: ReadonlyMap<string, string>;
+  readonly reverted: TrueCommit | null;
 }
 
-/** The first parent's tree, with new content in the folders that `at` names. */
-export function treeOf(repository: RepositoryTruth, { sha, parents: [parent], options }: NewCommit): FleetTree {
+/** The first parent's tree, with new content in the folders that `at` names. A revert returns to the tree before its commit. */
+export function treeOf(repository: RepositoryTruth, { sha, parents: [parent], options, reverted }: NewCommit): FleetTree {
+  if (reverted !== null) return repository.commit(reverted.parents[0] ?? "").tree;
   const outcome = options.get("outcome") ?? "ok";
   const tree = new Map(parent === undefined ? [] : repository.commit(parent).tree);
   if (outcome === "same" && parent !== undefined) return tree;

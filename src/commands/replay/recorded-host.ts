@@ -1,5 +1,6 @@
 import { KnownCommits } from "../../core/history/known-commits.ts";
 import type { PullRequest, Repository } from "../../core/history/relation.ts";
+import { revertedIn } from "../../core/history/reverts.ts";
 import { limits } from "../../core/limits.ts";
 import type { RepositoryHost } from "../../ports/ports.ts";
 import type { Branch } from "./polled-head.ts";
@@ -42,13 +43,19 @@ export class RecordedHost implements RepositoryHost {
     head: string;
   }): ReturnType<RepositoryHost["pullRequests"]> {
     const found = new Map<number, PullRequest>();
-    for (const commit of this.#range(question)) {
-      const pullRequest = pullRequestOf(commit, question.repository);
+    const range = this.#range(question).map((it) => ({ ...it, pullRequest: pullRequestOf(it, question.repository) }));
+    for (const { pullRequest } of range) {
       if (pullRequest !== null && !found.has(pullRequest.number)) found.set(pullRequest.number, pullRequest);
     }
     const [firstLine] = this.#bySha.get(question.head)?.message.split("\n", 1) ?? [];
     const headText = firstLine === undefined ? null : { author: "", firstLine };
-    return { kind: "pullRequests", pullRequests: [...found.values()].slice(0, limits.pullRequestsMax), commits: [], headText };
+    return {
+      kind: "pullRequests",
+      pullRequests: [...found.values()].slice(0, limits.pullRequestsMax),
+      reverts: revertedIn(range).reverts,
+      commits: [],
+      headText,
+    };
   }
 
   /** The commits of base..head in the recording's order, which is the order in which they were made. */

@@ -22,8 +22,8 @@ export function combineRollouts(
   const commit = newestCommit(sorted, relation);
   if (commit === null) return null;
   const there = sorted.filter((it) => it.key.commit === commit);
-  const failed = there.find((it) => it.phase === "failed") ?? null;
   const gitRepos = countGitRepos(sorted, commit);
+  const failed = failedMember(there, gitRepos);
   return {
     gitRepo: {
       ...first.gitRepo,
@@ -49,10 +49,21 @@ export function combineRollouts(
     clusters: countClusters(sorted.map((it) => it.clusters)),
     bundles: sum(sorted, (it) => it.bundles),
     changed: there.some((it) => it.changed),
+    ...(there.some((it) => it.changed) &&
+      there.every((it) => !it.changed || it.isChangeInherited === true) && { isChangeInherited: true }),
     startedMs: Math.min(...there.map((it) => it.startedMs)),
     wanted: there.every((it) => it.wanted),
     gitRepos,
   };
+}
+
+/** A failure from before the commit counts only when the other members have their outcome, which the author waits for. */
+function failedMember(members: readonly Rollout[], { total, ready, failed }: GitRepoCounts): Rollout | null {
+  const failing = members.filter((it) => it.phase === "failed");
+  const own = failing.find((it) => it.failure?.standingSinceMs === undefined);
+  // The newest failure is the one that may not have been reported yet.
+  const [newest] = failing.toSorted((a, b) => (b.failure?.standingSinceMs ?? 0) - (a.failure?.standingSinceMs ?? 0));
+  return own ?? (ready + failed === total ? newest : null) ?? null;
 }
 
 /** Among unrelated commits, the one whose rollout began last is the newest. "" if no GitRepo shows a commit. */

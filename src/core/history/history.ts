@@ -5,6 +5,7 @@ import { forgetOldest } from "./forget-oldest.ts";
 import { KnownCommits } from "./known-commits.ts";
 import { OpenInquiries } from "./open-inquiries.ts";
 import { repositoryKey } from "./parse-repository.ts";
+import type { Revert } from "./reverts.ts";
 import type { CommitNode, CommitText, PullRequest, RelationOrUnknown, Repository } from "./relation.ts";
 
 /** The host's answer to an `Inquiry`, or the reason for no answer. `retryAtMs` is 0 if the host gave no time for a retry. */
@@ -19,6 +20,8 @@ export type InquiryAnswer =
       readonly kind: "pullRequests";
       readonly pullRequests: readonly PullRequest[];
       readonly commits: readonly CommitNode[];
+      /** The commits that the range undoes, in it or before it. */
+      readonly reverts?: readonly Revert[];
       /** The text of the range's newest commit. */
       readonly headText?: CommitText | null;
     }
@@ -34,7 +37,7 @@ export type InquiryAnswer =
  */
 export class History {
   readonly #commits = new Map<string, KnownCommits>();
-  readonly #ranges = new Map<string, readonly PullRequest[]>();
+  readonly #ranges = new Map<string, { readonly pullRequests: readonly PullRequest[]; readonly reverts: readonly Revert[] }>();
   /** The text of each range's newest commit. */
   readonly #texts = new Map<string, CommitText>();
   readonly #heads = new Map<string, BranchHead>();
@@ -67,8 +70,23 @@ export class History {
     if (repository === null || range.base === range.head) return [];
     const inquiry: Inquiry = { kind: "pullRequests", ...range, repository };
     const known = this.#ranges.get(inquiryKey(inquiry));
-    if (known !== undefined) return known;
+    if (known !== undefined) return known.pullRequests;
     return this.#open.want(inquiry, now).hopeless ? [] : null;
+  }
+
+  /** The reverts that came with the pull requests of this range. Records no question. */
+  reverts({
+    repository,
+    ...range
+  }: {
+    repository: Repository | null;
+    base: string;
+    head: string;
+    branch: string;
+  }): readonly Revert[] {
+    return repository === null
+      ? []
+      : (this.#ranges.get(inquiryKey({ kind: "pullRequests", ...range, repository }))?.reverts ?? []);
   }
 
   /** The commit's text, if it came with the pull requests of a range that ends at this commit; else null. Records no question. */
@@ -128,7 +146,10 @@ export class History {
       case "pullRequests":
         if (inquiry.kind === "pullRequests" && answer.headText)
           this.#texts.set(`${repositoryKey(inquiry.repository)} ${inquiry.head}`, answer.headText);
-        this.#ranges.set(key, answer.pullRequests.slice(0, limits.pullRequestsMax));
+        this.#ranges.set(key, {
+          pullRequests: answer.pullRequests.slice(0, limits.pullRequestsMax),
+          reverts: (answer.reverts ?? []).slice(-limits.pullRequestsMax),
+        });
         this.#open.close(open);
         return true;
       case "head":

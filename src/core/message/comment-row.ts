@@ -4,7 +4,11 @@ export interface CommentRow {
   readonly gitRepo: string;
   /** "" for the unnamed target. */
   readonly target: string;
-  readonly state: "deployed" | "inProgress" | "failed" | "rolledBack" | "rewritten" | "removed";
+  readonly state: "deployed" | "inProgress" | "failed" | "rolledBack" | "rewritten" | "removed" | "reverted";
+  /** Plain text that replaces the words for `state`, such as what the rollout waits for. Untrusted. */
+  readonly headline?: string | undefined;
+  /** See `Failure.causeCommit`. */
+  readonly causeCommit?: string | undefined;
   /** The commit that Fleet deployed, or tries to deploy. It contains this pull request. */
   readonly commit: string;
   /** Set if `state` is "rolledBack" or "rewritten": the commit that runs now. */

@@ -56,6 +56,7 @@ const importance: Readonly<Record<CommentRow["state"], number>> = {
   rolledBack: 1,
   rewritten: 1,
   removed: 1,
+  reverted: 1,
   inProgress: 2,
   deployed: 3,
 };
@@ -94,13 +95,16 @@ function tableRow(row: CommentRow): string {
 
 /** `✅ Deployed`, in Markdown. */
 export function stateLabel(row: CommentRow): string {
+  const headline = escapeMarkdown(row.headline ?? "");
   switch (row.state) {
+    case "reverted":
+      return `↩️ ${headline}`;
     case "deployed":
       return "✅ Deployed";
     case "inProgress":
-      return "⏳ In progress";
+      return `⏳ ${headline || "In progress"}`;
     case "failed":
-      return "❌ Failed";
+      return headline === "" ? "❌ Failed" : `⚠️ ${headline}`;
     case "rolledBack":
       return `↩️ Rolled back to ${commit(row.rolledBackTo)}`;
     case "rewritten":

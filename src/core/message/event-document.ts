@@ -60,6 +60,8 @@ export function sentDocument(message: Message): EventData {
       failure: failure && {
         kind: failure.kind,
         message: failure.message,
+        standingSinceTime: failure.standingSinceMs === undefined ? "" : isoTime(failure.standingSinceMs),
+        causeCommit: failure.causeCommit ?? "",
         clusters: failure.clusters.map((it) => ({ cluster: it.cluster, bundle: it.bundle, message: it.message })),
       },
     },

@@ -76,6 +76,8 @@ export function sampleMessage(event: EventType, changes: SampleChanges = {}): Me
     ],
     commitText: { author: "Ada Lovelace", firstLine: "Raise the memory limit (#12)" },
     fates: [],
+    // A trial of a success then resolves the alert that a trial of a failure has opened.
+    ...(event === "GitRepoReady" && { endsFailure: true }),
     ...(isOfCluster && {
       commit: "",
       previousCommit: "",
@@ -128,6 +130,7 @@ function sampleRollout(event: EventType): MessageRollout {
     case "GitRepoAdded":
       return { ...rollout, phase: "deploying", applied: false, clusters: { ...allReady, ready: 0, updating: 40 } };
     case "GitRepoDeploying":
+    case "GitRepoWaiting":
       return {
         ...rollout,
         phase: "deploying",

@@ -165,7 +165,7 @@ test("each fate of a replaced commit has its text", () => {
       "failure: Rolled back to 1d0c3e2 on 40/40 clusters",
       "error: Not deployed: history was rewritten, now 4f2a91c",
       "error: GitRepo deleted before this commit was deployed",
-      "error: Replaced by 4f2a91c; more than 50 commits wait, no longer reported",
+      "pending: Replaced by 4f2a91c; more than 50 commits wait. The newest commit will show the outcome",
       "error: No longer reported",
     ]
   `);

@@ -5,6 +5,7 @@ import type { Fate, Message } from "./message.ts";
 import { shortSha } from "./names.ts";
 import { countReady, leftOut, progress } from "./progress.ts";
 import { type Sentence, writeSentence } from "./sentence.ts";
+import { asSeenBy, standingHead, withoutBlame } from "./standing-failure.ts";
 import { withoutEmoji } from "./without-emoji.ts";
 
 /** The content of a commit status: GitHub's state, and one line of at most `limits.statusDescriptionMax` code points. */
@@ -20,6 +21,7 @@ export function statusDescription(message: Message): CommitState {
   switch (message.event) {
     case "GitRepoAdded":
     case "GitRepoDeploying":
+    case "GitRepoWaiting":
       return commitState("pending", gitRepos === undefined ? progress(rollout) : groupProgress(gitRepos));
     case "GitRepoReady":
       return commitState(
@@ -27,7 +29,10 @@ export function statusDescription(message: Message): CommitState {
         gitRepos === undefined ? deployed(message) : { head: `${groupProgress(gitRepos).head}${leftOut(rollout)}` },
       );
     case "GitRepoFailed":
-      return commitState("failure", gitRepos === undefined ? failureSentence(rollout) : groupFailure(gitRepos, rollout));
+      return commitState(
+        "failure",
+        withoutBlame(message, gitRepos === undefined ? failureSentence(rollout) : groupFailure(gitRepos, rollout)),
+      );
     case "GitRepoDegraded":
       return commitState("failure", degradedSentence(rollout));
     case "GitRepoRolledBack":
@@ -47,7 +52,7 @@ export function statusDescription(message: Message): CommitState {
 }
 
 /** The status for a commit that was replaced before it settled, or is no longer reported. `message` decides its fate. */
-export function fateDescription({ fate }: Fate, message: Message): CommitState {
+export function fateDescription({ commit, fate }: Fate, message: Message): CommitState {
   const now = shortSha(message.rolledBackTo || message.commit);
   switch (fate) {
     case "waiting":
@@ -57,9 +62,14 @@ export function fateDescription({ fate }: Fate, message: Message): CommitState {
     case "ran":
       return commitState("success", { head: `Deployed before ${successorText(message)}` });
     case "failed":
+      if (standingHead(message) !== "") return statusDescription(asSeenBy(commit, message));
       return commitState("failure", { head: `${now}, which contains this commit, failed` });
     case "rolledBack":
       return commitState("failure", { head: rolledBack(message) });
+    case "reverted":
+      return commitState("failure", {
+        head: `Reverted by ${message.reverts?.find((it) => it.commit === commit)?.byName ?? now}`,
+      });
     case "leftBehind":
       return commitState("failure", { head: `Not deployed: Fleet went back to ${now}, which failed` });
     case "rewritten":
@@ -71,8 +81,8 @@ export function fateDescription({ fate }: Fate, message: Message): CommitState {
     case "gone":
       return commitState("success", { head: "No longer deployed" });
     case "crowdedOut":
-      return commitState("error", {
-        head: `Replaced by ${now}; more than ${limits.replacedMax} commits wait, no longer reported`,
+      return commitState("pending", {
+        head: `Replaced by ${now}; more than ${limits.replacedMax} commits wait. The newest commit will show the outcome`,
       });
     case "unreported":
       return commitState("error", { head: "No longer reported" });

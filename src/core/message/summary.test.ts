@@ -11,6 +11,7 @@ test("every event in one line for a chat", () => {
       "fleet-default/shop: GitRepo added",
       "fleet-default/shop: GitRepo deleted",
       "fleet-default/shop: deploying 4f2a91c: 31/40 clusters ready, 7 updating, 2 offline: c7, c9",
+      "fleet-default/shop: 4f2a91c is still waiting: 31/40 clusters ready, 7 updating, 2 offline: c7, c9",
       "fleet-default/shop: 4f2a91c deployed to 40/40 clusters",
       "fleet-default/shop: 4f2a91c failed: 2/40 clusters failed: c1, c7: shop-web: Deployment.apps "web": spec.selector: field is immutable",
       "fleet-default/shop: 4f2a91c rolled back to 1d0c3e2 on 40/40 clusters",

@@ -7,6 +7,7 @@ import { degradedSentence, failureSentence } from "./failure-sentence.ts";
 import type { Message } from "./message.ts";
 import { shortSha } from "./names.ts";
 import { countReady, leftOut, progress } from "./progress.ts";
+import { standingHead, withoutBlame } from "./standing-failure.ts";
 import { type Sentence, writeSentence } from "./sentence.ts";
 
 /**
@@ -40,6 +41,8 @@ function happened(message: Message): Sentence {
       return { head: `${sourceKindOf(message.gitRepo.name)} deleted` };
     case "GitRepoDeploying":
       return { head: `deploying ${commit}`, ...reason(message, progress(rollout)) };
+    case "GitRepoWaiting":
+      return { head: `${commit} is still waiting`, ...reason(message, progress(rollout)) };
     case "GitRepoReady":
       return {
         head: rollout.changed
@@ -47,7 +50,7 @@ function happened(message: Message): Sentence {
           : `${commit} changes nothing; ${countReady(rollout)}${leftOut(rollout)}`,
       };
     case "GitRepoFailed":
-      return { head: `${commit} failed`, ...reason(message, failureSentence(rollout)) };
+      return failed(message);
     case "GitRepoDegraded":
       return { head: `${commit} degraded`, ...reason(message, degradedSentence(rollout)) };
     case "BundleDeployed":
@@ -69,6 +72,15 @@ function happened(message: Message): Sentence {
         head: `${commit} rolled back to ${shortSha(message.rolledBackTo)} on ${ready}/${total} clusters${leftOut(rollout)}`,
       };
   }
+}
+
+/** A failure that falls due after its commit was replaced is announced under that commit's name. */
+function failed(message: Message): Sentence {
+  const { rollout, commit, blamed = [] } = message;
+  const sentence = failureSentence(rollout);
+  const own = standingHead(message) === "" ? commit : blamed.find((it) => it === rollout.failure?.causeCommit);
+  if (own === undefined) return { head: shortSha(commit), ...reason(message, withoutBlame(message, sentence)) };
+  return { head: `${shortSha(own)} failed`, ...reason(message, sentence) };
 }
 
 /** `2026-11-23 at 12:01 UTC`. A message may be read much later, when "52 min ago" would no longer be true. */

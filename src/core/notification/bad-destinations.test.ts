@@ -147,10 +147,10 @@ test("the error for every bad destination says where, what was found, what is al
     TemplateUnknownField spec.destinations[0].github.commitStatus.description: Line 1, column 3: There is no field "status.text". Allowed: status.state, status.description.
 
     # an event of nobody
-    UnknownValue spec.destinations[0].events[0]: Found "GitRepoDone"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable" or "GitRepoReadable".
+    UnknownValue spec.destinations[0].events[0]: Found "GitRepoDone"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable" or "GitRepoReadable".
 
     # a misspelt event
-    UnknownValue spec.destinations[0].events[0]: Found "gitRepoRady"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable" or "GitRepoReadable". Did you mean "GitRepoReady"?
+    UnknownValue spec.destinations[0].events[0]: Found "gitRepoRady"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable" or "GitRepoReadable". Did you mean "GitRepoReady"?
 
     # an event twice
     DuplicateValue spec.destinations[0].events[1]: "GitRepoReady" appears twice. Remove one of the two.
@@ -162,7 +162,7 @@ test("the error for every bad destination says where, what was found, what is al
     WrongType spec.destinations[0].events: Found "GitRepoReady"; expected a list. Begin each entry with "- ".
 
     # an event that GitHub cannot show
-    EventNotTheirs spec.destinations[0].events[1]: A github destination cannot report GitRepoDegraded; expected "GitRepoDeploying", "GitRepoReady", "GitRepoFailed" or "GitRepoRolledBack". Remove it, or use a webhook.
+    EventNotTheirs spec.destinations[0].events[1]: A github destination cannot report GitRepoDegraded; expected "GitRepoDeploying", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack" or "GitRepoWaiting". Remove it, or use a webhook.
 
     # an unknown order
     UnknownValue spec.destinations[0].order: Found "newest"; expected "latest" or "every".

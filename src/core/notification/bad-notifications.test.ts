@@ -123,7 +123,7 @@ test("the error for every bad Notification says where, what was found, what is a
     UnknownField spec.destinations[0].true: There is no field "true" here. It is the former name of "events", which is also set. Remove it.
 
     # on with an event of nobody
-    UnknownValue spec.destinations[0].on[1]: Found "GitRepoDone"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable" or "GitRepoReadable".
+    UnknownValue spec.destinations[0].on[1]: Found "GitRepoDone"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable" or "GitRepoReadable".
 
     # on with one event, not in a list
     WrongType spec.destinations[0].on: Found "GitRepoReady"; expected a list. Begin each entry with "- ".
@@ -166,7 +166,7 @@ test("the error for every bad Notification says where, what was found, what is a
     InvalidSelector spec.targets[0].match.clusterSelector.matchExpressions[0].values: In needs at least one value. Add values, or use Exists or DoesNotExist.
 
     # a target's destination with an event that GitHub cannot show
-    EventNotTheirs spec.targets[0].destinations[0].events[0]: A github destination cannot report GitRepoDegraded; expected "GitRepoDeploying", "GitRepoReady", "GitRepoFailed" or "GitRepoRolledBack". Remove it, or use a webhook.
+    EventNotTheirs spec.targets[0].destinations[0].events[0]: A github destination cannot report GitRepoDegraded; expected "GitRepoDeploying", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack" or "GitRepoWaiting". Remove it, or use a webhook.
 
     # a target's destination with a url that is none
     InvalidUrl spec.targets[0].destinations[0].webhook.url: This is not a URL. Begin with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
@@ -182,7 +182,7 @@ test("the error for every bad Notification says where, what was found, what is a
     UnknownField spec.constructor: There is no field "constructor" here. Allowed: suspend, timing, maxOffline, modified, gitRepos, helmOps, destinations, targets.
 
     # an invisible letter
-    UnknownValue spec.destinations[0].events[0]: Found "GitRepoReady\\u{202e}\\u0007"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable" or "GitRepoReadable". Did you mean "GitRepoReady"?
+    UnknownValue spec.destinations[0].events[0]: Found "GitRepoReady\\u{202e}\\u0007"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable" or "GitRepoReadable". Did you mean "GitRepoReady"?
 
     # a text of 1 MB
     UnknownValue spec.modified: Found "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx…"; expected "failure" or "ignore".

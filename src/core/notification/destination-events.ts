@@ -17,6 +17,7 @@ export const webhookEvents = [
   "GitRepoAdded",
   "GitRepoRemoved",
   "GitRepoDeploying",
+  "GitRepoWaiting",
   "GitRepoReady",
   "GitRepoFailed",
   "GitRepoRolledBack",

@@ -20,7 +20,7 @@ const common = {
   events: setOf(z.enum(webhookEvents), { max: webhookEvents.length })
     .optional()
     .describe(
-      "The events to send. Default for GitHub: GitRepoDeploying (except for repositoryDispatch), GitRepoReady, GitRepoFailed, GitRepoRolledBack. " +
+      "The events to send. Default for GitHub: GitRepoDeploying (except for repositoryDispatch), GitRepoReady, GitRepoFailed, GitRepoRolledBack, and for a comment GitRepoWaiting. " +
         "Default for a webhook: GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded.",
     ),
   when: text({

@@ -3,6 +3,7 @@ export const eventTypes = [
   "GitRepoAdded",
   "GitRepoRemoved",
   "GitRepoDeploying",
+  "GitRepoWaiting",
   "GitRepoReady",
   "GitRepoFailed",
   "GitRepoRolledBack",
@@ -17,10 +18,13 @@ export const eventTypes = [
 ] as const;
 export type EventType = (typeof eventTypes)[number];
 
-/** The events that GitHub destinations can report. Events after a commit was deployed do not rewrite its mark. */
-export const gitHubEvents = [
+/** The events that a mark on a commit shows. Events after a commit was deployed do not rewrite its mark. */
+export const markEvents = [
   "GitRepoDeploying",
   "GitRepoReady",
   "GitRepoFailed",
   "GitRepoRolledBack",
 ] as const satisfies readonly EventType[];
+
+/** The events that GitHub destinations can ask for. A mark needs no GitRepoWaiting: its pending text says the same. */
+export const gitHubEvents = [...markEvents, "GitRepoWaiting"] as const satisfies readonly EventType[];

@@ -8,6 +8,7 @@ export function knowledgeOf({ history }: CoreState, { repo, branch }: { repo: st
   return {
     relation: (base, head) => history.relation({ repository, base, head }, now),
     pullRequests: (base, head) => history.pullRequests({ repository, base, head, branch }, now),
+    reverts: (base, head) => history.reverts({ repository, base, head, branch }),
     commitText: (commit) => history.commitText({ repository, commit }),
     revision: history.revision,
   };

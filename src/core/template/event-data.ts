@@ -50,6 +50,10 @@ const failure = z
         "The source of the failure: Fleet's Job (job), the GitRepo's spec (accepted), a bundle, a cluster, a missed deadline, or Fleet's polling (repository)",
       ),
     message: z.string().describe("The cause of the failure, from Fleet's message; shortened and untrusted"),
+    standingSinceTime: z
+      .string()
+      .describe('If the failure began before this commit, which did not touch what fails: when it began, in ISO 8601; else ""'),
+    causeCommit: z.string().describe('With standingSinceTime, the earlier commit whose change has failed; "" if there is none'),
     clusters: z.array(clusterFailure).describe("The first few clusters that failed; rollout.clusters.failed has the count"),
   })
   .nullable()
@@ -88,6 +92,7 @@ export const eventDataSchema = z.strictObject({
       "GitRepoAdded",
       "GitRepoRemoved",
       "GitRepoDeploying",
+      "GitRepoWaiting",
       "GitRepoReady",
       "GitRepoFailed",
       "GitRepoRolledBack",
@@ -196,7 +201,7 @@ export const commentDataSchema = z.strictObject({
         gitRepo: z.string().describe("namespace/name"),
         target: eventDataSchema.shape.target.shape.name,
         state: z
-          .enum(["deployed", "inProgress", "failed", "rolledBack", "rewritten", "removed"])
+          .enum(["deployed", "inProgress", "failed", "rolledBack", "rewritten", "removed", "reverted"])
           .describe("The pull request's state in this GitRepo and target"),
         label: z.string().describe("The state as display text: ✅ Deployed"),
         commit: z.string().describe("The commit that Fleet deployed or tries to deploy; it contains the pull request"),

@@ -283,16 +283,16 @@ spec:
                         message: apiUrl needs auth
                         fieldPath: .github
                       - rule: "!has(self.github) || !has(self.events) || self.events.all(it, it in ['GitRepoDeploying', 'GitRepoReady', 'GitRepoFailed',
-                          'GitRepoRolledBack'])"
-                        message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack
+                          'GitRepoRolledBack', 'GitRepoWaiting'])"
+                        message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoWaiting
                         fieldPath: .events
                       - rule: "!has(self.github) || !has(self.on) || self.on.all(it, it in ['GitRepoDeploying', 'GitRepoReady', 'GitRepoFailed',
-                          'GitRepoRolledBack'])"
-                        message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack
+                          'GitRepoRolledBack', 'GitRepoWaiting'])"
+                        message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoWaiting
                         fieldPath: .on
                       - rule: "!has(self.github) || !has(self.__true__) || self.__true__.all(it, it in ['GitRepoDeploying', 'GitRepoReady',
-                          'GitRepoFailed', 'GitRepoRolledBack'])"
-                        message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack
+                          'GitRepoFailed', 'GitRepoRolledBack', 'GitRepoWaiting'])"
+                        message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoWaiting
                       - rule: "[has(self.events), has(self.on), has(self.__true__)].filter(it, it).size() < 2"
                         message: events and its former name, on, are both set. Keep events
                     properties:
@@ -304,11 +304,11 @@ spec:
                         maxLength: 63
                       events:
                         description: "The events to send. Default for GitHub: GitRepoDeploying (except for repositoryDispatch), GitRepoReady,
-                          GitRepoFailed, GitRepoRolledBack. Default for a webhook: GitRepoReady, GitRepoFailed, GitRepoRolledBack,
-                          GitRepoDegraded."
+                          GitRepoFailed, GitRepoRolledBack, and for a comment GitRepoWaiting. Default for a webhook: GitRepoReady,
+                          GitRepoFailed, GitRepoRolledBack, GitRepoDegraded."
                         type: array
                         minItems: 1
-                        maxItems: 14
+                        maxItems: 15
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -316,6 +316,7 @@ spec:
                             - GitRepoAdded
                             - GitRepoRemoved
                             - GitRepoDeploying
+                            - GitRepoWaiting
                             - GitRepoReady
                             - GitRepoFailed
                             - GitRepoRolledBack
@@ -952,7 +953,7 @@ spec:
                         description: The former name of events. Write events.
                         type: array
                         minItems: 1
-                        maxItems: 14
+                        maxItems: 15
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -960,6 +961,7 @@ spec:
                             - GitRepoAdded
                             - GitRepoRemoved
                             - GitRepoDeploying
+                            - GitRepoWaiting
                             - GitRepoReady
                             - GitRepoFailed
                             - GitRepoRolledBack
@@ -975,7 +977,7 @@ spec:
                         description: The former name of events. Write events.
                         type: array
                         minItems: 1
-                        maxItems: 14
+                        maxItems: 15
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -983,6 +985,7 @@ spec:
                             - GitRepoAdded
                             - GitRepoRemoved
                             - GitRepoDeploying
+                            - GitRepoWaiting
                             - GitRepoReady
                             - GitRepoFailed
                             - GitRepoRolledBack
@@ -1165,16 +1168,16 @@ spec:
                                 has(self.unchanged) || has(self.order) || has(self.suspend)
                               message: a destination needs github, webhook, or a field that overrides an inherited destination
                             - rule: "!has(self.github) || !has(self.events) || self.events.all(it, it in ['GitRepoDeploying', 'GitRepoReady', 'GitRepoFailed',
-                                'GitRepoRolledBack'])"
-                              message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack
+                                'GitRepoRolledBack', 'GitRepoWaiting'])"
+                              message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoWaiting
                               fieldPath: .events
                             - rule: "!has(self.github) || !has(self.on) || self.on.all(it, it in ['GitRepoDeploying', 'GitRepoReady', 'GitRepoFailed',
-                                'GitRepoRolledBack'])"
-                              message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack
+                                'GitRepoRolledBack', 'GitRepoWaiting'])"
+                              message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoWaiting
                               fieldPath: .on
                             - rule: "!has(self.github) || !has(self.__true__) || self.__true__.all(it, it in ['GitRepoDeploying', 'GitRepoReady',
-                                'GitRepoFailed', 'GitRepoRolledBack'])"
-                              message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack
+                                'GitRepoFailed', 'GitRepoRolledBack', 'GitRepoWaiting'])"
+                              message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoWaiting
                             - rule: "[has(self.events), has(self.on), has(self.__true__)].filter(it, it).size() < 2"
                               message: events and its former name, on, are both set. Keep events
                           properties:
@@ -1186,11 +1189,11 @@ spec:
                               maxLength: 63
                             events:
                               description: "The events to send. Default for GitHub: GitRepoDeploying (except for repositoryDispatch), GitRepoReady,
-                                GitRepoFailed, GitRepoRolledBack. Default for a webhook: GitRepoReady, GitRepoFailed,
-                                GitRepoRolledBack, GitRepoDegraded."
+                                GitRepoFailed, GitRepoRolledBack, and for a comment GitRepoWaiting. Default for a webhook:
+                                GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded."
                               type: array
                               minItems: 1
-                              maxItems: 14
+                              maxItems: 15
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -1198,6 +1201,7 @@ spec:
                                   - GitRepoAdded
                                   - GitRepoRemoved
                                   - GitRepoDeploying
+                                  - GitRepoWaiting
                                   - GitRepoReady
                                   - GitRepoFailed
                                   - GitRepoRolledBack
@@ -1834,7 +1838,7 @@ spec:
                               description: The former name of events. Write events.
                               type: array
                               minItems: 1
-                              maxItems: 14
+                              maxItems: 15
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -1842,6 +1846,7 @@ spec:
                                   - GitRepoAdded
                                   - GitRepoRemoved
                                   - GitRepoDeploying
+                                  - GitRepoWaiting
                                   - GitRepoReady
                                   - GitRepoFailed
                                   - GitRepoRolledBack
@@ -1857,7 +1862,7 @@ spec:
                               description: The former name of events. Write events.
                               type: array
                               minItems: 1
-                              maxItems: 14
+                              maxItems: 15
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -1865,6 +1870,7 @@ spec:
                                   - GitRepoAdded
                                   - GitRepoRemoved
                                   - GitRepoDeploying
+                                  - GitRepoWaiting
                                   - GitRepoReady
                                   - GitRepoFailed
                                   - GitRepoRolledBack

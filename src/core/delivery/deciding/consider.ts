@@ -12,6 +12,8 @@ import { type DeliveryState, openStream, markUnsaved } from "../stream/state.ts"
 import { shownText } from "../stream/shown-text.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { attemptOf } from "../stream/receiver-position.ts";
+import { waitingDueMs } from "./next-event.ts";
+import { rememberReverts } from "./with-reverts.ts";
 import { withdraw } from "./withdraw.ts";
 import { noteReady } from "./running-unreported.ts";
 import type { Pass } from "./pass.ts";
@@ -65,7 +67,8 @@ export function consider(
   }
   if (stream.queue.length > 0) state.active.add(stream);
   const wakeAtMs = decision.kind === "nothing" || decision.kind === "awaitHistory" ? decision.wakeAtMs : Infinity;
-  return { wakeAtMs, isReportDue, effects };
+  const dueMs = waitingDueMs({ rule, rollout, history });
+  return { wakeAtMs: dueMs > now ? Math.min(wakeAtMs, dueMs) : wakeAtMs, isReportDue, effects };
 }
 
 function keepHistory(
@@ -92,6 +95,7 @@ function follow(state: DeliveryState, { stream, rule, rollout, decision }: Decid
     case "say": {
       const { kind, superseded, overflowed } = enqueue(stream, rule, decision.message);
       if (kind === "enqueued") markUnsaved(state, stream, { isUrgent: false, now });
+      rememberReverts(stream, decision.message);
       stream.isTextOutdated =
         kind === "alreadyQueued" && lastQueuedTextDiffers(stream, shownText(rule.config.type, decision.message));
       return [...noted("superseded", stream, superseded), ...noted("fellOff", stream, overflowed)];

@@ -71,7 +71,7 @@ export function decide(
   if (admission.kind === "unconfirmed") return admission;
   const back = stepBack(standing, { ...admission, commit }, knowledge);
   if (back === null) return { kind: "awaitHistory", reason: "relation", wakeAtMs: historyDeadlineMs };
-  const news = nextEvent({ stream, standing, rule, rollout }, back, now);
+  const news = nextEvent({ stream, standing, rule, rollout, history }, back, now);
   const isReady = rollout.phase === "ready";
   const all = traitsOf(rule.config.type).marksCommits ? fatesToReport(history, { isReady }, knowledge) : [];
   // Mark no other commit as failed yet: the commit that the clusters run may count as deployed in a moment.

@@ -10,7 +10,8 @@ import { traitsOf } from "../stream/traits.ts";
 import { fatesOfMerges } from "./fates.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { movedPullRequests, noneMoved } from "./moved-pull-requests.ts";
-import { untoldTurns } from "./own-change.ts";
+import { hasHealedChanges, owedChanges, toldTheSame, turnsAfterQueue, withBlame } from "./own-change.ts";
+import { withReverts } from "./with-reverts.ts";
 import type { Pass } from "./pass.ts";
 
 /** An event that was chosen for a stream, with all that its message is made from. */
@@ -32,11 +33,15 @@ export function bareMessage(draft: Draft, now: number): Message {
   const { standing, rollout, admission, event, rolledBackFrom, history, isRestated } = draft;
   const { epoch, relation, base: previousCommit } = admission;
   // The outcome of a change that was replaced too soon comes with this commit's outcome.
-  const isOwed = untoldTurns(draft, history.turns).some((it) => it.change === "some");
-  const changed = rollout.changed || (isOwed && rollout.phase !== "deploying");
+  const isOwed = owedChanges(turnsAfterQueue(draft, history.turns), event).length > 0;
+  const isStanding = rollout.failure?.standingSinceMs !== undefined;
+  const changed =
+    rollout.changed || (isOwed && event !== "GitRepoDeploying") || (event === "GitRepoReady" && hasHealedChanges(history.turns));
   const endsFailure = rollout.phase === "ready" && (standing.hasOpenFailure || history.turns.at(-1)?.isRecovery === true);
   const isForwards = rolledBackFrom === "" && relation !== "diverged";
-  const isAsBefore = rollout.phase === "failed" ? false : !standing.hasOpenFailure || rollout.phase === "deploying";
+  const isAsBefore = { deploying: true, ready: !standing.hasOpenFailure, failed: isStanding && standing.hasOpenFailure }[
+    rollout.phase
+  ];
   // GitRepoRolledBack itself reports the fate of the commit that was rolled back.
   const fates = draft.fates.filter((it) => event !== "GitRepoRolledBack" || it.commit !== rolledBackFrom);
   const content = {
@@ -51,15 +56,21 @@ export function bareMessage(draft: Draft, now: number): Message {
   };
   return {
     ...compose({ ...rollout, changed }, { ...content, ...noneMoved }, now),
+    ...(isStanding && isOwed && { blamed: [] }),
     ...(endsFailure && { endsFailure }),
     ...(!changed && !isOwed && isForwards && isAsBefore && { isUnchanged: true }),
   };
 }
 
 /** True if `unchanged: skip` leaves the message out. An outcome is still sent if the receiver waits for one. */
-export function isSkipped({ rule, standing, isRestated }: Draft, { rollout, fates, isUnchanged }: Message): boolean {
+export function isSkipped(
+  { rule, standing, history, event, isRestated }: Draft,
+  { rollout, fates, isUnchanged }: Message,
+): boolean {
   if (rule.unchanged !== "skip" || isRestated) return false;
-  if (rollout.phase === "deploying") return !rollout.changed;
+  const isOwn = history.turns.at(-1)?.change === "some";
+  if (event === "GitRepoDeploying") return !isOwn;
+  if (event === "GitRepoWaiting") return !isOwn && owedChanges(history.turns, event).length === 0;
   const isShown = rollout.phase === "ready" ? meansDeployed : meansFailed;
   return isUnchanged === true && fates.length === 0 && possiblePositions(standing).every((it) => isShown(it.event));
 }
@@ -68,18 +79,20 @@ export function isSkipped({ rule, standing, isRestated }: Draft, { rollout, fate
 export function withPullRequests(draft: Draft, bare: Message, knowledge: Knowledge): Message | null {
   const { stream, rule, rollout, event, rolledBackFrom, history } = draft;
   const { commit } = rollout.key;
-  const range = { ...rangeBefore(draft, commit), origin: stream.origin, turns: history.turns };
+  const turns = turnsAfterQueue(draft, history.turns);
+  const range = { ...rangeBefore(draft, commit), origin: stream.origin, turns, told: toldTheSame(bare, { rule, turns }) };
   const moved = movedPullRequests({ ...range, rule, event, commit, rolledBackFrom }, knowledge);
   if (moved === null) return null;
   const { marksCommits } = traitsOf(rule.config.type);
   const ofMerges = marksCommits && !draft.isRestated ? fatesOfMerges(moved, { event, history: stream.history }) : [];
+  const base = range.pullRequestBase || (stream.origin === commit ? "" : stream.origin);
+  const message = withReverts(
+    { ...bare, ...reportedMoves(moved), fates: [...bare.fates, ...ofMerges] },
+    { rule, base, runs: history.runs },
+    knowledge,
+  );
   const text = knowledge.commitText?.(bare.commit);
-  return {
-    ...bare,
-    ...reportedMoves(moved),
-    ...(text && { commitText: reportedText(text) }),
-    fates: [...bare.fates, ...ofMerges],
-  };
+  return message && withBlame({ ...message, ...(text && { commitText: reportedText(text) }) }, { rule, turns }, knowledge);
 }
 
 /** The commits that ran and were deployed before `commit`. A webhook continues from its last message, GitHub from the history. */

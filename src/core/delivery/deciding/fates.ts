@@ -53,6 +53,7 @@ export function fatesToReport(
  *
  * | the commit                                                    | its fate                           |
  * |---------------------------------------------------------------|------------------------------------|
+ * | shows that it was reverted (with-reverts.ts)                  | unchanged                          |
  * | shows its own failure, and is in the running commit           | unchanged                          |
  * | is in the running commit, which is also the current one       | deployed with it                   |
  * | came in with the running commit, which has failed since       | failed with it                     |
@@ -71,7 +72,7 @@ export function fateOf(
   relation: (base: string, head: string) => RelationOrUnknown,
 ): Fate["fate"] | null | "unknownYet" {
   const now = turns.at(-1);
-  if (now === undefined) return null;
+  if (now === undefined || turn.shows === "reverted") return null;
   // Ask for both relations at once, because an answer may take minutes.
   const toNow = relation(turn.commit, now.commit);
   const toRuns = runs === "" ? "diverged" : relation(turn.commit, runs);
@@ -98,7 +99,7 @@ export function fatesOfMerges(
   { pullRequests, arrivedPullRequests }: Pick<MovedPullRequests, "pullRequests" | "arrivedPullRequests">,
   { event, history }: { readonly event: EventType; readonly history: RolloutHistory },
 ): readonly Fate[] {
-  const known = new Set(history.turns.map((it) => it.commit));
+  const known = new Set(history.turns.filter((it) => it.shows !== "reverted").map((it) => it.commit));
   const sharing = (fate: Fate["fate"]) => (it: PullRequest) => ({ commit: it.mergeCommit, fate, isRevised: true }) as const;
   const shared = { GitRepoReady: "deployed", GitRepoFailed: "failed", GitRepoRolledBack: "rolledBack" } as const;
   const moved = event in shared ? pullRequests.map(sharing(shared[event as keyof typeof shared])) : [];

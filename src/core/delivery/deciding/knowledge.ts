@@ -1,4 +1,5 @@
 import type { CommitText, PullRequest, RelationOrUnknown } from "../../history/relation.ts";
+import type { Revert } from "../../history/reverts.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { StreamState } from "../stream/stream.ts";
 
@@ -8,6 +9,8 @@ export interface Knowledge {
   relation(base: string, head: string): RelationOrUnknown;
   /** null: asked for, not known yet. */
   pullRequests(base: string, head: string): readonly PullRequest[] | null;
+  /** Known once `pullRequests` is known for the same range. */
+  readonly reverts?: (base: string, head: string) => readonly Revert[];
   /** null if the text is not known. Records no question. */
   readonly commitText?: (commit: string) => CommitText | null;
   /** Grows with each answer about relations. While it is unchanged, so are the results of `relation`. Absent if not tracked. */

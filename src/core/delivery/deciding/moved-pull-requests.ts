@@ -19,6 +19,8 @@ interface RolloutRange {
   readonly pullRequestBase: string;
   readonly origin: string;
   readonly turns: readonly SeenCommit[];
+  /** Pull requests up to this commit have been told the same, and are left alone (`toldTheSame`). */
+  readonly told?: string | undefined;
   readonly rule: Rule;
   readonly event: EventType;
   readonly commit: string;
@@ -26,12 +28,11 @@ interface RolloutRange {
   readonly rolledBackFrom: string;
 }
 
-/** The pull requests that an outcome adds or removes. Progress and degradation move none. null: not known yet. */
+/** The pull requests that an outcome adds or removes, or that wait. Progress and degradation move none. null: not known yet. */
 export function movedPullRequests(outcome: RolloutRange, knowledge: Knowledge): MovedPullRequests | null {
   const { rule, event, commit, rolledBackFrom } = outcome;
   const isBack = event === "GitRepoRolledBack";
-  if (!traitsOf(rule.config.type).namesPullRequests || (!isBack && event !== "GitRepoReady" && event !== "GitRepoFailed"))
-    return noneMoved;
+  if (!traitsOf(rule.config.type).namesPullRequests || !namingEvents.has(event)) return noneMoved;
   const pullRequests = isBack ? knowledge.pullRequests(commit, rolledBackFrom) : arrivals(outcome, knowledge);
   const arrivedPullRequests = isBack && !traitsOf(rule.config.type).repeatsMessage ? arrivedWith(outcome, knowledge) : [];
   const departed =
@@ -40,6 +41,12 @@ export function movedPullRequests(outcome: RolloutRange, knowledge: Knowledge): 
   return { pullRequests, arrivedPullRequests, departed };
 }
 
+const namingEvents: ReadonlySet<EventType> = new Set<EventType>([
+  "GitRepoWaiting",
+  "GitRepoReady",
+  "GitRepoFailed",
+  "GitRepoRolledBack",
+]);
 const noneDeparted: Departed = { commit: "", pullRequests: [] };
 export const noneMoved: MovedPullRequests = { pullRequests: [], arrivedPullRequests: [], departed: noneDeparted };
 
@@ -49,8 +56,11 @@ export const noneMoved: MovedPullRequests = { pullRequests: [], arrivedPullReque
  */
 export function arrivals(range: Omit<RolloutRange, "rolledBackFrom">, knowledge: Knowledge): readonly PullRequest[] | null {
   const { event, runs, pullRequestBase, origin, commit } = range;
-  const whole = { base: event === "GitRepoFailed" && runs !== "" ? runs : pullRequestBase, head: commit };
-  const spans = reportedSpans(whole, range);
+  const whole = {
+    base: (event === "GitRepoFailed" || event === "GitRepoWaiting") && runs !== "" ? runs : pullRequestBase,
+    head: commit,
+  };
+  const spans = reportedSpans({ ...whole, base: range.told ?? whole.base }, range);
   const ends = spans.flatMap(({ base, head }) => [base, head]).filter((it) => it !== whole.base && it !== commit);
   const relations = ends.map((it) => knowledge.relation(it, commit));
   if (relations.includes("unknownYet")) return null;

@@ -1,10 +1,9 @@
 import { limits } from "../../limits.ts";
 import { mayAskFor } from "../../message/asks-for.ts";
 import type { EventType } from "../../notification/rule.ts";
-import { isNews, meansUnsettled, wasDeployed } from "../stream/event-meaning.ts";
+import { isNews, looksSettled, meansUnsettled, wasDeployed } from "../stream/event-meaning.ts";
 import { type ReceiverPosition, attemptOf, possiblePositions } from "../stream/receiver-position.ts";
 import { isLeftOutSuccess } from "../stream/rollout-history.ts";
-import type { Standing } from "../stream/standing.ts";
 import { traitsOf } from "../stream/traits.ts";
 import type { Draft } from "./draft.ts";
 import type { Pass } from "./pass.ts";
@@ -12,7 +11,7 @@ import type { StepBack } from "./step-back.ts";
 
 /** The event that brings the receiver to the rollout's state; null if it is there already. */
 export function nextEvent(
-  { stream, standing, rule, rollout }: Pass & { standing: Standing },
+  { stream, standing, rule, rollout, history }: Pass & Pick<Draft, "standing" | "history">,
   back: StepBack,
   now: number,
 ): EventType | null {
@@ -20,7 +19,10 @@ export function nextEvent(
   const { acknowledged } = standing;
   const { phase, key } = rollout;
   // Without an acknowledged position the receiver may know nothing, so every phase is news.
-  if (acknowledged !== null && !positions.some((it) => isNews(rollout, it))) return null;
+  const isKnown = acknowledged !== null && !positions.some((it) => isNews(rollout, it));
+  if ((!isKnown || acknowledged.event === "GitRepoDeploying") && waitingDueMs({ rule, rollout, history }) <= now)
+    return "GitRepoWaiting";
+  if (isKnown) return null;
   if (phase === "deploying") return "GitRepoDeploying";
   if (phase === "ready") return back.isOpen ? "GitRepoRolledBack" : "GitRepoReady";
   // A receiver that does not ask for GitRepoReady can get GitRepoDegraded without an earlier success.
@@ -34,6 +36,18 @@ export function nextEvent(
   return isMark && now - stream.history.readyMs <= limits.unhealthyAfterSuccessMs ? "GitRepoFailed" : "GitRepoDegraded";
 }
 
+/** By this time after `notReadyDeadline`, a rollout that was only slow or broken has its outcome. */
+const waitingAfterDeadlineMs = 300_000;
+
+/** The time from which a rollout without an outcome is reported as waiting; Infinity if it is not. */
+export function waitingDueMs({ rule, rollout, history }: Pick<Draft, "rule" | "rollout" | "history">): number {
+  const isWaiting = history.turns.at(-1)?.outcome === "open" && !rollout.confirming && !looksSettled(rollout);
+  if (!isWaiting || traitsOf(rule.config.type).marksCommits || !mayAskFor(rule, { type: "GitRepoWaiting" })) return Infinity;
+  const longMs = (history.openSinceMs ?? rollout.startedMs) + rule.timing.notReadyDeadlineMs + waitingAfterDeadlineMs;
+  // A commit that joins a long wait first gets time to reach the other clusters.
+  return Math.max(longMs, rollout.startedMs + limits.pendingUpdateMs);
+}
+
 /** The event to send again, so that GitHub shows the current text ("31/40 clusters ready") and the fates of other commits. */
 export function restatedEvent(
   positions: readonly ReceiverPosition[],
@@ -41,6 +55,7 @@ export function restatedEvent(
 ): EventType | null {
   const last = positions.at(-1);
   if (traitsOf(rule.config.type).followsText === "never" || last?.commit !== rollout.key.commit) return null;
+  if (rollout.phase === "deploying" && last.event === "GitRepoWaiting") return looksSettled(rollout) ? null : last.event;
   if (rollout.phase === "deploying") return meansUnsettled(last.event) ? "GitRepoDeploying" : null;
   if (rollout.phase === "ready") return fates.length > 0 ? "GitRepoReady" : null;
   return last.event === "GitRepoFailed" || last.event === "GitRepoDegraded" ? last.event : null;

@@ -2,6 +2,7 @@ import { repositoryKeyOf } from "../../history/parse-repository.ts";
 import type { RelationOrUnknown } from "../../history/relation.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
 import type { Message } from "../../message/message.ts";
+import { headlineOf, isLeftOutOf, rowOnPullRequest } from "./own-row.ts";
 import { traitsOf } from "../stream/traits.ts";
 import type { DeliveryState } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
@@ -33,6 +34,7 @@ export function rowOf(message: Message): CommentRow {
     failureMessage: failure?.clusters[0]?.message ?? failure?.message ?? "",
     changed,
     updatedMs: message.createdMs,
+    ...headlineOf(message),
     ...(message.departed !== undefined && { replaced: message.departed.commit }),
   };
 }
@@ -48,8 +50,8 @@ export function commentRows(
   relation: (base: string, head: string) => RelationOrUnknown,
 ): readonly CommentRow[] | null {
   let isKnown = true;
-  const isIn = (commit: string) => {
-    const to = relation(mergeCommit, commit);
+  const isIn = (commit: string, part = mergeCommit) => {
+    const to = relation(part, commit);
     if (to === "unknownYet") isKnown = false;
     return to === "same" || to === "ahead";
   };
@@ -81,6 +83,7 @@ export function commentRows(
   };
   const { notification, destination } = stream.identity;
   const repository = repositoryKeyOf(stream.repo);
+  const pullRequest = { mergeCommit, message, isIn };
   const others: CommentRow[] = [];
   for (const other of state.streams.values()) {
     const isSibling =
@@ -93,9 +96,9 @@ export function commentRows(
       other.identity.notification.namespace === notification.namespace &&
       other.identity.notification.kind === notification.kind;
     const row = isSibling ? rowFor(other) : null;
-    if (row !== null) others.push(row);
+    if (row !== null && !isLeftOutOf(other, isIn)) others.push(rowOnPullRequest(row, other, pullRequest));
   }
-  const own = adaptRow(rowOf(message));
+  const own = rowOnPullRequest(adaptRow(rowOf(message)), stream, pullRequest);
   if (!isKnown) return null;
   return [own, ...others].sort((a, b) => compareText(`${a.gitRepo} ${a.target}`, `${b.gitRepo} ${b.target}`));
 }

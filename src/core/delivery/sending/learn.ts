@@ -113,7 +113,8 @@ function deliver(state: DeliveryState, { stream, message }: { stream: StreamStat
 function shownAfter(message: Message): ReadonlyMap<string, SeenCommit["shows"]> {
   const shows = new Map<string, SeenCommit["shows"]>(message.fates.map(({ commit, fate }) => [commit, fate]));
   if (message.event === "GitRepoRolledBack") shows.set(message.commit, "rolledBack");
-  if (message.event !== "GitRepoRemoved")
+  if (message.event === "GitRepoWaiting") shows.set(message.commit, "waiting");
+  else if (message.event !== "GitRepoRemoved")
     shows.set(positionOf(message).commit, message.event === "GitRepoDeploying" ? "pending" : "ended");
   return shows;
 }

@@ -16,6 +16,7 @@ export const storedHistory = z.object({
   runs: z.string(),
   attempt: z.string(),
   readyMs: z.number(),
+  openSinceMs: z.number().optional(),
 });
 
 /**

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import type { CommitText, PullRequest } from "../../history/relation.ts";
+import type { Revert } from "../../history/reverts.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
 import type { Departed, Message, MessageGitRepo, MessageRollout } from "../../message/message.ts";
 import { eventTypes } from "../../notification/event-types.ts";
@@ -22,6 +23,13 @@ const pullRequest = z.looseObject({
   url: text,
   author: text.optional(),
 } satisfies Shape<PullRequest>);
+
+export const storedRevert = z.object({
+  commit: text,
+  by: text,
+  byName: text,
+  pullRequest: pullRequest.optional(),
+} satisfies Shape<Revert>);
 
 const rollout = z.looseObject({
   key: z.looseObject({
@@ -101,6 +109,8 @@ export const storedMessage = z.looseObject({
   pullRequests: z.array(pullRequest),
   arrivedPullRequests: z.array(pullRequest).optional(),
   departed: z.looseObject({ commit: text, pullRequests: z.array(pullRequest) } satisfies Shape<Departed>).optional(),
+  reverts: z.array(storedRevert).optional(),
+  blamed: texts.optional(),
   fates: z.array(z.looseObject({ commit: text, fate: text })),
   commitText: z.looseObject({ author: text, firstLine: text } satisfies Shape<CommitText>).optional(),
   endedIn: event.optional(),
@@ -127,6 +137,8 @@ export const storedRow = z.looseObject({
   state: z.enum(["deployed", "inProgress", "failed", "rolledBack", "rewritten"]),
   commit: text,
   rolledBackTo: text,
+  headline: text.optional(),
+  causeCommit: text.optional(),
   replaced: text.optional(),
   ready: number,
   total: number,

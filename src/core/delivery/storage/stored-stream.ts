@@ -7,7 +7,7 @@ import { meansFailed } from "../stream/event-meaning.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 import { traitsOf } from "../stream/traits.ts";
 import { type FormerFields, formerFieldsOf, historyOf, storedHistory } from "./stored-history.ts";
-import { restoreMessage, storedMessage, storedRow, storeMessage } from "./stored-message.ts";
+import { restoreMessage, storedMessage, storedRevert, storedRow, storeMessage } from "./stored-message.ts";
 import { type StreamState, newStream } from "../stream/stream.ts";
 
 const storedPosition = z.object({
@@ -51,6 +51,7 @@ const storedStream = z.object({
   triedSinceMs: z.number().default(0),
   shownText: z.string(),
   row: storedRow.nullable(),
+  reverts: z.array(storedRevert).default([]),
   deployedRow: storedRow.nullable().default(null),
   dropped: z.number(),
   lastSentMs: z.number(),
@@ -91,6 +92,7 @@ export function storeStream(stream: StreamState): string {
     shownText: stream.shownText,
     // 0.1.0 does not know the state "removed" and would drop the stream. The row is no longer needed anyway.
     row: stream.row?.state === "removed" ? null : stream.row,
+    reverts: stream.reverts,
     deployedRow: stream.deployedRow,
     dropped: stream.dropped,
     lastSentMs: stream.lastSentMs,

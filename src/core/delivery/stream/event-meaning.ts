@@ -16,7 +16,7 @@ export function wasDeployed(event: ReceiverPosition["event"]): boolean {
 
 /** True if the receiver may have no outcome for the commit yet. */
 export function meansUnsettled(event: ReceiverPosition["event"]): boolean {
-  return event === "GitRepoDeploying" || event === "any";
+  return event === "GitRepoDeploying" || event === "GitRepoWaiting" || event === "any";
 }
 
 /**

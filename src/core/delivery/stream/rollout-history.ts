@@ -13,6 +13,8 @@ export interface RolloutHistory {
   readonly attempt: string;
   /** The time when that attempt was first seen ready; 0 if it was already ready at first sight. */
   readonly readyMs: number;
+  /** The start of the first rollout since the last outcome. A newer commit does not end a wait. Absent after an outcome. */
+  readonly openSinceMs?: number | undefined;
 }
 
 export interface SeenCommit {
@@ -48,13 +50,18 @@ export function observe(
   const isAnother = phase === "ready" && attemptOf(key) !== history.attempt;
   if (turn === before && !isAnother && turns === history.turns) return history;
   const runs = isAnother ? { runs: commit, attempt: attemptOf(key), readyMs: now } : running;
-  return { ...runs, turns: newest([...turns.filter((it) => it !== before), turn], { runs: runs.runs, seenCommitsMax }) };
+  const openSinceMs = turn.outcome === "open" ? (history.openSinceMs ?? rollout.startedMs) : undefined;
+  return {
+    ...runs,
+    openSinceMs,
+    turns: newest([...turns.filter((it) => it !== before), turn], { runs: runs.runs, seenCommitsMax }),
+  };
 }
 
 /** Returns `turn` itself if the rollout shows nothing new about it. */
 function turnAfter(turn: SeenCommit, rollout: Rollout, turns: readonly SeenCommit[]): SeenCommit {
   const outcome = outcomeAfter(turn.outcome, outcomes[rollout.phase]);
-  const change = turn.change === "some" ? "some" : (changeOf(rollout) ?? turn.change);
+  const change = turn.change === "some" ? "some" : (changeOf(rollout, turns) ?? turn.change);
   if (outcome === turn.outcome) return change === turn.change ? turn : { ...turn, change };
   if (outcome !== "ran") return { ...turn, outcome, change };
   const { commit, shows } = turn;
@@ -64,13 +71,18 @@ function turnAfter(turn: SeenCommit, rollout: Rollout, turns: readonly SeenCommi
 }
 
 /** `Rollout.changed` is also false while Fleet has not yet handed the commit to the clusters. */
-function changeOf(rollout: Rollout): SeenCommit["change"] {
+function changeOf(rollout: Rollout, turns: readonly SeenCommit[]): SeenCommit["change"] {
+  // An inherited change belongs to an earlier commit, unless the stream has not seen that commit.
+  if (rollout.isChangeInherited === true && turns.some((it) => it.change === "some"))
+    return rollout.applied && rollout.waitingFor.every(({ code }) => code !== "BundleCommit" && code !== "BundleNotObserved")
+      ? "none"
+      : undefined;
   if (rollout.changed) return "some";
   return rollout.phase === "ready" || rollout.failure?.kind === "cluster" || looksSettled(rollout) ? "none" : undefined;
 }
 
 /** True if the last outcome among `turns` is a failure. */
-export function isFailing(turns: readonly SeenCommit[]): boolean {
+function isFailing(turns: readonly SeenCommit[]): boolean {
   return (turns.findLast((it) => it.outcome !== "open")?.outcome ?? "ran") !== "ran";
 }
 
@@ -78,7 +90,7 @@ export function isFailing(turns: readonly SeenCommit[]): boolean {
 export function leftOut(history: RolloutHistory): RolloutHistory {
   const turn = history.turns.at(-1);
   if (turn === undefined || turn.isLeftOut === true || turn.outcome === "ill") return history;
-  return { ...history, turns: history.turns.with(-1, { ...turn, isLeftOut: true }) };
+  return { ...history, turns: [...history.turns.slice(0, -1), { ...turn, isLeftOut: true }] };
 }
 
 export function isLeftOutSuccess(turn: SeenCommit | undefined): boolean {
@@ -161,7 +173,7 @@ export function mayBePending({ turns }: RolloutHistory): readonly SeenCommit[] {
 }
 
 export function isOpen({ shows }: SeenCommit): boolean {
-  return shows === "unknown" || shows === "pending" || shows === "waiting";
+  return shows === "unknown" || shows === "pending" || shows === "waiting" || shows === "crowdedOut";
 }
 
 export function hasRun({ outcome }: SeenCommit): boolean {
@@ -181,4 +193,10 @@ export function ranBefore({ turns, runs }: RolloutHistory, commit: string): stri
 /** The last other commit reported as deployed. The pull requests of `commit` count from there, also in a repeated outcome. */
 export function deployedBefore({ turns }: RolloutHistory, commit: string): string {
   return turns.findLast((it) => it.commit !== commit && isDealtWith(it) && hasRun(it))?.commit ?? "";
+}
+
+/** The replaced commits after the last of them that ran. */
+export function sinceLastRun(turns: readonly SeenCommit[]): readonly SeenCommit[] {
+  const replaced = turns.slice(0, -1);
+  return replaced.slice(replaced.findLastIndex(hasRun) + 1);
 }

@@ -1,3 +1,4 @@
+import type { Revert } from "../../history/reverts.ts";
 import { limits } from "../../limits.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
 import type { Message } from "../../message/message.ts";
@@ -84,6 +85,8 @@ export interface StreamState extends Standing {
   row: CommentRow | null;
   /** The row of the last acknowledged message that reported a commit as deployed. */
   deployedRow: CommentRow | null;
+  /** The last few reverts, so that the row stays true when a slower stream edits the reverted pull request's comment. */
+  reverts: readonly Revert[];
   /** The error from the last evaluation of the rule's `when`, or "". */
   conditionError: string;
   /** The commit that is held back because it is behind a reported commit or diverged from it, or "". */
@@ -152,6 +155,7 @@ export function newStream(identity: StreamIdentity): StreamState {
     shownText: "",
     row: null,
     deployedRow: null,
+    reverts: [],
     conditionError: "",
     staleCommit: "",
     awaitsHistorySinceMs: Infinity,

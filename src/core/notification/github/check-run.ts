@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { statusUrlSchema } from "../webhook-url-schema.ts";
-import { gitHubEvents } from "../event-types.ts";
+import { markEvents } from "../event-types.ts";
 import { type GitHubType, plainContext } from "./git-hub-type.ts";
 
 export interface CheckRunConfig {
@@ -22,7 +22,7 @@ const schema = z
 export const checkRun: GitHubType<typeof schema, CheckRunConfig> = {
   schema,
   config: ({ detailsUrl = "" }) => ({ type: "checkRun", detailsUrl }),
-  onByDefault: gitHubEvents,
+  onByDefault: markEvents,
   traits: {
     marksCommits: true,
     showsEnvironment: false,

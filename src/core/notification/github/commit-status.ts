@@ -9,7 +9,7 @@ import { TemplateError } from "../../template/template-problem.ts";
 import { text } from "../schema-parts.ts";
 import { templateComplaints } from "../template-complaints.ts";
 import { statusUrlSchema } from "../webhook-url-schema.ts";
-import { gitHubEvents } from "../event-types.ts";
+import { markEvents } from "../event-types.ts";
 import { type CommitPlace, type GitHubType, groupContext, plainContext } from "./git-hub-type.ts";
 
 export interface CommitStatusConfig {
@@ -73,7 +73,7 @@ export const commitStatus: GitHubType<typeof schema, CommitStatusConfig> = {
   config: ({ context = "", description = "", group = "gitRepo", pullRequestHeads = true, targetUrl = "" }) => {
     return { type: "commitStatus", context, description, group, pullRequestHeads, targetUrl };
   },
-  onByDefault: gitHubEvents,
+  onByDefault: markEvents,
   traits: {
     marksCommits: true,
     showsEnvironment: false,

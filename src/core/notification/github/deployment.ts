@@ -3,7 +3,7 @@ import { limits } from "../../limits.ts";
 import { text } from "../schema-parts.ts";
 import { templateComplaints } from "../template-complaints.ts";
 import { environmentUrlSchema, statusUrlSchema } from "../webhook-url-schema.ts";
-import { gitHubEvents } from "../event-types.ts";
+import { markEvents } from "../event-types.ts";
 import type { GitHubType } from "./git-hub-type.ts";
 
 export interface DeploymentConfig {
@@ -55,7 +55,7 @@ export const deployment: GitHubType<typeof schema, DeploymentConfig> = {
   config: ({ environment = "", environmentUrl = "", logUrl = "", production = null, transient = false }) => {
     return { type: "deployment", environment, environmentUrl, logUrl, production, transient };
   },
-  onByDefault: gitHubEvents,
+  onByDefault: markEvents,
   traits: {
     marksCommits: true,
     showsEnvironment: true,

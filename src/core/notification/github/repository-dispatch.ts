@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { limits } from "../../limits.ts";
 import { text } from "../schema-parts.ts";
-import { gitHubEvents } from "../event-types.ts";
+import { markEvents } from "../event-types.ts";
 import type { GitHubType } from "./git-hub-type.ts";
 
 export interface RepositoryDispatchConfig {
@@ -25,7 +25,7 @@ const schema = z
 export const repositoryDispatch: GitHubType<typeof schema, RepositoryDispatchConfig> = {
   schema,
   config: ({ eventType = "fleet" }) => ({ type: "repositoryDispatch", eventType }),
-  onByDefault: gitHubEvents.filter((it) => it !== "GitRepoDeploying"),
+  onByDefault: markEvents.filter((it) => it !== "GitRepoDeploying"),
   traits: {
     marksCommits: false,
     showsEnvironment: false,

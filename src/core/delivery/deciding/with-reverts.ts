@@ -1,0 +1,47 @@
+import type { PullRequest } from "../../history/relation.ts";
+import type { Fate, Message } from "../../message/message.ts";
+import type { Rule } from "../../notification/rule.ts";
+import type { StreamState } from "../stream/stream.ts";
+import { traitsOf } from "../stream/traits.ts";
+import type { Knowledge } from "./knowledge.ts";
+
+const rememberedRevertsMax = 10;
+
+/** Takes the success from the commits and pull requests that `base`..`runs` has undone. null: not known yet. */
+export function withReverts(
+  message: Message,
+  { rule, base, runs }: { rule: Rule; base: string; runs: string },
+  knowledge: Knowledge,
+): Message | null {
+  const { namesPullRequests, repeatsMessage } = traitsOf(rule.config.type);
+  const { event, pullRequests, arrivedPullRequests, fates } = message;
+  const hasSuccess =
+    event === "GitRepoReady" || arrivedPullRequests !== undefined || fates.some((it) => isSuccess(it) && it.commit !== runs);
+  if (!namesPullRequests || !hasSuccess || runs === "") return message;
+  if (knowledge.pullRequests(base, runs) === null) return null;
+  const named = new Set([...pullRequests.map((it) => it.mergeCommit), ...fates.map((it) => it.commit)]);
+  // A pull request that was deployed earlier hears of its revert only from the GitRepos that the revert changes.
+  const reverts = (knowledge.reverts?.(base, runs) ?? []).filter((it) => message.isUnchanged !== true || named.has(it.commit));
+  if (reverts.length === 0) return message;
+  const undone = new Set(reverts.map((it) => it.commit));
+  const isLeft = (it: PullRequest) => !undone.has(it.mergeCommit);
+  return {
+    ...message,
+    pullRequests: pullRequests.filter(isLeft),
+    arrivedPullRequests: arrivedPullRequests?.filter(isLeft),
+    fates: fates.map((it): Fate => (isSuccess(it) && undone.has(it.commit) ? { ...it, fate: "reverted" } : it)),
+    ...(!repeatsMessage && { reverts }),
+  };
+}
+
+function isSuccess({ fate }: Fate): boolean {
+  return fate === "deployed" || fate === "ran";
+}
+
+/** Updates `StreamState.reverts`. A pull request that a success names again is restored. */
+export function rememberReverts(stream: StreamState, { event, reverts = [], pullRequests }: Message): void {
+  if (!traitsOf(stream.destinationType).keepsRow || event !== "GitRepoReady") return;
+  const named = new Set([...reverts.map((it) => it.commit), ...pullRequests.map((it) => it.mergeCommit)]);
+  const added = reverts.map(({ commit, by, byName }) => ({ commit, by, byName }));
+  stream.reverts = [...stream.reverts.filter((it) => !named.has(it.commit)), ...added].slice(-rememberedRevertsMax);
+}

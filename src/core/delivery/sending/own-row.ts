@@ -1,0 +1,50 @@
+import { limits } from "../../limits.ts";
+import type { CommentRow } from "../../message/comment-row.ts";
+import type { Message } from "../../message/message.ts";
+import { shortSha } from "../../message/names.ts";
+import { progress } from "../../message/progress.ts";
+import { writeSentence } from "../../message/sentence.ts";
+import { standingHead } from "../../message/standing-failure.ts";
+import { isPassedOver } from "../deciding/own-change.ts";
+import { sinceLastRun } from "../stream/rollout-history.ts";
+import type { StreamState } from "../stream/stream.ts";
+
+// A stream's row is about its newest commit. These functions make it say what one pull request did.
+
+/** True if `commit` contains `part`, which is by default the pull request. */
+type IsIn = (commit: string, part?: string) => boolean;
+
+/** The fields of a row that says more than its state. */
+export function headlineOf(message: Message): Pick<CommentRow, "headline" | "causeCommit"> {
+  const { event, rollout } = message;
+  if (event === "GitRepoWaiting") return { headline: `Waiting: ${writeSentence(progress(rollout), limits.summaryMax)}` };
+  const headline = standingHead(message);
+  return headline === "" ? {} : { headline, causeCommit: rollout.failure?.causeCommit };
+}
+
+/** True if the stream's rule left out the commit that brought the pull request. Its later rows are about other changes. */
+export function isLeftOutOf({ rule, history: { turns } }: StreamState, isIn: IsIn): boolean {
+  if (rule === null || !turns.some((it) => isPassedOver(it, rule))) return false;
+  const first = turns.find((it) => it.change !== undefined && isIn(it.commit));
+  // The oldest remembered commit also contains all pull requests before it.
+  return first !== undefined && first !== turns[0] && isPassedOver(first, rule);
+}
+
+/** `message` is the one that is being sent. It may know of a revert that the row's stream has forgotten. */
+export function rowOnPullRequest(
+  row: CommentRow,
+  { reverts, history }: StreamState,
+  { mergeCommit, message, isIn }: { mergeCommit: string; message: Message; isIn: IsIn },
+): CommentRow {
+  if (row.state === "deployed") {
+    const revert = [...reverts, ...(message.reverts ?? [])].find((it) => it.commit === mergeCommit && isIn(row.commit, it.by));
+    // A change and its revert together may change nothing. The row that said "failed" or "waiting" must not be folded then.
+    const changed = row.changed || history.turns.some((it) => it.commit === mergeCommit && it.change !== "none");
+    return revert === undefined ? row : { ...row, state: "reverted", headline: `Reverted by ${revert.byName}`, changed };
+  }
+  if (row.causeCommit !== undefined && isIn(row.causeCommit)) return { ...row, headline: undefined };
+  if (row.state !== "inProgress" || row.headline !== undefined) return row;
+  // If the newer commit fails too, this pull request is left alone. Its row must stay true then.
+  const failed = sinceLastRun(history.turns).findLast((it) => it.shows === "ended" && isIn(it.commit));
+  return failed === undefined ? row : { ...row, headline: `${shortSha(failed.commit)} failed; Fleet went on to a newer commit` };
+}

@@ -1,0 +1,27 @@
+import type { Message } from "./message.ts";
+import type { Sentence } from "./sentence.ts";
+
+/** `No changes; failing since 12:03 UTC on 23 Nov, before this commit`. "" unless the failure is older than the commit. */
+export function standingHead({ rollout: { failure, changed, applied }, blamed }: Message): string {
+  if (failure?.standingSinceMs === undefined) return "";
+  // "Mon, 23 Nov 2026 12:03:05 GMT"
+  const time = new Date(failure.standingSinceMs).toUTCString();
+  const since = `since ${time.slice(17, 22)} UTC on ${time.slice(5, 11)}, before this commit`;
+  // While Fleet cannot apply the repository, nothing is known of the commit's own changes.
+  if (!applied || failure.kind === "bundle" || blamed !== undefined) return `Failing ${since}`;
+  return changed ? `Change deployed; other parts failing ${since}` : `No changes; failing ${since}`;
+}
+
+/** The sentence about a failure, changed so that it does not blame a commit for an older failure. */
+export function withoutBlame(message: Message, sentence: Sentence): Sentence {
+  const head = standingHead(message);
+  return head === "" ? sentence : { ...sentence, head, reason: sentence.reason?.replace(/ since \d\d:\d\d UTC/, "") ?? "" };
+}
+
+/** The message as it concerns `commit`: for a commit that caused the standing failure, that failure is its own. */
+export function asSeenBy(commit: string, message: Message): Message {
+  const { rollout, blamed = [] } = message;
+  if (rollout.failure === null || !blamed.includes(commit)) return message;
+  const { standingSinceMs: _sinceMs, ...failure } = rollout.failure;
+  return { ...message, rollout: { ...rollout, failure } };
+}
