@@ -80,7 +80,7 @@ function wrongVerb(words: readonly string[]): string[] {
   if (!isCalled) return [];
   const [program, ...rest] = words.slice(start).filter((it) => it !== "--");
   const [name = "", ...args] = program === "demo" ? ["demo", ...rest] : rest;
-  if (name === "--help" || name === "VERB") return [];
+  if (["--help", "--version", "VERB"].includes(name)) return [];
   const verb = verbs.find((it) => it === name);
   if (verb === undefined) return [`there is no verb "${name}"`];
   const usable = Object.values<Setting>(settingsTable).filter((it) => it.usedBy.includes(verb));

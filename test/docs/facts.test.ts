@@ -34,16 +34,22 @@ describe("configuration.md", () => {
     expect([...rows.keys()].filter((it) => /^(?:GitRepo|Bundle|Cluster)[A-Z]/.test(it))).toEqual([...webhookEvents]);
     for (const event of webhookEvents) {
       const [, gitHub, webhook] = rows.get(event) ?? [];
-      expect([event, gitHub]).toEqual([event, standing(event, { allowed: gitHubEvents, byDefault: gitHubEvents })]);
+      expect([event, gitHub?.replace("comments: ", "")]).toEqual([
+        event,
+        standing(event, { allowed: gitHubEvents, byDefault: gitHubEvents }),
+      ]);
       expect([event, webhook]).toEqual([event, standing(event, { allowed: webhookEvents, byDefault: defaultEvents.webhook })]);
     }
   });
 
-  test("names the one type of GitHub destination with other defaults", () => {
-    const others = Object.entries(gitHubTypes).flatMap(([type, { onByDefault }]) =>
-      gitHubEvents.filter((it) => !onByDefault.includes(it)).map((it) => `A \`${type}\` gets \`${it}\` only on request.`),
+  test("says where the types of GitHub destination differ in their defaults", () => {
+    const typesWith = (event: EventType) =>
+      Object.entries(gitHubTypes).flatMap(([type, { onByDefault }]) => (onByDefault.includes(event) ? [type] : []));
+    const onRequest = gitHubEvents.filter((it) => !typesWith(it).includes("repositoryDispatch"));
+    expect(textOf("docs/reference/configuration.md")).toContain(
+      `A \`repositoryDispatch\` gets \`${onRequest.join("` and `")}\` only on request.`,
     );
-    expect(textOf("docs/reference/configuration.md").match(/A `\w+` gets `\w+` only on request\./g)).toEqual(others);
+    expect(typesWith("GitRepoWaiting")).toEqual(["pullRequestComment"]);
   });
 
   test("the defaults of timing", () => {

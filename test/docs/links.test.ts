@@ -18,7 +18,9 @@ test("a link that leads nowhere is found: to a file, to a heading, to a place ou
 test("the index has every document", () => {
   const index = documents.find((it) => it.file === "docs/README.md");
   const listed = new Set(index?.links.map((it) => normalize(join("docs", it.target))));
-  expect(documents.map((it) => it.file).filter((it) => it !== "docs/README.md" && !listed.has(it))).toEqual([]);
+  expect(
+    documents.map((it) => it.file).filter((it) => it.startsWith("docs/") && it !== "docs/README.md" && !listed.has(it)),
+  ).toEqual([]);
 });
 
 function brokenLinks({ file, links, anchors }: Document, all: readonly Document[]): string[] {

@@ -32,9 +32,9 @@ export interface Document {
   readonly prose: readonly { readonly line: number; readonly text: string }[];
 }
 
-/** Every document for readers: README.md and all below docs/. */
+/** Every document for readers: those at the root and all below docs/. */
 export function readDocuments(): readonly Document[] {
-  const files = ["README.md", ...globSync("docs/**/*.md", { cwd: root })].toSorted();
+  const files = globSync(["{README,CONTRIBUTING,SECURITY}.md", "docs/**/*.md"], { cwd: root }).toSorted();
   return files.map((file) => parseDocument(file, readFileSync(join(root, file), "utf8")));
 }
 
