@@ -18,6 +18,7 @@ import { isSameRecord } from "./fleet/same-record.ts";
 import { handoverDueMs, isInAnotherShard } from "./shards/handover.ts";
 import { type OthersDocuments, arrive, askForArrivals, forgetGitRepo, leave, takeOver } from "./shards/take-over.ts";
 import type { CoreEffect } from "./state/core-effect.ts";
+import { awaitsCheckin, routineCheckinOf } from "./rollout/routine-checkin.ts";
 import { passPoll } from "./rollout/track.ts";
 import { type CoreState, recheckRules } from "./state/core-state.ts";
 import { takeOpenBundles } from "./news/bundle-news.ts";
@@ -165,9 +166,10 @@ function takeFleetChange(state: CoreState, change: FleetChange): void {
 
 function takeRecordChange(state: CoreState, change: RecordChange): void {
   const kind = change.kind === "put" ? change.record.kind : change.recordKind;
+  const checkedIn = routineCheckinOf(change, state.inventory);
   for (const uid of state.inventory.apply(change)) {
     if (kind === "GitRepo") takeGitRepo(state, uid);
-    else state.toJudge.add(uid);
+    else if (checkedIn === null || awaitsCheckin(state.memories.get(uid), checkedIn)) state.toJudge.add(uid);
   }
   if (kind === "Cluster" || kind === "ClusterGroup") touchClusters(state);
 }

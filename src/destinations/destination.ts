@@ -53,7 +53,7 @@ export interface Attempt<Config extends DestinationConfig = DestinationConfig> {
 export interface Instance {
   /** `SIGNALMAN_NAME`, "" by default. */
   readonly name: string;
-  /** The uid of the namespace kube-system. */
+  /** The uid of the cluster in which the installation began. */
   readonly cluster: string;
   readonly shard: string;
 }

@@ -1,6 +1,6 @@
 /** Identifies our comment on a pull request: PR × instance × shard × Notification × destination. */
 export interface CommentOwner {
-  /** `name` is `SIGNALMAN_NAME`, `cluster` the uid of the namespace kube-system. */
+  /** `name` is `SIGNALMAN_NAME`, `cluster` the uid of the cluster in which the installation began. */
   readonly instance: { readonly name: string; readonly cluster: string; readonly shard: string };
   readonly notification: {
     readonly kind: "Notification" | "ClusterNotification";
