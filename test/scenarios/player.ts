@@ -47,13 +47,14 @@ class Player {
     this.#setting = setting;
     const seams = { ...noSeams, notification: (object: unknown) => this.#written.apply(object) };
     this.#world = new SimulatedWorld({ seed: 1, seams, setting: settingOf(setting, this.#faults) });
+    // No checker reads the timeline of a scenario, and on a large fleet it would take most of the time.
+    this.#world.lookAtTruth = () => {};
   }
 
   async perform({ words: [verb = "", ...rest] }: Act): Promise<readonly string[]> {
     const act = this.#acts[verb];
     if (act === undefined) throw new Error(`no such act. Allowed: ${Object.keys(this.#acts).join(", ")}`);
     await act(rest);
-    this.#world.lookAtTruth();
     // A death is followed by a start in virtual time: only what happens at this very moment belongs to the act.
     await this.#world.advance(this.#world.nowMs);
     return this.#fresh();
