@@ -536,6 +536,10 @@ spec:
                               self.auth.header.name.lowerAscii())"
                             message: auth.header sends this header too
                             fieldPath: .headers
+                          - rule: "!has(self.auth) || !has(self.auth.body) || !((has(self.method) && self.method in ['GET', 'HEAD']) || (has(self.contentType)
+                              && self.contentType == 'text/plain'))"
+                            message: auth.body needs a JSON or form body
+                            fieldPath: .auth.body
                           - rule: "!has(self.format) || self.format == 'template' || !has(self.body)"
                             message: body is used only with format template
                             fieldPath: .body
@@ -620,11 +624,11 @@ spec:
                             minLength: 1
                             maxLength: 32768
                           auth:
-                            description: The request's authentication. Exactly one of bearer, basic and header.
+                            description: The request's authentication. Exactly one of bearer, basic, header and body.
                             type: object
                             x-kubernetes-validations:
-                              - rule: "[has(self.bearer), has(self.basic), has(self.header)].filter(it, it).size() == 1"
-                                message: exactly one of bearer, basic and header is needed
+                              - rule: "[has(self.bearer), has(self.basic), has(self.header), has(self.body)].filter(it, it).size() == 1"
+                                message: exactly one of bearer, basic, header and body is needed
                             properties:
                               bearer:
                                 description: "Authorization: Bearer, with a token from a Secret."
@@ -716,6 +720,38 @@ spec:
                                         message: this header is set by Signalman or its HTTP client
                                   secretRef:
                                     description: The header's whole value.
+                                    type: object
+                                    required:
+                                      - name
+                                      - key
+                                    properties:
+                                      name:
+                                        description: Name of the Secret.
+                                        type: string
+                                        pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                        minLength: 1
+                                        maxLength: 253
+                                      key:
+                                        description: Key in the Secret.
+                                        type: string
+                                        pattern: ^[-._a-zA-Z0-9]+$
+                                        minLength: 1
+                                        maxLength: 253
+                              body:
+                                description: A field whose value comes from a Secret. It is added at the top level of a JSON or form body.
+                                type: object
+                                required:
+                                  - field
+                                  - secretRef
+                                properties:
+                                  field:
+                                    description: Name of the field, such as routing_key. Leave it out of the template.
+                                    type: string
+                                    pattern: ^[-_a-zA-Z0-9]+$
+                                    minLength: 1
+                                    maxLength: 64
+                                  secretRef:
+                                    description: The field's value.
                                     type: object
                                     required:
                                       - name
@@ -1336,6 +1372,10 @@ spec:
                                     self.auth.header.name.lowerAscii())"
                                   message: auth.header sends this header too
                                   fieldPath: .headers
+                                - rule: "!has(self.auth) || !has(self.auth.body) || !((has(self.method) && self.method in ['GET', 'HEAD']) || (has(self.contentType)
+                                    && self.contentType == 'text/plain'))"
+                                  message: auth.body needs a JSON or form body
+                                  fieldPath: .auth.body
                                 - rule: "!has(self.format) || self.format == 'template' || !has(self.body)"
                                   message: body is used only with format template
                                   fieldPath: .body
@@ -1420,11 +1460,11 @@ spec:
                                   minLength: 1
                                   maxLength: 32768
                                 auth:
-                                  description: The request's authentication. Exactly one of bearer, basic and header.
+                                  description: The request's authentication. Exactly one of bearer, basic, header and body.
                                   type: object
                                   x-kubernetes-validations:
-                                    - rule: "[has(self.bearer), has(self.basic), has(self.header)].filter(it, it).size() == 1"
-                                      message: exactly one of bearer, basic and header is needed
+                                    - rule: "[has(self.bearer), has(self.basic), has(self.header), has(self.body)].filter(it, it).size() == 1"
+                                      message: exactly one of bearer, basic, header and body is needed
                                   properties:
                                     bearer:
                                       description: "Authorization: Bearer, with a token from a Secret."
@@ -1516,6 +1556,38 @@ spec:
                                               message: this header is set by Signalman or its HTTP client
                                         secretRef:
                                           description: The header's whole value.
+                                          type: object
+                                          required:
+                                            - name
+                                            - key
+                                          properties:
+                                            name:
+                                              description: Name of the Secret.
+                                              type: string
+                                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                              minLength: 1
+                                              maxLength: 253
+                                            key:
+                                              description: Key in the Secret.
+                                              type: string
+                                              pattern: ^[-._a-zA-Z0-9]+$
+                                              minLength: 1
+                                              maxLength: 253
+                                    body:
+                                      description: A field whose value comes from a Secret. It is added at the top level of a JSON or form body.
+                                      type: object
+                                      required:
+                                        - field
+                                        - secretRef
+                                      properties:
+                                        field:
+                                          description: Name of the field, such as routing_key. Leave it out of the template.
+                                          type: string
+                                          pattern: ^[-_a-zA-Z0-9]+$
+                                          minLength: 1
+                                          maxLength: 64
+                                        secretRef:
+                                          description: The field's value.
                                           type: object
                                           required:
                                             - name

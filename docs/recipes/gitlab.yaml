@@ -12,6 +12,7 @@ spec:
   destinations:
     - name: gitlab
       events: [GitRepoReady, GitRepoFailed, GitRepoRolledBack]
+      unchanged: skip
       webhook:
         url: https://gitlab.example.com/api/v4/projects/42/statuses/{{commit}}
         auth:

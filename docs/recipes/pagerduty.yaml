@@ -1,6 +1,6 @@
-# PagerDuty: an "Events API v2" integration. One alert for each GitRepo and target, resolved by the next success.
-# The routing key is written here because PagerDuty accepts it only in the body.
-# Anyone who can read this Notification can use the key to send alerts, but for nothing else.
+# PagerDuty: an "Events API v2" integration. One alert for each GitRepo and target.
+# It is resolved when the failure ends, or when the GitRepo or the target is removed.
+# The Secret "pagerduty" has the integration's key under the key "routingKey".
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata:
@@ -9,13 +9,17 @@ metadata:
 spec:
   destinations:
     - name: pagerduty
-      events: [GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded]
+      events: [GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded, GitRepoRemoved]
+      when: rollout.failure != null || endsFailure
       webhook:
         url: https://events.pagerduty.com/v2/enqueue
+        auth:
+          body:
+            field: routing_key
+            secretRef: { name: pagerduty, key: routingKey }
         format: template
         body: |
           {
-            "routing_key": "YOUR-ROUTING-KEY",
             "event_action": "{{#if rollout.failure}}trigger{{else}}resolve{{/if}}",
             "dedup_key": "fleet/{{gitRepo.namespace}}/{{gitRepo.name}}/{{target.name}}",
             "payload": {

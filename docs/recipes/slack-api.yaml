@@ -10,6 +10,7 @@ metadata:
 spec:
   destinations:
     - name: slack
+      unchanged: skip
       webhook:
         url: https://slack.com/api/chat.postMessage
         deliveredWhen: answer.ok

@@ -49,6 +49,18 @@ describe("a destination with deliveredWhen", () => {
     expect(await outcomeOf({}, { answer: broken })).toEqual({ kind: "delivered" });
   });
 
+  test.each(["ratelimited", "rate_limited", "request_timeout", "internal_error", "fatal_error", "service_unavailable"])(
+    "Slack's %s is tried again",
+    async (error) => {
+      const outcome = await outcomeOf({ deliveredWhen }, { answer: answer({ ok: false, error }) });
+      expect(outcome).toMatchObject({
+        kind: "retry",
+        reason: `hooks.example.com answered 200 with the temporary error ${error}`,
+      });
+      expect("isTooFast" in outcome).toBe(error.startsWith("rate"));
+    },
+  );
+
   test("secrets that a receiver echoes are not reported", async () => {
     const secrets = { token: "xoxb-1234567890-abcdef" };
     const error = `token "xoxb-1234567890-abcdef" (1234567890) of Bearer xoxb-1234567890-abcdef is not\nallowed, see docs`;

@@ -5,6 +5,7 @@ import type { WebhookConfig } from "../core/notification/rule.ts";
 import { cut } from "../core/template/cut.ts";
 import { oneLine } from "../core/template/one-line.ts";
 import type { HttpResponse } from "../http/request.ts";
+import { webhookOutcome } from "./webhook-outcome.ts";
 import { withoutSecrets } from "./without-secrets.ts";
 
 interface AnswerContext {
@@ -12,10 +13,21 @@ interface AnswerContext {
   readonly receiver: string;
   /** All secrets used in the request. The response may repeat them. */
   readonly secrets: Iterable<string>;
+  readonly now: number;
 }
 
+/** The errors of Slack's API that pass by themselves, each with the HTTP status that means the same. */
+const passingErrors: ReadonlyMap<string, number> = new Map([
+  ["ratelimited", 429],
+  ["rate_limited", 429],
+  ["request_timeout", 408],
+  ["internal_error", 500],
+  ["fatal_error", 500],
+  ["service_unavailable", 503],
+]);
+
 /** Checks a 2xx answer against `webhook.deliveredWhen`. Slack's API, for example, refuses with 200 and `{"ok": false}`. */
-export function answerOutcome(config: WebhookConfig, response: HttpResponse, { receiver, secrets }: AnswerContext): Outcome {
+export function answerOutcome(config: WebhookConfig, response: HttpResponse, { receiver, secrets, now }: AnswerContext): Outcome {
   const { deliveredWhen } = config;
   if (deliveredWhen === "" || response.isAssumed === true) return { kind: "delivered" };
   const answered = `${receiver} answered ${response.status}`;
@@ -24,6 +36,8 @@ export function answerOutcome(config: WebhookConfig, response: HttpResponse, { r
   const result = conditionOf(config).ask({ answer });
   if (result.kind === "yes") return { kind: "delivered" };
   const reason = cut(withoutSecrets(oneLine(reasonIn(answer)), secrets), limits.receiverReasonMax);
+  const meant = webhookOutcome({ ...response, status: passingErrors.get(reason) ?? response.status }, { receiver, now });
+  if (meant.kind === "retry") return { ...meant, reason: `${answered} with the temporary error ${reason}` };
   const lacking = typeof answer === "string" ? "the response is not JSON" : "the response does not have the expected fields";
   return {
     kind: "park",

@@ -8,6 +8,7 @@ import type { UsableSecrets } from "../secrets/usable-secrets.ts";
 export async function authHeaders(auth: WebhookAuth, secrets: UsableSecrets): Promise<Readonly<Record<string, string>>> {
   switch (auth.kind) {
     case "none":
+    case "body":
       return {};
     case "bearer":
       return { authorization: `Bearer ${await secrets.read(auth.secret, token)}` };

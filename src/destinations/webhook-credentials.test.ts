@@ -128,3 +128,44 @@ test("if Secrets are masked, the mask stands for whatever would be made of them 
     expect(sent[0]?.headers["authorization"]).toMatch(/^(Bearer |Basic )?\*\*\*$/);
   }
 });
+
+describe("a secret in the body", () => {
+  const auth = { kind: "body", field: "key", secret: token } as const;
+  const secrets = { token: 'R0"UT&ING\n' };
+  const json = "application/json";
+  const form = "application/x-www-form-urlencoded";
+
+  test.each([
+    [json, ' {"id": 12345678901234567890}', '{"key":"R0\\"UT&ING","id": 12345678901234567890}'],
+    [json, "{ }", '{"key":"R0\\"UT&ING" }'],
+    [form, "a=1", "key=R0%22UT%26ING&a=1"],
+  ])("is added to %s %s, and signed with it", async (contentType, body, expected) => {
+    const fresh = signingSecret("n");
+    const signing = { current: at("fresh"), previous: null };
+    const { sent } = await send(
+      { auth, signing, format: "template", contentType, body },
+      { secrets: { ...secrets, fresh }, atMs: 0 },
+    );
+    expect(sent[0]?.body).toBe(expected);
+    const { headers } = sent[0]!;
+    expect(headers["webhook-signature"]).toBe(new Webhook(fresh).sign(headers["webhook-id"]!, new Date(0), expected));
+  });
+
+  test.each([
+    [json, "[1]"],
+    [json, '{"key": "old"}'],
+    [form, "key=old"],
+    ["text/plain", "{}"],
+  ])("has no place in %s %s", async (contentType, body) => {
+    expect(await send({ auth, format: "template", contentType, body }, { secrets })).toEqual({
+      sent: [],
+      outcome: { kind: "park", code: "TemplateFailed", reason: expect.stringContaining('auth.body cannot add "key"') },
+    });
+  });
+
+  test("is masked if the receiver repeats it", async () => {
+    const answer = { status: 200, headers: {}, body: JSON.stringify({ ok: false, error: 'bad key R0"UT&ING' }) };
+    const outcome = await outcomeOf({ auth, deliveredWhen: "answer.ok" }, { secrets, answer });
+    expect(outcome).toMatchObject({ reason: expect.stringContaining("bad key ***.") });
+  });
+});

@@ -12,9 +12,14 @@ describe("what an answer means", () => {
     expect(answered(status)).toEqual({ kind: "delivered" });
   });
 
-  test.each([408, 425, 429, 500, 501, 502, 503, 504, 599])("%i is tried again", (status) => {
+  test.each([408, 425, 500, 501, 502, 503, 504, 599])("%i is tried again", (status) => {
     const reason = `hooks.example.com answered ${status}`;
     expect(answered(status)).toEqual({ kind: "retry", reason, notBeforeMs: 0, endpointUntilMs: 0 });
+  });
+
+  test("429 slows the endpoint down, and 409 delays only its message", () => {
+    expect(answered(429)).toMatchObject({ kind: "retry", isTooFast: true });
+    expect(answered(409)).toMatchObject({ kind: "retry", endpoint: "answered", endpointUntilMs: 0 });
   });
 
   test("Retry-After pauses the whole endpoint", () => {

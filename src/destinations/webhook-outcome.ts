@@ -20,15 +20,26 @@ const remedies: Readonly<Record<ParkCode, string>> = {
 };
 
 /**
- * Maps the HTTP status to an outcome (Standard Webhooks 1.0). Only 2xx is delivered. Temporary errors (408, 425, 429, 5xx) are
+ * Maps the HTTP status to an outcome (Standard Webhooks 1.0). Only 2xx is delivered. Temporary errors (408, 409, 425, 429, 5xx) are
  * retried, not before Retry-After. Any other status parks the message. The answer's body is untrusted and is never shown.
  */
 export function webhookOutcome({ status, headers }: HttpResponse, { receiver, now }: { receiver: string; now: number }): Outcome {
   if (status >= 200 && status < 300) return { kind: "delivered" };
   const answered = `${receiver} answered ${status}`;
+  // A conflict concerns only this message: GitLab answers so while another status of the same commit is written.
+  if (status === 409) {
+    const notBeforeMs = retryAfterUntil(headers["retry-after"], now);
+    return { kind: "retry", reason: answered, notBeforeMs, endpointUntilMs: 0, endpoint: "answered" };
+  }
   if (status >= 500 || passing.has(status)) {
     const until = retryAfterUntil(headers["retry-after"], now);
-    return { kind: "retry", reason: answered, notBeforeMs: until, endpointUntilMs: until };
+    return {
+      kind: "retry",
+      reason: answered,
+      notBeforeMs: until,
+      endpointUntilMs: until,
+      ...(status === 429 && { isTooFast: true }),
+    };
   }
   if (status >= 300 && status < 400) {
     return {

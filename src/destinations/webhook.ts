@@ -1,6 +1,6 @@
 import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import { limits } from "../core/limits.ts";
-import { webhookBody } from "../core/message/webhook-body.ts";
+import { type WebhookBody, webhookBody, withField } from "../core/message/webhook-body.ts";
 import { headerText, webhookHeaders } from "../core/message/webhook-headers.ts";
 import { webhookUrl } from "../core/message/webhook-url.ts";
 import type { WebhookConfig } from "../core/notification/rule.ts";
@@ -38,7 +38,7 @@ export const webhook: Destination<WebhookConfig> = {
       const response = await io.http(request, signal);
       const outcome = webhookOutcome(response, { receiver, now: io.now() });
       if (outcome.kind !== "delivered") return outcome;
-      return answerOutcome(attempt.config, response, { receiver, secrets: secrets.values });
+      return answerOutcome(attempt.config, response, { receiver, secrets: secrets.values, now: io.now() });
     } catch (error) {
       return unanswered(error, receiver);
     }
@@ -52,9 +52,11 @@ async function webhookRequest(
 ): Promise<HttpRequest> {
   const { config, message, stream } = attempt;
   // Templates first: if one fails, no Secret is read.
-  const { contentType, body } = made("body", () => webhookBody(config, attempt));
+  const content = made("body", () => webhookBody(config, attempt));
   const headers = made("headers", () => webhookHeaders(config, attempt));
   const written = made("url", () => webhookUrl(config, attempt));
+  const { contentType } = content;
+  const body = await withBodyAuth(content, config, secrets);
   const timestamp = String(Math.floor(now / 1_000));
   const [url, authorization, signature, tls] = await Promise.all([
     config.urlSecret === null ? written : secrets.read(config.urlSecret, usableUrl),
@@ -81,6 +83,16 @@ async function webhookRequest(
     ...(tls !== null && { tls }),
     timeoutMs: config.timeoutMs,
   };
+}
+
+async function withBodyAuth(content: WebhookBody, { auth }: WebhookConfig, secrets: UsableSecrets): Promise<string> {
+  if (auth.kind !== "body") return content.body;
+  const value = await secrets.read(auth.secret, (text, refuse) => text || refuse("an empty value"));
+  const body = withField(content, { name: auth.field, value });
+  if (body !== null) return body;
+  throw new FieldError(
+    `webhook.auth.body cannot add "${auth.field}". Make webhook.body a JSON object or a form without that field.`,
+  );
 }
 
 /**

@@ -92,11 +92,11 @@ test("each recipe's messages for a failure and for the recovery", async () => {
 
     docs/recipes/pagerduty.yaml GitRepoFailed
     POST https://events.pagerduty.com/v2/enqueue
-    {"routing_key":"YOUR-ROUTING-KEY","event_action":"trigger","dedup_key":"fleet/fleet-default/shop/","payload":{"summary":"fleet-default/shop: 4f2a91c failed: 2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable","severity":"error","source":"fleet-default/shop","custom_details":{"commit":"4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f"}}}
+    {"routing_key":"***","event_action":"trigger","dedup_key":"fleet/fleet-default/shop/","payload":{"summary":"fleet-default/shop: 4f2a91c failed: 2/40 clusters failed: c1, c7: shop-web: Deployment.apps \\"web\\": spec.selector: field is immutable","severity":"error","source":"fleet-default/shop","custom_details":{"commit":"4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f"}}}
 
     docs/recipes/pagerduty.yaml GitRepoReady
     POST https://events.pagerduty.com/v2/enqueue
-    {"routing_key":"YOUR-ROUTING-KEY","event_action":"resolve","dedup_key":"fleet/fleet-default/shop/","payload":{"summary":"fleet-default/shop: 4f2a91c deployed to 40/40 clusters","severity":"error","source":"fleet-default/shop","custom_details":{"commit":"4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f"}}}
+    {"routing_key":"***","event_action":"resolve","dedup_key":"fleet/fleet-default/shop/","payload":{"summary":"fleet-default/shop: 4f2a91c deployed to 40/40 clusters","severity":"error","source":"fleet-default/shop","custom_details":{"commit":"4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f"}}}
 
     docs/recipes/slack-api.yaml GitRepoFailed
     POST https://slack.com/api/chat.postMessage

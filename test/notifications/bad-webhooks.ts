@@ -56,6 +56,11 @@ export const badWebhooks: Readonly<Record<string, string>> = {
   "auth by a header that is set as well": webhook(
     `headers: { x-api-key: a }, auth: { header: { name: X-Api-Key, secretRef: ${secret} } }`,
   ),
+  "auth in a nested field of the body": webhook(`auth: { body: { field: payload.key, secretRef: ${secret} } }`),
+  "auth in the body of a GET": webhook(`method: GET, auth: { body: { field: key, secretRef: ${secret} } }`),
+  "auth in a body of plain text": webhook(
+    `format: template, contentType: text/plain, body: a, auth: { body: { field: key, secretRef: ${secret} } }`,
+  ),
   "three kinds of auth": webhook(
     `auth: { bearer: { secretRef: ${secret} }, header: { name: X-A, secretRef: ${secret} }, basic: { usernameSecretRef: ${secret}, passwordSecretRef: ${secret} } }`,
   ),

@@ -35,3 +35,18 @@ function withCharset(contentType: string): string {
   const isText = contentType.startsWith("text/") && !/;\s*charset=/i.test(contentType);
   return isText ? `${contentType}; charset=utf-8` : contentType;
 }
+
+/**
+ * Adds a top-level field to a finished body, so that no template ever sees its value. The rest keeps its bytes: parsing and
+ * writing it again would round large numbers. null if the body is no form or JSON object, or has that field already.
+ */
+export function withField({ contentType, body }: WebhookBody, { name, value }: { name: string; value: string }): string | null {
+  if (contentType === "application/x-www-form-urlencoded") {
+    return new URLSearchParams(body).has(name) ? null : `${name}=${encodeURIComponent(value)}&${body}`;
+  }
+  const text = body.trimStart();
+  if (contentType?.includes("json") !== true || !text.startsWith("{")) return null;
+  const names = Object.keys(JSON.parse(text) as object);
+  if (names.includes(name)) return null;
+  return `{${JSON.stringify(name)}:${JSON.stringify(value)}${names.length > 0 ? "," : ""}${text.slice(1)}`;
+}

@@ -249,7 +249,7 @@ test("the error for every bad destination says where, what was found, what is al
     TooMany spec.destinations[0].webhook.headers: 21 entries; at most 20 are allowed. Remove some.
 
     # auth without a kind
-    InvalidAuth spec.destinations[0].webhook.auth: auth has none of bearer, basic and header. Add one of them.
+    InvalidAuth spec.destinations[0].webhook.auth: auth has none of bearer, basic, header and body. Add one of them.
 
     # two kinds of auth
     InvalidAuth spec.destinations[0].webhook.auth: auth has both bearer and basic. Keep one of them.

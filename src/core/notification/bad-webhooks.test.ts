@@ -137,6 +137,15 @@ test("the error for every bad webhook says where, what was found, what is allowe
     # auth by a header that is set as well
     DuplicateHeader spec.destinations[0].webhook.headers.x-api-key: auth.header sends "X-Api-Key" too. Remove one of the two.
 
+    # auth in a nested field of the body
+    InvalidName spec.destinations[0].webhook.auth.body.field: "payload.key" is not the name of a top-level field. Use letters, digits, "-" and "_".
+
+    # auth in the body of a GET
+    UnusedField spec.destinations[0].webhook.auth.body: GET sends no body. Send a JSON or form body, or use another kind of auth.
+
+    # auth in a body of plain text
+    UnusedField spec.destinations[0].webhook.auth.body: text/plain has no fields. Send a JSON or form body, or use another kind of auth.
+
     # three kinds of auth
     InvalidAuth spec.destinations[0].webhook.auth: auth has bearer, basic and header. Keep one of them.
 

@@ -29,6 +29,7 @@ function authOf(auth: WrittenAuth | undefined, namespace: string): WebhookAuth {
   if (auth?.header !== undefined) {
     return { kind: "header", name: auth.header.name, secret: secretOf(auth.header.secretRef, namespace) };
   }
+  if (auth?.body !== undefined) return { kind: "body", field: auth.body.field, secret: secretOf(auth.body.secretRef, namespace) };
   if (auth?.basic === undefined) return { kind: "none" };
   const { usernameSecretRef, passwordSecretRef } = auth.basic;
   return { kind: "basic", username: secretOf(usernameSecretRef, namespace), password: secretOf(passwordSecretRef, namespace) };

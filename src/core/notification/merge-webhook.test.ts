@@ -53,3 +53,16 @@ describe("an override that changes the URL inherits no credentials", () => {
     expect(mergeWebhook(upper, { auth }).auth).toEqual(auth);
   });
 });
+
+test.each<[WrittenWebhook, boolean]>([
+  [{ url: "https://tenant.example" }, false],
+  [{ urlSecretRef: own }, false],
+  [{ body: '{"a": 1}' }, false],
+  [{ format: "event" }, false],
+  [{ contentType: "application/x-www-form-urlencoded" }, false],
+  [{ body: "{}", timeout: "1s" }, true],
+])("the override %j inherits a secret in the body: %s", (lower, isInherited) => {
+  const auth = { body: { field: "routing_key", secretRef: secret("key") } };
+  const paging: WrittenWebhook = { url: "https://platform.example", format: "template", body: "{}", auth };
+  expect(mergeWebhook(paging, lower).auth).toEqual(isInherited ? auth : undefined);
+});

@@ -12,7 +12,7 @@ test.each([
   ],
   [
     "spec: { destinations: [{ name: a, webhook: { url: https://a.example, auth: } }] }",
-    "Write one of its fields under it: bearer, basic, header, or remove the field.",
+    "Write one of its fields under it: bearer, basic, header, body, or remove the field.",
   ],
   [
     "spec: { destinations: [{ name: a, webhook: { url: https://a.example, signing: } }] }",

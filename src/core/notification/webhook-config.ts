@@ -11,7 +11,8 @@ export type WebhookAuth =
   | { readonly kind: "none" }
   | { readonly kind: "bearer"; readonly secret: SecretReference }
   | { readonly kind: "basic"; readonly username: SecretReference; readonly password: SecretReference }
-  | { readonly kind: "header"; readonly name: string; readonly secret: SecretReference };
+  | { readonly kind: "header"; readonly name: string; readonly secret: SecretReference }
+  | { readonly kind: "body"; readonly field: string; readonly secret: SecretReference };
 
 /** Requests are signed with both secrets, so that a receiver can use either during a rotation (Standard Webhooks 1.0). */
 export interface WebhookSigning {

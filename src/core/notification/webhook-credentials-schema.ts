@@ -1,9 +1,16 @@
 import { z } from "zod";
 import { headerNameSchema } from "./header-schema.ts";
-import { checked, complainOfChoice, type Complaint } from "./schema-parts.ts";
+import { checked, complainOfChoice, type Complaint, text } from "./schema-parts.ts";
 import { type SecretSchema, secretWithoutKey } from "./secret-schema.ts";
 
-const authKinds = ["bearer", "basic", "header"] as const;
+const authKinds = ["bearer", "basic", "header", "body"] as const;
+
+const fieldName = text({
+  max: 64,
+  pattern: "^[-_a-zA-Z0-9]+$",
+  code: "InvalidName",
+  allowed: 'the name of a top-level field. Use letters, digits, "-" and "_"',
+});
 
 /** The credentials that are sent to the receiver. */
 export function authSchema(secret: SecretSchema) {
@@ -22,15 +29,21 @@ export function authSchema(secret: SecretSchema) {
       secretRef: secret.describe("The header's whole value."),
     })
     .describe("A header whose value comes from a Secret.");
-  return checked(z.strictObject({ bearer, basic, header }).partial(), {
+  const body = z
+    .strictObject({
+      field: fieldName.describe("Name of the field, such as routing_key. Leave it out of the template."),
+      secretRef: secret.describe("The field's value."),
+    })
+    .describe("A field whose value comes from a Secret. It is added at the top level of a JSON or form body.");
+  return checked(z.strictObject({ bearer, basic, header, body }).partial(), {
     complain: (auth) => complainOfChoice(auth, { code: "InvalidAuth", owner: "auth", choices: authKinds }),
     cel: [
       {
         rule: `[${authKinds.map((it) => `has(self.${it})`).join(", ")}].filter(it, it).size() == 1`,
-        message: "exactly one of bearer, basic and header is needed",
+        message: "exactly one of bearer, basic, header and body is needed",
       },
     ],
-  }).describe("The request's authentication. Exactly one of bearer, basic and header.");
+  }).describe("The request's authentication. Exactly one of bearer, basic, header and body.");
 }
 
 export function signingSchema(secret: SecretSchema) {

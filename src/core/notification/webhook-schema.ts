@@ -57,7 +57,12 @@ const fields = (secret: SecretSchema) => ({
  * Finds fields of one webhook that contradict each other. Fields that may be inherited are checked after the levels are merged.
  */
 function complainOfCombination(webhook: WrittenWebhook): readonly Complaint[] {
-  return [...complainOfAddress(webhook), ...complainOfHeader(webhook), ...complainOfFormat(webhook)];
+  return [
+    ...complainOfAddress(webhook),
+    ...complainOfHeader(webhook),
+    ...complainOfBodyAuth(webhook),
+    ...complainOfFormat(webhook),
+  ];
 }
 
 function complainOfAddress({ url, urlSecretRef, tls }: WrittenWebhook): readonly Complaint[] {
@@ -87,6 +92,13 @@ function complainOfHeader({ headers = {}, auth }: WrittenWebhook): readonly Comp
       message: `auth.header sends ${printable(name)} too. Remove one of the two.`,
     },
   ];
+}
+
+function complainOfBodyAuth({ auth, method = "POST", contentType }: WrittenWebhook): readonly Complaint[] {
+  if (auth?.body === undefined || (hasBody(method) && contentType !== "text/plain")) return [];
+  const found = hasBody(method) ? "text/plain has no fields" : `${method} sends no body`;
+  const message = `${found}. Send a JSON or form body, or use another kind of auth.`;
+  return [{ code: "UnusedField", path: ["auth", "body"], message }];
 }
 
 /** Checks `body` and `contentType`, which only `format: template` uses. */
@@ -130,6 +142,11 @@ const cel: readonly CelRule[] = [
     rule: "!has(self.auth) || !has(self.auth.header) || !has(self.headers) || self.headers.all(it, it.lowerAscii() != self.auth.header.name.lowerAscii())",
     message: "auth.header sends this header too",
     fieldPath: ".headers",
+  },
+  {
+    rule: "!has(self.auth) || !has(self.auth.body) || !((has(self.method) && self.method in ['GET', 'HEAD']) || (has(self.contentType) && self.contentType == 'text/plain'))",
+    message: "auth.body needs a JSON or form body",
+    fieldPath: ".auth.body",
   },
   ...(["body", "contentType"] as const).map((field) => ({
     rule: `!has(self.format) || self.format == 'template' || !has(self.${field})`,

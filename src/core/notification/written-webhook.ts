@@ -10,6 +10,7 @@ export interface WrittenAuth {
   readonly bearer?: { readonly secretRef: WrittenSecret } | undefined;
   readonly basic?: { readonly usernameSecretRef: WrittenSecret; readonly passwordSecretRef: WrittenSecret } | undefined;
   readonly header?: { readonly name: string; readonly secretRef: WrittenSecret } | undefined;
+  readonly body?: { readonly field: string; readonly secretRef: WrittenSecret } | undefined;
 }
 
 export interface WrittenSigning {

@@ -592,6 +592,10 @@ spec:
                               self.auth.header.name.lowerAscii())"
                             message: auth.header sends this header too
                             fieldPath: .headers
+                          - rule: "!has(self.auth) || !has(self.auth.body) || !((has(self.method) && self.method in ['GET', 'HEAD']) || (has(self.contentType)
+                              && self.contentType == 'text/plain'))"
+                            message: auth.body needs a JSON or form body
+                            fieldPath: .auth.body
                           - rule: "!has(self.format) || self.format == 'template' || !has(self.body)"
                             message: body is used only with format template
                             fieldPath: .body
@@ -683,11 +687,11 @@ spec:
                             minLength: 1
                             maxLength: 32768
                           auth:
-                            description: The request's authentication. Exactly one of bearer, basic and header.
+                            description: The request's authentication. Exactly one of bearer, basic, header and body.
                             type: object
                             x-kubernetes-validations:
-                              - rule: "[has(self.bearer), has(self.basic), has(self.header)].filter(it, it).size() == 1"
-                                message: exactly one of bearer, basic and header is needed
+                              - rule: "[has(self.bearer), has(self.basic), has(self.header), has(self.body)].filter(it, it).size() == 1"
+                                message: exactly one of bearer, basic, header and body is needed
                             properties:
                               bearer:
                                 description: "Authorization: Bearer, with a token from a Secret."
@@ -800,6 +804,45 @@ spec:
                                         message: this header is set by Signalman or its HTTP client
                                   secretRef:
                                     description: The header's whole value.
+                                    type: object
+                                    required:
+                                      - namespace
+                                      - name
+                                      - key
+                                    properties:
+                                      namespace:
+                                        description: Namespace of the Secret.
+                                        type: string
+                                        pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                                        minLength: 1
+                                        maxLength: 63
+                                      name:
+                                        description: Name of the Secret.
+                                        type: string
+                                        pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                        minLength: 1
+                                        maxLength: 253
+                                      key:
+                                        description: Key in the Secret.
+                                        type: string
+                                        pattern: ^[-._a-zA-Z0-9]+$
+                                        minLength: 1
+                                        maxLength: 253
+                              body:
+                                description: A field whose value comes from a Secret. It is added at the top level of a JSON or form body.
+                                type: object
+                                required:
+                                  - field
+                                  - secretRef
+                                properties:
+                                  field:
+                                    description: Name of the field, such as routing_key. Leave it out of the template.
+                                    type: string
+                                    pattern: ^[-_a-zA-Z0-9]+$
+                                    minLength: 1
+                                    maxLength: 64
+                                  secretRef:
+                                    description: The field's value.
                                     type: object
                                     required:
                                       - namespace
@@ -1477,6 +1520,10 @@ spec:
                                     self.auth.header.name.lowerAscii())"
                                   message: auth.header sends this header too
                                   fieldPath: .headers
+                                - rule: "!has(self.auth) || !has(self.auth.body) || !((has(self.method) && self.method in ['GET', 'HEAD']) || (has(self.contentType)
+                                    && self.contentType == 'text/plain'))"
+                                  message: auth.body needs a JSON or form body
+                                  fieldPath: .auth.body
                                 - rule: "!has(self.format) || self.format == 'template' || !has(self.body)"
                                   message: body is used only with format template
                                   fieldPath: .body
@@ -1568,11 +1615,11 @@ spec:
                                   minLength: 1
                                   maxLength: 32768
                                 auth:
-                                  description: The request's authentication. Exactly one of bearer, basic and header.
+                                  description: The request's authentication. Exactly one of bearer, basic, header and body.
                                   type: object
                                   x-kubernetes-validations:
-                                    - rule: "[has(self.bearer), has(self.basic), has(self.header)].filter(it, it).size() == 1"
-                                      message: exactly one of bearer, basic and header is needed
+                                    - rule: "[has(self.bearer), has(self.basic), has(self.header), has(self.body)].filter(it, it).size() == 1"
+                                      message: exactly one of bearer, basic, header and body is needed
                                   properties:
                                     bearer:
                                       description: "Authorization: Bearer, with a token from a Secret."
@@ -1685,6 +1732,45 @@ spec:
                                               message: this header is set by Signalman or its HTTP client
                                         secretRef:
                                           description: The header's whole value.
+                                          type: object
+                                          required:
+                                            - namespace
+                                            - name
+                                            - key
+                                          properties:
+                                            namespace:
+                                              description: Namespace of the Secret.
+                                              type: string
+                                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                                              minLength: 1
+                                              maxLength: 63
+                                            name:
+                                              description: Name of the Secret.
+                                              type: string
+                                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                              minLength: 1
+                                              maxLength: 253
+                                            key:
+                                              description: Key in the Secret.
+                                              type: string
+                                              pattern: ^[-._a-zA-Z0-9]+$
+                                              minLength: 1
+                                              maxLength: 253
+                                    body:
+                                      description: A field whose value comes from a Secret. It is added at the top level of a JSON or form body.
+                                      type: object
+                                      required:
+                                        - field
+                                        - secretRef
+                                      properties:
+                                        field:
+                                          description: Name of the field, such as routing_key. Leave it out of the template.
+                                          type: string
+                                          pattern: ^[-_a-zA-Z0-9]+$
+                                          minLength: 1
+                                          maxLength: 64
+                                        secretRef:
+                                          description: The field's value.
                                           type: object
                                           required:
                                             - namespace

@@ -17,6 +17,10 @@ export type Outcome =
       readonly notBeforeMs: number;
       readonly endpointUntilMs: number;
       readonly endpoint?: "answered" | "unasked";
+      /** A webhook's receiver said that it gets too many requests. */
+      readonly isTooFast?: true;
+      /** Signalman's own hourly budget of writes has no room for this write. It may have room for a more important one. */
+      readonly isOverBudget?: true;
     }
   | { readonly kind: "park"; readonly code: ParkCode; readonly reason: string }
   | { readonly kind: "unknown"; readonly reason: string; readonly settledMs?: number };
