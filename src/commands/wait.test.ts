@@ -14,9 +14,13 @@ beforeEach(async () => {
 });
 afterEach(() => github.close());
 
-function post(state: "pending" | "success" | "failure" | "error", description: string, name = context): void {
+function post(
+  state: "pending" | "success" | "failure" | "error",
+  description: string,
+  { name = context, sha = github.first } = {},
+): void {
   const writer = { account: github.world.account("signalman-bot"), appId: null };
-  github.shop.postStatus(github.first, { state, description, context: name, targetUrl: null }, writer);
+  github.shop.postStatus(sha, { state, description, context: name, targetUrl: null }, writer);
 }
 
 describe("what happens while it waits", () => {
@@ -34,7 +38,7 @@ describe("what happens while it waits", () => {
         return () => clearImmediate(timer);
       },
     };
-    const place = { owner: "acme", repository: "shop", commit: github.first, context };
+    const place = { owner: "acme", repository: "shop", commit: github.first, context, branch: "" };
     const reader = new StatusReader(github.octokit(), place);
     const said: string[] = [];
     const look = (now: number, signal: AbortSignal) => reader.look(now, signal);
@@ -69,6 +73,12 @@ describe("what happens while it waits", () => {
     await followed({}, 600_000);
     expect(github.world.requests.map((it) => it.status)).toEqual([200, ...Array.from({ length: 60 }, () => 304)]);
     expect(github.world.rateLimits.state("user ada", "core").remaining).toBe(before - 1);
+  });
+
+  test("neither does the search for a newer commit", async () => {
+    await github.shop.git.commit({ "fleet.yaml": "two" });
+    await followed({});
+    expect(github.world.requests.filter((it) => it.status !== 304)).toHaveLength(4);
   });
 
   test("outages and rate limits are retried, with no request before Retry-After", async () => {
@@ -109,12 +119,13 @@ describe("what happens while it waits", () => {
   });
 
   test("a timeout names the missing context and the existing ones", async () => {
-    post("success", "Deployed to 2/2 clusters", "fleet/fleet-default/shop2");
+    post("success", "Deployed to 2/2 clusters", { name: "fleet/fleet-default/shop2" });
     const { kind, reason, tookS } = await followed({});
     expect({ kind, tookS }).toEqual({ kind: "timeUp", tookS: 120 });
     expect(reason).toBe(
       `not deployed within 2m. ${github.first.slice(0, 7)} has no status "${context}" yet. Did you mean "fleet/fleet-default/shop2"? ` +
-        "It has fleet/fleet-default/shop2. The context is fleet/NAMESPACE/GITREPO, unless the Notification sets another one",
+        "It has fleet/fleet-default/shop2. The context is fleet/NAMESPACE/GITREPO, unless the Notification sets another one. " +
+        "With unchanged: skip, a commit that does not change the GitRepo gets no status",
     );
   });
 });
@@ -152,6 +163,48 @@ describe("the command", () => {
     post("success", "Deployed to 2/2 clusters");
     const upperCase = { commit: github.first.toUpperCase(), context: context.toUpperCase() };
     expect(await called(upperCase)).toEqual({ exitCode: 0, stdout: "success  Deployed to 2/2 clusters\n", stderr: "" });
+  });
+
+  const push = (message: string, branch = "main") => github.shop.git.commit({ [branch]: message }, { message, branch });
+  const revert = (sha: string) => push(`Revert\n\nThis reverts commit ${sha}.`);
+  const deploy = (sha: string) => post("success", "Deployed to 2/2 clusters", { sha });
+
+  test("a commit that Fleet skipped shares the outcome of the commits that contain it", async () => {
+    await push("skipped too");
+    const sha = await push("seen");
+    post("failure", "1/2 clusters failed", { sha });
+    expect(await called({})).toMatchObject({ exitCode: 1 });
+    const fix = await push("fix");
+    deploy(fix);
+    const stdout = `success  ${fix.slice(0, 7)}, which contains this commit: Deployed to 2/2 clusters\n`;
+    expect(await called({}, { GITHUB_REF_NAME: "12/merge" })).toEqual({ exitCode: 0, stdout, stderr: "" });
+    post("failure", "Rolled back to 1d0c3e2 on 2/2 clusters", { sha: fix });
+    expect(await called({})).toMatchObject({ exitCode: 1, stdout: expect.stringContaining("Rolled back") as unknown });
+  });
+
+  test("a skipped commit that was reverted is not deployed, until the revert of the revert is", async () => {
+    const undoing = await revert(github.first);
+    deploy(undoing);
+    expect(await called({})).toMatchObject({ exitCode: 1, stdout: `failure  Reverted by ${undoing.slice(0, 7)}\n` });
+    const redoing = await revert(undoing);
+    post("failure", "1/2 clusters failed", { sha: redoing });
+    expect(await called({})).toMatchObject({ exitCode: 1 });
+    deploy(redoing);
+    expect(await called({})).toMatchObject({ exitCode: 0 });
+  });
+
+  test("a commit of a side branch is deployed only with its merge, and not after the merge is reverted", async () => {
+    await github.shop.history.setBranch("side", github.first);
+    const commit = await push("change", "side");
+    deploy(await push("without it"));
+    expect(await called({ commit })).toMatchObject({ exitCode: 3, stderr: expect.stringContaining("--branch") as unknown });
+    const merge = await github.shop.git.merge("side");
+    post("failure", "1/2 clusters failed", { sha: merge });
+    expect(await called({ commit })).toMatchObject({ exitCode: 1 });
+    deploy(await revert(merge));
+    expect(await called({ commit })).toMatchObject({ exitCode: 1, stdout: expect.stringContaining("Reverted") as unknown });
+    deploy(await push("more", "side"));
+    expect(await called({ commit, branch: "side" })).toMatchObject({ exitCode: 0 });
   });
 
   test("wrong usage gives exit code 2 and a remedy, without calling GitHub", async () => {

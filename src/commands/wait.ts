@@ -5,6 +5,7 @@ import type { SettingProblem } from "../settings/setting-problem.ts";
 import { readSettings, type Settings } from "../settings/settings.ts";
 import { printSettings } from "../settings/print-settings.ts";
 import type { Invocation } from "./invocation.ts";
+import { startHttpClient } from "./start-http-client.ts";
 import { type Followed, followStatus } from "./wait/follow-status.ts";
 import { StatusReader } from "./wait/status-reader.ts";
 
@@ -14,7 +15,7 @@ const exitCodes: Readonly<Record<Followed["kind"], number>> = { deployed: 0, fai
  * `wait --repository OWNER/NAME --commit SHA --context NAME`: follows the status that `run` writes on the commit, and prints each
  * change. Only calls GitHub, with the workflow's token. Exit codes:
  * - 0: deployed, possibly as part of a newer commit
- * - 1: failed or rolled back
+ * - 1: failed, reverted or rolled back
  * - 2: wrong usage, or GitHub refuses the request
  * - 3: timed out
  */
@@ -27,8 +28,9 @@ export async function wait(invocation: Invocation): Promise<number> {
   const { repository, commit, context, waitTimeoutMs: timeoutMs } = settings;
   if (problems.length > 0 || repository === null) return printSettings("wait", { kind: "refused", problems }, invocation);
   const { apiUrl: baseUrl } = ownSite(settings);
-  const octokit = await new TokenClients({ token: settings.gitHubToken, baseUrl, fetch: globalThis.fetch }).forRepository();
-  const place = { owner: repository.owner, repository: repository.name, commit, context };
+  const http = startHttpClient(settings);
+  const octokit = await new TokenClients({ token: settings.gitHubToken, baseUrl, fetch: http.ownFetch }).forRepository();
+  const place = { owner: repository.owner, repository: repository.name, commit, context, branch: settings.waitBranch };
   const reader = new StatusReader(octokit, place);
   const onRemark = (text: string) => void stderr.write(`signalman wait: ${text}\n`);
   const { kind, reason } = await followStatus(
@@ -42,6 +44,7 @@ export async function wait(invocation: Invocation): Promise<number> {
     },
     signal,
   );
+  await http.close();
   if (reason !== "") onRemark(reason);
   return exitCodes[kind];
 }

@@ -67,7 +67,8 @@ function textOf(found: Look, { context, commit, owner, repository }: StatusPlace
     case "missing": {
       const meant = nearest(context, found.others);
       const hint = meant === null ? "" : ` Did you mean "${meant}"?`;
-      return `${shortSha(commit)} has no status "${context}" yet.${hint}`;
+      const obstacle = found.obstacle === undefined ? "" : ` Newer commits that contain it cannot be read: ${found.obstacle}.`;
+      return `${shortSha(commit)} has no status "${context}" yet.${hint}${obstacle}`;
     }
     case "commitUnknown":
       return `GitHub cannot find commit ${commit} in ${owner}/${repository}. Was it pushed there?`;
@@ -87,5 +88,5 @@ function timeoutHint(found: Look, text: string): string {
     others.length === 0
       ? "It has no other status either"
       : `It has ${listNames(others, others.length, limits.listedClustersMax)}`;
-  return `${text} ${there}. The context is fleet/NAMESPACE/GITREPO, unless the Notification sets another one`;
+  return `${text} ${there}. The context is fleet/NAMESPACE/GITREPO, unless the Notification sets another one. With unchanged: skip, a commit that does not change the GitRepo gets no status`;
 }

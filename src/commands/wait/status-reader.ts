@@ -3,6 +3,8 @@ import { limits } from "../../core/limits.ts";
 import { oneLine } from "../../core/template/one-line.ts";
 import { type GitHubFailure, gitHubFailure } from "../../github/failure.ts";
 import { wholeList } from "../../github/whole-list.ts";
+import { shortSha } from "../../core/message/names.ts";
+import { type Successors, successorsOf } from "./successors.ts";
 
 /** Identifies one commit status on GitHub. */
 export interface StatusPlace {
@@ -10,20 +12,22 @@ export interface StatusPlace {
   readonly repository: string;
   readonly commit: string;
   readonly context: string;
+  /** Where newer commits are looked for. If it is empty or does not have the commit, the default branch is used. */
+  readonly branch: string;
 }
 
 /**
  * The result of one poll:
  *
- * - shown: the status exists.
- * - missing: the status does not exist; `others` are the commit's other contexts.
+ * - shown: the status exists, on the commit or on a newer one that contains it.
+ * - missing: the status does not exist; `others` are the commit's other contexts. `obstacle` says why newer commits could not be read.
  * - commitUnknown: the repository exists but does not have the commit (yet).
  * - later: a temporary failure, or a rate limit until `untilMs`.
  * - refused: a permanent error.
  */
 export type Look =
   | { readonly kind: "shown"; readonly state: string; readonly description: string }
-  | { readonly kind: "missing"; readonly others: readonly string[] }
+  | { readonly kind: "missing"; readonly others: readonly string[]; readonly obstacle?: string }
   | { readonly kind: "commitUnknown" }
   | { readonly kind: "later"; readonly untilMs: number; readonly reason: string }
   | { readonly kind: "refused"; readonly reason: string };
@@ -34,11 +38,23 @@ interface Status {
   readonly description: string | null;
 }
 
+interface RequestOptions {
+  readonly owner: string;
+  readonly repo: string;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly request: { readonly signal: AbortSignal };
+}
+
+/** Each newer commit costs a request in every poll. Of more than twice this number, the oldest and the newest are read. */
+const successorsReadMax = 15;
+
 /** Reads a commit's status. Uses ETags, so unchanged pages do not count against GitHub's hourly limit (github-facts §1.7). */
 export class StatusReader {
   readonly #octokit: Octokit;
   readonly #place: StatusPlace;
-  readonly #pages = new Map<number, { readonly etag: string; readonly statuses: readonly Status[] }>();
+  readonly #answers = new Map<string, { readonly etag: string; readonly data: unknown }>();
+  /** Names that GitHub could not compare. They are not asked for again, because a 404 counts against the limit. */
+  readonly #unknownBranches = new Set([""]);
 
   constructor(octokit: Octokit, place: StatusPlace) {
     this.#octokit = octokit;
@@ -48,17 +64,18 @@ export class StatusReader {
   /** Never throws. */
   async look(now: number, signal: AbortSignal): Promise<Look> {
     try {
-      return await this.#find(signal);
+      const own = await this.#find(this.#place.commit, signal);
+      return own.kind === "missing" ? await this.#findInNewer(own, now, signal) : own;
     } catch (error) {
       const failure = gitHubFailure(error, now);
       return isNotFound(failure) ? await this.#notFound(now, signal) : lookOf(failure);
     }
   }
 
-  async #find(signal: AbortSignal): Promise<Look> {
+  async #find(commit: string, signal: AbortSignal): Promise<Look> {
     const others: string[] = [];
     for (let page = 1; page <= limits.statusPagesMax; page += 1) {
-      const statuses = await this.#page(page, signal);
+      const statuses = await this.#page(commit, page, signal);
       const found = statuses.find((it) => it.context.toLowerCase() === this.#place.context.toLowerCase());
       if (found !== undefined) return { kind: "shown", state: found.state, description: oneLine(found.description ?? "") };
       others.push(...statuses.map((it) => oneLine(it.context)));
@@ -67,24 +84,62 @@ export class StatusReader {
     return { kind: "missing", others };
   }
 
-  async #page(page: number, signal: AbortSignal): Promise<readonly Status[]> {
-    const { owner, repository: repo, commit: ref } = this.#place;
-    const known = this.#pages.get(page);
+  /** Fleet deploys only the newest commit that a poll finds. A commit that it skipped shares the outcome of those that contain it. */
+  async #findInNewer(own: Extract<Look, { kind: "missing" }>, now: number, signal: AbortSignal): Promise<Look> {
+    const successors = await this.#successors(now, signal);
+    if (successors.kind === "unknown") return { ...own, obstacle: successors.reason };
+    if (successors.kind === "reverted")
+      return { kind: "shown", state: "failure", description: `Reverted by ${shortSha(successors.by)}` };
+    const { commits } = successors;
+    let newest: Look = own;
+    for (const commit of new Set([...commits.slice(0, successorsReadMax), ...commits.slice(-successorsReadMax)])) {
+      const found = await this.#find(commit, signal);
+      if (found.kind !== "shown") continue;
+      newest = { ...found, description: `${shortSha(commit)}, which contains this commit: ${found.description}` };
+      if (found.state === "success") break;
+    }
+    return newest;
+  }
+
+  async #successors(now: number, signal: AbortSignal): Promise<Successors> {
+    const { repos } = this.#octokit.rest;
+    const { default_branch: usual } = await this.#cached("repository", (it) => repos.get({ ...it }), signal);
+    for (const branch of new Set([this.#place.branch, usual])) {
+      if (this.#unknownBranches.has(branch)) continue;
+      const basehead = `${this.#place.commit}...${branch}`;
+      try {
+        const comparison = await this.#cached(basehead, (it) => repos.compareCommitsWithBasehead({ ...it, basehead }), signal);
+        if (comparison.behind_by === 0) return successorsOf(comparison);
+      } catch (error) {
+        const failure = gitHubFailure(error, now);
+        if (failure.kind !== "refused") throw error;
+        if (failure.status === 403) return { kind: "unknown", reason: 'the token needs "contents: read"' };
+        if (branch !== usual) this.#unknownBranches.add(branch);
+      }
+    }
+    return { kind: "unknown", reason: `it is not on ${this.#place.branch || usual}; name its branch with --branch` };
+  }
+
+  async #page(ref: string, page: number, signal: AbortSignal): Promise<readonly Status[]> {
+    const read = (it: RequestOptions) => this.#octokit.rest.repos.getCombinedStatusForRef({ ...it, ref, page, per_page: 100 });
+    return wholeList((await this.#cached(`${ref} ${page}`, read, signal)).statuses);
+  }
+
+  async #cached<Data>(
+    key: string,
+    read: (options: RequestOptions) => Promise<{ data: Data; headers: { etag?: string } }>,
+    signal: AbortSignal,
+  ): Promise<Data> {
+    const { owner, repository: repo } = this.#place;
+    const known = this.#answers.get(key);
     try {
-      const { data, headers } = await this.#octokit.rest.repos.getCombinedStatusForRef({
-        owner,
-        repo,
-        ref,
-        page,
-        per_page: 100,
-        ...(known !== undefined && { headers: { "if-none-match": known.etag } }),
-        request: { signal: timed(signal) },
-      });
-      const statuses = wholeList(data.statuses);
-      if (headers.etag !== undefined) this.#pages.set(page, { etag: headers.etag, statuses });
-      return statuses;
+      const condition = known === undefined ? {} : { "if-none-match": known.etag };
+      const { data, headers } = await read({ owner, repo, headers: condition, request: { signal: timed(signal) } });
+      // Octokit gives a body that was cut off as text. It must be read again.
+      if (headers.etag !== undefined && typeof data === "object") this.#answers.set(key, { etag: headers.etag, data });
+      return data;
     } catch (error) {
-      if (known !== undefined && (error as { status?: unknown }).status === 304) return known.statuses;
+      if (known !== undefined && (error as { status?: unknown }).status === 304) return known.data as Data;
       throw error;
     }
   }
