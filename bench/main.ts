@@ -5,6 +5,7 @@ import type { Figure, FigureResult } from "./figure.ts";
 import { burst, largeBurst } from "./figures/burst.ts";
 import { latency } from "./figures/latency.ts";
 import { growth } from "./figures/growth.ts";
+import { monorepo } from "./figures/monorepo.ts";
 import { scale } from "./figures/scale.ts";
 import { simulate } from "./figures/simulate.ts";
 import { slowReceivers } from "./figures/receivers.ts";
@@ -20,7 +21,7 @@ import { renderTable } from "./table.ts";
  *   --quick                tiny sizes, some seconds in all: shows that the bench still runs
  *   --simulated            on the simulated API server, even if a real one is available
  */
-const figures: readonly Figure[] = [latency, burst, largeBurst, slowReceivers, scale, growth, start, simulate];
+const figures: readonly Figure[] = [latency, burst, largeBurst, slowReceivers, monorepo, scale, growth, start, simulate];
 
 const { values } = parseArgs({
   options: {

@@ -16,7 +16,7 @@ export function renderTable({ machine, server, isQuick, results }: Report): stri
     lines.push("", `${title} (${result.setting})`);
     for (const row of result.measures.map(cellsOf)) {
       const [what = "", value = "", floor = "", aim = ""] = row;
-      lines.push(`  ${what.padEnd(34)} ${value.padStart(14)}   ${floor.padEnd(20)} ${aim}`.trimEnd());
+      lines.push(`  ${what.padEnd(34)} ${value.padStart(14)}   ${(floor && `floor ${floor}`).padEnd(20)} ${aim}`.trimEnd());
     }
   }
   return `${lines.join("\n")}\n`;
@@ -24,7 +24,7 @@ export function renderTable({ machine, server, isQuick, results }: Report): stri
 
 /** The cells of a row: name, value with unit, floor, aim and whether it is met. */
 export function cellsOf({ what, value, unit, floor, aim }: Measure): readonly string[] {
-  const shownFloor = floor === null ? "" : `floor ${numberText(floor)}`;
+  const shownFloor = floor === null ? "" : numberText(floor);
   const shownAim = aim === null ? "" : `aim ${aim.text}: ${aim.isMet ? "yes" : "no"}`;
   return [what, `${numberText(value)} ${unit}`.trim(), shownFloor, shownAim];
 }

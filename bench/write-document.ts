@@ -24,8 +24,8 @@ writeFileSync(
 function sectionsOf({ machine, results }: Report): readonly string[] {
   return results.map(({ title, result }) => {
     const { setting, measures, curve } = result;
-    const rows = measures.map((measure) => `| ${cellsOf(measure).join(" | ")} |`);
-    const table = ["| | measured | floor | aim |", "|---|--:|--:|---|", ...rows].join("\n");
+    const rows = measures.map(cellsOf).map((cells) => `| ${cells.slice(0, 3).join(" | ")} |`);
+    const table = ["| | measured | floor |", "|---|--:|--:|", ...rows].join("\n");
     const where = `${setting}. Node ${machine.node}, ${machine.cores} cores (${machine.processor}), load ${machine.load}.`;
     return [`### ${title}`, where, table, ...(curve === undefined ? [] : [plot(curve)])].join("\n\n");
   });

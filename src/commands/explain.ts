@@ -8,6 +8,7 @@ import { clusterProblem } from "./cluster-problem.ts";
 import { Connections } from "./connections.ts";
 import { explainRules } from "./explain/explain-rules.ts";
 import { explanations, rolloutJson } from "./explain/explanation.ts";
+import { heldBackReports, heldBackText } from "./explain/held-back-reports.ts";
 import { rulesJson, rulesText } from "./explain/rules-text.ts";
 import { overall, verdictsOf } from "./explain/verdicts.ts";
 import type { Invocation } from "./invocation.ts";
@@ -67,6 +68,7 @@ async function deployment(asked: Asked, signal: AbortSignal): Promise<Answer> {
   const { rules, remarks } = await rulesInForce(asked, signal);
   const verdicts = verdictsOf(rules, { cluster, live, now });
   const whole = overall(verdicts, { cluster, live, now });
+  const heldBack = heldBackReports(cluster.streams, live.view.gitRepo.uid);
   const isOk = whole.phase === "ready";
   if (settings.explainOutput === "json") {
     const targets = verdicts.map(({ rollout, notifications }) => ({
@@ -74,11 +76,11 @@ async function deployment(asked: Asked, signal: AbortSignal): Promise<Answer> {
       notifications,
       ...rolloutJson(rollout),
     }));
-    const json = { gitRepo: { namespace, name }, ...rolloutJson(whole), targets, remarks };
+    const json = { gitRepo: { namespace, name }, ...rolloutJson(whole), targets, heldBack, remarks };
     return { text: `${JSON.stringify(json, null, 2)}\n`, isOk };
   }
   const text = explanations(verdicts, { now, isRemembered: live.isRemembered });
-  return { text: [text, ...remarks.map((it) => `${it}\n`)].join(""), isOk };
+  return { text: [text, heldBackText(heldBack), ...remarks.map((it) => `${it}\n`)].join(""), isOk };
 }
 
 /** The rules by which `run` judges the GitRepo. There are none before Signalman is installed. */

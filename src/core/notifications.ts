@@ -1,12 +1,13 @@
 import { touchClusters } from "./news/cluster-news.ts";
 import type { CoreEffect, NotificationReport } from "./state/core-effect.ts";
-import { withoutLostContexts } from "./context-owners.ts";
+import { hasEffect, withoutLostContexts } from "./context-owners.ts";
 import type { CoreState } from "./state/core-state.ts";
 import type { Note } from "./delivery/stream/effect.ts";
 import { refusedWriteOf, reportedFailureOf } from "./delivery/storage/reported-failure.ts";
 import { unpark } from "./delivery/sending/unpark.ts";
 import { type StreamState, isPending } from "./delivery/stream/stream.ts";
 import type { GitRepoRecord } from "./fleet/record.ts";
+import { findHeldBack, owesReport } from "./held-back.ts";
 import { limits } from "./limits.ts";
 import { repositoryKey } from "./history/parse-repository.ts";
 import type { Repository } from "./history/relation.ts";
@@ -63,7 +64,7 @@ function namesAccount({ spec }: Notification): boolean {
 export function rulesOf(state: CoreState, gitRepo: GitRepoRecord): readonly Rule[] {
   const own = state.notifications.resolution.rulesOf(gitRepo);
   const { rules, problems: lost } = withoutLostContexts(state, gitRepo, own.rules);
-  const problems = [...own.problems, ...lost];
+  const problems = [...own.problems, ...lost].filter((it) => hasEffect(state, gitRepo, it));
   noteConflicts(state, gitRepo.uid, problems);
   return rules;
 }
@@ -92,7 +93,8 @@ export function accountsFor(state: CoreState, repository: Repository): readonly 
 
 /** Reports the Notifications whose status changed. Runs every `limits.reportMs` at most, or soon after one was edited. */
 export function reportNotifications(state: CoreState, now: number): CoreEffect[] {
-  if (!state.isReportDue || now < state.reportAtMs) return [];
+  if (now < reportDueMs(state)) return [];
+  findHeldBack(state, now);
   state.isReportDue = false;
   state.reportAtMs = now + limits.reportMs;
   const ownStreams = [...state.delivery.streams.values()].filter((it) => it.orphanedFor !== "moved");
@@ -135,9 +137,9 @@ function lostBy({ delivery }: CoreState, note: Note): { notification: Notificati
   };
 }
 
-/** The time of the next report; Infinity if nothing has happened, because time alone changes no status. */
+/** The time of the next report; Infinity if nothing has happened and nothing waits. */
 export function reportDueMs(state: CoreState): number {
-  return state.isReportDue ? state.reportAtMs : Infinity;
+  return state.isReportDue ? state.reportAtMs : Math.max(state.reportAtMs, state.waits.dueMs);
 }
 
 function put(known: Map<string, KnownNotification>, object: unknown): NotificationIdentity | null {
@@ -174,7 +176,7 @@ function reportOf(
     problems: [...known.problems, ...found].slice(0, limits.problemsMax),
     isRefused: known.notification === null,
     failing: failingOf(state, { failing, news }),
-    streams: { total: streams.length, pending: streams.filter(isPending).length, failing: failing.length },
+    streams: { total: streams.length, pending: streams.filter(owesReport).length, failing: failing.length },
     lastSentMs: Math.max(0, ...streams.map((it) => it.lastSentMs)),
     lastError: first === undefined ? "" : reportedFailureOf(state.delivery, first),
   };
@@ -189,15 +191,23 @@ function failingOf(
   if (parked !== undefined) return { code: parked.head.parkedFor, message: parked.lastError };
   const undecided = [...failing, ...news].find((it) => it.conditionError !== "");
   if (undecided !== undefined) {
-    const { destination, gitRepoNamespace, gitRepoName, subject } = undecided.identity;
-    const about = gitRepoName === "" ? `${subject} in ${gitRepoNamespace}` : `GitRepo ${gitRepoNamespace}/${gitRepoName}`;
-    const message = `The when expression of destination "${destination}" failed for ${about}: ${undecided.conditionError}.`;
+    const message = `The when expression of destination "${undecided.identity.destination}" failed for ${subjectOf(undecided)}: ${undecided.conditionError}.`;
     return { code: "ConditionFailed", message };
   }
   const refusal = failing.map((it) => refusedWriteOf(delivery, it)).find((it) => it !== "");
   if (refusal !== undefined) return { code: "NotStored", message: refusal };
-  const [retrying] = failing;
+  const refused = failing.find((it) => isPending(it) && it.head.failures > 0 && it.lastError !== "");
+  const held = failing.find((it) => it.heldBack !== undefined);
+  if (refused === undefined && held?.heldBack !== undefined) {
+    const message = `The report of destination "${held.identity.destination}" about ${subjectOf(held)} is held back: ${held.heldBack.reason}`;
+    return { code: "HeldBack", message };
+  }
+  const retrying = refused ?? failing[0];
   return retrying === undefined ? null : { code: "Retrying", message: retrying.lastError };
+}
+
+function subjectOf({ identity: { gitRepoNamespace, gitRepoName, subject } }: Pick<StreamState, "identity">): string {
+  return gitRepoName === "" ? `${subject} in ${gitRepoNamespace}` : `GitRepo ${gitRepoNamespace}/${gitRepoName}`;
 }
 
 function uidOf(object: unknown): string {

@@ -30,6 +30,7 @@ import {
   reportNotifications,
   warnOfAbandoned,
 } from "./notifications.ts";
+import { noteAnswer } from "./held-back.ts";
 import { orphanStreams } from "./orphan-streams.ts";
 
 export type CoreInput =
@@ -46,7 +47,7 @@ export type CoreInput =
   | { readonly kind: "takenOver"; readonly gitRepoUids: readonly string[]; readonly others: OthersDocuments };
 
 /** Inputs that can change a Notification's status. A poll of a GitRepo cannot. */
-const reportedInputs: ReadonlySet<CoreInput["kind"]> = new Set<CoreInput["kind"]>(["synced", "notification", "sent"]);
+const reportedInputs: ReadonlySet<CoreInput["kind"]> = new Set<CoreInput["kind"]>(["synced", "notification", "sent", "answered"]);
 
 /**
  * Takes a batch of inputs and returns the effects to perform now (their types state the contract). Observe → decide → act →
@@ -62,6 +63,8 @@ export function step(state: CoreState, inputs: readonly CoreInput[], now: number
   if (!state.isSynced) return effects;
   for (const uid of state.wakes.due(now)) state.toJudge.add(uid);
   effects.push(...askForArrivals(state, now));
+  // Each verdict may begin or end a wait.
+  if (state.toJudge.size > 0) state.isReportDue = true;
   effects.push(...decideTouched(state, now));
   orphanStreams(state, now);
   effects.push(...reportClusters(state, now));
@@ -122,6 +125,7 @@ function take(state: CoreState, input: CoreInput, now: number): CoreEffect[] {
     case "saveConflicted":
       return takeConflict(state, input, now);
     case "answered":
+      noteAnswer(state, input);
       if (state.history.answer(input, now)) touchRepository(state, input.inquiry.repository);
       return [];
     case "pushed":

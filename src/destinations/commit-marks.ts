@@ -144,13 +144,14 @@ async function put(place: Place, write: StatusWrite): Promise<Put> {
       if (shouldSkipWrite({ over: write.over, wanted }, (shown ?? nothingShown).text)) return { kind: "delivered" };
       isWrite = true;
       memory.set(writing);
-      const id = await mark.write({ ...place, headers: worth(worthOf(write)) }, write, shown ?? nothingShown);
+      const id = await mark.write({ ...place, headers: worth(worthOf(write), attempt.message) }, write, shown ?? nothingShown);
       memory.set(JSON.stringify({ id, text: wanted } satisfies Shown));
       return { kind: "delivered" };
     } catch (error) {
       const outcome = gitHubOutcome(error, { isWrite, now: io.now() });
       if (isWaiting(outcome) && mark.writesOnce) {
-        memory.set(remembered);
+        // Keep what was read, or each try during the wait would read it again.
+        memory.set(shown === null ? remembered : JSON.stringify(shown));
         return outcome;
       }
       // If GitHub refuses an update in place, the object may be deleted or belong to another account.

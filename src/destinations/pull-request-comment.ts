@@ -10,6 +10,7 @@ import type { EventType, PullRequestCommentConfig } from "../core/notification/r
 import { TemplateError } from "../core/template/template-problem.ts";
 import { gitHubFailure } from "../github/failure.ts";
 import { gitHubOutcome } from "../github/outcome.ts";
+import { worth } from "../github/paced-fetch.ts";
 import { wholeList } from "../github/whole-list.ts";
 import { checkRepository } from "./check-repository.ts";
 import { notOnGitHub } from "./commit-marks.ts";
@@ -129,6 +130,7 @@ async function reconcileComment(writing: Writing, io: DestinationIo, signal: Abo
     repo: place.repository.name,
     issue_number: place.pullRequest.number,
     body,
+    headers: priorityOf(place),
     request: { signal },
   });
   remember(memory, { id: data.id, body });
@@ -148,6 +150,7 @@ async function edit({ place, body, memory, progress }: Writing, known: Known, si
       repo: place.repository.name,
       comment_id: known.id,
       body,
+      headers: priorityOf(place),
       request: { signal },
     });
     remember(memory, { id: data.id, body });
@@ -157,6 +160,10 @@ async function edit({ place, body, memory, progress }: Writing, known: Known, si
     progress.isWrite = false;
     return false;
   }
+}
+
+function priorityOf({ attempt }: Place): Readonly<Record<string, string>> {
+  return worth(attempt.message.isUnchanged === true ? "unchangedRows" : "outcome");
 }
 
 /** Remembers the written comment. A truncated answer has no id: the write succeeded, but the comment must be found again. */

@@ -2,6 +2,7 @@ import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import { eventBody } from "../core/message/event-document.ts";
 import type { RepositoryDispatchConfig } from "../core/notification/github/repository-dispatch.ts";
 import { gitHubOutcome } from "../github/outcome.ts";
+import { worth } from "../github/paced-fetch.ts";
 import { notOnGitHub } from "./commit-marks.ts";
 import type { Destination } from "./destination.ts";
 
@@ -23,6 +24,7 @@ export const repositoryDispatch: Destination<RepositoryDispatchConfig> = {
         repo: repository.name,
         event_type: config.eventType,
         client_payload: { id: message.id, ...(JSON.parse(eventBody(message, stream)) as Record<string, unknown>) },
+        headers: worth("outcome", message),
         request: { signal },
       });
       return { kind: "delivered" };

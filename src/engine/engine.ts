@@ -2,7 +2,7 @@ import type { CoreEffect } from "../core/state/core-effect.ts";
 import type { CoreState } from "../core/state/core-state.ts";
 import { reportedFailureOf } from "../core/delivery/storage/reported-failure.ts";
 import { isUnwritten } from "../core/delivery/stream/part.ts";
-import { isPending } from "../core/delivery/stream/stream.ts";
+import { holdCauses, owesReport } from "../core/held-back.ts";
 import { type CoreInput, dueMs, step } from "../core/step.ts";
 import type { Actor } from "./actor.ts";
 import type { Clock } from "../clock/clock.ts";
@@ -66,9 +66,15 @@ export class Engine {
     const streams = [...this.#state.delivery.streams.values()];
     return {
       total: streams.length,
-      pending: streams.filter(isPending).length,
+      pending: streams.filter(owesReport).length,
       failing: streams.filter((it) => reportedFailureOf(this.#state.delivery, it) !== "").length,
     };
+  }
+
+  /** Counts the streams whose report is overdue, for every cause. */
+  heldBack(): ReadonlyMap<string, number> {
+    const byCause = Map.groupBy(this.#state.delivery.streams.values(), (it) => it.heldBack?.cause);
+    return new Map(holdCauses.map((cause) => [cause, byCause.get(cause)?.length ?? 0]));
   }
 
   /**

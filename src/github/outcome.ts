@@ -13,7 +13,14 @@ export function gitHubOutcome(error: unknown, { isWrite, now }: { isWrite: boole
       return { kind: "park", code: failure.code, reason };
     case "limited":
       if (failure.hasNoRoom === true)
-        return { kind: "retry", reason, notBeforeMs: failure.untilMs, endpointUntilMs: 0, endpoint: "unasked" };
+        return {
+          kind: "retry",
+          reason,
+          notBeforeMs: failure.untilMs,
+          endpointUntilMs: 0,
+          endpoint: "unasked",
+          isOverBudget: true,
+        };
       return { kind: "retry", reason, notBeforeMs: failure.untilMs, endpointUntilMs: failure.untilMs };
     case "lost":
       return isWrite && failure.mayHaveArrived

@@ -1,4 +1,5 @@
 import { limits } from "../core/limits.ts";
+import type { Message } from "../core/message/message.ts";
 import type { Clock } from "../clock/clock.ts";
 import type { Fetch } from "./clients.ts";
 import { complaintOf } from "./complaint.ts";
@@ -64,7 +65,7 @@ export function pacedFetch({ clock, fetch, pace, limited = "owner", onDeparture,
     for (const it of internalHeaders) headers.delete(it);
     const request = init.headers === undefined ? init : { ...init, headers: Object.fromEntries(headers) };
     const isWrite = !isGraphql && writes.has(init.method ?? "GET");
-    const noRoom = () => (isWrite ? withoutRoom(owner, budget.pauseOf({ owner, worth }, clock.now())) : null);
+    const noRoom = () => (isWrite ? withoutRoom({ owner, worth }, budget.pauseOf({ owner, worth }, clock.now())) : null);
     const isQuestion = isGraphql || questionPath.test(url);
     const signal = init.signal ?? new AbortController().signal;
     const send = async () => {
@@ -100,18 +101,20 @@ const worthHeader = "x-signalman-worth";
 /** Headers for `pacedFetch` only. They are not sent to GitHub. */
 export const internalHeaders = [ownerHeader, worthHeader];
 
-/** The header that sets the priority of a write. */
-export function worth(of: Worth): Readonly<Record<string, string>> {
-  return { [worthHeader]: of };
+/** The header that sets the priority of a write. Every write of a message that says "No changes" has the lowest. */
+export function worth(of: Worth, { isUnchanged }: Pick<Message, "isUnchanged"> = {}): Readonly<Record<string, string>> {
+  return { [worthHeader]: isUnchanged === true ? "unchanged" : of };
 }
 
 /** Marks a local response: the write was over the budget and was not sent. Writes with a higher priority may continue. */
 export const noRoomHeader = "x-signalman-no-room";
 
 /** The local response to a write that is over the budget; null if the write may be sent. */
-function withoutRoom(owner: string, pauseMs: number): Response | null {
+function withoutRoom({ owner, worth }: { owner: string; worth: Worth }, pauseMs: number): Response | null {
   if (pauseMs <= 0) return null;
-  const message = `${owner} is at or near GitHub's hourly write limit; any remaining writes are reserved for outcomes and newer commits`;
+  const message = worth.startsWith("unchanged")
+    ? `the rest of GitHub's hourly write limit for ${owner} is reserved for GitRepos that change. To leave out the others, set unchanged: skip on the destination`
+    : `${owner} is at or near GitHub's hourly write limit; any remaining writes are reserved for outcomes and newer commits`;
   const seconds = Math.ceil(Math.min(pauseMs, limits.gitHubRoomAskedMs) / 1_000);
   return Response.json({ message }, { status: 429, headers: { "retry-after": String(seconds), [noRoomHeader]: "1" } });
 }

@@ -1,10 +1,10 @@
 import { limits } from "../core/limits.ts";
 
-/** The priority of a write, highest first: a commit's outcome, the same outcome on an older commit, a pending status. */
-export type Worth = "outcome" | "older" | "pending";
+/** The priority of a write, highest first: a commit's outcome, the same outcome on an older commit, a pending status, one edit of a comment for all GitRepos that are not changed, any other write for such a GitRepo. */
+export type Worth = "outcome" | "older" | "pending" | "unchangedRows" | "unchanged";
 
 /** The share of the hourly budget up to which each priority may write. The rest is reserved for higher priorities. */
-const shares: Readonly<Record<Worth, number>> = { outcome: 1, older: 0.8, pending: 0.6 };
+const shares: Readonly<Record<Worth, number>> = { outcome: 1, older: 0.8, pending: 0.6, unchangedRows: 0.5, unchanged: 0.25 };
 const hourMs = 3_600_000;
 
 /**

@@ -12,6 +12,7 @@ export interface MetricDefinition {
  * the configuration names): never a commit, a GitRepo or a cluster.
  */
 export const metricDefinitions = {
+  signalman_build_info: { type: "gauge", help: "Always 1. Its label has the program's version.", labels: ["version"] },
   // -- watching
   signalman_watch_objects: { type: "gauge", help: "Objects that are known, by resource.", labels: ["resource"] },
   signalman_watch_events_total: { type: "counter", help: "Watch events that were received.", labels: ["resource"] },
@@ -40,6 +41,11 @@ export const metricDefinitions = {
   },
   // -- deciding and delivering
   signalman_streams: { type: "gauge", help: "Streams by state: total, pending or failing.", labels: ["state"] },
+  signalman_streams_held_back: {
+    type: "gauge",
+    help: "Streams whose report has waited for over two minutes, by cause: history, order, storage, writeBudget or receiver.",
+    labels: ["cause"],
+  },
   signalman_messages_total: {
     type: "counter",
     help: "Attempts to deliver a message, by outcome: delivered, retried, unknown, parked or abandoned.",

@@ -2,6 +2,7 @@ import type { Counter, Gauge, Histogram, Registry } from "prom-client";
 import { gitHubEvents, webhookEvents } from "../core/notification/destination-events.ts";
 import { gitHubTypeNames } from "../core/notification/github/git-hub-types.ts";
 import { type MetricDefinition, metricDefinitions } from "./metric-definitions.ts";
+import { version } from "./version.ts";
 
 type Definitions = typeof metricDefinitions;
 type NameOf<Type extends MetricDefinition["type"]> = {
@@ -45,6 +46,7 @@ export async function createMetrics(): Promise<Metrics> {
   };
   const count: Metrics["count"] = (name, labels, by = 1) => (made.get(name) as Counter).inc(labels, by);
   startMessages(count);
+  set("signalman_build_info", { version }, 1);
   return {
     count,
     set,

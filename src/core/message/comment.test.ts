@@ -218,3 +218,12 @@ function linesOutsideOfFences(body: string): string[] {
   expect(fence).toBe("");
   return outside;
 }
+
+test("many GitRepos that have not changed yet are folded, and a few are shown", () => {
+  const bodyWith = (length: number) => {
+    const others = Array.from({ length }, (_, index) => row({ gitRepo: `a/app${index}`, state: "inProgress", changed: false }));
+    return commentBody({ marker, rows: [row({}), ...others] });
+  };
+  expect(bodyWith(3)).not.toContain("<details>");
+  expect(bodyWith(4)).toContain("<summary>4 GitRepos were not changed by the latest commit so far</summary>");
+});

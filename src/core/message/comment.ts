@@ -23,9 +23,10 @@ const footer = "<sub>Commit: what Fleet deployed, containing this pull request. 
  */
 export function commentBody({ marker, rows }: Comment): string {
   const sorted = rows.toSorted(byName);
-  // A rollout in progress may still change its GitRepo, so its row is not folded.
-  const unfolded = sorted.filter((row) => row.changed || alwaysShown.has(row.state));
-  const folded = sorted.filter((row) => !unfolded.includes(row));
+  const isCrowded = new Set(sorted.filter(isUndecided).map((row) => row.gitRepo)).size > undecidedShownMax;
+  const { folded = [], unfolded = [] } = Object.groupBy(sorted, (row) =>
+    (isUndecided(row) ? isCrowded : !row.changed && !alwaysShown.has(row.state)) ? "folded" : "unfolded",
+  );
   const budget = new Budget(limits.commentBodyMax - lengthOfAll([marker, heading, ...tableHead, footer]) - reservedForNotes);
 
   // Importance decides which rows fit (failed rows first). The table itself is sorted by name.
@@ -49,7 +50,14 @@ export function commentBody({ marker, rows }: Comment): string {
   ].join("\n");
 }
 
-const alwaysShown: ReadonlySet<CommentRow["state"]> = new Set<CommentRow["state"]>(["failed", "inProgress", "removed"]);
+const alwaysShown: ReadonlySet<CommentRow["state"]> = new Set<CommentRow["state"]>(["failed", "removed"]);
+
+/** A few GitRepos that may still change are shown, such as the next stages. The many others of a monorepo are folded. */
+const undecidedShownMax = 3;
+
+function isUndecided({ state, changed }: CommentRow): boolean {
+  return state === "inProgress" && !changed;
+}
 
 const importance: Readonly<Record<CommentRow["state"], number>> = {
   failed: 0,
@@ -98,9 +106,10 @@ export function stateLabel(row: CommentRow): string {
   const headline = escapeMarkdown(row.headline ?? "");
   switch (row.state) {
     case "reverted":
-      return `↩️ ${headline}`;
+      // Our own words. Escaping would keep "#2" from becoming a link.
+      return `↩️ ${row.headline ?? "Reverted"}`;
     case "deployed":
-      return "✅ Deployed";
+      return `✅ ${headline || "Deployed"}`;
     case "inProgress":
       return `⏳ ${headline || "In progress"}`;
     case "failed":
@@ -150,18 +159,10 @@ function failedWhat({ failed, failedNames }: CommentRow): string {
 function foldedDetails(rows: readonly CommentRow[], shown: readonly string[]): string[] {
   const gitRepos = new Set(rows.map((row) => row.gitRepo)).size;
   const count = gitRepos === 1 ? "1 GitRepo was not changed" : `${gitRepos} GitRepos were not changed`;
-  if (shown.length === 0) return [`${count} by the latest commit.`, ""];
+  const line = `${count} by the latest commit${rows.some(isUndecided) ? " so far" : ""}`;
+  if (shown.length === 0) return [`${line}.`, ""];
   const notes = notShown(rows.length - shown.length, "row");
-  return [
-    `<details><summary>${count} by the latest commit</summary>`,
-    "",
-    ...tableHead,
-    ...shown,
-    "",
-    ...notes,
-    "</details>",
-    "",
-  ];
+  return [`<details><summary>${line}</summary>`, "", ...tableHead, ...shown, "", ...notes, "</details>", ""];
 }
 
 function notShown(count: number, what: string): string[] {

@@ -48,6 +48,17 @@ export interface CoreState {
   /** The earliest time of the next report on Notifications, which is made only if `isReportDue`. */
   reportAtMs: number;
   isReportDue: boolean;
+  readonly waits: Waits;
+}
+
+/** What core/held-back.ts remembers of the reports that wait. */
+interface Waits {
+  /** By stream key. */
+  sinceMs: Map<string, number>;
+  /** When the next of them becomes overdue; Infinity if none does. */
+  dueMs: number;
+  /** The last error of a question about history, by repository. */
+  readonly historyErrors: Map<string, string>;
 }
 
 /** `repositoryPolicy` is checked for every GitRepo before anything is written for it on GitHub. */
@@ -80,6 +91,7 @@ export function newCoreState({
     checksAllForOrphans: false,
     reportAtMs: 0,
     isReportDue: false,
+    waits: { sinceMs: new Map(), dueMs: Infinity, historyErrors: new Map() },
   };
 }
 

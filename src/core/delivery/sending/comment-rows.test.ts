@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { sampleMessage } from "../../message/sample-message.ts";
+import { stateLabel } from "../../message/comment.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
 import { commentRows, rowOf } from "./comment-rows.ts";
 import { newDeliveryState, openStream } from "../stream/state.ts";
@@ -86,4 +87,18 @@ describe("another GitRepo's row in a pull request's comment", () => {
       }),
     ).toEqual(["deployed c5"]);
   });
+});
+
+test("a row's error names its bundle, or what a failed Job has uninstalled", () => {
+  const failed = sampleMessage("GitRepoFailed");
+  expect(rowOf(failed).failureMessage).toMatch(/^shop-web: /);
+  const failure = { ...failed.rollout.failure!, clusters: [], message: "bad YAML", uninstalled: ["shop-db"] };
+  expect(rowOf({ ...failed, rollout: { ...failed.rollout, failure } }).failureMessage).toBe(
+    "Fleet uninstalled shop-db before this error:\nbad YAML",
+  );
+});
+
+test("a success names the offline clusters that it leaves out", () => {
+  const clusters = { ...message.rollout.clusters, offline: 1, offlineNames: ["c10"] };
+  expect(stateLabel(rowOf({ ...message, rollout: { ...message.rollout, clusters } }))).toBe("✅ Deployed; offline: c10");
 });

@@ -4,6 +4,9 @@ import type { CommentRow } from "../../message/comment-row.ts";
 import type { Message } from "../../message/message.ts";
 import { headlineOf, isLeftOutOf, rowOnPullRequest } from "./own-row.ts";
 import { traitsOf } from "../stream/traits.ts";
+import { listNames } from "../../message/names.ts";
+import { leftOut } from "../../message/progress.ts";
+import type { Failure } from "../../rollout/rollout.ts";
 import type { DeliveryState } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
 
@@ -31,9 +34,10 @@ export function rowOf(message: Message): CommentRow {
     offline: clusters.offline,
     failed: clusters.failed,
     failedNames: clusters.failedNames,
-    failureMessage: failure?.clusters[0]?.message ?? failure?.message ?? "",
+    failureMessage: failure === null ? "" : failureText(failure),
     changed,
     updatedMs: message.createdMs,
+    ...(message.event === "GitRepoReady" && clusters.offline > 0 && { headline: `Deployed${leftOut(message.rollout)}` }),
     ...headlineOf(message),
     ...(message.departed !== undefined && { replaced: message.departed.commit }),
   };
@@ -90,7 +94,7 @@ export function commentRows(
       other !== stream &&
       !gone.has(other.orphanedFor) &&
       traitsOf(other.destinationType).keepsRow &&
-      repositoryKeyOf(other.repo) === repository &&
+      (other.repo === stream.repo || repositoryKeyOf(other.repo) === repository) &&
       other.identity.destination === destination &&
       other.identity.notification.name === notification.name &&
       other.identity.notification.namespace === notification.namespace &&
@@ -103,10 +107,21 @@ export function commentRows(
   return [own, ...others].sort((a, b) => compareText(`${a.gitRepo} ${a.target}`, `${b.gitRepo} ${b.target}`));
 }
 
-/** Prefers the row in flight: two streams that send at the same time must not undo each other's row. */
-function shownRow({ head, queue, row }: StreamState): CommentRow | null {
+/**
+ * Prefers the row that is in flight or ready to leave. So one edit shows all rows that are due, and two streams that send at the
+ * same time do not undo each other's row.
+ */
+function shownRow({ head, queue, row, orphanedFor }: StreamState): CommentRow | null {
   const [message] = queue;
-  return head.phase === "sending" && message !== undefined ? rowOf(message) : row;
+  const isDue = head.phase === "sending" || (head.phase === "stored" && orphanedFor === "");
+  return isDue && message !== undefined ? rowOf(message) : row;
+}
+
+/** Fleet's whole message, after the bundle that it is about, or the bundles that a failed Job has uninstalled. */
+function failureText({ clusters: [first], message, uninstalled }: Failure): string {
+  if (uninstalled !== undefined) return `Fleet uninstalled ${listNames(uninstalled, 0)} before this error:\n${message}`;
+  if (first === undefined) return message;
+  return first.bundle === "" || first.message === "" ? first.message : `${first.bundle}: ${first.message}`;
 }
 
 function compareText(a: string, b: string): number {

@@ -1,7 +1,7 @@
 import type { Message } from "../../message/message.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { DeliveryEffect } from "../stream/effect.ts";
-import { type Address, addressOf } from "../stream/endpoint.ts";
+import type { Address } from "../stream/endpoint.ts";
 import { intend, isCovered } from "../storage/intent.ts";
 import { traitsOf } from "../stream/traits.ts";
 import { numbered } from "../stream/queue.ts";
@@ -9,6 +9,8 @@ import { meansUnsettled } from "../stream/event-meaning.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
 import { setPhase } from "../stream/head.ts";
 import { type StreamState, isMuted } from "../stream/stream.ts";
+import { hasOnlyUnchanged, nextAddress } from "./next-address.ts";
+import { SideLanes } from "./side-lanes.ts";
 import { withWebhookId } from "../stream/webhook-id.ts";
 
 /**
@@ -19,6 +21,7 @@ import { withWebhookId } from "../stream/webhook-id.ts";
 export function dispatch(state: DeliveryState, now: number): DeliveryEffect[] {
   const { endpoints } = state;
   const due: Due[] = [];
+  const sideLanes = new SideLanes(state, now);
   for (const stream of state.active) {
     if (stream.queue.length === 0) {
       state.active.delete(stream);
@@ -26,16 +29,18 @@ export function dispatch(state: DeliveryState, now: number): DeliveryEffect[] {
     }
     const rule = ruleToSendBy(state, stream);
     if (rule === null) continue;
+    const address = nextAddress(stream, rule);
+    if (address.isSideLane === true && !sideLanes.admit(stream, address)) continue;
     advance(state, stream, now);
-    if (stream.head.phase === "storing") state.active.delete(stream);
+    // A side lane must count its streams in every pass.
+    if (stream.head.phase === "storing" && address.isSideLane !== true) state.active.delete(stream);
     const [message] = stream.queue;
-    if (message === undefined || stream.head.phase !== "stored" || stream.head.notBeforeMs > now) continue;
-    const address = addressOf(rule, stream.repo);
+    if (message === undefined || stream.head.phase !== "stored" || sendFromMs(stream) > now) continue;
     if (endpoints.roomFromMs(address) > now) continue;
     const failures = endpoints.failuresOf(address);
     due.push({ stream, rule, message, address, failures: failures === null ? 0 : failures + stream.head.failures });
   }
-  due.sort((a, b) => a.failures - b.failures || urgency(a) - urgency(b));
+  due.sort((a, b) => a.failures - b.failures || urgency(a) - urgency(b) || a.stream.triedSinceMs - b.stream.triedSinceMs);
   return due.flatMap((it) => (endpoints.roomFromMs(it.address) > now ? [] : send(state, it, now)));
 }
 
@@ -56,10 +61,15 @@ export function dispatchDueMs(state: DeliveryState): number {
     const rule = ruleToSendBy(state, stream);
     if (rule === null) continue;
     if (head.phase === "parked") next = Math.min(next, head.notBeforeMs);
+    if (head.phase === "queued" && head.deferredUntilMs > 0) next = Math.min(next, head.deferredUntilMs);
     if (head.phase !== "stored") continue;
-    next = Math.min(next, Math.max(head.notBeforeMs, state.endpoints.roomFromMs(addressOf(rule, stream.repo))));
+    next = Math.min(next, Math.max(sendFromMs(stream), state.endpoints.roomFromMs(nextAddress(stream, rule))));
   }
   return next;
+}
+
+function sendFromMs({ head }: StreamState): number {
+  return Math.max(head.notBeforeMs, head.deferredUntilMs);
 }
 
 /** null if the stream has no rule yet or may not send now. It then needs no urgent write of an intent either. */
@@ -111,10 +121,17 @@ function send(state: DeliveryState, { stream, rule, message, address }: Due, now
   head.leftMs = now;
   stream.unanswered = null;
   setPhase(stream, "sending", now);
-  return [{ kind: "send", send: { stream: stream.key, rule, message, verify: head.verify } }];
+  // The destination chooses the budget by this flag.
+  const { isUnchanged: _, ...urgent } = message;
+  return [
+    {
+      kind: "send",
+      send: { stream: stream.key, rule, message: hasOnlyUnchanged(stream) ? message : urgent, verify: head.verify },
+    },
+  ];
 }
 
-/** A lower value is sent first: successes and failures before progress, then the message that has waited longest. */
+/** A lower value is sent first: what changed or failed before "No changes", and in each, outcomes before progress. */
 function urgency({ stream, message }: Due): number {
-  return (meansUnsettled(message.event) ? 1 : 0) * Number.MAX_SAFE_INTEGER + stream.triedSinceMs;
+  return (hasOnlyUnchanged(stream) ? 2 : 0) + (meansUnsettled(message.event) ? 1 : 0);
 }

@@ -72,7 +72,9 @@ function learnFailure(state: DeliveryState, { stream, send, outcome }: FailedSen
   if (!isWaiting(outcome)) head.failures += 1;
   const bounds = { minMs: limits.retryMinMs, maxMs: limits.retryMaxMs };
   const pauseMs = isWaiting(outcome) ? 0 : backoffMs(head.failures, stream.key, bounds);
-  setPhase(stream, "stored", Math.max(notBeforeMs, now + pauseMs));
+  const isDeferred = isRetry && outcome.isOverBudget === true;
+  head.deferredUntilMs = isDeferred ? notBeforeMs : 0;
+  setPhase(stream, "stored", isDeferred ? now : Math.max(notBeforeMs, now + pauseMs));
   dropLeft(stream, send.message);
   return { kind: isRetry ? "retried" : "unknown", ...send, reason };
 }

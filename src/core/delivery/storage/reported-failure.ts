@@ -4,12 +4,12 @@ import type { DeliveryState } from "../stream/state.ts";
 import { type StreamState, isPending } from "../stream/stream.ts";
 
 /**
- * Returns the last error if a message is pending, else the error of the rule's `when`, else "". A withdrawn message no longer
+ * Returns the last error if a message is pending, else the error of the rule's `when`, else why a report is overdue, else "". A withdrawn message no longer
  * counts as failing. A leftover never does: the destination no longer writes there, so users have nothing to fix.
  */
 export function failureOf(stream: StreamState): string {
   if (isLeftover(stream.identity)) return "";
-  return (isPending(stream) ? stream.lastError : "") || stream.conditionError;
+  return (isPending(stream) ? stream.lastError : "") || stream.conditionError || (stream.heldBack?.reason ?? "");
 }
 
 /** The failure shown to users, including refused writes. The Delivery omits those: once it is written, they are over. */

@@ -193,3 +193,19 @@ describe("the limits of endpoints that share a host, whatever happens", () => {
     fc.assert(property, { numRuns: 300 });
   });
 });
+
+test("after a 429 an endpoint gets one request a second, then more and more, and all again after ten quiet minutes", () => {
+  const endpoints = new Endpoints();
+  const address = addressOfWebhook({});
+  /** Sends as many requests as have room at this second, and returns their number. */
+  const round = (second: number, outcome: Outcome = { kind: "delivered" }) => {
+    let count = 0;
+    for (; endpoints.roomFromMs(address) <= second * 1_000; count += 1) endpoints.begin(address);
+    for (let left = count; left > 0; left -= 1) endpoints.settle(address, outcome, second * 1_000);
+    return count;
+  };
+  const all = round(0, { kind: "retry", reason: "429", notBeforeMs: 2_000, endpointUntilMs: 2_000, isTooFast: true });
+  expect([1, 2, 2, 3, 4, 5, 6].map((it) => round(it))).toEqual([0, 1, 0, 1, 1, 1, 1]);
+  expect(Array.from({ length: 11 }, () => round(6))).toEqual([1, 1, 1, 1, 1, 2, 2, 2, 3, 3, 4]);
+  expect([round(602), round(602)]).toEqual([5, all]);
+});

@@ -4,6 +4,8 @@ import { accountKey } from "../../notification/git-hub-account.ts";
 import type { Rule, SecretReference, WebhookConfig } from "../../notification/rule.ts";
 import { backoffMs } from "./backoff.ts";
 import { type Outcome, noRequestCodes } from "./outcome.ts";
+import { type Patience, patienceAfter, widthOf } from "./patience.ts";
+import { traitsOf } from "./traits.ts";
 
 /**
  * The address of a message. Failures are counted per **endpoint**, concurrent requests per **host**.
@@ -18,19 +20,24 @@ export interface Address {
   readonly hostInFlightMax: number;
   /** The repository's key, because GitHub may fail for a single repository. "" for a webhook. */
   readonly repository: string;
+  /** Set if the endpoint gets one message at a time, and pauses as a whole while its budget of writes is used up. */
+  readonly isSideLane?: true;
 }
 
-/** A cache: every step needs the address of every waiting stream, and parsing a URL is expensive. */
-const addresses = new WeakMap<WebhookConfig, Address>();
+/**
+ * Pass `isUnchanged` for a message that says "No changes". On GitHub such messages have endpoints of their own, the **side lanes**:
+ * one for comments and one for the rest. Writes go one a second, so each message in flight delays the next outcome.
+ */
+export function addressOf(rule: Rule, repo: string, { isUnchanged = false } = {}): Address {
+  const { config } = rule;
+  if (config.type === "webhook") return addressOfWebhook(config);
+  const address = addressOnGitHub(rule, repo);
+  if (!isUnchanged) return address;
+  const lane = traitsOf(config.type).keepsRow ? "rows" : "marks";
+  return { ...address, endpoint: `${address.endpoint} unchanged ${lane}`, isSideLane: true };
+}
 
-export function addressOf({ config, account }: Rule, repo: string): Address {
-  if (config.type === "webhook") {
-    const known = addresses.get(config);
-    if (known !== undefined) return known;
-    const address = addressOfWebhook(config);
-    addresses.set(config, address);
-    return address;
-  }
+function addressOnGitHub({ account }: Rule, repo: string): Address {
   const repository = parseRepository(repo);
   const owner = repository === null ? "" : ` ${ownerKey(repository)}`;
   const gitHub = account === null ? `github${owner}` : `github${owner} as ${accountKey(account)}`;
@@ -67,6 +74,15 @@ interface Endpoint {
   /** `failures` by repository. */
   readonly failuresOf: Map<string, number>;
   pausedUntilMs: number;
+  patience: Patience | null;
+  hindrance: Hindrance | null;
+}
+
+/** Why an endpoint takes no messages, and since when. */
+interface Hindrance {
+  readonly reason: string;
+  readonly isOverBudget: boolean;
+  readonly sinceMs: number;
 }
 
 /**
@@ -84,14 +100,14 @@ export class Endpoints {
   }
 
   /** The earliest time for another request; Infinity if an answer must come first. Runs per waiting stream in every step. */
-  roomFromMs({ endpoint, host, hostInFlightMax }: Address): number {
+  roomFromMs({ endpoint, host, hostInFlightMax, isSideLane }: Address): number {
     const left = hostInFlightMax - (this.#inFlight.get(host) ?? 0);
     if (left <= 0) return Infinity;
     const known = this.#known.get(endpoint);
     if (known === undefined) return 0;
     const share = endpoint === host ? Infinity : left * limits.endpointShare;
-    const hasRoom = known.inFlight < (isProbing(known) ? 1 : share);
-    return hasRoom ? known.pausedUntilMs : Infinity;
+    const hasRoom = known.inFlight < (isProbing(known) || isSideLane === true ? 1 : Math.min(share, widthOf(known.patience)));
+    return hasRoom ? Math.max(known.pausedUntilMs, known.patience?.nextMs ?? 0) : Infinity;
   }
 
   /** The repository's failures in a row, so that the next probe can prefer another repository. null if the endpoint is open. */
@@ -100,9 +116,21 @@ export class Endpoints {
     return known !== undefined && isProbing(known) ? (known.failuresOf.get(repository) ?? 0) : null;
   }
 
+  /** null if the endpoint's last request did not fail. */
+  hindranceOf({ endpoint }: Address): Hindrance | null {
+    return this.#known.get(endpoint)?.hindrance ?? null;
+  }
+
   /** Records the start of a request; `settle` must follow. */
   begin({ endpoint, host }: Address): void {
-    const known = this.#known.get(endpoint) ?? { inFlight: 0, failures: 0, failuresOf: new Map(), pausedUntilMs: 0 };
+    const known = this.#known.get(endpoint) ?? {
+      inFlight: 0,
+      failures: 0,
+      failuresOf: new Map(),
+      pausedUntilMs: 0,
+      patience: null,
+      hindrance: null,
+    };
     this.#known.set(endpoint, known);
     known.inFlight += 1;
     this.#inFlight.set(host, (this.#inFlight.get(host) ?? 0) + 1);
@@ -119,7 +147,8 @@ export class Endpoints {
     known.inFlight -= 1;
     judge(known, { address, outcome }, now);
     this.#known.delete(endpoint);
-    if (known.inFlight > 0 || known.failures > 0 || known.pausedUntilMs > now) this.#known.set(endpoint, known);
+    if (known.inFlight > 0 || known.failures > 0 || known.pausedUntilMs > now || known.patience !== null)
+      this.#known.set(endpoint, known);
     this.#forgetOldest();
   }
 
@@ -138,14 +167,22 @@ function isProbing({ failures }: Endpoint): boolean {
 
 function judge(known: Endpoint, { address, outcome }: { address: Address; outcome: Outcome }, now: number): void {
   const isRetry = outcome.kind === "retry";
+  const sinceMs = known.hindrance?.sinceMs ?? now;
+  known.patience = patienceAfter(known.patience, outcome, now);
+  if (isRetry && outcome.isOverBudget === true && address.isSideLane === true) {
+    known.pausedUntilMs = outcome.notBeforeMs;
+    known.hindrance = { reason: outcome.reason, isOverBudget: true, sinceMs };
+  }
   if (isRetry ? outcome.endpoint === "unasked" : outcome.kind === "park" && noRequestCodes.has(outcome.code)) return;
   const { endpoint, repository } = address;
   if (outcome.kind === "delivered" || outcome.kind === "park" || (isRetry && outcome.endpoint === "answered")) {
     known.failures = 0;
     known.failuresOf.clear();
+    known.hindrance = null;
   } else if (!isProbing(known) || known.inFlight === 0) {
     // Concurrent requests fail together. So while probing, the pause grows with each probe, not with each message.
     known.failures += 1;
+    known.hindrance = { reason: outcome.reason, isOverBudget: false, sinceMs };
     known.failuresOf.set(repository, (known.failuresOf.get(repository) ?? 0) + 1);
   }
   const probes = known.failures - limits.breakerFailures + 1;

@@ -14,6 +14,8 @@ export interface Head {
   phase: HeadPhase;
   /** The earliest time to send, or to try a parked message again. */
   notBeforeMs: number;
+  /** The end of a pause for this message alone. A message that replaces it may be more urgent, and does not inherit it. */
+  deferredUntilMs: number;
   /** Tries that failed in a row. */
   failures: number;
   /** The time when the message was last sent; 0 if never. */
@@ -31,6 +33,7 @@ export function newHead(): Head {
   return {
     phase: "queued",
     notBeforeMs: 0,
+    deferredUntilMs: 0,
     failures: 0,
     leftMs: 0,
     verify: false,

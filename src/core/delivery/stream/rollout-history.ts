@@ -142,7 +142,13 @@ function newest(
  * Sets `shows` to "unknown" before a message is sent, since only a part of it may arrive: for its commit, and for each commit
  * that loses a shared success by it. Only a pending message resets "ended".
  */
-export function intended(history: RolloutHistory, commit: string, message: Pick<Message, "event" | "fates">): RolloutHistory {
+export function intended(
+  history: RolloutHistory,
+  commit: string,
+  message: Pick<Message, "event" | "fates" | "isUnchanged">,
+): RolloutHistory {
+  // A "No changes" that is replaced unsent leaves nothing to correct. If it was sent, it stays true until a rollback.
+  if (message.isUnchanged === true && message.event === "GitRepoReady" && history.turns.at(-1)?.shows === "") return history;
   const failing = new Set(message.fates.filter(({ fate }) => fate === "failed" || fate === "rolledBack").map((it) => it.commit));
   const changing = history.turns.filter((it) =>
     it.commit === commit

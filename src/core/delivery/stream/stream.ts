@@ -93,6 +93,8 @@ export interface StreamState extends Standing {
   staleCommit: string;
   /** The time when the stream began to wait for git history; Infinity if it does not wait. A webhook waits at most `maxHold`. */
   awaitsHistorySinceMs: number;
+  /** Set while a report is overdue (core/held-back.ts). It is stored, so that `explain` can show it. */
+  heldBack: { readonly cause: string; readonly reason: string; readonly sinceMs: number } | undefined;
   /** Messages that fell off a full `every` queue or were given up. */
   dropped: number;
   lastSentMs: number;
@@ -159,6 +161,7 @@ export function newStream(identity: StreamIdentity): StreamState {
     conditionError: "",
     staleCommit: "",
     awaitsHistorySinceMs: Infinity,
+    heldBack: undefined,
     dropped: 0,
     lastSentMs: 0,
     lastError: "",

@@ -1,0 +1,44 @@
+import type { StreamState } from "../../core/delivery/stream/stream.ts";
+import { oneLine } from "../../core/template/one-line.ts";
+import { withoutSecrets } from "../../secrets/without-secrets.ts";
+
+export interface HeldBackReport {
+  readonly notification: string;
+  readonly destination: string;
+  readonly target: string;
+  readonly cause: string;
+  readonly reason: string;
+  readonly sinceTime: string;
+}
+
+/** The overdue reports about a GitRepo or its group, from the streams that `run` stored: one for each destination and target. */
+export function heldBackReports(streams: Iterable<StreamState>, gitRepoUid: string): readonly HeldBackReport[] {
+  const reports = new Map<string, HeldBackReport>();
+  for (const stream of streams) {
+    if (stream.heldBack === undefined || (stream.gitRepoUid !== gitRepoUid && !stream.shownBy.uids.includes(gitRepoUid)))
+      continue;
+    const { cause, reason, sinceMs } = stream.heldBack;
+    const {
+      notification: { kind, name },
+      destination,
+      target,
+    } = stream.identity;
+    const place = { notification: `${kind} ${name}`, destination, target };
+    reports.set(JSON.stringify(place), {
+      ...place,
+      cause,
+      reason: oneLine(withoutSecrets(reason)),
+      sinceTime: new Date(sinceMs).toISOString(),
+    });
+  }
+  return [...reports.values()];
+}
+
+/** A paragraph for the end of an explanation; "" if nothing is held back. */
+export function heldBackText(reports: readonly HeldBackReport[]): string {
+  const lines = reports.map(({ notification, destination, target, reason, sinceTime }) => {
+    const where = target === "" ? "" : ` (${target})`;
+    return `  ${notification}, destination ${destination}${where}, since ${sinceTime.slice(0, 16).replace("T", " ")} UTC: ${reason}\n`;
+  });
+  return lines.length === 0 ? "" : `\nReports that are held back:\n${lines.join("")}`;
+}

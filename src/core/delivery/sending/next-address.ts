@@ -1,0 +1,22 @@
+import type { Rule } from "../../notification/rule.ts";
+import { type Address, addressOf } from "../stream/endpoint.ts";
+import type { StreamState } from "../stream/stream.ts";
+
+/** A cache: every step needs the address of every waiting stream, and parsing a URL is expensive. */
+const addresses = new WeakMap<StreamState, { rule: Rule; repo: string; isUnchanged: boolean; address: Address }>();
+
+/** The address of the stream's first message. */
+export function nextAddress(stream: StreamState, rule: Rule): Address {
+  const { repo } = stream;
+  const isUnchanged = hasOnlyUnchanged(stream);
+  const known = addresses.get(stream);
+  if (known?.rule === rule && known.repo === repo && known.isUnchanged === isUnchanged) return known.address;
+  const address = addressOf(rule, repo, { isUnchanged });
+  addresses.set(stream, { rule, repo, isUnchanged, address });
+  return address;
+}
+
+/** True if nothing urgent is queued. Under `order: every`, a "No changes" is as urgent as the change that waits behind it. */
+export function hasOnlyUnchanged({ queue }: StreamState): boolean {
+  return queue.every((it) => it.isUnchanged === true);
+}

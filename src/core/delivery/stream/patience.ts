@@ -1,0 +1,35 @@
+import type { Outcome } from "./outcome.ts";
+
+/** The pace for a receiver that has answered 429: first one request a second, then one at a time, then two, and so on. */
+export interface Patience {
+  /** Messages that it has accepted since. */
+  readonly accepted: number;
+  /** The earliest time for the next request. */
+  readonly nextMs: number;
+  /** From this time on, the receiver is treated like any other again. */
+  readonly endMs: number;
+}
+
+/** Slack's pace for one channel. */
+const gapMs = 1_000;
+/** Each step may cost a refused request, so it is earned by this many accepted ones. */
+const acceptedInStep = 5;
+const lastsMs = 600_000;
+
+/** The patience after an answer; null if none is needed. */
+export function patienceAfter(before: Patience | null, outcome: Outcome, now: number): Patience | null {
+  if (outcome.kind === "retry" && outcome.isTooFast === true) {
+    const nextMs = Math.max(now + gapMs, outcome.endpointUntilMs);
+    return { accepted: 0, nextMs, endMs: nextMs + lastsMs };
+  }
+  if (before === null || now >= before.endMs) return null;
+  // An answer during the pause belongs to a request from before the refusal, and says nothing about the new pace.
+  if (outcome.kind !== "delivered" || now < before.nextMs) return before;
+  const accepted = before.accepted + 1;
+  return { ...before, accepted, nextMs: accepted < acceptedInStep ? now + gapMs : now };
+}
+
+/** The requests that the receiver gets at a time. */
+export function widthOf(patience: Patience | null): number {
+  return patience === null ? Infinity : Math.max(1, Math.floor(patience.accepted / acceptedInStep));
+}
