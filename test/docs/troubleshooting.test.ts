@@ -9,12 +9,13 @@ import { settingProblemCodes } from "../../src/settings/setting-problem.ts";
 
 /** Does not compile where a code is missing. */
 const deliveringCodes: Readonly<
-  Record<ParkCode | NotificationWarning["code"] | "Retrying" | "ConditionFailed" | "NotStored", true>
+  Record<ParkCode | NotificationWarning["code"] | "Retrying" | "ConditionFailed" | "NotStored" | "HeldBack", true>
 > = {
   Abandoned: true,
   ConditionFailed: true,
   EgressRefused: true,
   Gone: true,
+  HeldBack: true,
   NotFound: true,
   NotInstalled: true,
   NotOnGitHub: true,
