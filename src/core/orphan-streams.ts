@@ -76,7 +76,7 @@ function check(
     if (isUnwanted) withdrawWaiting(stream);
     setFinalRule(ruleForDeletedGitRepo(state, stream), stream);
     if (isNews) reportRemoved(state, stream, now);
-    reportFailureGone(state.delivery, { stream, rule: stream.rule }, now);
+    reportFailureGone(state.delivery, { stream, rule: stream.rule, isDeleted: true }, now);
   }
   if (reason === "unreported")
     reportFailureGone(state.delivery, { stream, rule: ruleOfLostTarget(state, stream, gitRepos) }, now);

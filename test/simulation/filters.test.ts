@@ -3,13 +3,15 @@ import { pendings } from "../../simulator/checkers/pendings.ts";
 import { toldEvent } from "../../simulator/checkers/told-event.ts";
 import { truth } from "../../simulator/checkers/truth.ts";
 import { Dice } from "../../simulator/simulation/dice.ts";
+import { illnessStory } from "../../simulator/simulation/illness-story.ts";
 import { play } from "../../simulator/simulation/play.ts";
 import { noSeams } from "../../simulator/simulation/seams.ts";
 import type { SimulatedWorld } from "../../simulator/simulation/simulated-world.ts";
 import { gitHubEvents, webhookEvents } from "../../src/core/notification/destination-events.ts";
 import type { WrittenDestination } from "../../src/core/notification/written-destination.ts";
 
-const seeds = Array.from({ length: 20 }, (_, index) => index + 1);
+/** Few worlds have a failure that lasts until it is reported and then ends. Only those put a filter to the test. */
+const seeds = Array.from({ length: 600 }, (_, index) => index + 1).filter((seed) => illnessStory(seed, 0).length > 0);
 
 /** Plays a random world, faults included, with some fields of each destination replaced. */
 async function playWith(

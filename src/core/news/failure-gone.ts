@@ -3,7 +3,7 @@ import { enqueue } from "../delivery/stream/queue.ts";
 import { standingOf } from "../delivery/stream/standing.ts";
 import { type DeliveryState, markUnsaved } from "../delivery/stream/state.ts";
 import type { StreamState } from "../delivery/stream/stream.ts";
-import { mayAskFor } from "../message/asks-for.ts";
+import { asksFor, mayAskFor } from "../message/asks-for.ts";
 import type { Rule } from "../notification/rule.ts";
 
 /**
@@ -12,16 +12,19 @@ import type { Rule } from "../notification/rule.ts";
  */
 export function reportFailureGone(
   state: DeliveryState,
-  { stream, rule }: { stream: StreamState; rule: Rule | null },
+  { stream, rule, isDeleted = false }: { stream: StreamState; rule: Rule | null; isDeleted?: boolean },
   now: number,
 ): void {
   if (rule?.config.type !== "webhook" || stream.identity.subject !== "") return;
-  const isOpen = standingOf(stream, rule).hasOpenFailure || Boolean(stream.queue.at(-1)?.rollout.failure);
   const last = stream.queue.at(-1);
+  const isOpen = standingOf(stream, rule).hasOpenFailure || last?.rollout.phase === "failed" || last?.event === "GitRepoRemoved";
   // `when` has let the failure through. It is not asked about the GitRepo again, whose labels are gone with it.
-  if ((!isOpen && last?.event !== "GitRepoRemoved") || !mayAskFor(rule, { type: "GitRepoRemoved", endsFailure: true })) return;
+  if (!isOpen || !mayAskFor(rule, { type: "GitRepoRemoved", endsFailure: true })) return;
+  const message = closingMessage(stream, { fates: [], pullRequests: [] }, now);
+  // A receiver that hears of every deletion gets this one from `reportRemoved`, and must not get it twice.
+  if (isDeleted && rule.target === "" && asksFor(rule, message).kind === "yes") return;
   stream.rule = rule;
   state.active.add(stream);
-  const { kind } = enqueue(stream, rule, { ...closingMessage(stream, { fates: [], pullRequests: [] }, now), endsFailure: true });
+  const { kind } = enqueue(stream, rule, { ...message, endsFailure: true });
   if (kind === "enqueued") markUnsaved(state, stream, { isUrgent: false, now });
 }
