@@ -5,6 +5,7 @@ import { noSeams } from "../../simulator/simulation/seams.ts";
 import { shardLabels } from "../../simulator/simulation/shard-acts.ts";
 import { SimulatedWorld } from "../../simulator/simulation/simulated-world.ts";
 import type { GitRepoOfWorld } from "../../simulator/simulation/world-setting.ts";
+import { changeCluster } from "./change-cluster.ts";
 import { optionsOf } from "./options-of.ts";
 import { Places } from "./places.ts";
 import { received } from "./received.ts";
@@ -94,7 +95,7 @@ class Player {
     pause: ([name = ""]) => this.#world.fleet.setPaused(name, true),
     unpause: ([name = ""]) => this.#world.fleet.setPaused(name, false),
     forcesync: ([name = ""]) => this.#world.fleet.forceSync(name),
-    cluster: ([name = "", state = "", stage = ""]) => this.#cluster(name, state, stage),
+    cluster: (words) => changeCluster(this.#world, words),
     crash: () => this.#world.kill("by the scenario"),
     delete: () => {
       for (const name of this.#world.deliveries.documents.keys()) this.#world.deliveries.delete(name, { isKept: false });
@@ -236,26 +237,6 @@ class Player {
       repo: gitRepo.repository.url,
       ...(paths.length > 0 && { paths }),
     });
-  }
-
-  /** `cluster c1 to prod` gives it the label `stage`. */
-  #cluster(name: string, state: string, stage: string): void {
-    const { fleet, offline, gitRepos } = this.#world;
-    if (state === "joins") return fleet.addCluster({ namespace, name, labels: stage === "" ? {} : { stage } });
-    if (state === "to") return fleet.setClusterLabels(name, { stage });
-    if (state === "leaves") return fleet.removeCluster(name);
-    if (state === "offline" || state === "online") {
-      if (state === "offline") offline.add(name);
-      else offline.delete(name);
-      fleet.setClusterOnline(name, state === "online");
-      return;
-    }
-    if (state !== "ill" && state !== "ready")
-      throw new Error(`no state "${state}". Allowed: joins, to, leaves, offline, online, ill, ready`);
-    for (const gitRepo of gitRepos) {
-      const paths = fleet.runs(name, gitRepo.name).keys();
-      for (const path of paths) fleet.setHealthy({ gitRepo: gitRepo.name, path, cluster: name }, state === "ready");
-    }
   }
 
   #suspend(isSuspended: boolean): void {
