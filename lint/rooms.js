@@ -18,6 +18,7 @@ const coreRooms = [
   "template",
   "notification",
   "message",
+  "gate",
   "delivery/stream",
   "delivery/deciding",
   "delivery/storage",

@@ -1,5 +1,8 @@
+import { gate } from "../checkers/gate.ts";
+import { rest } from "../checkers/rest.ts";
 import { check } from "../checkers/index.ts";
 import type { Violation } from "../checkers/violation.ts";
+import { hasGateWorld, healthyForMsIn, playWithGate } from "./gate-world.ts";
 import { play, type PlayOptions } from "./play.ts";
 import type { SimulatedWorld } from "./simulated-world.ts";
 
@@ -18,7 +21,11 @@ export async function judgeWorld(options: PlayOptions): Promise<JudgedWorld> {
   };
   try {
     const played = await play({ ...options, onWorld });
-    return { world: played, violations: check(played) };
+    const violations = check(played);
+    if (violations.length > 0 || !hasGateWorld(options.seed)) return { world: played, violations };
+    const gated = await playWithGate({ ...options, onWorld });
+    const ofGate = [...gate(gated, healthyForMsIn(options.seed)), ...rest(gated)];
+    return { world: ofGate.length > 0 ? gated : played, violations: ofGate };
   } catch (error) {
     const begun = world as SimulatedWorld | null;
     return { world: begun, violations: [{ promise: "nothing throws", ms: begun?.nowMs ?? 0, text: textOf(error) }] };

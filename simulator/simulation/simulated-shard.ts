@@ -4,6 +4,7 @@ import type { Dice } from "./dice.ts";
 import type { SimulatedLease } from "./simulated-lease.ts";
 import { SimulatedProcess, type Surroundings } from "./simulated-process.ts";
 import { type ReplicaSetting, SimulatedReplica } from "./simulated-replica.ts";
+import { simulatedSpan } from "./simulated-span.ts";
 import { SimulatedWatch } from "./simulated-watch.ts";
 import type { WatchedObjects } from "./watched-objects.ts";
 import type { WatchCuts } from "./world-setting.ts";
@@ -90,6 +91,11 @@ export class SimulatedShard {
     const process: SimulatedProcess = new SimulatedProcess({
       ...this.#options,
       shard: this.name,
+      schedule: (turn) =>
+        this.#options.schedule(() => {
+          turn();
+          followSpan();
+        }),
       staleSinceMs: () => this.watch.staleSinceMs(),
       onDeath: (why) => this.#died({ process, replica }, why),
       clockOf: (life) => replica?.clockOf(life) ?? clock,
@@ -106,6 +112,7 @@ export class SimulatedShard {
     this.watch.deliver = (changes) => {
       if (process.life.isAlive) for (const change of changes) take(change);
     };
+    const followSpan = simulatedSpan(process, { watch: this.watch, clock, machine: replica?.clockOf(process.life) ?? clock });
     engine.feed({ kind: "synced" });
     onBegun();
     return process;

@@ -39,6 +39,8 @@ export class SimulatedWatch {
   /** The start and end times of all cuts. */
   readonly breaks: number[] = [];
   isCalm = false;
+  /** The time of the last list. What happened before it was not watched. */
+  listedMs = 0;
 
   constructor(options: WatchOptions) {
     this.#options = options;
@@ -50,6 +52,7 @@ export class SimulatedWatch {
   begin(listed: readonly RecordChange[]): readonly FleetChange[] {
     this.#pending.clear();
     this.#told.clear();
+    this.listedMs = this.#options.clock.now();
     return this.#selected(listed);
   }
 
@@ -79,6 +82,7 @@ export class SimulatedWatch {
   #arrive(kind: string, { batch, isTooOld }: { batch: readonly Pending[]; isTooOld: boolean }): void {
     if (this.#pending.get(kind) !== batch) return;
     this.#pending.delete(kind);
+    if (isTooOld) this.listedMs = this.#options.clock.now();
     const all = batch.map(({ change }) => change);
     const selected = this.#selected(isTooOld ? this.#asListed(all) : all);
     this.deliver(this.#isDisturbed(this.#repeatDice) ? [...selected, ...selected.slice(-1)] : selected);

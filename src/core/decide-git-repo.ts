@@ -2,6 +2,8 @@ import { asksForBundles, forgetBundles, reportBundles } from "./news/bundle-news
 import type { CoreEffect } from "./state/core-effect.ts";
 import { type CoreState, recheckRules } from "./state/core-state.ts";
 import { consider } from "./delivery/deciding/consider.ts";
+import { decideGate } from "./decide-gate.ts";
+import { healthyForMsOf } from "./gate/gate.ts";
 import { knowledgeOf } from "./state/knowledge-of.ts";
 import type { GitRepoRecord } from "./fleet/record.ts";
 import type { GitRepoView } from "./fleet/inventory.ts";
@@ -79,7 +81,8 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
       grouped.push({ rule, rollout });
       continue;
     }
-    const considered = consider(state.delivery, { rule, rollout, memory: kept, knowledge }, now);
+    const pass = { rule, rollout, memory: kept, knowledge, judgement, view };
+    const considered = healthyForMsOf(rule) > 0 ? decideGate(state, pass, now) : consider(state.delivery, pass, now);
     kept = "";
     effects.push(...considered.effects);
     state.isReportDue ||= considered.isReportDue;

@@ -22,6 +22,8 @@ import { awaitsCheckin, routineCheckinOf } from "./rollout/routine-checkin.ts";
 import { passPoll } from "./rollout/track.ts";
 import { type CoreState, recheckRules } from "./state/core-state.ts";
 import { takeOpenBundles } from "./news/bundle-news.ts";
+import type { WatchedSpan } from "./gate/sight.ts";
+import { takeWatched } from "./decide-gate.ts";
 import { decideTouched } from "./decide-touched.ts";
 import {
   type NotificationChange,
@@ -42,6 +44,7 @@ export type CoreInput =
   | { readonly kind: "answered"; readonly inquiry: Inquiry; readonly answer: InquiryAnswer; readonly askedMs: number }
   | { readonly kind: "pushed"; readonly repository: Repository; readonly commits: readonly CommitNode[] }
   | { readonly kind: "installed" }
+  | { readonly kind: "watched"; readonly span: WatchedSpan }
   /** The system clock was set back, and `now` is this far ahead of it. */
   | { readonly kind: "clock"; readonly aheadMs: number }
   | { readonly kind: "takenOver"; readonly gitRepoUids: readonly string[]; readonly others: OthersDocuments };
@@ -143,6 +146,8 @@ function take(state: CoreState, input: CoreInput, now: number): CoreEffect[] {
       if (input.aheadMs > state.clusterWatch.aheadMs) touchClusters(state);
       state.clusterWatch.aheadMs = input.aheadMs;
       return [];
+    case "watched":
+      return takeWatched(state, input.span);
     case "takenOver":
       return takeOver(state, input, now);
     default:

@@ -165,7 +165,8 @@ async function put(place: Place, write: StatusWrite): Promise<Put> {
 
 /** The priority of a write. GitHub limits writes per hour, so a commit's own outcome goes before the fates of older commits. */
 function worthOf({ state, about }: StatusWrite): Worth {
-  if (state === "pending") return "pending";
+  // A gate's pending status may take a success back.
+  if (state === "pending" && about?.gate === undefined) return "pending";
   return about === null ? "older" : "outcome";
 }
 

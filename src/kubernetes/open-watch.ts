@@ -18,7 +18,7 @@ export interface OpenWatchOptions {
  */
 export class OpenWatch {
   /** Why the watch ended: "server", unless this class ended it. */
-  end: "server" | "silent" | "due" = "server";
+  end: "server" | "silent" | "due" | "reopened" = "server";
   readonly openedMs: number;
   /** The query parameters of the watch request. */
   readonly query: Query;
@@ -27,6 +27,7 @@ export class OpenWatch {
   readonly #idleMs: number;
   readonly #cancelEnd: () => void;
   #lastDataMs: number;
+  #isAnswered = false;
   #cancelIdle: () => void = () => {};
 
   constructor({ clock, random, parent, endMs }: OpenWatchOptions) {
@@ -56,6 +57,12 @@ export class OpenWatch {
   /** Records that the connection is alive. Must be cheap, because it is called for each chunk. */
   markAlive(): void {
     this.#lastDataMs = this.#clock.now();
+    this.#isAnswered = true;
+  }
+
+  /** Ends the watch so that another follows at once. A slow server is given the time to answer first. */
+  reopen(): void {
+    if (this.#isAnswered) this.#finish("reopened");
   }
 
   release(): void {
@@ -70,7 +77,7 @@ export class OpenWatch {
     else this.#cancelIdle = this.#clock.wakeAt(dueMs, () => this.#checkIdle());
   }
 
-  #finish(end: "silent" | "due"): void {
+  #finish(end: OpenWatch["end"]): void {
     if (this.signal.aborted) return;
     this.end = end;
     this.#deadline.expire();

@@ -63,6 +63,7 @@ export class Reflector<Record> {
   /** Checks that failed in a row. */
   #checkFailures = 0;
   #watchedMs = 0;
+  #open: OpenWatch | null = null;
   /** The last reported problem that keeps the reflector from being up to date; "" if there is none. */
   #trouble = "";
   readonly #defects = new Set<string>();
@@ -89,6 +90,11 @@ export class Reflector<Record> {
     return this.#objects.size;
   }
 
+  /** Opens the watch again, to learn whether a quiet server is still there (`stats.lastHeardMs`). */
+  reopen(): void {
+    this.#open?.reopen();
+  }
+
   /** Stops all requests and reports, even during a list. Resolves when no request is in flight. */
   async stop(): Promise<void> {
     this.#objects.stop();
@@ -105,7 +111,7 @@ export class Reflector<Record> {
       this.#watchedMs = 0;
       const error = await this.#attempt();
       if (signal.aborted) return;
-      if (this.#isCheckDue && error === null) continue;
+      if ((this.#isCheckDue || this.#open?.end === "reopened") && error === null) continue;
       const lastedMs = clock.now() - beganMs;
       const ms = this.#reconnection.delayMs({ lastedMs, watchedMs: this.#watchedMs, ...this.#judge(error) });
       await pause({ clock, ms, signal });
@@ -176,6 +182,7 @@ export class Reflector<Record> {
   async #watch(): Promise<void> {
     const { client, clock, path, random } = this.#options;
     const watch = new OpenWatch({ clock, random, parent: this.#stopping.signal, endMs: this.#listDueMs });
+    this.#open = watch;
     this.stats.watches += 1;
     try {
       await client.watch(path, {

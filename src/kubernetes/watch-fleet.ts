@@ -11,6 +11,7 @@ import { Reflector, type ReflectorProblem } from "./reflector.ts";
 import type { ReflectorStats } from "./reflector-stats.ts";
 import { type KubernetesResource, resourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
+import { type SpanOptions, followSpan } from "./watched-span.ts";
 
 export interface WatchFleetOptions {
   readonly client: KubernetesClient;
@@ -38,6 +39,8 @@ export interface FleetWatch {
   readonly synced: Promise<boolean>;
   /** By plural, for metrics. */
   readonly reflectors: readonly { readonly plural: string; readonly stats: ReflectorStats; readonly size: () => number }[];
+  /** Reports for which time the health and the check-ins of the clusters are known. Call it once `synced`. */
+  followSpan(options: Omit<SpanOptions, "clock">): void;
   /** Stops reporting immediately. Resolves when no request is in flight. */
   stop(): Promise<void>;
 }
@@ -90,10 +93,15 @@ export function watchFleet(options: WatchFleetOptions): FleetWatch {
       reflector: reflectNotifications(kind as NotificationIdentity["kind"], resource, options),
     })),
   ];
+  const stopping = new AbortController();
+  const healthPlurals = new Set<string>([resources.bundleDeployments.plural, resources.clusters.plural]);
+  const ofHealth = started.filter((it) => healthPlurals.has(it.plural)).map((it) => it.reflector);
   return {
     synced: Promise.all(started.map(({ reflector }) => reflector.synced)).then((all) => all.every(Boolean)),
     reflectors: started.map(({ plural, reflector }) => ({ plural, stats: reflector.stats, size: () => reflector.size })),
+    followSpan: (asked) => void followSpan(ofHealth, { ...asked, clock: options.clock }, stopping.signal),
     async stop() {
+      stopping.abort();
       await Promise.all(started.map(({ reflector }) => reflector.stop()));
     },
   };

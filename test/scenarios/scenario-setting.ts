@@ -11,6 +11,7 @@ const destinations: Readonly<Record<string, object>> = {
   status: { name: "status", github: { commitStatus: {} } },
   /** Holds a context that `status` can collide with when its own context changes. */
   holder: { name: "holder", github: { commitStatus: { context: "deploy/shop/held" } } },
+  gate: { name: "gate", github: { commitStatus: { healthyFor: "30m" } } },
   /** One status for all GitRepos of a repository. */
   group: { name: "group", github: { commitStatus: { group: "repository" } } },
   check: { name: "check", github: { checkRun: {} } },

@@ -1,3 +1,4 @@
+import { healthyForMsOf } from "../../core/gate/gate.ts";
 import type { Notification } from "../../core/notification/notification.ts";
 import { oneLine } from "../../core/template/one-line.ts";
 import { nearest } from "../../core/template/suggest.ts";
@@ -55,7 +56,7 @@ export async function withTrials(verb: Verb, invocation: Invocation, use: (found
     const unknown = unknownName(trials, settings);
     if (unknown !== "") return misuse(unknown);
     const instance = { name: settings.name, cluster: clusterUid, shard: "" };
-    const asked = trials.filter((it) => isAskedFor(it, settings));
+    const asked = trials.filter((it) => isAskedFor(it, settings)).map(unlessGate);
     const exitCode = await use({ trials: asked, settings, instance, connections, signal });
     return exitCode === 0 && problems.length > 0 ? 1 : exitCode;
   } catch (error) {
@@ -64,6 +65,12 @@ export async function withTrials(verb: Verb, invocation: Invocation, use: (found
   } finally {
     await connections.close();
   }
+}
+
+function unlessGate(trial: Trial): Trial {
+  return healthyForMsOf(trial.rule) === 0
+    ? trial
+    : { ...trial, unfit: "it is a gate, which follows healthy time and not events" };
 }
 
 function wrongCall({ event, gitRepo }: Settings, operands: readonly string[]): string {

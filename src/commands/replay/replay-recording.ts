@@ -99,6 +99,7 @@ async function play({ engine, clock, recording }: { engine: Engine; clock: Virtu
     isSynced = true;
     await moveTo(recording.startedMs + ms);
     engine.feed({ kind: "synced" });
+    engine.feed({ kind: "watched", span: { fromMs: recording.startedMs + ms, untilMs: Infinity } });
     await engine.idle();
   };
   for (const change of recording.changes) {

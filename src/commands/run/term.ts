@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { newCoreState } from "../../core/state/core-state.ts";
+import { type CoreState, newCoreState } from "../../core/state/core-state.ts";
 import { backoffMs } from "../../core/delivery/stream/backoff.ts";
 import { limits } from "../../core/limits.ts";
 import { repositoryPolicy } from "../../core/notification/repository-policy.ts";
@@ -56,6 +56,7 @@ export class Term {
   readonly #options: TermOptions;
   readonly #held: AbortSignal;
   readonly #store: KubernetesDeliveryStore;
+  readonly #state: CoreState;
   #watch: FleetWatch | null = null;
   #ownIo!: Omit<DestinationIo, "rows" | "now">;
 
@@ -65,12 +66,12 @@ export class Term {
     const { clock, instance, settings, github, kubernetes: client } = options;
     const installation = new Installation(instance.cluster);
     this.#store = new KubernetesDeliveryStore({ client, shard: instance.shard, installation, nonce: randomUUID });
-    const state = newCoreState({
+    this.#state = newCoreState({
       shard: instance.shard,
       repositoryPolicy: repositoryPolicy(settings.repositoryPolicy),
       isOwnHost: github.isOwnHost,
     });
-    this.engine = new Engine({ state, clock, actor: this.#actor(installation) });
+    this.engine = new Engine({ state: this.#state, clock, actor: this.#actor(installation) });
     held.addEventListener("abort", () => this.#end(), { once: true });
     void this.#begin();
   }
@@ -133,6 +134,10 @@ export class Term {
     if (!(await this.#watch.synced)) return;
     health.done("caches");
     this.engine.feed({ kind: "synced", seesHelmOps: !without.has("HelmOp") });
+    this.#watch.followSpan({
+      wantedMs: () => this.#state.watched.wakes.soonestMs,
+      onSpan: (span) => this.engine.feed({ kind: "watched", span }),
+    });
     log.info("the caches are filled; reporting starts now");
   }
 

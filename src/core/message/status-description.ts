@@ -16,6 +16,7 @@ export interface CommitState {
 
 /** The status on `message.commit`. For GitRepoRolledBack that is the newer commit, which was rolled back. */
 export function statusDescription(message: Message): CommitState {
+  if (message.gate !== undefined) return message.gate[0];
   const { rollout } = message;
   const { gitRepos } = rollout;
   switch (message.event) {
@@ -111,6 +112,6 @@ function onClusters({ rollout: { clusters, gitRepos } }: Message, preposition: "
   return `${preposition} ${clusters.ready}/${clusters.total} clusters${leftOut({ clusters })}`;
 }
 
-function commitState(state: CommitState["state"], sentence: Sentence): CommitState {
+export function commitState(state: CommitState["state"], sentence: Sentence): CommitState {
   return { state, description: withoutEmoji(writeSentence(sentence, limits.statusDescriptionMax)) };
 }

@@ -1,4 +1,5 @@
 import { foreignEvents } from "./destination-events.ts";
+import { gateComplaints } from "./gate-complaints.ts";
 import { namesGitRepo } from "./github/commit-status.ts";
 import type { Complaint } from "./schema-parts.ts";
 import type { WrittenDestination } from "./written-destination.ts";
@@ -22,7 +23,13 @@ export function incompletenessOf(destination: WrittenDestination, origin: Origin
     ];
   }
   if (webhook === undefined)
-    return [...foreignEvents(destination), ...missingAuth(destination), ...unusedTls(destination), ...splitGroup(destination)];
+    return [
+      ...foreignEvents(destination),
+      ...missingAuth(destination),
+      ...unusedTls(destination),
+      ...splitGroup(destination),
+      ...gateComplaints(destination),
+    ];
   const { url, urlSecretRef, format = "event", body } = webhook;
   const complaints: Complaint[] = [];
   if (url === undefined && urlSecretRef === undefined) {

@@ -1,6 +1,7 @@
 import { limits } from "../limits.ts";
 import { Alarm } from "./alarm.ts";
 import { findFailure } from "./find-failure.ts";
+import type { Judged } from "./judge-deployment.ts";
 import { withOwnVersion } from "./helm-op-version.ts";
 import { afterOwnChanges } from "./standing-failure.ts";
 import { stillRunning } from "./former-commit.ts";
@@ -12,6 +13,8 @@ import { type Division, type Scope, type Standards, type Subject, type TargetSta
 
 export interface Judgement {
   readonly rollout: Rollout;
+  /** The verdicts on the BundleDeployments that `rollout` sums up. */
+  readonly judged: readonly Judged[];
   /** When the verdict may change though no object does; Infinity if never. */
   readonly wakeAtMs: number;
   /** The verdict needs the branch's head, requested at or after this time (`answerBranchHead`); null if it does not. */
@@ -81,6 +84,7 @@ function judgeScope(scope: Scope, tally: Tally, alarm: Alarm): Judgement {
       wanted: isWanted(memory, view.gitRepo),
       ...(former !== undefined && { former }),
     },
+    judged: tally.judged,
     wakeAtMs: alarm.nextMs,
     wantsBranchHeadAfterMs,
   };

@@ -14,6 +14,7 @@ import { type NotificationSet, newNotificationSet } from "./notification-set.ts"
 import type { RolloutMemory } from "../rollout/track.ts";
 import type { ReportedBundles } from "./reported-bundles.ts";
 import { Wakes } from "./wakes.ts";
+import { type Watched, nothingWatched } from "./watched.ts";
 
 /** All that the core owns. Only `step` and its parts mutate it. */
 export interface CoreState {
@@ -34,6 +35,7 @@ export interface CoreState {
   /** Uids of the GitRepos still to be judged. The same set as `delivery.toJudge`, which holds back their messages. */
   readonly toJudge: Set<string>;
   readonly wakes: Wakes;
+  readonly watched: Watched;
   /** The verdicts on grouped GitRepos. Uids of groups appear beside those of GitRepos in `toJudge` and `wakes`. */
   readonly repositoryGroups: RepositoryGroups;
   /** When a GitRepo was judged last, by uid. */
@@ -83,6 +85,7 @@ export function newCoreState({
     handover: newHandover(),
     toJudge: delivery.toJudge,
     wakes: new Wakes(),
+    watched: nothingWatched(),
     repositoryGroups: new RepositoryGroups(),
     decided: new Map(),
     isSynced: false,

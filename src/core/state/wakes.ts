@@ -12,6 +12,11 @@ export class Wakes {
     this.#soonestMs = Math.min(this.#soonestMs, atMs);
   }
 
+  /** Like `set`, but keeps an earlier time. */
+  setSooner(uid: string, atMs: number): void {
+    if (atMs < (this.#atMs.get(uid) ?? Infinity)) this.set(uid, atMs);
+  }
+
   delete(uid: string): void {
     if (this.#atMs.get(uid) === this.#soonestMs) this.#soonestMs = Number.NaN;
     this.#atMs.delete(uid);

@@ -350,6 +350,16 @@ spec:
                                 enum:
                                   - gitRepo
                                   - repository
+                              healthyFor:
+                                description: "Makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or
+                                  72h. Its default name is gate/<namespace>/<gitrepo>."
+                                type: string
+                                pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
+                                minLength: 1
+                                maxLength: 20
+                                x-kubernetes-validations:
+                                  - rule: duration(self) >= duration('1s') && duration(self) <= duration('720h')
+                                    message: expected 1s to 720h
                               pullRequestHeads:
                                 description: Also put the final status on the head commits of the pull requests that came in with the commit. Default true.
                                 type: boolean
@@ -1186,6 +1196,16 @@ spec:
                                       enum:
                                         - gitRepo
                                         - repository
+                                    healthyFor:
+                                      description: "Makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or
+                                        72h. Its default name is gate/<namespace>/<gitrepo>."
+                                      type: string
+                                      pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
+                                      minLength: 1
+                                      maxLength: 20
+                                      x-kubernetes-validations:
+                                        - rule: duration(self) >= duration('1s') && duration(self) <= duration('720h')
+                                          message: expected 1s to 720h
                                     pullRequestHeads:
                                       description: Also put the final status on the head commits of the pull requests that came in with the commit. Default true.
                                       type: boolean

@@ -119,7 +119,7 @@ export const storedMessage = z.looseObject({
   mayHaveOutcome: z.literal(true).optional(),
   isUnchanged: z.literal(true).optional(),
   isRestated: z.literal(true).optional(),
-} satisfies Shape<Omit<Message, "runningUnreported"> & { unheard: string }>);
+} satisfies Shape<Omit<Message, "runningUnreported" | "gate"> & { unheard: string }>);
 
 /** `storeMessage` and `restoreMessage` translate the two fields that the stored format, v1alpha1, names differently. */
 export function storeMessage({ runningUnreported, rollout: { confirming, ...rollout }, ...message }: Message): unknown {

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { addressWithoutCredentials, withoutCredentials } from "../../fleet/without-credentials.ts";
+import { gateSchema } from "../../gate/gate.ts";
 import { storedAccount } from "../../notification/git-hub-account.ts";
 import { gitHubTypeNames } from "../../notification/github/git-hub-types.ts";
 import type { Message } from "../../message/message.ts";
@@ -58,6 +59,7 @@ const storedStream = z.object({
   lastSentMs: z.number(),
   lastError: z.string(),
   rollout: z.string(),
+  gate: gateSchema.optional(),
   revision: z.number(),
 });
 
@@ -100,6 +102,7 @@ export function storeStream(stream: StreamState): string {
     lastSentMs: stream.lastSentMs,
     lastError: stream.lastError,
     rollout: stream.rolloutMemory,
+    gate: stream.gate,
     revision: stream.revision,
   };
   return JSON.stringify(stored);

@@ -1,3 +1,4 @@
+import type { Gate } from "../../gate/gate.ts";
 import type { Revert } from "../../history/reverts.ts";
 import { limits } from "../../limits.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
@@ -101,6 +102,8 @@ export interface StreamState extends Standing {
   lastError: string;
   /** The rollout's memory, serialized by core/rollout and opaque here. */
   rolloutMemory: string;
+  /** Absent unless the destination is a gate. */
+  gate?: Gate | undefined;
   /** Grows with every save. */
   revision: number;
 }

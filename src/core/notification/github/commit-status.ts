@@ -6,6 +6,8 @@ import { oneLine } from "../../template/one-line.ts";
 import { renderField } from "../../template/render-field.ts";
 import { statusShape, streamShape } from "../../template/shape.ts";
 import { TemplateError } from "../../template/template-problem.ts";
+import { parseDuration } from "../duration.ts";
+import { durationText } from "../timing-schema.ts";
 import { text } from "../schema-parts.ts";
 import { templateComplaints } from "../template-complaints.ts";
 import { statusUrlSchema } from "../webhook-url-schema.ts";
@@ -23,6 +25,8 @@ export interface CommitStatusConfig {
   readonly description: string;
   /** The URL that the status links to, a template after the host; "" for no link. */
   readonly targetUrl: string;
+  /** Set if the status is a gate (core/gate). */
+  readonly healthyForMs?: number;
 }
 
 const schema = z
@@ -56,6 +60,11 @@ const schema = z
       .describe(
         "repository makes one status for all GitRepos of the namespace that follow the same branch of the repository. It succeeds when all of them are deployed. Default gitRepo.",
       ),
+    healthyFor: durationText({ minMs: 1_000, maxMs: 720 * 3_600_000 })
+      .optional()
+      .describe(
+        "Makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or 72h. Its default name is gate/<namespace>/<gitrepo>.",
+      ),
     pullRequestHeads: z
       .boolean()
       .optional()
@@ -70,8 +79,10 @@ const schema = z
 
 export const commitStatus: GitHubType<typeof schema, CommitStatusConfig> = {
   schema,
-  config: ({ context = "", description = "", group = "gitRepo", pullRequestHeads = true, targetUrl = "" }) => {
-    return { type: "commitStatus", context, description, group, pullRequestHeads, targetUrl };
+  config: ({ context = "", description = "", group = "gitRepo", pullRequestHeads = true, targetUrl = "", healthyFor = "" }) => {
+    const healthyForMs = parseDuration(healthyFor);
+    const gate = healthyForMs !== null && { healthyForMs, pullRequestHeads: false };
+    return { type: "commitStatus", context, description, group, pullRequestHeads, targetUrl, ...gate };
   },
   onByDefault: markEvents,
   traits: {
@@ -97,6 +108,7 @@ export function namesGitRepo(context: string): boolean {
 
 /** Renders the name of the status; "" if the template fails, or if its result is empty or is a template itself. */
 function contextOf(config: CommitStatusConfig, place: CommitPlace): string {
+  if (config.context === "" && config.healthyForMs !== undefined) return plainContext(place).replace("fleet/", "gate/");
   if (config.context === "") return config.group === "repository" ? groupContext(place) : plainContext(place);
   if (!isTemplate(config.context)) return oneLine(config.context);
   const { namespace, name } = place.gitRepo;

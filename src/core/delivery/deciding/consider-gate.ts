@@ -1,0 +1,155 @@
+import { currentStatus, replacedStatus } from "../../gate/gate-status.ts";
+import { type Gate, type GateLook, checkinPollMs, gateAfter, nextLookMs, storedKeyOf } from "../../gate/gate.ts";
+import { isSameValue } from "../../fleet/same-record.ts";
+import { compose } from "../../message/compose.ts";
+import type { Message } from "../../message/message.ts";
+import type { DeliveryEffect } from "../stream/effect.ts";
+import { enqueue } from "../stream/queue.ts";
+import { possiblePositions } from "../stream/receiver-position.ts";
+import { type SeenCommit, isOpen, noHistory } from "../stream/rollout-history.ts";
+import { shownText } from "../stream/shown-text.ts";
+import { type DeliveryState, markUnsaved, openStream } from "../stream/state.ts";
+import type { StreamState } from "../stream/stream.ts";
+import { attachStream } from "./attach-stream.ts";
+import type { Knowledge } from "./knowledge.ts";
+import { noneMoved } from "./moved-pull-requests.ts";
+import { withdraw } from "./withdraw.ts";
+
+interface Considered extends GateLook {
+  readonly memory: string;
+  readonly knowledge: Knowledge;
+}
+
+interface GatePass extends Considered {
+  readonly stream: StreamState;
+  readonly gate: Gate;
+}
+
+interface Result {
+  /** When to call again even without a change: by the clock, and by how far the watches have come. */
+  readonly wakeAtMs: number;
+  readonly lookAtMs: number;
+  readonly effects: DeliveryEffect[];
+}
+
+const idle: Result = { wakeAtMs: Infinity, lookAtMs: Infinity, effects: [] };
+
+/** The commits whose success can still be taken back. */
+const rememberedMax = 20;
+/** A success is queued only if the watches were heard this recently. It may then wait for as long as a live watch is quiet. */
+const heardMs = { toQueue: 10_000, toWait: 150_000 };
+/** GitHub takes 1,000 statuses for a commit. So after some messages, each pending text waits longer than the one before. */
+const pendingPause = { freeMessages: 10, stepMs: 10_000 };
+
+/**
+ * What `consider` is for other streams. A gate reports no events: it says what each commit must show, and sends that until it
+ * has arrived. So nothing is left out at first sight, and no commit shares another's success.
+ */
+export function considerGate(state: DeliveryState, considered: Considered, now: number): Result {
+  const { rule, rollout, memory } = considered;
+  const { notification, destination, target } = rule;
+  const { namespace: gitRepoNamespace, name: gitRepoName } = rollout.gitRepo;
+  const stream = openStream(state, { notification, destination, gitRepoNamespace, gitRepoName, target, subject: "" });
+  const attachment = attachStream(state, { stream, rule, rollout, isDeserted: false }, now);
+  if (attachment.kind === "postponed") return { ...hold(state, { stream, rule }, now), wakeAtMs: attachment.untilMs };
+  const before = stream.gate;
+  // The destination may have been an ordinary status until now. Its outcomes are not the gate's to close.
+  if (before === undefined) stream.history = { ...noHistory, turns: stream.history.turns.filter(isOpen) };
+  const isSure = isCommitSure(stream, considered);
+  const look = isSure ? considered : { ...considered, rollout: { ...rollout, key: { ...rollout.key, commit: "" } } };
+  const counted = gateAfter(before, look, now);
+  const gate = isSure ? followCommit({ ...considered, stream, gate: counted }) : counted;
+  if (before === undefined || stream.rolloutMemory !== memory || storedKeyOf(before, rule) !== storedKeyOf(gate, rule))
+    markUnsaved(state, stream, { isUrgent: false, now });
+  stream.gate = gate;
+  stream.rolloutMemory = memory;
+  const result = isSure ? report(state, { ...considered, stream, gate }, now) : hold(state, { stream, rule }, now);
+  if (stream.queue.length > 0) state.active.add(stream);
+  const wakeAtMs = Math.min(result.wakeAtMs, now + checkinPollMs(gate, rule));
+  return { ...result, wakeAtMs, lookAtMs: Math.min(result.lookAtMs, nextLookMs(gate, considered)) };
+}
+
+/** False for a commit that may come from a late git webhook. It must not close the commit that really runs. */
+function isCommitSure({ history }: StreamState, { rollout: { key, wanted, phase }, knowledge }: Considered): boolean {
+  const last = history.turns.at(-1)?.commit ?? key.commit;
+  if (key.commit === "") return false;
+  return last === key.commit || wanted || phase !== "deploying" || knowledge.relation(last, key.commit) === "ahead";
+}
+
+/** Makes the rollout's commit the last of the stream's history, and finds the passed commits that Fleet has gone back from. */
+function followCommit({ stream, gate, rollout: { key, wanted }, knowledge }: GatePass): Gate {
+  const { commit } = key;
+  const before = stream.history.turns;
+  const others = before.filter((it, index) => it.commit !== commit && (isOpen(it) || index >= before.length - rememberedMax));
+  // With another outcome than "open", orphan.ts would close a pending commit with a success.
+  const turns = [...others, before.find((it) => it.commit === commit) ?? ({ commit, shows: "" } as const)].map(
+    (it): SeenCommit => ({ commit: it.commit, shows: it.shows, outcome: "open" }),
+  );
+  stream.history = { ...noHistory, turns };
+  const passed = Object.entries(gate.passed)
+    .filter(([sha]) => turns.some((it) => it.commit === sha))
+    .map(([sha, it]) => [sha, wanted && knowledge.relation(sha, commit) === "behind" ? "rolledBack" : it] as const);
+  return { ...gate, passed: Object.fromEntries(passed), messages: before.at(-1)?.commit === commit ? gate.messages : 0 };
+}
+
+function report(state: DeliveryState, pass: GatePass, now: number): Result {
+  const { stream, rule, gate, sight } = pass;
+  const message = messageOf(pass, now);
+  const shown = surelyShown(stream, message);
+  if (shown === shownText(rule.config.type, message)) return idle;
+  if (shown.startsWith("pending ") && message.event === "GitRepoDeploying") {
+    const wakeAtMs = stream.lastSentMs + (gate.messages - pendingPause.freeMessages) * pendingPause.stepMs;
+    if (wakeAtMs > now) return { ...idle, wakeAtMs };
+  }
+  const last = stream.queue.at(-1);
+  const isQueued = last !== undefined && isSameValue(last.gate, message.gate);
+  const watchedMs = message.event === "GitRepoReady" ? sight.watched.untilMs : Infinity;
+  if (now >= watchedMs + (isQueued ? heardMs.toWait : heardMs.toQueue)) return { ...hold(state, pass, now), lookAtMs: now };
+  if (!isQueued) stream.gate = { ...gate, messages: gate.messages + 1 };
+  const { superseded: count } = enqueue(stream, rule, isQueued ? last : message);
+  const note = { kind: "superseded", stream: stream.key, count } as const;
+  return { ...idle, wakeAtMs: watchedMs + heardMs.toWait, effects: count === 0 ? [] : [{ kind: "note", note }] };
+}
+
+/** The text that the message's commit shows; "" if that is not certain, or if another commit needs a write. */
+function surelyShown(stream: StreamState, { commit, fates }: Message): string {
+  const { queue, head, acknowledged, history } = stream;
+  const isOurs = acknowledged?.commit === commit && acknowledged.event !== "GitRepoRemoved" && history.turns.at(-1)?.shows !== "";
+  return isOurs && queue.length === 0 && !head.verify && fates.length === 0 ? stream.shownText : "";
+}
+
+/** Sends nothing for now. A part of a withdrawn message may have arrived. */
+function hold(state: DeliveryState, { stream, rule }: Pick<GatePass, "stream" | "rule">, now: number): Result {
+  if (stream.queue.length > 0) stream.shownText = "";
+  return { ...idle, effects: withdraw(state, { stream, rule }, now) };
+}
+
+const events = {
+  pending: "GitRepoDeploying",
+  success: "GitRepoReady",
+  failure: "GitRepoFailed",
+  error: "GitRepoFailed",
+} as const;
+
+function messageOf(pass: GatePass, now: number): Message {
+  const { stream, gate, rollout } = pass;
+  const current = currentStatus(gate, pass);
+  const replaced = stream.history.turns.slice(0, -1).flatMap((turn) => {
+    const status = replacedStatus(turn.commit, gate, pass);
+    const isClosed = status.over === "pending" ? !isOpen(turn) : turn.shows === "" || turn.shows === status.fate;
+    return isClosed ? [] : [status];
+  });
+  const content = {
+    ...noneMoved,
+    event: events[current.state],
+    // No earlier intent covers a new epoch. So the gate is stored before each message leaves.
+    epoch: 1 + Math.max(0, ...[...possiblePositions(stream), ...stream.queue].map((it) => it.epoch)),
+    relation: "unknownEver",
+    previousCommit: stream.acknowledged?.commit ?? "",
+    rolledBackFrom: "",
+    fates: replaced.map(({ sha, fate }) => ({ commit: sha, fate })),
+    mayHaveOutcome: false,
+    isRestated: false,
+  } as const;
+  return { ...compose(rollout, content, now), gate: [{ sha: rollout.key.commit, over: "anything", ...current }, ...replaced] };
+}

@@ -1,0 +1,60 @@
+import { hash } from "node:crypto";
+import type { GitRepoView } from "../fleet/inventory.ts";
+import type { Judgement } from "../rollout/judge.ts";
+
+/** The time span in which the watches have delivered every change, without a break. */
+export interface WatchedSpan {
+  readonly fromMs: number;
+  readonly untilMs: number;
+}
+
+/** What a gate sees of its target's clusters, whichever commit they name. */
+export interface Sight {
+  /** A digest of which cluster was given which content and options. */
+  readonly content: string;
+  /** A digest of the times of the agents' last reports. It shows an illness that began and ended between two looks. */
+  readonly reports: string;
+  readonly areResourcesReady: boolean;
+  /** Since when this process sees every bundle run well; Infinity if one does not. */
+  readonly healthySinceMs: number;
+  /** The oldest of the clusters' last check-ins. An agent that has died since still looks healthy. */
+  readonly checkedInMs: number;
+  /** When the first cluster will have missed its next check-in. */
+  readonly silentFromMs: number;
+  /** The clusters that have missed a check-in, sorted. */
+  readonly silentNames: readonly string[];
+  readonly watched: WatchedSpan;
+}
+
+/** An agent that restarts just before its check-in is this much late. */
+const checkinSlackMs = 120_000;
+
+export function sightOf({ judged, rollout }: Judgement, view: GitRepoView, watched: WatchedSpan): Sight {
+  // `maxOffline` does not apply: a gate speaks for every cluster.
+  let healthySinceMs = judged.length === 0 || rollout.clusters.offline > 0 ? Infinity : 0;
+  let checkedInMs = Infinity;
+  let silentFromMs = Infinity;
+  const silent = new Set(rollout.clusters.offlineNames);
+  for (const { deployment, verdict, cluster } of judged) {
+    const { lastSeenMs = 0, checkinIntervalMs = 0 } = view.clusterOf(deployment) ?? {};
+    const missedMs = lastSeenMs + checkinIntervalMs + checkinSlackMs;
+    healthySinceMs = Math.max(healthySinceMs, verdict.okMs);
+    checkedInMs = Math.min(checkedInMs, lastSeenMs);
+    silentFromMs = Math.min(silentFromMs, missedMs);
+    if (missedMs <= watched.untilMs) silent.add(cluster);
+  }
+  return {
+    content: digestOf(judged.map(({ deployment }) => `${deployment.uid} ${deployment.deploymentId}`)),
+    reports: digestOf(judged.map(({ deployment }) => `${deployment.uid} ${deployment.reportedMs}`)),
+    areResourcesReady: judged.every(({ deployment }) => deployment.isReady),
+    healthySinceMs,
+    checkedInMs,
+    silentFromMs,
+    silentNames: [...silent].sort(),
+    watched,
+  };
+}
+
+function digestOf(lines: readonly string[]): string {
+  return hash("sha256", lines.toSorted().join("\n"), "base64url").slice(0, 16);
+}
