@@ -1,4 +1,5 @@
 import { z } from "zod";
+import type { Copy } from "../../history/copies.ts";
 import type { CommitText, PullRequest } from "../../history/relation.ts";
 import type { Revert } from "../../history/reverts.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
@@ -14,6 +15,13 @@ const number = z.number();
 const texts = z.array(text);
 const named = z.looseObject({ namespace: text, name: text });
 const event = z.enum(eventTypes);
+
+export const storedCopy = z.object({
+  of: text,
+  commit: text,
+  name: text,
+  isPartial: z.literal(true).optional(),
+} satisfies Shape<Copy>);
 
 const pullRequest = z.looseObject({
   number,
