@@ -29,6 +29,12 @@ export type InquiryAnswer =
   | { readonly kind: "noRepository"; readonly reason: string }
   | { readonly kind: "unavailable"; readonly retryAtMs: number; readonly reason: string };
 
+interface Pair {
+  readonly repository: Repository | null;
+  readonly base: string;
+  readonly head: string;
+}
+
 /**
  * The known git history of all repositories, and the open questions about it.
  *
@@ -50,15 +56,25 @@ export class History {
   }
 
   /** The relation of `head` to `base`. Without a repository there is no host to ask, so only equality is known. */
-  relation(
-    { repository, base, head }: { repository: Repository | null; base: string; head: string },
-    now: number,
-  ): RelationOrUnknown {
-    if (base === head) return "same";
-    if (repository === null) return "unknownEver";
-    const known = this.#commitsOf(repository).relation({ base, head });
-    if (known !== null) return known;
-    return this.#open.want({ kind: "relation", repository, base, head }, now).hopeless ? "unknownEver" : "unknownYet";
+  relation(pair: Pair, now: number): RelationOrUnknown {
+    const { relation, inquiry } = this.peek(pair);
+    if (inquiry !== undefined) this.want(inquiry, now);
+    return relation;
+  }
+
+  /** Like `relation`, for readers outside a step. It records no question, and returns the one that `want` must get. */
+  peek({ repository, base, head }: Pair): { relation: RelationOrUnknown; inquiry?: Inquiry } {
+    if (base === head) return { relation: "same" };
+    if (repository === null) return { relation: "unknownEver" };
+    const known = this.#commits.get(repositoryKey(repository))?.relation({ base, head }) ?? null;
+    if (known !== null) return { relation: known };
+    const inquiry: Inquiry = { kind: "relation", repository, base, head };
+    return { relation: this.#open.isHopeless(inquiry) ? "unknownEver" : "unknownYet", inquiry };
+  }
+
+  /** Records that a reader needs the answer. */
+  want(inquiry: Inquiry, now: number): void {
+    this.#open.want(inquiry, now);
   }
 
   /** The pull requests merged in base..head (base "": by head alone). null: asked for, not known yet. [] if none can be known. */
