@@ -74,6 +74,8 @@ async function costOfMerge(played: Monorepo, name: string): Promise<Cost> {
   const { ledger, nowMs } = played.world;
   const sha = played.merge([name]);
   await played.pass(mergeEveryMs);
+  // The ledger keeps the text of every saved Delivery, which would fill the memory.
+  ledger.entries.splice(0, Infinity, ...ledger.entries.filter((it) => it.kind !== "save"));
   const count = (kind: "status" | "comment" | "hook") => ledger.of(kind).filter((it) => it.ms > nowMs).length;
   const success = ledger.of("status").find((it) => it.sha === sha && it.context.endsWith(`/${name}`) && it.state === "success");
   const stream = [...played.state.delivery.streams.values()].find(

@@ -227,3 +227,8 @@ test("many GitRepos that have not changed yet are folded, and a few are shown", 
   expect(bodyWith(3)).not.toContain("<details>");
   expect(bodyWith(4)).toContain("<summary>4 GitRepos were not changed by the latest commit so far</summary>");
 });
+
+test("hundreds of unchanged GitRepos are one line, without a table", () => {
+  const rows = Array.from({ length: 500 }, (_, index) => row({ gitRepo: `a/app${index}`, changed: false }));
+  expect(commentBody({ marker, rows })).toContain("\n500 GitRepos were not changed by the latest commit.\n");
+});

@@ -34,7 +34,7 @@ export function commentBody({ marker, rows }: Comment): string {
   const shownRows = new Set(byImportance.filter((row) => budget.take(tableRow(row))));
   const failedRows = unfolded.filter((row) => row.state === "failed" && shownRows.has(row));
   const errors = failedRows.map((row) => errorDetails(row, failedRows.length > 1)).filter((it) => budget.take(it));
-  const shownFolded = folded.map(tableRow).filter((it) => budget.take(it));
+  const shownFolded = folded.length > foldedListedMax ? [] : folded.map(tableRow).filter((it) => budget.take(it));
 
   const table = unfolded.filter((row) => shownRows.has(row)).map(tableRow);
   return [
@@ -54,6 +54,9 @@ const alwaysShown: ReadonlySet<CommentRow["state"]> = new Set<CommentRow["state"
 
 /** A few GitRepos that may still change are shown, such as the next stages. The many others of a monorepo are folded. */
 const undecidedShownMax = 3;
+
+/** More folded rows are only counted. Nobody reads them, and each of their streams would render them all. */
+const foldedListedMax = 100;
 
 function isUndecided({ state, changed }: CommentRow): boolean {
   return state === "inProgress" && !changed;
