@@ -2,6 +2,7 @@ import type { SimulatedWorld } from "../simulation/simulated-world.ts";
 import type { ObservedWorld } from "./observed-world.ts";
 import { blame } from "./blame.ts";
 import { bounds } from "./bounds.ts";
+import { changed } from "./changed.ts";
 import { clusters } from "./clusters.ts";
 import { containment } from "./containment.ts";
 import { continuity } from "./continuity.ts";
@@ -47,6 +48,7 @@ const visible = [
 /** Checkers that need the internals of a simulated world. */
 const inside = [
   blame,
+  changed,
   targets,
   everyState,
   outcomeKept,

@@ -21,11 +21,22 @@ export const pendings: Checker = (world) => {
       const form = notifications.find(({ name }) => name === by)?.forms.now(destination);
       return form !== undefined && (form.isThere || form.token < 2);
     });
-  return world.gitHub.latestStatuses().flatMap(({ repository, sha, context, state, description }): Violation[] => {
+  const statuses = world.gitHub.latestStatuses();
+  // A replaced commit waits for as long as Fleet's rollout holds the current commit back from its target.
+  const isHeldBack = (context: string) =>
+    statuses.some(
+      ({ repository, sha, ...it }) =>
+        it.context === context &&
+        it.state === "pending" &&
+        it.description.includes("held back") &&
+        current.has([repository, sha, withoutTarget(context)].join(" ")),
+    );
+  return statuses.flatMap(({ repository, sha, context, state, description }): Violation[] => {
     const isCurrent = current.has([repository, sha, withoutTarget(context)].join(" "));
     // No shard owns a GitRepo that was deleted before its new shard took it over (docs/guarantees.md).
     const isNobodys = world.shards.length > 1 && !isThere(gitRepoOf(context));
     if (isOfGroup(context) || state !== "pending" || isCurrent || isNobodys || !hasWriter(context)) return [];
+    if (description.startsWith("Replaced by") && isHeldBack(context)) return [];
     return [{ promise: "pendings", ms: world.nowMs, text: `${context} of ${sha} is left pending: "${description}"` }];
   });
 };

@@ -1,5 +1,5 @@
 import type { SimulatedWorld } from "../simulation/simulated-world.ts";
-import { finalStatesOfTargets } from "./final-state.ts";
+import { type FinalState, finalStatesOfTargets } from "./final-state.ts";
 import { streamLoss } from "./nothing-lost.ts";
 import type { Checker } from "./violation.ts";
 
@@ -9,7 +9,14 @@ export const targets: Checker<SimulatedWorld> = (world) => {
   // Bundles left in another shard belong to no target's cluster, so their GitRepo is reported without a target.
   if (!isDivided || world.shards.length > 1) return [];
   const told = ["chat", "log"].filter((it) => notification.forms.now(it).isThere);
-  return finalStatesOfTargets(world).flatMap((state) =>
-    told.flatMap((destination) => streamLoss(world, state, { by: notification.name, destination })),
-  );
+  return finalStatesOfTargets(world)
+    .filter((state) => !isHeldBack(world, state))
+    .flatMap((state) => told.flatMap((destination) => streamLoss(world, state, { by: notification.name, destination })));
 };
+
+/** A target that only waits for other clusters has no outcome to report. truth.ts checks that it gets no success. */
+function isHeldBack({ fleet, stages }: SimulatedWorld, { gitRepo: { name, repository }, target, commit }: FinalState): boolean {
+  const { tree } = repository.commit(commit);
+  const behind = fleet.clusterNames.filter((it) => stages.get(it) === target && !fleet.holds(it, name, tree));
+  return behind.length > 0 && behind.every((it) => fleet.isHeldBack(it, name));
+}

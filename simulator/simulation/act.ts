@@ -62,6 +62,9 @@ const offlineWeights = {
 } as const;
 const silenceMs: readonly [leastMs: number, mostMs: number] = [2_600_000, 4_500_000];
 
+/** Acts in worlds with a staged rollout. As in real repositories, most of their commits change only values. */
+const stagedWeights = { pushOptions: 90, pushBadOptions: 70 } as const;
+
 /** Acts on the Lease, if there is one. */
 const leaseWeights = { deleteLease: 8, stealLease: 4 } as const;
 
@@ -87,12 +90,16 @@ export type ActKind =
   | keyof typeof shardWeights
   | keyof typeof repositoryWeights
   | keyof typeof weights
+  | keyof typeof stagedWeights
   | "outage"
   | "pushRefused"
   | keyof typeof clusterWeights
   | keyof typeof leaseWeights
   | keyof typeof teamWeights
   | keyof typeof destinationWeights;
+
+/** Acts that may give a cluster work without a commit. */
+export const redeploying: ReadonlySet<ActKind> = new Set<ActKind>(["forceSync", "lateHook", "joinCluster", "moveCluster"]);
 
 /** One act of a story. Each has its own `seed`, so that removing one act does not change the others. */
 export interface Act {
@@ -106,6 +113,7 @@ export interface StoryKind {
   readonly startMs: number;
   readonly count: number;
   readonly isDivided: boolean;
+  readonly isStaged: boolean;
   readonly hasClusterNews: boolean;
   /** Two replicas run, with leader election. */
   readonly isElected: boolean;
@@ -127,6 +135,7 @@ export function randomStory(dice: Dice, { startMs, count, ...has }: StoryKind): 
   const likely = {
     ...weights,
     ...(has.isDivided ? clusterWeights : {}),
+    ...(has.isStaged ? stagedWeights : {}),
     ...(has.hasShards ? shardWeights : {}),
     ...(has.changesRepositories ? repositoryWeights : {}),
     ...(has.isElected ? leaseWeights : {}),

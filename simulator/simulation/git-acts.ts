@@ -1,7 +1,7 @@
 import type { BundleContent, BundleOutcome, FleetTree } from "../world/fleet-content.ts";
 import type { Dice } from "./dice.ts";
 import type { RepositoryTruth, TrueCommit } from "./repository-truth.ts";
-import { namespace, notificationName } from "./simulated-notification.ts";
+import { labelsOf, namespace, notificationName, stages } from "./simulated-notification.ts";
 import type { GitRepoOfWorld, SimulatedWorld } from "./simulated-world.ts";
 
 /** The maximum time from a push until every GitRepo has polled (each minute, with jitter) and run its Job. */
@@ -18,6 +18,8 @@ export interface Scene {
 interface Pushed {
   /** null: nothing that Fleet deploys changes. */
   readonly outcome: BundleOutcome | null;
+  /** What changes in the fleet.yaml of the bundle `web`. */
+  readonly fleetYaml?: Pick<BundleContent, "options" | "rollout">;
   readonly from?: readonly string[];
   /** The commit whose tree is the starting point, if that is not the first parent. */
   readonly treeOf?: string;
@@ -34,16 +36,19 @@ export function badOutcome(dice: Dice): BundleOutcome {
 
 export function push(
   { world, dice, repository }: Omit<Scene, "gitRepo">,
-  { outcome, from, treeOf, branch, pullRequest }: Pushed,
+  { outcome, fleetYaml, from, treeOf, branch, pullRequest }: Pushed,
 ): TrueCommit {
   const parents = from ?? [repository.head];
   const sha = shaOf(repository);
   const base = treeOf ?? parents[0];
   const before = base === undefined ? null : repository.commit(base).tree;
+  const tree = treeAfter({ before, outcome, sha }, dice);
+  const web = tree.get("web");
+  if (web !== undefined) tree.set("web", { ...web, ...fleetYaml });
   const commit = repository.add({
     sha,
     parents,
-    tree: treeAfter({ before, outcome, sha }, dice),
+    tree,
     pushedMs: world.nowMs,
     // The host knows a commit only once it knows all its ancestors.
     knownMs: Math.max(world.nowMs + lagMs(dice), ...parents.map((parent) => repository.commit(parent).knownMs)),
@@ -52,9 +57,22 @@ export function push(
   if (branch === undefined) repository.moveHead(sha, world.nowMs);
   else repository.branches.set(branch, sha);
   const where = branch === undefined ? repository.name : `${branch} of ${repository.name}`;
-  const what = outcome?.kind ?? (treeOf === undefined ? "nothing changes" : `what ${treeOf} was`);
+  const what = outcome?.kind ?? (treeOf === undefined ? "the same content" : `what ${treeOf} was`);
   world.tell(`push ${sha} to ${where}, after ${parents.join(" and ") || "nothing"}: ${what}`);
   return commit;
+}
+
+/** A commit that changes only Helm values: those of one target's clusters, or those of all clusters. */
+export function pushOptions(scene: Scene, outcome: BundleOutcome): void {
+  const { world, dice, repository } = scene;
+  // The Job does not render values, so they cannot make it fail.
+  if (outcome.kind === "jobFails") return;
+  const stage = world.isDivided && dice.chance(outcome.kind === "ok" ? 0.7 : 0.3) ? dice.pick(stages) : "";
+  const before = repository.commit(repository.head).tree.get("web")?.options ?? [];
+  const others = before.filter(({ matchLabels }) => stage !== "" && matchLabels["stage"] !== stage);
+  const own = { matchLabels: labelsOf(stage), values: `values ${shaOf(repository)} ${outcome.kind}`, outcome };
+  const { sha } = push(scene, { outcome: null, fleetYaml: { options: [own, ...others] } });
+  world.tell(`${sha} has new values for ${stage || "all clusters"}: ${outcome.kind}`);
 }
 
 export function merge(scene: Scene): void {
@@ -183,8 +201,16 @@ function someCommit({ dice, repository }: Scene): string {
 function treeAfter(
   { before, outcome, sha }: { before: FleetTree | null; outcome: BundleOutcome | null; sha: string },
   dice: Dice,
-): FleetTree {
-  const web = (kind: BundleOutcome): BundleContent => ({ manifest: `web ${sha} ${kind.kind}`, outcome: kind });
+): Map<string, BundleContent> {
+  const former = before?.get("web");
+  // New content also takes back bad values, so its outcome is the commit's.
+  const options = former?.options?.filter((it) => it.outcome.kind === "ok") ?? [];
+  const web = (kind: BundleOutcome): BundleContent => ({
+    ...former,
+    manifest: `web ${sha} ${kind.kind}`,
+    outcome: kind,
+    options,
+  });
   if (before === null) return new Map([["web", web(outcome ?? { kind: "ok" })]]);
   const tree = new Map(before);
   if (outcome !== null) tree.set("web", web(outcome));

@@ -1,3 +1,4 @@
+import { outcomesOf, type RolloutStrategy } from "../world/fleet-content.ts";
 import {
   badOutcome,
   changeRepository,
@@ -8,13 +9,14 @@ import {
   octopus,
   pinTag,
   push,
+  pushOptions,
   pushRelease,
   revert,
   type Scene,
   switchBranch,
 } from "./git-acts.ts";
 import { joinCluster, leaveCluster, moveCluster } from "./cluster-acts.ts";
-import type { Act, ActKind } from "./act.ts";
+import { type Act, type ActKind, redeploying } from "./act.ts";
 import { changeContext, changeTiming, removeDestination, returnDestination, rewriteWebhook } from "./destination-acts.ts";
 import { Dice } from "./dice.ts";
 import { addNotification, changeTeam, removeNotification, suspend } from "./notification-acts.ts";
@@ -33,14 +35,15 @@ const reportedMs = 500;
 export function perform(world: SimulatedWorld, { kind, seed }: Act): void {
   const dice = new Dice(seed);
   const gitRepo = dice.pick(world.gitRepos);
+  if (redeploying.has(kind)) world.truth.redeployedMs.push(world.nowMs);
   acts[kind]({ world, dice, gitRepo, repository: gitRepo.repository });
   world.lookAtTruth();
 }
 
-/** The first commit of each repository. */
-export function firstCommits(world: SimulatedWorld, dice: Dice): void {
+/** The first commit of each repository. Later commits keep its `rollout`. */
+export function firstCommits(world: SimulatedWorld, dice: Dice, rollout?: RolloutStrategy): void {
   for (const repository of world.repositories) {
-    push({ world, dice, repository }, { outcome: { kind: "ok" }, from: [] });
+    push({ world, dice, repository }, { outcome: { kind: "ok" }, from: [], fleetYaml: rollout === undefined ? {} : { rollout } });
   }
 }
 
@@ -49,6 +52,8 @@ const acts: Readonly<Record<ActKind, (scene: Scene) => void>> = {
   pushTwice: (scene) => pushTwice(scene),
   pushBad: (scene) => push(scene, { outcome: badOutcome(scene.dice) }),
   pushRefused: (scene) => push(scene, { outcome: { kind: "applyFails", message: "it is refused" } }),
+  pushOptions: (scene) => pushOptions(scene, { kind: "ok" }),
+  pushBadOptions: (scene) => pushOptions(scene, badOutcome(scene.dice)),
   pushSame: (scene) => push(scene, { outcome: null }),
   merge: (scene) => merge(scene),
   revert: (scene) => revert(scene),
@@ -247,12 +252,12 @@ export function setOnline(world: SimulatedWorld, dice: Dice, isOnline: boolean):
 }
 
 /** Manifests that cannot be made healthy. A `crashesSoon` container may not have crashed yet. */
-const broken = /(neverReady|unhealthyLate|crashesSoon)$/;
+const broken = /(neverReady|unhealthyLate|crashesSoon)/;
 
 /** True if one of the newest commits looks healthy at first and fails later. */
 function showsLate({ commits }: RepositoryTruth): boolean {
-  const trees = [...commits.values()].slice(-3).flatMap(({ tree }) => [...tree.values()]);
-  return trees.some(({ outcome }) => outcome.kind === "unhealthyLate" || outcome.kind === "crashesSoon");
+  const outcomes = [...commits.values()].slice(-3).flatMap(({ tree }) => outcomesOf(tree));
+  return outcomes.some(({ kind }) => kind === "unhealthyLate" || kind === "crashesSoon");
 }
 
 function goOnline(world: SimulatedWorld, cluster: string): void {

@@ -69,13 +69,22 @@ export const sabotages: Readonly<Record<string, Sabotage>> = {
   "cluster-commit-ignored": sabotage("a BundleDeployment of any commit counts for the current one (rule C)", {
     fleet: labelled(),
   }),
-  // Either rule alone prevents the false success, so both must be broken.
-  "health-ignored": sabotage("unready resources count as ready, on each cluster and in the Bundle's sums (rules B and C)", {
-    fleet: onRecords((it) => {
-      if (it.kind === "Bundle") return { ...it, unavailablePartitions: 0, partitionsUnavailable: 0 };
-      if (it.kind !== "BundleDeployment") return it;
-      return { ...it, isReady: true, resourceMessage: "", ready: it.ready && { ...it.ready, status: "True" } };
-    }),
+  "health-ignored": sabotage("unready resources count as ready (rule C)", {
+    fleet: onDeployments((it) => ({
+      ...it,
+      isReady: true,
+      resourceMessage: "",
+      ready: it.ready && { ...it.ready, status: "True" },
+    })),
+  }),
+  "partitions-ignored": sabotage("a cluster that Fleet has not handed the new options counts as having them (rule C)", {
+    fleet: onRecords((it) => (it.kind === "Bundle" ? { ...it, withheld: null } : it)),
+  }),
+  "options-change-nothing": sabotage("a commit of options alone is reported as no change", {
+    fleet: onDeployments((it) => withIds(it, (id) => id.replace(/:.*/, ":"))),
+  }),
+  "every-commit-changes": sabotage("a commit is reported as deployed in a target that it does not change", {
+    fleet: onDeployments((it) => withIds(it, (id) => id && `${id}${it.commit}`)),
   }),
   "drift-ignored": sabotage("drifted resources count as matching the commit (rule C)", {
     fleet: onDeployments((it) => ({ ...it, nonModified: true, ready: it.ready && { ...it.ready, status: "True" } })),
@@ -192,6 +201,15 @@ function onRecords(change: (record: FleetRecord) => FleetRecord): Seams["fleet"]
 
 function onDeployments(change: (record: BundleDeploymentRecord) => BundleDeploymentRecord): Seams["fleet"] {
   return onRecords((record) => (record.kind === "BundleDeployment" ? change(record) : record));
+}
+
+function withIds(record: BundleDeploymentRecord, change: (id: string) => string): BundleDeploymentRecord {
+  return {
+    ...record,
+    deploymentId: change(record.deploymentId),
+    stagedDeploymentId: change(record.stagedDeploymentId),
+    appliedDeploymentId: change(record.appliedDeploymentId),
+  };
 }
 
 /** Gives each Bundle and BundleDeployment the commit that its GitRepo shows when the change arrives. */

@@ -108,7 +108,8 @@ export class SimulatedWorld {
     this.isGrouped = setting.isGrouped;
     this.skewMs = setting.replicas.length === 0 ? 0 : skewMaxMs;
     this.shards = setting.shards.map((name) => this.#shardOf(name, { setting, dice }));
-    for (const [index, name] of setting.clusters.entries()) this.addCluster(name, index % 2 === 0 ? "prod" : "dev");
+    const { clusters, stageOrder = ["prod", "dev"] } = setting;
+    for (const [index, name] of clusters.entries()) this.addCluster(name, stageOrder[index % stageOrder.length] ?? "");
     this.pollingIntervalMs = setting.pollingIntervalMs;
     this.hasNews = setting.hasNews;
     this.hasClusterNews = setting.hasClusterNews;

@@ -36,6 +36,8 @@ export class TruthTimeline {
   readonly #held = new Map<string, Held[]>();
   /** When the content last changed. */
   lastMs = -Infinity;
+  /** When something other than a commit may have given a cluster work. */
+  readonly redeployedMs: number[] = [];
 
   /** Looks at the clusters after something may have changed. */
   look(fleet: Fleet, { gitRepos, offline, stages }: Looked, nowMs: number): void {

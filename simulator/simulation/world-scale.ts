@@ -1,6 +1,7 @@
 import { changesRepositories } from "./changes-repositories.ts";
 import { Dice } from "./dice.ts";
 import { hasClusterNews } from "./has-cluster-news.ts";
+import { stagedClustersMin, stagedRollout } from "./staged-rollout.ts";
 
 type Range = readonly [least: number, most: number];
 
@@ -41,7 +42,7 @@ export function worldScale(seed: number): { repositories: number; gitRepos: numb
   return {
     repositories: Math.max(dice.between(...scale.repositories), changesRepositories(seed) ? 2 : 1),
     gitRepos: dice.between(...scale.gitRepos),
-    clusters: dice.between(...scale.clusters),
+    clusters: Math.max(dice.between(...scale.clusters), stagedRollout(seed) === undefined ? 1 : stagedClustersMin),
     acts: dice.between(...scale.acts),
   };
 }

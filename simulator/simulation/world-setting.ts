@@ -9,6 +9,7 @@ import type { NotificationMaker } from "./notification-of-world.ts";
 import { simulatedNotification } from "./simulated-notification.ts";
 import { shardsOf } from "./shards-of.ts";
 import { type ReplicaSetting, skewMaxMs } from "./simulated-replica.ts";
+import { stagedRollout } from "./staged-rollout.ts";
 import { worldScale } from "./world-scale.ts";
 
 /** Which GitRepo of the world deploys which repository. */
@@ -46,6 +47,8 @@ export interface WorldSetting {
   readonly repositories: readonly RepositoryTruth[];
   readonly gitRepos: readonly GitRepoOfWorld[];
   readonly clusters: readonly string[];
+  /** The targets that the clusters are put into, in turn. Default: prod, dev. */
+  readonly stageOrder?: readonly string[];
   /** Fleet's polling interval: the default of 15 s, or the longest that still confirms a commit (limits.confirmingPollMaxMs). */
   readonly pollingIntervalMs: number;
   /** The share of intervals with an extra poll that the git server does not answer. */
@@ -109,6 +112,8 @@ export function randomSetting(seed: number): WorldSetting {
     repositories,
     gitRepos,
     clusters,
+    // Automatic partitions follow the names. In this order, one of them can hold a whole target.
+    ...(stagedRollout(seed) !== undefined && { stageOrder: ["dev", "dev", "prod", "prod"] }),
     // Fleet's default is 15 s. If all worlds used it, judging the polls would take a tenth of the run time.
     pollingIntervalMs: dice.fork("polling").pick([15_000, 60_000, 60_000, 60_000]),
     failedPolls: dice.fork("failed polls").pick([0, 0.8]),

@@ -79,12 +79,17 @@ export function setOnline(context: FleetContext, cluster: ClusterState, isOnline
   for (const key of cluster.live.keys()) if (!wanted.has(key)) uninstall(context, cluster, key);
 }
 
+/** Writes that the agent last checked in `agoMs` ago. */
+export function writeCheckin(context: FleetContext, cluster: ClusterState, agoMs: number): void {
+  const agent = { lastSeen: timestamp(context.agenda.nowMs - agoMs), namespace: "cattle-fleet-system" };
+  cluster.status = { ...cluster.status, agent };
+  context.objects.putStatus("Cluster", cluster, cluster.status);
+}
+
 function* checkins(context: FleetContext, cluster: ClusterState, first: Duration): Process {
   yield first;
   while (true) {
-    const agent = { lastSeen: timestamp(context.agenda.nowMs), namespace: "cattle-fleet-system" };
-    cluster.status = { ...cluster.status, agent };
-    context.objects.putStatus("Cluster", cluster, cluster.status);
+    writeCheckin(context, cluster, 0);
     yield context.timings.agentCheckin;
   }
 }

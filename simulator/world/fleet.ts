@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
 import { Agenda } from "./agenda.ts";
-import { createCluster, labelCluster, removeCluster, setOnline, writeClusterStatus, type ClusterOptions } from "./cluster.ts";
-import { agentPass, noticeLater } from "./cluster-agent.ts";
-import { reconcileBundle, removeBundle } from "./fleet-bundle.ts";
+import { createCluster, labelCluster, removeCluster, setOnline, writeCheckin, type ClusterOptions } from "./cluster.ts";
+import { noticeLater } from "./cluster-agent.ts";
+import { removeBundle } from "./fleet-bundle.ts";
 import type { FleetGit, FleetTree } from "./fleet-content.ts";
 import {
   annotateGitRepo,
@@ -13,26 +13,23 @@ import {
   followGitRepo,
   holdGitRepo,
   receiveWebhook,
-  reconcileGitRepo,
 } from "./fleet-git-repo.ts";
 import { pollingIntervalMsDefault, readGitRepoSpec } from "./fleet-git-repo-spec.ts";
-import { writeAggregates } from "./fleet-git-repo-status.ts";
 import {
   isLive,
   keyOf,
   liveKey,
   targetedClusters,
-  type BundleDeploymentState,
   type ClusterState,
   type FleetContext,
   type GitRepoSpec,
   type GitRepoState,
-  type Wake,
 } from "./fleet-model.ts";
 import type { FleetObjects } from "./fleet-objects.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
 import { recordedTimings, type FleetTimings } from "./fleet-timings.ts";
-import { WorkQueue } from "./fleet-work-queue.ts";
+import { makeWake } from "./fleet-wake.ts";
+import { wantedId } from "./fleet-wanted-id.ts";
 import type { Random } from "./seeded-random.ts";
 import type { LiveContent } from "./live-contents.ts";
 
@@ -105,6 +102,12 @@ export class Fleet {
 
   setClusterOnline(name: string, isOnline: boolean): void {
     setOnline(this.#context, this.#cluster(name), isOnline);
+  }
+
+  /** Stops the agent as if that had happened `agoMs` ago, so that a story need not wait until the cluster counts as offline. */
+  setClusterAway(name: string, agoMs: number): void {
+    this.setClusterOnline(name, false);
+    writeCheckin(this.#context, this.#cluster(name), agoMs);
   }
 
   /** Defaults: branch `main`, polling every 15 s, every cluster of the namespace. */
@@ -213,6 +216,13 @@ export class Fleet {
     return this.targets(gitRepo).every((cluster) => this.holds(cluster, gitRepo, tree));
   }
 
+  /** True if Fleet's rollout has not given the cluster what some Bundle of the GitRepo wants there. */
+  isHeldBack(clusterName: string, gitRepo: string): boolean {
+    const cluster = this.#cluster(clusterName);
+    const bundles = [...this.#context.bundles.values()].filter((it) => it.gitRepo.name === gitRepo);
+    return bundles.some((it) => it.deployments.get(clusterName)?.spec.deploymentID !== wantedId(it, cluster));
+  }
+
   /** The names of the clusters that the GitRepo targets now. */
   targets(gitRepoName: string): string[] {
     const { spec, namespace } = this.#gitRepo(gitRepoName);
@@ -268,31 +278,4 @@ export class Fleet {
     if (found === undefined) throw new Error(`No cluster "${name}". There is: ${this.clusterNames.join(", ")}.`);
     return found;
   }
-}
-
-/** Schedules the controllers and agents after a change, each with its own delay, and one run at a time for each object. */
-function makeWake(context: () => FleetContext): Wake {
-  const bundles = new WorkQueue(context);
-  const agents = new WorkQueue(context);
-  return {
-    gitRepo: (gitRepo) => {
-      const { agenda, timings } = context();
-      agenda.after(timings.reconcile, () => reconcileGitRepo(context(), gitRepo));
-    },
-    gitRepoStatus: (gitRepo, when) => {
-      const { agenda, timings } = context();
-      if (when === "later" && gitRepo.statusDue) return;
-      if (when === "later") gitRepo.statusDue = true;
-      agenda.after(when === "now" ? timings.reconcile : timings.gitRepoStatus, () => {
-        if (when === "later") gitRepo.statusDue = false;
-        writeAggregates(context(), gitRepo);
-      });
-    },
-    bundle: (bundle) => bundles.request(bundle, () => reconcileBundle(context(), bundle)),
-    agent: (deployment: BundleDeploymentState) => agents.request(deployment, () => agentPass(context(), deployment)),
-    cluster: (cluster) => {
-      const { agenda, timings } = context();
-      agenda.after(timings.reconcile, () => writeClusterStatus(context(), cluster));
-    },
-  };
 }
