@@ -1,6 +1,6 @@
 /**
- * Updates the README's screenshot: `node scripts/take-picture.ts`. Plays the demo's story (about 45 s), merges one more pull
- * request and captures the page's first screen. Needs Chromium (`CHROMIUM`, or /usr/bin/chromium) and a font with emoji.
+ * Updates the README's screenshot: `node scripts/take-picture.ts`. Plays the demo's story (about 45 s) and
+ * captures the page's first screen. Needs Chromium (`CHROMIUM`, or /usr/bin/chromium) and a font with emoji.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -23,9 +23,7 @@ try {
   const page = await browser.context.newPage();
   await page.goto(url);
   await page.locator("#explain", { hasText: "deployed" }).waitFor({ timeout: 10_000 });
-  await page.getByRole("button", { name: "Merge a pull request" }).click();
   await page.locator("#pull .comment table", { hasText: "Deployed" }).waitFor({ timeout: 20_000 });
-  await page.locator("#webhooks li:first-child", { hasText: "deployed to 3/3 clusters" }).waitFor({ timeout: 20_000 });
   await page.locator("#explain", { hasText: "deployed; clusters: 3/3 ready" }).waitFor({ timeout: 20_000 });
   await page.locator("#pull-title").hover();
   await page.screenshot({ path });

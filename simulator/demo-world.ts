@@ -101,8 +101,8 @@ export class DemoWorld {
   }
 
   /** Opens a pull request with these files and merges it. Returns its number, merge commit and head commit. */
-  async mergeChange(title: string, files: Files): Promise<{ number: number; sha: string; headSha: string }> {
-    const { number } = await this.repository.openPullRequest({ title }, files);
+  async mergeChange(title: string, files: Files, body = ""): Promise<{ number: number; sha: string; headSha: string }> {
+    const { number } = await this.repository.openPullRequest({ title, body }, files);
     const { mergeCommitSha, headSha } = await this.repository.mergePullRequest(number, "squash");
     const sha = mergeCommitSha ?? "";
     await this.#git.learn(sha);
@@ -124,6 +124,16 @@ export class DemoWorld {
   clustersWith(sha: string): number {
     const tree = this.#git.tree(demoNames.repo, sha);
     return tree === null ? 0 : demoNames.clusters.filter((name) => this.fleet.holds(name, demoNames.gitRepo, tree)).length;
+  }
+
+  /** True if a success with this text is right: every cluster runs the commit, or is offline and the text says so. */
+  bearsOut(sha: string, description: string): boolean {
+    const tree = this.#git.tree(demoNames.repo, sha);
+    const [, named = ""] = description.split("offline: ");
+    const isLeftOut = (name: string) => named.includes(name) && !this.fleet.isOnline(name);
+    return (
+      tree !== null && demoNames.clusters.every((name) => isLeftOut(name) || this.fleet.holds(name, demoNames.gitRepo, tree))
+    );
   }
 
   /** The commits pushed to the default branch, oldest first, including those no longer on it. */

@@ -11,6 +11,8 @@ export interface Said {
   readonly commit: string;
   readonly atMs: number;
   readonly held: number;
+  /** Whether the clusters bore a success out at that moment. */
+  readonly isBorneOut: boolean;
 }
 
 export interface SaidBySignalman extends Said {
@@ -69,7 +71,7 @@ export class Chronicle {
     const shown = shownByFleet(this.#world);
     if (shown === null || shown.commit === "" || !shown.isReady || shown.commit === this.naive.at(-1)?.commit) return;
     const said = { commit: shown.commit, atMs: this.#world.gitHub.now(), held: this.#world.clustersWith(shown.commit) };
-    keep(this.naive, said);
+    keep(this.naive, { ...said, isBorneOut: this.#world.bearsOut(shown.commit, "") });
   }
 
   #hear({ method, path, body, status }: GitHubRequest): void {
@@ -79,7 +81,8 @@ export class Chronicle {
     if (state === "pending" || context !== statusContext) return;
     const atMs = this.#world.gitHub.now();
     const shown = shownByFleet(this.#world)?.commit ?? "";
-    keep(this.signalman, { commit, atMs, held: this.#world.clustersWith(shown), state, description });
+    const isBorneOut = this.#world.bearsOut(shown, description);
+    keep(this.signalman, { commit, atMs, held: this.#world.clustersWith(shown), isBorneOut, state, description });
     const crash = this.crashes.findLast(({ pending }) => pending.has(commit));
     const text = `status of ${commit.slice(0, 7)}: ${description}`;
     if (crash?.survivors.every((it) => it.text !== text)) crash.survivors.push({ text, atMs });

@@ -121,6 +121,8 @@ export interface SaidView {
   readonly atMs: number;
   /** How many clusters ran the commit at that moment. */
   readonly held: number;
+  /** Whether the clusters bore a success out at that moment. */
+  readonly isBorneOut: boolean;
 }
 
 export interface PromisesView {

@@ -39,7 +39,7 @@ export function observePromises(observed: Observed): PromisesView {
   // A pull request's head commit gets the same status as the merged commit. Count only the merged commit.
   const merged = new Set(world.commits());
   const successes = chronicle.signalman.filter(({ state, commit }) => state === "success" && merged.has(commit));
-  const wrong = (list: readonly Said[]) => list.filter(({ held }) => held < clusterCount).length;
+  const wrong = (list: readonly Said[]) => list.filter((it) => !it.isBorneOut).length;
   const overtaken = heldBack(observed);
   const accepted = world.receiver.accepted();
   const ids = accepted.map(({ headers }) => headers["webhook-id"] ?? "");
@@ -77,6 +77,6 @@ function heldBack({ world, chronicle, startMs }: Observed): readonly HeldBackVie
   });
 }
 
-function said({ atMs, held }: Said, startMs: number): SaidView {
-  return { atMs: atMs - startMs, held };
+function said({ atMs, held, isBorneOut }: Said, startMs: number): SaidView {
+  return { atMs: atMs - startMs, held, isBorneOut };
 }

@@ -8,6 +8,7 @@ import { kinds } from "../world/kubernetes-kind.ts";
 export function demoNotification({ objects, urls }: DemoWorld): void {
   const spec = {
     timing: { settle: "500ms", errorGrace: "10s", notReadyDeadline: "1m" },
+    maxOffline: 1,
     destinations: [
       { name: "status", github: { commitStatus: {} } },
       { name: "checks", github: { checkRun: {} } },

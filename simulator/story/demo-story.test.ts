@@ -92,6 +92,14 @@ describe("the demo's promises are broken by", () => {
     expect(promises.broken()).toEqual([expect.stringMatching(/^success was said while 0 clusters held/)]);
   });
 
+  test("a success that leaves out a cluster without naming it, or names one that is online", async () => {
+    world.act((fleet) => fleet.setClusterOnline("tokyo", false));
+    addGitRepo();
+    await expect.poll(() => world.clustersWith(head()), { timeout: 10_000 }).toBe(2);
+    const texts = ["Deployed", "Deployed; offline: berlin", "Deployed; offline: tokyo"];
+    expect(texts.map((it) => world.bearsOut(head(), it))).toEqual([false, false, true]);
+  });
+
   test("a message that is accepted twice, or after a later one", () => {
     const promises = new Promises(world);
     deliver("a", 1);

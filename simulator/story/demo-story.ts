@@ -21,6 +21,7 @@ interface Known {
   /** The commit that the repository begins with. */
   first: string;
   pullRequest: { readonly number: number; readonly sha: string; readonly headSha: string };
+  broken: Known["pullRequest"];
   /** The first of the two quick commits. */
   slow: string;
   newest: string;
@@ -30,13 +31,22 @@ const prices = (text: string) => ({ "web/prices.yaml": `kind: ConfigMap\ndata: {
 const everywhere = /^Deployed to 3\/3 clusters$/;
 
 /**
- * The story that `demo` plays: a first deployment, a pull request, a commit that Fleet cannot apply and its fix, two quick
- * commits while a cluster is offline, a rollback and the way back, and a force-push while the webhook's receiver is down.
- * During that outage, `crash` kills Signalman and resolves once its successor runs; null skips the crash.
+ * The story that `demo` plays: a first deployment, a pull request, two quick commits while a cluster is offline, a rollback and
+ * the way back, a force-push while the webhook's receiver is down, a broken pull request and its revert, and a cluster that is
+ * away for long. During the outage, `crash` kills Signalman and resolves once its successor runs; null skips the crash.
  */
 export function demoStory({ crash }: { readonly crash: (() => Promise<void>) | null }): readonly StoryStep[] {
-  const known: Known = { first: "", pullRequest: { number: 0, sha: "", headSha: "" }, slow: "", newest: "" };
-  return [...deployments(known), ...failure(), ...quickCommits(known), ...rollback(known), ...forcePush(known, crash)];
+  const none = { number: 0, sha: "", headSha: "" };
+  const known: Known = { first: "", pullRequest: none, broken: none, slow: "", newest: "" };
+  return [
+    ...deployments(known),
+
+    ...quickCommits(known),
+    ...rollback(known),
+    ...forcePush(known, crash),
+    ...failure(known),
+    ...clusterAway(known),
+  ];
 }
 
 function deployments(known: Known): readonly StoryStep[] {
@@ -66,21 +76,54 @@ function deployments(known: Known): readonly StoryStep[] {
   ];
 }
 
-function failure(): readonly StoryStep[] {
+function failure(known: Known): readonly StoryStep[] {
+  const title = "Tidy fleet.yaml";
   return [
     {
-      title: "A commit breaks fleet.yaml: Fleet's Job fails, and Fleet goes on saying Ready",
+      title: "A pull request breaks fleet.yaml: Fleet's Job fails, and Fleet goes on saying Ready",
       act: async (world) => {
-        const sha = await world.push({ "web/fleet.yaml": "defaultNamespace: [shop\n" }, { message: "Break fleet.yaml" });
-        const said = /could not apply this commit.*did not find expected/;
-        return [expectStatus(sha, "failure", said), expectEvent("GitRepoFailed", sha)];
+        known.broken = await world.mergeChange(title, { "web/fleet.yaml": "defaultNamespace: [shop\n" });
+        const { sha } = known.broken;
+        return [expectStatus(sha, "failure", /did not find expected/), expectEvent("GitRepoFailed", sha)];
       },
     },
     {
-      title: "The fix",
+      title: "It is reverted: the revert is green, and the broken pull request is not",
       act: async (world) => {
-        const sha = await world.push({ "web/fleet.yaml": "defaultNamespace: shop\n" }, { message: "Mend fleet.yaml" });
-        return [expectStatus(sha, "success", /3\/3 clusters/), expectEvent("GitRepoReady", sha)];
+        const { broken } = known;
+        const body = `Reverts ${demoNames.repository}#${broken.number}`;
+        const { number, sha } = await world.mergeChange(
+          `Revert "${title}"`,
+          { "web/fleet.yaml": "defaultNamespace: shop\n" },
+          body,
+        );
+        return [
+          expectStatus(sha, "success", /3\/3 clusters/),
+          expectComment(broken.number, /Reverted by #/),
+          expectStatus(broken.headSha, "failure", new RegExp(`^Reverted by #${number}$`)),
+          expectEvent("GitRepoReady", sha),
+        ];
+      },
+    },
+  ];
+}
+
+function clusterAway(known: Known): readonly StoryStep[] {
+  return [
+    {
+      title: "lisbon has been switched off for an hour; the Notification lets an outcome leave one such cluster out",
+      act: async (world) => {
+        world.act((fleet) => fleet.setClusterAway("lisbon", 3_600_000));
+        const { sha } = await world.mergeChange("Sell coffee", prices("{ tea: 2, coffee: 3 }"));
+        known.newest = sha;
+        return [expectStatus(sha, "success", /^Deployed to 2\/3 clusters; offline: lisbon$/), expectEvent("GitRepoReady", sha)];
+      },
+    },
+    {
+      title: "lisbon comes back and catches up",
+      act: async (world) => {
+        world.act((fleet) => fleet.setClusterOnline("lisbon", true));
+        return [expectClusters(known.newest, 3)];
       },
     },
   ];

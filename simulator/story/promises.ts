@@ -2,7 +2,7 @@ import { demoNames, type DemoWorld } from "../demo-world.ts";
 import { eventOf, shownByFleet, statusContext } from "./expectation.ts";
 
 /**
- * Watches the demo's world for a success that is reported before all clusters run the commit. At the end, `broken` also checks
+ * Watches the demo's world for a success that is reported before its clusters run the commit. At the end, `broken` also checks
  * for duplicate messages, messages out of order, and statuses that are still pending.
  */
 export class Promises {
@@ -13,11 +13,12 @@ export class Promises {
   constructor(world: DemoWorld) {
     this.#world = world;
     this.#stop = world.gitHub.onRequest(({ method, path, body, status }) => {
-      const isSuccess = (body as { readonly state?: string } | undefined)?.state === "success";
-      if (method !== "POST" || !path.includes("/statuses/") || status >= 300 || !isSuccess) return;
+      const { state, description = "" } = (body ?? {}) as { readonly state?: string; readonly description?: string };
+      if (method !== "POST" || !path.includes("/statuses/") || status >= 300 || state !== "success") return;
       const shown = shownByFleet(world)?.commit ?? "";
       const held = world.clustersWith(shown);
-      if (held < demoNames.clusters.length) this.#lies.push(`success was said while ${held} clusters held ${shown.slice(0, 7)}`);
+      if (!world.bearsOut(shown, description))
+        this.#lies.push(`success was said while ${held} clusters held ${shown.slice(0, 7)}`);
     });
   }
 

@@ -19,8 +19,7 @@ function word({ commit, subject, naive, signalman }: WordView, clusterCount: num
   );
 }
 
-function naiveCell({ atMs, held }: SaidView, clusterCount: number): HTMLElement {
-  const isTrue = held === clusterCount;
+function naiveCell({ atMs, held, isBorneOut: isTrue }: SaidView, clusterCount: number): HTMLElement {
   return element(
     "td",
     { class: isTrue ? "right" : "wrong", "data-label": "Ready" },
@@ -29,8 +28,8 @@ function naiveCell({ atMs, held }: SaidView, clusterCount: number): HTMLElement 
   );
 }
 
-function signalmanCell({ atMs, held, state, description }: SaidView & StatusView, clusterCount: number): HTMLElement {
-  const isTrue = state !== "success" || held === clusterCount;
+function signalmanCell({ atMs, held, isBorneOut, state, description }: SaidView & StatusView, clusterCount: number): HTMLElement {
+  const isTrue = state !== "success" || isBorneOut;
   return element(
     "td",
     { class: isTrue ? "right" : "wrong", "data-label": "Signalman" },
