@@ -21,7 +21,8 @@ export const truth: Checker = (world) => [
       isGone || isOfEvery(world, hook)
         ? ([event.timestampMs - world.staleMaxMs - world.unseenMs - world.skewMs, event.timestampMs + world.skewMs] as const)
         : ([hook.sinceMs - world.unseenMs, hook.ms] as const);
-    if (held(world, { gitRepo: event.gitRepo, target: event.target, sha: event.at, span })) return [];
+    if (held(world, { gitRepo: event.gitRepo, target: event.target, sha: event.at, span, leftOut: leftOutBy(hook.body) }))
+      return [];
     return [
       { promise: "truth", ms: hook.ms, text: `${hook.stream} was told ${event.type} of ${event.at}: the clusters deny it` },
     ];
@@ -34,9 +35,16 @@ function statusLie(world: ObservedWorld, status: Status): Violation[] {
   const target = targetOf(status.context);
   const repository = repositoryWith(world.find(gitRepo), status.sha);
   const { commits, span } = claimOf(world, repository, status);
-  if (commits.some(({ sha }) => held(world, { gitRepo, target, sha, span }))) return [];
+  const leftOut = leftOutBy(status.description);
+  if (commits.some(({ sha }) => held(world, { gitRepo, target, sha, span, leftOut }))) return [];
   const text = `${gitRepo}: success on ${status.sha} ("${status.description}"): the clusters deny it`;
   return [{ promise: "truth", ms: status.ms, text }];
+}
+
+/** How many clusters a success leaves out by its own count: 1 for "9/10 clusters". Infinity if it has no count. */
+function leftOutBy(text: string): number {
+  const [, ready, total] = /(\d+)\/(\d+) clusters/.exec(text) ?? [];
+  return total === undefined ? Infinity : Number(total) - Number(ready);
 }
 
 interface Claim {
@@ -70,11 +78,12 @@ export function held(
     target,
     sha,
     span: [fromMs, toMs],
-  }: { gitRepo: string; target: string; sha: string; span: readonly [fromMs: number, toMs: number] },
+    leftOut = Infinity,
+  }: { leftOut?: number; gitRepo: string; target: string; sha: string; span: readonly [fromMs: number, toMs: number] },
 ): boolean {
   const found = world.find(gitRepo);
   const { absences } = found;
   const absence = absences.find((it) => it.fromMs <= toMs && toMs < it.toMs);
   const span = [Math.min(fromMs, (absence?.fromMs ?? Infinity) - world.unseenMs), toMs] as const;
-  return world.truth.wasTrue({ gitRepo, target, tree: repositoryWith(found, sha).commit(sha).tree }, span);
+  return world.truth.wasTrue({ gitRepo, target, leftOut, tree: repositoryWith(found, sha).commit(sha).tree }, span);
 }

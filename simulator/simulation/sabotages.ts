@@ -46,11 +46,11 @@ export const sabotages: Readonly<Record<string, Sabotage>> = {
     fleet: onRecords((it) => (it.kind === "GitRepo" ? { ...it, gitPolling: null } : it)),
   }),
   "settle-ignored": sabotage("a success is reported at once", { notification: withTiming({ settle: "0s" }) }),
-  "suspension-ignored": sabotage("a suspended Notification is treated as active", { notification: inForce }),
+  "suspension-ignored": sabotage("a suspended Notification is treated as active", { notification: withSpec({ suspend: false }) }),
   "annotation-ignored": sabotage("a muted GitRepo is still reported", {
     fleet: onRecords((it) => (it.kind === "GitRepo" ? { ...it, suspended: false } : it)),
   }),
-  "selection-ignored": sabotage("every Notification selects every GitRepo", { notification: aboutAll }),
+  "selection-ignored": sabotage("every Notification selects every GitRepo", { notification: withSpec({ gitRepos: {} }) }),
   "former-context-forgotten": sabotage("a status stays pending under its former context when the context changes", {
     clock: (clock, state) => eachTurn(clock, state, forgetMarkNames),
   }),
@@ -116,6 +116,9 @@ export const sabotages: Readonly<Record<string, Sabotage>> = {
   "offline-too-early": sabotage("a cluster counts as offline ten minutes too early", {
     fleet: onRecords((it) => (it.kind === "Cluster" ? { ...it, lastSeenMs: it.lastSeenMs - 600_000 } : it)),
   }),
+  "allowance-assumed": sabotage("a success leaves out more offline clusters than the Notification allows", {
+    notification: withSpec({ maxOffline: 2 }),
+  }),
   "online-swallowed": sabotage("ClusterOnline is silently dropped", {
     io: (io) => ({ ...io, http: onType("ClusterOnline", io.http, () => null) }),
   }),
@@ -130,14 +133,11 @@ export const sabotages: Readonly<Record<string, Sabotage>> = {
   ...everySabotages,
 };
 
-function inForce(object: unknown): unknown {
-  const { spec, ...rest } = object as { spec: object };
-  return { ...rest, spec: { ...spec, suspend: false } };
-}
-
-function aboutAll(object: unknown): unknown {
-  const { spec, ...rest } = object as { spec: object };
-  return { ...rest, spec: { ...spec, gitRepos: {} } };
+function withSpec(fields: object): Seams["notification"] {
+  return (object) => {
+    const { spec, ...rest } = object as { spec: object };
+    return { ...rest, spec: { ...spec, ...fields } };
+  };
 }
 
 /** Keeps every destination that a Notification has had since it was created. */

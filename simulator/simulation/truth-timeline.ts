@@ -36,6 +36,8 @@ export class TruthTimeline {
   readonly #held = new Map<string, Held[]>();
   /** When the content last changed. */
   lastMs = -Infinity;
+  /** How many offline clusters a success may leave out. */
+  maxOffline = 0;
   /** When something other than a commit may have given a cluster work. */
   readonly redeployedMs: number[] = [];
 
@@ -93,15 +95,20 @@ export class TruthTimeline {
 
   /**
    * True if every cluster (of `target`, if given) ran this tree, healthy and unchanged, at some moment of the span (inclusive).
+   * `leftOut`: how many offline clusters the success admits to leave out; by default all that `maxOffline` allows.
    */
   wasTrue(
-    { gitRepo, tree, target }: { gitRepo: string; tree: FleetTree; target?: string },
+    { gitRepo, tree, target, leftOut = Infinity }: { gitRepo: string; tree: FleetTree; target?: string; leftOut?: number },
     [fromMs, toMs]: readonly [fromMs: number, toMs: number],
   ): boolean {
     const held = this.#held.get(gitRepo) ?? [];
     return held.some((it, index) => {
       const untilMs = held[index + 1]?.fromMs ?? Infinity;
-      return it.fromMs <= toMs && untilMs > fromMs && clustersHold(linesOf(it, tree, target));
+      return (
+        it.fromMs <= toMs &&
+        untilMs > fromMs &&
+        clustersHold(withoutAbsent(linesOf(it, tree, target), Math.min(leftOut, this.maxOffline)))
+      );
     });
   }
 }
@@ -123,6 +130,12 @@ function linesOf({ signature, targets }: Held, tree: FleetTree, target?: string)
   const texts = signature === null || signature === "" ? [] : signature.split("\n");
   const lines = texts.map((runs, index) => ({ runs, wanted: textOf(tree, targets[index] ?? "") }));
   return target === undefined ? lines : lines.filter((_, index) => targets[index] === target);
+}
+
+/** Leaves out the offline clusters that do not run the tree, unless there are more than `most`. */
+function withoutAbsent(lines: readonly Line[], most: number): readonly Line[] {
+  const kept = lines.filter((it) => !it.runs.startsWith(offlineMark) || clustersHold([it]));
+  return lines.length - kept.length > most ? lines : kept;
 }
 
 function clustersHold(lines: readonly Line[]): boolean {

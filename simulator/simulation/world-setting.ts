@@ -3,6 +3,7 @@ import { Dice } from "./dice.ts";
 import { isDividedWorld } from "./is-divided-world.ts";
 import { type FaultPlace, FaultPlan } from "./fault-plan.ts";
 import { hasClusterNews } from "./has-cluster-news.ts";
+import { maxOfflineOf, withMaxOffline } from "./max-offline.ts";
 import { RepositoryTruth } from "./repository-truth.ts";
 import { hasTeam } from "./has-team.ts";
 import type { NotificationMaker } from "./notification-of-world.ts";
@@ -119,7 +120,7 @@ export function randomSetting(seed: number): WorldSetting {
     failedPolls: dice.fork("failed polls").pick([0, 0.8]),
     ...kind,
     hasTeam: hasTeam(seed),
-    notification,
+    notification: withMaxOffline(notification, maxOfflineOf(seed)),
     absent: absentDestinations(seed),
     replicas,
     shards: shardsOf(seed),
