@@ -99,7 +99,7 @@ function failure(known: Known): readonly StoryStep[] {
         );
         return [
           expectStatus(sha, "success", /3\/3 clusters/),
-          expectComment(broken.number, /Reverted by #/),
+          expectComment(broken.number, new RegExp(`Reverted by #${number}`)),
           expectStatus(broken.headSha, "failure", new RegExp(`^Reverted by #${number}$`)),
           expectEvent("GitRepoReady", sha),
         ];
@@ -114,9 +114,14 @@ function clusterAway(known: Known): readonly StoryStep[] {
       title: "lisbon has been switched off for an hour; the Notification lets an outcome leave one such cluster out",
       act: async (world) => {
         world.act((fleet) => fleet.setClusterAway("lisbon", 3_600_000));
-        const { sha } = await world.mergeChange("Sell coffee", prices("{ tea: 2, coffee: 3 }"));
+        const { number, sha, headSha } = await world.mergeChange("Sell coffee", prices("{ tea: 2, coffee: 3 }"));
         known.newest = sha;
-        return [expectStatus(sha, "success", /^Deployed to 2\/3 clusters; offline: lisbon$/), expectEvent("GitRepoReady", sha)];
+        return [
+          expectStatus(sha, "success", /^Deployed to 2\/3 clusters; offline: lisbon$/),
+          expectStatus(headSha, "success", /offline: lisbon/),
+          expectComment(number, /offline: lisbon/),
+          expectEvent("GitRepoReady", sha),
+        ];
       },
     },
     {
