@@ -3,7 +3,8 @@ import { defineConfig } from "vitest/config";
 /** Tests that put nock between Node's HTTP and the network, which every other file of the same process would feel. */
 const withNock = [
   "src/destinations/{commit-status,commit-status-refused,pull-request-comment}.test.ts",
-  "src/github/{outcome,repository-host,start-github,token-clients}.test.ts",
+  "src/hosts/history-reader.test.ts",
+  "src/hosts/github/{outcome,start-github,token-clients}.test.ts",
 ];
 
 /** Random histories, worlds, and replays of every recording: minutes of computing, which `.ci/run` has and `npm test` has not. */

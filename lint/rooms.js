@@ -3,6 +3,7 @@
  *
  * - `core-is-pure`: under `src/core/` there is no await, clock, randomness, log, metric, network or file.
  * - `rooms`: a folder ("room") imports only from the rooms before it.
+ * - `one-door`: code asks a destination's traits and the port of git hosts, not a type or a host's client.
  *
  * Every message ends with the remedy.
  */
@@ -16,6 +17,8 @@ const coreRooms = [
   "rollout",
   "history",
   "template",
+  "fields",
+  "destination",
   "notification",
   "message",
   "gate",
@@ -38,8 +41,8 @@ const edgeRooms = [
   "http",
   "settings",
   "kubernetes",
-  "github",
   "destinations",
+  "hosts",
   "engine",
   "commands",
 ];
@@ -117,7 +120,7 @@ const coreIsPure = {
         report(
           node,
           `no import of "${source}"`,
-          "move the code that needs it to an edge (engine, destinations, kubernetes, github, http)",
+          "move the code that needs it to an edge (engine, destinations, kubernetes, hosts, http)",
         );
       },
     };
@@ -134,6 +137,7 @@ function forbidden(path, target) {
   if (!path.startsWith("src/") || !target.startsWith("src/")) return null;
   if (targetRoom === "commands" && room !== "commands" && room !== "main.ts")
     return "nothing imports commands/; move the shared part to the room that owns it";
+  if (room === "hosts" && targetRoom === "hosts") return forbiddenInHosts(path.split("/")[2], target.split("/")[2]);
   if (room !== "core") return forbiddenEdge(room, targetRoom);
   if (targetRoom !== "core")
     return `core/ imports nothing from ${targetRoom}/; declare a type in core/ and let the edge satisfy it`;
@@ -155,6 +159,37 @@ function forbiddenInCore(room, targetRoom) {
     ? `core/${room} may not know core/${targetRoom}; pass the value in, or move the shared part to a room before both`
     : null;
 }
+
+/** Only the files directly in `src/hosts/` know more than one host. */
+function forbiddenInHosts(folder, target) {
+  if (folder.endsWith(".ts") || target === folder || target === "shared") return null;
+  return `hosts/${folder} may not know hosts/${target}; move the shared part to hosts/shared`;
+}
+
+const gitHubPackages = /^(@octokit\/|probot$)/;
+const kindFields = new Set(["type", "destinationType"]);
+const kindNames = /^(webhook|commitStatus|checkRun|pullRequestComment|deployment|environment|repositoryDispatch)$/;
+
+const oneDoor = {
+  create(context) {
+    const path = pathInRepository(context.filename, context.cwd);
+    if (!path.startsWith("src/") || isTest(path)) return {};
+    return {
+      ImportDeclaration(node) {
+        if (gitHubPackages.test(node.source.value) && !path.startsWith("src/hosts/github/"))
+          context.report({ node, message: "Only hosts/github knows GitHub's clients. Remedy: use ports/git-host.ts." });
+      },
+      BinaryExpression(node) {
+        const left = node.left.expression ?? node.left;
+        if (kindFields.has(left.property?.name ?? left.name) && kindNames.test(node.right.value))
+          context.report({
+            node,
+            message: "A destination's type is not compared. Remedy: ask `traitsOf` or `isOnHost` (core/destination).",
+          });
+      },
+    };
+  },
+};
 
 /** A room that is missing from `edgeRooms` is refused too, because it could otherwise import anything. */
 function forbiddenEdge(room, targetRoom) {
@@ -182,4 +217,4 @@ const rooms = {
   },
 };
 
-export default { meta: { name: "house" }, rules: { "core-is-pure": coreIsPure, rooms } };
+export default { meta: { name: "house" }, rules: { "core-is-pure": coreIsPure, rooms, "one-door": oneDoor } };

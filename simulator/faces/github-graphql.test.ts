@@ -1,5 +1,4 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import { parseGraphql } from "./graphql-query.ts";
 import { gitHubUnderTest, type GitHubUnderTest } from "./github-api-under-test.ts";
 
 let github: GitHubUnderTest;
@@ -104,12 +103,11 @@ describe("GraphQL", () => {
 
   test("an invalid query is refused entirely, and counted as a violation", async () => {
     await expect(ask(`{ repository(owner: "acme", name: "shop") { colour } }`)).rejects.toMatchObject({
-      errors: [{ message: "Field 'colour' doesn't exist on type 'Repository'" }],
+      errors: [{ message: 'Cannot query field "colour" on type "Repository".' }],
     });
     await expect(ask(`{ repository(owner: "acme" `)).rejects.toMatchObject({
-      errors: [{ message: "Unexpected end of document" }],
+      errors: [{ message: "Syntax Error: Expected Name, found <EOF>." }],
     });
-    // Only the schema validation rejects this; the simulator ignores unknown arguments.
     await expect(ask(`{ repository(owner: "acme", name: "shop", colour: "red") { id } }`)).rejects.toMatchObject({
       errors: [{ message: `Unknown argument "colour" on field "Query.repository".` }],
     });
@@ -119,23 +117,5 @@ describe("GraphQL", () => {
 
   test("a query without a token is 401", async () => {
     await expect(github.octokit(null).graphql("{ viewer { login } }")).rejects.toMatchObject({ status: 401 });
-  });
-});
-
-describe("the query reader", () => {
-  test("reads values of every kind", () => {
-    const { selections } = parseGraphql(
-      `{ f(i: -1, d: 1.5e3, t: true, n: null, e: DESC, l: [1 2], o: {a: "x\\n\\"y\\""}, v: $v) }`,
-      { v: "w" },
-    );
-    expect(selections).toMatchObject([
-      { name: "f", arguments: { i: -1, d: 1500, t: true, n: null, e: "DESC", l: [1, 2], o: { a: 'x\n"y"' }, v: "w" } },
-    ]);
-  });
-
-  test("refuses unsupported syntax: mutations, directives, two operations, invalid characters", () => {
-    for (const source of ["mutation { x }", "{ a @skip(if: true) }", "{ a } { b }", "{ a ~ }", "{ a(b: ) }", "{ ... }"]) {
-      expect(() => parseGraphql(source, {}), source).toThrow();
-    }
   });
 });

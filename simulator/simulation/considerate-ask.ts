@@ -1,4 +1,4 @@
-import type { RateLimits } from "../../src/github/rate-limits.ts";
+import type { RateLimits } from "../../src/hosts/github/rate-limits.ts";
 import { answer, type Answer } from "./simulated-git-hub-call.ts";
 
 /** The owner of all repositories in a world, and the rate limit resource that requests use. */
@@ -12,7 +12,7 @@ export interface Asker {
 
 /**
  * Sends a request to GitHub, unless the product's `RateLimits` refuses it. This repeats the check in the product's `fetch`
- * (github/paced-fetch.ts), which the simulation does not run.
+ * (hosts/github/paced-fetch.ts), which the simulation does not run.
  */
 export async function askConsiderately(
   { rates, now }: Asker,

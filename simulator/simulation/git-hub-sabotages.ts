@@ -5,6 +5,7 @@ import type { DestinationIo } from "../../src/destinations/destination.ts";
 import { eachTurn, type Sabotage, sabotage } from "./sabotage.ts";
 import { botLogin } from "./simulated-git-hub.ts";
 import { newOctokit } from "./simulated-octokit.ts";
+import { gitHubHost } from "../../src/hosts/github/github-host.ts";
 
 const rolledBack = /Rolled back to/;
 const replaced = /^(Deployed with|.* contains this)/;
@@ -12,7 +13,7 @@ const replaced = /^(Deployed with|.* contains this)/;
 /** Sabotages between a destination and GitHub. */
 export const gitHubSabotages: Readonly<Record<string, Sabotage>> = {
   "status-not-asked": sabotage("GitHub is not asked which status it shows before one is written again", {
-    io: (io) => ({ ...io, github: listing(io.github, /\/status$/, () => []) }),
+    io: (io) => ({ ...io, host: listing(io.host, /\/status$/, () => []) }),
   }),
   "rate-limits-forgotten": sabotage("GitHub's rate limits are not remembered for other requests", {
     rates: () => ({ learn: () => {}, refusal: () => null }),
@@ -34,54 +35,52 @@ export const gitHubSabotages: Readonly<Record<string, Sabotage>> = {
       ...io,
       inSlot: async (slot, work) =>
         await io.inSlot(slot, async (memory) => await work({ ...memory, get: () => null, set: () => {} })),
-      github: listing(io.github, /\/status$/, () => []),
+      host: listing(io.host, /\/status$/, () => []),
     }),
   }),
   "marker-only": sabotage("a comment is found by its marker, whoever wrote it", {
     io: (io) => ({
       ...io,
-      github: listing(io.github, /\/comments$/, (entries) =>
-        entries.map((it) => ({ ...(it as object), user: { login: botLogin } })),
-      ),
+      host: listing(io.host, /\/comments$/, (entries) => entries.map((it) => ({ ...(it as object), user: { login: botLogin } }))),
     }),
   }),
   "page-1-only": sabotage("only the first page of comments is searched", {
     io: (io) => ({
       ...io,
-      github: listing(io.github, /\/comments$/, (entries, page) => (page > 1 ? [] : entries)),
+      host: listing(io.host, /\/comments$/, (entries, page) => (page > 1 ? [] : entries)),
     }),
   }),
   "comment-written-again": sabotage("an unchanged comment is written again", {
-    io: (io) => ({ ...io, github: repeating(io.github, /\/issues\/comments\//) }),
+    io: (io) => ({ ...io, host: repeating(io.host, /\/issues\/comments\//) }),
   }),
   "replaced-left-pending": sabotage("the final status of a replaced commit is not written", {
     io: (io) => ({
       ...io,
-      github: swallowing(io.github, ({ description }) => replaced.test(typeof description === "string" ? description : "")),
+      host: swallowing(io.host, ({ description }) => replaced.test(typeof description === "string" ? description : "")),
     }),
   }),
   "pull-requests-not-rolled-back": sabotage("the write of a pull request's rollback is silently dropped", {
     io: (io, { message: { pullRequests } }) => ({
       ...io,
-      github: swallowing(io.github, ({ description, body, sha }) => {
+      host: swallowing(io.host, ({ description, body, sha }) => {
         const isHead = pullRequests.some(({ headSha }) => headSha === sha);
         return isHead ? rolledBack.test(String(description)) : rolledBack.test(String(body));
       }),
     }),
   }),
   "deployments-not-asked": sabotage("existing deployments are not listed before one is created", {
-    io: (io) => ({ ...io, github: listing(io.github, /\/deployments$/, () => []) }),
+    io: (io) => ({ ...io, host: listing(io.host, /\/deployments$/, () => []) }),
   }),
   "former-deployment-kept": sabotage("a former deployment is not marked inactive", {
     io: (io) => ({
       ...io,
-      github: swallowing(io.github, (request) => request["state"] === "inactive" && "deployment_id" in request),
+      host: swallowing(io.host, (request) => request["state"] === "inactive" && "deployment_id" in request),
     }),
   }),
   "check-run-left-pending": sabotage("a check run is never updated", {
     io: (io) => ({
       ...io,
-      github: swallowing(io.github, (request) => "check_run_id" in request),
+      host: swallowing(io.host, (request) => "check_run_id" in request),
     }),
   }),
 };
@@ -97,7 +96,7 @@ function askSoon(state: CoreState): void {
   for (const head of unsettled(state)) head.notBeforeMs = Math.min(head.notBeforeMs, head.leftMs + 1_000);
 }
 
-type GitHub = DestinationIo["github"];
+type GitHub = DestinationIo["host"];
 
 /** Changes the entries in list responses. */
 function listing(github: GitHub, path: RegExp, change: (entries: unknown[], page: number) => unknown[]): GitHub {
@@ -134,10 +133,11 @@ function swallowing(github: GitHub, isMeant: (request: Readonly<Record<string, u
 
 /** After the access check, gives the caller its own changed client, so that the shared client stays unchanged. */
 function changed(github: GitHub, change: (octokit: Octokit) => void): GitHub {
-  return async (...where) => {
-    await github(...where);
+  const forRepository = async (...where: Parameters<GitHub["open"]>) => {
+    await github.open(...where);
     const octokit = newOctokit();
     change(octokit);
     return octokit;
   };
+  return gitHubHost(async () => ({ forRepository, botLogin: async () => botLogin }));
 }

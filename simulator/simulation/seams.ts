@@ -4,7 +4,7 @@ import type { Send } from "../../src/core/delivery/stream/effect.ts";
 import type { FleetChange } from "../../src/core/fleet/record.ts";
 import type { DestinationIo } from "../../src/destinations/destination.ts";
 import type { LeaseClient } from "../../src/kubernetes/lease.ts";
-import type { RateLimits } from "../../src/github/rate-limits.ts";
+import type { RateLimits } from "../../src/hosts/github/rate-limits.ts";
 import type { Clock } from "../../src/clock/clock.ts";
 import type { DeliveryStore, RepositoryHost } from "../../src/ports/ports.ts";
 

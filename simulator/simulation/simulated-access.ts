@@ -1,7 +1,7 @@
-import type { GitHubAccount } from "../../src/core/notification/git-hub-account.ts";
+import type { HostAccount } from "../../src/core/destination/account.ts";
 import type { SecretReference } from "../../src/core/notification/rule.ts";
 import { SecretMissingError } from "../../src/secrets/secret-missing-error.ts";
-import { NotInstalledError } from "../../src/github/not-installed-error.ts";
+import { NotInstalledError } from "../../src/hosts/shared/not-installed-error.ts";
 
 /** The Secret with a destination's own token for GitHub; each new one has a higher number. */
 export function tokenName(destination: string, token: number): string {
@@ -50,7 +50,7 @@ export class SimulatedAccess {
   }
 
   /** Throws like Octokit if the account's token is revoked. Without a token, throws if the App is not installed. */
-  enter(account: GitHubAccount | null = null): void {
+  enter(account: HostAccount | null = null): void {
     if (account?.credentials.kind === "token") {
       if (!this.#revoked.has(account.credentials.token.name)) return;
       this.hasParked = true;

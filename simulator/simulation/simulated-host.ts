@@ -1,6 +1,6 @@
 import type { Repository } from "../../src/core/history/relation.ts";
 import { type DescribedCommit, revertedIn, revertedShas } from "../../src/core/history/reverts.ts";
-import { restUntil } from "../../src/github/rest-until.ts";
+import { restUntil } from "../../src/hosts/github/rest-until.ts";
 import type { RepositoryHost } from "../../src/ports/ports.ts";
 import type { FaultPlan } from "./fault-plan.ts";
 import type { Life } from "./life.ts";

@@ -1,13 +1,13 @@
 import { newCoreState, type CoreState } from "../../src/core/state/core-state.ts";
 import { limits } from "../../src/core/limits.ts";
 import { anyRepository } from "../../src/core/notification/repository-policy.ts";
-import { accountKey } from "../../src/core/notification/git-hub-account.ts";
+import { accountKey } from "../../src/core/destination/account.ts";
 import type { Send } from "../../src/core/delivery/stream/effect.ts";
 import { runningCommit } from "../../src/destinations/commit-marks.ts";
 import type { DestinationIo } from "../../src/destinations/destination.ts";
 import { Actor } from "../../src/engine/actor.ts";
 import { Engine } from "../../src/engine/engine.ts";
-import { RateLimits } from "../../src/github/rate-limits.ts";
+import { RateLimits } from "../../src/hosts/github/rate-limits.ts";
 import type { Clock } from "../../src/clock/clock.ts";
 import { SlotMemories } from "../../src/engine/slot-memories.ts";
 import { type Asker, askConsiderately } from "./considerate-ask.ts";
@@ -23,6 +23,7 @@ import { SimulatedHost } from "./simulated-host.ts";
 import { askOfMessage, newOctokit } from "./simulated-octokit.ts";
 import { receive } from "./simulated-receiver.ts";
 import type { StoredDeliveries } from "./stored-deliveries.ts";
+import { gitHubHost } from "../../src/hosts/github/github-host.ts";
 
 /** The environment in which a process runs. It outlives the process. */
 export interface Surroundings {
@@ -127,11 +128,10 @@ function ioOf(
   const ask = gitHub.askOf({ ...options, stream, about: `${message.event} ${runningCommit(message)}${as}` });
   askOfMessage.enterWith(async (call) => await askConsiderately(asker, { isQuestion: false, send: async () => await ask(call) }));
   return {
-    github: async () => {
+    host: gitHubHost(async () => {
       access.enter(rule.account);
-      return octokit;
-    },
-    botLogin: async () => botLogin,
+      return { forRepository: async () => octokit, botLogin: async () => botLogin };
+    }),
     http: async (request) => await receive(options, request),
     secret: async (reference) => access.read(reference),
     inSlot: (slot, work) => slots.inSlot(slot, work),

@@ -1,13 +1,14 @@
 import { systemClock } from "../clock/system-clock.ts";
 import type { SecretReference } from "../core/notification/rule.ts";
-import type { AccountClients } from "../github/account-clients.ts";
-import type { GitHub } from "../github/start-github.ts";
-import { type GitHubWrite, observedFetch } from "../github/observed-fetch.ts";
+import type { AccountClients } from "../hosts/github/account-clients.ts";
+import type { GitHub } from "../hosts/github/start-github.ts";
+import { type HostWrite, observedFetch } from "../hosts/shared/observed-fetch.ts";
 import type { HttpClient } from "../http/client.ts";
 import type { KubernetesClient } from "../kubernetes/client.ts";
 import type { Credentials } from "../kubernetes/credentials.ts";
 import type { SecretReader } from "../kubernetes/secret-reader.ts";
 import type { Settings } from "../settings/settings.ts";
+import type { HostOf } from "../hosts/connect-hosts.ts";
 
 /**
  * The connections of a short-lived command. Each connection is opened, and its libraries are loaded, on first use, because
@@ -19,8 +20,8 @@ export class Connections {
   #http: Promise<HttpClient> | null = null;
   #gitHub: Promise<GitHub> | null = null;
   #accounts: Promise<AccountClients> | null = null;
-  /** Gets every write to GitHub, once it was answered. */
-  onGitHubWrite: (write: GitHubWrite) => void = () => {};
+  /** Gets every write to a git host, once it was answered. */
+  onHostWrite: (write: HostWrite) => void = () => {};
 
   constructor(settings: Settings) {
     this.#settings = settings;
@@ -40,10 +41,17 @@ export class Connections {
     return this.#gitHub;
   }
 
-  /** The clients of all GitHub accounts that destinations use. An account's Secrets are read from the cluster. */
-  accounts(signal: AbortSignal): Promise<AccountClients> {
-    this.#accounts ??= this.#connectAccounts(signal);
-    return this.#accounts;
+  /** The git hosts that destinations use. An account's Secrets are read from the cluster. */
+  async hosts(signal: AbortSignal): Promise<HostOf> {
+    const { connectHosts } = await import("../hosts/connect-hosts.ts");
+    const http = await this.http();
+    const secret = async (reference: SecretReference) => (await this.secrets(signal)).read(reference);
+    return connectHosts({
+      gitHubClients: async (account, abort) => (await (this.#accounts ??= this.#connectAccounts(secret))).of(account, abort),
+      fetchTrusting: (ca) => observedFetch(http.fetchTrusting(ca), (write) => this.onHostWrite(write)),
+      secret,
+      now: () => systemClock.now(),
+    });
   }
 
   /** Secrets of the cluster. */
@@ -68,19 +76,18 @@ export class Connections {
     return await loadCredentials(credentialsSource(this.#settings.kubeconfig), systemClock);
   }
 
-  async #connectAccounts(signal: AbortSignal): Promise<AccountClients> {
-    const { AccountClients } = await import("../github/account-clients.ts");
+  async #connectAccounts(secret: (reference: SecretReference) => Promise<string>): Promise<AccountClients> {
+    const { AccountClients } = await import("../hosts/github/account-clients.ts");
     const { clients, connect } = await this.gitHub();
-    const secret = async (reference: SecretReference) => (await this.secrets(signal)).read(reference);
     return new AccountClients({ own: clients, connect, secret });
   }
 
   async #startGitHub(): Promise<GitHub> {
-    const { startGitHub } = await import("../github/start-github.ts");
+    const { startGitHub } = await import("../hosts/github/start-github.ts");
     const { createLog } = await import("../telemetry/log.ts");
     const { createMetrics } = await import("../telemetry/metrics.ts");
     const http = await this.http();
-    const onWrite = (write: GitHubWrite) => this.onGitHubWrite(write);
+    const onWrite = (write: HostWrite) => this.onHostWrite(write);
     return await startGitHub({
       settings: { ...this.#settings, app: false },
       clock: systemClock,

@@ -11,6 +11,7 @@ import { type Found, withTrials } from "./render/with-trials.ts";
 import { trialInstance } from "../settings/trial-instance.ts";
 import { apart } from "./send/apart.ts";
 import { type SentTrial, sendTrial } from "./send/send-trial.ts";
+import { isOnHost } from "../core/destination/kinds.ts";
 
 /**
  * `send FILE… --event E`: sends each request that `render` shows, once, and prints the result. This tests a receiver, its Secrets
@@ -20,7 +21,7 @@ import { type SentTrial, sendTrial } from "./send/send-trial.ts";
 export async function send(invocation: Invocation): Promise<number> {
   const { stdout, stderr } = invocation;
   return await withTrials("send", invocation, async ({ trials, settings, instance, connections, signal }: Found) => {
-    const refused = sampleOnGitHub(trials, settings);
+    const refused = sampleOnHost(trials, settings);
     if (refused !== "") {
       return printSettings("send", { kind: "refused", problems: [{ code: "WrongArguments", message: refused }] }, invocation);
     }
@@ -39,12 +40,12 @@ export async function send(invocation: Invocation): Promise<number> {
 }
 
 /** The error if a sample would go to GitHub, otherwise "". Nothing is sent then: a partial send would need manual cleanup. */
-function sampleOnGitHub(trials: readonly Trial[], { gitRepo, event }: Settings): string {
+function sampleOnHost(trials: readonly Trial[], { gitRepo, event }: Settings): string {
   if (gitRepo !== null) return "";
   const sending = trials.filter((it) => silenceOf(it) === "");
-  const onGitHub = namesOf(sending.filter((it) => it.rule.config.type !== "webhook"));
+  const onGitHub = namesOf(sending.filter((it) => isOnHost(it.rule.config)));
   if (onGitHub.length === 0) return "";
-  const elsewhere = namesOf(sending.filter((it) => it.rule.config.type === "webhook"));
+  const elsewhere = namesOf(sending.filter((it) => !isOnHost(it.rule.config)));
   const remedies = [
     ...(event !== "" && isLiveEvent(event) ? ["send the state of a real GitRepo with --gitrepo NAMESPACE/NAME"] : []),
     ...(elsewhere.length === 0 ? [] : [`send only one webhook with --destination (${elsewhere.join(", ")})`]),

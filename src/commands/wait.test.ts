@@ -5,6 +5,7 @@ import type { Clock } from "../clock/clock.ts";
 import { wait } from "./wait.ts";
 import { type Followed, followStatus } from "./wait/follow-status.ts";
 import { StatusReader } from "./wait/status-reader.ts";
+import { waitingHost } from "./wait/waiting-host.ts";
 
 const context = "fleet/fleet-default/shop";
 
@@ -39,7 +40,18 @@ describe("what happens while it waits", () => {
       },
     };
     const place = { owner: "acme", repository: "shop", commit: github.first, context, branch: "" };
-    const reader = new StatusReader(github.octokit(), place);
+    const settings = {
+      gitHost: "github",
+      gitHubApiUrl: github.url,
+      gitHubToken: "ada-token",
+      gheHost: "",
+      gitHostUrl: "",
+      gitHostToken: "",
+    } as const;
+    const reader = new StatusReader(
+      waitingHost({ ...settings, repository: { owner: place.owner, name: place.repository } }, fetch),
+      place,
+    );
     const said: string[] = [];
     const look = (now: number, signal: AbortSignal) => reader.look(now, signal);
     const onText = (text: string) => void said.push(text);
@@ -78,7 +90,8 @@ describe("what happens while it waits", () => {
   test("neither does the search for a newer commit", async () => {
     await github.shop.git.commit({ "fleet.yaml": "two" });
     await followed({});
-    expect(github.world.requests.filter((it) => it.status !== 304)).toHaveLength(4);
+    // Once each: two commits' statuses, the repository, the branch's head, its relation and its range.
+    expect(github.world.requests.filter((it) => it.status !== 304)).toHaveLength(6);
   });
 
   test("outages and rate limits are retried, with no request before Retry-After", async () => {

@@ -1,6 +1,4 @@
-import { ownSite } from "../core/notification/git-hub-site.ts";
 import { systemClock } from "../clock/system-clock.ts";
-import { TokenClients } from "../github/token-clients.ts";
 import type { SettingProblem } from "../settings/setting-problem.ts";
 import { readSettings, type Settings } from "../settings/settings.ts";
 import { printSettings } from "../settings/print-settings.ts";
@@ -8,15 +6,16 @@ import type { Invocation } from "./invocation.ts";
 import { startHttpClient } from "./start-http-client.ts";
 import { type Followed, followStatus } from "./wait/follow-status.ts";
 import { StatusReader } from "./wait/status-reader.ts";
+import { waitingHost } from "./wait/waiting-host.ts";
 
 const exitCodes: Readonly<Record<Followed["kind"], number>> = { deployed: 0, failed: 1, refused: 2, timeUp: 3 };
 
 /**
  * `wait --repository OWNER/NAME --commit SHA --context NAME`: follows the status that `run` writes on the commit, and prints each
- * change. Only calls GitHub, with the workflow's token. Exit codes:
+ * change. Only calls the git host, with the workflow's token. Exit codes:
  * - 0: deployed, possibly as part of a newer commit
  * - 1: failed, reverted or rolled back
- * - 2: wrong usage, or GitHub refuses the request
+ * - 2: wrong usage, or the host refuses the request
  * - 3: timed out
  */
 export async function wait(invocation: Invocation): Promise<number> {
@@ -27,11 +26,10 @@ export async function wait(invocation: Invocation): Promise<number> {
   const problems = missing(settings);
   const { repository, commit, context, waitTimeoutMs: timeoutMs } = settings;
   if (problems.length > 0 || repository === null) return printSettings("wait", { kind: "refused", problems }, invocation);
-  const { apiUrl: baseUrl } = ownSite(settings);
   const http = startHttpClient(settings);
-  const octokit = await new TokenClients({ token: settings.gitHubToken, baseUrl, fetch: http.ownFetch }).forRepository();
+  const waiting = waitingHost(settings, http.ownFetch);
   const place = { owner: repository.owner, repository: repository.name, commit, context, branch: settings.waitBranch };
-  const reader = new StatusReader(octokit, place);
+  const reader = new StatusReader(waiting, place);
   const onRemark = (text: string) => void stderr.write(`signalman wait: ${text}\n`);
   const { kind, reason } = await followStatus(
     {
@@ -49,12 +47,27 @@ export async function wait(invocation: Invocation): Promise<number> {
   return exitCodes[kind];
 }
 
-function missing({ repository, commit, context, gitHubToken }: Settings): readonly SettingProblem[] {
+function missing({
+  repository,
+  commit,
+  context,
+  gitHubToken,
+  gitHost,
+  gitHostUrl,
+  gitHostToken,
+}: Settings): readonly SettingProblem[] {
+  const isGitHub = gitHost === "github";
   const remedies = [
     repository === null && "--repository is missing. Write --repository OWNER/NAME.",
     commit === "" && "--commit is missing. Write the full SHA; in a workflow it is ${{ github.sha }}.",
     context === "" && "--context is missing. Write the name of the commit's status, as in fleet/fleet-default/shop.",
-    gitHubToken === "" && "GITHUB_TOKEN is not set. In a workflow set it to ${{ github.token }}.",
+    isGitHub &&
+      repository?.owner.includes("/") === true &&
+      "--repository is not OWNER/NAME, as in acme/shop. For GitLab's subgroups, add --git-host gitlab.",
+    isGitHub && gitHostUrl !== "" && "--api-url needs --git-host with another host than github. For GitHub, set GITHUB_API_URL.",
+    !isGitHub && gitHostUrl === "" && `--api-url is missing. Write the server's address, as in https://${gitHost}.example.com.`,
+    !isGitHub && gitHostToken === "" && "GIT_HOST_TOKEN is not set. Set it to a token that can read the repository.",
+    isGitHub && gitHubToken === "" && "GITHUB_TOKEN is not set. In a workflow set it to ${{ github.token }}.",
   ];
   return remedies.filter((it) => it !== false).map((message) => ({ code: "MissingSetting", message }));
 }

@@ -11,12 +11,16 @@ import { limits } from "./limits.ts";
 import { shortSha } from "./message/names.ts";
 import type { Rule } from "./notification/rule.ts";
 import type { CoreState } from "./state/core-state.ts";
+import { isOnHost } from "./destination/kinds.ts";
+import { hostTitleOf } from "./destination/account.ts";
 
 /** Stable; the label of a metric. */
 export const holdCauses = ["history", "order", "storage", "writeBudget", "receiver"] as const;
 
 /** A shorter wait is part of normal work. */
 const overdueMs = 120_000;
+/** For a wait for history after an error. No write is tried meanwhile, so nothing else would show a wrong token or address. */
+const overdueAfterErrorMs = 30_000;
 
 interface Wait {
   readonly cause: (typeof holdCauses)[number];
@@ -40,8 +44,10 @@ export function findHeldBack(state: CoreState, now: number): void {
       const earlierMs = before.get(stream.key) ?? stream.heldBack?.sinceMs ?? Infinity;
       const sinceMs = Math.min(wait.sinceMs, earlierMs > stream.lastSentMs ? earlierMs : Infinity);
       waits.sinceMs.set(stream.key, sinceMs);
-      if (now >= sinceMs + overdueMs) heldBack = { ...wait, sinceMs };
-      else waits.dueMs = Math.min(waits.dueMs, sinceMs + overdueMs);
+      const hasError = wait.cause === "history" && waits.historyErrors.has(repositoryKeyOf(stream.repo));
+      const dueMs = sinceMs + (hasError ? overdueAfterErrorMs : overdueMs);
+      if (now >= dueMs) heldBack = { ...wait, sinceMs };
+      else waits.dueMs = Math.min(waits.dueMs, dueMs);
     }
     if (isSameValue(stream.heldBack, heldBack)) continue;
     stream.heldBack = heldBack;
@@ -57,7 +63,7 @@ export function owesReport(stream: StreamState): boolean {
 /** Remembers why a question about history got no usable answer, for the streams that wait for it. */
 export function noteAnswer({ waits }: CoreState, { inquiry, answer }: { inquiry: Inquiry; answer: InquiryAnswer }): void {
   if (answer.kind !== "unavailable" && answer.kind !== "commitNotKnown") return;
-  const reason = answer.kind === "unavailable" ? answer.reason : "GitHub does not know the commit";
+  const reason = answer.kind === "unavailable" ? answer.reason : "the host does not know the commit";
   waits.historyErrors.set(repositoryKey(inquiry.repository), reason);
   forgetOldest(waits.historyErrors, limits.inquiriesMax);
 }
@@ -68,10 +74,10 @@ function waitOf(state: CoreState, stream: StreamState, now: number): Wait | null
   if (rule === null || rule.suspended || isMuted(stream) || orphanedFor === "moved" || isLeftover(stream.identity)) return null;
   const [message] = stream.queue;
   if (message !== undefined) return waitToSend(state, { stream, rule }, message.createdMs);
-  const patienceMs = rule.config.type === "webhook" ? rule.timing.maxHoldMs : Infinity;
+  const patienceMs = isOnHost(rule.config) ? Infinity : rule.timing.maxHoldMs;
   if (awaitsHistorySinceMs <= now && now < awaitsHistorySinceMs + patienceMs) {
     const error = state.waits.historyErrors.get(repositoryKeyOf(stream.repo));
-    const reason = `waiting for GitHub's commit history${error === undefined ? "" : `; the last error: ${error}`}`;
+    const reason = `waiting for ${isOnHost(rule.config) ? hostTitleOf(rule.account) : "the git host"}'s commit history${error === undefined ? "" : `; the last error: ${error}`}`;
     return { cause: "history", reason, sinceMs: awaitsHistorySinceMs };
   }
   if (staleCommit === "" || orphanedFor !== "") return null;

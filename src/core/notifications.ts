@@ -11,13 +11,14 @@ import { findHeldBack, owesReport } from "./held-back.ts";
 import { limits } from "./limits.ts";
 import { repositoryKey } from "./history/parse-repository.ts";
 import type { Repository } from "./history/relation.ts";
-import { accountKey, type GitHubAccount } from "./notification/git-hub-account.ts";
+import { accountKey, type HostAccount, siteOf } from "./destination/account.ts";
 import { parseNotification } from "./notification/parse-notification.ts";
 import type { Notification, NotificationProblem } from "./notification/notification.ts";
 import { resolveRules } from "./notification/resolve.ts";
 import type { NotificationIdentity, Rule } from "./notification/rule.ts";
 import type { WrittenSpec } from "./notification/written-target.ts";
 import { type KnownNotification, keyOf } from "./state/notification-set.ts";
+import { chosenHost } from "./destination/written-host.ts";
 
 /** A Notification or ClusterNotification as the user wrote it, or its removal. */
 export type NotificationChange =
@@ -44,7 +45,7 @@ export function changeNotification(state: CoreState, change: NotificationChange,
   for (const { uid } of state.inventory.gitRepos()) state.toJudge.add(uid);
   const changed = known.get(keyOf(identity))?.notification ?? null;
   // The account may be able to read a repository that no other account could.
-  if (changed !== null && namesAccount(changed)) state.history.retryHopeless(now);
+  if (changed !== null && namesAccount(changed)) state.history.retryFailed(now);
   state.delivery.undecided.clear();
   unpark(state.delivery, (stream) => isReportedBy(stream, identity), now);
 }
@@ -57,7 +58,9 @@ function isReportedBy({ identity: { notification, gitRepoNamespace } }: StreamSt
 
 function namesAccount({ spec }: Notification): boolean {
   const { destinations, targets = [] }: WrittenSpec = spec;
-  return [...destinations, ...targets.flatMap((it) => it.destinations ?? [])].some((it) => it.github?.auth !== undefined);
+  return [...destinations, ...targets.flatMap((it) => it.destinations ?? [])].some(
+    (it) => chosenHost(it)?.written.auth !== undefined,
+  );
 }
 
 /** The rules of one GitRepo, suspended ones included. */
@@ -80,11 +83,11 @@ export function noteConflicts(state: CoreState, uid: string, problems: readonly 
 }
 
 /** The distinct accounts that the repository's rules use instead of Signalman's own; at most `limits.accountsAskedMax`. */
-export function accountsFor(state: CoreState, repository: Repository): readonly GitHubAccount[] {
-  const accounts = new Map<string, GitHubAccount>();
+export function accountsFor(state: CoreState, repository: Repository): readonly HostAccount[] {
+  const accounts = new Map<string, HostAccount>();
   for (const gitRepo of state.gitRepos.of(repositoryKey(repository))) {
     for (const { account } of state.notifications.resolution.rulesOf(gitRepo).rules) {
-      if (account !== null) accounts.set(accountKey(account), account);
+      if (account !== null && siteOf(account)?.hosts.has(repository.host) !== false) accounts.set(accountKey(account), account);
       if (accounts.size === limits.accountsAskedMax) return [...accounts.values()];
     }
   }

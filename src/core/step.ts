@@ -34,6 +34,7 @@ import {
 } from "./notifications.ts";
 import { noteAnswer } from "./held-back.ts";
 import { orphanStreams } from "./orphan-streams.ts";
+import { isHostKind } from "./destination/kinds.ts";
 
 export type CoreInput =
   | DeliveryInput
@@ -138,8 +139,8 @@ function take(state: CoreState, input: CoreInput, now: number): CoreEffect[] {
       touchRepository(state, input.repository);
       return [];
     case "installed":
-      state.history.retryHopeless(now);
-      unpark(state.delivery, (stream) => stream.destinationType !== "webhook", now);
+      state.history.retryFailed(now);
+      unpark(state.delivery, (stream) => isHostKind(stream.destinationType), now);
       return [];
     case "clock":
       // The clock was just set back: a cluster that seemed offline by the wrong date may be online.

@@ -1,55 +1,49 @@
-import type { Octokit } from "@octokit/rest";
 import { isWaiting, type Outcome } from "../core/delivery/stream/outcome.ts";
 import { repositoryKey } from "../core/history/parse-repository.ts";
 import type { Repository } from "../core/history/relation.ts";
 import { limits } from "../core/limits.ts";
 import type { Message } from "../core/message/message.ts";
-import { gitHubFailure } from "../github/failure.ts";
-import { gitHubOutcome } from "../github/outcome.ts";
-import { worth } from "../github/paced-fetch.ts";
-import type { Worth } from "../github/write-budget.ts";
-import { checkRepository } from "./check-repository.ts";
+import { hostOutcome } from "./host-outcome.ts";
 import type { StatusWrite } from "./commit-status-writes.ts";
 import type { Attempt, DestinationIo } from "./destination.ts";
 import { inSettledSlot } from "./in-settled-slot.ts";
 import { remarkOf } from "./remark.ts";
+import type { Worth, HostedRepository, HostFailure } from "../ports/git-host.ts";
 
-/**
- * The mark that GitHub shows on a commit. If `text` equals the wanted text, no write is needed. `text` begins with `pending `,
- * `success `, `failure ` or `error `.
- */
-export interface Shown {
-  /** The id of the object that is updated in place; 0 if there is none. */
-  readonly id: number;
+/** What a mark shows. If it equals the wanted content, no write is needed. */
+export interface MarkContent {
+  /** null if there is no mark. */
+  readonly state: StatusWrite["state"] | null;
+  /** All else that can differ between two marks. It is only compared. */
   readonly text: string;
+  /** The rollout that the mark belongs to, if a commit has one mark for each. */
+  readonly rollout?: string;
 }
 
-export interface MarkPlace {
-  readonly octokit: Octokit;
-  readonly repository: Repository;
-  readonly signal: AbortSignal;
-  /** Headers that give a write its priority (`worth`). */
-  readonly headers?: Readonly<Record<string, string>>;
+/** The mark that the host shows on a commit. */
+export interface Shown extends MarkContent {
+  /** The id of the object that is updated in place; 0 if there is none. */
+  readonly id: number;
 }
 
 /** One kind of mark on a commit. `markCommits` handles the commits and their order in the same way for all kinds. */
-export interface CommitMark {
+export interface CommitMark<Hosted extends HostedRepository = HostedRepository> {
   /** The key that separates this mark from others on the commit, such as "status" and the context. */
   slotOf(write: StatusWrite): string;
   /** False if the remembered mark is not the one to write to, so GitHub is asked again. Omitted if a slot holds only one mark. */
   isAbout?(shown: Shown, write: StatusWrite): boolean;
   /** False if a write takes several requests. After a failed write, the state on GitHub is then unknown. */
   readonly writesOnce: boolean;
-  /** The `Shown.text` after this write. */
-  textOf(write: StatusWrite): string;
+  /** What the mark shows after this write. */
+  contentOf(write: StatusWrite): MarkContent;
   /** Reads the commit's mark from GitHub, over all pages; `nothingShown` if there is none. */
-  ask(place: MarkPlace, write: StatusWrite): Promise<Shown>;
+  ask(hosted: Hosted, write: StatusWrite): Promise<Shown>;
   /** Writes the mark over `shown`, and returns the new `Shown.id`. */
-  write(place: MarkPlace, write: StatusWrite, shown: Shown): Promise<number>;
+  write(hosted: Hosted, write: StatusWrite & { readonly worth: Worth }, shown: Shown): Promise<number>;
 }
 
 /** A commit without a mark of ours. */
-export const nothingShown: Shown = { id: 0, text: "" };
+export const nothingShown: Shown = { id: 0, state: null, text: "" };
 
 /**
  * Performs the `writes` of a message (see `statusWrites`), one at a time in each slot (repository, sha, mark).
@@ -59,26 +53,31 @@ export const nothingShown: Shown = { id: 0, text: "" };
  * The first write that needs a retry ends the try, and the next try skips the finished writes.
  * Commits other than the running commit may be gone from GitHub (rebased heads, rewritten history). That only adds a remark.
  */
-export async function markCommits(mark: CommitMark, marking: Marking, signal: AbortSignal): Promise<Outcome> {
+export async function markCommits<Hosted extends HostedRepository>(
+  mark: CommitMark<Hosted>,
+  marking: Marking<Hosted>,
+  signal: AbortSignal,
+): Promise<Outcome> {
   const { attempt, io, writes } = marking;
   const { repository, message } = attempt;
-  if (repository === null) return notOnGitHub(message.gitRepo.repo);
+  if (repository === null) return notOnHost(message.gitRepo.repo);
   if (writes.length === 0) return { kind: "delivered" };
   try {
-    const octokit = await io.github(repository, signal);
-    return await putAll({ mark, octokit, repository, marking, signal });
+    return await putAll({ mark, hosted: await io.host.open(repository, signal), repository, marking });
   } catch (error) {
-    return gitHubOutcome(error, { isWrite: false, now: io.now() });
+    return hostOutcome(io.host.failureOf(error, io.now()), { isWrite: false });
   }
 }
 
-export interface Marking {
+export interface Marking<Hosted extends HostedRepository = HostedRepository> {
   readonly attempt: Attempt;
-  readonly io: DestinationIo;
+  readonly io: DestinationIo<Hosted>;
   readonly writes: readonly StatusWrite[];
 }
 
-interface Place extends MarkPlace {
+interface Place {
+  readonly hosted: HostedRepository;
+  readonly repository: Repository;
   readonly mark: CommitMark;
   readonly marking: Marking;
 }
@@ -100,7 +99,7 @@ async function putAll(place: Place): Promise<Outcome> {
     if (outcome.kind === "park" && outcome.code === "NotFound") {
       // A 404 for the running commit may mean that the repository is missing. Send no more such requests (github-facts §1.7).
       if (write.sha === running) return outcome;
-      await checkRepository(place);
+      await place.hosted.check();
     }
     if (write.sha === running) ownOutcome = outcome;
     else remarks.push(`not shown on ${write.sha.slice(0, 7)}: ${outcome.reason}`);
@@ -127,9 +126,9 @@ export function slotOn({ repository, sha }: { repository: Repository; sha: strin
 }
 
 async function put(place: Place, write: StatusWrite): Promise<Put> {
-  const { mark, repository, marking } = place;
+  const { mark, hosted, repository, marking } = place;
   const { io, attempt } = marking;
-  const wanted = mark.textOf(write);
+  const wanted = mark.contentOf(write);
   const slot = slotOn({ repository, sha: write.sha }, mark.slotOf(write));
   return await inSettledSlot(io, slot, async (memory): Promise<Put> => {
     const remembered = memory.get();
@@ -138,17 +137,18 @@ async function put(place: Place, write: StatusWrite): Promise<Put> {
     let isWrite = false;
     try {
       if (shown === null && !(remembered === null && isFresh(attempt, write))) {
-        shown = await mark.ask(place, write);
+        shown = await mark.ask(hosted, write);
         memory.set(JSON.stringify(shown));
       }
-      if (shouldSkipWrite({ over: write.over, wanted }, (shown ?? nothingShown).text)) return { kind: "delivered" };
+      if (shouldSkipWrite({ over: write.over, wanted }, shown ?? nothingShown)) return { kind: "delivered" };
       isWrite = true;
       memory.set(writing);
-      const id = await mark.write({ ...place, headers: worth(worthOf(write), attempt.message) }, write, shown ?? nothingShown);
-      memory.set(JSON.stringify({ id, text: wanted } satisfies Shown));
+      const id = await mark.write(hosted, { ...write, worth: worthOf(write, attempt.message) }, shown ?? nothingShown);
+      memory.set(JSON.stringify({ id, ...wanted } satisfies Shown));
       return { kind: "delivered" };
     } catch (error) {
-      const outcome = gitHubOutcome(error, { isWrite, now: io.now() });
+      const failure = io.host.failureOf(error, io.now());
+      const outcome = hostOutcome(failure, { isWrite });
       if (isWaiting(outcome) && mark.writesOnce) {
         // Keep what was read, or each try during the wait would read it again.
         memory.set(shown === null ? remembered : JSON.stringify(shown));
@@ -158,13 +158,14 @@ async function put(place: Place, write: StatusWrite): Promise<Put> {
       const isGone = isWrite && outcome.kind === "park" && shown !== null && shown.id !== 0;
       const isKnown = outcome.kind !== "unknown" && (!isWrite || mark.writesOnce) && shown !== null && !isGone;
       memory.set(isKnown ? JSON.stringify(shown) : writing);
-      return ofThisCommit(error, outcome, { message: attempt.message, now: io.now() });
+      return ofThisCommit(failure, outcome, { message: attempt.message, now: io.now() });
     }
   });
 }
 
 /** The priority of a write. GitHub limits writes per hour, so a commit's own outcome goes before the fates of older commits. */
-function worthOf({ state, about }: StatusWrite): Worth {
+function worthOf({ state, about }: StatusWrite, { isUnchanged }: Message): Worth {
+  if (isUnchanged === true) return "unchanged";
   // A gate's pending status may take a success back.
   if (state === "pending" && about?.gate === undefined) return "pending";
   return about === null ? "older" : "outcome";
@@ -183,18 +184,17 @@ function isFresh({ message, verify }: Attempt, { sha }: StatusWrite): boolean {
 }
 
 /** True if GitHub already shows this text, or shows a state that this write may not replace (`over`). */
-function shouldSkipWrite({ over, wanted }: Pick<StatusWrite, "over"> & { wanted: string }, shown: string): boolean {
-  if (shown === wanted) return true;
-  const isPending = shown.startsWith("pending ");
+function shouldSkipWrite({ over, wanted }: Pick<StatusWrite, "over"> & { wanted: MarkContent }, shown: MarkContent): boolean {
+  if (shown.state === wanted.state && shown.text === wanted.text) return true;
   switch (over) {
     case "anything":
       return false;
     case "unlessFinal":
-      return shown.startsWith("success ") || shown.startsWith("failure ");
+      return shown.state === "success" || shown.state === "failure";
     case "unlessSuccess":
-      return shown.startsWith("success ");
+      return shown.state === "success";
     case "pending":
-      return !isPending;
+      return shown.state !== "pending";
   }
 }
 
@@ -203,18 +203,16 @@ function shouldSkipWrite({ over, wanted }: Pick<StatusWrite, "over"> & { wanted:
  * retried for a while. Some endpoints answer 404 instead of 422 for it. A commit with 1000 statuses accepts no more
  * (github-facts §1.1).
  */
-function ofThisCommit(error: unknown, outcome: Outcome, { message, now }: { message: Message; now: number }): Put {
-  const failure = gitHubFailure(error, now);
+function ofThisCommit(failure: HostFailure, outcome: Outcome, { message, now }: { message: Message; now: number }): Put {
   if (failure.kind !== "refused" || outcome.kind !== "park") return outcome;
-  const isUnknown = failure.status === 422 && /no commit found|no ref found/i.test(failure.reason);
-  const isFull = failure.status === 422 && /maximum number of statuses/i.test(failure.reason);
-  if (!isUnknown && !isFull && failure.status !== 404) return outcome;
+  const isUnknown = failure.only === "unknownCommit";
+  if (!isUnknown && failure.only !== "fullCommit" && failure.status !== 404) return outcome;
   const isYoung = now - message.createdMs < limits.commitUnknownForNowMs;
   if (!isUnknown || !isYoung) return { ...outcome, isAboutCommit: true };
   const notBeforeMs = now + limits.askUnknownCommitMs;
   return { kind: "retry", reason: outcome.reason, notBeforeMs, endpointUntilMs: 0, endpoint: "answered", isAboutCommit: true };
 }
 
-export function notOnGitHub(repo: string): Outcome {
-  return { kind: "park", code: "NotOnGitHub", reason: `"${repo.slice(0, 200)}" is not a repository on a GitHub host` };
+export function notOnHost(repo: string): Outcome {
+  return { kind: "park", code: "NotOnGitHub", reason: `"${repo.slice(0, 200)}" is not a repository on a git host` };
 }

@@ -6,7 +6,7 @@ import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import { limits } from "../core/limits.ts";
 import type { Message } from "../core/message/message.ts";
 import { type SampleChanges, sampleMessage } from "../core/message/sample-message.ts";
-import { NotInstalledError } from "../github/not-installed-error.ts";
+import { NotInstalledError } from "../hosts/shared/not-installed-error.ts";
 import { commitStatus } from "./commit-status.ts";
 
 let under: Awaited<ReturnType<typeof destinationUnderTest>>;

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { plainContext } from "../core/notification/github/git-hub-type.ts";
+import { plainContext } from "../core/destination/kind.ts";
 import { limits } from "../core/limits.ts";
 import type { Fate, Message } from "../core/message/message.ts";
 import { type SampleChanges, sampleMessage } from "../core/message/sample-message.ts";

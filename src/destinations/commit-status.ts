@@ -4,16 +4,16 @@ import { templateContext } from "../core/message/event-document.ts";
 import { renderUrl } from "../core/message/render-url.ts";
 import { withoutEmoji } from "../core/message/without-emoji.ts";
 import type { CommitStatusConfig } from "../core/notification/rule.ts";
-import { placeName } from "../core/notification/github/git-hub-types.ts";
+import { placeName } from "../core/destination/kinds.ts";
 import { cut } from "../core/template/cut.ts";
 import type { StatusTemplateContext } from "../core/template/event-data.ts";
 import { oneLine } from "../core/template/one-line.ts";
 import { renderField } from "../core/template/render-field.ts";
-import { wholeList } from "../github/whole-list.ts";
-import { type CommitMark, type MarkPlace, markCommits, nothingShown, type Shown } from "./commit-marks.ts";
+import { type CommitMark, markCommits, nothingShown, type MarkContent } from "./commit-marks.ts";
 import { type StatusWrite, statusContext, statusWrites } from "./commit-status-writes.ts";
 import type { Destination } from "./destination.ts";
 import { rendered, templateFailed } from "./rendered.ts";
+import type { HostStatus, FollowedRef } from "../ports/git-host.ts";
 
 /** Commit statuses. `statusWrites` chooses the status for each commit, and `markCommits` writes them. */
 export const commitStatus: Destination<CommitStatusConfig> = {
@@ -33,7 +33,7 @@ export const commitStatus: Destination<CommitStatusConfig> = {
       if (typeof description !== "string") return description;
       writes.push({ ...write, description });
     }
-    const mark = statusMark({ context: statusContext({ name: instance.name, place: statusName }), targetUrl });
+    const mark = statusMark({ context: statusContext({ name: instance.name, place: statusName }), targetUrl }, message.gitRepo);
     return await markCommits(mark, { attempt, io, writes }, signal);
   },
 };
@@ -49,59 +49,22 @@ function describe(
   return cut(withoutEmoji(oneLine(text)), limits.statusDescriptionMax);
 }
 
-/** `targetUrl`: "" for none. */
-function statusMark({ context, targetUrl }: { context: string; targetUrl: string }): CommitMark {
+function statusMark(shared: Pick<HostStatus, "context" | "targetUrl">, gitRepo: FollowedRef): CommitMark {
   return {
-    slotOf: () => `status ${context}`,
+    slotOf: () => `status ${shared.context}`,
     writesOnce: true,
-    textOf: (write) => textOf({ ...write, targetUrl }),
-    ask: (place, { sha }) => fetchShown(place, { sha, context }),
-    async write({ octokit, repository, signal, headers }, { sha, state, description }) {
-      await octokit.rest.repos.createCommitStatus({
-        owner: repository.owner,
-        repo: repository.name,
-        sha,
-        state,
-        description,
-        context,
-        ...(targetUrl !== "" && { target_url: targetUrl }),
-        ...(headers && { headers }),
-        request: { signal },
-      });
+    contentOf: (write) => contentOf({ ...write, ...shared }),
+    async ask({ statuses }, { sha }) {
+      const found = await statuses.find(sha, shared.context);
+      return found === null ? nothingShown : { id: 0, ...contentOf(found) };
+    },
+    async write({ statuses }, { sha, state, description, worth }) {
+      await statuses.write(sha, { state, description, ...shared }, { gitRepo, worth });
       return 0;
     },
   };
 }
 
-/** Reads the combined status, which has only the newest status of each context. One context may hold a thousand. */
-async function fetchShown(
-  { octokit, repository, signal }: MarkPlace,
-  { sha, context }: { sha: string; context: string },
-): Promise<Shown> {
-  for (let page = 1; page <= limits.statusPagesMax; page += 1) {
-    const { data } = await octokit.rest.repos.getCombinedStatusForRef({
-      owner: repository.owner,
-      repo: repository.name,
-      ref: sha,
-      per_page: 100,
-      page,
-      request: { signal },
-    });
-    const statuses = wholeList(data.statuses);
-    const ours = statuses.find((it) => it.context.toLowerCase() === context.toLowerCase());
-    if (ours !== undefined) return { id: 0, text: textOf({ ...ours, targetUrl: ours.target_url }) };
-    if (statuses.length < 100) break;
-  }
-  return nothingShown;
-}
-
-interface StatusText {
-  readonly state: string;
-  readonly description: string | null;
-  readonly targetUrl: string | null;
-}
-
-/** The text by which statuses are compared. Its last line is the link. */
-function textOf({ state, description, targetUrl }: StatusText): string {
-  return `${state} ${description ?? ""}\n${targetUrl ?? ""}`;
+function contentOf({ state, description, targetUrl }: HostStatus): MarkContent {
+  return { state, text: `${description}\n${targetUrl}` };
 }

@@ -4,16 +4,14 @@ import type { CommentRow } from "../core/message/comment-row.ts";
 import type { Message } from "../core/message/message.ts";
 import type { DestinationConfig, Rule, SecretReference } from "../core/notification/rule.ts";
 import type { HttpRequest, HttpResponse } from "../http/request.ts";
-import type { Octokit } from "@octokit/rest";
+import type { GitHost, HostedRepository } from "../ports/git-host.ts";
 
 export type { CommentRow } from "../core/message/comment-row.ts";
 
 /** All I/O of a destination. `replay` and `render` pass their own implementation, to run the same `apply` without a network. */
-export interface DestinationIo {
-  /** An Octokit for the repository's installation or token, without retries or throttling. Throws `NotInstalledError`. */
-  github(repository: Repository, signal: AbortSignal): Promise<Octokit>;
-  /** The login that writes our comments and statuses ("signalman[bot]", or the token's user). Needed to find them again. */
-  botLogin(repository: Repository, signal: AbortSignal): Promise<string>;
+export interface DestinationIo<Hosted extends HostedRepository = HostedRepository> {
+  /** The git host of the destination's account. */
+  readonly host: GitHost<Hosted>;
   /** The only HTTP client for webhooks (http/client). Never follows redirects, and limits the size of the response. */
   http(request: HttpRequest, signal: AbortSignal): Promise<HttpResponse>;
   /** Reads a Secret by GET on each use; throws `SecretMissingError`. Returns `maskedSecret` in commands that send nothing. */
@@ -43,7 +41,7 @@ export interface Attempt<Config extends DestinationConfig = DestinationConfig> {
   readonly message: Message;
   readonly stream: string;
   readonly instance: Instance;
-  /** null if the GitRepo's `repo` is not on a host that GitHub destinations can write to. */
+  /** null if the GitRepo's `repo` names no repository on a host. */
   readonly repository: Repository | null;
   /** True if an earlier attempt may have arrived: ask before writing. */
   readonly verify: boolean;
@@ -59,7 +57,7 @@ export interface Instance {
 }
 
 /** A destination is a type and one idempotent function, which delivers the message and returns the outcome. */
-export interface Destination<Config extends DestinationConfig> {
+export interface Destination<Config extends DestinationConfig, Hosted extends HostedRepository = HostedRepository> {
   readonly type: Config["type"];
-  apply(attempt: Attempt<Config>, io: DestinationIo, signal: AbortSignal): Promise<Outcome>;
+  apply(attempt: Attempt<Config>, io: DestinationIo<Hosted>, signal: AbortSignal): Promise<Outcome>;
 }

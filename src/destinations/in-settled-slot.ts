@@ -15,7 +15,7 @@ export async function inSettledSlot<Result extends Outcome>(
     const beganMs = io.now();
     const settledMs = memory.settledMs();
     if (settledMs > beganMs) {
-      const reason = "waiting for an earlier write that may still take effect on GitHub";
+      const reason = "waiting for an earlier write that may still take effect";
       return { kind: "retry", reason, notBeforeMs: settledMs, endpointUntilMs: 0, endpoint: "unasked" };
     }
     const outcome = await work(memory);

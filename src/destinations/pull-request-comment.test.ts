@@ -6,8 +6,8 @@ import {
   destinationUnderTest,
   neverAborted,
   testInstance,
+  type DestinationUnderTest,
 } from "../../test/github/destination-under-test.ts";
-import type { DestinationUnderTest } from "../../test/github/destination-under-test.ts";
 import { sampleRule } from "../../test/samples/rollout.ts";
 import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import type { PullRequest } from "../core/history/relation.ts";
@@ -16,7 +16,7 @@ import { commentMarker } from "../core/message/comment-marker.ts";
 import type { CommentRow } from "../core/message/comment-row.ts";
 import { type SampleChanges, sampleMessage } from "../core/message/sample-message.ts";
 import type { Rule } from "../core/notification/rule.ts";
-import { NotInstalledError } from "../github/not-installed-error.ts";
+import { NotInstalledError } from "../hosts/shared/not-installed-error.ts";
 import { pullRequestComment } from "./pull-request-comment.ts";
 
 let under: DestinationUnderTest;
@@ -119,7 +119,7 @@ describe("one comment for each pull request, edited in place", () => {
     const message = sampleMessage("GitRepoReady", { pullRequests: [pullRequest!] });
     const attempt = attemptOf({ type: "pullRequestComment", body: "" } as const, message, { rule });
     const octokit = under.github.octokit("bob-token");
-    const io = under.io({ rows: () => rows, github: async () => octokit, botLogin: async () => "bob" });
+    const io = under.io({ rows: () => rows, github: async () => octokit, login: "bob" });
     expect(await pullRequestComment.apply(attempt, io, neverAborted)).toEqual({ kind: "delivered" });
     expect(comments(pullRequest!.number).map((it) => it.author.login)).toEqual([botLogin, "bob"]);
   });
@@ -274,7 +274,7 @@ describe("what goes wrong", () => {
     const io = under.io({
       rows: () => rows,
       github: async () => under.github.octokit(token),
-      botLogin: async () => "signalman[bot]",
+      login: "signalman[bot]",
     });
     const outcome = await pullRequestComment.apply(attempt, io, neverAborted);
     expect(outcome).toMatchObject({

@@ -1,4 +1,3 @@
-import type { Octokit } from "@octokit/rest";
 import { hash } from "node:crypto";
 import { isWaiting, type Outcome } from "../core/delivery/stream/outcome.ts";
 import { repositoryKey } from "../core/history/parse-repository.ts";
@@ -8,16 +7,13 @@ import { commentMarker, hasCommentMarker } from "../core/message/comment-marker.
 import { renderComment } from "../core/message/comment-template.ts";
 import type { EventType, PullRequestCommentConfig } from "../core/notification/rule.ts";
 import { TemplateError } from "../core/template/template-problem.ts";
-import { gitHubFailure } from "../github/failure.ts";
-import { gitHubOutcome } from "../github/outcome.ts";
-import { worth } from "../github/paced-fetch.ts";
-import { wholeList } from "../github/whole-list.ts";
-import { checkRepository } from "./check-repository.ts";
-import { notOnGitHub } from "./commit-marks.ts";
+import { hostOutcome } from "./host-outcome.ts";
+import { notOnHost } from "./commit-marks.ts";
 import type { Attempt, Destination, DestinationIo, SlotMemory } from "./destination.ts";
 import { inSettledSlot } from "./in-settled-slot.ts";
 import { remarkOf } from "./remark.ts";
 import { writerKey } from "./writer-key.ts";
+import type { HostFailure, HostComments, CommentWrite } from "../ports/git-host.ts";
 
 /**
  * One comment on each pull request that a rollout adds or removes. It is created at an outcome or after a long wait, and then edited in place, which
@@ -33,13 +29,13 @@ export const pullRequestComment: Destination<PullRequestCommentConfig> = {
     const reverted = message.reverts?.flatMap((it) => it.pullRequest ?? []) ?? [];
     const pullRequests = [...merged, ...reverted, ...arrivedPullRequests, ...(departed?.pullRequests ?? [])];
     if (pullRequests.length === 0 && !outcomes.has(message.event)) return { kind: "delivered" };
-    if (repository === null) return notOnGitHub(message.gitRepo.repo);
+    if (repository === null) return notOnHost(message.gitRepo.repo);
     const remarks: string[] = [];
     let waiting: Outcome | null = null;
     try {
-      const octokit = await io.github(repository, signal);
+      const hosted = await io.host.open(repository, signal);
       for (const pullRequest of pullRequests) {
-        const { isClosed = false, ...outcome } = await put({ octokit, repository, pullRequest, attempt }, io, signal);
+        const { isClosed = false, ...outcome } = await put({ comments: hosted.comments, repository, pullRequest, attempt }, io);
         if (outcome.kind === "delivered") continue;
         if (isWaiting(outcome)) {
           // Continue with the other pull requests, so that their questions about history are asked at the same time.
@@ -48,12 +44,12 @@ export const pullRequestComment: Destination<PullRequestCommentConfig> = {
         }
         // A locked or deleted conversation will not recover, so skip it. Any other error ends the try.
         if (!isClosed) return outcome;
-        if (outcome.kind === "park" && outcome.code === "NotFound") await checkRepository({ octokit, repository, signal });
-        remarks.push(`no comment on #${pullRequest.number}: ${outcome.reason}`);
+        if (outcome.kind === "park" && outcome.code === "NotFound") await hosted.check();
+        remarks.push(`no comment on ${hosted.history.pullRequestSign}${pullRequest.number}: ${outcome.reason}`);
       }
       return waiting ?? { kind: "delivered", ...remarkOf(remarks) };
     } catch (error) {
-      return gitHubOutcome(error, { isWrite: false, now: io.now() });
+      return hostOutcome(io.host.failureOf(error, io.now()), { isWrite: false });
     }
   },
 };
@@ -61,7 +57,7 @@ export const pullRequestComment: Destination<PullRequestCommentConfig> = {
 const outcomes: ReadonlySet<EventType> = new Set<EventType>(["GitRepoReady", "GitRepoFailed", "GitRepoRolledBack"]);
 
 interface Place {
-  readonly octokit: Octokit;
+  readonly comments: HostComments;
   readonly repository: Repository;
   readonly pullRequest: PullRequest;
   readonly attempt: Attempt<PullRequestCommentConfig>;
@@ -73,7 +69,7 @@ interface Known {
   readonly hash: string;
 }
 
-async function put(place: Place, io: DestinationIo, signal: AbortSignal): Promise<Outcome & { readonly isClosed?: boolean }> {
+async function put(place: Place, io: DestinationIo): Promise<Outcome & { readonly isClosed?: boolean }> {
   const { repository, pullRequest, attempt } = place;
   const { rule, instance } = attempt;
   const marker = commentMarker({ instance, notification: rule.notification, destination: rule.destination });
@@ -81,7 +77,7 @@ async function put(place: Place, io: DestinationIo, signal: AbortSignal): Promis
   return await inSettledSlot(io, slot, async (memory) => {
     const rows = io.rows(pullRequest);
     if (rows === null) {
-      const reason = "waiting for GitHub's commit history, to find the GitRepos that include this pull request";
+      const reason = `waiting for ${io.host.title}'s commit history, to find the GitRepos that include this pull request`;
       // Double the wait each time: the answer may take a second, or an hour if GitHub's rate limit is nearly used up.
       const waitedMs = io.now() - attempt.message.createdMs;
       const pauseMs = Math.min(Math.max(waitedMs, limits.askRetryMinMs), limits.askRetryMaxMs);
@@ -91,16 +87,17 @@ async function put(place: Place, io: DestinationIo, signal: AbortSignal): Promis
     const progress = { isWrite: false };
     try {
       const body = renderComment(attempt.config, { marker, rows, pullRequest });
-      await reconcileComment({ place, marker, body, memory, progress }, io, signal);
+      await reconcileComment({ place, marker, body: place.comments.asText(body), memory, progress }, io);
       return { kind: "delivered" };
     } catch (error) {
       if (error instanceof TemplateError) {
         const reason = `The template of pullRequestComment.body failed at ${error.message}`;
         return { kind: "park", code: "TemplateFailed", reason };
       }
-      const outcome = gitHubOutcome(error, { isWrite: progress.isWrite, now: io.now() });
+      const failure = io.host.failureOf(error, io.now());
+      const outcome = hostOutcome(failure, progress);
       if (outcome.kind !== "unknown") memory.set(before);
-      return { ...outcome, isClosed: isConversationClosed(error, io.now()) };
+      return { ...outcome, isClosed: isConversationClosed(failure) };
     }
   });
 }
@@ -114,30 +111,22 @@ interface Writing {
   readonly progress: { isWrite: boolean };
 }
 
-async function reconcileComment(writing: Writing, io: DestinationIo, signal: AbortSignal): Promise<void> {
+async function reconcileComment(writing: Writing, io: DestinationIo): Promise<void> {
   const { place, marker, body, memory, progress } = writing;
   const remembered = parseKnown(memory.get());
-  if (remembered !== null && (await edit(writing, remembered, signal))) return;
+  if (remembered !== null && (await edit(writing, remembered, io))) return;
   // This process has not written the comment yet, or the comment was deleted.
-  const found = await find(place, { marker, io, signal });
-  if (found !== null && (await edit(writing, found, signal))) return;
+  const found = await find(place, marker);
+  if (found !== null && (await edit(writing, found, io))) return;
   const { event } = place.attempt.message;
   if (!outcomes.has(event) && event !== "GitRepoWaiting") return;
   progress.isWrite = true;
   memory.set(null);
-  const { data } = await place.octokit.rest.issues.createComment({
-    owner: place.repository.owner,
-    repo: place.repository.name,
-    issue_number: place.pullRequest.number,
-    body,
-    headers: priorityOf(place),
-    request: { signal },
-  });
-  remember(memory, { id: data.id, body });
+  remember(memory, { id: await place.comments.create(writeOf(place, body)), body });
 }
 
 /** False if the comment is not there any more. */
-async function edit({ place, body, memory, progress }: Writing, known: Known, signal: AbortSignal): Promise<boolean> {
+async function edit({ place, body, memory, progress }: Writing, known: Known, io: DestinationIo): Promise<boolean> {
   if (known.hash === hashOf(body)) {
     memory.set(JSON.stringify(known));
     return true;
@@ -145,53 +134,30 @@ async function edit({ place, body, memory, progress }: Writing, known: Known, si
   progress.isWrite = true;
   memory.set(null);
   try {
-    const { data } = await place.octokit.rest.issues.updateComment({
-      owner: place.repository.owner,
-      repo: place.repository.name,
-      comment_id: known.id,
-      body,
-      headers: priorityOf(place),
-      request: { signal },
-    });
-    remember(memory, { id: data.id, body });
+    await place.comments.edit(known.id, writeOf(place, body));
+    remember(memory, { id: known.id, body });
     return true;
   } catch (error) {
-    if ((error as { status?: unknown } | null)?.status !== 404) throw error;
+    const failure = io.host.failureOf(error, io.now());
+    if (failure.kind !== "refused" || failure.status !== 404) throw error;
     progress.isWrite = false;
     return false;
   }
 }
 
-function priorityOf({ attempt }: Place): Readonly<Record<string, string>> {
-  return worth(attempt.message.isUnchanged === true ? "unchangedRows" : "outcome");
-}
-
 /** Remembers the written comment. A truncated answer has no id: the write succeeded, but the comment must be found again. */
-function remember(memory: SlotMemory, { id, body }: { id: unknown; body: string }): void {
+function remember(memory: SlotMemory, { id, body }: { id: number | null; body: string }): void {
   memory.set(typeof id === "number" ? JSON.stringify({ id, hash: hashOf(body) } satisfies Known) : null);
 }
 
-/**
- * Finds the first comment with the marker and our login (others can copy the marker), in at most `limits.commentPagesMax` pages.
- */
-async function find(
-  { octokit, repository, pullRequest }: Place,
-  { marker, io, signal }: { marker: string; io: DestinationIo; signal: AbortSignal },
-): Promise<Known | null> {
-  const login = await io.botLogin(repository, signal);
-  for (let page = 1; page <= limits.commentPagesMax; page += 1) {
-    const { data } = await octokit.rest.issues.listComments({
-      owner: repository.owner,
-      repo: repository.name,
-      issue_number: pullRequest.number,
-      per_page: 100,
-      page,
-      request: { signal },
-    });
-    const ours = wholeList(data).find((it) => it.user?.login === login && hasCommentMarker(it.body ?? "", marker));
-    if (ours !== undefined) return { id: ours.id, hash: hashOf(ours.body ?? "") };
-    if (data.length < 100) return null;
-  }
+function writeOf({ pullRequest, attempt }: Place, body: string): CommentWrite {
+  return { pullRequest: pullRequest.number, body, worth: attempt.message.isUnchanged === true ? "unchangedRows" : "outcome" };
+}
+
+/** Finds our first comment with the marker. The author counts too, because others can copy the marker. */
+async function find({ comments, pullRequest }: Place, marker: string): Promise<Known | null> {
+  for await (const { id, body } of comments.own(pullRequest.number))
+    if (hasCommentMarker(body, marker)) return { id, hash: hashOf(body) };
   return null;
 }
 
@@ -208,12 +174,7 @@ function parseKnown(text: string | null): Known | null {
   return text === null ? null : (JSON.parse(text) as Known);
 }
 
-/**
- * True if the conversation is locked (403) or the pull request is gone (404, 410): github-facts §1.4. A missing permission is a
- * 403 too, so the error's text is checked.
- */
-function isConversationClosed(error: unknown, now: number): boolean {
-  const failure = gitHubFailure(error, now);
-  if (failure.kind !== "refused") return false;
-  return failure.status === 404 || failure.status === 410 || (failure.status === 403 && /\blocked\b/i.test(failure.reason));
+/** True if the conversation is locked, or the pull request is gone. */
+function isConversationClosed(failure: HostFailure): boolean {
+  return failure.kind === "refused" && (failure.only === "lockedConversation" || [404, 410].includes(failure.status));
 }

@@ -1,5 +1,5 @@
 import type { SecretReference } from "../core/notification/rule.ts";
-import type { WebhookAuth } from "../core/notification/webhook-config.ts";
+import type { WebhookAuth } from "../core/destination/kinds/webhook-config.ts";
 import { maskedSecret } from "../secrets/masked-secret.ts";
 import { UnusableSecretError } from "../secrets/unusable-secret-error.ts";
 import type { UsableSecrets } from "../secrets/usable-secrets.ts";

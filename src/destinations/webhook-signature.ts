@@ -1,5 +1,5 @@
 import { createHmac } from "node:crypto";
-import type { WebhookSigning } from "../core/notification/webhook-config.ts";
+import type { WebhookSigning } from "../core/destination/kinds/webhook-config.ts";
 import { limits } from "../core/limits.ts";
 import type { UsableSecrets } from "../secrets/usable-secrets.ts";
 

@@ -5,7 +5,7 @@ import { type Authority, type Certified, createAuthority } from "../../simulator
 import { createReceiverWorld, type ReceiverWorld } from "../../simulator/world/receiver.ts";
 import { attemptWith, never, now, outcomeOf, token } from "../../test/webhooks/webhook-under-test.ts";
 import type { SecretReference } from "../core/notification/rule.ts";
-import type { WebhookConfig } from "../core/notification/webhook-config.ts";
+import type { WebhookConfig } from "../core/destination/kinds/webhook-config.ts";
 import { createHttpClient, type HttpClient } from "../http/client.ts";
 import type { DestinationIo } from "./destination.ts";
 import type { HttpRequest } from "../http/request.ts";

@@ -6,7 +6,7 @@ import { sampleCommitStatus as config } from "../../test/samples/commit-status.t
 import type { Message } from "../core/message/message.ts";
 import { sampleMessage } from "../core/message/sample-message.ts";
 import { VirtualClock } from "../clock/virtual-clock.ts";
-import { pacedFetch } from "../github/paced-fetch.ts";
+import { pacedFetch } from "../hosts/github/paced-fetch.ts";
 import { commitStatus } from "./commit-status.ts";
 
 test("a pending status over the write budget waits without a request; outcomes continue, newest commit first", async () => {

@@ -1,4 +1,4 @@
-import { accountKey } from "../core/notification/git-hub-account.ts";
+import { accountKey } from "../core/destination/account.ts";
 import type { Rule } from "../core/notification/rule.ts";
 
 /**

@@ -8,10 +8,10 @@ import { type CoreInput, rowsFor } from "../core/step.ts";
 import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import type { Send } from "../core/delivery/stream/effect.ts";
 import { writerOf } from "../core/delivery/stream/leftover-identity.ts";
-import type { GitHubAccount } from "../core/notification/git-hub-account.ts";
+import type { HostAccount } from "../core/destination/account.ts";
 import { parseRepository } from "../core/history/parse-repository.ts";
 import type { DestinationIo, Instance } from "../destinations/destination.ts";
-import { applyTo } from "../destinations/index.ts";
+import { applyTo } from "../hosts/index.ts";
 import type { Clock } from "../clock/clock.ts";
 import type { DeliveryStore, RepositoryHost, SaveAnswer } from "../ports/ports.ts";
 import type { SlotMemories } from "./slot-memories.ts";
@@ -89,7 +89,7 @@ export class Actor {
     return { kind: "answered", inquiry, askedMs, answer: await this.#answer(inquiry, accounts) };
   }
 
-  async #answer(inquiry: Inquiry, accounts: readonly GitHubAccount[]): Promise<InquiryAnswer> {
+  async #answer(inquiry: Inquiry, accounts: readonly HostAccount[]): Promise<InquiryAnswer> {
     const { host, signal } = this.#ports;
     try {
       switch (inquiry.kind) {

@@ -13,6 +13,7 @@ import { Engine } from "./engine.ts";
 import type { SaveAnswer } from "../ports/ports.ts";
 import { SlotMemories } from "./slot-memories.ts";
 import { VirtualClock } from "../clock/virtual-clock.ts";
+import { hostThrough } from "../../test/github/host-of.ts";
 
 const unexpected = async () => {
   throw new Error("not expected in this test");
@@ -21,8 +22,7 @@ const unexpected = async () => {
 function ports(fields: Partial<ActorPorts> = {}): ActorPorts {
   const slots = new SlotMemories();
   const io: Omit<DestinationIo, "rows" | "now"> = {
-    github: unexpected,
-    botLogin: unexpected,
+    host: hostThrough(unexpected),
     http: async () => ({ status: 204, headers: {}, body: "" }),
     secret: unexpected,
     inSlot: (slot, work) => slots.inSlot(slot, work),

@@ -1,5 +1,5 @@
 import type { DeliveryDocument } from "../core/delivery/stream/delivery-document.ts";
-import type { GitHubAccount } from "../core/notification/git-hub-account.ts";
+import type { HostAccount } from "../core/destination/account.ts";
 import type { InquiryAnswer } from "../core/history/history.ts";
 import type { Repository } from "../core/history/relation.ts";
 
@@ -12,7 +12,7 @@ export type HostAnswer<Kind extends InquiryAnswer["kind"]> = Extract<
 export interface Question {
   readonly repository: Repository;
   /** The accounts other than Signalman's own that report on the repository. They are tried first. */
-  readonly accounts?: readonly GitHubAccount[];
+  readonly accounts?: readonly HostAccount[];
 }
 
 /** Questions to the host of a repository. Never throws: every failure is an answer. */

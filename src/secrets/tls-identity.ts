@@ -1,6 +1,6 @@
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import type { SecretReference } from "../core/notification/rule.ts";
-import type { WebhookTls } from "../core/notification/webhook-config.ts";
+import type { WebhookTls } from "../core/destination/kinds/webhook-config.ts";
 import type { UsableSecrets } from "./usable-secrets.ts";
 
 /** Validated certificates and key, as PEM. */

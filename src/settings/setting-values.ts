@@ -3,6 +3,7 @@ import { parseSourceName } from "../core/fleet/helm-op.ts";
 import { parseRepository } from "../core/history/parse-repository.ts";
 import type { RepositoryGrant } from "../core/notification/repository-policy.ts";
 import { nearest } from "../core/template/suggest.ts";
+import { type HostName, hostNames } from "../core/destination/hosts.ts";
 
 /** Parsers of setting values. Each throws an Error whose message completes a sentence such as `PORT "x" …`. */
 
@@ -68,11 +69,13 @@ export function parseGitRepoName(text: string): { readonly namespace: string; re
 
 /** `acme/shop`: a repository on GitHub. */
 export function parseRepositoryName(text: string): { readonly owner: string; readonly name: string } | null {
-  const [, owner, name] = /^([A-Za-z0-9_-]{1,100})\/([A-Za-z0-9_.-]{1,100})$/.exec(text) ?? [];
+  const [, owner, name] = /^(\w[\w.-]{0,99}(?:\/\w[\w.-]{0,99})*)\/([A-Za-z0-9_.-]{1,100})$/.exec(text) ?? [];
   if (owner !== undefined && name !== undefined && !/^\.\.?$/.test(name)) return { owner, name };
   const meant = parseRepository(text);
   const example = meant === null ? "as in acme/shop" : `here ${meant.owner}/${meant.name}`;
-  throw new Error(`is not OWNER/NAME, ${example}. For a host other than github.com, set GITHUB_API_URL.`);
+  throw new Error(
+    `is not OWNER/NAME, ${example}. For a host other than github.com, set GITHUB_API_URL, or --git-host and --api-url.`,
+  );
 }
 
 /** A full SHA-1 or SHA-256 commit id. A short SHA or a branch name may refer to another commit later. */
@@ -83,10 +86,13 @@ export function parseCommit(text: string): string {
 
 /** `team-a=acme/shop`, `team-*=acme/*`: which namespaces may report to which repositories (`repositoryPolicy`). */
 export function parseRepositoryGrant(text: string): RepositoryGrant {
-  const [, namespace, repository] =
-    /^([a-z0-9*?-]{1,63})=([A-Za-z0-9_.*?-]{1,100}(?:\/[A-Za-z0-9_.*?-]{1,100})+)$/.exec(text) ?? [];
-  if (namespace !== undefined && repository !== undefined) return { namespace, repository };
-  throw new Error("is not NAMESPACE=OWNER/NAME, as in team-a=acme/shop; * and ? are wildcards, as in team-a=acme/*.");
+  const [, namespace, host, repository] =
+    /^([a-z0-9*?-]{1,63})=(?:([A-Za-z0-9.*?-]{1,253}):)?([A-Za-z0-9_.~*?-]{1,100}(?:\/[A-Za-z0-9_.~*?-]{1,100})+)$/.exec(text) ??
+    [];
+  if (namespace !== undefined && repository !== undefined) return { namespace, ...(host !== undefined && { host }), repository };
+  throw new Error(
+    "is not NAMESPACE=OWNER/NAME, as in team-a=acme/shop; * and ? are wildcards, as in team-a=acme/*. For one host only, write team-a=git.example.com:acme/shop.",
+  );
 }
 
 /** A proxy URL. `HOST:PORT` means http. The path is ignored. */
@@ -103,4 +109,15 @@ function isEncoded(text: string): boolean {
   } catch {
     return false;
   }
+}
+
+export function parseGitHost(text: string): HostName {
+  const name = hostNames.find((it) => it === text.toLowerCase());
+  if (name === undefined) throw new Error(`is not a kind of git host. Allowed: ${hostNames.join(", ")}.`);
+  return name;
+}
+
+export function parseHostName(text: string): string {
+  if (/^[a-z0-9][a-z0-9.-]{0,252}$/i.test(text)) return text;
+  throw new Error("is not the name of a host. Write it without user and port, as in ssh.example.com.");
 }

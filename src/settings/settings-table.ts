@@ -10,6 +10,7 @@ import {
   parseRepositoryGrant,
   parseText,
   parseUrl,
+  parseHostName,
 } from "./setting-values.ts";
 import { verbSettings } from "./verb-settings.ts";
 
@@ -156,6 +157,15 @@ export const settingsTable = {
     usedBy: gitHubHosts,
     description: "Host of your GitHub, as in github.example.com or acme.ghe.com. Default: github.com.",
   },
+  gheSshHost: {
+    flag: null,
+    variable: "GHE_SSH_HOST",
+    placeholder: "HOST",
+    parse: parseHostName,
+    fallback: "",
+    usedBy: gitHubHosts,
+    description: "The host in the GitRepos' SSH addresses, if it is not the host of your GitHub.",
+  },
   gitHubApiUrl: {
     flag: null,
     variable: "GITHUB_API_URL",
@@ -213,7 +223,7 @@ export const settingsTable = {
     fallback: [],
     usedBy: ["run", "render", "send", "explain"],
     description:
-      "Lets GitRepos of the namespace report to the GitHub repository; * and ? are wildcards in both. Required outside fleet-default and fleet-local. Can be repeated.",
+      "Lets GitRepos of the namespace report to the repository: OWNER/NAME on any host, or HOST:OWNER/NAME. * and ? are wildcards. Required outside fleet-default and fleet-local. Can be repeated.",
   },
   ...proxySettings,
   host: {

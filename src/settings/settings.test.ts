@@ -268,6 +268,7 @@ test("secrets have no flags, because all users can see a process's flags", () =>
     ["GITHUB_TOKEN", null],
     ["HTTPS_PROXY", null],
     ["HTTP_PROXY", null],
+    ["GIT_HOST_TOKEN", null],
   ]);
 });
 

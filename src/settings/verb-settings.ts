@@ -11,7 +11,9 @@ import {
   parseRepositoryName,
   parseText,
   parseUrl,
+  parseGitHost,
 } from "./setting-values.ts";
+import { hostNames } from "../core/destination/hosts.ts";
 
 /** How `check` prints what it found. */
 export const checkOutputs = ["text", "json", "github"] as const;
@@ -104,7 +106,7 @@ export const verbSettings = {
     parse: parseRepositoryName,
     fallback: null,
     usedBy: ["wait"],
-    description: "The repository on GitHub that has the commit. GitHub Actions sets the variable to the workflow's own.",
+    description: "The repository that has the commit. GitHub Actions sets the variable to the workflow's own.",
   },
   commit: {
     flag: "commit",
@@ -125,6 +127,34 @@ export const verbSettings = {
     usedBy: ["wait"],
     description:
       "Name of the commit's status, as GitHub shows it: fleet/NAMESPACE/GITREPO, with the target in brackets. Required.",
+  },
+  gitHost: {
+    flag: "git-host",
+    variable: "GIT_HOST",
+    placeholder: "KIND",
+    parse: parseGitHost,
+    fallback: "github",
+    usedBy: ["wait"],
+    description: `The kind of git host: ${hostNames.join(", ")}. Default: github.`,
+  },
+  gitHostUrl: {
+    flag: "api-url",
+    variable: "GIT_HOST_API_URL",
+    placeholder: "URL",
+    parse: parseUrl,
+    fallback: "",
+    usedBy: ["wait"],
+    description: "The address of a git host other than GitHub, as in a destination's apiUrl.",
+  },
+  gitHostToken: {
+    flag: null,
+    variable: "GIT_HOST_TOKEN",
+    placeholder: "TOKEN",
+    parse: parseText,
+    fallback: "",
+    isSecret: true,
+    usedBy: ["wait"],
+    description: "A token that can read the repository at --api-url.",
   },
   waitBranch: {
     flag: "branch",

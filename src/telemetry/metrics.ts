@@ -1,6 +1,6 @@
 import type { Counter, Gauge, Histogram, Registry } from "prom-client";
-import { gitHubEvents, webhookEvents } from "../core/notification/destination-events.ts";
-import { gitHubTypeNames } from "../core/notification/github/git-hub-types.ts";
+import { hostEvents, webhookEvents } from "../core/notification/destination-events.ts";
+import { hostKindNames } from "../core/destination/kinds.ts";
 import { type MetricDefinition, metricDefinitions } from "./metric-definitions.ts";
 import { version } from "./version.ts";
 
@@ -70,7 +70,7 @@ export async function createMetrics(): Promise<Metrics> {
 
 /** Initialises the series used in alerts to 0, because Prometheus' `increase()` misses a series that starts at 1. */
 function startMessages(count: Metrics["count"]): void {
-  const destinations = [["webhook", webhookEvents], ...gitHubTypeNames.map((it) => [it, gitHubEvents] as const)] as const;
+  const destinations = [["webhook", webhookEvents], ...hostKindNames.map((it) => [it, hostEvents] as const)] as const;
   for (const [destination, events] of destinations) {
     for (const event of events) {
       for (const outcome of ["parked", "abandoned"]) count("signalman_messages_total", { destination, event, outcome }, 0);

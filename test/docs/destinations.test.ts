@@ -1,11 +1,13 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { gitHubTypeNames } from "../../src/core/notification/github/git-hub-types.ts";
-import { gitHubSchema } from "../../src/core/notification/github-schema.ts";
-import { secretSchema } from "../../src/core/notification/secret-schema.ts";
-import { destinations } from "../../src/destinations/index.ts";
+import { hostKindNames } from "../../src/core/destination/kinds.ts";
+import { hostSchema } from "../../src/core/destination/host-schema.ts";
+import { secretSchema } from "../../src/core/fields/secret-schema.ts";
+import { destinations } from "../../src/hosts/index.ts";
+import { hosts, hostNames } from "../../src/core/destination/hosts.ts";
 import { root } from "./markdown.ts";
+import { hostConfig } from "../../src/core/destination/written-host.ts";
 
 /** `check-run.ts` is `checkRun`. */
 const named = (file: string) => file.replace(/\.ts$/, "").replaceAll(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
@@ -14,25 +16,29 @@ const exportsOf = (folder: string, isOne: (text: string) => boolean) =>
     .filter((file) => file.endsWith(".ts") && !file.endsWith(".test.ts") && isOne(readFileSync(join(root, folder, file), "utf8")))
     .map(named);
 
-const written = exportsOf("src/core/notification/github", (text) => /^export const \w+: GitHubType</m.test(text));
-const performed = exportsOf("src/destinations", (text) => /^export const \w+: Destination</m.test(text));
+const written = exportsOf("src/core/destination/kinds", (text) => /^export const \w+: HostKind</m.test(text));
+const folders = ["src/destinations", ...hostNames.map((it) => `src/hosts/${it}`)];
+const performed = folders.flatMap((it) => exportsOf(it, (text) => /^export const \w+: Destination</m.test(text)));
 
-test("every type in src/core/notification/github/ is in the list, and has a schema", () => {
-  expect(written.toSorted()).toEqual([...gitHubTypeNames].toSorted());
-  expect(gitHubTypeNames.filter((it) => !gitHubSchema(secretSchema).safeParse({ [it]: {} }).success)).toEqual([]);
+test("every type in src/core/destination/kinds/ is in the list, and has a schema", () => {
+  expect(written.toSorted()).toEqual([...hostKindNames].toSorted());
+  const offered = hostNames.flatMap((host) =>
+    Object.keys(hosts[host].kinds).map((it) => hostConfig({ [host]: hostSchema(host, secretSchema).parse({ [it]: {} }) }).type),
+  );
+  expect(new Set(offered)).toEqual(new Set(hostKindNames));
 });
 
-test("every destination in src/destinations/ is in the list, and every type has one", () => {
+test("every destination is in the list, and every type has one", () => {
   expect(performed.toSorted()).toEqual(Object.keys(destinations).toSorted());
-  expect(Object.keys(destinations).toSorted()).toEqual([...gitHubTypeNames, "webhook"].toSorted());
+  expect(Object.keys(destinations).toSorted()).toEqual([...hostKindNames, "webhook"].toSorted());
   for (const [name, { type }] of Object.entries(destinations)) expect(type).toBe(name);
 });
 
 test("every type has a row in docs/reference/github.md, its test, and a place in the reference", () => {
   const page = readFileSync(join(root, "docs/reference/github.md"), "utf8");
   const reference = readFileSync(join(root, "docs/reference/notification.md"), "utf8");
-  const tests = readdirSync(join(root, "src/destinations")).map((it) => it.replace(".test.ts", ".ts"));
-  for (const name of gitHubTypeNames) {
+  const tests = folders.flatMap((it) => readdirSync(join(root, it))).map((it) => it.replace(".test.ts", ".ts"));
+  for (const name of Object.keys(hosts.github.kinds)) {
     expect(page, name).toContain(`\n| \`${name}\` |`);
     expect(reference, name).toContain(`.github.${name}`);
     expect(

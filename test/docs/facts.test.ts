@@ -5,12 +5,12 @@ import { parse } from "yaml";
 import { secretName } from "../../src/commands/setup/app-secret.ts";
 import { limits } from "../../src/core/limits.ts";
 import { timingDefaults, webhookTimeoutDefaultMs } from "../../src/core/notification/defaults.ts";
-import { defaultEvents, gitHubEvents, webhookEvents } from "../../src/core/notification/destination-events.ts";
+import { defaultEvents, hostEvents, webhookEvents } from "../../src/core/notification/destination-events.ts";
 import { formatDuration } from "../../src/core/notification/duration.ts";
-import { gitHubTypes } from "../../src/core/notification/github/git-hub-types.ts";
+import { hostKinds } from "../../src/core/destination/kinds.ts";
 import type { EventType } from "../../src/core/notification/rule.ts";
 import { helperNames } from "../../src/core/template/syntax.ts";
-import { hooksPath } from "../../src/github/start-github.ts";
+import { hooksPath } from "../../src/hosts/github/start-github.ts";
 import { readSettings } from "../../src/settings/settings.ts";
 import { verbs } from "../../src/settings/setting.ts";
 import { settingsTable } from "../../src/settings/settings-table.ts";
@@ -36,7 +36,7 @@ describe("configuration.md", () => {
       const [, gitHub, webhook] = rows.get(event) ?? [];
       expect([event, gitHub?.replace("comments: ", "")]).toEqual([
         event,
-        standing(event, { allowed: gitHubEvents, byDefault: gitHubEvents }),
+        standing(event, { allowed: hostEvents, byDefault: hostEvents }),
       ]);
       expect([event, webhook]).toEqual([event, standing(event, { allowed: webhookEvents, byDefault: defaultEvents.webhook })]);
     }
@@ -44,8 +44,8 @@ describe("configuration.md", () => {
 
   test("says where the types of GitHub destination differ in their defaults", () => {
     const typesWith = (event: EventType) =>
-      Object.entries(gitHubTypes).flatMap(([type, { onByDefault }]) => (onByDefault.includes(event) ? [type] : []));
-    const onRequest = gitHubEvents.filter((it) => !typesWith(it).includes("repositoryDispatch"));
+      Object.entries(hostKinds).flatMap(([type, { onByDefault }]) => (onByDefault.includes(event) ? [type] : []));
+    const onRequest = hostEvents.filter((it) => !typesWith(it).includes("repositoryDispatch"));
     expect(textOf("docs/reference/configuration.md")).toContain(
       `A \`repositoryDispatch\` gets \`${onRequest.join("` and `")}\` only on request.`,
     );

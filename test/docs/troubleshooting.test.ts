@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { NotificationWarning } from "../../src/core/state/core-effect.ts";
 import type { ParkCode } from "../../src/core/delivery/stream/outcome.ts";
-import { problemCodes } from "../../src/core/notification/problem-codes.ts";
+import { problemCodes } from "../../src/core/fields/problem-codes.ts";
 import { clusterProblemCodes } from "../../src/commands/cluster-problem.ts";
 import { settingProblemCodes } from "../../src/settings/setting-problem.ts";
 

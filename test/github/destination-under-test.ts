@@ -7,6 +7,8 @@ import type { DestinationConfig } from "../../src/core/notification/rule.ts";
 import type { Attempt, DestinationIo } from "../../src/destinations/destination.ts";
 import { SlotMemories } from "../../src/engine/slot-memories.ts";
 import { sampleRule } from "../samples/rollout.ts";
+import type { GitHubRepository } from "../../src/hosts/github/github-host.ts";
+import { hostThrough } from "./host-of.ts";
 
 export const acmeShop = { host: "github.com", owner: "acme", name: "shop" } as const;
 export const testInstance = { name: "", cluster: "0b6a6f8e-5f5b-4a3e-9f63-1d1f2c5a7e11", shard: "" } as const;
@@ -20,7 +22,9 @@ export interface DestinationUnderTest {
   readonly github: GitHubUnderTest;
   /** Forgets what the process knew of every slot. */
   restart(): void;
-  io(fields?: Partial<DestinationIo>): DestinationIo;
+  io(
+    fields?: Partial<Omit<DestinationIo, "host">> & { github?: () => Promise<Octokit>; login?: string },
+  ): DestinationIo<GitHubRepository>;
   close(): Promise<void>;
 }
 
@@ -35,9 +39,8 @@ export async function destinationUnderTest({ asApp = false } = {}): Promise<Dest
     restart: () => {
       slots = new SlotMemories();
     },
-    io: (fields = {}) => ({
-      github: async () => octokit,
-      botLogin: async () => (asApp ? github.world.installations.app.bot.login : botLogin),
+    io: ({ github: connect = async () => octokit, login, ...fields } = {}) => ({
+      host: hostThrough(connect, login ?? (asApp ? github.world.installations.app.bot.login : botLogin)),
       http: unexpected,
       secret: unexpected,
       now: () => github.world.now(),

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { octokitTo } from "../../simulator/simulation/simulated-octokit.ts";
 import type { CommitNode } from "../../src/core/history/relation.ts";
 import { limits } from "../../src/core/limits.ts";
-import { commitRange } from "../../src/github/commit-range.ts";
+import { commitRange } from "../../src/hosts/github/commit-range.ts";
 import { type GitGraph, GitGraphs } from "./git-graph.ts";
 import { type RandomCommit, randomHistories } from "./random-history.ts";
 

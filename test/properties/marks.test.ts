@@ -11,14 +11,16 @@ import { limits } from "../../src/core/limits.ts";
 import { sentDocument } from "../../src/core/message/event-document.ts";
 import type { Fate, Message } from "../../src/core/message/message.ts";
 import { sampleMessage } from "../../src/core/message/sample-message.ts";
-import { gitHubTypes } from "../../src/core/notification/github/git-hub-types.ts";
-import { checkRun } from "../../src/destinations/check-run.ts";
-import { deployment } from "../../src/destinations/deployment.ts";
+import { hostKinds } from "../../src/core/destination/kinds.ts";
+import { checkRun } from "../../src/hosts/github/check-run.ts";
+import { deployment } from "../../src/hosts/github/deployment.ts";
 import type { Attempt, Destination, DestinationIo } from "../../src/destinations/destination.ts";
-import { repositoryDispatch } from "../../src/destinations/repository-dispatch.ts";
+import { repositoryDispatch } from "../../src/hosts/github/repository-dispatch.ts";
 import { SlotMemories } from "../../src/engine/slot-memories.ts";
 import { VirtualClock } from "../../src/clock/virtual-clock.ts";
 import { attemptOf, neverAborted } from "../github/destination-under-test.ts";
+import { hostThrough } from "../github/host-of.ts";
+import type { GitHubRepository } from "../../src/hosts/github/github-host.ts";
 
 /** A stream's messages: the commit's index in a linear history, the outcome, and which request loses its answer. */
 const walks = fc.array(
@@ -105,7 +107,7 @@ interface Way {
   readonly ledger?: Ledger;
 }
 
-function ioOf(gitHub: SimulatedGitHub, { slots, lost, nowMs = 0, ledger = new Ledger() }: Way): DestinationIo {
+function ioOf(gitHub: SimulatedGitHub, { slots, lost, nowMs = 0, ledger = new Ledger() }: Way): DestinationIo<GitHubRepository> {
   const life = new Life(new VirtualClock(0), () => {}, 1);
   const never = { save: 0, list: 0, ask: 0, read: 0, write: 0, hook: 0, lease: 0 };
   const faults = new FaultPlan(new Dice(1), never);
@@ -119,8 +121,7 @@ function ioOf(gitHub: SimulatedGitHub, { slots, lost, nowMs = 0, ledger = new Le
   };
   const unexpected = () => Promise.reject(new Error("a GitHub destination needs no such thing"));
   return {
-    github: async () => octokitTo(ask),
-    botLogin: async () => botLogin,
+    host: hostThrough(async () => octokitTo(ask), botLogin),
     http: unexpected,
     secret: unexpected,
     now: () => nowMs,
@@ -186,7 +187,7 @@ describe("what GitHub shows at the end of a random walk over commits, some answe
     const property = fc.asyncProperty(walks, async (walk) => {
       const gitHub = await deliver(walk, {
         destination: checkRun as Destination<never>,
-        config: gitHubTypes.checkRun.config({}),
+        config: hostKinds.checkRun.config({}),
       });
       const shown = gitHub.latestStatuses().map(({ sha, state }) => `${sha} ${state}`);
       expect(shown.toSorted()).toEqual(expectedRuns(walk));
@@ -195,7 +196,7 @@ describe("what GitHub shows at the end of a random walk over commits, some answe
   });
 
   test("one deployment for each rollout, and the last one is what runs", { timeout: 60_000 }, async () => {
-    const config = gitHubTypes.deployment.config({});
+    const config = hostKinds.deployment.config({});
     const property = fc.asyncProperty(walks, async (walk) => {
       const gitHub = await deliver(walk, { destination: deployment as Destination<never>, config });
       const shown = gitHub.latestStatuses().map(({ sha, state }) => `${sha} ${state}`);

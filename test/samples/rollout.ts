@@ -1,5 +1,5 @@
 import type { GitRepoRecord } from "../../src/core/fleet/record.ts";
-import { gitHubTypes } from "../../src/core/notification/github/git-hub-types.ts";
+import { hostKinds } from "../../src/core/destination/kinds.ts";
 import type { DestinationConfig, EventType, Rule } from "../../src/core/notification/rule.ts";
 import { undivided } from "../../src/core/notification/target-set.ts";
 import type { ClusterCounts, Rollout, RolloutPhase } from "../../src/core/rollout/rollout.ts";
@@ -74,6 +74,7 @@ const defaults: Record<DestinationConfig["type"], readonly EventType[]> = {
   commitStatus: ["GitRepoDeploying", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack"],
   checkRun: ["GitRepoDeploying", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack"],
   deployment: ["GitRepoDeploying", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack"],
+  environment: ["GitRepoDeploying", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack"],
   repositoryDispatch: ["GitRepoReady", "GitRepoFailed", "GitRepoRolledBack"],
   pullRequestComment: ["GitRepoReady", "GitRepoFailed", "GitRepoRolledBack"],
   webhook: ["GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded"],
@@ -81,8 +82,9 @@ const defaults: Record<DestinationConfig["type"], readonly EventType[]> = {
 
 const configs: { [Type in DestinationConfig["type"]]: Extract<DestinationConfig, { type: Type }> } = {
   commitStatus: sampleCommitStatus,
-  checkRun: gitHubTypes.checkRun.config({}),
-  deployment: gitHubTypes.deployment.config({}),
+  checkRun: hostKinds.checkRun.config({}),
+  deployment: hostKinds.deployment.config({}),
+  environment: hostKinds.environment.config({}),
   repositoryDispatch: { type: "repositoryDispatch", eventType: "fleet" },
   pullRequestComment: { type: "pullRequestComment", body: "" },
   webhook: sampleWebhook,

@@ -1,4 +1,4 @@
-import type { WebhookConfig } from "../../src/core/notification/webhook-config.ts";
+import type { WebhookConfig } from "../../src/core/destination/kinds/webhook-config.ts";
 
 /** A webhook with a URL and the default settings. */
 export const sampleWebhook: WebhookConfig = {

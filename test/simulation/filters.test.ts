@@ -7,7 +7,7 @@ import { illnessStory } from "../../simulator/simulation/illness-story.ts";
 import { play } from "../../simulator/simulation/play.ts";
 import { noSeams } from "../../simulator/simulation/seams.ts";
 import type { SimulatedWorld } from "../../simulator/simulation/simulated-world.ts";
-import { gitHubEvents, webhookEvents } from "../../src/core/notification/destination-events.ts";
+import { hostEvents, webhookEvents } from "../../src/core/notification/destination-events.ts";
 import type { WrittenDestination } from "../../src/core/notification/written-destination.ts";
 
 /** Few worlds have a failure that lasts until it is reported and then ends. Only those put a filter to the test. */
@@ -26,7 +26,7 @@ async function playWith(
 }
 
 test.each(seeds)("in world %i, receivers cannot tell a filter by `when` from one by `events`", async (seed) => {
-  const all = ({ github, events }: WrittenDestination) => events ?? (github === undefined ? webhookEvents : gitHubEvents);
+  const all = ({ github, events }: WrittenDestination) => events ?? (github === undefined ? webhookEvents : hostEvents);
   const some = (destination: WrittenDestination) => {
     const dice = new Dice(seed).fork(destination.name);
     const certain = dice.pick(all(destination));

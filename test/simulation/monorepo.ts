@@ -6,11 +6,12 @@ import { SimulatedWorld } from "../../simulator/simulation/simulated-world.ts";
 import type { BundleContent } from "../../simulator/world/fleet-content.ts";
 import type { Clock } from "../../src/clock/clock.ts";
 import type { CoreState } from "../../src/core/state/core-state.ts";
-import type { Fetch } from "../../src/github/clients.ts";
-import { pacedFetch, paceOf } from "../../src/github/paced-fetch.ts";
-import { silent } from "../../src/github/token-clients.ts";
+import type { Fetch } from "../../src/hosts/github/clients.ts";
+import { pacedFetch, paceOf } from "../../src/hosts/github/paced-fetch.ts";
+import { silent } from "../../src/hosts/github/token-clients.ts";
 import { settingOf } from "../scenarios/scenario-setting.ts";
 import { ScriptedFaults } from "../scenarios/scripted-faults.ts";
+import { hostThrough } from "../github/host-of.ts";
 
 export const answerMs = 200;
 
@@ -36,7 +37,7 @@ export class Monorepo {
     const seams: Seams = {
       ...given,
       notification: (object) => ({ ...(object as object), spec }),
-      io: (io, send) => given.io({ ...io, github: async () => octokit }, send),
+      io: (io, send) => given.io({ ...io, host: hostThrough(async () => octokit, "signalman[bot]") }, send),
     };
     const names = Array.from({ length: clusters }, (_, index) => `c${index + 1}`);
     const gitRepos = [{ name: "app0", repository: "apps" }];

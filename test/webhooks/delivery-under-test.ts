@@ -12,6 +12,7 @@ import { VirtualClock } from "../../src/clock/virtual-clock.ts";
 import { createHttpClient } from "../../src/http/client.ts";
 import { createLog } from "../../src/telemetry/log.ts";
 import { createMetrics } from "../../src/telemetry/metrics.ts";
+import { hostThrough } from "../github/host-of.ts";
 
 const startMs = 1_000_000;
 const nowhere = async () => ({ kind: "noRepository", reason: "" }) as const;
@@ -64,8 +65,7 @@ export class DeliveryUnderTest {
       store: this.store,
       host: { relation: nowhere, branchHead: nowhere, pullRequests: nowhere },
       io: () => ({
-        github: unexpected,
-        botLogin: unexpected,
+        host: hostThrough(unexpected),
         secret: unexpected,
         http: (request, signal) => this.#http.request(request, signal),
         inSlot: (slot, work) => slots.inSlot(slot, work),

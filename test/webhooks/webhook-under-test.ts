@@ -7,6 +7,7 @@ import { SecretMissingError } from "../../src/secrets/secret-missing-error.ts";
 import { webhook } from "../../src/destinations/webhook.ts";
 import { sampleRule } from "../samples/rollout.ts";
 import { sampleWebhook } from "../samples/webhook.ts";
+import { hostThrough } from "../github/host-of.ts";
 
 export const now = Date.parse("2026-11-23T12:02:30.700Z");
 export const never = new AbortController().signal;
@@ -44,8 +45,7 @@ export async function send(changes: Partial<WebhookConfig>, ports: Ports = {}, m
   const sent: HttpRequest[] = [];
   const unexpected = () => expect.unreachable("a webhook does not use this");
   const io: DestinationIo = {
-    github: unexpected,
-    botLogin: unexpected,
+    host: hostThrough(unexpected),
     inSlot: unexpected,
     rows: unexpected,
     now: () => ports.atMs ?? now,

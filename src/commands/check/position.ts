@@ -1,6 +1,6 @@
 import { isAlias, isCollection, isMap, isPair, isScalar, type Document, type LineCounter, type Node, type Pair } from "yaml";
 import type { Problem } from "../../core/notification/rule.ts";
-import type { ProblemCode } from "../../core/notification/problem-codes.ts";
+import type { ProblemCode } from "../../core/fields/problem-codes.ts";
 
 /** A place in a file; both count from 1. */
 export interface Position {

@@ -12,7 +12,7 @@ import {
   type YAMLMap,
 } from "yaml";
 import { limits } from "../../core/limits.ts";
-import { printable } from "../../core/notification/found.ts";
+import { printable } from "../../core/fields/found.ts";
 
 /** A YAML error. `offset` counts UTF-16 code units from the start of the file. */
 export interface YamlError {

@@ -13,6 +13,7 @@ import { listEach } from "../../kubernetes/list-each.ts";
 import { resources } from "../../kubernetes/resources.ts";
 import { fleetKinds } from "../../kubernetes/watch-fleet.ts";
 import { MissingGitRepoError } from "../missing-git-repo-error.ts";
+import { isOnHost } from "../../core/destination/kinds.ts";
 
 /** The messages that Notifications send for a GitRepo, and why. */
 export interface ExplainedRules {
@@ -67,7 +68,7 @@ function resolved(
   );
   const { rules, problems } = resolution.rulesOf(gitRepo);
   const isSelecting = (it: Notification) => compileMatcher(it)(gitRepo);
-  const needsGrant = grants.length === 0 && !repositoryPolicy([])(gitRepo) && rules.some((it) => it.config.type !== "webhook");
+  const needsGrant = grants.length === 0 && !repositoryPolicy([])(gitRepo) && rules.some((it) => isOnHost(it.config));
   return {
     gitRepo,
     rules: rules.map((rule) => {

@@ -3,7 +3,7 @@ import { knownPolicy } from "../../core/notification/repository-policy.ts";
 import { resolveRules } from "../../core/notification/resolve.ts";
 import type { Rollout, RolloutPhase } from "../../core/rollout/rollout.ts";
 import { systemClock } from "../../clock/system-clock.ts";
-import { GitHubRepositoryHost } from "../../github/repository-host.ts";
+import { HistoryReader } from "../../hosts/history-reader.ts";
 import { clusterUid } from "../../kubernetes/cluster-uid.ts";
 import { Installation } from "../../kubernetes/installation.ts";
 import type { Settings } from "../../settings/settings.ts";
@@ -36,8 +36,7 @@ export async function liveTrials(
   signal: AbortSignal,
 ): Promise<Trials> {
   const client = await connections.kubernetes();
-  const accounts = await connections.accounts(signal);
-  const host = new GitHubRepositoryHost({ clientsOf: (account, abort) => accounts.of(account, abort), clock: systemClock });
+  const host = new HistoryReader({ hostOf: await connections.hosts(signal), clock: systemClock });
   const cluster = await LiveCluster.look(client, { checkinIntervalMs: settings.agentCheckinIntervalMs, signal });
   const now = systemClock.now();
   const live = cluster.gitRepo({ namespace, name }, now);

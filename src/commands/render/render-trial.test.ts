@@ -7,12 +7,12 @@ import { rowOf } from "../../core/delivery/sending/comment-rows.ts";
 import type { PullRequest } from "../../core/history/relation.ts";
 import { sampleMessage } from "../../core/message/sample-message.ts";
 import { eventTypes } from "../../core/notification/rule.ts";
-import { applyTo } from "../../destinations/index.ts";
+import { applyTo } from "../../hosts/index.ts";
 import { SlotMemories } from "../../engine/slot-memories.ts";
 import { systemClock } from "../../clock/system-clock.ts";
-import { shownHeaders } from "../../github/assumed-github.ts";
-import { startGitHub } from "../../github/start-github.ts";
-import { observedFetch } from "../../github/observed-fetch.ts";
+import { shownHeaders } from "../../hosts/github/assumed-github.ts";
+import { startGitHub } from "../../hosts/github/start-github.ts";
+import { observedFetch } from "../../hosts/shared/observed-fetch.ts";
 import { createHttpClient, type HttpClient } from "../../http/client.ts";
 import { createLog } from "../../telemetry/log.ts";
 import { createMetrics } from "../../telemetry/metrics.ts";
@@ -23,6 +23,7 @@ import { destinationIo } from "../destination-io.ts";
 import { renderTrial } from "./render-trial.ts";
 import { sampleTrials } from "./sample-trials.ts";
 import { attemptOf, silenceOf, type Trial } from "./trial.ts";
+import { onlyGitHub } from "../../../test/github/host-of.ts";
 
 const instance = { name: "blue", cluster: "0b6a6f8e-5f5b-4a3e-9f63-1d1f2c5a7e11", shard: "" };
 const signal = new AbortController().signal;
@@ -106,7 +107,7 @@ async function sent(trial: Trial): Promise<ShownRequest[]> {
     }),
   });
   const ioOf = destinationIo({
-    clients: async () => clients,
+    hostOf: onlyGitHub(async () => clients),
     http,
     secrets: async () => ({ read: async ({ key }) => secrets[key] ?? "" }),
     slots: new SlotMemories(),

@@ -1,12 +1,12 @@
 import { rowOf } from "../../core/delivery/sending/comment-rows.ts";
 import type { Outcome } from "../../core/delivery/stream/outcome.ts";
 import type { Instance } from "../../destinations/destination.ts";
-import { applyTo } from "../../destinations/index.ts";
+import { applyTo } from "../../hosts/index.ts";
 import { SlotMemories } from "../../engine/slot-memories.ts";
-import { AssumedGitHub } from "../../github/assumed-github.ts";
 import { assumedIo, type ShownRequest } from "../assumed-io.ts";
 import type { GitHubSettings } from "../assumed-site.ts";
 import { attemptOf, silenceOf, type Trial } from "./trial.ts";
+import { AssumedHosts } from "../../hosts/assumed-hosts.ts";
 
 /** The requests that a rule would send. `silence` is the reason if it sends nothing, otherwise "". */
 export interface RenderedTrial {
@@ -35,7 +35,7 @@ export async function renderTrial(trial: Trial, { instance, settings, signal }: 
   const requests: ShownRequest[] = [];
   const io = assumedIo({
     slots: new SlotMemories(),
-    github: new AssumedGitHub(),
+    hosts: new AssumedHosts(),
     settings,
     account: trial.rule.account,
     onRequest: (request) => requests.push(request),

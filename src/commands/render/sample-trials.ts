@@ -6,7 +6,7 @@ import { resolveRules } from "../../core/notification/resolve.ts";
 import type { EventType } from "../../core/notification/rule.ts";
 import { isGrouping } from "../../core/group/repository-group.ts";
 import { asGroup } from "./as-group.ts";
-import { type GitHubSettings, onItsGitHub } from "../assumed-site.ts";
+import { type GitHubSettings, onItsHost } from "../assumed-site.ts";
 import { streamKeyOf, type Trials } from "./trial.ts";
 import { withNamespace } from "./with-namespace.ts";
 
@@ -26,7 +26,7 @@ export function sampleTrials(
   const resolved = (namespaces.size === 0 ? [defaultNamespace] : [...namespaces]).map((namespace) => {
     const { rules, problems } = resolution.rulesOf(sampleGitRepo(namespace));
     const trials = rules.map((rule) => {
-      const sample = onItsGitHub(messageOf({ event, namespace, target: rule.target }), { settings, account: rule.account });
+      const sample = onItsHost(messageOf({ event, namespace, target: rule.target }), { settings, account: rule.account });
       const message = isGrouping(rule) ? asGroup(sample) : sample;
       return { rule, message, stream: streamKeyOf(rule, message), unfit: "" };
     });

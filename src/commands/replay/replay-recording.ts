@@ -10,14 +10,14 @@ import { Actor } from "../../engine/actor.ts";
 import { Engine } from "../../engine/engine.ts";
 import { SlotMemories } from "../../engine/slot-memories.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
-import { AssumedGitHub, type AssumedWrite } from "../../github/assumed-github.ts";
-import { assumedIo } from "../assumed-io.ts";
+import { assumedIo, type ShownRequest } from "../assumed-io.ts";
 import { assumedSite, type GitHubSettings } from "../assumed-site.ts";
 import { polledHead } from "./polled-head.ts";
 import { MemoryDeliveryStore } from "./memory-delivery-store.ts";
 import { RecordedHost } from "./recorded-host.ts";
 import type { RecordedChange, RecordedCommit, Recording } from "./recording.ts";
 import { withheldBy } from "./withheld.ts";
+import { AssumedHosts } from "../../hosts/assumed-hosts.ts";
 
 /** One request that would have been sent. */
 export interface ReplayedRequest {
@@ -29,7 +29,7 @@ export interface ReplayedRequest {
   readonly event: string;
   readonly commit: string;
   readonly relation: string;
-  readonly request: AssumedWrite;
+  readonly request: Omit<ShownRequest, "body"> & { readonly body: unknown };
 }
 
 /** The initial objects of a recording arrive within this time, over several watches. Until then the state is incomplete. */
@@ -60,13 +60,13 @@ export async function replayRecording(
   const clock = new VirtualClock(recording.startedMs);
   const abort = new AbortController();
   const slots = new SlotMemories();
-  const github = new AssumedGitHub();
+  const hosts = new AssumedHosts();
   const defects: string[] = [];
   const actor = new Actor({
     clock,
     store: new MemoryDeliveryStore(),
     host: new RecordedHost(commits, gitHubConfirms ? (branch) => polledHead(recording, branch, clock.now()) : undefined),
-    io: (send) => replayIo({ send, slots, github, settings, clock, startedMs: recording.startedMs, onRequest }),
+    io: (send) => replayIo({ send, slots, hosts, settings, clock, startedMs: recording.startedMs, onRequest }),
     slots,
     instance,
     note: (effect) => {
@@ -129,7 +129,7 @@ function fleetChanges(change: RecordedChange): FleetChange[] {
 interface ReplayIoOptions {
   readonly send: Send;
   readonly slots: SlotMemories;
-  readonly github: AssumedGitHub;
+  readonly hosts: AssumedHosts;
   readonly settings: GitHubSettings;
   readonly clock: VirtualClock;
   readonly startedMs: number;
@@ -139,7 +139,7 @@ interface ReplayIoOptions {
 function replayIo({
   send,
   slots,
-  github,
+  hosts,
   settings,
   clock,
   startedMs,
@@ -150,7 +150,7 @@ function replayIo({
     settings,
     account: rule.account,
     slots,
-    github,
+    hosts,
     onRequest: ({ body, ...request }) =>
       onRequest({
         ms: clock.now() - startedMs,

@@ -4,8 +4,8 @@ import type { Instance } from "../../destinations/destination.ts";
 import type { Clock } from "../../clock/clock.ts";
 import { steadyClock } from "../../clock/steady-clock.ts";
 import { systemClock } from "../../clock/system-clock.ts";
-import { onConnection } from "../../github/on-connection.ts";
-import { startGitHub, type StartGitHubOptions } from "../../github/start-github.ts";
+import { onConnection } from "../../hosts/shared/on-connection.ts";
+import { startGitHub, type StartGitHubOptions } from "../../hosts/github/start-github.ts";
 import { startServer } from "../../http/server.ts";
 import { KubernetesClient } from "../../kubernetes/client.ts";
 import { credentialsSource, loadCredentials } from "../../kubernetes/credentials.ts";
@@ -69,7 +69,7 @@ export async function startSignalman(settings: Settings, log: Log): Promise<Sign
     if (cluster === null || isStopping) return;
     const identity = identityOf(settings);
     const instance: Instance = { name: settings.name, cluster, shard: settings.shardId };
-    const options = { clock, log, metrics, health, kubernetes, github, http, instance, identity, settings };
+    const options = { clock, log, metrics, health, kubernetes, github, http, instance, identity, settings, onDeparture };
     const elected = new Lease({
       client: kubernetes,
       clock: steadyClock,

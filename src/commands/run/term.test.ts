@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { until, useSimulatedCluster, writeBundle } from "../../../test/kubernetes/simulated-cluster.ts";
-import { noClients } from "../../github/no-clients.ts";
+import { noClients } from "../../hosts/github/no-clients.ts";
 import { createHttpClient } from "../../http/client.ts";
 import { Health } from "../../telemetry/health.ts";
 import { createLog } from "../../telemetry/log.ts";

@@ -5,16 +5,16 @@ import { limits } from "../../core/limits.ts";
 import { repositoryPolicy } from "../../core/notification/repository-policy.ts";
 import type { Repository } from "../../core/history/relation.ts";
 import type { DestinationIo, Instance } from "../../destinations/destination.ts";
-import { rerunChecks } from "../../destinations/rerun-checks.ts";
+import { rerunChecks } from "../../hosts/github/rerun-checks.ts";
 import { Actor } from "../../engine/actor.ts";
 import { Engine } from "../../engine/engine.ts";
 import { createNotes } from "../../engine/notes.ts";
 import { SlotMemories } from "../../engine/slot-memories.ts";
 import type { SecretReference } from "../../core/notification/rule.ts";
 import type { Clock } from "../../clock/clock.ts";
-import { AccountClients } from "../../github/account-clients.ts";
-import { GitHubRepositoryHost } from "../../github/repository-host.ts";
-import type { GitHub } from "../../github/start-github.ts";
+import { AccountClients } from "../../hosts/github/account-clients.ts";
+import { HistoryReader } from "../../hosts/history-reader.ts";
+import type { GitHub } from "../../hosts/github/start-github.ts";
 import type { HttpClient } from "../../http/client.ts";
 import type { KubernetesClient } from "../../kubernetes/client.ts";
 import { KubernetesDeliveryStore } from "../../kubernetes/delivery-store.ts";
@@ -32,6 +32,8 @@ import type { Metrics } from "../../telemetry/metrics.ts";
 import { watchMetrics } from "../../kubernetes/watch-metrics.ts";
 import { destinationIo } from "../destination-io.ts";
 import { Reporter } from "./reporter.ts";
+import { gitHubHost } from "../../hosts/github/github-host.ts";
+import { connectHosts } from "../../hosts/connect-hosts.ts";
 
 export interface TermOptions {
   readonly clock: Clock;
@@ -40,6 +42,8 @@ export interface TermOptions {
   readonly health: Health;
   readonly kubernetes: KubernetesClient;
   readonly github: Pick<GitHub, "clients" | "isOwnHost" | "connect">;
+  /** Called just before a request leaves. It ends the term if the Lease has expired. */
+  readonly onDeparture?: () => void;
   readonly http: HttpClient;
   readonly instance: Instance;
   readonly settings: Pick<Settings, "repositoryPolicy" | "agentCheckinIntervalMs">;
@@ -87,7 +91,8 @@ export class Term {
 
   /** Handles a click on "Re-run" of a check. Rejects if the checks were not written. */
   async rerunChecks(repository: Repository, sha: string): Promise<void> {
-    const io = { ...this.#ownIo, now: () => this.#options.clock.now(), rows: () => null };
+    const host = gitHubHost(async () => this.#options.github.clients);
+    const io = { ...this.#ownIo, host, now: () => this.#options.clock.now(), rows: () => null };
     await rerunChecks({ repository, sha }, io, this.#held);
   }
 
@@ -163,13 +168,22 @@ export class Term {
     const secret = (reference: SecretReference) => secrets.read(reference);
     const accounts = new AccountClients({ own: github.clients, connect: github.connect, secret });
     const clients: AccountClients["of"] = (account, signal) => accounts.of(account, signal);
+    const hostOf = connectHosts({
+      gitHubClients: clients,
+      fetchTrusting: (ca) => (input, init) => {
+        this.#options.onDeparture?.();
+        return http.fetchTrusting(ca)(input, init);
+      },
+      secret,
+      now: () => clock.now(),
+    });
     const slots = new SlotMemories();
-    const ioOf = destinationIo({ clients, http, secrets: async () => secrets, slots });
+    const ioOf = destinationIo({ hostOf, http, secrets: async () => secrets, slots });
     this.#ownIo = ioOf(null);
     return new Actor({
       clock,
       store: this.#store,
-      host: new GitHubRepositoryHost({ clientsOf: clients, clock, log }),
+      host: new HistoryReader({ hostOf, clock, log }),
       io: ({ rule }) => ioOf(rule.account),
       slots,
       // The id is read for each message, because it is known only once the Deliveries are.

@@ -2,6 +2,7 @@ import { randomBytes } from "node:crypto";
 import type { Rule } from "../../core/notification/rule.ts";
 import { trialInstance } from "../../settings/trial-instance.ts";
 import type { Trial } from "../render/trial.ts";
+import { hostKinds } from "../../core/destination/kinds.ts";
 
 /**
  * Makes a trial safe to send while `run` is running. It gets its own stream and environment, `sequence` 0 and a new id, so that
@@ -17,9 +18,9 @@ export function apart({ rule, message, stream, unfit }: Trial, now: number): Tri
   };
 }
 
-/** A deployment without an environment of its own is named like a status, so the instance is in its name already. */
+/** The instance is already in the name of a `place`, and of a default environment. */
 function inOwnEnvironment(rule: Rule): Rule {
   const { config } = rule;
-  if (config.type !== "deployment" || config.environment === "") return rule;
+  if (!("environment" in config) || hostKinds[config.type].place !== null || config.environment === "") return rule;
   return { ...rule, config: { ...config, environment: `${trialInstance}/${config.environment}` } };
 }

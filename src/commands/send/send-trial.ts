@@ -1,9 +1,9 @@
 import { rowOf } from "../../core/delivery/sending/comment-rows.ts";
 import type { Outcome } from "../../core/delivery/stream/outcome.ts";
 import type { DestinationIo, Instance } from "../../destinations/destination.ts";
-import { applyTo } from "../../destinations/index.ts";
+import { applyTo } from "../../hosts/index.ts";
 import { SlotMemories } from "../../engine/slot-memories.ts";
-import { shownHeaders } from "../../github/assumed-github.ts";
+import { shownHeaders } from "../../hosts/github/assumed-github.ts";
 import type { ShownRequest } from "../assumed-io.ts";
 import type { GitHubSettings } from "../assumed-site.ts";
 import type { Connections } from "../connections.ts";
@@ -59,18 +59,18 @@ export async function sendTrial(trial: Trial, { instance, settings, connections,
       throw error;
     }
   };
-  connections.onGitHubWrite = ({ method, url, headers, body, status }) => {
+  connections.onHostWrite = ({ method, url, headers, body, status }) => {
     requests.push({ request: { method, url, headers: shownHeaders(headers), body }, status });
   };
   const outcome = await applyTo(attemptOf(trial, instance), { ...io, http }, signal);
   const isSilent = outcome.kind === "delivered" && requests.length === 0;
-  return { requests, outcome, silence: isSilent ? "GitHub is already up to date" : "" };
+  return { requests, outcome, silence: isSilent ? `${io.host.title} is already up to date` : "" };
 }
 
 /** Connects to GitHub, and to the cluster for Secrets, only if the destination needs them. */
 async function wireIo({ connections, signal }: Pick<SendOptions, "connections" | "signal">) {
   return destinationIo({
-    clients: async (account, abort) => (await connections.accounts(signal)).of(account, abort),
+    hostOf: await connections.hosts(signal),
     http: await connections.http(),
     secrets: () => connections.secrets(signal),
     slots: new SlotMemories(),

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { parse } from "yaml";
-import { hooksPath } from "../../github/start-github.ts";
+import { hooksPath } from "../../hosts/github/start-github.ts";
 import type { appExtras } from "../../settings/verb-settings.ts";
 
 const appFile = z.object({
@@ -17,7 +17,7 @@ export type AppExtra = (typeof appExtras)[number];
 
 /**
  * The webhook's address without a public URL. GitHub lists deliveries only for a webhook that is on, and Signalman reads that list
- * (github/missed-hooks.ts). Nobody can own a name below .invalid (RFC 2606), so nobody else gets the payloads.
+ * (hosts/github/missed-hooks.ts). Nobody can own a name below .invalid (RFC 2606), so nobody else gets the payloads.
  */
 const nowhere = "https://signalman.invalid";
 

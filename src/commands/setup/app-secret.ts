@@ -1,5 +1,5 @@
 import { limits } from "../../core/limits.ts";
-import type { RegisteredApp } from "../../github/convert-manifest.ts";
+import type { RegisteredApp } from "../../hosts/github/convert-manifest.ts";
 import type { KubernetesClient } from "../../kubernetes/client.ts";
 import { KubernetesError } from "../../kubernetes/kubernetes-error.ts";
 import { resourcePath } from "../../kubernetes/resource-path.ts";

@@ -23,7 +23,7 @@ export interface Followed {
   readonly reason: string;
 }
 
-/** Polls a commit's status until it is success, failure or error, GitHub refuses permanently, or the timeout passes. */
+/** Polls a commit's status until it is success, failure or error, the host refuses permanently, or the timeout passes. */
 export async function followStatus(following: Following, signal: AbortSignal): Promise<Followed> {
   const { place, clock, timeoutMs, look } = following;
   const printStatus = onChange(following.onStatus);
@@ -41,7 +41,7 @@ export async function followStatus(following: Following, signal: AbortSignal): P
       printStatus(text);
       if (found.state !== "pending") return { kind: found.state === "success" ? "deployed" : "failed", reason: "" };
     } else if (!signal.aborted) printRemark(text);
-    // The last poll is at the deadline, unless GitHub's rate limit lasts longer.
+    // The last poll is at the deadline, unless the host's rate limit lasts longer.
     const nextMs = Math.max(Math.min(now + limits.waitLookMs, endMs), found.kind === "later" ? found.untilMs : 0);
     if (now >= endMs || nextMs > endMs) {
       return { kind: "timeUp", reason: `not deployed within ${formatDuration(timeoutMs)}. ${timeoutHint(found, text)}` };
@@ -71,7 +71,7 @@ function textOf(found: Look, { context, commit, owner, repository }: StatusPlace
       return `${shortSha(commit)} has no status "${context}" yet.${hint}${obstacle}`;
     }
     case "commitUnknown":
-      return `GitHub cannot find commit ${commit} in ${owner}/${repository}. Was it pushed there?`;
+      return `${found.host} cannot find commit ${commit} in ${owner}/${repository}. Was it pushed there?`;
     case "later":
       return `the request failed, retrying: ${found.reason}`;
     case "refused":

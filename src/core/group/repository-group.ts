@@ -54,5 +54,5 @@ export function isOfGroup({ gitRepoName }: { readonly gitRepoName: string }): bo
 
 /** True for a rule that reports on all GitRepos of a repository together. */
 export function isGrouping({ config }: Rule): boolean {
-  return config.type === "commitStatus" && config.group === "repository";
+  return "group" in config && config.group === "repository";
 }

@@ -51,7 +51,7 @@ describe("History", () => {
   test("a repository that is not on GitHub is unknown for ever at once, until an installation comes", () => {
     const history = answered({ kind: "noRepository", reason: "not installed" });
     expect(history.relation(pair, 1)).toBe("unknownEver");
-    history.retryHopeless(2);
+    history.retryFailed(2);
     expect(history.takeDue(2)).toHaveLength(1);
   });
 

@@ -131,9 +131,9 @@ export class History {
     this.#commitsOf(repository).add(commits);
   }
 
-  /** Makes the hopeless questions due now, because an installation was added or a repository became reachable. */
-  retryHopeless(now: number): void {
-    this.#open.retryHopeless(now);
+  /** Makes the failed and the hopeless questions due now, because an installation or an account has changed. */
+  retryFailed(now: number): void {
+    this.#open.retryFailed(now);
   }
 
   /** Returns the due questions, oldest first, as many as each owner has room for. Each is in flight until `answer`. */

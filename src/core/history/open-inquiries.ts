@@ -85,8 +85,8 @@ export class OpenInquiries {
     this.#paused.delete(open);
   }
 
-  retryHopeless(now: number): void {
-    for (const open of this.#paused) if (open.hopeless) open.notBeforeMs = now;
+  retryFailed(now: number): void {
+    for (const open of this.#paused) if (open.hopeless || open.failures > 0) open.notBeforeMs = now;
     this.#resume(now);
   }
 

@@ -4,8 +4,8 @@ import type { Repository } from "./relation.ts";
 /** `user@host:path`: git's scp-like form; a colon followed by `//` is a URL instead. */
 const scpLike = /^(?:[^@/\s]+@)?([A-Za-z0-9.-]+):(?!\/\/)(.+)$/;
 const schemes = new Set(["http:", "https:", "ssh:", "git:", "git+ssh:", "git+https:"]);
-/** The characters allowed in a GitHub owner or repository name. No others may go into a URL. */
-const pathPart = /^[A-Za-z0-9_.-]{1,100}$/;
+/** One part of a path. Bitbucket writes a user as `~name`, and names on Azure DevOps can have spaces, written as %20. */
+const pathPart = /^~?(?:[A-Za-z0-9_.-]|%20){1,100}$/;
 
 /**
  * The repository that a GitRepo's `spec.repo` names: https, ssh and scp-like forms, with and without `.git`, port and user.
@@ -28,7 +28,7 @@ const known = new Map<string, Repository | null>();
 
 function parse(repo: string): Repository | null {
   const location = locate(repo.trim());
-  if (location === null) return null;
+  if (location === null || repo.trim().includes(" ")) return null;
   const parts = location.path.split("/").filter((part) => part !== "");
   const name = (parts.pop() ?? "").replace(/\.git$/, "");
   if (
@@ -38,7 +38,7 @@ function parse(repo: string): Repository | null {
   ) {
     return null;
   }
-  return { host: canonicalHost(location.host), owner: parts.join("/"), name };
+  return { host: canonicalHost(location.host), owner: decodeURIComponent(parts.join("/")), name: decodeURIComponent(name) };
 }
 
 function locate(repo: string): { host: string; path: string } | null {

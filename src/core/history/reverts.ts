@@ -33,6 +33,7 @@ export function revertedShas(message: string): readonly string[] {
 export function revertedIn(
   range: readonly DescribedCommit[],
   earlier: readonly DescribedCommit[] = [],
+  pullRequestSign = "#",
 ): { readonly reverts: readonly Revert[]; readonly restored: readonly PullRequest[] } {
   const commits = [...earlier, ...range];
   const parts = Map.groupBy(commits, mergeOf);
@@ -55,7 +56,7 @@ export function revertedIn(
   const reverts = whole.flatMap((it): readonly Revert[] => {
     const by = undoerOf(it);
     if (by === undefined || mergeOf(by) === it.sha) return [];
-    const byName = by.pullRequest ? `#${by.pullRequest.number}` : by.sha.slice(0, 7);
+    const byName = by.pullRequest ? `${pullRequestSign}${by.pullRequest.number}` : by.sha.slice(0, 7);
     return [{ commit: it.sha, by: mergeOf(by), byName, ...(it.pullRequest && { pullRequest: it.pullRequest }) }];
   });
   const back = whole.filter((it) => earlier.includes(it) && spared.has(it) && !undoneBy.has(it));

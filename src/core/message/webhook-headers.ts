@@ -1,5 +1,5 @@
 import { limits } from "../limits.ts";
-import type { WebhookConfig } from "../notification/webhook-config.ts";
+import type { WebhookConfig } from "../destination/kinds/webhook-config.ts";
 import { cut } from "../template/cut.ts";
 import { isTemplate } from "../template/is-template.ts";
 import { templateContext } from "./event-document.ts";

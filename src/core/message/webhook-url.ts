@@ -1,4 +1,4 @@
-import type { WebhookConfig } from "../notification/webhook-config.ts";
+import type { WebhookConfig } from "../destination/kinds/webhook-config.ts";
 import { templateContext } from "./event-document.ts";
 import type { Message } from "./message.ts";
 import { renderUrl } from "./render-url.ts";

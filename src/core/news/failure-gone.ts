@@ -5,6 +5,7 @@ import { type DeliveryState, markUnsaved } from "../delivery/stream/state.ts";
 import type { StreamState } from "../delivery/stream/stream.ts";
 import { asksFor, mayAskFor } from "../message/asks-for.ts";
 import type { Rule } from "../notification/rule.ts";
+import { isOnHost } from "../destination/kinds.ts";
 
 /**
  * Ends the failure of a GitRepo or target that is gone, so that no alert stays open. The message goes into the failure's own
@@ -15,7 +16,7 @@ export function reportFailureGone(
   { stream, rule, isDeleted = false }: { stream: StreamState; rule: Rule | null; isDeleted?: boolean },
   now: number,
 ): void {
-  if (rule?.config.type !== "webhook" || stream.identity.subject !== "") return;
+  if (rule === null || isOnHost(rule.config) || stream.identity.subject !== "") return;
   const last = stream.queue.at(-1);
   const isOpen = standingOf(stream, rule).hasOpenFailure || last?.rollout.phase === "failed" || last?.event === "GitRepoRemoved";
   // `when` has let the failure through. It is not asked about the GitRepo again, whose labels are gone with it.

@@ -5,7 +5,7 @@ import { aKind, operandComplaint } from "./check-operands.ts";
 import { hasFunction, parseCondition } from "./condition.ts";
 import { type Parsed, partsOf } from "./metered-environment.ts";
 import { isPattern, patternSize } from "./pattern-size.ts";
-import type { ProblemCode } from "./problem-codes.ts";
+import type { ProblemCode } from "../fields/problem-codes.ts";
 
 export interface ConditionProblem {
   readonly code: ProblemCode;

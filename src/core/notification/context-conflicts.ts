@@ -1,10 +1,10 @@
-import { gitHubTypes, placeName } from "./github/git-hub-types.ts";
+import { hostKinds, placeName, isOnHost } from "../destination/kinds.ts";
 import { parseRepository } from "../history/parse-repository.ts";
-import type { CommitPlace } from "./github/git-hub-type.ts";
-import { type IsOwnHost, siteOfApi } from "./git-hub-site.ts";
+import type { CommitPlace } from "../destination/kind.ts";
 import type { SelectedGitRepo } from "./match.ts";
 import type { NotificationProblem } from "./notification.ts";
 import type { NotificationIdentity, Rule, TargetSet } from "./rule.ts";
+import { type IsOwnHost, siteOf } from "../destination/account.ts";
 
 export interface Settled {
   readonly rules: readonly Rule[];
@@ -41,21 +41,20 @@ export function settleContexts(rules: readonly Rule[], gitRepo: SelectedGitRepo,
 
 /** The name of a rule's marks on the commits of a GitRepo; "" if they cannot collide with other marks. */
 export function markNameOf({ config, target }: Rule, gitRepo: CommitPlace["gitRepo"]): string {
-  return config.type === "webhook" ? "" : placeName(config, { gitRepo, target });
+  return placeName(config, { gitRepo, target });
 }
 
 /** Like `markNameOf`, but "" if the rule cannot write now: it is suspended, or its GitHub does not host the repository. */
 export function claimedNameOf(rule: Rule, gitRepo: SelectedGitRepo, isOwnHost: IsOwnHost): string {
   const repository = parseRepository(gitRepo.repo);
   if (rule.suspended || repository === null) return "";
-  const apiUrl = rule.account?.apiUrl ?? "";
-  const isThere = apiUrl === "" ? isOwnHost(repository.host) : siteOfApi(apiUrl).hosts.has(repository.host);
+  const isThere = siteOf(rule.account)?.hosts.has(repository.host) ?? isOwnHost(repository.host);
   return isThere ? markNameOf(rule, gitRepo) : "";
 }
 
 /** `the commit status "fleet/fleet-default/shop"` */
 function nameOfPlace({ config }: Rule, place: string): string {
-  const noun = config.type === "webhook" ? "" : (gitHubTypes[config.type].place?.noun ?? "");
+  const noun = isOnHost(config) ? (hostKinds[config.type].place?.noun ?? "") : "";
   return `the ${noun} "${place}"`;
 }
 

@@ -1,9 +1,10 @@
-import { oneOf } from "./found.ts";
-import type { Complaint } from "./schema-parts.ts";
+import { oneOf } from "../fields/found.ts";
+import type { Complaint } from "../fields/schema-parts.ts";
 import type { WrittenDestination } from "./written-destination.ts";
-import { type EventType, gitHubEvents } from "./event-types.ts";
+import { type EventType, hostEvents } from "../destination/event-types.ts";
+import { chosenHost } from "../destination/written-host.ts";
 
-export { gitHubEvents } from "./event-types.ts";
+export { hostEvents } from "../destination/event-types.ts";
 
 /** Events about one bundle on one cluster, and about one cluster. They have their own streams. */
 export const bundleEvents = ["BundleDeployed", "BundleFailed", "BundleDrifted"] as const satisfies readonly EventType[];
@@ -33,11 +34,12 @@ export const defaultEvents = {
 };
 
 /** The entries of `events` that the destination cannot report. */
-export function foreignEvents({ events = [], github }: WrittenDestination): readonly Complaint[] {
-  if (github === undefined) return [];
-  return events.flatMap((event, index): Complaint[] => {
-    if (gitHubEvents.some((it) => it === event)) return [];
-    const message = `A github destination cannot report ${event}; expected ${oneOf(gitHubEvents)}. Remove it, or use a webhook.`;
+export function foreignEvents(destination: WrittenDestination): readonly Complaint[] {
+  const host = chosenHost(destination);
+  if (host === null) return [];
+  return (destination.events ?? []).flatMap((event, index): Complaint[] => {
+    if (hostEvents.some((it) => it === event)) return [];
+    const message = `A ${host.name} destination cannot report ${event}; expected ${oneOf(hostEvents)}. Remove it, or use a webhook.`;
     return [{ code: "EventNotTheirs", path: ["events", index], message }];
   });
 }

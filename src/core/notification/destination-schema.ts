@@ -1,14 +1,16 @@
 import { z } from "zod";
 import { limits } from "../limits.ts";
 import { conditionComplaint } from "./condition-complaint.ts";
-import { foreignEvents, gitHubEvents, webhookEvents } from "./destination-events.ts";
+import { foreignEvents, hostEvents, webhookEvents } from "./destination-events.ts";
 import { formerEventsNames } from "./former-events.ts";
-import { gitHubSchema } from "./github-schema.ts";
+import { hostSchema, accountCel } from "../destination/host-schema.ts";
 import { incompletenessOf } from "./incomplete.ts";
-import { type CelRule, checked, type Complaint, dnsLabelPattern, setOf, text } from "./schema-parts.ts";
-import { clusterSecretSchema, type SecretSchema, secretSchema } from "./secret-schema.ts";
+import { type CelRule, checked, type Complaint, dnsLabelPattern, setOf, text } from "../fields/schema-parts.ts";
+import { clusterSecretSchema, type SecretSchema, secretSchema } from "../fields/secret-schema.ts";
 import { webhookSchema } from "./webhook-schema.ts";
 import type { WrittenDestination } from "./written-destination.ts";
+import { type HostName, hostNames } from "../destination/hosts.ts";
+import type { WrittenHost } from "../destination/written-host.ts";
 
 const common = {
   name: text({
@@ -20,7 +22,7 @@ const common = {
   events: setOf(z.enum(webhookEvents), { max: webhookEvents.length })
     .optional()
     .describe(
-      "The events to send. Default for GitHub: GitRepoDeploying (except for repositoryDispatch), GitRepoReady, GitRepoFailed, GitRepoRolledBack, and for a comment GitRepoWaiting. " +
+      "The events to send. Default for a git host: GitRepoDeploying (except for repositoryDispatch), GitRepoReady, GitRepoFailed, GitRepoRolledBack, and for a comment GitRepoWaiting. " +
         "Default for a webhook: GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded.",
     ),
   when: text({
@@ -50,20 +52,25 @@ const common = {
 
 /** The fields that choose the type of a destination. */
 function types(secret: SecretSchema) {
-  return { github: gitHubSchema(secret).optional(), webhook: webhookSchema(secret).optional() };
+  const onHosts = Object.fromEntries(hostNames.map((it) => [it, hostSchema(it, secret).optional()]));
+  return { ...(onHosts as Record<HostName, z.ZodOptional<z.ZodType<WrittenHost>>>), webhook: webhookSchema(secret).optional() };
 }
 
-function complainOfTypes({ github, webhook }: WrittenDestination): Complaint[] {
-  if (github === undefined || webhook === undefined) return [];
-  return [{ code: "DestinationType", message: "github and webhook are both set. Make one destination for each." }];
+const typeFields = [...hostNames, "webhook"] as const;
+const typeCountCel = `[${typeFields.map((it) => `has(self.${it})`).join(", ")}].filter(it, it).size()`;
+
+function complainOfTypes(destination: WrittenDestination): Complaint[] {
+  const [one, other] = typeFields.filter((it) => destination[it] !== undefined);
+  if (other === undefined) return [];
+  return [{ code: "DestinationType", message: `${one} and ${other} are both set. Make one destination for each.` }];
 }
 
 /** Every name of `events` (former-events.ts), in CEL's spelling: `__true__` is its name for the field `true`. */
 const eventsNames = ["events", ...formerEventsNames.map((it) => (it === "true" ? "__true__" : it))];
 const eventsCel: readonly CelRule[] = [
   ...eventsNames.map((field) => ({
-    rule: `!has(self.github) || !has(self.${field}) || self.${field}.all(it, it in [${gitHubEvents.map((it) => `'${it}'`).join(", ")}])`,
-    message: `a github destination can report only ${gitHubEvents.join(", ")}`,
+    rule: `${hostNames.map((it) => `!has(self.${it})`).join(" && ")} || !has(self.${field}) || self.${field}.all(it, it in [${hostEvents.map((it) => `'${it}'`).join(", ")}])`,
+    message: `a destination on a git host can report only ${hostEvents.join(", ")}`,
     ...(field !== "__true__" && { fieldPath: `.${field}` }),
   })),
   {
@@ -78,12 +85,12 @@ const overridingSchema = (secret: SecretSchema) =>
     complain: (destination) => [...complainOfTypes(destination), ...foreignEvents(destination)],
     cel: [
       {
-        rule: "!has(self.github) || !has(self.webhook)",
-        message: "github and webhook are both set; make one destination for each",
+        rule: `${typeCountCel} < 2`,
+        message: `only one of ${typeFields.join(", ")} may be set; make one destination for each`,
       },
       {
-        rule: `has(self.github) || has(self.webhook) || ${eventsNames.map((it) => `has(self.${it})`).join(" || ")} || has(self.when) || has(self.unchanged) || has(self.order) || has(self.suspend)`,
-        message: "a destination needs github, webhook, or a field that overrides an inherited destination",
+        rule: `${typeCountCel} > 0 || ${eventsNames.map((it) => `has(self.${it})`).join(" || ")} || has(self.when) || has(self.unchanged) || has(self.order) || has(self.suspend)`,
+        message: `a destination needs ${typeFields.join(", ")}, or a field that overrides an inherited destination`,
       },
       ...eventsCel,
     ],
@@ -99,7 +106,7 @@ export const clusterTargetDestinationSchema = overridingSchema(clusterSecretSche
 export const clusterDestinationSchema = checked(z.strictObject({ ...common, ...types(clusterSecretSchema) }), {
   complain: (destination) => [...complainOfTypes(destination), ...incompletenessOf(destination)],
   cel: [
-    { rule: "has(self.github) != has(self.webhook)", message: "exactly one of github and webhook is needed" },
+    { rule: `${typeCountCel} == 1`, message: `exactly one of ${typeFields.join(", ")} is needed` },
     {
       rule: "!has(self.webhook) || has(self.webhook.url) || has(self.webhook.urlSecretRef)",
       message: "a webhook needs a url or urlSecretRef",
@@ -115,16 +122,7 @@ export const clusterDestinationSchema = checked(z.strictObject({ ...common, ...t
       message: "body and contentType are used only with format template",
       fieldPath: ".webhook",
     },
-    {
-      rule: "!has(self.github) || !has(self.github.tls) || has(self.github.apiUrl) && self.github.apiUrl.startsWith('https://')",
-      message: "tls needs an apiUrl that begins with https://",
-      fieldPath: ".github",
-    },
-    {
-      rule: "!has(self.github) || !has(self.github.apiUrl) || has(self.github.auth)",
-      message: "apiUrl needs auth",
-      fieldPath: ".github",
-    },
+    ...hostNames.flatMap(accountCel),
     ...eventsCel,
   ],
 });

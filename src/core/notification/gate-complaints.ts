@@ -1,9 +1,10 @@
-import type { Complaint } from "./schema-parts.ts";
+import type { Complaint } from "../fields/schema-parts.ts";
 import type { WrittenDestination } from "./written-destination.ts";
+import type { ChosenHost } from "../destination/written-host.ts";
 
 /** Refuses the settings with which a gate could show a success that a commit has not earned, or has lost. */
-export function gateComplaints({ github, events, when, unchanged, order }: WrittenDestination): readonly Complaint[] {
-  const { healthyFor, group, pullRequestHeads } = github?.commitStatus ?? {};
+export function gateComplaints({ events, when, unchanged, order }: WrittenDestination, host: ChosenHost): readonly Complaint[] {
+  const { healthyFor, group, pullRequestHeads } = host.written.commitStatus ?? {};
   if (healthyFor === undefined) return [];
   const filters = "it could not take a success back";
   const refusals: readonly (readonly [isSet: boolean, path: string, setting: string, why: string])[] = [
@@ -11,8 +12,8 @@ export function gateComplaints({ github, events, when, unchanged, order }: Writt
     [when !== undefined, "when", "when", filters],
     [unchanged === "skip", "unchanged", "unchanged: skip", "a commit without the status could never be merged"],
     [order === "every", "order", "order: every", "an outdated success could be sent"],
-    [group === "repository", "github.commitStatus.group", "group: repository", "each GitRepo has a gate of its own"],
-    [pullRequestHeads === true, "github.commitStatus.pullRequestHeads", "pullRequestHeads", "those commits have not run"],
+    [group === "repository", `${host.name}.commitStatus.group`, "group: repository", "each GitRepo has a gate of its own"],
+    [pullRequestHeads === true, `${host.name}.commitStatus.pullRequestHeads`, "pullRequestHeads", "those commits have not run"],
   ];
   return refusals
     .filter(([isSet]) => isSet)

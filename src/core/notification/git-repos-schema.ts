@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { limits } from "../limits.ts";
 import { labelSelectorSchema } from "./label-selector-schema.ts";
-import { setOf, text } from "./schema-parts.ts";
+import { setOf, text } from "../fields/schema-parts.ts";
 
 const pattern = (what: string) =>
   text({

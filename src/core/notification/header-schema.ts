@@ -1,8 +1,8 @@
 import { limits } from "../limits.ts";
-import { printable } from "./found.ts";
-import { type Complaint, mapOf, text } from "./schema-parts.ts";
+import { printable } from "../fields/found.ts";
+import { type Complaint, mapOf, text } from "../fields/schema-parts.ts";
 import { isTemplate } from "../template/is-template.ts";
-import { templateComplaints } from "./template-complaints.ts";
+import { templateComplaints } from "../fields/template-complaints.ts";
 
 /**
  * Headers that a Notification may not set, in lower case, each with its remedy: HTTP's connection and framing headers (RFC 9110

@@ -2,10 +2,11 @@ import { helmOpNameOf } from "../fleet/helm-op.ts";
 import type { Notification } from "./notification.ts";
 import type { Problem, Rule } from "./rule.ts";
 import type { WrittenSpec } from "./written-target.ts";
+import { isOnHost } from "../destination/kinds.ts";
 
 /** Only webhooks report HelmOps, because a chart has no commit on GitHub. */
 export function canReport({ config }: Rule, gitRepo: { readonly name: string }): boolean {
-  return config.type === "webhook" || helmOpNameOf(gitRepo.name) === null;
+  return !isOnHost(config) || helmOpNameOf(gitRepo.name) === null;
 }
 
 /** Reports a problem if a Notification selects HelmOps but has no webhook. */

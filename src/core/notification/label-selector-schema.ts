@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { limits } from "../limits.ts";
-import { checked, mapOf, text } from "./schema-parts.ts";
+import { checked, mapOf, text } from "../fields/schema-parts.ts";
 
 const labelKeyPattern = "^([a-z0-9][-a-z0-9.]{0,252}/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$";
 

@@ -2,12 +2,14 @@ import { defaultEvents } from "./destination-events.ts";
 import { makeWebhookConfig } from "./make-webhook-config.ts";
 import type { WrittenDestination } from "./written-destination.ts";
 import type { WrittenTiming } from "./written-target.ts";
-import { gitHubAccount } from "./git-hub-account.ts";
-import { gitHubConfig, gitHubTypes } from "./github/git-hub-types.ts";
+import { accountOf } from "../destination/account.ts";
+import { hostKinds, isOnHost } from "../destination/kinds.ts";
 import type { Condition } from "./condition.ts";
 import { parseDuration } from "./duration.ts";
 import { timingDefaults } from "./defaults.ts";
 import type { DestinationConfig, NotificationIdentity, Rule, Target, TargetSet, Timing } from "./rule.ts";
+import { traitsOf } from "../destination/traits.ts";
+import { hostConfig } from "../destination/written-host.ts";
 
 /** The merged settings of the levels above a destination. */
 export interface RuleFrame {
@@ -27,7 +29,7 @@ export interface RuleFrame {
 export function makeRule(frame: RuleFrame, destination: WrittenDestination): Rule {
   const { events, order = "latest", suspend = false } = destination;
   const config = configOf(destination, frame.namespace);
-  const byDefault = config.type === "webhook" ? defaultEvents.webhook : gitHubTypes[config.type].onByDefault;
+  const byDefault = isOnHost(config) ? hostKinds[config.type].onByDefault : defaultEvents.webhook;
   return {
     notification: frame.notification,
     generation: frame.generation,
@@ -37,14 +39,13 @@ export function makeRule(frame: RuleFrame, destination: WrittenDestination): Rul
     targets: frame.targets,
     events: new Set(events ?? byDefault),
     when: destination.when === undefined ? null : frame.conditionOf(destination.when),
-    // A deployment on GitHub says that something was deployed.
-    unchanged: destination.unchanged ?? (config.type === "deployment" ? "skip" : "report"),
+    unchanged: destination.unchanged ?? (traitsOf(config.type).skipsUnchanged ? "skip" : "report"),
     order,
     timing: frame.target.timing,
     modified: frame.target.modified,
     suspended: frame.suspend || suspend,
     config,
-    account: gitHubAccount(destination.github ?? {}, frame.namespace),
+    account: accountOf(destination, frame.namespace),
   };
 }
 
@@ -63,7 +64,7 @@ export function mergeTiming(...levels: readonly (WrittenTiming | undefined)[]): 
   };
 }
 
-function configOf({ github, webhook }: WrittenDestination, namespace: string): DestinationConfig {
+function configOf({ webhook, ...onHosts }: WrittenDestination, namespace: string): DestinationConfig {
   if (webhook !== undefined) return makeWebhookConfig(webhook, namespace);
-  return gitHubConfig(github ?? {});
+  return hostConfig(onHosts);
 }

@@ -1,7 +1,7 @@
 import { webhookTimeoutDefaultMs } from "./defaults.ts";
 import { parseDuration } from "./duration.ts";
-import { secretOf } from "./secret-of.ts";
-import type { WebhookAuth, WebhookConfig, WebhookSigning, WebhookTls } from "./webhook-config.ts";
+import { secretOf } from "../fields/secret-of.ts";
+import type { WebhookAuth, WebhookConfig, WebhookSigning, WebhookTls } from "../destination/kinds/webhook-config.ts";
 import type { WrittenAuth, WrittenSigning, WrittenTls, WrittenWebhook } from "./written-webhook.ts";
 
 /** Fills in every default of a webhook. `namespace` is the default for its Secrets. */

@@ -1,5 +1,6 @@
-import type { Complaint } from "./schema-parts.ts";
+import type { Complaint } from "../fields/schema-parts.ts";
 import type { WrittenDestination } from "./written-destination.ts";
+import { chosenHost } from "../destination/written-host.ts";
 
 interface WrittenDestinations {
   readonly destinations: readonly WrittenDestination[];
@@ -8,9 +9,9 @@ interface WrittenDestinations {
 
 /** The fields that must be equal in all targets that share a comment, with their paths. */
 const shared = {
-  body: ["github", "pullRequestComment", "body"],
-  auth: ["github", "auth"],
-  apiUrl: ["github", "apiUrl"],
+  body: ["pullRequestComment", "body"],
+  auth: ["auth"],
+  apiUrl: ["apiUrl"],
 } as const;
 
 type Shared = keyof typeof shared;
@@ -25,13 +26,14 @@ export function complainOfComments({ destinations, targets = [] }: WrittenDestin
     const first = new Map(destinations.map((it) => [it.name, textOf(it, field)]));
     return targets.flatMap((target, index) => {
       return (target.destinations ?? []).flatMap((destination, position): Complaint[] => {
-        const { name, github } = destination;
-        if (github?.pullRequestComment === undefined) return [];
+        const { name } = destination;
+        const host = chosenHost(destination);
+        if (host?.written.pullRequestComment === undefined) return [];
         const text = textOf(destination, field);
         if (!first.has(name)) first.set(name, text);
         const isInherited = text === undefined && inherited.has(name);
         if (isInherited || text === first.get(name)) return [];
-        const path = ["targets", index, "destinations", position, ...shared[field]];
+        const path = ["targets", index, "destinations", position, host.name, ...shared[field]];
         const message = `All targets share the comment of destination "${name}", so it has one ${field}. Write it in spec.destinations.`;
         return [{ code: "UnusedField", path, message }];
       });
@@ -40,6 +42,7 @@ export function complainOfComments({ destinations, targets = [] }: WrittenDestin
 }
 
 /** The field as JSON, for comparing. */
-function textOf({ github }: WrittenDestination, field: Shared): string | undefined {
-  return JSON.stringify(field === "body" ? github?.pullRequestComment?.body : github?.[field]);
+function textOf(destination: WrittenDestination, field: Shared): string | undefined {
+  const written = chosenHost(destination)?.written;
+  return JSON.stringify(field === "body" ? written?.pullRequestComment?.body : written?.[field]);
 }

@@ -2,7 +2,7 @@ import type { z } from "zod";
 import { nearest } from "../template/suggest.ts";
 import type { Notification } from "./notification.ts";
 import { toProblems } from "./problem.ts";
-import { found } from "./found.ts";
+import { found } from "../fields/found.ts";
 import { clusterNotificationSchema, notificationSchema } from "./resource-schema.ts";
 import type { NotificationIdentity, Problem } from "./rule.ts";
 import { pathAsWritten, withEvents } from "./former-events.ts";

@@ -2,8 +2,8 @@ import type { z } from "zod";
 import { nearest } from "../template/suggest.ts";
 import { limits } from "../limits.ts";
 import { formerEventsNames } from "./former-events.ts";
-import { found, oneOf, printable } from "./found.ts";
-import type { ProblemCode } from "./problem-codes.ts";
+import { found, oneOf, printable } from "../fields/found.ts";
+import type { ProblemCode } from "../fields/problem-codes.ts";
 import type { Problem } from "./rule.ts";
 import { contentOf, fieldsOf, isRequired, schemaAt } from "./schema-at.ts";
 

@@ -3,10 +3,14 @@ import { compileGlob } from "./glob.ts";
 import type { SelectedGitRepo } from "./match.ts";
 import type { NotificationProblem } from "./notification.ts";
 import type { Rule } from "./rule.ts";
+import { isOnHost } from "../destination/kinds.ts";
+import { hostTitleOf } from "../destination/account.ts";
 
-/** An administrator's grant: GitRepos of these namespaces may report to these repositories. Both are patterns (`compileGlob`). */
+/** An administrator's grant: GitRepos of these namespaces may report to these repositories. All are patterns (`compileGlob`). */
 export interface RepositoryGrant {
   readonly namespace: string;
+  /** Absent: on any host. */
+  readonly host?: string;
   /** `owner/name`. */
   readonly repository: string;
 }
@@ -27,12 +31,13 @@ const trustedNamespaces = new Set(["fleet-default", "fleet-local"]);
  *
  * 1. A namespace with grants may report only to the repositories of those grants. Repository names ignore case, as on GitHub.
  * 2. Without a grant, fleet-default and fleet-local may report to every repository, and other namespaces to none.
- * 3. A repository that is not on GitHub needs no grant, because nothing is written to it.
+ * 3. An address that names no repository needs no grant, because nothing is written to it.
  *
  * Takes O(grants) for each GitRepo.
  */
 export function repositoryPolicy(grants: readonly RepositoryGrant[]): RepositoryPolicy {
-  const compiled = grants.map(({ namespace, repository }) => ({
+  const compiled = grants.map(({ namespace, host = "*", repository }) => ({
+    isOfHost: compileGlob(host.toLowerCase()),
     isOfNamespace: compileGlob(namespace),
     isOfRepository: compileGlob(repository.toLowerCase()),
   }));
@@ -42,7 +47,7 @@ export function repositoryPolicy(grants: readonly RepositoryGrant[]): Repository
     const own = compiled.filter((it) => it.isOfNamespace(namespace));
     if (own.length === 0) return trustedNamespaces.has(namespace);
     const name = `${repository.owner}/${repository.name}`.toLowerCase();
-    return own.some((it) => it.isOfRepository(name));
+    return own.some((it) => it.isOfHost(repository.host) && it.isOfRepository(name));
   };
 }
 
@@ -52,7 +57,7 @@ export function knownPolicy(grants: readonly RepositoryGrant[]): RepositoryPolic
 }
 
 /**
- * Drops the GitHub rules of a GitRepo whose namespace may not report to its repository. The problems appear in the condition of
+ * Keeps only the webhooks of a GitRepo whose namespace may not report to its repository. The problems appear in the condition of
  * each Notification.
  */
 export function settlePolicy(
@@ -60,19 +65,18 @@ export function settlePolicy(
   { gitRepo, policy }: { gitRepo: SelectedGitRepo; policy: RepositoryPolicy },
 ): { readonly rules: readonly Rule[]; readonly problems: readonly NotificationProblem[] } {
   if (policy(gitRepo)) return { rules, problems: [] };
-  const [webhooks, refused] = [rules.filter(isWebhook), rules.filter((it) => !isWebhook(it) && !it.suspended)];
+  const [webhooks, refused] = [
+    rules.filter((it) => !isOnHost(it.config)),
+    rules.filter((it) => isOnHost(it.config) && !it.suspended),
+  ];
   return { rules: webhooks, problems: refused.map((it) => refusal(it, gitRepo)) };
 }
 
-function isWebhook({ config }: Rule): boolean {
-  return config.type === "webhook";
-}
-
-function refusal({ notification, destination }: Rule, { namespace, name, repo }: SelectedGitRepo): NotificationProblem {
+function refusal({ notification, destination, account }: Rule, { namespace, name, repo }: SelectedGitRepo): NotificationProblem {
   const repository = parseRepository(repo);
   const path = repository === null ? repo : `${repository.owner}/${repository.name}`;
   const message =
     `Destination "${destination}" is not sent for GitRepo ${namespace}/${name}: namespace ${namespace} may not report ` +
-    `to ${path} on GitHub. Signalman's administrator can allow it with --repository-policy ${namespace}=${path}.`;
+    `to ${path} on ${hostTitleOf(account)}. Signalman's administrator can allow it with --repository-policy ${namespace}=${path.replaceAll(" ", "?")}.`;
   return { notification, problem: { code: "RepositoryNotAllowed", path: ["spec", "destinations"], message } };
 }

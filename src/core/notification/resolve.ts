@@ -1,7 +1,6 @@
 import { settleContexts } from "./context-conflicts.ts";
 import { type Condition, compileCondition } from "./condition.ts";
 import type { WrittenDestination } from "./written-destination.ts";
-import type { IsOwnHost } from "./git-hub-site.ts";
 import { canReport } from "./helm-ops.ts";
 import { incompletenessOf } from "./incomplete.ts";
 import { makeRule, type RuleFrame } from "./make-rule.ts";
@@ -13,6 +12,7 @@ import { destinationsIn, targetOf, targetSetOf } from "./target-set.ts";
 import type { Notification, NotificationProblem } from "./notification.ts";
 import { anyRepository, type RepositoryPolicy, settlePolicy } from "./repository-policy.ts";
 import type { NotificationIdentity, Rule, Target, TargetSet } from "./rule.ts";
+import type { IsOwnHost } from "../destination/account.ts";
 
 export interface Resolution {
   /** The rules for the Clusters of a namespace, suspended ones included. A Notification's GitRepo selector is ignored. */

@@ -1,20 +1,19 @@
+import type { DestinationConfig } from "../destination/kinds.ts";
 import type { LabelSelector } from "../fleet/label-selector.ts";
 import type { Condition } from "./condition.ts";
-import type { GitHubAccount } from "./git-hub-account.ts";
-import type { GitHubConfig } from "./github/git-hub-types.ts";
-import type { EventType } from "./event-types.ts";
+import type { HostAccount } from "../destination/account.ts";
+import type { EventType } from "../destination/event-types.ts";
 import type { Timing } from "../rollout/rollout.ts";
 import type { Standards } from "../rollout/scope.ts";
-import type { WebhookConfig } from "./webhook-config.ts";
 
-export { eventTypes, type EventType } from "./event-types.ts";
+export { eventTypes, type EventType } from "../destination/event-types.ts";
 export type { Timing } from "../rollout/rollout.ts";
-export type { CommitStatusConfig } from "./github/commit-status.ts";
-export type { PullRequestCommentConfig } from "./github/pull-request-comment.ts";
-export type { SecretReference } from "./secret-reference.ts";
-export type { WebhookConfig } from "./webhook-config.ts";
+export type { CommitStatusConfig } from "../destination/kinds/commit-status.ts";
+export type { PullRequestCommentConfig } from "../destination/kinds/pull-request-comment.ts";
+export type { SecretReference } from "../fields/secret-reference.ts";
+export type { WebhookConfig } from "../destination/kinds/webhook-config.ts";
 
-export type DestinationConfig = GitHubConfig | WebhookConfig;
+export type { DestinationConfig };
 
 /** Names a Notification or ClusterNotification (namespace ""). */
 export interface NotificationIdentity {
@@ -71,8 +70,8 @@ export interface Rule {
   readonly modified: "failure" | "ignore";
   readonly suspended: boolean;
   readonly config: DestinationConfig;
-  /** The account for requests to GitHub; null for Signalman's own account, and for a webhook. */
-  readonly account: GitHubAccount | null;
+  /** The account for requests to the git host; null for Signalman's own account, and for a webhook. */
+  readonly account: HostAccount | null;
 }
 
 /** An error in a Notification, with a stable code. `message` names the mistake, the allowed values and the remedy. */

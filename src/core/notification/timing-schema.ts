@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { limits } from "../limits.ts";
 import { durationPattern, formatDuration, parseDuration } from "./duration.ts";
-import { found } from "./found.ts";
-import { text } from "./schema-parts.ts";
+import { found } from "../fields/found.ts";
+import { text } from "../fields/schema-parts.ts";
 
 /** A duration string between two bounds (milliseconds, both included). */
 export function durationText({ minMs, maxMs }: { minMs: number; maxMs: number }): z.ZodString {

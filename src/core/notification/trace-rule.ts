@@ -4,6 +4,10 @@ import type { NotificationIdentity, Rule } from "./rule.ts";
 import { wholeDestination } from "./target-set.ts";
 import type { WrittenDestination } from "./written-destination.ts";
 import type { WrittenSpec } from "./written-target.ts";
+import { hostNames } from "../destination/hosts.ts";
+import { isOnHost } from "../destination/kinds.ts";
+import { hostNameOf } from "../destination/account.ts";
+import { chosenHost, kindField } from "../destination/written-host.ts";
 
 type Path = readonly (string | number)[];
 
@@ -59,7 +63,7 @@ export function traceRule(rule: Rule, levels: Levels): TracedRule {
 }
 
 const addresses = new Set(["url", "urlSecretRef", "apiUrl"]);
-const order = ["match", "events", "when", "unchanged", "order", "webhook", "github", "timing", "modified", "maxOffline"];
+const order = ["match", "events", "when", "unchanged", "order", "webhook", ...hostNames, "timing", "modified", "maxOffline"];
 const rankOf = ({ field }: TracedField) => order.indexOf(String(field[0]));
 /** `suspend` is listed separately, in `suspendedBy`. */
 const isShown = ({ field }: TracedField) => field[0] !== "suspend";
@@ -98,13 +102,13 @@ function fieldsOf(
   const index = list?.findIndex((it) => it.name === destination) ?? -1;
   const written = list?.[index];
   if (written === undefined) return [];
-  const { name: _name, github: { auth, apiUrl, tls, ...types } = {}, webhook, ...own } = written;
-  const leaves = [
-    ...leavesOf(own, []),
-    ...leavesOf(webhook, ["webhook"]),
-    ...leavesOf({ apiUrl, auth, tls }, ["github"]),
-    ...Object.entries(types).flatMap(([type, config]) => leavesOf(config, ["github", type])),
-  ];
+  const { name: _name, webhook, ...own } = written;
+  const host = chosenHost(written);
+  const leaves = [...leavesOf(own, []).filter(({ field }) => field[0] !== host?.name), ...leavesOf(webhook, ["webhook"])];
+  if (host?.kind) {
+    const { apiUrl, sshHost, auth, tls, [host.kind]: config } = host.written;
+    leaves.push(...leavesOf({ apiUrl, sshHost, auth, tls }, [host.name]), ...leavesOf(config, [host.name, host.kind]));
+  }
   return leaves.map(({ field, value }) => ({ field, value, from: { notification: identity, path: [...path, index, ...field] } }));
 }
 
@@ -120,16 +124,17 @@ function at(value: unknown, path: Path): unknown {
 }
 
 /** The rule's fields that can be defaults. Empty strings are left out. */
-function defaultsOf({ events, unchanged, order, config }: Rule): readonly TracedField[] {
+function defaultsOf({ events, unchanged, order, config, account }: Rule): readonly TracedField[] {
   const byDefault = (field: Path, value: unknown): TracedField => ({ field, value, from: null });
   const both = [
     byDefault(["events"], [...events]),
     ...(unchanged === "skip" ? [byDefault(["unchanged"], unchanged)] : []),
     byDefault(["order"], order),
   ];
-  if (config.type !== "webhook") {
+  if (isOnHost(config)) {
+    const host = hostNameOf(account);
     const configured = Object.entries(config).filter(([name, value]) => name !== "type" && value !== "");
-    return [...both, ...configured.map(([name, value]) => byDefault(["github", config.type, name], value))];
+    return [...both, ...configured.map(([name, value]) => byDefault([host, kindField(host, config), name], value))];
   }
   const { method, format, timeoutMs } = config;
   const webhook = Object.entries({ method, format, timeout: formatDuration(timeoutMs) });

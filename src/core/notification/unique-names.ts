@@ -1,5 +1,5 @@
-import { printable } from "./found.ts";
-import type { Complaint } from "./schema-parts.ts";
+import { printable } from "../fields/found.ts";
+import type { Complaint } from "../fields/schema-parts.ts";
 
 /** Complains of list entries with the same name. `what` is the capitalised noun for an entry. */
 export function complainOfNames(what: string, list: readonly { readonly name: string }[]): readonly Complaint[] {

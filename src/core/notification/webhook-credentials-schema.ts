@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { headerNameSchema } from "./header-schema.ts";
-import { checked, complainOfChoice, type Complaint, text } from "./schema-parts.ts";
-import { type SecretSchema, secretWithoutKey } from "./secret-schema.ts";
+import { checked, complainOfChoice, type Complaint, text } from "../fields/schema-parts.ts";
+import { type SecretSchema, secretWithoutKey } from "../fields/secret-schema.ts";
 
 const authKinds = ["bearer", "basic", "header", "body"] as const;
 

@@ -2,15 +2,15 @@ import { z } from "zod";
 import { limits } from "../limits.ts";
 import { answerRoot } from "./check-condition.ts";
 import { conditionComplaint } from "./condition-complaint.ts";
-import { printable } from "./found.ts";
+import { printable } from "../fields/found.ts";
 import { headersSchema } from "./header-schema.ts";
-import { type CelRule, checked, type Complaint, text } from "./schema-parts.ts";
-import type { SecretSchema } from "./secret-schema.ts";
-import { templateComplaints } from "./template-complaints.ts";
+import { type CelRule, checked, type Complaint, text } from "../fields/schema-parts.ts";
+import type { SecretSchema } from "../fields/secret-schema.ts";
+import { templateComplaints } from "../fields/template-complaints.ts";
 import { durationText } from "./timing-schema.ts";
-import { hasBody, webhookFormats, webhookMethods } from "./webhook-config.ts";
+import { hasBody, webhookFormats, webhookMethods } from "../destination/kinds/webhook-config.ts";
 import { authSchema, signingSchema, tlsSchema } from "./webhook-credentials-schema.ts";
-import { webhookUrlSchema } from "./webhook-url-schema.ts";
+import { webhookUrlSchema } from "../fields/url-schema.ts";
 import type { WrittenWebhook } from "./written-webhook.ts";
 
 const body = text({

@@ -1,10 +1,5 @@
-import type { WebhookFormat, WebhookMethod } from "./webhook-config.ts";
-
-export interface WrittenSecret {
-  readonly namespace?: string | undefined;
-  readonly name: string;
-  readonly key: string;
-}
+import type { WebhookFormat, WebhookMethod } from "../destination/kinds/webhook-config.ts";
+import type { WrittenSecret } from "../fields/secret-reference.ts";
 
 export interface WrittenAuth {
   readonly bearer?: { readonly secretRef: WrittenSecret } | undefined;

@@ -8,13 +8,13 @@ import { GitRepoIndex } from "./git-repo-index.ts";
 import { type Handover, newHandover } from "../shards/handover.ts";
 import { History } from "../history/history.ts";
 import { repositoryKeyOf } from "../history/parse-repository.ts";
-import type { IsOwnHost } from "../notification/git-hub-site.ts";
 import type { RepositoryPolicy } from "../notification/repository-policy.ts";
 import { type NotificationSet, newNotificationSet } from "./notification-set.ts";
 import type { RolloutMemory } from "../rollout/track.ts";
 import type { ReportedBundles } from "./reported-bundles.ts";
 import { Wakes } from "./wakes.ts";
 import { type Watched, nothingWatched } from "./watched.ts";
+import type { IsOwnHost } from "../destination/account.ts";
 
 /** All that the core owns. Only `step` and its parts mutate it. */
 export interface CoreState {

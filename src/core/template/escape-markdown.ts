@@ -9,7 +9,7 @@ const htmlEntities: Readonly<Record<string, string>> = { "&": "&amp;", "<": "&lt
 
 /**
  * Escapes untrusted text as one line of literal Markdown. It cannot make emphasis, code, a heading, list, link, image, formula,
- * HTML, an HTML comment or a new table cell. GitHub finds no @mention, #123, GH-123 or bare link in it.
+ * HTML, an HTML comment or a new table cell. A git host finds no @mention, #123, !123, GH-123 or bare link in it.
  */
 export function escapeMarkdown(text: string): string {
   return breakReferences(oneLine(text))
@@ -40,7 +40,7 @@ export function fencedBlock(text: string): string {
 function breakReferences(text: string): string {
   return text
     .replaceAll("@", `@${zeroWidthSpace}`)
-    .replaceAll(/#(?=\d)/g, `#${zeroWidthSpace}`)
+    .replaceAll(/[#!](?=\d)/g, `$&${zeroWidthSpace}`)
     .replaceAll(/\b(GH)-(?=\d)/gi, `$1-${zeroWidthSpace}`)
     .replaceAll(/:(?=\/\/)/g, `:${zeroWidthSpace}`)
     .replaceAll(/\b(www)\./gi, `$1${zeroWidthSpace}.`);

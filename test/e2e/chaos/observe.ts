@@ -123,7 +123,7 @@ function statuses({ stage, repositories, ended }: ChaosWorld): Status[] {
 }
 
 /**
- * When the product began to send a status's message. Writes for one owner go one at a time (github/paced-fetch.ts), so the status
+ * When the product began to send a status's message. Writes for one owner go one at a time (hosts/github/paced-fetch.ts), so the status
  * may have waited for each unanswered write to time out.
  */
 function begunMs(unanswered: readonly { readonly atMs: number }[], createdMs: number): number {

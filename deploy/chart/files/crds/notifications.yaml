@@ -242,22 +242,26 @@ spec:
                     required:
                       - name
                     x-kubernetes-validations:
-                      - rule: "!has(self.github) || !has(self.webhook)"
-                        message: github and webhook are both set; make one destination for each
-                      - rule: has(self.github) || has(self.webhook) || has(self.events) || has(self.on) || has(self.__true__) || has(self.when) ||
-                          has(self.unchanged) || has(self.order) || has(self.suspend)
-                        message: a destination needs github, webhook, or a field that overrides an inherited destination
-                      - rule: "!has(self.github) || !has(self.events) || self.events.all(it, it in ['GitRepoDeploying', 'GitRepoReady', 'GitRepoFailed',
-                          'GitRepoRolledBack', 'GitRepoWaiting'])"
-                        message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoWaiting
+                      - rule: "[has(self.github), has(self.gitea), has(self.gitlab), has(self.webhook)].filter(it, it).size() < 2"
+                        message: only one of github, gitea, gitlab, webhook may be set; make one destination for each
+                      - rule: "[has(self.github), has(self.gitea), has(self.gitlab), has(self.webhook)].filter(it, it).size() > 0 || has(self.events) ||
+                          has(self.on) || has(self.__true__) || has(self.when) || has(self.unchanged) || has(self.order) ||
+                          has(self.suspend)"
+                        message: a destination needs github, gitea, gitlab, webhook, or a field that overrides an inherited destination
+                      - rule: "!has(self.github) && !has(self.gitea) && !has(self.gitlab) || !has(self.events) || self.events.all(it, it in
+                          ['GitRepoDeploying', 'GitRepoReady', 'GitRepoFailed', 'GitRepoRolledBack', 'GitRepoWaiting'])"
+                        message: a destination on a git host can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack,
+                          GitRepoWaiting
                         fieldPath: .events
-                      - rule: "!has(self.github) || !has(self.on) || self.on.all(it, it in ['GitRepoDeploying', 'GitRepoReady', 'GitRepoFailed',
-                          'GitRepoRolledBack', 'GitRepoWaiting'])"
-                        message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoWaiting
+                      - rule: "!has(self.github) && !has(self.gitea) && !has(self.gitlab) || !has(self.on) || self.on.all(it, it in ['GitRepoDeploying',
+                          'GitRepoReady', 'GitRepoFailed', 'GitRepoRolledBack', 'GitRepoWaiting'])"
+                        message: a destination on a git host can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack,
+                          GitRepoWaiting
                         fieldPath: .on
-                      - rule: "!has(self.github) || !has(self.__true__) || self.__true__.all(it, it in ['GitRepoDeploying', 'GitRepoReady',
-                          'GitRepoFailed', 'GitRepoRolledBack', 'GitRepoWaiting'])"
-                        message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoWaiting
+                      - rule: "!has(self.github) && !has(self.gitea) && !has(self.gitlab) || !has(self.__true__) || self.__true__.all(it, it in
+                          ['GitRepoDeploying', 'GitRepoReady', 'GitRepoFailed', 'GitRepoRolledBack', 'GitRepoWaiting'])"
+                        message: a destination on a git host can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack,
+                          GitRepoWaiting
                       - rule: "[has(self.events), has(self.on), has(self.__true__)].filter(it, it).size() < 2"
                         message: events and its former name, on, are both set. Keep events
                     properties:
@@ -268,7 +272,7 @@ spec:
                         minLength: 1
                         maxLength: 63
                       events:
-                        description: "The events to send. Default for GitHub: GitRepoDeploying (except for repositoryDispatch), GitRepoReady,
+                        description: "The events to send. Default for a git host: GitRepoDeploying (except for repositoryDispatch), GitRepoReady,
                           GitRepoFailed, GitRepoRolledBack, and for a comment GitRepoWaiting. Default for a webhook: GitRepoReady,
                           GitRepoFailed, GitRepoRolledBack, GitRepoDegraded."
                         type: array
@@ -504,6 +508,295 @@ spec:
                                 message: not a URL with a host
                               - rule: "!self.matches('^https?://[^/?#]*@')"
                                 message: a URL may not have a user name or password in it; use auth
+                          sshHost:
+                            description: The host in the GitRepos' SSH addresses, if it is not the host of apiUrl.
+                            type: string
+                            pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                            minLength: 1
+                            maxLength: 253
+                          tls:
+                            description: The certificate authorities to trust for apiUrl.
+                            type: object
+                            required:
+                              - caSecretRef
+                            properties:
+                              caSecretRef:
+                                description: Certificates (PEM) of the authorities that are trusted, in place of the system's.
+                                type: object
+                                required:
+                                  - name
+                                  - key
+                                properties:
+                                  name:
+                                    description: Name of the Secret.
+                                    type: string
+                                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                    minLength: 1
+                                    maxLength: 253
+                                  key:
+                                    description: Key in the Secret.
+                                    type: string
+                                    pattern: ^[-._a-zA-Z0-9]+$
+                                    minLength: 1
+                                    maxLength: 253
+                      gitea:
+                        description: Reports to the GitRepo's own repository on Gitea. Exactly one of commitStatus, pullRequestComment.
+                        type: object
+                        x-kubernetes-validations:
+                          - rule: "[has(self.commitStatus), has(self.pullRequestComment)].filter(it, it).size() == 1"
+                            message: exactly one of commitStatus, pullRequestComment is needed
+                        properties:
+                          commitStatus:
+                            description: A commit status on the commit that is deployed.
+                            type: object
+                            properties:
+                              context:
+                                description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
+                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the target
+                                  in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                type: string
+                                pattern: ^[^\\]*[^\\\s][^\\]*$
+                                minLength: 1
+                                maxLength: 255
+                              description:
+                                description: "The text of the status: a template, cut to 140 characters. It can also use status.state and status.description (the
+                                  default text). Commits that a later commit replaced keep the default text."
+                                type: string
+                                pattern: \S
+                                minLength: 1
+                                maxLength: 1024
+                              group:
+                                description: repository makes one status for all GitRepos of the namespace that follow the same branch of the repository. It
+                                  succeeds when all of them are deployed. Default gitRepo.
+                                type: string
+                                enum:
+                                  - gitRepo
+                                  - repository
+                              healthyFor:
+                                description: "Makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or
+                                  72h. Its default name is gate/<namespace>/<gitrepo>."
+                                type: string
+                                pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
+                                minLength: 1
+                                maxLength: 20
+                                x-kubernetes-validations:
+                                  - rule: duration(self) >= duration('1s') && duration(self) <= duration('720h')
+                                    message: expected 1s to 720h
+                              pullRequestHeads:
+                                description: Also put the final status on the head commits of the pull requests that came in with the commit. Default true.
+                                type: boolean
+                              targetUrl:
+                                description: "The URL that the status links to: http or https. The part after the host may be a template; inserted values are
+                                  percent-encoded. Default: no link."
+                                type: string
+                                pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
+                                minLength: 1
+                                maxLength: 2048
+                                x-kubernetes-validations:
+                                  - rule: isURL(self) && url(self).getHostname() != ''
+                                    message: not a URL with a host
+                                  - rule: "!self.matches('^https?://[^/?#]*@')"
+                                    message: a URL may not have a user name or password in it
+                          pullRequestComment:
+                            description: One comment on each pull request that a rollout brings in. The comment is edited as the state changes.
+                            type: object
+                            properties:
+                              body:
+                                description: "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values
+                                  are escaped. Default: a table of the rows, and the errors."
+                                type: string
+                                pattern: \S
+                                minLength: 1
+                                maxLength: 32768
+                          auth:
+                            description: The credentials. Required.
+                            type: object
+                            required:
+                              - tokenSecretRef
+                            properties:
+                              tokenSecretRef:
+                                description: A token with the scopes write:repository, write:issue and read:user. Its user needs write access to the repository.
+                                type: object
+                                required:
+                                  - name
+                                  - key
+                                properties:
+                                  name:
+                                    description: Name of the Secret.
+                                    type: string
+                                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                    minLength: 1
+                                    maxLength: 253
+                                  key:
+                                    description: Key in the Secret.
+                                    type: string
+                                    pattern: ^[-._a-zA-Z0-9]+$
+                                    minLength: 1
+                                    maxLength: 253
+                          apiUrl:
+                            description: The address of the Gitea, like https://gitea.example.com, with or without /api/v1. Required. Only repositories on
+                              that host are reported to it.
+                            type: string
+                            pattern: ^https?://[-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]+(/[-A-Za-z0-9._~/]*)?$
+                            minLength: 1
+                            maxLength: 2048
+                            x-kubernetes-validations:
+                              - rule: isURL(self) && url(self).getHostname() != ''
+                                message: not a URL with a host
+                              - rule: "!self.matches('^https?://[^/?#]*@')"
+                                message: a URL may not have a user name or password in it; use auth
+                          sshHost:
+                            description: The host in the GitRepos' SSH addresses, if it is not the host of apiUrl.
+                            type: string
+                            pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                            minLength: 1
+                            maxLength: 253
+                          tls:
+                            description: The certificate authorities to trust for apiUrl.
+                            type: object
+                            required:
+                              - caSecretRef
+                            properties:
+                              caSecretRef:
+                                description: Certificates (PEM) of the authorities that are trusted, in place of the system's.
+                                type: object
+                                required:
+                                  - name
+                                  - key
+                                properties:
+                                  name:
+                                    description: Name of the Secret.
+                                    type: string
+                                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                    minLength: 1
+                                    maxLength: 253
+                                  key:
+                                    description: Key in the Secret.
+                                    type: string
+                                    pattern: ^[-._a-zA-Z0-9]+$
+                                    minLength: 1
+                                    maxLength: 253
+                      gitlab:
+                        description: Reports to the GitRepo's own repository on GitLab. Exactly one of commitStatus, pullRequestComment, deployment.
+                        type: object
+                        x-kubernetes-validations:
+                          - rule: "[has(self.commitStatus), has(self.pullRequestComment), has(self.deployment)].filter(it, it).size() == 1"
+                            message: exactly one of commitStatus, pullRequestComment, deployment is needed
+                        properties:
+                          commitStatus:
+                            description: A commit status. It is a job in the commit's pipeline, so a failed rollout fails that pipeline.
+                            type: object
+                            properties:
+                              context:
+                                description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
+                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the target
+                                  in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                type: string
+                                pattern: ^[^\\]*[^\\\s][^\\]*$
+                                minLength: 1
+                                maxLength: 255
+                              description:
+                                description: "The text of the status: a template, cut to 140 characters. It can also use status.state and status.description (the
+                                  default text). Commits that a later commit replaced keep the default text."
+                                type: string
+                                pattern: \S
+                                minLength: 1
+                                maxLength: 1024
+                              group:
+                                description: repository makes one status for all GitRepos of the namespace that follow the same branch of the repository. It
+                                  succeeds when all of them are deployed. Default gitRepo.
+                                type: string
+                                enum:
+                                  - gitRepo
+                                  - repository
+                              healthyFor:
+                                description: "Makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or
+                                  72h. Its default name is gate/<namespace>/<gitrepo>."
+                                type: string
+                                pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
+                                minLength: 1
+                                maxLength: 20
+                                x-kubernetes-validations:
+                                  - rule: duration(self) >= duration('1s') && duration(self) <= duration('720h')
+                                    message: expected 1s to 720h
+                              targetUrl:
+                                description: "The URL that the status links to: http or https. The part after the host may be a template; inserted values are
+                                  percent-encoded. Default: no link."
+                                type: string
+                                pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
+                                minLength: 1
+                                maxLength: 2048
+                                x-kubernetes-validations:
+                                  - rule: isURL(self) && url(self).getHostname() != ''
+                                    message: not a URL with a host
+                                  - rule: "!self.matches('^https?://[^/?#]*@')"
+                                    message: a URL may not have a user name or password in it
+                          pullRequestComment:
+                            description: One comment on each pull request that a rollout brings in. The comment is edited as the state changes.
+                            type: object
+                            properties:
+                              body:
+                                description: "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values
+                                  are escaped. Default: a table of the rows, and the errors."
+                                type: string
+                                pattern: \S
+                                minLength: 1
+                                maxLength: 32768
+                          deployment:
+                            description: A deployment for each rollout, in an environment for each GitRepo and target. It touches no pipeline.
+                            type: object
+                            properties:
+                              environment:
+                                description: "The environment's name. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
+                                  <namespace>.<gitrepo>, followed by a dot and the target. SIGNALMAN_NAME, if set, is added as a
+                                  prefix."
+                                type: string
+                                pattern: ^([-A-Za-z0-9_./ ]|\{\{[^{}]*\}\})+$
+                                minLength: 1
+                                maxLength: 255
+                          auth:
+                            description: The credentials. Required.
+                            type: object
+                            required:
+                              - tokenSecretRef
+                            properties:
+                              tokenSecretRef:
+                                description: A token with the scope api. On a protected branch its role must be allowed to merge or push, usually Maintainer.
+                                type: object
+                                required:
+                                  - name
+                                  - key
+                                properties:
+                                  name:
+                                    description: Name of the Secret.
+                                    type: string
+                                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                    minLength: 1
+                                    maxLength: 253
+                                  key:
+                                    description: Key in the Secret.
+                                    type: string
+                                    pattern: ^[-._a-zA-Z0-9]+$
+                                    minLength: 1
+                                    maxLength: 253
+                          apiUrl:
+                            description: The address of the GitLab, like https://gitlab.com, with or without /api/v4. Required. Only repositories on that host
+                              are reported to it.
+                            type: string
+                            pattern: ^https?://[-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]+(/[-A-Za-z0-9._~/]*)?$
+                            minLength: 1
+                            maxLength: 2048
+                            x-kubernetes-validations:
+                              - rule: isURL(self) && url(self).getHostname() != ''
+                                message: not a URL with a host
+                              - rule: "!self.matches('^https?://[^/?#]*@')"
+                                message: a URL may not have a user name or password in it; use auth
+                          sshHost:
+                            description: The host in the GitRepos' SSH addresses, if it is not the host of apiUrl.
+                            type: string
+                            pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                            minLength: 1
+                            maxLength: 253
                           tls:
                             description: The certificate authorities to trust for apiUrl.
                             type: object
@@ -1088,22 +1381,26 @@ spec:
                           required:
                             - name
                           x-kubernetes-validations:
-                            - rule: "!has(self.github) || !has(self.webhook)"
-                              message: github and webhook are both set; make one destination for each
-                            - rule: has(self.github) || has(self.webhook) || has(self.events) || has(self.on) || has(self.__true__) || has(self.when) ||
-                                has(self.unchanged) || has(self.order) || has(self.suspend)
-                              message: a destination needs github, webhook, or a field that overrides an inherited destination
-                            - rule: "!has(self.github) || !has(self.events) || self.events.all(it, it in ['GitRepoDeploying', 'GitRepoReady', 'GitRepoFailed',
-                                'GitRepoRolledBack', 'GitRepoWaiting'])"
-                              message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoWaiting
+                            - rule: "[has(self.github), has(self.gitea), has(self.gitlab), has(self.webhook)].filter(it, it).size() < 2"
+                              message: only one of github, gitea, gitlab, webhook may be set; make one destination for each
+                            - rule: "[has(self.github), has(self.gitea), has(self.gitlab), has(self.webhook)].filter(it, it).size() > 0 || has(self.events) ||
+                                has(self.on) || has(self.__true__) || has(self.when) || has(self.unchanged) || has(self.order) ||
+                                has(self.suspend)"
+                              message: a destination needs github, gitea, gitlab, webhook, or a field that overrides an inherited destination
+                            - rule: "!has(self.github) && !has(self.gitea) && !has(self.gitlab) || !has(self.events) || self.events.all(it, it in
+                                ['GitRepoDeploying', 'GitRepoReady', 'GitRepoFailed', 'GitRepoRolledBack', 'GitRepoWaiting'])"
+                              message: a destination on a git host can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack,
+                                GitRepoWaiting
                               fieldPath: .events
-                            - rule: "!has(self.github) || !has(self.on) || self.on.all(it, it in ['GitRepoDeploying', 'GitRepoReady', 'GitRepoFailed',
-                                'GitRepoRolledBack', 'GitRepoWaiting'])"
-                              message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoWaiting
+                            - rule: "!has(self.github) && !has(self.gitea) && !has(self.gitlab) || !has(self.on) || self.on.all(it, it in ['GitRepoDeploying',
+                                'GitRepoReady', 'GitRepoFailed', 'GitRepoRolledBack', 'GitRepoWaiting'])"
+                              message: a destination on a git host can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack,
+                                GitRepoWaiting
                               fieldPath: .on
-                            - rule: "!has(self.github) || !has(self.__true__) || self.__true__.all(it, it in ['GitRepoDeploying', 'GitRepoReady',
-                                'GitRepoFailed', 'GitRepoRolledBack', 'GitRepoWaiting'])"
-                              message: a github destination can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoWaiting
+                            - rule: "!has(self.github) && !has(self.gitea) && !has(self.gitlab) || !has(self.__true__) || self.__true__.all(it, it in
+                                ['GitRepoDeploying', 'GitRepoReady', 'GitRepoFailed', 'GitRepoRolledBack', 'GitRepoWaiting'])"
+                              message: a destination on a git host can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack,
+                                GitRepoWaiting
                             - rule: "[has(self.events), has(self.on), has(self.__true__)].filter(it, it).size() < 2"
                               message: events and its former name, on, are both set. Keep events
                           properties:
@@ -1114,7 +1411,7 @@ spec:
                               minLength: 1
                               maxLength: 63
                             events:
-                              description: "The events to send. Default for GitHub: GitRepoDeploying (except for repositoryDispatch), GitRepoReady,
+                              description: "The events to send. Default for a git host: GitRepoDeploying (except for repositoryDispatch), GitRepoReady,
                                 GitRepoFailed, GitRepoRolledBack, and for a comment GitRepoWaiting. Default for a webhook:
                                 GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded."
                               type: array
@@ -1350,6 +1647,295 @@ spec:
                                       message: not a URL with a host
                                     - rule: "!self.matches('^https?://[^/?#]*@')"
                                       message: a URL may not have a user name or password in it; use auth
+                                sshHost:
+                                  description: The host in the GitRepos' SSH addresses, if it is not the host of apiUrl.
+                                  type: string
+                                  pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                  minLength: 1
+                                  maxLength: 253
+                                tls:
+                                  description: The certificate authorities to trust for apiUrl.
+                                  type: object
+                                  required:
+                                    - caSecretRef
+                                  properties:
+                                    caSecretRef:
+                                      description: Certificates (PEM) of the authorities that are trusted, in place of the system's.
+                                      type: object
+                                      required:
+                                        - name
+                                        - key
+                                      properties:
+                                        name:
+                                          description: Name of the Secret.
+                                          type: string
+                                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                          minLength: 1
+                                          maxLength: 253
+                                        key:
+                                          description: Key in the Secret.
+                                          type: string
+                                          pattern: ^[-._a-zA-Z0-9]+$
+                                          minLength: 1
+                                          maxLength: 253
+                            gitea:
+                              description: Reports to the GitRepo's own repository on Gitea. Exactly one of commitStatus, pullRequestComment.
+                              type: object
+                              x-kubernetes-validations:
+                                - rule: "[has(self.commitStatus), has(self.pullRequestComment)].filter(it, it).size() == 1"
+                                  message: exactly one of commitStatus, pullRequestComment is needed
+                              properties:
+                                commitStatus:
+                                  description: A commit status on the commit that is deployed.
+                                  type: object
+                                  properties:
+                                    context:
+                                      description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
+                                        fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the
+                                        target in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                      type: string
+                                      pattern: ^[^\\]*[^\\\s][^\\]*$
+                                      minLength: 1
+                                      maxLength: 255
+                                    description:
+                                      description: "The text of the status: a template, cut to 140 characters. It can also use status.state and status.description (the
+                                        default text). Commits that a later commit replaced keep the default text."
+                                      type: string
+                                      pattern: \S
+                                      minLength: 1
+                                      maxLength: 1024
+                                    group:
+                                      description: repository makes one status for all GitRepos of the namespace that follow the same branch of the repository. It
+                                        succeeds when all of them are deployed. Default gitRepo.
+                                      type: string
+                                      enum:
+                                        - gitRepo
+                                        - repository
+                                    healthyFor:
+                                      description: "Makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or
+                                        72h. Its default name is gate/<namespace>/<gitrepo>."
+                                      type: string
+                                      pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
+                                      minLength: 1
+                                      maxLength: 20
+                                      x-kubernetes-validations:
+                                        - rule: duration(self) >= duration('1s') && duration(self) <= duration('720h')
+                                          message: expected 1s to 720h
+                                    pullRequestHeads:
+                                      description: Also put the final status on the head commits of the pull requests that came in with the commit. Default true.
+                                      type: boolean
+                                    targetUrl:
+                                      description: "The URL that the status links to: http or https. The part after the host may be a template; inserted values are
+                                        percent-encoded. Default: no link."
+                                      type: string
+                                      pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
+                                      minLength: 1
+                                      maxLength: 2048
+                                      x-kubernetes-validations:
+                                        - rule: isURL(self) && url(self).getHostname() != ''
+                                          message: not a URL with a host
+                                        - rule: "!self.matches('^https?://[^/?#]*@')"
+                                          message: a URL may not have a user name or password in it
+                                pullRequestComment:
+                                  description: One comment on each pull request that a rollout brings in. The comment is edited as the state changes.
+                                  type: object
+                                  properties:
+                                    body:
+                                      description: "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values
+                                        are escaped. Default: a table of the rows, and the errors."
+                                      type: string
+                                      pattern: \S
+                                      minLength: 1
+                                      maxLength: 32768
+                                auth:
+                                  description: The credentials. Required.
+                                  type: object
+                                  required:
+                                    - tokenSecretRef
+                                  properties:
+                                    tokenSecretRef:
+                                      description: A token with the scopes write:repository, write:issue and read:user. Its user needs write access to the repository.
+                                      type: object
+                                      required:
+                                        - name
+                                        - key
+                                      properties:
+                                        name:
+                                          description: Name of the Secret.
+                                          type: string
+                                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                          minLength: 1
+                                          maxLength: 253
+                                        key:
+                                          description: Key in the Secret.
+                                          type: string
+                                          pattern: ^[-._a-zA-Z0-9]+$
+                                          minLength: 1
+                                          maxLength: 253
+                                apiUrl:
+                                  description: The address of the Gitea, like https://gitea.example.com, with or without /api/v1. Required. Only repositories on
+                                    that host are reported to it.
+                                  type: string
+                                  pattern: ^https?://[-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]+(/[-A-Za-z0-9._~/]*)?$
+                                  minLength: 1
+                                  maxLength: 2048
+                                  x-kubernetes-validations:
+                                    - rule: isURL(self) && url(self).getHostname() != ''
+                                      message: not a URL with a host
+                                    - rule: "!self.matches('^https?://[^/?#]*@')"
+                                      message: a URL may not have a user name or password in it; use auth
+                                sshHost:
+                                  description: The host in the GitRepos' SSH addresses, if it is not the host of apiUrl.
+                                  type: string
+                                  pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                  minLength: 1
+                                  maxLength: 253
+                                tls:
+                                  description: The certificate authorities to trust for apiUrl.
+                                  type: object
+                                  required:
+                                    - caSecretRef
+                                  properties:
+                                    caSecretRef:
+                                      description: Certificates (PEM) of the authorities that are trusted, in place of the system's.
+                                      type: object
+                                      required:
+                                        - name
+                                        - key
+                                      properties:
+                                        name:
+                                          description: Name of the Secret.
+                                          type: string
+                                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                          minLength: 1
+                                          maxLength: 253
+                                        key:
+                                          description: Key in the Secret.
+                                          type: string
+                                          pattern: ^[-._a-zA-Z0-9]+$
+                                          minLength: 1
+                                          maxLength: 253
+                            gitlab:
+                              description: Reports to the GitRepo's own repository on GitLab. Exactly one of commitStatus, pullRequestComment, deployment.
+                              type: object
+                              x-kubernetes-validations:
+                                - rule: "[has(self.commitStatus), has(self.pullRequestComment), has(self.deployment)].filter(it, it).size() == 1"
+                                  message: exactly one of commitStatus, pullRequestComment, deployment is needed
+                              properties:
+                                commitStatus:
+                                  description: A commit status. It is a job in the commit's pipeline, so a failed rollout fails that pipeline.
+                                  type: object
+                                  properties:
+                                    context:
+                                      description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
+                                        fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the
+                                        target in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                      type: string
+                                      pattern: ^[^\\]*[^\\\s][^\\]*$
+                                      minLength: 1
+                                      maxLength: 255
+                                    description:
+                                      description: "The text of the status: a template, cut to 140 characters. It can also use status.state and status.description (the
+                                        default text). Commits that a later commit replaced keep the default text."
+                                      type: string
+                                      pattern: \S
+                                      minLength: 1
+                                      maxLength: 1024
+                                    group:
+                                      description: repository makes one status for all GitRepos of the namespace that follow the same branch of the repository. It
+                                        succeeds when all of them are deployed. Default gitRepo.
+                                      type: string
+                                      enum:
+                                        - gitRepo
+                                        - repository
+                                    healthyFor:
+                                      description: "Makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or
+                                        72h. Its default name is gate/<namespace>/<gitrepo>."
+                                      type: string
+                                      pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
+                                      minLength: 1
+                                      maxLength: 20
+                                      x-kubernetes-validations:
+                                        - rule: duration(self) >= duration('1s') && duration(self) <= duration('720h')
+                                          message: expected 1s to 720h
+                                    targetUrl:
+                                      description: "The URL that the status links to: http or https. The part after the host may be a template; inserted values are
+                                        percent-encoded. Default: no link."
+                                      type: string
+                                      pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
+                                      minLength: 1
+                                      maxLength: 2048
+                                      x-kubernetes-validations:
+                                        - rule: isURL(self) && url(self).getHostname() != ''
+                                          message: not a URL with a host
+                                        - rule: "!self.matches('^https?://[^/?#]*@')"
+                                          message: a URL may not have a user name or password in it
+                                pullRequestComment:
+                                  description: One comment on each pull request that a rollout brings in. The comment is edited as the state changes.
+                                  type: object
+                                  properties:
+                                    body:
+                                      description: "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values
+                                        are escaped. Default: a table of the rows, and the errors."
+                                      type: string
+                                      pattern: \S
+                                      minLength: 1
+                                      maxLength: 32768
+                                deployment:
+                                  description: A deployment for each rollout, in an environment for each GitRepo and target. It touches no pipeline.
+                                  type: object
+                                  properties:
+                                    environment:
+                                      description: "The environment's name. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
+                                        <namespace>.<gitrepo>, followed by a dot and the target. SIGNALMAN_NAME, if set, is added
+                                        as a prefix."
+                                      type: string
+                                      pattern: ^([-A-Za-z0-9_./ ]|\{\{[^{}]*\}\})+$
+                                      minLength: 1
+                                      maxLength: 255
+                                auth:
+                                  description: The credentials. Required.
+                                  type: object
+                                  required:
+                                    - tokenSecretRef
+                                  properties:
+                                    tokenSecretRef:
+                                      description: A token with the scope api. On a protected branch its role must be allowed to merge or push, usually Maintainer.
+                                      type: object
+                                      required:
+                                        - name
+                                        - key
+                                      properties:
+                                        name:
+                                          description: Name of the Secret.
+                                          type: string
+                                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                          minLength: 1
+                                          maxLength: 253
+                                        key:
+                                          description: Key in the Secret.
+                                          type: string
+                                          pattern: ^[-._a-zA-Z0-9]+$
+                                          minLength: 1
+                                          maxLength: 253
+                                apiUrl:
+                                  description: The address of the GitLab, like https://gitlab.com, with or without /api/v4. Required. Only repositories on that host
+                                    are reported to it.
+                                  type: string
+                                  pattern: ^https?://[-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]+(/[-A-Za-z0-9._~/]*)?$
+                                  minLength: 1
+                                  maxLength: 2048
+                                  x-kubernetes-validations:
+                                    - rule: isURL(self) && url(self).getHostname() != ''
+                                      message: not a URL with a host
+                                    - rule: "!self.matches('^https?://[^/?#]*@')"
+                                      message: a URL may not have a user name or password in it; use auth
+                                sshHost:
+                                  description: The host in the GitRepos' SSH addresses, if it is not the host of apiUrl.
+                                  type: string
+                                  pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                  minLength: 1
+                                  maxLength: 253
                                 tls:
                                   description: The certificate authorities to trust for apiUrl.
                                   type: object

@@ -3,14 +3,14 @@ import { sampleCommitStatus } from "../../../../test/samples/commit-status.ts";
 import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
 import { streamPlayer } from "../../../../test/samples/stream-player.ts";
 import { markNameOf } from "../../notification/context-conflicts.ts";
-import type { GitHubAccount } from "../../notification/git-hub-account.ts";
+import type { HostAccount } from "../../destination/account.ts";
 import type { Send } from "../stream/effect.ts";
 
-const account = (name: string, apiUrl = ""): GitHubAccount => ({
+const account = (name: string, apiUrl = ""): HostAccount => ({
   apiUrl,
   credentials: { kind: "token", token: { namespace: "fleet-default", name, key: "token" } },
 });
-const written = (context: string, by: GitHubAccount) => ({
+const written = (context: string, by: HostAccount) => ({
   ...sampleRule("commitStatus", { config: { ...sampleCommitStatus, context } }),
   account: by,
 });

@@ -2,7 +2,7 @@ import { repositoryKeyOf } from "../../history/parse-repository.ts";
 import { limits } from "../../limits.ts";
 import { markNameOf } from "../../notification/context-conflicts.ts";
 import { leaveBehind } from "./leftovers.ts";
-import { traitsOf } from "../stream/traits.ts";
+import { traitsOf } from "../../destination/traits.ts";
 import { marksElsewhere, resume } from "./orphan.ts";
 import type { DeliveryState } from "../stream/state.ts";
 import { resetHead } from "../stream/head.ts";
@@ -10,6 +10,7 @@ import { mayBePending, noHistory, runningNothing, shownNothing } from "../stream
 import type { StreamState } from "../stream/stream.ts";
 import { type ReceiverPosition, possiblePositions } from "../stream/receiver-position.ts";
 import type { Pass } from "./pass.ts";
+import { isOnHost } from "../../destination/kinds.ts";
 
 /** postponed: the stream must first finish with its former rule or repository. Try again at `untilMs`, or after a change. */
 type Attachment = { readonly kind: "attached" } | { readonly kind: "postponed"; readonly untilMs: number };
@@ -38,7 +39,7 @@ export function attachStream(
   stream.account = rule.account;
   if (isOfAnother) {
     // GitHub refused a write to the former repository, but may accept one to the new repository.
-    if (rule.config.type !== "webhook" && stream.head.phase === "parked") dropQueue(stream);
+    if (isOnHost(rule.config) && stream.head.phase === "parked") dropQueue(stream);
     // Finish the former repository's queue first: commits of two repositories cannot be compared.
     if (rule.order === "every" && stream.queue.length > 0) return { kind: "postponed", untilMs: now + limits.retryMinMs };
     if (key.commit === "") return { kind: "postponed", untilMs: Infinity };

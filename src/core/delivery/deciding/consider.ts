@@ -5,7 +5,7 @@ import { requeueUnplaced } from "./requeue-unplaced.ts";
 import { rewindPullRequestBase } from "./step-back.ts";
 import { attachStream } from "./attach-stream.ts";
 import { type Knowledge, withHistoryDeadline } from "./knowledge.ts";
-import { traitsOf } from "../stream/traits.ts";
+import { traitsOf } from "../../destination/traits.ts";
 import { enqueue } from "../stream/queue.ts";
 import { type RolloutHistory, isLeftOutSuccess, leftOut, observe, shown } from "../stream/rollout-history.ts";
 import { type DeliveryState, openStream, markUnsaved } from "../stream/state.ts";

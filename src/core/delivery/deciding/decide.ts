@@ -9,7 +9,7 @@ import { type Draft, bareMessage, isSkipped, withPullRequests } from "./draft.ts
 import { fatesToReport } from "./fates.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { nextEvent, restatedEvent } from "./next-event.ts";
-import { traitsOf } from "../stream/traits.ts";
+import { traitsOf } from "../../destination/traits.ts";
 import type { RolloutHistory } from "../stream/rollout-history.ts";
 import { looksSettled } from "../stream/event-meaning.ts";
 import { shownText } from "../stream/shown-text.ts";
@@ -18,6 +18,7 @@ import { stepBack } from "./step-back.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 import { withRunningUnreported } from "./running-unreported.ts";
 import type { Pass } from "./pass.ts";
+import { isOnHost } from "../../destination/kinds.ts";
 
 /**
  * The decision about a rollout in one stream. `follow` in consider.ts carries it out.
@@ -60,8 +61,7 @@ export function decide(
     if (rollout.phase === "deploying" && looksSettled(rollout)) return nothing("firstSight");
   }
   // Only a webhook continues without an answer. Other streams are decided again when the answer comes.
-  const historyDeadlineMs =
-    rule.config.type === "webhook" ? Math.min(stream.awaitsHistorySinceMs, now) + rule.timing.maxHoldMs : Infinity;
+  const historyDeadlineMs = isOnHost(rule.config) ? Infinity : Math.min(stream.awaitsHistorySinceMs, now) + rule.timing.maxHoldMs;
   const admission = admit({ seen: positions, candidate: { commit, wanted: rollout.wanted } }, (base) =>
     knowledge.relation(base, commit),
   );

@@ -6,7 +6,7 @@ import { meansDeployed, meansFailed } from "../stream/event-meaning.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 import { type RolloutHistory, deployedBefore, ranBefore } from "../stream/rollout-history.ts";
 import type { Standing } from "../stream/standing.ts";
-import { traitsOf } from "../stream/traits.ts";
+import { traitsOf } from "../../destination/traits.ts";
 import { fatesOfMerges } from "./fates.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { movedPullRequests, noneMoved } from "./moved-pull-requests.ts";

@@ -2,6 +2,7 @@ import type { CommitText, PullRequest, RelationOrUnknown } from "../../history/r
 import type { Revert } from "../../history/reverts.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { StreamState } from "../stream/stream.ts";
+import { isOnHost } from "../../destination/kinds.ts";
 
 /** The known git history of the repository. Reading an unknown fact records a question (core/history/history.ts). */
 export interface Knowledge {
@@ -28,7 +29,7 @@ export function withHistoryDeadline(
   { stream, rule }: { stream: StreamState; rule: Rule },
   now: number,
 ): KnowledgeWithDeadline {
-  if (rule.config.type !== "webhook" || now - stream.awaitsHistorySinceMs < rule.timing.maxHoldMs)
+  if (isOnHost(rule.config) || now - stream.awaitsHistorySinceMs < rule.timing.maxHoldMs)
     return { ...knowledge, hasGuessed: false };
   const withDeadline = {
     ...knowledge,

@@ -1,5 +1,5 @@
 import { repositoryKeyOf } from "../../history/parse-repository.ts";
-import { type GitHubAccount, accountKey, areOnOneGitHub } from "../../notification/git-hub-account.ts";
+import { type HostAccount, accountKey, areOnOneHost } from "../../destination/account.ts";
 import { orphan } from "./orphan.ts";
 import { withdrawWaiting } from "../stream/queue.ts";
 import { type DeliveryState, addStream, closeStream } from "../stream/state.ts";
@@ -40,13 +40,13 @@ export function leaveBehind(state: DeliveryState, stream: StreamState, now: numb
 /** Retries a refused leftover (its token may be replaced) with the destination's current account, if on the same GitHub. */
 export function changeAccount(state: DeliveryState, left: StreamState, now: number): void {
   const heir = state.streams.get(writerOf(left.key));
-  if (heir === undefined || isSame(heir.account, left.account) || !areOnOneGitHub([heir.account, left.account])) return;
+  if (heir === undefined || isSame(heir.account, left.account) || !areOnOneHost([heir.account, left.account])) return;
   left.account = heir.account;
   left.rule = null;
   orphan(state, { stream: left, reason: "unreported" }, now);
   setPhase(left, "queued", now);
 }
 
-function isSame(one: GitHubAccount | null, other: GitHubAccount | null): boolean {
+function isSame(one: HostAccount | null, other: HostAccount | null): boolean {
   return one === null || other === null ? one === other : accountKey(one) === accountKey(other);
 }

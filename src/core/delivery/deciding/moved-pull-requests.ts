@@ -4,7 +4,7 @@ import type { EventType, Rule } from "../../notification/rule.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { type Span, reportedSpans } from "./own-change.ts";
 import type { SeenCommit } from "../stream/rollout-history.ts";
-import { traitsOf } from "../stream/traits.ts";
+import { traitsOf } from "../../destination/traits.ts";
 
 /** See the same fields of `Message`. */
 export interface MovedPullRequests {

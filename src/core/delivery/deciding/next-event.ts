@@ -4,7 +4,7 @@ import type { EventType } from "../../notification/rule.ts";
 import { isNews, looksSettled, meansUnsettled, wasDeployed } from "../stream/event-meaning.ts";
 import { type ReceiverPosition, attemptOf, possiblePositions } from "../stream/receiver-position.ts";
 import { isLeftOutSuccess } from "../stream/rollout-history.ts";
-import { traitsOf } from "../stream/traits.ts";
+import { traitsOf } from "../../destination/traits.ts";
 import type { Draft } from "./draft.ts";
 import type { Pass } from "./pass.ts";
 import type { StepBack } from "./step-back.ts";

@@ -3,14 +3,14 @@ import type { PullRequest } from "../../history/relation.ts";
 import { composeNews } from "../../message/compose-news.ts";
 import type { Fate, Message } from "../../message/message.ts";
 import { markNameOf } from "../../notification/context-conflicts.ts";
-import { type GitHubAccount, areOnOneGitHub } from "../../notification/git-hub-account.ts";
-import { closingConfig } from "../../notification/github/git-hub-types.ts";
+import { type HostAccount, areOnOneHost } from "../../destination/account.ts";
+import { closingConfig, isOnHost, isHostKind } from "../../destination/kinds.ts";
 import type { Rule } from "../../notification/rule.ts";
 import { undivided } from "../../notification/target-set.ts";
 import type { DeliveryEffect } from "../stream/effect.ts";
 import { fateOf } from "./fates.ts";
 import type { Knowledge } from "./knowledge.ts";
-import { traitsOf } from "../stream/traits.ts";
+import { traitsOf } from "../../destination/traits.ts";
 import { arrivals } from "./moved-pull-requests.ts";
 import { withdrawWaiting } from "../stream/queue.ts";
 import { deployedBefore, mayBePending, showsSuccess } from "../stream/rollout-history.ts";
@@ -181,17 +181,17 @@ function isFullyReported(stream: StreamState): boolean {
 }
 
 /** Prefers the destination's current account, if it is on the same GitHub: a replaced token would be refused. */
-function accountFor({ rule, account }: StreamState): GitHubAccount | null {
-  const isReplaced = rule !== null && rule.config.type !== "webhook" && areOnOneGitHub([rule.account, account]);
+function accountFor({ rule, account }: StreamState): HostAccount | null {
+  const isReplaced = rule !== null && isOnHost(rule.config) && areOnOneHost([rule.account, account]);
   return isReplaced ? rule.account : account;
 }
 
 /** A minimal rule for closing marks. The real rule may be gone after a restart, or may write to another place now. */
 function closingRule(
   { identity: { notification, destination, target }, destinationType, markName }: StreamState,
-  account: GitHubAccount | null,
+  account: HostAccount | null,
 ): Rule {
-  if (destinationType === "" || destinationType === "webhook") throw new Error(`"${destinationType}" marks no commits to close`);
+  if (!isHostKind(destinationType)) throw new Error(`"${destinationType}" marks no commits to close`);
   const standards = {
     timing: { settleMs: 0, errorGraceMs: 0, notReadyDeadlineMs: 0, maxHoldMs: 0 },
     modified: "failure",

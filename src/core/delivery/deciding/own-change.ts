@@ -2,7 +2,7 @@ import type { Message } from "../../message/message.ts";
 import type { EventType, Rule } from "../../notification/rule.ts";
 import { type SeenCommit, sinceLastRun, isDealtWith, isLeftOutSuccess } from "../stream/rollout-history.ts";
 import { positionOf } from "../stream/receiver-position.ts";
-import { traitsOf } from "../stream/traits.ts";
+import { traitsOf } from "../../destination/traits.ts";
 import type { Knowledge } from "./knowledge.ts";
 import type { Pass } from "./pass.ts";
 

@@ -1,7 +1,7 @@
 import type { Message } from "../../message/message.ts";
 import type { EventType, Rule } from "../../notification/rule.ts";
 import type { Knowledge } from "./knowledge.ts";
-import { traitsOf } from "../stream/traits.ts";
+import { traitsOf } from "../../destination/traits.ts";
 import { meansDeployed } from "../stream/event-meaning.ts";
 import type { Standing } from "../stream/standing.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";

@@ -1,7 +1,7 @@
 import type { Admitted } from "../../history/admit.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { meansDeployed, wasDeployed } from "../stream/event-meaning.ts";
-import { traitsOf } from "../stream/traits.ts";
+import { traitsOf } from "../../destination/traits.ts";
 import type { Standing } from "../stream/standing.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 

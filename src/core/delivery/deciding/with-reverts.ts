@@ -2,7 +2,7 @@ import type { PullRequest } from "../../history/relation.ts";
 import type { Fate, Message } from "../../message/message.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { StreamState } from "../stream/stream.ts";
-import { traitsOf } from "../stream/traits.ts";
+import { traitsOf } from "../../destination/traits.ts";
 import type { Knowledge } from "./knowledge.ts";
 
 const rememberedRevertsMax = 10;

@@ -3,7 +3,7 @@ import type { RelationOrUnknown } from "../../history/relation.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
 import type { Message } from "../../message/message.ts";
 import { headlineOf, isLeftOutOf, rowOnPullRequest } from "./own-row.ts";
-import { traitsOf } from "../stream/traits.ts";
+import { traitsOf } from "../../destination/traits.ts";
 import { listNames } from "../../message/names.ts";
 import { leftOut } from "../../message/progress.ts";
 import type { Failure } from "../../rollout/rollout.ts";

@@ -3,7 +3,7 @@ import type { Rule } from "../../notification/rule.ts";
 import type { DeliveryEffect } from "../stream/effect.ts";
 import type { Address } from "../stream/endpoint.ts";
 import { intend, isCovered } from "../storage/intent.ts";
-import { traitsOf } from "../stream/traits.ts";
+import { traitsOf } from "../../destination/traits.ts";
 import { numbered } from "../stream/queue.ts";
 import { meansUnsettled } from "../stream/event-meaning.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";

@@ -4,7 +4,7 @@ import { backoffMs } from "../stream/backoff.ts";
 import type { DeliveryEffect, Note, Send } from "../stream/effect.ts";
 import { rowOf } from "./comment-rows.ts";
 import { changeAccount } from "../deciding/leftovers.ts";
-import { traitsOf } from "../stream/traits.ts";
+import { traitsOf } from "../../destination/traits.ts";
 import { isWaiting, type Outcome } from "../stream/outcome.ts";
 import { dropHead, giveUp, shiftHead } from "../stream/queue.ts";
 import { reportOthersAgain, reportAgain } from "./report-again.ts";

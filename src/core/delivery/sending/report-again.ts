@@ -1,6 +1,6 @@
 import { repositoryKeyOf } from "../../history/parse-repository.ts";
 import type { Fate } from "../../message/message.ts";
-import { traitsOf } from "../stream/traits.ts";
+import { traitsOf } from "../../destination/traits.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { positionOf } from "../stream/receiver-position.ts";

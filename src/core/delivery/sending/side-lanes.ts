@@ -3,7 +3,7 @@ import type { Address } from "../stream/endpoint.ts";
 import { isDealtWith } from "../stream/rollout-history.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
-import { traitsOf } from "../stream/traits.ts";
+import { traitsOf } from "../../destination/traits.ts";
 
 /** Enough to keep a lane busy while the next intents are written. */
 const preparedMax = 2;

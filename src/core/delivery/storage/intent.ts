@@ -1,6 +1,6 @@
 import { limits } from "../../limits.ts";
 import type { Message } from "../../message/message.ts";
-import { traitsOf } from "../stream/traits.ts";
+import { traitsOf } from "../../destination/traits.ts";
 import { deployedBefore, intended } from "../stream/rollout-history.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { isSamePosition, positionOf } from "../stream/receiver-position.ts";

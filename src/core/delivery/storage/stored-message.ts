@@ -4,7 +4,7 @@ import type { CommitText, PullRequest } from "../../history/relation.ts";
 import type { Revert } from "../../history/reverts.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
 import type { Departed, Message, MessageGitRepo, MessageRollout } from "../../message/message.ts";
-import { eventTypes } from "../../notification/event-types.ts";
+import { eventTypes } from "../../destination/event-types.ts";
 import type { ClusterCounts, Failure, GitRepoCounts, Reason, RolloutKey } from "../../rollout/rollout.ts";
 
 /** Requires a schema for every field, so none is forgotten. A field that an earlier version did not store must be optional. */

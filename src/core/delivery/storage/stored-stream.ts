@@ -1,12 +1,12 @@
 import { z } from "zod";
 import { addressWithoutCredentials, withoutCredentials } from "../../fleet/without-credentials.ts";
 import { gateSchema } from "../../gate/gate.ts";
-import { storedAccount } from "../../notification/git-hub-account.ts";
-import { gitHubTypeNames } from "../../notification/github/git-hub-types.ts";
+import { storedAccount } from "../../destination/account.ts";
+import { hostKindNames } from "../../destination/kinds.ts";
 import type { Message } from "../../message/message.ts";
 import { meansFailed } from "../stream/event-meaning.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
-import { traitsOf } from "../stream/traits.ts";
+import { traitsOf } from "../../destination/traits.ts";
 import { type FormerFields, formerFieldsOf, historyOf, storedHistory } from "./stored-history.ts";
 import { restoreMessage, storedMessage, storedRevert, storedRow, storeMessage } from "./stored-message.ts";
 import { type StreamState, newStream } from "../stream/stream.ts";
@@ -31,7 +31,7 @@ const storedStream = z.object({
   }),
   gitRepoUid: z.string(),
   repo: z.string(),
-  destinationType: z.enum([...gitHubTypeNames, "webhook", ""]),
+  destinationType: z.enum([...hostKindNames, "webhook", ""]),
   shownBy: z.object({ commit: z.string(), uids: z.array(z.string()) }).default({ commit: "", uids: [] }),
   markName: z.string().default(""),
   account: storedAccount.nullable().default(null),

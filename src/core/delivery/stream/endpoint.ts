@@ -1,11 +1,12 @@
 import { ownerKey, parseRepository, repositoryKeyOf } from "../../history/parse-repository.ts";
 import { limits } from "../../limits.ts";
-import { accountKey } from "../../notification/git-hub-account.ts";
+import { accountKey, hostNameOf } from "../../destination/account.ts";
 import type { Rule, SecretReference, WebhookConfig } from "../../notification/rule.ts";
 import { backoffMs } from "./backoff.ts";
 import { type Outcome, noRequestCodes } from "./outcome.ts";
 import { type Patience, patienceAfter, widthOf } from "./patience.ts";
-import { traitsOf } from "./traits.ts";
+import { traitsOf } from "../../destination/traits.ts";
+import { isOnHost } from "../../destination/kinds.ts";
 
 /**
  * The address of a message. Failures are counted per **endpoint**, concurrent requests per **host**.
@@ -30,7 +31,7 @@ export interface Address {
  */
 export function addressOf(rule: Rule, repo: string, { isUnchanged = false } = {}): Address {
   const { config } = rule;
-  if (config.type === "webhook") return addressOfWebhook(config);
+  if (!isOnHost(config)) return addressOfWebhook(config);
   const address = addressOnGitHub(rule, repo);
   if (!isUnchanged) return address;
   const lane = traitsOf(config.type).keepsRow ? "rows" : "marks";
@@ -40,8 +41,8 @@ export function addressOf(rule: Rule, repo: string, { isUnchanged = false } = {}
 function addressOnGitHub({ account }: Rule, repo: string): Address {
   const repository = parseRepository(repo);
   const owner = repository === null ? "" : ` ${ownerKey(repository)}`;
-  const gitHub = account === null ? `github${owner}` : `github${owner} as ${accountKey(account)}`;
-  return { endpoint: gitHub, host: gitHub, hostInFlightMax: limits.gitHubInFlightMax, repository: repositoryKeyOf(repo) };
+  const endpoint = `${hostNameOf(account)}${owner}${account === null ? "" : ` as ${accountKey(account)}`}`;
+  return { endpoint, host: endpoint, hostInFlightMax: limits.gitHubInFlightMax, repository: repositoryKeyOf(repo) };
 }
 
 /**

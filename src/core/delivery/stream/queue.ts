@@ -3,7 +3,7 @@ import { limits } from "../../limits.ts";
 import type { Message } from "../../message/message.ts";
 import type { Rule } from "../../notification/rule.ts";
 import { closeGap } from "./gap.ts";
-import { traitsOf } from "./traits.ts";
+import { traitsOf } from "../../destination/traits.ts";
 import { resetHead, setPhase } from "./head.ts";
 import type { StreamState } from "./stream.ts";
 import { isSamePosition, positionOf } from "./receiver-position.ts";

@@ -2,7 +2,7 @@ import { limits } from "../../limits.ts";
 import type { Message } from "../../message/message.ts";
 import { statusDescription } from "../../message/status-description.ts";
 import type { DestinationConfig } from "../../notification/rule.ts";
-import { traitsOf } from "./traits.ts";
+import { traitsOf } from "../../destination/traits.ts";
 
 /** The text shown beside the event. On GitHub, a change of this text alone is reported. "" if the receiver gets events only. */
 export function shownText(type: DestinationConfig["type"] | "", message: Message): string {

@@ -3,7 +3,7 @@ import type { Revert } from "../../history/reverts.ts";
 import { limits } from "../../limits.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
 import type { Message } from "../../message/message.ts";
-import type { GitHubAccount } from "../../notification/git-hub-account.ts";
+import type { HostAccount } from "../../destination/account.ts";
 import type { NotificationIdentity, Rule } from "../../notification/rule.ts";
 import { type Head, newHead } from "./head.ts";
 import { noHistory, type RolloutHistory } from "./rollout-history.ts";
@@ -46,7 +46,7 @@ export interface StreamState extends Standing {
   /** The name of the stream's marks (`markNameOf`), or "" if it has none. After a rename, the old pending marks are closed. */
   markName: string;
   /** The account that wrote the marks (`Rule.account`), kept for closing them. */
-  account: GitHubAccount | null;
+  account: HostAccount | null;
   /** The time when the stream became an orphan, and the reason. 0 and "" if it is not an orphan. */
   orphanedMs: number;
   orphanedFor: Orphaned | "";

@@ -1,7 +1,8 @@
 import { hash } from "node:crypto";
 import type { Message } from "../../message/message.ts";
 import type { Rule } from "../../notification/rule.ts";
-import { traitsOf } from "./traits.ts";
+import { traitsOf } from "../../destination/traits.ts";
+import { isOnHost } from "../../destination/kinds.ts";
 
 /**
  * Sets the `webhook-id`, by which a receiver knows a repetition (Standard Webhooks 1.0). A retry or a restart sends the same id
@@ -15,7 +16,7 @@ export function withWebhookId(message: Message, stream: string, rule: Rule | nul
 
 function bodyKey(rule: Rule | null): string {
   if (rule === null || !traitsOf(rule.config.type).repeatsMessage) return "";
-  if (rule.config.type !== "webhook") return JSON.stringify(rule.config);
+  if (isOnHost(rule.config)) return JSON.stringify(rule.config);
   const { url, urlSecret, format, contentType, body } = rule.config;
   return JSON.stringify([urlSecret ?? url, format, contentType, body]);
 }

@@ -1,0 +1,177 @@
+import type { GitRepository } from "./git-repository.ts";
+import type { MergeMethod } from "./github-pull-request.ts";
+
+/** GitLab's refusal. `said` is a text, or the errors of each field. */
+export class GitLabError extends Error {
+  readonly status: number;
+  readonly said: string | object;
+
+  constructor(status: number, said: string | object) {
+    super(JSON.stringify(said));
+    this.status = status;
+    this.said = said;
+  }
+}
+
+export interface GitLabUser {
+  readonly id: number;
+  readonly username: string;
+}
+
+export interface StatusDraft {
+  readonly state: string;
+  readonly name: string;
+  readonly ref?: string;
+  readonly description?: string;
+  readonly target_url?: string;
+  readonly pipeline_id?: number;
+}
+
+interface Job extends Omit<StatusDraft, "state"> {
+  readonly id: number;
+  readonly sha: string;
+  readonly author: GitLabUser;
+  status: string;
+  /** A newer job of this name has replaced it in its pipeline. */
+  retried: boolean;
+}
+
+export interface MergeRequest {
+  readonly iid: number;
+  readonly title: string;
+  readonly source_branch: string;
+  readonly target_branch: string;
+  state: "opened" | "merged";
+  sha: string;
+  commits: readonly string[];
+  merge_commit_sha: string | null;
+  squash_commit_sha: string | null;
+  merged_at: string | null;
+  /** A hidden note is one that the reader may not see. */
+  readonly notes: { readonly id: number; readonly author: GitLabUser; body: string; readonly isHidden?: true }[];
+}
+
+export interface GitLabDeployment {
+  readonly id: number;
+  readonly environment: string;
+  readonly sha: string;
+  readonly ref: string;
+  readonly tag: boolean;
+  status: string;
+}
+
+/** A project on GitLab, with the rules of GitLab's source (docs/internals/host-facts.md). It was never compared with a server. */
+export class GitLabProject {
+  readonly id = 42;
+  /** The current path first, then the former ones. */
+  readonly paths: string[];
+  readonly git: GitRepository;
+  readonly pipelines: { readonly id: number; readonly sha: string; readonly ref: string }[] = [];
+  readonly jobs: Job[] = [];
+  readonly mergeRequests: MergeRequest[] = [];
+  readonly deployments: GitLabDeployment[] = [];
+  /** The lines of notes that were run as quick actions. */
+  readonly commands: string[] = [];
+  #lastId = 100;
+
+  constructor(path: string, git: GitRepository) {
+    this.paths = [path];
+    this.git = git;
+  }
+
+  nextId(): number {
+    return (this.#lastId += 1);
+  }
+
+  addPipeline(sha: string, ref: string): number {
+    const id = this.nextId();
+    this.pipelines.push({ id, sha, ref });
+    return id;
+  }
+
+  postStatus(sha: string, { state: status, ...draft }: StatusDraft, author: GitLabUser): Job {
+    if (!["pending", "running", "success", "failed", "canceled"].includes(status))
+      throw new GitLabError(400, "state does not have a valid value");
+    const long = (["description", "target_url", "ref"] as const).find((it) => (draft[it]?.length ?? 0) > 255);
+    if (long !== undefined) throw new GitLabError(400, { [long]: ["is too long (maximum is 255 characters)"] });
+    // GitLab guesses a missing ref, and can guess wrongly. The simulator takes the case in which it finds none.
+    if (draft.ref === undefined) throw new GitLabError(404, "404 References for commit Not Found");
+    const pipeline = this.pipelines.findLast(
+      (it) => it.sha === sha && it.ref === draft.ref && it.id === (draft.pipeline_id ?? it.id),
+    );
+    if (pipeline === undefined && draft.pipeline_id !== undefined) throw new GitLabError(404, "404 Pipeline Not Found");
+    const pipeline_id = pipeline?.id ?? this.addPipeline(sha, draft.ref);
+    const last = this.jobs.findLast((it) => it.pipeline_id === pipeline_id && it.name === draft.name);
+    if (last?.author.id === author.id && ["pending", "running"].includes(last.status)) {
+      if (status === "pending" || status === last.status)
+        throw new GitLabError(400, `Cannot transition status from :${last.status}`);
+      return Object.assign(last, draft, { status });
+    }
+    if (last !== undefined) last.retried = true;
+    const job = { ...draft, id: this.nextId(), sha, author, status, pipeline_id, retried: false };
+    this.jobs.push(job);
+    return job;
+  }
+
+  async openMergeRequest(source_branch: string, title: string): Promise<number> {
+    const { git } = this;
+    const sha = git.head(source_branch) ?? "";
+    const commits = await git.range(git.defaultBranch, sha);
+    const unmerged = { state: "opened", merge_commit_sha: null, squash_commit_sha: null, merged_at: null } as const;
+    const iid = this.mergeRequests.length + 1;
+    return this.mergeRequests.push({
+      iid,
+      title,
+      source_branch,
+      target_branch: git.defaultBranch,
+      sha,
+      commits,
+      notes: [],
+      ...unmerged,
+    });
+  }
+
+  mergeRequest(iid: number): MergeRequest {
+    const found = this.mergeRequests[iid - 1];
+    if (found === undefined) throw new GitLabError(404, "404 Not found");
+    return found;
+  }
+
+  /** A squash and a rebase end in a fast-forward. Returns the branch's new head. */
+  async merge(iid: number, method: MergeMethod): Promise<string> {
+    const request = this.mergeRequest(iid);
+    const before = this.git.head(request.target_branch) ?? "";
+    const sha = await this.git[method](request.sha);
+    const landed = {
+      merge: { merge_commit_sha: sha },
+      squash: { squash_commit_sha: sha },
+      rebase: { sha, commits: await this.git.range(before, sha) },
+    };
+    Object.assign(request, landed[method], { state: "merged", merged_at: new Date().toISOString() });
+    return sha;
+  }
+
+  /** Runs and removes the commands of a note. As in the worst case of older releases, a code block does not protect a line. */
+  withoutCommands(body: string): string {
+    const text = body.replaceAll("\r", "");
+    const command = /^\/[a-z].*$/gim;
+    this.commands.push(...(text.match(command) ?? []));
+    return text.replaceAll(command, "").trimEnd();
+  }
+
+  addDeployment(draft: Omit<GitLabDeployment, "id">): GitLabDeployment {
+    if (typeof draft.tag !== "boolean") throw new GitLabError(400, "tag is missing");
+    if (this.git.lookup(draft.sha) === null) throw new GitLabError(400, { sha: ["The commit does not exist"] });
+    if (this.git.head(draft.ref) === null) throw new GitLabError(400, { ref: ["The branch or tag does not exist"] });
+    const deployment = { ...draft, id: this.nextId() };
+    this.deployments.push(deployment);
+    return deployment;
+  }
+
+  changeDeployment(id: number, status: string): GitLabDeployment {
+    const deployment = this.deployments.find((it) => it.id === id);
+    if (deployment === undefined) throw new GitLabError(404, "404 Not found");
+    if (status === "running" || status === deployment.status) throw new GitLabError(400, { status: ["cannot transition"] });
+    return Object.assign(deployment, { status });
+  }
+}

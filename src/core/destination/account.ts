@@ -1,0 +1,83 @@
+import { z } from "zod";
+import { secretOf } from "../fields/secret-of.ts";
+import type { SecretReference } from "../fields/secret-reference.ts";
+import { type Site, withSshHost } from "./host.ts";
+import { type HostName, hostNames, hosts } from "./hosts.ts";
+import { chosenHost, type WrittenHosts } from "./written-host.ts";
+
+const secretReference = z.object({ namespace: z.string(), name: z.string(), key: z.string() });
+
+/** The stored form of an account. After the Notification is gone, the same account can still close its pending marks. */
+export const storedAccount = z.object({
+  host: z.enum(hostNames).exactOptional(),
+  apiUrl: z.string(),
+  sshHost: z.string().exactOptional(),
+  ca: secretReference.exactOptional(),
+  credentials: z.discriminatedUnion("kind", [
+    z.object({ kind: z.literal("token"), token: secretReference }),
+    z.object({ kind: z.literal("app"), appId: secretReference, privateKey: secretReference }),
+  ]),
+});
+
+/** An account that a Notification names. null stands for Signalman's own. Secrets are only named here, and read on use. */
+export interface HostAccount {
+  /** Absent for the kind of host on which Signalman has its own account. Read it with `hostNameOf`. */
+  readonly host?: HostName;
+  /** The address as written, without a trailing slash; "" for the server of Signalman's own account. */
+  readonly apiUrl: string;
+  readonly sshHost?: string;
+  /** The CA certificates to trust for this API. Default: the system's. */
+  readonly ca?: SecretReference;
+  readonly credentials: HostCredentials;
+}
+
+export type HostCredentials =
+  | { readonly kind: "token"; readonly token: SecretReference }
+  | { readonly kind: "app"; readonly appId: SecretReference; readonly privateKey: SecretReference };
+
+/** True if Signalman's own account is on the server that has this host's repositories. Always false without an App or token. */
+export type IsOwnHost = (host: string) => boolean;
+
+/** The account of a destination; null if it names none. `namespace` is the default for its Secrets. */
+export function accountOf(destination: WrittenHosts, namespace: string): HostAccount | null {
+  const host = chosenHost(destination);
+  if (host === null) return null;
+  const { auth: { tokenSecretRef, appSecretRef } = {}, apiUrl = "", sshHost, tls } = host.written;
+  const place = {
+    ...(!hosts[host.name].hasOwnAccount && { host: host.name }),
+    apiUrl: apiUrl.replace(/\/+$/, ""),
+    ...(sshHost !== undefined && { sshHost }),
+    ...(tls !== undefined && { ca: secretOf(tls.caSecretRef, namespace) }),
+  };
+  if (tokenSecretRef !== undefined)
+    return { ...place, credentials: { kind: "token", token: secretOf(tokenSecretRef, namespace) } };
+  if (appSecretRef === undefined) return null;
+  const entry = (key: string) => secretOf({ ...appSecretRef, key }, namespace);
+  return { ...place, credentials: { kind: "app", appId: entry("appId"), privateKey: entry("privateKey") } };
+}
+
+export function hostNameOf(account: HostAccount | null): HostName {
+  return account?.host ?? "github";
+}
+
+/** The name of the account's host in messages. */
+export function hostTitleOf(account: HostAccount | null): string {
+  return hosts[hostNameOf(account)].title;
+}
+
+/** The account's server; null if it is the one in Signalman's settings. */
+export function siteOf(account: HostAccount | null): Site | null {
+  if (account === null || account.apiUrl === "") return null;
+  return withSshHost(hosts[hostNameOf(account)].siteOf(account.apiUrl), account.sshHost);
+}
+
+/** Identifies an account, ignoring its `ca`. The key holds the name of a Secret, never its content. */
+export function accountKey({ host, apiUrl, sshHost, credentials }: HostAccount): string {
+  const { namespace, name, key } = credentials.kind === "token" ? credentials.token : credentials.privateKey;
+  return [host, apiUrl, sshHost, credentials.kind, `${namespace}/${name}/${key}`].filter((it) => it !== undefined).join(" ");
+}
+
+/** True if all accounts use the same server. */
+export function areOnOneHost(accounts: readonly (HostAccount | null)[]): boolean {
+  return new Set(accounts.map((it) => `${hostNameOf(it)} ${siteOf(it)?.apiUrl ?? ""}`)).size <= 1;
+}

@@ -1,0 +1,32 @@
+/**
+ * The behaviour of streams to one type of destination. From these traits core/delivery decides what to store, ask and send. The
+ * writing itself is done by `apply` in src/destinations/.
+ */
+export interface DestinationTraits {
+  /** The destination puts a lasting mark on each commit, so a commit that is replaced or no longer reported must get its fate. */
+  readonly marksCommits: boolean;
+  /** The last success stands for the current deployment, not only for a commit's result. It ends if nothing is deployed. */
+  readonly showsEnvironment: boolean;
+  /**
+   * The first message about a commit is sent at once, so users see that the commit was noticed. If false, a rollout is shown as
+   * in progress only after it has lasted a while.
+   */
+  readonly announcesCommits: boolean;
+  /**
+   * The pace of updates if only the text changes, such as counts of clusters. "closely": as it happens. "loosely": now and then,
+   * for expensive updates such as a write for every pull request.
+   */
+  readonly followsText: "closely" | "loosely" | "never";
+  /**
+   * The receiver cannot be asked which messages it got. A retry sends the same bytes under the same id, so the whole message is
+   * stored before it is sent. Other destinations store only the commit and the event, and a coarse intent covers the coming
+   * outcome.
+   */
+  readonly repeatsMessage: boolean;
+  /** The destination shows a row in a pull request's comment. The row is kept with the stream. */
+  readonly keepsRow: boolean;
+  /** An outcome lists the pull requests that came in with the commit, which needs git history. */
+  readonly namesPullRequests: boolean;
+  /** The default for `unchanged` is "skip", because a report says that something was deployed. */
+  readonly skipsUnchanged?: true;
+}

@@ -1,0 +1,30 @@
+/** All event types. Among the events of a rollout, a later entry is more final. */
+export const eventTypes = [
+  "GitRepoAdded",
+  "GitRepoRemoved",
+  "GitRepoDeploying",
+  "GitRepoWaiting",
+  "GitRepoReady",
+  "GitRepoFailed",
+  "GitRepoRolledBack",
+  "GitRepoDegraded",
+  "BundleDeployed",
+  "BundleFailed",
+  "BundleDrifted",
+  "ClusterOffline",
+  "ClusterOnline",
+  "GitRepoUnreadable",
+  "GitRepoReadable",
+] as const;
+export type EventType = (typeof eventTypes)[number];
+
+/** The events that a mark on a commit shows. Events after a commit was deployed do not rewrite its mark. */
+export const markEvents = [
+  "GitRepoDeploying",
+  "GitRepoReady",
+  "GitRepoFailed",
+  "GitRepoRolledBack",
+] as const satisfies readonly EventType[];
+
+/** The events that GitHub destinations can ask for. A mark needs no GitRepoWaiting: its pending text says the same. */
+export const hostEvents = [...markEvents, "GitRepoWaiting"] as const satisfies readonly EventType[];

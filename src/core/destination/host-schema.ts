@@ -1,0 +1,83 @@
+import { z } from "zod";
+import { type CelRule, checked, type Complaint, complainOfChoice, dnsNamePattern, text } from "../fields/schema-parts.ts";
+import type { SecretSchema } from "../fields/secret-schema.ts";
+import { type HostName, hosts } from "./hosts.ts";
+import type { ChosenHost, WrittenHost } from "./written-host.ts";
+
+const sshHost = text({
+  max: 253,
+  pattern: dnsNamePattern,
+  code: "InvalidName",
+  allowed: "the name of a host. Write it in lowercase, without user and port, as in ssh.example.com",
+}).describe("The host in the GitRepos' SSH addresses, if it is not the host of apiUrl.");
+
+/** The schema of a host's field: a destination that writes to the GitRepo's own repository. */
+export function hostSchema(name: HostName, secret: SecretSchema): z.ZodType<WrittenHost> {
+  const { title, kinds, authSchema, apiUrlSchema } = hosts[name];
+  const choices = Object.keys(kinds);
+  const names = choices.join(", ");
+  const fields: Record<string, z.ZodType> = {
+    ...Object.fromEntries(Object.entries(kinds).map(([field, { schema }]) => [field, schema])),
+    auth: authSchema(secret),
+    apiUrl: apiUrlSchema,
+    sshHost,
+    tls: z
+      .strictObject({
+        caSecretRef: secret.describe("Certificates (PEM) of the authorities that are trusted, in place of the system's."),
+      })
+      .describe("The certificate authorities to trust for apiUrl."),
+  };
+  return checked(z.strictObject(fields).partial(), {
+    complain: (written) =>
+      complainOfChoice(written, { code: "DestinationType", owner: name, choices, remedy: "Make one destination for each." }),
+    cel: [
+      {
+        rule: `[${choices.map((it) => `has(self.${it})`).join(", ")}].filter(it, it).size() == 1`,
+        message: `exactly one of ${names} is needed`,
+      },
+    ],
+  }).describe(`Reports to the GitRepo's own repository on ${title}. Exactly one of ${names}.`);
+}
+
+/**
+ * Checks an account after all levels are merged. `apiUrl` needs `auth`, or an author of Notifications could have Signalman's
+ * credentials sent to any server. `tls` and `sshHost` need `apiUrl`, because all destinations share the server of the settings.
+ */
+export function complainOfAccount({ name, written: { apiUrl, auth, tls, sshHost } }: ChosenHost): readonly Complaint[] {
+  const { title, hasOwnAccount } = hosts[name];
+  const complaints: Complaint[] = [];
+  const add = (code: Complaint["code"], field: string, message: string) =>
+    complaints.push({ code, path: [name, field], message });
+  const orSet = (variable: string) => (hasOwnAccount ? ` For the default ${title}, set ${variable} for signalman run.` : "");
+  if (apiUrl === undefined && !hasOwnAccount)
+    add("MissingField", "apiUrl", `${name} needs the address of the ${title}. Add ${name}.apiUrl.`);
+  else if (apiUrl === undefined && sshHost !== undefined)
+    add("UnusedField", "sshHost", `${name}.sshHost needs ${name}.apiUrl. Add it, or remove sshHost.${orSet("GHE_SSH_HOST")}`);
+  if (auth === undefined && !hasOwnAccount)
+    add("MissingField", "auth", `${name} needs a token. Add ${name}.auth.tokenSecretRef.`);
+  else if (auth === undefined && apiUrl !== undefined) {
+    const why = "Signalman's own App or token is not sent to that URL";
+    add("MissingField", "auth", `${name}.apiUrl needs ${name}.auth: ${why}. Add ${name}.auth, or remove apiUrl.`);
+  }
+  if (tls !== undefined && apiUrl?.startsWith("https://") !== true) {
+    const remedy = `Add ${name}.apiUrl, or remove tls.${orSet("NODE_EXTRA_CA_CERTS")}`;
+    add("UnusedField", "tls", `${name}.tls is for the certificate of an apiUrl that begins with https://. ${remedy}`);
+  }
+  return complaints;
+}
+
+/** `complainOfAccount` for the API server, on a destination that inherits nothing. */
+export function accountCel(name: HostName): readonly CelRule[] {
+  const has = (field: string) => `has(self.${name}.${field})`;
+  const rules = [
+    {
+      rule: `!${has("tls")} || ${has("apiUrl")} && self.${name}.apiUrl.startsWith('https://')`,
+      message: "tls needs an apiUrl that begins with https://",
+    },
+    { rule: `!${has("apiUrl")} || ${has("auth")}`, message: "apiUrl needs auth" },
+    hosts[name].hasOwnAccount
+      ? { rule: `!${has("sshHost")} || ${has("apiUrl")}`, message: "sshHost needs apiUrl" }
+      : { rule: has("apiUrl"), message: "apiUrl is needed" },
+  ];
+  return rules.map(({ rule, message }) => ({ rule: `!has(self.${name}) || ${rule}`, message, fieldPath: `.${name}` }));
+}

@@ -1,0 +1,31 @@
+import type { z } from "zod";
+import type { SecretSchema } from "../fields/secret-schema.ts";
+import type { HostConfig } from "./kinds.ts";
+
+/** A kind of git host, as a Notification names it. Its requests are made in src/hosts/. */
+export interface Host {
+  /** The name in messages: "GitLab". */
+  readonly title: string;
+  /** What can be written to it, by the field's name in a Notification. */
+  readonly kinds: Readonly<Record<string, { readonly schema: z.ZodType; readonly config: (written: never) => HostConfig }>>;
+  /** True if Signalman's settings can hold an account, so that a destination needs neither `apiUrl` nor `auth`. */
+  readonly hasOwnAccount: boolean;
+  readonly apiUrlSchema: z.ZodType;
+  readonly authSchema: (secret: SecretSchema) => z.ZodType;
+  readonly siteOf: (apiUrl: string) => Site;
+}
+
+/** One server. */
+export interface Site {
+  /** Base of the REST API, without a slash at its end. */
+  readonly apiUrl: string;
+  /** Base URL of the web pages. */
+  readonly webUrl: string;
+  /** The hosts of its repositories, as GitRepos name them: lowercase, no port. */
+  readonly hosts: ReadonlySet<string>;
+}
+
+/** Adds the name under which the server is reached by SSH; "" for none. */
+export function withSshHost(site: Site, sshHost = ""): Site {
+  return sshHost === "" ? site : { ...site, hosts: new Set([...site.hosts, sshHost.toLowerCase()]) };
+}

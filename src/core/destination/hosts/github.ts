@@ -1,0 +1,23 @@
+import { apiUrlSchema } from "../../fields/url-schema.ts";
+import type { Host } from "../host.ts";
+import { checkRun } from "../kinds/check-run.ts";
+import { commitStatus } from "../kinds/commit-status.ts";
+import { deployment } from "../kinds/deployment.ts";
+import { pullRequestComment } from "../kinds/pull-request-comment.ts";
+import { repositoryDispatch } from "../kinds/repository-dispatch.ts";
+import { gitHubAuthSchema } from "./github-auth-schema.ts";
+import { siteOfApi } from "./github-site.ts";
+
+export const github: Host = {
+  title: "GitHub",
+  kinds: { commitStatus, checkRun, pullRequestComment, deployment, repositoryDispatch },
+  hasOwnAccount: true,
+  apiUrlSchema: apiUrlSchema(
+    "GitHub",
+    "https://github.example.com/api/v3 for a GHES, https://api.github.com for github.com",
+  ).describe(
+    "The API URL of a GitHub other than Signalman's own, like https://github.example.com/api/v3 for a GHES. Needs auth. Only GitRepos with a repository on that GitHub are reported to it.",
+  ),
+  authSchema: gitHubAuthSchema,
+  siteOf: siteOfApi,
+};

@@ -1,0 +1,25 @@
+import type { z } from "zod";
+import { commitStatus } from "../kinds/commit-status.ts";
+import { environment } from "../kinds/environment.ts";
+import { pullRequestComment } from "../kinds/pull-request-comment.ts";
+import { tokenHost } from "./token-host.ts";
+
+/** The head of a merge request gets no status, because that would add or change a pipeline of the merged branch. */
+const statusSchema = commitStatus.schema
+  .omit({ pullRequestHeads: true })
+  .describe("A commit status. It is a job in the commit's pipeline, so a failed rollout fails that pipeline.");
+
+export const gitlab = tokenHost({
+  title: "GitLab",
+  kinds: {
+    commitStatus: {
+      schema: statusSchema,
+      config: (written: z.output<typeof statusSchema>) => commitStatus.config({ ...written, pullRequestHeads: false }),
+    },
+    pullRequestComment,
+    deployment: environment,
+  },
+  apiPath: "/api/v4",
+  exampleUrl: "https://gitlab.com",
+  token: "A token with the scope api. On a protected branch its role must be allowed to merge or push, usually Maintainer.",
+});

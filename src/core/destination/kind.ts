@@ -1,0 +1,55 @@
+import type { z } from "zod";
+import { followedBranch } from "../fleet/followed-branch.ts";
+import type { GitRepoRecord } from "../fleet/record.ts";
+import type { EventType } from "./event-types.ts";
+import type { DestinationTraits } from "./destination-traits.ts";
+
+/** One kind of destination on a git host: its fields in a Notification, its defaults and its behaviour. */
+export interface HostKind<Schema extends z.ZodType, Config extends { readonly type: string }> {
+  /** The fields under `<host>.<kind>`. */
+  readonly schema: Schema;
+  /** Fills in every default. */
+  readonly config: (written: z.output<Schema>) => Config;
+  /** The default for `events`. */
+  readonly onByDefault: readonly EventType[];
+  readonly traits: DestinationTraits;
+  /** null if two destinations of this type cannot overwrite each other. */
+  readonly place: Place<z.output<Schema>, Config> | null;
+}
+
+/** The name of a mark on a commit. Two marks with the same name overwrite each other. */
+export interface Place<Written, Config> {
+  /** The term for the mark in error messages: "commit status". */
+  readonly noun: string;
+  /** The mark's name, without `SIGNALMAN_NAME`; "" if its template gives none. Depends only on the two arguments. */
+  readonly nameOf: (config: Config, place: CommitPlace) => string;
+  /** The fields that produce this name. Needed to close a mark after its Notification is deleted or uses another name. */
+  readonly written: (name: string) => Written;
+}
+
+/** The GitRepo and the target ("" for the unnamed target) that a mark belongs to. */
+export interface CommitPlace {
+  readonly gitRepo: PlacedGitRepo;
+  readonly target: string;
+}
+
+export type PlacedGitRepo = Pick<GitRepoRecord, "namespace" | "name" | "branch" | "revision">;
+
+/** `fleet/<namespace>/<gitrepo>`, plus ` (<target>)`. */
+export function plainContext({ gitRepo, target }: CommitPlace): string {
+  return `fleet/${gitRepo.namespace}/${gitRepo.name}${inBrackets(target)}`;
+}
+
+/**
+ * `fleet/<namespace>@<branch>`, plus ` (<target>)`. The branch is included because two branches may share a commit. The name of a
+ * GitRepo never contains "@". The name of a group does (core/group), followed by its branch and shard.
+ */
+export function groupContext({ gitRepo, target }: CommitPlace): string {
+  const { namespace, name } = gitRepo;
+  const branch = name.includes("@") ? name.slice(name.indexOf("@") + 1) : followedBranch(gitRepo);
+  return `fleet/${namespace}@${branch}${inBrackets(target)}`;
+}
+
+function inBrackets(target: string): string {
+  return target === "" ? "" : ` (${target})`;
+}

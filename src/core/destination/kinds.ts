@@ -1,0 +1,39 @@
+import type { CommitPlace } from "./kind.ts";
+import { checkRun } from "./kinds/check-run.ts";
+import { commitStatus } from "./kinds/commit-status.ts";
+import { deployment } from "./kinds/deployment.ts";
+import { environment } from "./kinds/environment.ts";
+import { pullRequestComment } from "./kinds/pull-request-comment.ts";
+import { repositoryDispatch } from "./kinds/repository-dispatch.ts";
+import type { WebhookConfig } from "./kinds/webhook-config.ts";
+
+/** Every kind of destination on a git host, by its stored name. To add one, see docs/internals/adding-a-destination.md. */
+export const hostKinds = { commitStatus, checkRun, pullRequestComment, deployment, environment, repositoryDispatch } as const;
+
+export type HostKindName = keyof typeof hostKinds;
+export type HostConfig = ReturnType<(typeof hostKinds)[HostKindName]["config"]>;
+export type DestinationConfig = HostConfig | WebhookConfig;
+
+export const hostKindNames = Object.keys(hostKinds) as readonly HostKindName[];
+
+export function isHostKind(type: string): type is HostKindName {
+  return Object.hasOwn(hostKinds, type);
+}
+
+/** True if the destination writes to the GitRepo's own repository. It then needs a commit, an account and a grant. */
+export function isOnHost(config: DestinationConfig): config is HostConfig {
+  return isHostKind(config.type);
+}
+
+/** The name of this configuration's mark on a commit; "" if its kind has no `place`. */
+export function placeName(config: DestinationConfig, place: CommitPlace): string {
+  if (!isOnHost(config)) return "";
+  const nameOf = hostKinds[config.type].place?.nameOf as ((config: HostConfig, place: CommitPlace) => string) | undefined;
+  return nameOf?.(config, place) ?? "";
+}
+
+/** A minimal configuration for closing the marks with this name. "" stands for the default name. */
+export function closingConfig(type: HostKindName, name: string): HostConfig {
+  const { config, place } = hostKinds[type];
+  return config(name === "" ? {} : (place?.written(name) ?? {}));
+}

@@ -1,0 +1,36 @@
+import { z } from "zod";
+import { statusUrlSchema } from "../../fields/url-schema.ts";
+import { markEvents } from "../event-types.ts";
+import { type HostKind, plainContext } from "../kind.ts";
+
+export interface CheckRunConfig {
+  readonly type: "checkRun";
+  /** The URL of the "Details" link, a template after the host; "" for GitHub's own page. */
+  readonly detailsUrl: string;
+}
+
+const schema = z
+  .strictObject({
+    detailsUrl: statusUrlSchema
+      .optional()
+      .describe(
+        "The URL of the check's Details link: http or https. The part after the host may be a template. Default: the check's own page on GitHub.",
+      ),
+  })
+  .describe("A check run on the commit that is deployed, with a page about its clusters and errors. Needs a GitHub App.");
+
+export const checkRun: HostKind<typeof schema, CheckRunConfig> = {
+  schema,
+  config: ({ detailsUrl = "" }) => ({ type: "checkRun", detailsUrl }),
+  onByDefault: markEvents,
+  traits: {
+    marksCommits: true,
+    showsEnvironment: false,
+    announcesCommits: false,
+    followsText: "closely",
+    repeatsMessage: false,
+    keepsRow: false,
+    namesPullRequests: true,
+  },
+  place: { noun: "check run", nameOf: (_, place) => `${plainContext(place)} rollout`, written: () => ({}) },
+};

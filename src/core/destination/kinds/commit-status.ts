@@ -1,0 +1,110 @@
+import { z } from "zod";
+import { limits } from "../../limits.ts";
+import { statusShape, streamShape } from "../../template/shape.ts";
+import { parseDuration } from "../../notification/duration.ts";
+import { durationText } from "../../notification/timing-schema.ts";
+import { text } from "../../fields/schema-parts.ts";
+import { templateComplaints } from "../../fields/template-complaints.ts";
+import { statusUrlSchema } from "../../fields/url-schema.ts";
+import { markEvents } from "../event-types.ts";
+import { type CommitPlace, type HostKind, groupContext, plainContext } from "../kind.ts";
+import { renderName } from "../render-name.ts";
+
+export interface CommitStatusConfig {
+  readonly type: "commitStatus";
+  readonly pullRequestHeads: boolean;
+  /** The scope of one status: one GitRepo, or all GitRepos of a namespace that follow the same branch of the repository. */
+  readonly group: "gitRepo" | "repository";
+  /** The name of the status, a template over `StreamData`; "" for `plainContext` or `groupContext`. */
+  readonly context: string;
+  /** A template; "" for the texts of core/message/status-description.ts. */
+  readonly description: string;
+  /** The URL that the status links to, a template after the host; "" for no link. */
+  readonly targetUrl: string;
+  /** Set if the status is a gate (core/gate). */
+  readonly healthyForMs?: number;
+}
+
+const schema = z
+  .strictObject({
+    context: text({
+      max: limits.statusContextMax,
+      // A rendered name is used as a template again (`written` below), so it must not contain "{{". A backslash could make one.
+      pattern: "^[^\\\\]*[^\\\\\\s][^\\\\]*$",
+      code: "MissingField",
+      allowed: "the name of a status, or a template of it. Write one without a backslash",
+      complain: (value) => templateComplaints(value, { contentType: "text/plain", shape: streamShape })[0] ?? null,
+    })
+      .optional()
+      .describe(
+        "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default: fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the target in brackets. SIGNALMAN_NAME, if set, is added as a prefix.",
+      ),
+    description: text({
+      max: limits.statusDescriptionSourceMax,
+      pattern: "\\S",
+      code: "MissingField",
+      allowed: "a string, or a template of it",
+      complain: (value) => templateComplaints(value, { contentType: "text/plain", shape: statusShape })[0] ?? null,
+    })
+      .optional()
+      .describe(
+        "The text of the status: a template, cut to 140 characters. It can also use status.state and status.description (the default text). Commits that a later commit replaced keep the default text.",
+      ),
+    group: z
+      .enum(["gitRepo", "repository"])
+      .optional()
+      .describe(
+        "repository makes one status for all GitRepos of the namespace that follow the same branch of the repository. It succeeds when all of them are deployed. Default gitRepo.",
+      ),
+    healthyFor: durationText({ minMs: 1_000, maxMs: 720 * 3_600_000 })
+      .optional()
+      .describe(
+        "Makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or 72h. Its default name is gate/<namespace>/<gitrepo>.",
+      ),
+    pullRequestHeads: z
+      .boolean()
+      .optional()
+      .describe("Also put the final status on the head commits of the pull requests that came in with the commit. Default true."),
+    targetUrl: statusUrlSchema
+      .optional()
+      .describe(
+        "The URL that the status links to: http or https. The part after the host may be a template; inserted values are percent-encoded. Default: no link.",
+      ),
+  })
+  .describe("A commit status on the commit that is deployed.");
+
+export const commitStatus: HostKind<typeof schema, CommitStatusConfig> = {
+  schema,
+  config: ({ context = "", description = "", group = "gitRepo", pullRequestHeads = true, targetUrl = "", healthyFor = "" }) => {
+    const healthyForMs = parseDuration(healthyFor);
+    const gate = healthyForMs !== null && { healthyForMs, pullRequestHeads: false };
+    return { type: "commitStatus", context, description, group, pullRequestHeads, targetUrl, ...gate };
+  },
+  onByDefault: markEvents,
+  traits: {
+    marksCommits: true,
+    showsEnvironment: false,
+    announcesCommits: true,
+    followsText: "closely",
+    repeatsMessage: false,
+    keepsRow: false,
+    namesPullRequests: true,
+  },
+  place: { noun: "commit status", nameOf: contextOf, written: (context) => ({ context }) },
+};
+
+/** True if the context would differ between the GitRepos of a group. */
+export function namesGitRepo(context: string): boolean {
+  const [one, other] = ["a", "b"].map((name) => {
+    const gitRepo = { namespace: "n", name, branch: "", revision: "" };
+    return contextOf({ ...commitStatus.config({ context }) }, { gitRepo, target: "t" });
+  });
+  return one !== other;
+}
+
+/** Renders the name of the status; "" if the template fails, or if its result is empty or is a template itself. */
+function contextOf(config: CommitStatusConfig, place: CommitPlace): string {
+  if (config.context === "" && config.healthyForMs !== undefined) return plainContext(place).replace("fleet/", "gate/");
+  if (config.context === "") return config.group === "repository" ? groupContext(place) : plainContext(place);
+  return renderName(config, config.context, place);
+}

@@ -1,0 +1,45 @@
+import { z } from "zod";
+import { text } from "../../fields/schema-parts.ts";
+import { templateComplaints } from "../../fields/template-complaints.ts";
+import { streamShape } from "../../template/shape.ts";
+import { hostEvents } from "../event-types.ts";
+import type { CommitPlace, HostKind } from "../kind.ts";
+import { renderName } from "../render-name.ts";
+import { deployment } from "./deployment.ts";
+
+export interface EnvironmentConfig {
+  readonly type: "environment";
+  /** A template over `StreamData`; "" for the default. */
+  readonly environment: string;
+}
+
+const schema = z
+  .strictObject({
+    environment: text({
+      max: 255,
+      pattern: "^([-A-Za-z0-9_./ ]|\\{\\{[^{}]*\\}\\})+$",
+      code: "InvalidName",
+      allowed: 'the name of an environment, or a template of it. Use letters, digits, spaces, "-", "_", "." and "/"',
+      complain: (value) => templateComplaints(value, { contentType: "text/plain", shape: streamShape })[0] ?? null,
+    })
+      .optional()
+      .describe(
+        "The environment's name. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default: <namespace>.<gitrepo>, followed by a dot and the target. SIGNALMAN_NAME, if set, is added as a prefix.",
+      ),
+  })
+  .describe("A deployment for each rollout, in an environment for each GitRepo and target. It touches no pipeline.");
+
+/** Deployments that hold no data of ours, as on GitLab. Only the environment tells whose they are, so streams cannot share one. */
+export const environment: HostKind<typeof schema, EnvironmentConfig> = {
+  schema,
+  config: ({ environment = "" }) => ({ type: "environment", environment }),
+  onByDefault: hostEvents,
+  traits: { ...deployment.traits, showsEnvironment: false },
+  place: { noun: "environment", nameOf, written: (name) => ({ environment: name }) },
+};
+
+/** The default has no "/", because GitLab links no merge requests to such an environment. */
+function nameOf(config: EnvironmentConfig, place: CommitPlace): string {
+  if (config.environment !== "") return renderName(config, config.environment, place);
+  return [place.gitRepo.namespace, place.gitRepo.name, place.target].filter((it) => it !== "").join(".");
+}

@@ -1,0 +1,39 @@
+import { z } from "zod";
+import { limits } from "../../limits.ts";
+import { text } from "../../fields/schema-parts.ts";
+import { markEvents } from "../event-types.ts";
+import type { HostKind } from "../kind.ts";
+
+export interface RepositoryDispatchConfig {
+  readonly type: "repositoryDispatch";
+  readonly eventType: string;
+}
+
+const schema = z
+  .strictObject({
+    eventType: text({
+      max: limits.dispatchEventTypeMax,
+      pattern: "^[A-Za-z0-9][-A-Za-z0-9_.]*$",
+      code: "InvalidName",
+      allowed: 'a valid name. Use letters, digits, "-", "_" and "."; a workflow lists it in `on.repository_dispatch.types`',
+    })
+      .optional()
+      .describe("The event type that a workflow lists in `on.repository_dispatch.types`. Default fleet."),
+  })
+  .describe("Starts GitHub Actions workflows of the repository; `github.event.client_payload` is the event.");
+
+export const repositoryDispatch: HostKind<typeof schema, RepositoryDispatchConfig> = {
+  schema,
+  config: ({ eventType = "fleet" }) => ({ type: "repositoryDispatch", eventType }),
+  onByDefault: markEvents.filter((it) => it !== "GitRepoDeploying"),
+  traits: {
+    marksCommits: false,
+    showsEnvironment: false,
+    announcesCommits: false,
+    followsText: "never",
+    repeatsMessage: true,
+    keepsRow: false,
+    namesPullRequests: true,
+  },
+  place: null,
+};

@@ -1,0 +1,13 @@
+/** One key of one Secret. */
+export interface SecretReference {
+  /** The Notification's own namespace, unless a ClusterNotification names one. */
+  readonly namespace: string;
+  readonly name: string;
+  readonly key: string;
+}
+
+export interface WrittenSecret {
+  readonly namespace?: string | undefined;
+  readonly name: string;
+  readonly key: string;
+}

@@ -1,0 +1,98 @@
+import { limits } from "../limits.ts";
+import { type Complaint, text } from "./schema-parts.ts";
+import { isTemplate } from "../template/is-template.ts";
+import { templateComplaints } from "./template-complaints.ts";
+
+const inUrl = "-A-Za-z0-9._~:/?#@!$&'()*+,;=%\\[\\]";
+const inHost = "-A-Za-z0-9._~:@!$&'()*+,;=%\\[\\]";
+
+/** A URL with a literal scheme, host and port, so that inserted values cannot change them. */
+const urlOptions = {
+  max: limits.urlMax,
+  pattern: `^https?://([${inHost}]*([/?#]([${inUrl}]|\\{\\{[^{}]*\\}\\})*)?)$`,
+  code: "InvalidUrl" as const,
+  allowed:
+    "a URL. Begin with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host",
+};
+
+const hostCel = { rule: "isURL(self) && url(self).getHostname() != ''", message: "not a URL with a host" };
+const credentialsRule = "!self.matches('^https?://[^/?#]*@')";
+
+/** The link of a commit status. Everybody who can see the commit can read this URL. */
+export const statusUrlSchema = text({
+  ...urlOptions,
+  complain: (value) => complainOfUrl(value, "Remove them: anyone who can see the commit can read the URL."),
+  cel: [hostCel, { rule: credentialsRule, message: "a URL may not have a user name or password in it" }],
+});
+
+const templateInHost = "\\{\\{[-A-Za-z0-9._ ]+\\}\\}";
+
+/**
+ * The URL of an environment. Its host may be a template, because previews have their own hosts. The text after the host's last
+ * `{{…}}` keeps the link inside one domain.
+ */
+export const environmentUrlSchema = text({
+  ...urlOptions,
+  pattern: `^https?://([${inHost}]*|([${inHost}]|${templateInHost})*${templateInHost}[${inHost}]*\\.[A-Za-z0-9][${inHost}]*)([/?#]([${inUrl}]|\\{\\{[^{}]*\\}\\})*)?$`,
+  allowed:
+    "a URL. Begin with http:// or https:// and a host; a host with {{…}} ends with a domain, as in https://{{gitRepo.name}}.example.com",
+  complain: (value) => complainOfUrl(value, "Remove them: anyone who can see the environment can read the URL."),
+  cel: [
+    { ...hostCel, rule: `self.matches('^https?://[^/?#]*\\\\{\\\\{') || (${hostCel.rule})` },
+    { rule: credentialsRule, message: "a URL may not have a user name or password in it" },
+  ],
+});
+
+/** The base URL of a git host's API. */
+export const apiUrlSchema = (title: string, example: string) =>
+  text({
+    max: limits.urlMax,
+    pattern: `^https?://[${inHost}]+(/[-A-Za-z0-9._~/]*)?$`,
+    code: "InvalidUrl",
+    isSecret: true,
+    allowed: `the base URL of ${title}'s API. Write ${example}`,
+    complain: (value) => complainOfUrl(value, `Use ${title.toLowerCase()}.auth with a Secret.`),
+    cel: [hostCel, { rule: credentialsRule, message: "a URL may not have a user name or password in it; use auth" }],
+  });
+
+export const webhookUrlSchema = text({
+  ...urlOptions,
+  isSecret: true,
+  complain: (value) => complainOfUrl(value, "Use auth.basic with a Secret.") ?? complainOfFragment(value),
+  cel: [hostCel, { rule: credentialsRule, message: "a URL may not have a user name or password in it; use auth" }],
+});
+
+function complainOfUrl(value: string, remedy: string): Complaint | null {
+  if (/^https?:\/\/[^/?#]*@/u.test(value)) {
+    return { code: "UrlCredentials", message: `A URL may not have a user name or password in it. ${remedy}` };
+  }
+  if (!hasHost(value)) {
+    return {
+      code: "InvalidUrl",
+      message: "The URL needs a valid host, and its port, if any, must be 1 to 65535. Write https://host/path.",
+    };
+  }
+  // Values in a URL are encoded in the same way as in a form.
+  return isTemplate(value) ? (templateComplaints(value, { contentType: "application/x-www-form-urlencoded" })[0] ?? null) : null;
+}
+
+const inserted = /\{\{[^{}]*\}\}/g;
+
+/**
+ * True if host and port are usable. DNS allows labels of 1 to 63 characters and names of up to 253. No server listens on port 0.
+ */
+function hasHost(value: string): boolean {
+  // `URL` reads `https:///x` as `https://x`; other parsers do not.
+  const url = /^https?:\/\/[^/?#:]/u.test(value) ? URL.parse(value.replaceAll(inserted, "x")) : null;
+  if (url === null || url.port === "0") return false;
+  const name = url.hostname.replace(/\.$/, "");
+  return name.length <= 253 && name.split(".").every((label) => label.length > 0 && label.length <= 63);
+}
+
+function complainOfFragment(value: string): Complaint | null {
+  if (!value.replaceAll(inserted, "").includes("#")) return null;
+  return {
+    code: "InvalidUrl",
+    message: 'The part of a URL after "#" is never sent. Remove it, or write %23 for a literal "#".',
+  };
+}

@@ -1,7 +1,0 @@
-import type { SecretReference } from "./secret-reference.ts";
-import type { WrittenSecret } from "./written-webhook.ts";
-
-/** Completes a reference to a Secret. `namespace` is the default. */
-export function secretOf(written: WrittenSecret, namespace: string): SecretReference {
-  return { namespace: written.namespace ?? namespace, name: written.name, key: written.key };
-}

@@ -1,0 +1,37 @@
+import type { Outcome, ParkCode } from "../core/delivery/stream/outcome.ts";
+import type { HostFailure } from "../ports/git-host.ts";
+
+/**
+ * The outcome of a message whose request failed. After a 5xx or no response, a write may have taken effect,
+ * while a read can simply be retried.
+ */
+export function hostOutcome(failure: HostFailure, { isWrite }: { isWrite: boolean }): Outcome {
+  const { kind, reason } = failure;
+  switch (kind) {
+    case "noAccess":
+      return { kind: "park", code: failure.code, reason };
+    case "limited":
+      if (failure.hasNoRoom === true)
+        return {
+          kind: "retry",
+          reason,
+          notBeforeMs: failure.untilMs,
+          endpointUntilMs: 0,
+          endpoint: "unasked",
+          isOverBudget: true,
+        };
+      return { kind: "retry", reason, notBeforeMs: failure.untilMs, endpointUntilMs: failure.untilMs };
+    case "lost":
+      return isWrite && failure.mayHaveArrived
+        ? { kind: "unknown", reason, settledMs: failure.settledMs }
+        : { kind: "retry", reason, notBeforeMs: 0, endpointUntilMs: 0 };
+    case "refused":
+      return { kind: "park", code: parkCode(failure.status), reason };
+  }
+}
+
+function parkCode(status: number): ParkCode {
+  if (status === 401) return "Unauthorized";
+  if (status === 404) return "NotFound";
+  return status === 410 ? "Gone" : "Refused";
+}

@@ -1,0 +1,33 @@
+import { type HostAccount, hostNameOf, siteOf } from "../core/destination/account.ts";
+import type { Site } from "../core/destination/host.ts";
+import type { GitHost } from "../ports/git-host.ts";
+import { maskedSecret } from "../secrets/masked-secret.ts";
+import { connectHosts } from "./connect-hosts.ts";
+import { assumedClients } from "./github/assumed-clients.ts";
+import { AssumedGitHub } from "./github/assumed-github.ts";
+import { dialects } from "./index.ts";
+import { AssumedServer } from "./shared/assumed-server.ts";
+import { type HostWrite, observedFetch } from "./shared/observed-fetch.ts";
+
+interface Assuming {
+  /** The server that Signalman's own account would use for a host's repositories. */
+  readonly ownSiteOf: (host: string) => Site;
+  readonly onWrite: (write: HostWrite) => void;
+}
+
+/** The hosts as `replay` and `render` assume them: every write succeeds, and nothing leaves the process. */
+export class AssumedHosts {
+  readonly #github = new AssumedGitHub();
+  readonly #server = new AssumedServer();
+
+  of(account: HostAccount | null, { ownSiteOf, onWrite }: Assuming): GitHost {
+    const name = hostNameOf(account);
+    const fetch = observedFetch(name === "github" ? this.#github.fetch : this.#server.fetchAs(dialects[name]), onWrite);
+    return connectHosts({
+      gitHubClients: async () => assumedClients(fetch, (host) => siteOf(account) ?? ownSiteOf(host)),
+      fetchTrusting: () => fetch,
+      secret: async () => maskedSecret,
+      now: () => 0,
+    })(account);
+  }
+}

@@ -1,0 +1,40 @@
+import { type HostAccount, hostNameOf, siteOf } from "../core/destination/account.ts";
+import type { GuardedFetch } from "../http/guarded-fetch.ts";
+import type { GitHost } from "../ports/git-host.ts";
+import { certificates } from "../secrets/tls-identity.ts";
+import { type SecretSource, UsableSecrets } from "../secrets/usable-secrets.ts";
+import { type GitHubAccess, gitHubHost } from "./github/github-host.ts";
+import type { KnownHeads } from "./github/history.ts";
+import { dialects } from "./index.ts";
+import { RestMemory } from "./shared/rest-memory.ts";
+import { restHost } from "./shared/rest-host.ts";
+import { usableToken } from "./shared/usable-token.ts";
+
+/** The host of an account; null: Signalman's own. Nothing is read or connected before `open`. */
+export type HostOf = (account: HostAccount | null) => GitHost;
+
+export interface HostConnections extends SecretSource {
+  readonly gitHubClients: (account: HostAccount | null, signal: AbortSignal) => Promise<GitHubAccess>;
+  readonly fetchTrusting: GuardedFetch["fetchTrusting"];
+  readonly now: () => number;
+}
+
+export function connectHosts(connections: HostConnections): HostOf {
+  const { gitHubClients, fetchTrusting, now } = connections;
+  const heads: KnownHeads = new Map();
+  const memory = new RestMemory(now);
+  return (account) => {
+    const name = hostNameOf(account);
+    if (name === "github") return gitHubHost((signal) => gitHubClients(account, signal), heads);
+    const site = siteOf(account);
+    if (site === null || account?.credentials.kind !== "token")
+      throw new Error(`${name} came through the schema without a token`);
+    const { ca, credentials } = account;
+    const connect = async (signal: AbortSignal) => {
+      const secrets = new UsableSecrets(connections, signal);
+      const fetch = fetchTrusting(ca === undefined ? null : await secrets.read(ca, certificates));
+      return { fetch, token: await secrets.read(credentials.token, usableToken) };
+    };
+    return restHost(dialects[name], { site, memory, connect });
+  };
+}

@@ -1,0 +1,18 @@
+import type { Octokit } from "@octokit/rest";
+import type { Repository } from "../../core/history/relation.ts";
+
+/** What a request about one repository on GitHub needs. */
+export interface Access {
+  readonly octokit: Octokit;
+  readonly repository: Repository;
+  readonly signal: AbortSignal;
+  /** The author of our comments and check runs: "signalman[bot]", or the token's user. */
+  readonly login: () => Promise<string>;
+  /** Headers that give a write its priority (`worth`). */
+  readonly headers?: Readonly<Record<string, string>>;
+}
+
+/** The parameters that every REST request has. */
+export function parametersOf({ repository, signal }: Access) {
+  return { owner: repository.owner, repo: repository.name, request: { signal } };
+}

@@ -1,0 +1,85 @@
+import { hash } from "node:crypto";
+import { limits } from "../../core/limits.ts";
+import { accountKey, type HostAccount, type HostCredentials } from "../../core/destination/account.ts";
+import { maskedSecret } from "../../secrets/masked-secret.ts";
+import { type SecretSource, UsableSecrets } from "../../secrets/usable-secrets.ts";
+import { certificates } from "../../secrets/tls-identity.ts";
+import type { GitHubClients } from "./clients.ts";
+import { privateKeyOf } from "../../secrets/private-key.ts";
+import { usableToken } from "../shared/usable-token.ts";
+
+/** Credentials that were read and can be used. */
+export type ReadCredentials =
+  | { readonly kind: "token"; readonly token: string }
+  | { readonly kind: "app"; readonly appId: number; readonly privateKey: string };
+
+/** The account to authenticate as, and the GitHub instance to connect to. */
+export interface Connection {
+  readonly apiUrl: string;
+  readonly sshHost?: string | undefined;
+  /** Trusted CA certificates (PEM); null for the system's. */
+  readonly ca: string | null;
+  readonly credentials: ReadCredentials;
+  /** The account's name in metrics, next to the owner; "" for Signalman itself. */
+  readonly name: string;
+}
+
+export type Connect = (connection: Connection) => Promise<GitHubClients>;
+
+/**
+ * Clients for Signalman itself and for the accounts that Notifications name. An account's Secret is read on every call. Its
+ * clients, with their rate limits and tokens, are cached until the Secret changes. Above `limits.gitHubAccountsMax` accounts, the
+ * least recently used is evicted.
+ */
+export class AccountClients {
+  readonly #own: GitHubClients;
+  readonly #connect: Connect;
+  readonly #source: SecretSource;
+  readonly #known = new Map<string, { readonly content: string; readonly clients: Promise<GitHubClients> }>();
+
+  constructor({ own, connect, ...source }: { own: GitHubClients; connect: Connect } & SecretSource) {
+    this.#own = own;
+    this.#connect = connect;
+    this.#source = source;
+  }
+
+  /** null: Signalman itself. Throws SecretMissingError, UnusableSecretError, and what `secret` throws. */
+  async of(account: HostAccount | null, signal: AbortSignal): Promise<GitHubClients> {
+    if (account === null) return this.#own;
+    const secrets = new UsableSecrets(this.#source, signal);
+    const ca = account.ca === undefined ? null : await secrets.read(account.ca, certificates);
+    const read = { ca, credentials: await readCredentials(account.credentials, secrets) };
+    const key = accountKey(account);
+    const content = hash("sha256", JSON.stringify(read), "hex");
+    const known = this.#known.get(key);
+    const clients = known?.content === content ? known.clients : this.#make(account, read);
+    this.#known.delete(key);
+    this.#known.set(key, { content, clients });
+    const [oldest] = this.#known.keys();
+    if (oldest !== undefined && this.#known.size > limits.gitHubAccountsMax) this.#known.delete(oldest);
+    return await clients;
+  }
+
+  #make(
+    { apiUrl, sshHost, credentials: named }: HostAccount,
+    read: Pick<Connection, "ca" | "credentials">,
+  ): Promise<GitHubClients> {
+    const { namespace, name } = named.kind === "token" ? named.token : named.privateKey;
+    return this.#connect({ apiUrl, sshHost, ...read, name: `${namespace}/${name}` });
+  }
+}
+
+async function readCredentials(credentials: HostCredentials, secrets: UsableSecrets): Promise<ReadCredentials> {
+  if (credentials.kind === "token") return { kind: "token", token: await secrets.read(credentials.token, usableToken) };
+  const appId = await secrets.read(credentials.appId, appIdOf);
+  const privateKey = await secrets.read(
+    credentials.privateKey,
+    (value, refuse) => privateKeyOf(value) ?? refuse("no private key"),
+  );
+  return { kind: "app", appId: appId === maskedSecret ? 0 : appId, privateKey };
+}
+
+function appIdOf(value: string, refuse: (why: string) => never): number {
+  const id = Number(value);
+  return /^\d+$/.test(value) && Number.isSafeInteger(id) && id > 0 ? id : refuse("no numeric App ID");
+}

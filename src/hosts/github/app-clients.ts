@@ -1,0 +1,133 @@
+import type { Octokit } from "@octokit/rest";
+import type { Probot } from "probot";
+import { repositoryKey } from "../../core/history/parse-repository.ts";
+import type { Repository } from "../../core/history/relation.ts";
+import { limits } from "../../core/limits.ts";
+import type { GitHubClients } from "./clients.ts";
+import { NotInstalledError } from "../shared/not-installed-error.ts";
+
+/**
+ * Clients for a GitHub App's installations. Probot signs, requests tokens and caches them. A repository's installation is looked
+ * up once, and again after GitHub refuses a request. Without webhooks, that is the only sign that an installation was removed.
+ */
+export class AppClients implements GitHubClients {
+  readonly #probot: Probot;
+  /** Repository → the lookup of its installation id; at most `limits.installationsKnownMax`. */
+  readonly #installations = new Map<string, Promise<number>>();
+  /** Installation → its client. */
+  readonly #octokits = new Map<number, Promise<Octokit>>();
+  readonly #onMissing: (repository: Repository) => void;
+  #login: Promise<string> | null = null;
+
+  /**
+   * `probot` must be ready, or its log is null (github-facts §2.1). `onMissing` is called if the App is not installed on a
+   * requested repository.
+   */
+  constructor(probot: Probot, onMissing: (repository: Repository) => void = () => {}) {
+    this.#probot = probot;
+    this.#onMissing = onMissing;
+  }
+
+  async forRepository(repository: Repository, signal: AbortSignal): Promise<Octokit> {
+    const key = repositoryKey(repository);
+    let asked = this.#installations.get(key);
+    if (asked === undefined) {
+      asked = this.findInstallation(repository, signal);
+      this.#installations.set(key, asked);
+      asked.catch((error: unknown) => {
+        this.#installations.delete(key);
+        if (error instanceof NotInstalledError) this.#onMissing(repository);
+      });
+      const [oldest] = this.#installations.keys();
+      if (this.#installations.size > limits.installationsKnownMax && oldest !== undefined) this.#installations.delete(oldest);
+    }
+    const id = await asked;
+    let octokit = this.#octokits.get(id);
+    if (octokit === undefined) {
+      octokit = this.#connect(id);
+      this.#octokits.set(id, octokit);
+      octokit.catch(() => this.#octokits.delete(id));
+    }
+    return await octokit;
+  }
+
+  async botLogin(_: Repository, signal: AbortSignal): Promise<string> {
+    const asked = this.#login ?? this.#askLogin(signal);
+    this.#login = asked;
+    asked.catch(() => {
+      this.#login = null;
+    });
+    return await asked;
+  }
+
+  forget(): void {
+    this.#installations.clear();
+    this.#octokits.clear();
+  }
+
+  async #askLogin(signal: AbortSignal): Promise<string> {
+    const app = await this.#probot.auth();
+    const { data } = await app.rest.apps.getAuthenticated({ request: { signal } });
+    if (data?.slug === undefined) throw new Error("GitHub did not return the App's name");
+    return `${data.slug}[bot]`;
+  }
+
+  /** Returns the installation id. Throws NotInstalledError, or Octokit's RequestError. */
+  async findInstallation({ owner, name }: Repository, signal: AbortSignal): Promise<number> {
+    const app = await this.#probot.auth();
+    try {
+      const { data } = await app.rest.apps.getRepoInstallation({ owner, repo: name, request: { signal } });
+      // `auth(0)` and `auth(undefined)` would silently be the App itself (github-facts §2.1).
+      if (!Number.isSafeInteger(data.id) || data.id <= 0)
+        throw new Error(`GitHub returned no installation id for ${owner}/${name}`);
+      return data.id;
+    } catch (error) {
+      if (statusOf(error) !== 404) throw error;
+      const remedy = "Install it there, or name another repository";
+      throw new NotInstalledError(`the GitHub App is not installed on ${owner}/${name}. ${remedy}`, { cause: error });
+    }
+  }
+
+  async #connect(id: number): Promise<Octokit> {
+    const octokit = (await this.#probot.auth(id)) as unknown as Octokit;
+    octokit.hook.wrap("request", async (request, options) => {
+      try {
+        return await request(options);
+      } catch (error) {
+        const status = statusOf(error);
+        // A 404 usually means an unknown commit, but the App may also have been removed from the repository.
+        if (status === 404) this.#forgetRepository(options as { owner?: unknown; repo?: unknown });
+        if (status === 403 && isAboutAccess(error)) this.#forgetInstallation(id);
+        if (status !== 401) throw error;
+        // GitHub rejected the token before its hour was over. The request had no effect, so retry with a new token.
+        this.#forgetInstallation(id);
+        await octokit.auth({ type: "installation", installationId: id, refresh: true });
+        return await request(options);
+      }
+    });
+    return octokit;
+  }
+
+  #forgetRepository({ owner, repo }: { owner?: unknown; repo?: unknown }): void {
+    const end = `/${String(owner)}/${String(repo)}`.toLowerCase();
+    for (const key of this.#installations.keys()) if (key.endsWith(end)) this.#installations.delete(key);
+  }
+
+  #forgetInstallation(id: number): void {
+    for (const [key, asked] of this.#installations) {
+      void asked.then(
+        (known) => known === id && this.#installations.get(key) === asked && this.#installations.delete(key),
+        () => {},
+      );
+    }
+  }
+}
+
+/** True if a 403 is not a rate limit: the App was removed from the repository, or its installation was suspended. */
+function isAboutAccess(error: unknown): boolean {
+  return /not accessible|suspended/i.test(error instanceof Error ? error.message : "");
+}
+
+function statusOf(error: unknown): unknown {
+  return (error as { status?: unknown } | null)?.status;
+}

@@ -1,0 +1,20 @@
+import { Octokit } from "@octokit/rest";
+import type { Site } from "../../core/destination/host.ts";
+import { maskedSecret } from "../../secrets/masked-secret.ts";
+import { assumedBotLogin } from "./assumed-github.ts";
+import type { Fetch } from "./clients.ts";
+import type { GitHubAccess } from "./github-host.ts";
+import { checkHost } from "./one-host.ts";
+import { versionedFetch } from "./versioned-fetch.ts";
+
+/** Clients without credentials, for commands that send nothing. */
+export function assumedClients(fetch: Fetch, siteOf: (host: string) => Site): GitHubAccess {
+  return {
+    async forRepository(repository) {
+      const { apiUrl, hosts } = siteOf(repository.host);
+      checkHost(repository, hosts);
+      return new Octokit({ baseUrl: apiUrl, auth: maskedSecret, request: { fetch: versionedFetch(fetch) } });
+    },
+    botLogin: async () => assumedBotLogin,
+  };
+}

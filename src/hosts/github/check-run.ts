@@ -1,0 +1,155 @@
+import { hash } from "node:crypto";
+import type { RestEndpointMethodTypes } from "@octokit/rest";
+import type { Outcome } from "../../core/delivery/stream/outcome.ts";
+import { templateContext } from "../../core/message/event-document.ts";
+import { renderUrl } from "../../core/message/render-url.ts";
+import { checkRunPage } from "../../core/message/check-run-page.ts";
+import { escapeMarkdown } from "../../core/template/escape-markdown.ts";
+import type { CheckRunConfig } from "../../core/destination/kinds/check-run.ts";
+import { placeName } from "../../core/destination/kinds.ts";
+import { wholeList } from "./whole-list.ts";
+import {
+  type CommitMark,
+  markCommits,
+  nothingShown,
+  runningCommit,
+  type Shown,
+  type MarkContent,
+} from "../../destinations/commit-marks.ts";
+import { type StatusWrite, statusContext, statusWrites } from "../../destinations/commit-status-writes.ts";
+import type { Attempt, Destination } from "../../destinations/destination.ts";
+import { rendered } from "../../destinations/rendered.ts";
+import { writerKey } from "../../destinations/writer-key.ts";
+import type { Access } from "./access.ts";
+import { worth } from "./paced-fetch.ts";
+import type { GitHubRepository } from "./github-host.ts";
+
+/**
+ * Check runs: the text of a commit status, plus a page about clusters and errors. A run is created once for a commit and updated
+ * in place. If a completed run must be in progress again, a new run is created. Our run is found by our App and its
+ * `external_id`. It never has the name of a status: a branch rule that requires that name would wait for both
+ * (github-facts §1.2).
+ */
+export const checkRun: Destination<CheckRunConfig, GitHubRepository> = {
+  type: "checkRun",
+  async apply(attempt, io, signal): Promise<Outcome> {
+    const { message, stream, config } = attempt;
+    const context = templateContext(message, stream);
+    const detailsUrl = rendered("checkRun.detailsUrl", () => renderUrl(config, { source: config.detailsUrl, context }));
+    if (typeof detailsUrl !== "string") return detailsUrl;
+    const writes = statusWrites(message, { type: "checkRun", pullRequestHeads: false });
+    return await markCommits(checkRunMark(attempt, detailsUrl), { attempt, io, writes }, signal);
+  },
+};
+
+export function checkSlot(name: string, writer: string): string {
+  return `check ${name} ${writer}`;
+}
+
+type Conclusion = "success" | "failure" | "cancelled";
+
+/** `error` becomes "cancelled": the commit was not deployed and never will be, but it did not fail. */
+const conclusions: Readonly<Record<Exclude<StatusWrite["state"], "pending">, Conclusion>> = {
+  success: "success",
+  failure: "failure",
+  error: "cancelled",
+};
+const states: Readonly<Record<string, StatusWrite["state"]>> = { success: "success", failure: "failure", cancelled: "error" };
+
+/** `detailsUrl`: "" if GitHub's own page is meant. */
+function checkRunMark(
+  { message, stream, config, instance, rule }: Attempt<CheckRunConfig>,
+  detailsUrl: string,
+): CommitMark<GitHubRepository> {
+  const name = statusContext({ name: instance.name, place: placeName(config, message) });
+  const externalId = hash("sha256", [instance.cluster, stream].join("\n"), "base64url");
+  const pageOf = ({ sha, description }: StatusWrite) => {
+    return sha === runningCommit(message) ? checkRunPage(message) : escapeMarkdown(description);
+  };
+  return {
+    // Another account's run cannot be updated.
+    slotOf: () => checkSlot(name, writerKey(rule)),
+    writesOnce: true,
+    contentOf: (write) => contentOf({ state: write.state, title: write.description, summary: pageOf(write), detailsUrl }),
+    ask: (place, { sha }) => fetchShown(place, { sha, name, externalId, isLinked: detailsUrl !== "" }),
+    async write({ octokit, repository, signal }, write, { id, state: shown }) {
+      const { state } = write;
+      // A completed run cannot be reopened: GitHub answers 200 but keeps the old outcome (Mergifyio/mergify#1989). So create a
+      // new run; GitHub shows the newest run of a name.
+      const isUpdated = id !== 0 && (state !== "pending" || shown === "pending");
+      const content = {
+        owner: repository.owner,
+        repo: repository.name,
+        ...(state === "pending"
+          ? { status: "in_progress" as const }
+          : { status: "completed" as const, conclusion: conclusions[state] }),
+        ...(detailsUrl !== "" && { details_url: detailsUrl }),
+        output: { title: write.description, summary: pageOf(write) },
+        headers: worth(write.worth),
+        request: { signal },
+      };
+      if (isUpdated) {
+        await octokit.rest.checks.update({ ...content, check_run_id: id });
+        return id;
+      }
+      const { data } = await octokit.rest.checks.create({ ...content, name, head_sha: write.sha, external_id: externalId });
+      // A truncated answer arrives as a string. The state on GitHub is then unknown.
+      if (typeof data.id !== "number") throw new Error("GitHub's answer has no check run");
+      return data.id;
+    },
+  };
+}
+
+async function fetchShown(
+  place: Access,
+  { sha, name, externalId, isLinked }: { sha: string; name: string; externalId: string; isLinked: boolean },
+): Promise<Shown> {
+  const runs = await checkRunsOfApp(place, { ref: sha, check_name: name, filter: "all" });
+  const ours = runs.find((it) => it.external_id === externalId);
+  if (ours === undefined) return nothingShown;
+  return { id: ours.id, ...contentOf({ ...readRun(ours), detailsUrl: isLinked ? (ours.details_url ?? "") : "" }) };
+}
+
+type DescribedRun = RestEndpointMethodTypes["checks"]["get"]["response"]["data"];
+/** A check run as GitHub lists it. GitHub's description of its API lacks `stale`. */
+export type ListedRun = Omit<DescribedRun, "conclusion"> & { readonly conclusion: DescribedRun["conclusion"] | "stale" };
+
+/** Our App's check runs on a commit, newest first. Without `filter`, GitHub lists only the newest run of each name. */
+export async function checkRunsOfApp(
+  { octokit, repository, signal, login }: Access,
+  query: { ref: string; check_name?: string; filter?: "all" },
+): Promise<readonly ListedRun[]> {
+  const bot = await login();
+  const names = { owner: repository.owner, repo: repository.name };
+  const ours: ListedRun[] = [];
+  for (let page = 1; page <= pagesMax; page += 1) {
+    const { data } = await octokit.rest.checks.listForRef({ ...names, ...query, per_page: 100, page, request: { signal } });
+    const runs = wholeList(data.check_runs);
+    ours.push(...runs.filter((it) => `${it.app?.slug}[bot]` === bot));
+    if (runs.length < 100) break;
+  }
+  return ours.toSorted((one, other) => other.id - one.id);
+}
+
+/** Pages of 100 check runs that are read for one commit. Every job of every workflow is a check run too. */
+const pagesMax = 50;
+
+interface RunText {
+  readonly state: StatusWrite["state"];
+  readonly title: string;
+  readonly summary: string;
+  /** "" if no URL is configured. GitHub then shows its own. */
+  readonly detailsUrl: string;
+}
+
+/** `stale` is GitHub's conclusion for a run that has been in progress for 14 days (github-facts §1.2). */
+function readRun({ conclusion, output }: ListedRun): Omit<RunText, "detailsUrl"> {
+  const state = conclusion === null || conclusion === "stale" ? "pending" : (states[conclusion] ?? "error");
+  return { state, title: output.title ?? "", summary: output.summary ?? "" };
+}
+
+/** Pages are long, so only their hash is kept. GitHub may change line ends and trailing white space. */
+function contentOf({ state, title, summary, detailsUrl }: RunText): MarkContent {
+  const page = summary.replaceAll("\r\n", "\n").trimEnd();
+  return { state, text: `${title}\n${hash("sha256", page, "base64url")} ${detailsUrl}` };
+}

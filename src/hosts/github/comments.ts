@@ -1,0 +1,33 @@
+import { limits } from "../../core/limits.ts";
+import type { CommentWrite, HostComments } from "../../ports/git-host.ts";
+import { type Access, parametersOf } from "./access.ts";
+import { worth } from "./paced-fetch.ts";
+import { wholeList } from "./whole-list.ts";
+
+export function gitHubComments(access: Access): HostComments {
+  const { octokit } = access;
+  const contentOf = (comment: CommentWrite) => ({ ...parametersOf(access), body: comment.body, headers: worth(comment.worth) });
+  return {
+    asText: (body) => body,
+    async *own(pullRequest) {
+      const login = await access.login();
+      for (let page = 1; page <= limits.commentPagesMax; page += 1) {
+        const { data } = await octokit.rest.issues.listComments({
+          ...parametersOf(access),
+          issue_number: pullRequest,
+          per_page: 100,
+          page,
+        });
+        for (const { id, body = "", user } of wholeList(data)) if (user?.login === login) yield { id, body };
+        if (data.length < 100) return;
+      }
+    },
+    async create(comment) {
+      const { data } = await octokit.rest.issues.createComment({ ...contentOf(comment), issue_number: comment.pullRequest });
+      return typeof data.id === "number" ? data.id : null;
+    },
+    async edit(id, comment) {
+      await octokit.rest.issues.updateComment({ ...contentOf(comment), comment_id: id });
+    },
+  };
+}

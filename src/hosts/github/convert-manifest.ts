@@ -1,0 +1,36 @@
+import { limits } from "../../core/limits.ts";
+import { gitHubFailure } from "./failure.ts";
+import { type AnonymousAccess, anonymousClient } from "./reach-git-hub.ts";
+
+/** A GitHub App's details, which GitHub returns only once, at registration. */
+export interface RegisteredApp {
+  readonly id: number;
+  readonly name: string;
+  /** https://github.com/apps/signalman */
+  readonly url: string;
+  /** PEM. */
+  readonly privateKey: string;
+  /** "" if the App has no webhook. */
+  readonly webhookSecret: string;
+}
+
+/**
+ * Exchanges a manifest code for the App (POST /app-manifests/{code}/conversions). This works only once, and GitHub never returns
+ * the keys again. Error messages contain neither the code nor the keys. The caller cannot abort, because the App already exists.
+ */
+export async function convertManifest(code: string, access: AnonymousAccess): Promise<RegisteredApp> {
+  const octokit = anonymousClient(access);
+  const signal = AbortSignal.timeout(limits.gitHubRequestMs);
+  let data;
+  try {
+    ({ data } = await octokit.rest.apps.createFromManifest({ code, request: { signal, redirect: "error" } }));
+  } catch (error) {
+    if ((error as { status?: unknown }).status === 404)
+      throw new Error("GitHub does not know the code: it was used, or is older than an hour", { cause: error });
+    throw new Error(gitHubFailure(error, access.now()).reason.replaceAll(code, "***"), { cause: error });
+  }
+  const { id, name, html_url: url, pem: privateKey, webhook_secret: webhookSecret } = data;
+  const isApp = Number.isSafeInteger(id) && id > 0 && typeof privateKey === "string" && privateKey.includes("PRIVATE KEY-----");
+  if (!isApp || !URL.canParse(url)) throw new Error("GitHub's response does not contain an App and its private key");
+  return { id, name, url, privateKey, webhookSecret: webhookSecret ?? "" };
+}

@@ -1,0 +1,48 @@
+import type { Probot } from "probot";
+import type { Log } from "../../telemetry/log.ts";
+import type { Fetch } from "./clients.ts";
+import { versionedFetch } from "./versioned-fetch.ts";
+
+export interface CreateProbotOptions {
+  readonly appId: number;
+  /** PEM. */
+  readonly privateKey: string;
+  /** "" if no webhooks are received. */
+  readonly webhookSecret: string;
+  /** The base URL of the REST API. */
+  readonly baseUrl: string;
+  readonly fetch: Fetch;
+  readonly log: Log;
+}
+
+/** Creates a GitHub App that is ready for requests. Probot is loaded only if an App is used. */
+export async function createProbot(options: CreateProbotOptions): Promise<Probot> {
+  const { appId, privateKey, webhookSecret, baseUrl, fetch, log } = options;
+  const { Probot, ProbotOctokit } = await import("probot");
+  const request = { fetch: versionedFetch(fetch) };
+  const probot = new Probot({
+    appId,
+    privateKey,
+    ...(webhookSecret === "" ? {} : { secret: webhookSecret }),
+    baseUrl,
+    // core/delivery owns retries and limits; the retry plugin would repeat a POST whose answer was lost.
+    Octokit: ProbotOctokit.defaults((defaults: { readonly auth?: unknown }) => ({
+      ...defaults,
+      ...authFrom(defaults.auth, baseUrl),
+      retry: { enabled: false },
+      throttle: { enabled: false },
+      request,
+    })),
+    // Probot logs each error three times, with the webhook's body, signed or not. `listenToHooks` logs the errors instead.
+    log: log.child({}, { level: "fatal" }),
+    request,
+  });
+  await probot.ready();
+  return probot;
+}
+
+/** Probot's token request ignores the base URL. Without this, renewing a token would send the App's JWT to github.com. */
+function authFrom(auth: unknown, baseUrl: string): { auth?: unknown } {
+  const { request } = (auth ?? {}) as { request?: { defaults(options: object): unknown } };
+  return request === undefined ? {} : { auth: { ...(auth as object), request: request.defaults({ baseUrl }) } };
+}

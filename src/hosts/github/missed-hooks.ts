@@ -1,0 +1,71 @@
+import type { Probot } from "probot";
+import { limits } from "../../core/limits.ts";
+import type { Clock } from "../../clock/clock.ts";
+import { wholeList } from "./whole-list.ts";
+
+interface MissedHooksOptions {
+  readonly probot: Probot;
+  readonly clock: Clock;
+  /** False if another replica holds the Lease. That replica polls instead. */
+  readonly isWorking: () => boolean;
+  readonly onProblem: (error: unknown) => void;
+}
+
+type App = Awaited<ReturnType<Probot["auth"]>>;
+type HookDelivery = Awaited<ReturnType<App["rest"]["apps"]["listWebhookDeliveries"]>>["data"][number];
+
+/** A poll reads this much of the previous poll's time again, because GitHub may list a delivery late, and clocks differ. */
+const overlapMs = 300_000;
+/** Pages of 100 deliveries that one poll reads. */
+const pagesMax = 100;
+
+/**
+ * Polls GitHub for the webhooks that a user waits for ("Re-run" on a check), whether or not they arrived here. GitHub does not
+ * retry webhooks (github-facts §1.9), many clusters block them, and a standby may have received them. Each webhook of the last
+ * hour is tried at every poll until it is handled. After a restart some are handled again, which only repeats the same write.
+ */
+export function fetchMissedHooks({ probot, clock, isWorking, onProblem }: MissedHooksOptions): void {
+  /** The clicks of the last hour, by the id of their event. */
+  const clicks = new Map<string, { readonly delivery: HookDelivery; isHandled: boolean }>();
+  /** When the last poll began that could read all of its pages. */
+  let listedMs = -Infinity;
+  const list = async (app: App) => {
+    const beganMs = clock.now();
+    for await (const delivery of deliveriesSince(app, Math.max(beganMs - limits.hookMissedMs, listedMs - overlapMs))) {
+      if (isRerun(delivery) && !clicks.has(delivery.guid)) clicks.set(delivery.guid, { delivery, isHandled: false });
+    }
+    listedMs = beganMs;
+  };
+  const handle = async (app: App, { id, guid, event }: HookDelivery) => {
+    const { data } = await app.rest.apps.getWebhookDelivery({ delivery_id: id });
+    await probot.receive({ id: guid, name: event, payload: data.request.payload } as Parameters<Probot["receive"]>[0]);
+  };
+  const look = async () => {
+    const app = await probot.auth();
+    await list(app).catch(onProblem);
+    for (const [guid, click] of [...clicks].toReversed()) {
+      if (clock.now() - Date.parse(click.delivery.delivered_at) >= limits.hookMissedMs) clicks.delete(guid);
+      else if (!click.isHandled) await handle(app, click.delivery).then(() => (click.isHandled = true), onProblem);
+    }
+  };
+  const wakeLater = () => {
+    clock.wakeAt(clock.now() + limits.hooksFetchedMs, () => {
+      void (isWorking() ? look().catch(onProblem) : Promise.resolve()).then(wakeLater);
+    });
+  };
+  wakeLater();
+}
+
+function isRerun({ event, action }: HookDelivery): boolean {
+  return action === "rerequested" && (event === "check_run" || event === "check_suite");
+}
+
+/** The App's deliveries, newest first, to the end of the page that reaches back to `sinceMs`. */
+async function* deliveriesSince(app: App, sinceMs: number): AsyncGenerator<HookDelivery> {
+  let pages = 0;
+  for await (const { data } of app.paginate.iterator(app.rest.apps.listWebhookDeliveries, { per_page: 100 })) {
+    yield* wholeList(data);
+    pages += 1;
+    if (pages === pagesMax || Date.parse(data.at(-1)?.delivered_at ?? "") < sinceMs) return;
+  }
+}

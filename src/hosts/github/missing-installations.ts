@@ -1,0 +1,64 @@
+import { repositoryKey } from "../../core/history/parse-repository.ts";
+import type { Repository } from "../../core/history/relation.ts";
+import { limits } from "../../core/limits.ts";
+import type { Clock } from "../../clock/clock.ts";
+
+export interface MissingInstallationsOptions {
+  readonly clock: Clock;
+  /** Looks up the installation. Rejects if the App is not installed or the request fails. */
+  readonly find: (repository: Repository, signal: AbortSignal) => Promise<unknown>;
+  /** Called when the App is found on one of the repositories. */
+  readonly onFound: () => void;
+}
+
+/**
+ * Polls the repositories on which the App is not installed. GitHub announces an installation by webhook, but many clusters block
+ * webhooks, or a standby may receive them. One repository is checked each minute, in turn, so the cost is constant.
+ */
+export class MissingInstallations {
+  readonly #options: MissingInstallationsOptions;
+  /**
+   * By repository key, with the time of the last miss. A waiting message causes a new miss within an hour. At most
+   * `limits.installationsKnownMax`.
+   */
+  readonly #missed = new Map<string, { readonly repository: Repository; readonly missedMs: number }>();
+  #isWaking = false;
+
+  constructor(options: MissingInstallationsOptions) {
+    this.#options = options;
+  }
+
+  miss(repository: Repository): void {
+    const key = repositoryKey(repository);
+    if (!this.#missed.has(key) && this.#missed.size >= limits.installationsKnownMax) return;
+    this.#missed.set(key, { repository, missedMs: this.#options.clock.now() });
+    this.#wakeLater();
+  }
+
+  #wakeLater(): void {
+    if (this.#isWaking || this.#missed.size === 0) return;
+    this.#isWaking = true;
+    const { clock } = this.#options;
+    clock.wakeAt(clock.now() + limits.installationAskedMs, () => void this.#look());
+  }
+
+  async #look(): Promise<void> {
+    const { clock, find, onFound } = this.#options;
+    const [next] = this.#missed;
+    if (next !== undefined) {
+      const [key, { repository, missedMs }] = next;
+      this.#missed.delete(key);
+      const isFound = await find(repository, AbortSignal.timeout(limits.gitHubRequestMs)).then(
+        () => true,
+        () => false,
+      );
+      if (isFound) {
+        this.#missed.clear();
+        onFound();
+      } else if (!this.#missed.has(key) && clock.now() - missedMs < 2 * limits.parkedMs)
+        this.#missed.set(key, { repository, missedMs });
+    }
+    this.#isWaking = false;
+    this.#wakeLater();
+  }
+}

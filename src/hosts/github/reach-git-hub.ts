@@ -1,0 +1,31 @@
+import { Octokit } from "@octokit/rest";
+import { limits } from "../../core/limits.ts";
+import type { Fetch } from "./clients.ts";
+import { gitHubFailure } from "./failure.ts";
+import { silent } from "./token-clients.ts";
+import { versionedFetch } from "./versioned-fetch.ts";
+
+/** The way to GitHub's API for requests that need no credentials. */
+export interface AnonymousAccess {
+  readonly apiUrl: string;
+  readonly fetch: Fetch;
+  readonly now: () => number;
+}
+
+export function anonymousClient({ apiUrl, fetch }: AnonymousAccess): Octokit {
+  return new Octokit({ baseUrl: apiUrl, log: silent, request: { fetch: versionedFetch(fetch) } });
+}
+
+/** Rejects if GitHub's API does not answer. A refusal counts as an answer: an Enterprise Server may refuse anonymous users. */
+export async function reachGitHub(access: AnonymousAccess, stopped: AbortSignal): Promise<void> {
+  const signal = AbortSignal.any([stopped, AbortSignal.timeout(limits.gitHubRequestMs)]);
+  try {
+    await anonymousClient(access).rest.rateLimit.get({ request: { signal } });
+  } catch (error) {
+    stopped.throwIfAborted();
+    const { kind, reason } = gitHubFailure(error, access.now());
+    if (kind !== "lost") return;
+    const remedy = "Check HTTPS_PROXY and NO_PROXY, and GHE_HOST if you have your own GitHub";
+    throw new Error(`${access.apiUrl} does not answer: ${reason}. ${remedy}`, { cause: error });
+  }
+}

@@ -1,0 +1,41 @@
+import type { Repository } from "../../core/history/relation.ts";
+import { checkRunsOfApp, checkSlot, type ListedRun } from "./check-run.ts";
+import { slotOn } from "../../destinations/commit-marks.ts";
+import type { DestinationIo } from "../../destinations/destination.ts";
+import { inSettledSlot } from "../../destinations/in-settled-slot.ts";
+import type { GitHubRepository } from "./github-host.ts";
+
+/**
+ * Handles a click on "Re-run". GitHub then clears the check suite's outcome until its runs are written again (github-facts §1.2).
+ * Our runs are already up to date, so each is read and written back unchanged. This happens inside the run's slot, so no newer
+ * write can come between. Rejects if a run was not written.
+ */
+export async function rerunChecks(
+  { repository, sha }: { repository: Repository; sha: string },
+  io: DestinationIo<GitHubRepository>,
+  signal: AbortSignal,
+): Promise<void> {
+  const place = await io.host.open(repository, signal);
+  for (const { name } of await checkRunsOfApp(place, { ref: sha })) {
+    const outcome = await inSettledSlot(io, slotOn({ repository, sha }, checkSlot(name, "")), async () => {
+      const [run] = await checkRunsOfApp(place, { ref: sha, check_name: name });
+      if (run === undefined) return { kind: "delivered" };
+      await place.octokit.rest.checks.update({
+        owner: repository.owner,
+        repo: repository.name,
+        check_run_id: run.id,
+        ...stateOf(run),
+        output: { title: run.output.title ?? name, summary: run.output.summary ?? "" },
+        request: { signal },
+      });
+      return { kind: "delivered" };
+    });
+    if (outcome.kind === "retry") throw new Error(outcome.reason);
+  }
+}
+
+/** Only GitHub may set `stale`, and a completed run cannot be reopened. So a stale run keeps its state until the rollout ends. */
+function stateOf({ conclusion }: ListedRun) {
+  if (conclusion === null) return { status: "in_progress" } as const;
+  return conclusion === "stale" ? {} : ({ status: "completed", conclusion } as const);
+}

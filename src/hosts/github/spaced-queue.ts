@@ -1,0 +1,38 @@
+import { limits } from "../../core/limits.ts";
+import { KeyedQueue } from "../../clock/keyed-queue.ts";
+import type { Clock } from "../../clock/clock.ts";
+import { pause } from "../../clock/pause.ts";
+
+/** Runs tasks one at a time for each owner, with a pause between them. Bounded like KeyedQueue. */
+export class SpacedQueue {
+  readonly #clock: Clock;
+  readonly #gapMs: number;
+  readonly #queue = new KeyedQueue();
+  /** Owner → when its last task ended. Above `limits.installationsKnownMax` the oldest is evicted; its pause is long over. */
+  readonly #endedMs = new Map<string, number>();
+
+  constructor({ clock, gapMs }: { clock: Clock; gapMs: number }) {
+    this.#clock = clock;
+    this.#gapMs = gapMs;
+  }
+
+  /** Runs `work` in its turn and returns its result. An aborted `signal` skips the pause, but not the previous task. */
+  async run<T>({ owner, signal }: { owner: string; signal: AbortSignal }, work: () => Promise<T>): Promise<T> {
+    return await this.#queue.run(owner, async () => {
+      const nextMs = (this.#endedMs.get(owner) ?? -Infinity) + this.#gapMs;
+      await pause({ clock: this.#clock, ms: nextMs - this.#clock.now(), signal });
+      try {
+        return await work();
+      } finally {
+        this.#ended(owner);
+      }
+    });
+  }
+
+  #ended(owner: string): void {
+    this.#endedMs.delete(owner);
+    this.#endedMs.set(owner, this.#clock.now());
+    const [oldest] = this.#endedMs.keys();
+    if (this.#endedMs.size > limits.installationsKnownMax && oldest !== undefined) this.#endedMs.delete(oldest);
+  }
+}

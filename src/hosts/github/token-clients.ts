@@ -1,0 +1,50 @@
+import type { Octokit } from "@octokit/rest";
+import type { Repository } from "../../core/history/relation.ts";
+import type { Fetch, GitHubClients } from "./clients.ts";
+import { countedFor } from "./paced-fetch.ts";
+import { versionedFetch } from "./versioned-fetch.ts";
+
+export interface TokenClientsOptions {
+  readonly token: string;
+  /** The base URL of the REST API. */
+  readonly baseUrl: string;
+  readonly fetch: Fetch;
+}
+
+/** A token in place of an App, through @octokit/rest. */
+export class TokenClients implements GitHubClients {
+  readonly #options: TokenClientsOptions;
+  #client: Octokit | null = null;
+  #login = "";
+
+  constructor(options: TokenClientsOptions) {
+    this.#options = options;
+  }
+
+  async forRepository(): Promise<Octokit> {
+    const { token, baseUrl, fetch } = this.#options;
+    const { Octokit } = await import("@octokit/rest");
+    this.#client ??= new Octokit({ auth: token, baseUrl, request: { fetch: versionedFetch(fetch) }, log: silent });
+    return this.#client;
+  }
+
+  async botLogin(repository: Repository, signal: AbortSignal): Promise<string> {
+    if (this.#login !== "") return this.#login;
+    const octokit = await this.forRepository();
+    // GET /user works only with user tokens, and this may be an installation token of a workflow or another App.
+    const { viewer } = await octokit.graphql<{ viewer: { login: string } }>("query{viewer{login}}", {
+      headers: countedFor(repository.owner),
+      request: { signal },
+    });
+    this.#login = viewer.login;
+    return this.#login;
+  }
+
+  forget(): void {
+    this.#login = "";
+  }
+}
+
+/** Octokit logs requests and deprecations to the console; ours are logged with their outcome. */
+const nothing = () => {};
+export const silent = { debug: nothing, info: nothing, warn: nothing, error: nothing };

@@ -1,0 +1,42 @@
+import { limits } from "../../core/limits.ts";
+import type { Worth } from "../../ports/git-host.ts";
+
+/** The share of the hourly budget up to which each priority may write. The rest is reserved for higher priorities. */
+const shares: Readonly<Record<Worth, number>> = { outcome: 1, older: 0.8, pending: 0.6, unchangedRows: 0.5, unchanged: 0.25 };
+const hourMs = 3_600_000;
+
+/**
+ * Counts each owner's writes of the last hour, and keeps them within GitHub's limit (github-facts §1.7). The count is in memory,
+ * so a new process starts at zero. If it then writes too much, GitHub answers with a secondary limit.
+ */
+export class WriteBudget {
+  readonly #hourly: number;
+  /** The times of the last hour's writes, oldest first; at most `hourly` for each of `limits.installationsKnownMax` owners. */
+  readonly #writes = new Map<string, number[]>();
+
+  constructor(hourly: number) {
+    this.#hourly = hourly;
+  }
+
+  /** Milliseconds until a write of this priority may be sent; 0 means now. */
+  pauseOf({ owner, worth }: { owner: string; worth: Worth }, now: number): number {
+    if (this.#hourly === Infinity) return 0;
+    const writes = this.#ofLastHour(owner, now);
+    const allowed = Math.floor(this.#hourly * shares[worth]);
+    const freeing = writes[writes.length - allowed];
+    return freeing === undefined ? 0 : freeing + hourMs - now;
+  }
+
+  spend(owner: string, now: number): void {
+    if (this.#hourly === Infinity) return;
+    const writes = this.#ofLastHour(owner, now);
+    this.#writes.delete(owner);
+    this.#writes.set(owner, [...writes, now]);
+    const [oldest] = this.#writes.keys();
+    if (this.#writes.size > limits.installationsKnownMax && oldest !== undefined) this.#writes.delete(oldest);
+  }
+
+  #ofLastHour(owner: string, now: number): readonly number[] {
+    return (this.#writes.get(owner) ?? []).filter((it) => it > now - hourMs);
+  }
+}

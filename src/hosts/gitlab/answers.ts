@@ -1,0 +1,44 @@
+import { z } from "zod";
+
+/** The parts of GitLab's answers that are read. */
+export const user = z.object({ id: z.number(), username: z.string() });
+
+export const project = z.object({ id: z.number(), path_with_namespace: z.string(), default_branch: z.string().nullish() });
+
+export const branch = z.object({ commit: z.object({ id: z.string() }) });
+
+export const commit = z
+  .object({ id: z.string(), parent_ids: z.array(z.string()).nullish(), message: z.string(), author_name: z.string() })
+  .transform((it) => ({ sha: it.id, parents: it.parent_ids ?? [], message: it.message, author: it.author_name }));
+export const commits = z.array(commit);
+
+export const mergeRequest = z.object({
+  iid: z.number(),
+  title: z.string(),
+  web_url: z.string(),
+  state: z.string(),
+  author: user.nullable(),
+  target_branch: z.string(),
+  source_project_id: z.number().nullable(),
+  target_project_id: z.number(),
+  sha: z.string().nullable(),
+  merge_commit_sha: z.string().nullable(),
+  squash_commit_sha: z.string().nullish(),
+  merged_at: z.string().nullable(),
+});
+export const mergeRequests = z.array(mergeRequest);
+
+export const job = z.object({
+  id: z.number(),
+  name: z.string(),
+  status: z.string(),
+  ref: z.string(),
+  description: z.string().nullish(),
+  target_url: z.string().nullish(),
+  pipeline_id: z.number().nullish(),
+});
+export const jobs = z.array(job);
+
+export const notes = z.array(z.object({ id: z.number(), body: z.string(), author: user.nullable() }));
+
+export const deployments = z.array(z.object({ id: z.number(), sha: z.string(), status: z.string() }));

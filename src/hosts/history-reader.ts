@@ -1,0 +1,128 @@
+import type { Clock } from "../clock/clock.ts";
+import { followedBranch } from "../core/fleet/followed-branch.ts";
+import { forgetOldest } from "../core/history/forget-oldest.ts";
+import { repositoryKey } from "../core/history/parse-repository.ts";
+import type { Repository } from "../core/history/relation.ts";
+import { limits } from "../core/limits.ts";
+import type { GitHost, HostFailure, HostHistory } from "../ports/git-host.ts";
+import type { HostAnswer, Question, RepositoryHost } from "../ports/ports.ts";
+import type { Log } from "../telemetry/log.ts";
+import type { HostOf } from "./connect-hosts.ts";
+import { pullRequestsOf } from "./pull-requests.ts";
+
+/** The failures that all kinds of answer share. */
+type Failed = HostAnswer<never>;
+
+interface Asker {
+  readonly repository: Repository;
+  readonly host: GitHost;
+  readonly signal: AbortSignal;
+}
+
+/** Answers the core's questions about history from any host. Never throws: every failure is an answer. */
+export class HistoryReader implements RepositoryHost {
+  readonly #hostOf: HostOf;
+  readonly #clock: Clock;
+  readonly #log: Log | null;
+  /** When each warning was logged, so that it repeats at most hourly. Bounded by `limits.installationsKnownMax`. */
+  readonly #warned = new Map<string, number>();
+
+  constructor({ hostOf, clock, log }: { hostOf: HostOf; clock: Clock; log?: Log }) {
+    this.#hostOf = hostOf;
+    this.#clock = clock;
+    this.#log = log ?? null;
+  }
+
+  async relation(
+    { base, head, ...question }: Question & { base: string; head: string },
+    signal: AbortSignal,
+  ): Promise<HostAnswer<"relation">> {
+    return await this.#ask(question, signal, async (history) => ({ kind: "relation", ...(await history.relation(base, head)) }));
+  }
+
+  async branchHead({ branch, ...question }: Question & { branch: string }, signal: AbortSignal): Promise<HostAnswer<"head">> {
+    const followed = followedBranch({ branch, revision: "" });
+    return await this.#ask(question, signal, async (history) => ({ kind: "head", sha: await history.branchHead(followed) }));
+  }
+
+  async pullRequests(
+    { base, head, branch, ...question }: Question & { base: string; head: string; branch: string },
+    signal: AbortSignal,
+  ): Promise<HostAnswer<"pullRequests">> {
+    return await this.#ask(question, signal, async (history) => {
+      const commits = base === "" ? [{ sha: head, parents: [] }] : await history.range(base, head);
+      const found = await pullRequestsOf(history, commits, branch);
+      const nodes = commits.flatMap(({ sha, parents }) => (parents.length > 0 ? [{ sha, parents }] : []));
+      return { kind: "pullRequests", ...found, commits: nodes };
+    });
+  }
+
+  /** Tries the accounts that report on the repository, then Signalman's own, until one of them gets an answer. */
+  async #ask<const Answer>(
+    { repository, accounts = [] }: Question,
+    signal: AbortSignal,
+    ask: (history: HostHistory) => Promise<Answer>,
+  ): Promise<Answer | Failed> {
+    let failed: Failed | null = null;
+    for (const account of [...accounts.slice(0, limits.accountsAskedMax), null]) {
+      const host = this.#hostOf(account);
+      try {
+        return await ask((await host.open(repository, signal)).history);
+      } catch (error) {
+        const next = await this.#failed({ repository, host, signal }, host.failureOf(error, this.#clock.now()));
+        if (next.kind === "commitNotKnown") return next;
+        // An account may answer later: the question is not given up because another account cannot answer it at all.
+        if (failed === null || next.kind === "unavailable") failed = next;
+      }
+    }
+    return failed ?? { kind: "noRepository", reason: "no account was tried" };
+  }
+
+  async #failed(asker: Asker, failure: HostFailure): Promise<Failed> {
+    const { reason } = failure;
+    const later = (retryAtMs = 0): Failed => ({ kind: "unavailable", retryAtMs, reason });
+    const denied: Failed = asker.host.expectsAccess ? later() : { kind: "noRepository", reason };
+    switch (failure.kind) {
+      case "noAccess":
+        if (failure.code === "SecretMissing") return later(this.#clock.now() + limits.parkedSecretMs);
+        return failure.code === "NotInstalled" ? { kind: "noRepository", reason } : denied;
+      case "limited":
+        return later(failure.untilMs);
+      case "lost":
+        return failure.isUntrusted === true ? denied : later();
+      case "refused":
+        break;
+    }
+    // An unknown commit or branch gets 404 or 422, and an empty repository 409. The commit may appear soon, so wait for it. But
+    // 404 can also mean that the repository does not exist or is hidden from us.
+    const isCommit = [404, 409, 422].includes(failure.status);
+    if (isCommit && (failure.status !== 404 || !(await this.#isMissing(asker)))) return { kind: "commitNotKnown" };
+    this.#warn(asker, reason);
+    // After a 401, wait for new credentials.
+    return failure.status === 401 ? later() : denied;
+  }
+
+  /** True if the host says that there is no such repository; false if it is there, or the host does not say. */
+  async #isMissing({ host, repository, signal }: Asker): Promise<boolean> {
+    try {
+      await (await host.open(repository, signal)).check();
+      return false;
+    } catch (error) {
+      const failure = host.failureOf(error, this.#clock.now());
+      return failure.kind === "refused" && failure.status === 404;
+    }
+  }
+
+  #warn({ host, repository }: Asker, reason: string): void {
+    const key = `${repositoryKey(repository)} ${reason}`;
+    const now = this.#clock.now();
+    if (now - (this.#warned.get(key) ?? -Infinity) < limits.askAgainMs) return;
+    this.#warned.delete(key);
+    this.#warned.set(key, now);
+    forgetOldest(this.#warned, limits.installationsKnownMax);
+    this.#log?.warn(
+      { repository: `${repository.owner}/${repository.name}`, reason },
+      `cannot read the commit history from ${host.title}`,
+    );
+  }
+}

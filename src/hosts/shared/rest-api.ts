@@ -1,0 +1,138 @@
+import { hash } from "node:crypto";
+import type { z } from "zod";
+import type { Fetch } from "../../http/guarded-fetch.ts";
+import { AnswerError } from "./answer-error.ts";
+import type { RestMemory } from "./rest-memory.ts";
+import { errorText } from "./unanswered.ts";
+
+export type Query = Readonly<Record<string, string>>;
+
+export interface Paging {
+  /** The parameter for the largest page. */
+  readonly size: Query;
+  /** `onPage` counts the items of this page, `seen` those of all pages so far. */
+  hasNext(headers: Headers, counts: { readonly onPage: number; readonly seen: number }): boolean;
+}
+
+interface Connection {
+  readonly apiUrl: string;
+  readonly token: string;
+  readonly fetch: Fetch;
+  readonly signal: AbortSignal;
+  readonly memory: RestMemory;
+  readonly paging: Paging;
+}
+
+/** GitLab can keep a write waiting for 10 s before it begins. */
+const requestMs = 20_000;
+const pagesMax = 100;
+
+/** A JSON API with a token. Answers are checked, so that another kind of server is noticed. Rejects with `AnswerError`. */
+export class RestApi {
+  readonly #connection: Connection;
+
+  constructor(connection: Connection) {
+    this.#connection = connection;
+  }
+
+  async get<Answer>(path: string, schema: z.ZodType<Answer>, query: Query = {}): Promise<Answer> {
+    return await this.#read(await this.#get(path, query), schema);
+  }
+
+  /** Like `get`, for an answer that may be a minute old. */
+  async recall<Answer>(path: string, schema: z.ZodType<Answer>): Promise<Answer> {
+    const { memory, apiUrl, token } = this.#connection;
+    return await memory.recall(hash("sha256", `${token} ${apiUrl}${path}`), () => this.get(path, schema));
+  }
+
+  async *list<Item>(path: string, schema: z.ZodType<readonly Item[]>, query: Query = {}): AsyncIterable<Item> {
+    const { paging } = this.#connection;
+    let seen = 0;
+    for (let page = 1; page <= pagesMax; page += 1) {
+      const response = await this.#get(path, { ...query, ...paging.size, page: String(page) });
+      const items = await this.#read(response, schema);
+      yield* items;
+      seen += items.length;
+      if (!paging.hasNext(response.headers, { onPage: items.length, seen })) return;
+    }
+  }
+
+  /** Returns the id of what was written. */
+  async write(method: "POST" | "PUT" | "PATCH", path: string, body: object): Promise<number> {
+    const { apiUrl, memory } = this.#connection;
+    const response = await this.#send(apiUrl + path, { method, body: JSON.stringify(body) });
+    if (isRedirect(response) || response.status === 405) {
+      // The next try looks up the repository's new name.
+      memory.forget();
+      await response.body?.cancel();
+      throw new AnswerError(response, "the repository has moved, or a proxy takes no writes", "passing");
+    }
+    const { id } = ((await this.#json(response)) ?? {}) as { id?: unknown };
+    if (typeof id !== "number") throw new Error("the answer to a write has no id");
+    return id;
+  }
+
+  /** Runs `work` after all earlier work with this key. */
+  async alone<Result>(key: string, work: () => Promise<Result>): Promise<Result> {
+    return await this.#connection.memory.turns.run(`${this.#connection.apiUrl} ${key}`, work);
+  }
+
+  /** Follows the redirect of a renamed repository, but only within the API: the token must go nowhere else. */
+  async #get(path: string, query: Query): Promise<Response> {
+    const { apiUrl } = this.#connection;
+    const url = new URL(apiUrl + path);
+    for (const [name, value] of Object.entries(query)) url.searchParams.append(name, value);
+    const response = await this.#send(url.href);
+    if (!isRedirect(response)) return response;
+    await response.body?.cancel();
+    const to = URL.parse(response.headers.get("location") ?? "", url.href);
+    if (to?.href.startsWith(`${apiUrl}/`) === true) return await this.#send(to.href);
+    throw new AnswerError(response, `a redirect to ${to?.origin ?? "another address"}, which is not followed`, "foreign");
+  }
+
+  async #send(url: string, write?: { readonly method: string; readonly body: string }): Promise<Response> {
+    const { fetch, token, signal } = this.#connection;
+    return await fetch(url, {
+      ...write,
+      headers: {
+        accept: "application/json",
+        authorization: `Bearer ${token}`,
+        "user-agent": "signalman",
+        ...(write && { "content-type": "application/json" }),
+      },
+      redirect: "manual",
+      signal: AbortSignal.any([signal, AbortSignal.timeout(requestMs)]),
+    });
+  }
+
+  async #read<Answer>(response: Response, schema: z.ZodType<Answer>): Promise<Answer> {
+    const parsed = schema.safeParse(await this.#json(response));
+    if (parsed.success) return parsed.data;
+    const field = parsed.error.issues[0]?.path.join(".") ?? "";
+    throw new AnswerError(response, field === "" ? "not the expected JSON" : `JSON without a usable ${field}`, "foreign");
+  }
+
+  /** The body of a success; null if it is not JSON. */
+  async #json(response: Response): Promise<unknown> {
+    const body = parseJson(await response.text());
+    if (response.ok) return body;
+    if (body === null) throw new AnswerError(response, "a page that is not JSON", "foreign");
+    const { message, error_description, error } = body as Readonly<Record<string, unknown>>;
+    const said = message ?? error_description ?? error ?? "";
+    const text = typeof said === "string" ? said : JSON.stringify(said);
+    // Gitea repeats a wrong token in its answer.
+    throw new AnswerError(response, errorText(text.replaceAll(this.#connection.token, "***")) || "no reason given");
+  }
+}
+
+function isRedirect({ status }: Response): boolean {
+  return status >= 300 && status < 400;
+}
+
+function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,122 @@
+import type { CommitNode, PullRequest, Repository } from "../core/history/relation.ts";
+import type { DescribedCommit } from "../core/history/reverts.ts";
+import type { MessageGitRepo } from "../core/message/message.ts";
+import type { CommitState } from "../core/message/status-description.ts";
+
+/** A git host, as one account reaches it. test/contract/git-host.ts holds every host to this port. */
+export interface GitHost<Hosted extends HostedRepository = HostedRepository> {
+  /** The host's name in messages: "GitLab". */
+  readonly title: string;
+  /**
+   * True if a refusal means a wrong setting, so that history is awaited until a person corrects it. False if it is normal that
+   * the account cannot see some repositories.
+   */
+  readonly expectsAccess: boolean;
+  /** Rejects without a request if the repository is on another host. `signal` ends all requests of the result. */
+  open(repository: Repository, signal: AbortSignal): Promise<Hosted>;
+  /** The meaning of an error from `open` or from its result. `now` is when the error was seen, in milliseconds. */
+  failureOf(error: unknown, now: number): HostFailure;
+}
+
+/** One repository, for one message or question. No method retries: core/delivery does. */
+export interface HostedRepository {
+  /** Rejects if the repository is missing or hidden. A 404 for something in it does not tell that. */
+  check(): Promise<void>;
+  readonly history: HostHistory;
+  readonly statuses: HostStatuses;
+  readonly comments: HostComments;
+}
+
+export interface HostHistory {
+  /** The character before a pull request's number: "#" or "!". */
+  readonly pullRequestSign: string;
+  /** The relation of `head` to `base`. Unrelated histories are diverged. `commits` are those that the answer happens to name. */
+  relation(base: string, head: string): Promise<Comparison>;
+  branchHead(branch: string): Promise<string>;
+  defaultBranch(): Promise<string>;
+  /** The commits of base..head, oldest first. Keeps the newest `limits.rangeCommitsMax`. */
+  range(base: string, head: string): Promise<readonly ListedCommit[]>;
+  /** Adds each commit's message, and the pull request that brought it to `branch` ("": any). Leaves out unknown commits. */
+  describe(commits: readonly CommitNode[], branch: string): Promise<readonly FoundCommit[]>;
+  /** The open pull requests from this branch, not from a fork's branch of that name. Their `mergeCommit` is their head. */
+  openPullRequests(branch: string): Promise<readonly PullRequest[]>;
+}
+
+export interface Comparison {
+  readonly relation: "same" | "ahead" | "behind" | "diverged";
+  readonly commits: readonly CommitNode[];
+}
+
+export interface ListedCommit extends CommitNode {
+  readonly message: string;
+}
+
+export interface FoundCommit extends DescribedCommit {
+  readonly author: string;
+  /** When its pull request was merged, in milliseconds since the epoch; 0 without one. */
+  readonly mergedMs: number;
+}
+
+export interface HostStatuses {
+  /** The newest status of each context. */
+  list(sha: string): AsyncIterable<HostStatus>;
+  /** The newest status of one context, or null. The host decides whether case counts. */
+  find(sha: string, context: string): Promise<HostStatus | null>;
+  write(sha: string, status: HostStatus, about: { readonly gitRepo: FollowedRef; readonly worth: Worth }): Promise<void>;
+}
+
+export interface HostStatus extends CommitState {
+  readonly context: string;
+  /** "" for no link. */
+  readonly targetUrl: string;
+}
+
+export type FollowedRef = Pick<MessageGitRepo, "branch" | "revision">;
+
+export interface HostComments {
+  /** The body as the host will keep it, changed so that the host runs no part of it as a command. Write only such bodies. */
+  asText(body: string): string;
+  /** The comments of this account on a pull request, oldest first. */
+  own(pullRequest: number): AsyncIterable<{ readonly id: number; readonly body: string }>;
+  /** Returns the comment's id; null if it was written, but the answer was cut off. */
+  create(comment: CommentWrite): Promise<number | null>;
+  /** Refused with 404 if the comment was deleted. */
+  edit(id: number, comment: CommentWrite): Promise<void>;
+}
+
+export interface CommentWrite {
+  readonly pullRequest: number;
+  readonly body: string;
+  readonly worth: Worth;
+}
+
+/** The priority of a write, highest first: a commit's outcome, the same outcome on an older commit, a pending status, one edit of a comment for all GitRepos that are not changed, any other write for such a GitRepo. */
+export type Worth = "outcome" | "older" | "pending" | "unchangedRows" | "unchanged";
+
+/**
+ * The ways in which a request to a host can fail:
+ *
+ * - noAccess: there are no usable credentials, or egress is refused. `code` says which.
+ * - limited: a rate limit; wait until `untilMs`. With `hasNoRoom`, our own write budget held the request back, and other writes
+ *   may continue.
+ * - lost: no response, or a passing error. `mayHaveArrived` is false if it had no effect for certain. After `settledMs` the
+ *   request can no longer take effect. With `isUntrusted`, the certificate's CA is unknown, and waiting does not help.
+ * - refused: a retry would get the same response. `status` is an HTTP status. `only` is set if the rest of the repository still
+ *   takes writes.
+ */
+export type HostFailure =
+  | { readonly kind: "noAccess"; readonly code: "NotInstalled" | "SecretMissing" | "EgressRefused"; readonly reason: string }
+  | { readonly kind: "limited"; readonly untilMs: number; readonly hasNoRoom?: true; readonly reason: string }
+  | {
+      readonly kind: "lost";
+      readonly mayHaveArrived: boolean;
+      readonly settledMs: number;
+      readonly isUntrusted?: true;
+      readonly reason: string;
+    }
+  | {
+      readonly kind: "refused";
+      readonly status: number;
+      readonly only?: "unknownCommit" | "fullCommit" | "lockedConversation";
+      readonly reason: string;
+    };

@@ -1,0 +1,28 @@
+import { afterAll, beforeAll, describe } from "vitest";
+import { GiteaRepository } from "../gitea/gitea-repository.ts";
+import { RealGitea } from "../gitea/real-gitea.ts";
+import { gitHostContract } from "./git-host.ts";
+import { onLoopback } from "./host-under-test.ts";
+
+let gitea: RealGitea;
+beforeAll(async () => {
+  gitea = await RealGitea.start();
+});
+afterAll(async () => gitea?.stop());
+
+describe("a real Gitea", () =>
+  gitHostContract(async () => {
+    const shop = await GiteaRepository.create(gitea, "shop", { "fleet.yaml": "one" });
+    return {
+      name: "gitea",
+      apiUrl: gitea.url,
+      repository: onLoopback,
+      tokens: gitea.tokens,
+      git: shop.git,
+      push: () => shop.push(),
+      openPullRequest: (branch, title) => shop.openPullRequest(branch, title),
+      merge: (number, method) => shop.merge(number, method),
+      rename: () => shop.call("PATCH", "", { name: "store" }),
+      close: () => shop.git.close(),
+    };
+  }));

@@ -1,0 +1,171 @@
+import { execFile } from "node:child_process";
+import { promisify } from "node:util";
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import type { ProductProcess } from "../../simulator/product-process.ts";
+import type { MergeMethod } from "../../simulator/world/github-pull-request.ts";
+import type { GiteaRepository } from "../gitea/gitea-repository.ts";
+import { GiteaStage } from "./gitea-stage.ts";
+
+let world: GiteaStage;
+let product: ProductProcess;
+let shop: GiteaRepository;
+let blog: GiteaRepository;
+/** The commits of shop, by the names that the story gives them. */
+const shas: Record<string, string> = {};
+const soon = { timeout: 60_000, interval: 200 };
+const deployed = /^success Deployed to 2\/2 clusters/;
+
+const specOf = (name: string, account = world.account()) => ({
+  gitRepos: { names: [name] },
+  timing: { settle: "500ms", errorGrace: "2s" },
+  destinations: [
+    { name: "status", gitea: { ...account, commitStatus: {} } },
+    { name: "comment", gitea: { ...account, pullRequestComment: {} } },
+    { name: "hook", order: "every", webhook: { url: `${world.stage.receiverUrl}/${name}` } },
+  ],
+});
+
+beforeAll(async () => {
+  world = await GiteaStage.start({ berlin: {}, lisbon: {} });
+  product = world.stage.startProduct("pod-1");
+  [shop, blog] = [await world.repository("shop"), await world.repository("blog")];
+  await product.ready();
+  for (const [name, { url }] of Object.entries({ shop, blog })) {
+    await world.notify(name, specOf(name));
+    world.fleet.addGitRepo({ name, repo: url, pollingIntervalMs: 1_000 });
+  }
+  shas["first"] = shop.git.head("main")!;
+});
+afterAll(async () => {
+  await product?.stop();
+  await world?.stop();
+});
+
+const shows = (sha: string | undefined, text: RegExp, on = shop) =>
+  vi.waitFor(async () => expect((await on.statuses(sha!)).at(-1)).toMatch(text), soon);
+const says = (number: number, text: RegExp, on = shop) =>
+  vi.waitFor(async () => expect(await on.comments(number)).toEqual([expect.stringMatching(text)]), soon);
+
+async function merge(name: string, method: MergeMethod, { content = name, on = shop } = {}): Promise<string> {
+  await on.git.commit({ [`app/${name}.yaml`]: content }, { branch: name, parents: [on.git.head("main")!] });
+  return (shas[name] = await on.merge(await on.openPullRequest(name, name), method));
+}
+
+/** "GitRepoReady squash ahead #2". A repeated webhook has the same id, and counts once. */
+function hooks(): readonly string[] {
+  const own = world.stage.receiver.accepted().filter((it) => it.path === "/shop");
+  return [...new Map(own.map((it) => [it.headers["webhook-id"], it.body])).values()].map((body) => {
+    const { type, data } = JSON.parse(body) as {
+      type: string;
+      data: { commit: string; relation: string; pullRequests: { number: number }[] };
+    };
+    const name = Object.keys(shas).find((it) => shas[it] === data.commit);
+    return [type, name, data.relation, ...data.pullRequests.map((it) => `#${it.number}`)].join(" ");
+  });
+}
+
+async function command(args: readonly string[], input = ""): Promise<string> {
+  const env = { PATH: process.env["PATH"], KUBECONFIG: world.stage.controlPlane.kubeconfigPath };
+  const running = promisify(execFile)("bin/signalman", args, { env });
+  running.child.stdin?.end(input);
+  return (await running).stdout;
+}
+
+test.concurrent("merges, a failure and its revert are reported", async () => {
+  await shows(shas["first"], deployed);
+  for (const [index, method] of (["merge", "squash", "rebase"] as const).entries()) {
+    await shows(await merge(method, method), deployed);
+    await says(index + 1, /Deployed/);
+  }
+  const broken = await merge("broken", "squash", { content: "kind: Nothing" });
+  await shows(broken, /^failure .*Nothing/);
+  await says(4, /Failed/);
+  await shop.git.createBranch("undo", broken);
+  await shop.git.revert(broken, { branch: "undo" });
+  shas["revert"] = await shop.merge(await shop.openPullRequest("undo", "Undo"));
+  await shows(shas["revert"], deployed);
+  await says(4, /Reverted by #\W?5/);
+  await shows(broken, /^failure/);
+});
+
+test.concurrent("a wrong token, another server and a missing right each show within a minute, and lose nothing", async () => {
+  const complains = (text: RegExp) =>
+    vi.waitFor(async () => expect(await world.condition("blog", "Delivering")).toMatch(text), soon);
+  await shows(blog.git.head("main")!, deployed, blog);
+  await world.notify("blog", specOf("blog", world.account("wrong")));
+  const sha = await merge("post", "squash", { on: blog });
+  await complains(/^False .*Gitea 401.*Check that the token/);
+  await world.notify("blog", specOf("blog", { ...world.account(), apiUrl: world.stage.receiverUrl }));
+  await complains(/^False .*not the expected JSON. Check that .* is a Gitea/);
+  await world.notify("blog", specOf("blog", world.account("reader")));
+  await complains(/^False Refused: Gitea 403.*Give the token the scopes/);
+  await world.notify("blog", specOf("blog"));
+  await shows(sha, deployed, blog);
+  await says(1, /Deployed/, blog);
+});
+
+test("a rollback and a force-push are reported", async () => {
+  world.fleet.setRevision("shop", shas["squash"]!);
+  await shows(shas["revert"], /^failure Rolled back/);
+  await says(3, /Rolled back/);
+  world.fleet.setRevision("shop", "");
+  await says(3, /Deployed/);
+  shas["forced"] = await shop.git.commit({ "app/forced.yaml": "" }, { parents: [shas["squash"]!] });
+  await shop.push();
+  await shows(shas["forced"], deployed);
+  await says(3, /History was rewritten/);
+});
+
+test("kill -9 and an outage of Gitea lose nothing", async () => {
+  await shows(await merge("killed", "merge"), /^(pending|success)/);
+  await product.kill();
+  product = world.stage.startProduct("pod-1");
+  await says(6, /Deployed/);
+  await shows(shas["killed"], deployed);
+  const sha = await merge("outage", "squash");
+  await world.gitea.halt();
+  await expect.poll(() => world.fleet.isTrue("shop", shop.trees.get(sha)!), soon).toBe(true);
+  await world.gitea.resume();
+  await shows(sha, deployed);
+  await says(7, /Deployed/);
+});
+
+test("each report came once, and in order", async () => {
+  await expect.poll(() => hooks().at(-1), soon).toContain("outage");
+  expect(hooks()).toEqual([
+    "GitRepoReady first first",
+    "GitRepoReady merge ahead #1",
+    "GitRepoReady squash ahead #2",
+    "GitRepoReady rebase ahead #3",
+    "GitRepoFailed broken ahead #4",
+    "GitRepoReady revert ahead #5",
+    "GitRepoRolledBack revert rolledBack #3 #5",
+    "GitRepoReady revert ahead #3 #5",
+    "GitRepoReady forced diverged",
+    "GitRepoReady killed ahead #6",
+    "GitRepoReady outage ahead #7",
+  ]);
+  for (const [name, sha] of Object.entries(shas).filter(([, it]) => shop.trees.has(it))) {
+    const statuses = await shop.statuses(sha);
+    expect(
+      statuses.filter((it, index) => it === statuses[index + 1]),
+      name,
+    ).toEqual([]);
+    expect(statuses.at(-1), name).not.toMatch(/^pending/);
+  }
+  for (let number = 1; number <= 7; number += 1) expect(await shop.comments(number)).toHaveLength(1);
+});
+
+test("explain names the destination, and send writes a status of its own", async () => {
+  expect(await command(["explain", "fleet-default/shop", "--rules"])).toContain("gitea.apiUrl");
+  const metadata = { name: "shop", namespace: "fleet-default" };
+  const file = JSON.stringify({ apiVersion: "signalman.dev/v1alpha1", kind: "Notification", metadata, spec: specOf("shop") });
+  const before = await shop.statuses(shas["outage"]!);
+  const sent = await command(
+    ["send", "-", "--gitrepo=fleet-default/shop", "--destination=status", "--allow-egress=127.0.0.0/8"],
+    file,
+  );
+  expect(sent).toContain(`POST ${world.gitea.url}/api/v1/repos/acme/shop/statuses/${shas["outage"]}`);
+  expect(sent).not.toContain(world.gitea.tokens.signalman);
+  expect(await shop.statuses(shas["outage"]!)).toHaveLength(before.length + 1);
+});
