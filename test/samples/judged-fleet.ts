@@ -46,6 +46,11 @@ export class JudgedFleet {
     this.#begin(name, { outcome: "failed", message });
   }
 
+  /** A new attempt at the same commit. */
+  editGitRepo(): void {
+    this.#put(gitRepo(this.#rollout), "shop", { generation: 2, observedGeneration: 2 });
+  }
+
   set(name: string, fields: Fields): void {
     const all = { contentName: "content", ...this.#fields.get(name), ...fields };
     this.#fields.set(name, all);

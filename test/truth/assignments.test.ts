@@ -137,3 +137,11 @@ describe("maxOffline", () => {
     expect(fleet.pass(minuteMs).phase).toBe("deploying");
   });
 });
+
+test("a new attempt at a commit does not forget what the commit changed", () => {
+  const fleet = new JudgedFleet(2);
+  fleet.push("second", ["c0"]);
+  fleet.pass(1_000);
+  fleet.editGitRepo();
+  expect(fleet.pass(minuteMs)).toMatchObject({ phase: "ready", key: { generation: 2 }, changed: true });
+});

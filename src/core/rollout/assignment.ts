@@ -57,7 +57,7 @@ export function carryOver(assignment: Assignment, { from, to, isConfirmed }: Suc
   // The watch of BundleDeployments can be ahead of the watch of GitRepos.
   const isAhead = changedBy === to && to !== from;
   if (changedBy === from && !isConfirmed) assignment.changedBy = to;
-  else if (!isAhead && (hasRun || health.soundMs !== Infinity)) assignment.changedBy = "";
+  else if (changedBy !== to && (hasRun || health.soundMs !== Infinity)) assignment.changedBy = "";
   assignment.labelledMs = Infinity;
   assignment.staged = isAhead && !hasRun ? "withLabel" : "no";
   assignment.hasMoved = false;

@@ -108,7 +108,7 @@ function begin(memory: RolloutMemory, { key, gitRepo }: { key: RolloutKey; gitRe
   memory.failedJob = failedJobOf(memory);
   for (const it of [...memory.bundles.values(), ...memory.deployments.values()])
     carryOver(it, { from, to: key.commit, isConfirmed });
-  if (isConfirmed) {
+  if (isConfirmed && from !== key.commit) {
     memory.removed.clusters.clear();
     memory.isChangedEverywhere = false;
   }
