@@ -135,6 +135,7 @@ export class Term {
     watchMetrics(metrics, this.#watch, this.#held);
     metrics.beforeScrape((set) => {
       for (const [state, count] of Object.entries(this.engine.streams())) set("signalman_streams", { state }, count);
+      for (const [cause, count] of this.engine.heldBack()) set("signalman_streams_held_back", { cause }, count);
     }, this.#held);
     if (!(await this.#watch.synced)) return;
     health.done("caches");
