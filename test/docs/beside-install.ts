@@ -76,7 +76,7 @@ function slowed(recording: Recording): Recording {
 /** The recording in the pages' names: the GitRepo that the example selects, on its GitHub, with a staging and a prod cluster. */
 function fitted(recording: Recording, example: string): Recording {
   const [, pattern = "shop"] = /\bnames: \["?([\w*-]+)/.exec(example) ?? [];
-  const [, host = "github.com"] = /apiUrl: https:\/\/([^/]+)/.exec(example) ?? [];
+  const [, host = "github.com"] = /apiUrl: https:\/\/([\w.]+)/.exec(example) ?? [];
   const staged = relabelled(recording, [
     { ms: 0, cluster: "d1", stage: "staging" },
     { ms: 0, cluster: "d2", stage: "prod" },

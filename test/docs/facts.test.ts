@@ -7,7 +7,7 @@ import { limits } from "../../src/core/limits.ts";
 import { timingDefaults, webhookTimeoutDefaultMs } from "../../src/core/notification/defaults.ts";
 import { defaultEvents, hostEvents, webhookEvents } from "../../src/core/notification/destination-events.ts";
 import { formatDuration } from "../../src/core/notification/duration.ts";
-import { hostKinds } from "../../src/core/destination/kinds.ts";
+import { hosts } from "../../src/core/destination/hosts.ts";
 import type { EventType } from "../../src/core/notification/rule.ts";
 import { helperNames } from "../../src/core/template/syntax.ts";
 import { hooksPath } from "../../src/hosts/github/start-github.ts";
@@ -44,7 +44,7 @@ describe("configuration.md", () => {
 
   test("says where the types of GitHub destination differ in their defaults", () => {
     const typesWith = (event: EventType) =>
-      Object.entries(hostKinds).flatMap(([type, { onByDefault }]) => (onByDefault.includes(event) ? [type] : []));
+      Object.entries(hosts.github.kinds).flatMap(([type, { onByDefault }]) => (onByDefault.includes(event) ? [type] : []));
     const onRequest = hostEvents.filter((it) => !typesWith(it).includes("repositoryDispatch"));
     expect(textOf("docs/reference/configuration.md")).toContain(
       `A \`repositoryDispatch\` gets \`${onRequest.join("` and `")}\` only on request.`,

@@ -1,4 +1,4 @@
-import { existsSync } from "node:fs";
+import { existsSync, globSync } from "node:fs";
 import { join, normalize } from "node:path/posix";
 import { expect, test } from "vitest";
 import { type Document, parseDocument, readDocuments, root } from "./markdown.ts";
@@ -21,6 +21,15 @@ test("the index has every document", () => {
   expect(
     documents.map((it) => it.file).filter((it) => it.startsWith("docs/") && it !== "docs/README.md" && !listed.has(it)),
   ).toEqual([]);
+});
+
+test("every source file that a page names exists", () => {
+  const files = globSync("{src,simulator,test,scripts,bench}/**/*.ts", { cwd: root }).map((it) => `/${it}`);
+  const missing = documents.flatMap(({ file, prose, blocks }) => {
+    const named = [...prose, ...blocks].flatMap(({ text }) => text.match(/(?<=^|[\s`])\w[\w./-]*\.ts\b/g) ?? []);
+    return named.filter((name) => !files.some((it) => it.endsWith(`/${name}`))).map((it) => `${file}: ${it}`);
+  });
+  expect(missing).toEqual([]);
 });
 
 function brokenLinks({ file, links, anchors }: Document, all: readonly Document[]): string[] {
