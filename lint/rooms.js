@@ -3,12 +3,14 @@
  *
  * - `core-is-pure`: under `src/core/` there is no await, clock, randomness, log, metric, network or file.
  * - `rooms`: a folder ("room") imports only from the rooms before it.
+ * - `stream-groups`: a stream changes only through named transitions.
  * - `one-door`: code asks a destination's traits and the port of git hosts, not a type or a host's client.
  *
  * Every message ends with the remedy.
  */
 
 import { posix } from "node:path";
+import { checkStreamGroups } from "./stream-groups.js";
 
 /** Rooms of `src/core/`: each imports only from those before it. The files directly in `src/core/` come last. */
 const coreRooms = [
@@ -217,4 +219,14 @@ const rooms = {
   },
 };
 
-export default { meta: { name: "house" }, rules: { "core-is-pure": coreIsPure, rooms, "one-door": oneDoor } };
+const streamGroups = {
+  create(context) {
+    const path = pathInRepository(context.filename, context.cwd);
+    return isTest(path) ? {} : checkStreamGroups(context, path);
+  },
+};
+
+export default {
+  meta: { name: "house" },
+  rules: { "core-is-pure": coreIsPure, "stream-groups": streamGroups, rooms, "one-door": oneDoor },
+};

@@ -2,6 +2,7 @@ import type { CoreState } from "../../src/core/state/core-state.ts";
 import type { EventType } from "../../src/core/notification/rule.ts";
 import { eachTurn, type Sabotage, sabotage } from "./sabotage.ts";
 import type { Seams } from "./seams.ts";
+import { changeStream } from "../../src/core/delivery/stream/change.ts";
 
 /** Sabotages of the promises of `order: every`. */
 export const everySabotages: Readonly<Record<string, Sabotage>> = {
@@ -25,8 +26,8 @@ function skipWaiting({ delivery }: CoreState): void {
     const [first] = queue;
     const last = queue.at(-1);
     if (rule?.order !== "every" || queue.length < 3 || first === undefined || last === undefined) continue;
-    stream.sequence = first.sequence + 1;
-    stream.queue = [first, { ...last, sequence: stream.sequence, id: "" }];
+    changeStream(stream, { sequence: first.sequence + 1 });
+    changeStream(stream, { queue: [first, { ...last, sequence: stream.sequence, id: "" }] });
   }
 }
 

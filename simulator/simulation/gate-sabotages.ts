@@ -2,6 +2,7 @@ import type { Gate } from "../../src/core/gate/gate.ts";
 import { type Sabotage, eachTurn, sabotage } from "./sabotage.ts";
 import type { Seams } from "./seams.ts";
 import { checkinMs } from "./world-timings.ts";
+import { recordGate } from "../../src/core/delivery/stream/observed.ts";
 
 /** Sabotages of a gate's time. */
 export const gateSabotages: Readonly<Record<string, Sabotage>> = {
@@ -27,6 +28,6 @@ export const gateSabotages: Readonly<Record<string, Sabotage>> = {
 function withTime(damaged: (time: Gate["time"], stream: string) => Gate["time"]): Seams["clock"] {
   return (clock, state) =>
     eachTurn(clock, state, ({ delivery }) => {
-      for (const it of delivery.streams.values()) it.gate &&= { ...it.gate, time: damaged(it.gate.time, it.key) };
+      for (const it of delivery.streams.values()) recordGate(it, it.gate && { ...it.gate, time: damaged(it.gate.time, it.key) });
     });
 }

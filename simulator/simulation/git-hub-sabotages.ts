@@ -1,11 +1,12 @@
 import type { Octokit } from "@octokit/rest";
-import type { Head } from "../../src/core/delivery/stream/head.ts";
 import type { CoreState } from "../../src/core/state/core-state.ts";
 import type { DestinationIo } from "../../src/destinations/destination.ts";
 import { eachTurn, type Sabotage, sabotage } from "./sabotage.ts";
 import { botLogin } from "./simulated-git-hub.ts";
 import { newOctokit } from "./simulated-octokit.ts";
 import { gitHubHost } from "../../src/hosts/github/github-host.ts";
+import { changeStream } from "../../src/core/delivery/stream/change.ts";
+import type { StreamState } from "../../src/core/delivery/stream/stream.ts";
 
 const rolledBack = /Rolled back to/;
 const replaced = /^(Deployed with|.* contains this)/;
@@ -85,15 +86,19 @@ export const gitHubSabotages: Readonly<Record<string, Sabotage>> = {
   }),
 };
 
-/** The heads that must verify an attempt of unknown result. Refused requests have their own pause and checker. */
-function unsettled({ delivery }: CoreState): readonly Head[] {
-  return [...delivery.streams.values()].flatMap(({ head, lastError }) =>
-    head.verify && head.phase !== "sending" && head.phase !== "parked" && !lastError.startsWith("GitHub 4") ? [head] : [],
+/** The streams that must verify an attempt of unknown result. Refused requests have their own pause and checker. */
+function unsettled({ delivery }: CoreState): readonly StreamState[] {
+  return [...delivery.streams.values()].filter(
+    ({ head, lastError }) =>
+      head.verify && head.phase !== "sending" && head.phase !== "parked" && !lastError.startsWith("GitHub 4"),
   );
 }
 
 function askSoon(state: CoreState): void {
-  for (const head of unsettled(state)) head.notBeforeMs = Math.min(head.notBeforeMs, head.leftMs + 1_000);
+  for (const stream of unsettled(state)) {
+    const { head } = stream;
+    changeStream(stream, { head: { ...head, notBeforeMs: Math.min(head.notBeforeMs, head.leftMs + 1_000) } });
+  }
 }
 
 type GitHub = DestinationIo["host"];

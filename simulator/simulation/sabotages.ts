@@ -14,6 +14,7 @@ import { shardSabotages } from "./shard-sabotages.ts";
 import { storeSabotages } from "./store-sabotages.ts";
 import { eachTurn, type Sabotage, sabotage, withTiming } from "./sabotage.ts";
 import type { Seams } from "./seams.ts";
+import { changeStream } from "../../src/core/delivery/stream/change.ts";
 
 /** By the name that `npm run simulate -- --sabotage NAME` takes. */
 export const sabotages: Readonly<Record<string, Sabotage>> = {
@@ -157,25 +158,29 @@ function withAll(): Seams["notification"] {
 
 /** Skips groups, because a group has a different name on each branch, whatever its destination says. */
 function forgetMarkNames(state: CoreState): void {
-  for (const stream of state.delivery.streams.values()) if (!isOfGroup(stream.identity)) stream.markName = "";
+  for (const stream of state.delivery.streams.values()) if (!isOfGroup(stream.identity)) changeStream(stream, { markName: "" });
 }
 
 function forgetPossible(state: CoreState): void {
-  for (const stream of state.delivery.streams.values()) if (stream.head.phase !== "storing") stream.possible = [];
+  for (const stream of state.delivery.streams.values())
+    if (stream.head.phase !== "storing") changeStream(stream, { possible: [] });
 }
 
 function forgetWaiting({ delivery }: CoreState): void {
-  for (const { acknowledged, queue } of delivery.streams.values()) {
+  for (const stream of delivery.streams.values()) {
+    const { acknowledged, queue } = stream;
     const previousCommit = acknowledged?.commit ?? "";
     // Replace only messages behind the head, which have not left yet. Do not replace them again in the next turn.
     for (const [index, it] of queue.entries())
-      if (index > 0 && it.previousCommit !== previousCommit) queue[index] = { ...it, previousCommit };
+      if (index > 0 && it.previousCommit !== previousCommit)
+        changeStream(stream, { queue: stream.queue.with(index, { ...it, previousCommit }) });
   }
 }
 
 function unparkSoon({ delivery }: CoreState, latestMs: number): void {
-  for (const { head } of delivery.streams.values())
-    if (head.phase === "parked") head.notBeforeMs = Math.min(head.notBeforeMs, latestMs);
+  for (const stream of delivery.streams.values())
+    if (stream.head.phase === "parked" && stream.head.notBeforeMs > latestMs)
+      changeStream(stream, { head: { ...stream.head, notBeforeMs: latestMs } });
 }
 
 /** Throws on access to a field that only the judgement reads. */
@@ -188,7 +193,7 @@ function unjudgeable(record: GitRepoRecord): GitRepoRecord {
 }
 
 function forgetLastSent({ delivery }: CoreState): void {
-  for (const stream of delivery.streams.values()) stream.lastSentMs = 0;
+  for (const stream of delivery.streams.values()) changeStream(stream, { lastSentMs: 0 });
 }
 
 function keepRemoved({ delivery: { streams } }: CoreState): void {

@@ -12,6 +12,8 @@ import { combineRollouts } from "./group/combine-rollouts.ts";
 import { memoriesOf } from "./group/member-memories.ts";
 import type { RepositoryGroup } from "./group/repository-group.ts";
 import type { JudgedMember, KnownGroup } from "./group/repository-groups.ts";
+import { followMembers } from "./delivery/stream/attachment.ts";
+import { awaitHistory } from "./delivery/stream/obstacles.ts";
 
 /**
  * Passes the verdicts on a group's GitRepos to the group's streams. Called once for all members that changed in a turn. Costs
@@ -58,10 +60,8 @@ function considerGroup(
   const stream = streamOf(state, { ...first, group });
   // Keep the former members until the request in flight has ended.
   if (isDeserted && stream?.head.phase === "sending") return { effects, wakeAtMs };
-  if (stream !== undefined) {
-    stream.memberUids = [...members.keys()];
-    stream.shownBy = shownNow(stream, judged, rollout.key.commit);
-  }
+  if (stream !== undefined)
+    followMembers(stream, { memberUids: [...members.keys()], shownBy: shownNow(stream, judged, rollout.key.commit) });
   return { effects, wakeAtMs };
 }
 
@@ -89,7 +89,7 @@ function shownNow({ shownBy }: StreamState, judged: readonly JudgedMember[], com
 function holdGroup(state: CoreState, member: JudgedMember & { group: RepositoryGroup }, now: number): CoreEffect[] {
   const stream = streamOf(state, member);
   if (stream === undefined) return [];
-  stream.awaitsHistorySinceMs = Math.min(stream.awaitsHistorySinceMs, now);
+  awaitHistory(stream, now);
   return withdraw(state.delivery, { stream, rule: member.rule }, now);
 }
 

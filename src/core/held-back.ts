@@ -13,6 +13,7 @@ import type { Rule } from "./notification/rule.ts";
 import type { CoreState } from "./state/core-state.ts";
 import { isOnHost } from "./destination/kinds.ts";
 import { hostTitleOf } from "./destination/account.ts";
+import { noteHeldBack } from "./delivery/stream/obstacles.ts";
 
 /** Stable; the label of a metric. */
 export const holdCauses = ["history", "order", "storage", "writeBudget", "receiver"] as const;
@@ -50,7 +51,7 @@ export function findHeldBack(state: CoreState, now: number): void {
       else waits.dueMs = Math.min(waits.dueMs, dueMs);
     }
     if (isSameValue(stream.heldBack, heldBack)) continue;
-    stream.heldBack = heldBack;
+    noteHeldBack(stream, heldBack);
     markUnsaved(state.delivery, stream, { isUrgent: false, now });
   }
 }

@@ -7,7 +7,7 @@ import { gitRepo } from "../../test/notifications/make-notification.ts";
 import { sampleRule } from "../../test/samples/rollout.ts";
 import { newCoreState } from "./state/core-state.ts";
 import { openStream } from "./delivery/stream/state.ts";
-import { setPhase } from "./delivery/stream/head.ts";
+import { becomeParked } from "./delivery/stream/head.ts";
 import { sampleMessage } from "./message/sample-message.ts";
 import { anyRepository } from "./notification/repository-policy.ts";
 import { type NotificationChange, warnOfAbandoned } from "./notifications.ts";
@@ -115,7 +115,7 @@ test.each([
   const overridden = { kind: "ClusterNotification", namespace: "", name: notification.name } as const;
   const place = { gitRepoNamespace, gitRepoName: "shop", target: "", subject: "" };
   const stream = openStream(state.delivery, { notification: overridden, destination, ...place });
-  setPhase(stream, "parked", 3_600_000);
+  becomeParked(stream, { parkedFor: "", parkedCommit: "", notBeforeMs: 3_600_000 }, "");
   const { kind, ...metadata } = notification;
   const object = { apiVersion: "signalman.dev/v1alpha1", kind, metadata, spec: { destinations: [{ name: destination }] } };
   step(state, [{ kind: "notification", change: { kind: "put", object } }], 1_000);

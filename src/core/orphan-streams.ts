@@ -9,7 +9,7 @@ import { setFinalRule, orphan, resume } from "./delivery/deciding/orphan.ts";
 import { withdrawWaiting } from "./delivery/stream/queue.ts";
 import { isLeftover } from "./delivery/stream/leftover-identity.ts";
 import { gitRepoSubject, pollingSubject } from "./news/news-identity.ts";
-import { type Orphaned, type StreamState, gitRepoNameOf, streamKey } from "./delivery/stream/stream.ts";
+import { type StreamState, gitRepoNameOf, streamKey } from "./delivery/stream/stream.ts";
 import { helmOpNameOf } from "./fleet/helm-op.ts";
 import type { GitRepoRecord, GitRepoReference } from "./fleet/record.ts";
 import { repositoryKeyOf } from "./history/parse-repository.ts";
@@ -23,6 +23,8 @@ import type { NotificationIdentity, Rule } from "./notification/rule.ts";
 import { keyOf } from "./state/notification-set.ts";
 import { rulesOf } from "./notifications.ts";
 import { isRuleOf, ruleForDeletedGitRepo } from "./state/rule-for-deleted-git-repo.ts";
+import type { Orphaned } from "./delivery/stream/orphanhood.ts";
+import { finishByRule } from "./delivery/stream/attachment.ts";
 
 /**
  * Orphans the streams whose GitRepo or rule is gone or muted, and closes their pending marks. A changed GitRepo costs O(streams
@@ -98,7 +100,7 @@ export function vacate(state: CoreState, { rule, gitRepo }: { rule: Rule; gitRep
   const stream = state.delivery.streams.get(streamKey({ notification, destination, target, ...named, subject: "" }));
   if (stream === undefined) return;
   // After a restart only this line gives the stream a rule for the rest of its queue.
-  if (rule.order === "every") stream.rule = rule;
+  if (rule.order === "every") finishByRule(stream, rule);
   reportFailureGone(state.delivery, { stream, rule }, now);
   orphan(state.delivery, { stream, reason: "vacant", knowledge: knowledgeIn(state, stream, now) }, now);
 }

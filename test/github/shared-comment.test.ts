@@ -7,6 +7,8 @@ import type { Message } from "../../src/core/message/message.ts";
 import { sampleMessage } from "../../src/core/message/sample-message.ts";
 import { pullRequestComment } from "../../src/destinations/pull-request-comment.ts";
 import { attemptOf, type DestinationUnderTest, destinationUnderTest, neverAborted } from "./destination-under-test.ts";
+import { changeStream } from "../../src/core/delivery/stream/change.ts";
+import { becomeSending } from "../../src/core/delivery/stream/head.ts";
 
 let under: DestinationUnderTest;
 let state: DeliveryState;
@@ -55,7 +57,7 @@ async function sendReport({ stream, message }: Report): Promise<void> {
   expect(await pullRequestComment.apply(attemptOf({ type: "pullRequestComment", body: "" }, message), io, neverAborted)).toEqual({
     kind: "delivered",
   });
-  stream.row = rowOf(message);
+  changeStream(stream, { row: rowOf(message) });
 }
 
 /** "GitRepo state" of every row of every comment. */
@@ -79,8 +81,8 @@ describe("two GitRepos of one repository share one comment, with a row each", ()
   test("both at once: none makes a comment of its own, and none undoes the other's row", async () => {
     const both = [gitRepo("shop"), gitRepo("pay")];
     for (const { stream, message } of both) {
-      stream.queue = [message];
-      stream.head.phase = "sending";
+      changeStream(stream, { queue: [message] });
+      becomeSending(stream, 0);
     }
     await Promise.all(both.map(sendReport));
     expect(shown()).toEqual([["fleet-default/pay ✅ Deployed", "fleet-default/shop ✅ Deployed"]]);

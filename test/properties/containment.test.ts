@@ -8,6 +8,7 @@ import type { CommentRow } from "../../src/core/message/comment-row.ts";
 import { sampleMessage } from "../../src/core/message/sample-message.ts";
 import { GitGraphs, type GitGraph } from "./git-graph.ts";
 import { randomHistories } from "./random-history.ts";
+import { changeStream } from "../../src/core/delivery/stream/change.ts";
 
 let graphs: GitGraphs;
 beforeAll(() => (graphs = new GitGraphs()));
@@ -43,9 +44,10 @@ function shownRows(history: readonly CommitNode[], others: readonly LastReport[]
     });
     const rolledBackTo = it.state === "rolledBack" ? at(history, it.rolledBackTo) : "";
     const other = open(`o${index}`);
-    other.row = row({ state: it.state, commit: at(history, it.commit), rolledBackTo });
-    other.deployedRow =
-      it.deployed === null ? null : row({ state: "deployed", commit: at(history, it.deployed), rolledBackTo: "" });
+    changeStream(other, { row: row({ state: it.state, commit: at(history, it.commit), rolledBackTo }) });
+    changeStream(other, {
+      deployedRow: it.deployed === null ? null : row({ state: "deployed", commit: at(history, it.deployed), rolledBackTo: "" }),
+    });
   }
   const commits = new KnownCommits();
   commits.add(history);

@@ -5,6 +5,7 @@ import type { Rule } from "../../src/core/notification/rule.ts";
 import type { RolloutPhase } from "../../src/core/rollout/rollout.ts";
 import { sampleRule } from "../samples/rollout.ts";
 import { type Fault, StreamWorld } from "./stream-world.ts";
+import { changeStream } from "../../src/core/delivery/stream/change.ts";
 
 /** mulberry32: small, seeded, good enough to draw faults. */
 function random(seed: number): () => number {
@@ -124,7 +125,7 @@ describe("one stream through crashes, lost answers and failed writes", () => {
 
   test("counter-test: compared with the acknowledged cursor alone, the order breaks", () => {
     const forget = (state: DeliveryState) => {
-      for (const stream of state.streams.values()) if (stream.head.phase !== "storing") stream.possible = [];
+      for (const stream of state.streams.values()) if (stream.head.phase !== "storing") changeStream(stream, { possible: [] });
     };
     expect(allOf(sampleRule("webhook"), forget).length).toBeGreaterThan(0);
   });
@@ -132,7 +133,7 @@ describe("one stream through crashes, lost answers and failed writes", () => {
   test("counter-test: with intents that are not stored before the send, the order breaks", () => {
     const forget = (state: DeliveryState) => {
       for (const stream of state.streams.values()) {
-        stream.stored = storedNow(stream);
+        changeStream(stream, { stored: storedNow(stream) });
         state.active.add(stream);
       }
     };

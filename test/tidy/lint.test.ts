@@ -82,6 +82,15 @@ describe("lint keeps the core pure, and gives the remedy", () => {
     expect(await lint("src/destinations/sample.ts", source)).not.toContain("may not import");
   });
 
+  test.each([
+    ["sending", "export const f = (it: Queue) => changeStream(it, { queue: [] });", true],
+    ["sending", "export const f = (it: Queue) => Object.assign(it, { queue: [] });", true],
+    ["stream", "const change: Change<Queue> = changeStream;", true],
+    ["stream", "interface Queue { queue: [] }\nconst change: Change<Queue> = changeStream;", false],
+  ])("only its group's file changes a stream: in %s, %j", async (room, source, isRefused) => {
+    expect((await lint(`src/core/delivery/${room}/sample.ts`, source)).includes("call a transition")).toBe(isRefused);
+  });
+
   test("functions have at most 70 lines and 3 parameters, files at most 300", async () => {
     const long = `export function f() {\n${"  g();\n".repeat(71)}}\nfunction g() {}\n`;
     expect(await lint("src/engine/sample.ts", long)).toContain("max-lines-per-function");

@@ -11,6 +11,7 @@ import type { Outcome } from "./stream/outcome.ts";
 import { newDeliveryState } from "./stream/state.ts";
 import { type DeliveryInput, dueMs } from "./step.ts";
 import { unpark } from "./sending/unpark.ts";
+import { changeStream } from "./stream/change.ts";
 
 const delivered: Outcome = { kind: "delivered" };
 const refused: Outcome = { kind: "retry", reason: "503", notBeforeMs: 0, endpointUntilMs: 0 };
@@ -177,9 +178,8 @@ describe("delivery", () => {
     driver.answer(refused);
     const [stream] = driver.state.streams.values();
     const rule = sampleRule("webhook");
-    if (stream !== undefined && rule.config.type === "webhook") {
-      stream.rule = { ...rule, config: { ...rule.config, format: "template", body: "{}" } };
-    }
+    if (stream !== undefined && rule.config.type === "webhook")
+      changeStream(stream, { rule: { ...rule, config: { ...rule.config, format: "template", body: "{}" } } });
     while (driver.sends.length < 2) driver.tick();
     const [first, second] = driver.sends;
     expect(second?.message.id).not.toBe(first?.message.id);

@@ -13,6 +13,7 @@ import { newMemory } from "../rollout/memory.ts";
 import { readyRule } from "../rollout/ready-rule.ts";
 import { newAssignment } from "../rollout/assignment.ts";
 import { newHealth, type Health } from "../rollout/health.ts";
+import { changeStream } from "../delivery/stream/change.ts";
 
 const now = Date.UTC(2026, 10, 23);
 const rule = sampleRule("webhook", { events: new Set(["BundleFailed", "BundleDeployed"]) });
@@ -91,7 +92,7 @@ test.each(["latest", "every"] as const)("a deleted bundle's waiting message is s
   reportBundles(state, { rules: [ordered], division }, now + 1_000);
   const waiting = [...state.delivery.streams.values()].flatMap((it) => it.queue.map(({ event }) => event));
   expect(waiting).toEqual(order === "every" ? ["BundleFailed"] : []);
-  for (const stream of state.delivery.streams.values()) stream.queue = [];
+  for (const stream of state.delivery.streams.values()) changeStream(stream, { queue: [] });
   reportBundles(state, { rules: [ordered], division }, now + 2_000);
   expect(state.delivery.streams.size).toBe(0);
 });

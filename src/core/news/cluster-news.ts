@@ -14,6 +14,7 @@ import type { Message } from "../message/message.ts";
 import { clusterEvents } from "../notification/destination-events.ts";
 import type { EventType, Rule } from "../notification/rule.ts";
 import { isRuleOf } from "../state/rule-for-deleted-git-repo.ts";
+import { finishByRule } from "../delivery/stream/attachment.ts";
 
 /** Schedules `reportClusters`, because a cluster or a rule about clusters may have changed. */
 export function touchClusters({ clusterWatch, delivery }: CoreState): void {
@@ -146,7 +147,7 @@ function leaveOthers(
 /** Orphans a deleted cluster's stream. Under `every` its queue is still sent; after a restart the rule is set only here. */
 function leaveGone(state: CoreState, stream: StreamState, now: number): void {
   const rule = rulesFor(state, stream.identity).find((it) => it.target === stream.queue[0]?.target);
-  if (rule !== undefined) stream.rule = rule;
+  if (rule !== undefined) finishByRule(stream, rule);
   const sendsQueue = rule?.order === "every" && !rule.suspended;
   orphan(state.delivery, { stream, reason: sendsQueue ? "vacant" : "unreported" }, now);
 }

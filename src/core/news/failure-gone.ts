@@ -6,6 +6,7 @@ import type { StreamState } from "../delivery/stream/stream.ts";
 import { asksFor, mayAskFor } from "../message/asks-for.ts";
 import type { Rule } from "../notification/rule.ts";
 import { isOnHost } from "../destination/kinds.ts";
+import { finishByRule } from "../delivery/stream/attachment.ts";
 
 /**
  * Ends the failure of a GitRepo or target that is gone, so that no alert stays open. The message goes into the failure's own
@@ -24,7 +25,7 @@ export function reportFailureGone(
   const message = closingMessage(stream, { fates: [], pullRequests: [] }, now);
   // A receiver that hears of every deletion gets this one from `reportRemoved`, and must not get it twice.
   if (isDeleted && rule.target === "" && asksFor(rule, message).kind === "yes") return;
-  stream.rule = rule;
+  finishByRule(stream, rule);
   state.active.add(stream);
   const { kind } = enqueue(stream, rule, { ...message, endsFailure: true });
   if (kind === "enqueued") markUnsaved(state, stream, { isUrgent: false, now });

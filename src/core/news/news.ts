@@ -1,6 +1,6 @@
 import type { Message } from "../message/message.ts";
 import { asksFor } from "../message/asks-for.ts";
-import { standingOf } from "../delivery/stream/standing.ts";
+import { standingOf, assumeReceived, forgetPositions } from "../delivery/stream/standing.ts";
 import type { Rule } from "../notification/rule.ts";
 import type { DeliveryEffect } from "../delivery/stream/effect.ts";
 import { resume } from "../delivery/deciding/orphan.ts";
@@ -9,8 +9,9 @@ import { enqueue } from "../delivery/stream/queue.ts";
 import { endLast } from "../delivery/deciding/running-unreported.ts";
 import { type DeliveryState, closeStream, openStream, markUnsaved } from "../delivery/stream/state.ts";
 import { type StreamIdentity, type StreamState, streamKey } from "../delivery/stream/stream.ts";
-import { type ReceiverPosition, positionAfter, possiblePositions, positionOf } from "../delivery/stream/receiver-position.ts";
+import { type ReceiverPosition, positionAfter, possiblePositions } from "../delivery/stream/receiver-position.ts";
 import { withdraw } from "../delivery/deciding/withdraw.ts";
+import { followGitRepo, followRule } from "../delivery/stream/attachment.ts";
 
 /**
  * A report about a subject other than a rollout: a GitRepo that came or went, one bundle on one cluster, or one cluster. There
@@ -76,8 +77,7 @@ export function rememberNews(
   now: number,
 ): void {
   const stream = begin(state, { identity, rule, message }, now);
-  stream.acknowledged = positionOf(message);
-  stream.hasOpenFailure = message.rollout.failure !== null;
+  assumeReceived(stream, message);
   markUnsaved(state, stream, { isUrgent: false, now });
 }
 
@@ -87,25 +87,21 @@ function begin(
   now: number,
 ): StreamState {
   const stream = openStream(state, identity);
-  stream.gitRepoUid = message.gitRepo.uid;
-  stream.repo = message.gitRepo.repo;
+  followGitRepo(stream, message.gitRepo);
   takeRule(state, { stream, rule }, now);
   return stream;
 }
 
 /** Gives the stream its current rule, and resumes it if it was an orphan. */
 export function takeRule(state: DeliveryState, { stream, rule }: { stream: StreamState; rule: Rule }, now: number): void {
-  stream.rule = rule;
-  stream.destinationType = rule.config.type;
+  followRule(stream, rule);
   resume(state, stream, now);
 }
 
 /** Forgets the receiver's positions: they concern a former GitRepo of this name, whose deletion was missed. */
 function forgetFormer(stream: StreamState, { gitRepo }: Message): void {
-  stream.gitRepoUid = gitRepo.uid;
-  stream.repo = gitRepo.repo;
-  stream.acknowledged = null;
-  stream.possible = [];
+  followGitRepo(stream, gitRepo);
+  forgetPositions(stream);
 }
 
 /**

@@ -7,6 +7,8 @@ import { type StreamState, isLater } from "../delivery/stream/stream.ts";
 import type { GitRepoRecord, GitRepoReference } from "../fleet/record.ts";
 import type { Arrival, Handover } from "./handover.ts";
 import { limits } from "../limits.ts";
+import { verifyFirst } from "../delivery/stream/head.ts";
+import { raiseSequence } from "../delivery/stream/queue.ts";
 
 /** The part of the core's state that a hand-over reads and changes. */
 interface ShardState {
@@ -93,7 +95,7 @@ export function takeOver(
   if (hasStreams) {
     effects.push({ kind: "forgetSlots" });
     // GitHub may show part of a waiting message, or of one that it replaced. `forgetSlots` forgets that too, so verify first.
-    for (const { head, queue } of delivery.streams.values()) head.verify ||= queue.length > 0;
+    for (const stream of delivery.streams.values()) if (stream.queue.length > 0) verifyFirst(stream);
   }
   for (const [name, uid] of taken) {
     for (const stream of streamsNamed(delivery, name))
@@ -130,7 +132,7 @@ function receive(
   if (isStillTheirs && now - arrival.sinceMs < limits.handoverMaxMs) return "awaited";
   for (const stream of later) {
     // Count from the clock, like a new stream (queue.ts, `nextSequence`), to stay above streams that this shard has closed.
-    if (stream.identity.subject !== "") stream.sequence = Math.max(stream.sequence, Math.floor(now / 1_000));
+    if (stream.identity.subject !== "") raiseSequence(stream, Math.floor(now / 1_000));
     receiveStream(delivery, stream, now);
   }
   return isStillTheirs ? "forced" : "taken";

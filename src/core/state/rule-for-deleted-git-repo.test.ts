@@ -5,6 +5,7 @@ import { openStream } from "../delivery/stream/state.ts";
 import { anyRepository } from "../notification/repository-policy.ts";
 import { ruleForDeletedGitRepo, ruleWithoutLabels } from "./rule-for-deleted-git-repo.ts";
 import { type CoreInput, step } from "../step.ts";
+import { changeStream } from "../delivery/stream/change.ts";
 
 const noticed = (url: string, { generation, suspend = false }: { generation: number; suspend?: boolean }): CoreInput => {
   const object = notification([{ name: "hook", webhook: { url } }]);
@@ -20,8 +21,8 @@ test("a deleted GitRepo's final message uses the current Notification, and waits
   if (rule === undefined) throw new Error("no rule");
   const identity = { notification: rule.notification, destination: "hook", gitRepoNamespace: workspace, gitRepoName: "shop" };
   const stream = openStream(state.delivery, { ...identity, target: "", subject: "" });
-  stream.repo = "https://github.com/acme/shop.git";
-  stream.rule = ruleWithoutLabels(state, { ...stream.identity, repo: stream.repo });
+  changeStream(stream, { repo: "https://github.com/acme/shop.git" });
+  changeStream(stream, { rule: ruleWithoutLabels(state, { ...stream.identity, repo: stream.repo }) });
   const last = () => {
     const { config, suspended } = ruleForDeletedGitRepo(state, stream) ?? {};
     return [config?.type === "webhook" ? config.url : config?.type, suspended];

@@ -14,6 +14,8 @@ import { attachStream } from "./attach-stream.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { noneMoved } from "./moved-pull-requests.ts";
 import { withdraw } from "./withdraw.ts";
+import { recordHistory, recordGate, recordMemory } from "../stream/observed.ts";
+import { doubtShownText } from "../stream/standing.ts";
 
 interface Considered extends GateLook {
   readonly memory: string;
@@ -54,15 +56,15 @@ export function considerGate(state: DeliveryState, considered: Considered, now: 
   if (attachment.kind === "postponed") return { ...hold(state, { stream, rule }, now), wakeAtMs: attachment.untilMs };
   const before = stream.gate;
   // The destination may have been an ordinary status until now. Its outcomes are not the gate's to close.
-  if (before === undefined) stream.history = { ...noHistory, turns: stream.history.turns.filter(isOpen) };
+  if (before === undefined) recordHistory(stream, { ...noHistory, turns: stream.history.turns.filter(isOpen) });
   const isSure = isCommitSure(stream, considered);
   const look = isSure ? considered : { ...considered, rollout: { ...rollout, key: { ...rollout.key, commit: "" } } };
   const counted = gateAfter(before, look, now);
   const gate = isSure ? followCommit({ ...considered, stream, gate: counted }) : counted;
   if (before === undefined || stream.rolloutMemory !== memory || storedKeyOf(before, rule) !== storedKeyOf(gate, rule))
     markUnsaved(state, stream, { isUrgent: false, now });
-  stream.gate = gate;
-  stream.rolloutMemory = memory;
+  recordGate(stream, gate);
+  recordMemory(stream, memory);
   const result = isSure ? report(state, { ...considered, stream, gate }, now) : hold(state, { stream, rule }, now);
   if (stream.queue.length > 0) state.active.add(stream);
   const wakeAtMs = Math.min(result.wakeAtMs, now + checkinPollMs(gate, rule));
@@ -85,7 +87,7 @@ function followCommit({ stream, gate, rollout: { key, wanted }, knowledge }: Gat
   const turns = [...others, before.find((it) => it.commit === commit) ?? ({ commit, shows: "" } as const)].map(
     (it): SeenCommit => ({ commit: it.commit, shows: it.shows, outcome: "open" }),
   );
-  stream.history = { ...noHistory, turns };
+  recordHistory(stream, { ...noHistory, turns });
   const passed = Object.entries(gate.passed)
     .filter(([sha]) => turns.some((it) => it.commit === sha))
     .map(([sha, it]) => [sha, wanted && knowledge.relation(sha, commit) === "behind" ? "rolledBack" : it] as const);
@@ -105,7 +107,7 @@ function report(state: DeliveryState, pass: GatePass, now: number): Result {
   const isQueued = last !== undefined && isSameValue(last.gate, message.gate);
   const watchedMs = message.event === "GitRepoReady" ? sight.watched.untilMs : Infinity;
   if (now >= watchedMs + (isQueued ? heardMs.toWait : heardMs.toQueue)) return { ...hold(state, pass, now), lookAtMs: now };
-  if (!isQueued) stream.gate = { ...gate, messages: gate.messages + 1 };
+  if (!isQueued) recordGate(stream, { ...gate, messages: gate.messages + 1 });
   const { superseded: count } = enqueue(stream, rule, isQueued ? last : message);
   const note = { kind: "superseded", stream: stream.key, count } as const;
   return { ...idle, wakeAtMs: watchedMs + heardMs.toWait, effects: count === 0 ? [] : [{ kind: "note", note }] };
@@ -120,7 +122,7 @@ function surelyShown(stream: StreamState, { commit, fates }: Message): string {
 
 /** Sends nothing for now. A part of a withdrawn message may have arrived. */
 function hold(state: DeliveryState, { stream, rule }: Pick<GatePass, "stream" | "rule">, now: number): Result {
-  if (stream.queue.length > 0) stream.shownText = "";
+  if (stream.queue.length > 0) doubtShownText(stream);
   return { ...idle, effects: withdraw(state, { stream, rule }, now) };
 }
 

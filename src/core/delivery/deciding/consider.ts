@@ -6,17 +6,20 @@ import { rewindPullRequestBase } from "./step-back.ts";
 import { attachStream } from "./attach-stream.ts";
 import { type Knowledge, withHistoryDeadline } from "./knowledge.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import { enqueue } from "../stream/queue.ts";
+import { enqueue, noteTextOutdated } from "../stream/queue.ts";
 import { type RolloutHistory, isLeftOutSuccess, leftOut, observe, shown } from "../stream/rollout-history.ts";
 import { type DeliveryState, openStream, markUnsaved } from "../stream/state.ts";
 import { shownText } from "../stream/shown-text.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { attemptOf } from "../stream/receiver-position.ts";
 import { waitingDueMs } from "./next-event.ts";
-import { rememberReverts } from "./with-reverts.ts";
 import { withdraw } from "./withdraw.ts";
 import { noteReady } from "./running-unreported.ts";
 import type { Pass } from "./pass.ts";
+import { rememberReverts } from "../stream/rows.ts";
+import { stopAwaitingHistory, awaitHistory, noteConditionError, noteStaleCommit } from "../stream/obstacles.ts";
+import { countPullRequestsFrom, assumeDeployed } from "../stream/standing.ts";
+import { recordHistory, beginAt, recordMemory } from "../stream/observed.ts";
 
 interface Considered extends Omit<Pass, "stream"> {
   readonly memory: string;
@@ -58,7 +61,7 @@ export function consider(
     keepHistory(state, { stream, history: isLeftOut ? leftOut(history) : history }, now);
   }
   // Keep `awaitsHistorySinceMs` after `maxHold`, or the next pass waits again and withdraws this message.
-  if (decision.kind !== "awaitHistory" && !known.hasGuessed) stream.awaitsHistorySinceMs = Infinity;
+  if (decision.kind !== "awaitHistory" && !known.hasGuessed) stopAwaitingHistory(stream);
   effects.push(...follow(state, { stream, rule, rollout, decision }, now));
   const isReportDue = stream.conditionError !== conditionError;
   if (decision.kind === "undecided" && isReportDue) {
@@ -80,8 +83,8 @@ function keepHistory(
   const before = stream.history.turns.at(-1);
   // A success that was left out takes its pull requests with it. Until it is replaced, `when` may still let it through.
   if (before !== undefined && isLeftOutSuccess(before) && before.commit !== history.turns.at(-1)?.commit)
-    stream.pullRequestBase = before.commit;
-  stream.history = history;
+    countPullRequestsFrom(stream, before.commit);
+  recordHistory(stream, history);
   markUnsaved(state, stream, { isUrgent: false, now });
 }
 
@@ -96,8 +99,10 @@ function follow(state: DeliveryState, { stream, rule, rollout, decision }: Decid
       const { kind, superseded, overflowed } = enqueue(stream, rule, decision.message);
       if (kind === "enqueued") markUnsaved(state, stream, { isUrgent: false, now });
       rememberReverts(stream, decision.message);
-      stream.isTextOutdated =
-        kind === "alreadyQueued" && lastQueuedTextDiffers(stream, shownText(rule.config.type, decision.message));
+      noteTextOutdated(
+        stream,
+        kind === "alreadyQueued" && lastQueuedTextDiffers(stream, shownText(rule.config.type, decision.message)),
+      );
       return [...noted("superseded", stream, superseded), ...noted("fellOff", stream, overflowed)];
     }
     case "settled":
@@ -105,14 +110,14 @@ function follow(state: DeliveryState, { stream, rule, rollout, decision }: Decid
       setBaseline(state, { stream, rollout }, now);
       return [];
     case "awaitHistory":
-      stream.awaitsHistorySinceMs = Math.min(stream.awaitsHistorySinceMs, now);
+      awaitHistory(stream, now);
       return withdraw(state, { stream, rule }, now);
     case "unconfirmed":
       return [...rejectStale(stream, rollout.key.commit, decision.reason), ...withdraw(state, { stream, rule }, now)];
     case "nothing":
     case "undecided": {
       const effects = withdraw(state, { stream, rule }, now);
-      stream.isTextOutdated = lastQueuedTextDiffers(stream, stream.shownText);
+      noteTextOutdated(stream, lastQueuedTextDiffers(stream, stream.shownText));
       return effects;
     }
   }
@@ -130,17 +135,17 @@ function remember(
   { stream, rule, rollout, memory, decision }: Decided & { readonly memory: string },
   now: number,
 ): void {
-  stream.conditionError = decision.kind === "undecided" ? decision.error : "";
-  if (decision.kind !== "unconfirmed") stream.staleCommit = "";
+  noteConditionError(stream, decision.kind === "undecided" ? decision.error : "");
+  if (decision.kind !== "unconfirmed") noteStaleCommit(stream, "");
   if (rollout.phase === "ready" && decision.kind === "nothing" && decision.reason === "notAsked")
     noteReady(state, { stream, rule, rollout }, now);
   if (stream.origin === "" && !isSuspendedOrBaseline(decision)) {
-    stream.origin = rollout.key.commit;
+    beginAt(stream, rollout.key.commit);
     // Urgent: after a restart without `origin`, the outcome would look old and would not be reported.
     markUnsaved(state, stream, { isUrgent: true, now });
   }
   if (stream.rolloutMemory !== memory) {
-    stream.rolloutMemory = memory;
+    recordMemory(stream, memory);
     // Not urgent: the memory is saved with the Delivery's next write, or after a delay.
     markUnsaved(state, stream, { isUrgent: false, now });
   }
@@ -154,7 +159,7 @@ function isSuspendedOrBaseline(decision: Decision): boolean {
 /** Returns the "dropped" note only once for each commit. */
 function rejectStale(stream: StreamState, commit: string, reason: "behind" | "diverged"): DeliveryEffect[] {
   if (stream.staleCommit === commit) return [];
-  stream.staleCommit = commit;
+  noteStaleCommit(stream, commit);
   return [{ kind: "note", note: { kind: "dropped", stream: stream.key, commit, reason } }];
 }
 
@@ -166,8 +171,7 @@ function noted(kind: "superseded" | "fellOff", stream: StreamState, count: numbe
 function setBaseline(state: DeliveryState, { stream, rollout }: Omit<Pass, "rule">, now: number): void {
   const attempt = attemptOf(rollout.key);
   const { commit } = rollout.key;
-  stream.acknowledged = { epoch: 0, commit, event: "GitRepoReady", attempt, rolledBackFrom: "" };
-  stream.pullRequestBase = commit;
-  stream.history = { ...shown(stream.history, new Map([[commit, "ended"]])), readyMs: 0 };
+  assumeDeployed(stream, { commit, attempt });
+  recordHistory(stream, { ...shown(stream.history, new Map([[commit, "ended"]])), readyMs: 0 });
   markUnsaved(state, stream, { isUrgent: false, now });
 }

@@ -1,12 +1,14 @@
 import { repositoryKeyOf } from "../../history/parse-repository.ts";
 import { type HostAccount, accountKey, areOnOneHost } from "../../destination/account.ts";
 import { orphan } from "./orphan.ts";
-import { withdrawWaiting } from "../stream/queue.ts";
+import { withdrawWaiting, dropQueue } from "../stream/queue.ts";
 import { type DeliveryState, addStream, closeStream } from "../stream/state.ts";
 import { leftoverOf, writerOf } from "../stream/leftover-identity.ts";
-import { resetHead, setPhase } from "../stream/head.ts";
+import { becomeQueued } from "../stream/head.ts";
 import { type StreamState, streamKey } from "../stream/stream.ts";
-import { possiblePositions } from "../stream/receiver-position.ts";
+import { recordHistory } from "../stream/observed.ts";
+import { closePositions } from "../stream/standing.ts";
+import { replaceAccount } from "../stream/attachment.ts";
 
 /**
  * Hands the pending marks to a leftover, because the stream writes to another place from now on. The leftover closes them like
@@ -17,12 +19,12 @@ export function leaveBehind(state: DeliveryState, stream: StreamState, now: numb
   if (part === undefined) throw new Error(`stream ${stream.key} is not in any Delivery`);
   const place = `${stream.destinationType} ${stream.markName} ${repositoryKeyOf(stream.repo)}`;
   const identity = leftoverOf(stream.identity, place);
-  const left: StreamState = { ...stream, identity, key: streamKey(identity), head: { ...stream.head }, rolloutMemory: "" };
+  const left: StreamState = { ...stream, identity, key: streamKey(identity), rolloutMemory: "" };
   const former = state.streams.get(left.key);
   if (former !== undefined) {
     const own = new Set(left.history.turns.flatMap((it) => (it.shows === "" ? [] : [it.commit])));
     const others = former.history.turns.filter((it) => !own.has(it.commit));
-    left.history = { ...left.history, turns: [...others, ...left.history.turns.filter((it) => own.has(it.commit))] };
+    recordHistory(left, { ...left.history, turns: [...others, ...left.history.turns.filter((it) => own.has(it.commit))] });
     // A muted stream may have queued a message that closes only its own marks. `orphan` makes a new one for both streams.
     withdrawWaiting(left);
     closeStream(state, former, now);
@@ -30,21 +32,17 @@ export function leaveBehind(state: DeliveryState, stream: StreamState, now: numb
   // Use the same part, so that one write stores both streams.
   addStream(state, left, part);
   orphan(state, { stream: left, reason: "unreported" }, now);
-  const last = possiblePositions(stream).at(-1);
-  stream.acknowledged = last === undefined ? null : { ...last, event: "GitRepoRemoved" };
-  stream.possible = [];
-  stream.queue = [];
-  resetHead(stream);
+  closePositions(stream);
+  dropQueue(stream);
 }
 
 /** Retries a refused leftover (its token may be replaced) with the destination's current account, if on the same GitHub. */
 export function changeAccount(state: DeliveryState, left: StreamState, now: number): void {
   const heir = state.streams.get(writerOf(left.key));
   if (heir === undefined || isSame(heir.account, left.account) || !areOnOneHost([heir.account, left.account])) return;
-  left.account = heir.account;
-  left.rule = null;
+  replaceAccount(left, heir.account);
   orphan(state, { stream: left, reason: "unreported" }, now);
-  setPhase(left, "queued", now);
+  becomeQueued(left, now);
 }
 
 function isSame(one: HostAccount | null, other: HostAccount | null): boolean {

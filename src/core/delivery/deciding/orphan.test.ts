@@ -4,7 +4,8 @@ import { sampleRule } from "../../../../test/samples/rollout.ts";
 import { limits } from "../../limits.ts";
 import { orphan, sweepOrphans } from "./orphan.ts";
 import { type DeliveryState, newDeliveryState, openStream } from "../stream/state.ts";
-import type { Orphaned } from "../stream/stream.ts";
+import type { Orphaned } from "../stream/orphanhood.ts";
+import { changeStream } from "../stream/change.ts";
 
 /** An orphaned stream with one waiting message. */
 function orphaned(options: {
@@ -19,7 +20,9 @@ function orphaned(options: {
   const gitRepo = { gitRepoNamespace: "fleet-default", gitRepoName: "shop" };
   const stream = openStream(state, { notification, destination, target, ...gitRepo, subject: "" });
   Object.assign(stream, { rule, destinationType: type, lastError: "HTTP 503", queue: [sampleMessage("GitRepoReady")] });
-  stream.history = { turns: [{ commit: "a", outcome: "open", shows: "pending" }], runs: "", attempt: "", readyMs: 0 };
+  changeStream(stream, {
+    history: { turns: [{ commit: "a", outcome: "open", shows: "pending" }], runs: "", attempt: "", readyMs: 0 },
+  });
   orphan(state, { stream, reason }, 1);
   return state;
 }

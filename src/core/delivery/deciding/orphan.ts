@@ -12,12 +12,16 @@ import { fateOf } from "./fates.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { arrivals } from "./moved-pull-requests.ts";
-import { withdrawWaiting } from "../stream/queue.ts";
+import { withdrawWaiting, appendUnnumbered } from "../stream/queue.ts";
 import { deployedBefore, mayBePending, showsSuccess } from "../stream/rollout-history.ts";
 import { type DeliveryState, closeStream, markUnsaved } from "../stream/state.ts";
 import { isLeftover } from "../stream/leftover-identity.ts";
-import { type Orphaned, type StreamState, postponeGivingUp } from "../stream/stream.ts";
+import type { StreamState } from "../stream/stream.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
+import { type Orphaned, beginOrphanhood, endOrphanhood } from "../stream/orphanhood.ts";
+import { postponeGivingUp } from "../stream/head.ts";
+import { stopAwaitingHistory, noteConditionError, awaitHistory } from "../stream/obstacles.ts";
+import { finishByRule } from "../stream/attachment.ts";
 
 /**
  * Makes the stream an orphan, and closes its pending marks on GitHub ("No longer reported", "GitRepo deleted before this commit
@@ -26,29 +30,28 @@ import { possiblePositions } from "../stream/receiver-position.ts";
  */
 export function orphan(state: DeliveryState, { stream, reason, knowledge = nothingKnown }: Left, now: number): void {
   // If the stream resumes, its wait for git history starts again.
-  stream.awaitsHistorySinceMs = Infinity;
+  stopAwaitingHistory(stream);
   if (stream.orphanedFor !== reason) {
-    stream.orphanedFor = reason;
+    beginOrphanhood(stream, reason, now);
     state.orphans.add(stream);
-    stream.orphanedMs = now;
-    stream.conditionError = "";
+    noteConditionError(stream, "");
     // The GitRepo's new shard waits for this write.
     markUnsaved(state, stream, { isUrgent: reason === "moved", now });
   }
   const { marksCommits, keepsRow } = traitsOf(stream.destinationType);
   if (reason === "moved" || !(marksCommits || keepsRow)) return;
   if (marksCommits && (stream.rule === null || marksElsewhere(stream, stream.rule)))
-    stream.rule = closingRule(stream, accountFor(stream));
+    finishByRule(stream, closingRule(stream, accountFor(stream)));
   if (stream.queue.some((it) => it.event === "GitRepoRemoved")) return;
   if (marksCommits) withdrawWaiting(stream);
   const fates = marksCommits ? closingFates({ stream, reason, knowledge }) : [];
   const pullRequests = keepsRow ? leftPullRequests({ stream, reason, knowledge }) : [];
   if (fates === null || pullRequests === null) {
-    stream.awaitsHistorySinceMs = now;
+    awaitHistory(stream, now);
     return;
   }
   if (fates.length === 0 && pullRequests.length === 0) return;
-  stream.queue.push(closingMessage(stream, { fates, pullRequests }, now));
+  appendUnnumbered(stream, closingMessage(stream, { fates, pullRequests }, now));
   state.active.add(stream);
 }
 
@@ -99,9 +102,8 @@ export function closingWaits({ orphanedFor, awaitsHistorySinceMs }: StreamState)
 /** Ends the stream's time as an orphan. */
 export function resume(state: DeliveryState, stream: StreamState, now: number): void {
   if (stream.orphanedFor === "") return;
-  stream.orphanedFor = "";
+  endOrphanhood(stream);
   state.orphans.delete(stream);
-  stream.orphanedMs = 0;
   postponeGivingUp(stream, now);
   markUnsaved(state, stream, { isUrgent: false, now });
 }
@@ -118,7 +120,7 @@ export function marksElsewhere({ identity, destinationType, markName }: StreamSt
  */
 export function setFinalRule(rule: Rule | null, stream: StreamState): void {
   const sendsFinalMessage = stream.orphanedFor === "removed" || (stream.orphanedFor === "" && stream.rule !== null);
-  stream.rule = rule;
+  finishByRule(stream, rule);
   if (!sendsFinalMessage && rule?.order === "latest") withdrawWaiting(stream);
 }
 

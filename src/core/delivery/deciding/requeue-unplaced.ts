@@ -3,7 +3,7 @@ import { reportedMoves } from "../../message/compose.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { movedPullRequests } from "./moved-pull-requests.ts";
-import { enqueue } from "../stream/queue.ts";
+import { enqueue, dropUnplaced } from "../stream/queue.ts";
 import { standingOf } from "../stream/standing.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { possiblePositions, positionOf } from "../stream/receiver-position.ts";
@@ -29,7 +29,7 @@ export function requeueUnplaced({ stream, rule }: { stream: StreamState; rule: R
       knowledge,
     );
     if (moved === null) break;
-    stream.unplaced.shift();
+    dropUnplaced(stream, 1);
     if (admission.relation === "behind" && admission.base !== rolledBackFrom) continue;
     const { relation, epoch, base: previousCommit } = admission;
     overflowed += enqueue(stream, rule, { ...message, ...reportedMoves(moved), relation, epoch, previousCommit }).overflowed;

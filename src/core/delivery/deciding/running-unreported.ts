@@ -3,11 +3,12 @@ import type { EventType, Rule } from "../../notification/rule.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { meansDeployed } from "../stream/event-meaning.ts";
-import type { Standing } from "../stream/standing.ts";
+import { type Standing, endFailure, endAcknowledged, runUnreported } from "../stream/standing.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { type ReceiverPosition, positionAfter } from "../stream/receiver-position.ts";
 import type { Pass } from "./pass.ts";
+import { amendLast } from "../stream/queue.ts";
 
 // Events that a receiver did not ask for still change its standing, and the next message is compared with that standing.
 
@@ -21,7 +22,7 @@ export function noteReady(state: DeliveryState, { stream, rule, rollout }: Pass,
   const running = position?.commit === rollout.key.commit ? "" : rollout.key.commit;
   const isNoted = ((lastKeptMessage(stream, rule) ?? stream).runningUnreported ?? "") === running && !isRecovered;
   if (traitsOf(stream.destinationType).marksCommits || isNoted) return;
-  stream.hasOpenFailure = false;
+  endFailure(stream);
   noteRunningUnreported(stream, rule, running);
   if (isRecovered) endLast(stream, rule, "GitRepoReady");
   markUnsaved(state, stream, { isUrgent: false, now });
@@ -68,15 +69,13 @@ function lastPosition(stream: StreamState, rule: Rule): ReceiverPosition | null 
 export function endLast(stream: StreamState, rule: Rule, event: EventType): boolean {
   const position = lastPosition(stream, rule);
   if (position === null || position.event === event) return false;
-  const last = lastKeptMessage(stream, rule);
-  if (last === undefined) stream.acknowledged = { ...position, event };
-  else stream.queue.splice(-1, 1, { ...last, endedIn: event });
+  if (lastKeptMessage(stream, rule) === undefined) endAcknowledged(stream, event);
+  else amendLast(stream, { endedIn: event });
   return true;
 }
 
 /** Records the unreported running commit ("": none) on the last message to be sent, or else on the stream. */
 function noteRunningUnreported(stream: StreamState, rule: Rule, commit: string): void {
-  const last = lastKeptMessage(stream, rule);
-  if (last === undefined) stream.runningUnreported = commit;
-  else stream.queue.splice(-1, 1, { ...last, runningUnreported: commit });
+  if (lastKeptMessage(stream, rule) === undefined) runUnreported(stream, commit);
+  else amendLast(stream, { runningUnreported: commit });
 }

@@ -2,7 +2,7 @@ import type { Admitted } from "../../history/admit.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { meansDeployed, wasDeployed } from "../stream/event-meaning.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import type { Standing } from "../stream/standing.ts";
+import { type Standing, countPullRequestsFrom } from "../stream/standing.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 
 /** A rollout of an older commit than the receiver saw. */
@@ -44,5 +44,5 @@ export function rewindPullRequestBase(stream: Standing, knowledge: Knowledge): v
   const last = stream.possible.at(-1);
   if (last === undefined || last.rolledBackFrom === "" || (last.event !== "any" && !meansDeployed(last.event))) return;
   if (stream.pullRequestBase === "" || last.commit === stream.pullRequestBase) return;
-  if (knowledge.relation(stream.pullRequestBase, last.commit) === "behind") stream.pullRequestBase = last.commit;
+  if (knowledge.relation(stream.pullRequestBase, last.commit) === "behind") countPullRequestsFrom(stream, last.commit);
 }

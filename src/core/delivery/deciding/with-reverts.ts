@@ -1,11 +1,8 @@
 import type { PullRequest } from "../../history/relation.ts";
 import type { Fate, Message } from "../../message/message.ts";
 import type { Rule } from "../../notification/rule.ts";
-import type { StreamState } from "../stream/stream.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import type { Knowledge } from "./knowledge.ts";
-
-const rememberedRevertsMax = 10;
 
 /** Takes the success from the commits and pull requests that `base`..`runs` has undone. null: not known yet. */
 export function withReverts(
@@ -36,12 +33,4 @@ export function withReverts(
 
 function isSuccess({ fate }: Fate): boolean {
   return fate === "deployed" || fate === "ran";
-}
-
-/** Updates `StreamState.reverts`. A pull request that a success names again is restored. */
-export function rememberReverts(stream: StreamState, { event, reverts = [], pullRequests }: Message): void {
-  if (!traitsOf(stream.destinationType).keepsRow || event !== "GitRepoReady") return;
-  const named = new Set([...reverts.map((it) => it.commit), ...pullRequests.map((it) => it.mergeCommit)]);
-  const added = reverts.map(({ commit, by, byName }) => ({ commit, by, byName }));
-  stream.reverts = [...stream.reverts.filter((it) => !named.has(it.commit)), ...added].slice(-rememberedRevertsMax);
 }

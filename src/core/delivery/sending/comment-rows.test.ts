@@ -5,6 +5,8 @@ import type { CommentRow } from "../../message/comment-row.ts";
 import { commentRows, rowOf } from "./comment-rows.ts";
 import { newDeliveryState, openStream } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
+import { changeStream } from "../stream/change.ts";
+import { becomeSending } from "../stream/head.ts";
 
 const repo = "https://github.com/acme/shop";
 const message = { ...sampleMessage("GitRepoReady"), commit: "c9" };
@@ -31,8 +33,8 @@ const shown = (prepare: (other: StreamState) => void) =>
 
 describe("another GitRepo's row in a pull request's comment", () => {
   test("shows its last message, if that commit contains the pull request", () => {
-    expect(shown((it) => (it.row = row({ state: "failed", commit: "c4" })))).toEqual(["failed c4"]);
-    expect(shown((it) => (it.row = row({ state: "failed", commit: "c2" })))).toEqual([]);
+    expect(shown((it) => changeStream(it, { row: row({ state: "failed", commit: "c4" }) }))).toEqual(["failed c4"]);
+    expect(shown((it) => changeStream(it, { row: row({ state: "failed", commit: "c2" }) }))).toEqual([]);
   });
 
   test.each([
@@ -47,8 +49,8 @@ describe("another GitRepo's row in a pull request's comment", () => {
   test("stays deployed while a later commit is in progress or fails", () => {
     expect(
       shown((it) => {
-        it.row = row({ state: "inProgress", commit: "c5" });
-        it.deployedRow = row({ state: "deployed", commit: "c4" });
+        changeStream(it, { row: row({ state: "inProgress", commit: "c5" }) });
+        changeStream(it, { deployedRow: row({ state: "deployed", commit: "c4" }) });
       }),
     ).toEqual(["deployed c4"]);
   });
@@ -63,8 +65,8 @@ describe("another GitRepo's row in a pull request's comment", () => {
 
   test("is deployed with the rollback's target, if that contains the pull request", () => {
     const rolledBack = (rolledBackTo: string) => row({ state: "rolledBack", commit: "c6", rolledBackTo });
-    expect(shown((it) => (it.row = rolledBack("c4")))).toEqual(["deployed c4"]);
-    expect(shown((it) => (it.row = rolledBack("c2")))).toEqual(["rolledBack c6"]);
+    expect(shown((it) => changeStream(it, { row: rolledBack("c4") }))).toEqual(["deployed c4"]);
+    expect(shown((it) => changeStream(it, { row: rolledBack("c2") }))).toEqual(["rolledBack c6"]);
   });
 
   test.each([
@@ -81,9 +83,9 @@ describe("another GitRepo's row in a pull request's comment", () => {
     const gitRepo = { ...message.gitRepo, namespace: "fleet-default", name: "z-other" };
     expect(
       shown((it) => {
-        it.row = row({ state: "inProgress", commit: "c5" });
-        it.queue = [{ ...message, gitRepo, commit: "c5" }];
-        it.head.phase = "sending";
+        changeStream(it, { row: row({ state: "inProgress", commit: "c5" }) });
+        changeStream(it, { queue: [{ ...message, gitRepo, commit: "c5" }] });
+        becomeSending(it, 0);
       }),
     ).toEqual(["deployed c5"]);
   });

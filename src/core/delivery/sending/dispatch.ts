@@ -4,10 +4,10 @@ import type { DeliveryEffect } from "../stream/effect.ts";
 import type { Address } from "../stream/endpoint.ts";
 import { intend, isCovered } from "../storage/intent.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import { numbered } from "../stream/queue.ts";
+import { numberHead, renewHead, forgetUnanswered } from "../stream/queue.ts";
 import { meansUnsettled } from "../stream/event-meaning.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
-import { setPhase } from "../stream/head.ts";
+import { becomeQueued, becomeStoring, becomeStored, becomeSending } from "../stream/head.ts";
 import { type StreamState, isMuted } from "../stream/stream.ts";
 import { hasOnlyUnchanged, nextAddress } from "./next-address.ts";
 import { SideLanes } from "./side-lanes.ts";
@@ -92,35 +92,31 @@ function isSilenced(stream: StreamState): boolean {
 
 /** Moves the head towards the phase "stored", as far as possible now. */
 function advance(state: DeliveryState, stream: StreamState, now: number): void {
-  const { head } = stream;
   const [message] = stream.queue;
   if (message === undefined) return;
-  if (head.phase === "parked" && head.notBeforeMs <= now) setPhase(stream, "queued", now);
-  if (head.phase === "queued") {
-    const placed = numbered(stream, message);
-    stream.queue[0] = placed;
+  if (stream.head.phase === "parked" && stream.head.notBeforeMs <= now) becomeQueued(stream, now);
+  if (stream.head.phase === "queued") {
+    const placed = numberHead(stream, message);
     intend(stream, placed);
-    stream.triedSinceMs ||= now;
+    becomeStoring(stream, now);
     const isStored = isCovered(stream, placed);
-    setPhase(stream, isStored ? "stored" : "storing", head.notBeforeMs);
+    if (isStored) becomeStored(stream);
     markUnsaved(state, stream, { isUrgent: !isStored, now });
-  } else if (head.phase === "storing" && isCovered(stream, message)) setPhase(stream, "stored", head.notBeforeMs);
+  } else if (stream.head.phase === "storing" && isCovered(stream, message)) becomeStored(stream);
 }
 
 function send(state: DeliveryState, { stream, rule, message, address }: Due, now: number): DeliveryEffect[] {
   const { head } = stream;
-  // A changed template or destination makes another body. The message must be stored under a new id before it is sent.
+  // A changed template or destination makes another body.
   if (traitsOf(rule.config.type).repeatsMessage && withWebhookId(message, stream.key, rule).id !== message.id) {
-    stream.queue[0] = { ...message, id: "" };
-    setPhase(stream, "queued", head.notBeforeMs);
+    renewHead(stream, message);
     advance(state, stream, now);
     return [];
   }
   state.endpoints.begin(address);
   state.inFlight.set(stream.key, address);
-  head.leftMs = now;
-  stream.unanswered = null;
-  setPhase(stream, "sending", now);
+  forgetUnanswered(stream);
+  becomeSending(stream, now);
   // The destination chooses the budget by this flag.
   const { isUnchanged: _, ...urgent } = message;
   return [

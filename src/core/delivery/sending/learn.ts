@@ -1,21 +1,22 @@
 import { limits } from "../../limits.ts";
 import type { Message } from "../../message/message.ts";
-import { backoffMs } from "../stream/backoff.ts";
 import type { DeliveryEffect, Note, Send } from "../stream/effect.ts";
 import { rowOf } from "./comment-rows.ts";
 import { changeAccount } from "../deciding/leftovers.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import { isWaiting, type Outcome } from "../stream/outcome.ts";
-import { dropHead, giveUp, shiftHead } from "../stream/queue.ts";
+import type { Outcome } from "../stream/outcome.ts";
+import { dropHead, giveUp, shiftHead, noteTextOutdated } from "../stream/queue.ts";
 import { reportOthersAgain, reportAgain } from "./report-again.ts";
 import { type SeenCommit, shown } from "../stream/rollout-history.ts";
 import { meansDeployed } from "../stream/event-meaning.ts";
-import { standingAfter } from "../stream/standing.ts";
+import { acknowledge } from "../stream/standing.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
 import { isLeftover } from "../stream/leftover-identity.ts";
-import { setPhase } from "../stream/head.ts";
+import { becomeParked, awaitRetry } from "../stream/head.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { positionOf } from "../stream/receiver-position.ts";
+import { recordHistory } from "../stream/observed.ts";
+import { acknowledgeRow } from "../stream/rows.ts";
 
 /**
  * Applies the outcome of a try to its stream. After a failure the GitRepo is also judged again (`touchAfter` in core/step.ts),
@@ -47,7 +48,6 @@ interface FailedSend {
 }
 
 function learnFailure(state: DeliveryState, { stream, send, outcome }: FailedSend, now: number): Note {
-  const { head } = stream;
   const { reason } = outcome;
   // Give up at last, so that one message cannot block the queue for ever.
   if (send.rule.order === "every" && now - stream.triedSinceMs >= limits.giveUpMs) {
@@ -57,26 +57,16 @@ function learnFailure(state: DeliveryState, { stream, send, outcome }: FailedSen
   }
   // Save the first failure and each parking, so that users see them in the Delivery.
   if (stream.lastError === "" || outcome.kind === "park") markUnsaved(state, stream, { isUrgent: false, now });
-  stream.lastError = reason;
   if (outcome.kind === "park") {
-    head.parkedFor = outcome.code;
-    head.parkedCommit = positionOf(send.message).commit;
-    setPhase(stream, "parked", now + (outcome.code === "SecretMissing" ? limits.parkedSecretMs : limits.parkedMs));
+    const notBeforeMs = now + (outcome.code === "SecretMissing" ? limits.parkedSecretMs : limits.parkedMs);
+    becomeParked(stream, { parkedFor: outcome.code, parkedCommit: positionOf(send.message).commit, notBeforeMs }, reason);
     dropLeft(stream, send.message);
     if (isLeftover(stream.identity)) changeAccount(state, stream, now);
     return { kind: "parked", ...send, code: outcome.code, reason };
   }
-  const isRetry = outcome.kind === "retry";
-  const notBeforeMs = isRetry ? outcome.notBeforeMs : (outcome.settledMs ?? head.leftMs + limits.unknownOutcomeMs);
-  if (!isRetry) head.verify = true;
-  if (!isWaiting(outcome)) head.failures += 1;
-  const bounds = { minMs: limits.retryMinMs, maxMs: limits.retryMaxMs };
-  const pauseMs = isWaiting(outcome) ? 0 : backoffMs(head.failures, stream.key, bounds);
-  const isDeferred = isRetry && outcome.isOverBudget === true;
-  head.deferredUntilMs = isDeferred ? notBeforeMs : 0;
-  setPhase(stream, "stored", isDeferred ? now : Math.max(notBeforeMs, now + pauseMs));
+  awaitRetry(stream, outcome, now);
   dropLeft(stream, send.message);
-  return { kind: isRetry ? "retried" : "unknown", ...send, reason };
+  return { kind: outcome.kind === "retry" ? "retried" : "unknown", ...send, reason };
 }
 
 /** Counts the outcome for the endpoint that got the request, even if the stream has another address by now. */
@@ -88,26 +78,19 @@ function settleEndpoint(state: DeliveryState, { key, outcome }: { key: string; o
 }
 
 function deliver(state: DeliveryState, { stream, message }: { stream: StreamState; message: Message }, now: number): void {
-  Object.assign(stream, standingAfter(stream, message));
+  acknowledge(stream, message);
   const position = positionOf(message);
-  stream.history = shown(stream.history, shownAfter(message));
-  if (traitsOf(stream.destinationType).keepsRow) {
-    stream.row = rowOf(message);
-    if (meansDeployed(position.event)) stream.deployedRow = stream.row;
-  }
+  recordHistory(stream, shown(stream.history, shownAfter(message)));
+  if (traitsOf(stream.destinationType).keepsRow)
+    acknowledgeRow(stream, rowOf(message), { isDeployed: meansDeployed(position.event) });
   if (stream.orphanedFor === "unreported" || stream.orphanedFor === "removed")
     reportOthersAgain(state, { stream, closed: message.fates.filter(({ fate }) => fate !== "gone") }, now);
-  stream.lastSentMs = now;
-  stream.lastError = "";
-  const { verify, isClosed } = stream.head;
-  if (isClosed) reportAgain(state, stream, now);
-  shiftHead(stream);
+  if (stream.head.isClosed) reportAgain(state, stream, now);
+  shiftHead(stream, message, now);
   if (stream.isTextOutdated && stream.queue.length === 0) {
-    stream.isTextOutdated = false;
+    noteTextOutdated(stream, false);
     state.toJudge.add(stream.gitRepoUid);
   }
-  // A closing message does not read the mark of the running commit, so the next message must still verify.
-  stream.head.verify = verify && message.event === "GitRepoRemoved";
   markUnsaved(state, stream, { isUrgent: false, now });
 }
 

@@ -4,6 +4,9 @@ import { traitsOf } from "../../destination/traits.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { positionOf } from "../stream/receiver-position.ts";
+import { noteClosedInFlight } from "../stream/head.ts";
+import { beginAt } from "../stream/observed.ts";
+import { endAcknowledged } from "../stream/standing.ts";
 
 /** Closing marks may overwrite those that another stream wrote, or is writing, to the same slot. That stream reports again. */
 export function reportOthersAgain(
@@ -21,13 +24,13 @@ export function reportOthersAgain(
     if (isClosed(other.acknowledged?.commit)) reportAgain(state, other, now);
     if (other.acknowledged === null && other.origin === "") begin(state, { stream: other, commit: last.commit }, now);
     const [message] = other.queue;
-    if (other.head.phase === "sending" && isClosed(message && positionOf(message).commit)) other.head.isClosed = true;
+    if (other.head.phase === "sending" && isClosed(message && positionOf(message).commit)) noteClosedInFlight(other);
   }
 }
 
 /** Ends the silence of a stream at first sight: the commit's mark in its slot was closed, so the outcome is news. */
 function begin(state: DeliveryState, { stream, commit }: { stream: StreamState; commit: string }, now: number): void {
-  stream.origin = commit;
+  beginAt(stream, commit);
   markUnsaved(state, stream, { isUrgent: true, now });
   state.toJudge.add(stream.gitRepoUid);
 }
@@ -36,7 +39,7 @@ function begin(state: DeliveryState, { stream, commit }: { stream: StreamState; 
 export function reportAgain(state: DeliveryState, stream: StreamState, now: number): void {
   const { acknowledged } = stream;
   if (acknowledged === null || acknowledged.event === "GitRepoRemoved") return;
-  stream.acknowledged = { ...acknowledged, event: "GitRepoRemoved" };
+  endAcknowledged(stream, "GitRepoRemoved");
   markUnsaved(state, stream, { isUrgent: false, now });
   state.toJudge.add(stream.gitRepoUid);
 }

@@ -4,6 +4,9 @@ import { isDealtWith } from "../stream/rollout-history.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { traitsOf } from "../../destination/traits.ts";
+import { deferUntil } from "../stream/head.ts";
+import { recordHistory } from "../stream/observed.ts";
+import { countPullRequestsFrom } from "../stream/standing.ts";
 
 /** Enough to keep a lane busy while the next intents are written. */
 const preparedMax = 2;
@@ -39,7 +42,7 @@ export class SideLanes {
     if (phase !== "queued") return true;
     const roomMs = this.#state.endpoints.roomFromMs(address);
     const isPaused = roomMs > this.#now && roomMs !== Infinity;
-    stream.head.deferredUntilMs = isPaused ? roomMs : 0;
+    deferUntil(stream, isPaused ? roomMs : 0);
     return !isPaused && before < preparedMax;
   }
 
@@ -52,8 +55,8 @@ export class SideLanes {
     const turns = history.turns.map((it) =>
       it.commit === before && !isDealtWith(it) ? { ...it, isLeftOut: true as const } : it,
     );
-    stream.history = { ...history, turns };
-    stream.pullRequestBase = message.commit;
+    recordHistory(stream, { ...history, turns });
+    countPullRequestsFrom(stream, message.commit);
     markUnsaved(this.#state, stream, { isUrgent: false, now: this.#now });
   }
 
@@ -63,6 +66,6 @@ export class SideLanes {
       it.destinationType === stream.destinationType &&
       it.gitRepoUid !== stream.gitRepoUid &&
       repositoryKeyOf(it.repo) === repository;
-    if ([...this.#state.streams.values()].some(isSibling)) stream.head.deferredUntilMs = this.#now + gatherMs;
+    if ([...this.#state.streams.values()].some(isSibling)) deferUntil(stream, this.#now + gatherMs);
   }
 }

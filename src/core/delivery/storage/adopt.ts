@@ -1,14 +1,18 @@
-import { limits } from "../../limits.ts";
 import { repositoryKeyOf } from "../../history/parse-repository.ts";
 import type { Message } from "../../message/message.ts";
 import type { DeliveryDocument } from "../stream/delivery-document.ts";
 import { digest, type Part } from "../stream/part.ts";
-import { append, isSameEvent } from "../stream/queue.ts";
+import { append, isSameEvent, dropQueue, forgetUnanswered, adoptMerged } from "../stream/queue.ts";
 import { addRestored, type DeliveryState } from "../stream/state.ts";
 import { restoreStream } from "./stored-stream.ts";
-import { resetHead } from "../stream/head.ts";
+import { awaitOtherProcess } from "../stream/head.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { type ReceiverPosition, possiblePositions } from "../stream/receiver-position.ts";
+import { raiseRevision, noteStoredSequence } from "../stream/saves.ts";
+import { adoptPossible, adoptStanding } from "../stream/standing.ts";
+import { followGitRepo } from "../stream/attachment.ts";
+import { adoptObserved } from "../stream/observed.ts";
+import { adoptRows } from "../stream/rows.ts";
 
 /**
  * Merges a former Lease holder's late write of the Delivery. Receivers may have seen its positions, and its unsent messages must
@@ -35,7 +39,7 @@ function adoptStream(state: DeliveryState, { stream, other }: { stream: StreamSt
     other.revision < stream.revision &&
     other.sequence > 0 &&
     other.sequence <= Math.min(lastFinishedSequence(stream), stream.stored.sequence);
-  stream.revision = Math.max(stream.revision, other.revision);
+  raiseRevision(stream, other.revision);
   // An old copy of our own state was restored. All its messages were sent since.
   if (isOlder) return;
   const isSending = stream.head.phase === "sending";
@@ -46,17 +50,13 @@ function adoptStream(state: DeliveryState, { stream, other }: { stream: StreamSt
   const isQueueOther = other.queue.some((it) => !stream.queue.some(({ id }) => id === it.id));
   if (!isFurther && !isQueueOther && unknown.length === 0) return;
   // Our queued messages are about the former repository.
-  if (isElsewhere && !isSending) stream.queue = [];
-  // A message that we know as unanswered is older than what the other process delivered, and must not be repeated after it.
-  if (isFurther) Object.assign(stream, standingFields(other), { unanswered: null });
-  else stream.possible = [...unknown, ...stream.possible];
-  stream.hasOpenFailure = other.hasOpenFailure || (stream.hasOpenFailure && !isFurther);
+  if (isElsewhere && !isSending) dropQueue(stream);
+  if (isFurther) continueFrom(stream, other);
+  else adoptPossible(stream, { possible: unknown, hasOpenFailure: other.hasOpenFailure });
   adoptQueue(stream, other);
   // Decide again with the adopted state. That also queues the unplaced messages.
   if (followsHistory(stream)) state.toJudge.add(stream.gitRepoUid);
-  if (isSending) return;
-  // The former holder may have a request in flight. Wait for it to end, and verify before the next write.
-  resetHead(stream, { verify: true, leftMs: now, notBeforeMs: now + limits.unknownOutcomeMs });
+  if (!isSending) awaitOtherProcess(stream, now);
 }
 
 /** The sequence number of the last finished message; 0 if none was stored or sent. */
@@ -66,10 +66,13 @@ function lastFinishedSequence({ queue, sequence, stored }: StreamState): number 
   return waiting === undefined ? sequence : waiting.sequence - 1;
 }
 
-/** The fields to copy if the former holder has sent more than we know, or has started on another repository. */
-function standingFields({ repo, origin, history, row, deployedRow, ...standing }: StreamState): Partial<StreamState> {
-  const { acknowledged, possible, pullRequestBase, runningUnreported, shownText } = standing;
-  return { repo, origin, history, row, deployedRow, acknowledged, possible, pullRequestBase, runningUnreported, shownText };
+/** Follows a former holder that has sent more than we know, or has started on another repository. */
+function continueFrom(stream: StreamState, other: StreamState): void {
+  followGitRepo(stream, { uid: stream.gitRepoUid, repo: other.repo });
+  adoptObserved(stream, other);
+  adoptStanding(stream, other);
+  adoptRows(stream, other);
+  forgetUnanswered(stream);
 }
 
 /** The former holder's positions after `acknowledged`; the receiver is past the earlier ones. All, if it lacks that position. */
@@ -91,19 +94,19 @@ function adoptQueue(stream: StreamState, other: StreamState): void {
   const own = stream.queue.filter(isOwn).map((it): Message => ({ ...it, id: "", sequence: 0 }));
   const theirs = other.queue.filter((it) => !inFlight.some(({ id }) => id === it.id));
   // The former holder may have sent a message that it withdrew. A repeat must use the same id.
-  stream.unanswered = other.unanswered ?? stream.unanswered;
-  stream.sequence = Math.max(stream.stored.sequence, other.sequence);
+  const unanswered = other.unanswered ?? stream.unanswered;
+  const sequence = Math.max(stream.stored.sequence, other.sequence);
   // The Delivery has the messages up to this number. After another conflict, they must not count as our own.
-  stream.stored = { ...stream.stored, sequence: stream.sequence };
+  noteStoredSequence(stream, sequence);
   if (stream.rule?.order === "latest" && own.length > 0) {
     // Our message replaces the former holder's, but reuses it and its id if both report the same event.
-    stream.unanswered = theirs[0] ?? stream.unanswered;
-    stream.queue = followsHistory(stream) ? inFlight : [...inFlight, ...own];
+    const queue = followsHistory(stream) ? inFlight : [...inFlight, ...own];
+    adoptMerged(stream, { queue, sequence, unanswered: theirs[0] ?? unanswered, unplaced: stream.unplaced });
     return;
   }
-  stream.queue = [...inFlight, ...theirs];
-  if (followsHistory(stream)) stream.unplaced.push(...own);
-  else for (const it of own) appendNews(stream, it);
+  const unplaced = followsHistory(stream) ? [...stream.unplaced, ...own] : stream.unplaced;
+  adoptMerged(stream, { queue: [...inFlight, ...theirs], sequence, unanswered, unplaced });
+  if (!followsHistory(stream)) for (const it of own) appendNews(stream, it);
 }
 
 /** Both processes may have seen the same event, such as an added GitRepo or a failed bundle. It is queued once. */

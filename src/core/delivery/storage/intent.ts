@@ -1,9 +1,10 @@
-import { limits } from "../../limits.ts";
 import type { Message } from "../../message/message.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { deployedBefore, intended } from "../stream/rollout-history.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { isSamePosition, positionOf } from "../stream/receiver-position.ts";
+import { recordHistory } from "../stream/observed.ts";
+import { makePossible, countPullRequestsFrom } from "../stream/standing.ts";
 
 /**
  * Notes, for the next write, that the receiver may soon see the message. Within an epoch each commit descends from the one
@@ -22,11 +23,8 @@ export function intend(stream: StreamState, message: Message): void {
   const event = isCoarse || !isAlone ? "any" : position.event;
   if (message.event === "GitRepoFailed" && message.pullRequests.length > 0 && !repeatsMessage)
     reopenPullRequests(stream, position.commit);
-  stream.hasOpenFailure ||= message.rollout.failure !== null;
-  stream.history = intended(stream.history, position.commit, message);
-  stream.possible = [...stream.possible.filter((it) => it.epoch !== position.epoch), { ...position, event }].slice(
-    -limits.possibleMax,
-  );
+  recordHistory(stream, intended(stream.history, position.commit, message));
+  makePossible(stream, { ...position, event }, message);
 }
 
 /** If a commit fails after it ran, its pull requests change from "deployed" to "failed". The next success names them again. */
@@ -34,7 +32,7 @@ function reopenPullRequests(stream: StreamState, failedCommit: string): void {
   const { history, pullRequestBase } = stream;
   const before = deployedBefore(history, failedCommit);
   const hasRun = failedCommit === pullRequestBase || (failedCommit === history.runs && before !== "");
-  if (hasRun && history.readyMs > 0) stream.pullRequestBase = before;
+  if (hasRun && history.readyMs > 0) countPullRequestsFrom(stream, before);
 }
 
 /** A message may be sent only if a stored intent covers it (docs/internals/decisions/0002-possible-is-stored-before-the-send.md). */

@@ -1,18 +1,17 @@
-import { isSameValue } from "../../fleet/same-record.ts";
 import { limits } from "../../limits.ts";
 import { backoffMs } from "../stream/backoff.ts";
 import type { DeliveryDocument } from "../stream/delivery-document.ts";
 import { failureOf } from "./reported-failure.ts";
 import { type Part, digest, markDirty } from "../stream/part.ts";
-import type { ReceiverPosition } from "../stream/receiver-position.ts";
 import { type StreamState, isPending } from "../stream/stream.ts";
 import { storedNow, storeStream } from "./stored-stream.ts";
+import { raiseRevision, beginWrite, confirmWrite } from "../stream/saves.ts";
 
 /** Serializes the part's streams in order, and updates their revisions and `part.bytes`. */
 export function storeStreams(part: Part): readonly string[] {
   const texts = [...part.streams.values()].map((stream) => {
     // A moved stream keeps its revision, so that this copy never looks later than the other shard's copy.
-    if (stream.orphanedFor !== "moved") stream.revision += 1;
+    if (stream.orphanedFor !== "moved") raiseRevision(stream, stream.revision + 1);
     return storeStream(stream);
   });
   part.bytes = bytesOf(texts);
@@ -24,21 +23,13 @@ export function bytesOf(texts: readonly string[]): number {
   return texts.reduce((sum, text) => sum + Buffer.byteLength(text), 0);
 }
 
-/** While the result of a write is unknown, only intents in both the old and the new content count as stored. */
-function inBoth(before: StreamState["stored"], after: StreamState["stored"]): StreamState["stored"] {
-  const isKept = (it: ReceiverPosition) =>
-    after.markName === before.markName && after.possible.some((other) => isSameValue(it, other));
-  const messageId = after.messageId === before.messageId ? before.messageId : "";
-  return { ...before, possible: before.possible.filter(isKept), messageId };
-}
-
 /** Begins a write of the texts from `storeStreams`. Returns the document, and keeps its intents in `part.saving`. */
 export function beginSave(part: Part, texts: readonly string[]): DeliveryDocument {
   const saving = new Map<string, StreamState["stored"]>();
   for (const [key, stream] of part.streams) {
     const written = storedNow(stream);
     saving.set(key, written);
-    stream.stored = inBoth(stream.stored, written);
+    beginWrite(stream, written);
   }
   part.saving = saving;
   part.dirtySinceMs = Infinity;
@@ -70,7 +61,7 @@ export function beginSave(part: Part, texts: readonly string[]): DeliveryDocumen
 export function saved(part: Part): void {
   for (const [key, stored] of part.saving ?? []) {
     const stream = part.streams.get(key);
-    if (stream !== undefined) stream.stored = stored;
+    if (stream !== undefined) confirmWrite(stream, stored);
   }
   part.saving = null;
   part.failures = 0;

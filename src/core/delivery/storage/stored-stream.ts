@@ -131,13 +131,15 @@ export function restoreStream(text: string): StreamState | null {
     unanswered: unanswered && restoreMessage(unanswered),
   };
   // An earlier version stored only the positions.
-  stream.hasOpenFailure ||= stream.runningUnreported === "" && possiblePositions(stream).some((it) => meansFailed(it.event));
-  // Loaded intents cover no message: until our first write, a former holder's late write can still remove them.
-  stream.stored.sequence = stored.sequence;
-  stream.head.verify = stream.possible.length > 0;
-  // The former process may have sent the head.
-  stream.head.leftMs = stream.queue[0]?.createdMs ?? 0;
-  return stream;
+  const mayHaveFailed = stream.runningUnreported === "" && possiblePositions(stream).some((it) => meansFailed(it.event));
+  return {
+    ...stream,
+    hasOpenFailure: stream.hasOpenFailure || mayHaveFailed,
+    // Loaded intents cover no message: until our first write, a former holder's late write can still remove them.
+    stored: { ...stream.stored, sequence: stream.sequence },
+    // The former process may have sent the head.
+    head: { ...stream.head, verify: stream.possible.length > 0, leftMs: stream.queue[0]?.createdMs ?? 0 },
+  };
 }
 
 /**

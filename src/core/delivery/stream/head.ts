@@ -1,5 +1,11 @@
+import { type Change, changeStream } from "./change.ts";
+import { type Outcome, isWaiting } from "./outcome.ts";
+import { limits } from "../../limits.ts";
+import { backoffMs } from "./backoff.ts";
+import type { Message } from "../../message/message.ts";
+
 /**
- * The phase of a queue's first message. Only `setPhase` and `resetHead` set it.
+ * The phase of a queue's first message.
  *
  * - queued: waits for its turn.
  * - storing: waits until its intent ("the receiver may see this position") is saved. Skipped if an earlier intent covers it.
@@ -11,22 +17,22 @@
 export type HeadPhase = "queued" | "storing" | "stored" | "sending" | "parked";
 
 export interface Head {
-  phase: HeadPhase;
+  readonly phase: HeadPhase;
   /** The earliest time to send, or to try a parked message again. */
-  notBeforeMs: number;
+  readonly notBeforeMs: number;
   /** The end of a pause for this message alone. A message that replaces it may be more urgent, and does not inherit it. */
-  deferredUntilMs: number;
+  readonly deferredUntilMs: number;
   /** Tries that failed in a row. */
-  failures: number;
+  readonly failures: number;
   /** The time when the message was last sent; 0 if never. */
-  leftMs: number;
+  readonly leftMs: number;
   /** True if a try may have arrived: the destination must read before it writes. */
-  verify: boolean;
-  parkedFor: string;
+  readonly verify: boolean;
+  readonly parkedFor: string;
   /** The commit of the parked message. A message about another commit gets its own try. */
-  parkedCommit: string;
+  readonly parkedCommit: string;
   /** True if another stream closed this mark while the message was in flight. It may be overwritten, so it is sent again. */
-  isClosed: boolean;
+  readonly isClosed: boolean;
 }
 
 export function newHead(): Head {
@@ -43,14 +49,110 @@ export function newHead(): Head {
   };
 }
 
-/** Moves the head to its next phase. `notBeforeMs` is when the step after that may be taken. */
-export function setPhase(stream: { readonly head: Head }, phase: HeadPhase, notBeforeMs: number): void {
-  stream.head.phase = phase;
-  stream.head.notBeforeMs = notBeforeMs;
+/** A stream's tries to send. Each function below is one move between the phases, or a note on the way. */
+export interface Tries {
+  readonly head: Head;
+  /** The time when any process first prepared to send the head; 0 if none has yet. */
+  readonly triedSinceMs: number;
+  readonly lastSentMs: number;
+  readonly lastError: string;
 }
 
-/** Resets the head for another message or a fresh start, except for the fields in `kept`. */
-export function resetHead(stream: { readonly head: Head; triedSinceMs: number }, kept: Partial<Head> = {}): void {
-  Object.assign(stream.head, newHead(), kept);
-  stream.triedSinceMs = 0;
+const change: Change<Tries> = changeStream;
+
+function changeHead(stream: Tries, fields: Partial<Head>): void {
+  change(stream, { head: { ...stream.head, ...fields } });
+}
+
+export function becomeQueued(stream: Tries, notBeforeMs: number): void {
+  changeHead(stream, { phase: "queued", notBeforeMs });
+}
+
+export function becomeStoring(stream: Tries, now: number): void {
+  changeHead(stream, { phase: "storing" });
+  change(stream, { triedSinceMs: stream.triedSinceMs || now });
+}
+
+export function becomeStored(stream: Tries): void {
+  changeHead(stream, { phase: "stored" });
+}
+
+export function becomeSending(stream: Tries, now: number): void {
+  changeHead(stream, { phase: "sending", notBeforeMs: now, leftMs: now });
+}
+
+export function becomeParked(
+  stream: Tries,
+  parking: Pick<Head, "parkedFor" | "parkedCommit" | "notBeforeMs">,
+  reason: string,
+): void {
+  changeHead(stream, { phase: "parked", ...parking });
+  change(stream, { lastError: reason });
+}
+
+/** Returns a message that was not delivered to the phase "stored". A message that only had to wait has not failed. */
+export function awaitRetry(
+  stream: Tries & { readonly key: string },
+  outcome: Exclude<Outcome, { kind: "delivered" | "park" }>,
+  now: number,
+): void {
+  const { head, key } = stream;
+  const isRetry = outcome.kind === "retry";
+  const askedMs = isRetry ? outcome.notBeforeMs : (outcome.settledMs ?? head.leftMs + limits.unknownOutcomeMs);
+  const failures = head.failures + (isWaiting(outcome) ? 0 : 1);
+  const pauseMs = isWaiting(outcome) ? 0 : backoffMs(failures, key, { minMs: limits.retryMinMs, maxMs: limits.retryMaxMs });
+  const isDeferred = isRetry && outcome.isOverBudget === true;
+  changeHead(stream, {
+    phase: "stored",
+    failures,
+    verify: head.verify || !isRetry,
+    deferredUntilMs: isDeferred ? askedMs : 0,
+    notBeforeMs: isDeferred ? now : Math.max(askedMs, now + pauseMs),
+  });
+  change(stream, { lastError: outcome.reason });
+}
+
+/** The next message starts with no pause and no failures. */
+export function succeed(stream: Tries, { event }: Message, now: number): void {
+  // A closing message does not read the mark of the running commit, so the next message must still verify.
+  startWith(stream, { verify: stream.head.verify && event === "GitRepoRemoved" });
+  change(stream, { lastSentMs: now, lastError: "" });
+}
+
+export function deferUntil(stream: Tries, deferredUntilMs: number): void {
+  if (stream.head.deferredUntilMs !== deferredUntilMs) changeHead(stream, { deferredUntilMs });
+}
+
+export function verifyFirst(stream: Tries): void {
+  changeHead(stream, { verify: true });
+}
+
+export function noteClosedInFlight(stream: Tries): void {
+  changeHead(stream, { isClosed: true });
+}
+
+/** Another process may have a request in flight. Waits for it to end, and verifies before the next write. */
+export function awaitOtherProcess(stream: Tries, now: number): void {
+  startWith(stream, { verify: true, leftMs: now, notBeforeMs: now + limits.unknownOutcomeMs });
+}
+
+/** After a long break (no process ran, or a suspension), the head is tried for `limits.triedAgainMs` before it is given up. */
+export function postponeGivingUp(stream: Tries, now: number): void {
+  if (stream.triedSinceMs === 0) return;
+  change(stream, { triedSinceMs: Math.max(stream.triedSinceMs, now - limits.giveUpMs + limits.triedAgainMs) });
+}
+
+export function resetHead(stream: Tries): void {
+  startWith(stream, {});
+}
+
+/** A parked stream stays parked: another message about the same commit fixes nothing, and `unpark` must find the stream. */
+export function resetHeadKeepingPause(stream: Tries): void {
+  const { phase, verify, notBeforeMs, failures, parkedFor, parkedCommit } = stream.head;
+  const parked = phase === "parked" ? { phase, parkedFor, parkedCommit } : {};
+  startWith(stream, { verify, notBeforeMs, failures, ...parked });
+}
+
+function startWith(stream: Tries, kept: Partial<Head>): void {
+  change(stream, { head: { ...newHead(), ...kept }, triedSinceMs: 0 });
 }

@@ -4,10 +4,40 @@ import type { Message } from "../../message/message.ts";
 import type { Rule } from "../../notification/rule.ts";
 import { closeGap } from "./gap.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import { resetHead, setPhase } from "./head.ts";
-import type { StreamState } from "./stream.ts";
+import { resetHead, type Tries, resetHeadKeepingPause, becomeQueued, succeed } from "./head.ts";
 import { isSamePosition, positionOf } from "./receiver-position.ts";
 import { withWebhookId } from "./webhook-id.ts";
+import type { Attachment } from "./attachment.ts";
+import { type Change, changeStream } from "./change.ts";
+
+/** A stream's messages. Their numbers grow along the queue, and a message in flight stays first until it is answered. */
+export interface Queue {
+  /** The last sequence number given to a message; 0 before the first. Numbers do not start at 1 (`nextSequence`). */
+  readonly sequence: number;
+  /** `latest`: the one being sent and at most one that waits. `every`: all, oldest first, bounded by count and bytes. */
+  readonly queue: readonly Message[];
+  /**
+   * A withdrawn webhook message that may have arrived, or null. If the next message reports the same event, this message is sent
+   * in its place, so that the receiver can recognize the repetition.
+   */
+  readonly unanswered: Message | null;
+  /**
+   * Under `every`: the unsent, unstored messages that were queued when a former holder's late write was adopted (adopt.ts),
+   * oldest first. requeue-unplaced.ts queues them again once their git relations are known. Bounded like the queue.
+   */
+  readonly unplaced: readonly Message[];
+  /**
+   * True if the last queued message has an old text (it is in flight, or see `reportsTheSame`). After its delivery the rollout is
+   * judged again, or the newer text would never be sent.
+   */
+  readonly isTextOutdated: boolean;
+  /** Messages that fell off a full `every` queue or were given up. */
+  readonly dropped: number;
+}
+
+type Queuing = Queue & Tries & Attachment & { readonly key: string };
+
+const change: Change<Queue> = changeStream;
 
 export interface Enqueued {
   readonly kind: "enqueued" | "alreadyQueued";
@@ -20,21 +50,21 @@ export interface Enqueued {
  * Withdraws all messages that are not in flight, and returns their number. The next message inherits the retry time, the failure
  * count and `verify` (read GitHub before writing) of the queue's first message, its head.
  */
-export function withdrawWaiting(stream: StreamState): number {
+export function withdrawWaiting(stream: Queuing): number {
   if (stream.queue.length === 0) return 0;
   const keep = stream.head.phase === "sending" ? 1 : 0;
   const superseded = stream.queue.length - keep;
   const [head] = stream.queue;
   // A head that was never sent must not overwrite an earlier `unanswered` message.
   const mayBeSent = head !== undefined && head.id !== "" && stream.head.leftMs > 0;
-  if (keep === 0 && traitsOf(stream.destinationType).repeatsMessage && mayBeSent) stream.unanswered = head;
-  stream.queue.length = keep;
+  if (keep === 0 && traitsOf(stream.destinationType).repeatsMessage && mayBeSent) change(stream, { unanswered: head });
+  change(stream, { queue: stream.queue.slice(0, keep) });
   if (keep === 0) resetHeadKeepingPause(stream);
   return superseded;
 }
 
 /** Queues a message as the rule's `order` says; the same thing is never queued twice in a row. */
-export function enqueue(stream: StreamState, rule: Rule, message: Message): Enqueued {
+export function enqueue(stream: Queuing, rule: Rule, message: Message): Enqueued {
   const isEvery = rule.order === "every";
   if (isQueuedLast(stream, rule, message))
     return { kind: "alreadyQueued", superseded: isEvery ? 0 : withdrawOutdated(stream), overflowed: 0 };
@@ -42,22 +72,22 @@ export function enqueue(stream: StreamState, rule: Rule, message: Message): Enqu
 }
 
 /** Under `every`, all messages wait in order. */
-function enqueueBehind(stream: StreamState, message: Message): Enqueued {
+function enqueueBehind(stream: Queuing, message: Message): Enqueued {
   append(stream, message);
   unparkFor(stream, message);
   return { kind: "enqueued", superseded: 0, overflowed: dropOverflow(stream) };
 }
 
 /** Under `latest`, the message replaces the waiting one. It is not queued if the message in flight says the same. */
-function enqueueInstead(stream: StreamState, rule: Rule, message: Message): Enqueued {
+function enqueueInstead(stream: Queuing, rule: Rule, message: Message): Enqueued {
   const superseded = withdrawWaiting(stream);
   if (isQueuedLast(stream, rule, message)) return { kind: "alreadyQueued", superseded, overflowed: 0 };
-  stream.queue.push(message);
+  appendUnnumbered(stream, message);
   unparkFor(stream, message);
   return { kind: "enqueued", superseded, overflowed: 0 };
 }
 
-function isQueuedLast({ queue }: StreamState, rule: Rule, message: Message): boolean {
+function isQueuedLast({ queue }: Queuing, rule: Rule, message: Message): boolean {
   const last = queue.at(-1);
   return last !== undefined && last.endedIn === undefined && reportsTheSame(last, message, rule);
 }
@@ -66,33 +96,47 @@ function isQueuedLast({ queue }: StreamState, rule: Rule, message: Message): boo
  * Appends a message and numbers it now, so that a message that falls off later leaves a gap that the receiver can see. Messages
  * that were queued while the order was still `latest` are numbered first.
  */
-export function append(stream: StreamState, message: Message): void {
-  stream.queue = [...stream.queue, message].map((it) => numbered(stream, it));
+export function append(stream: Queuing, message: Message): void {
+  change(stream, { queue: [...stream.queue, message].map((it) => numbered(stream, it)) });
+}
+
+/** Appends a message that gets its number when its turn comes. */
+export function appendUnnumbered(stream: Queue, message: Message): void {
+  change(stream, { queue: [...stream.queue, message] });
+}
+
+/** Notes on the last message what has happened since, unreported. That becomes the receiver's standing when it arrives. */
+export function amendLast(stream: Queue, since: Pick<Message, "endedIn" | "runningUnreported">): void {
+  const last = stream.queue.at(-1);
+  if (last !== undefined) change(stream, { queue: [...stream.queue.slice(0, -1), { ...last, ...since }] });
+}
+
+export function noteTextOutdated(stream: Queue, isTextOutdated: boolean): void {
+  change(stream, { isTextOutdated });
 }
 
 /** Withdraws a failed head if a newer message was queued while it was in flight. Returns the number of withdrawn messages. */
-function withdrawOutdated(stream: StreamState): number {
+function withdrawOutdated(stream: Queuing): number {
   const last = stream.queue.at(-1);
   if (last === undefined || stream.queue.length === 1 || stream.head.phase === "sending") return 0;
   const superseded = withdrawWaiting(stream) - 1;
-  stream.queue.push(last);
+  appendUnnumbered(stream, last);
   unparkFor(stream, last);
   return superseded;
 }
 
 /** A stream that was parked for one commit must not delay another commit. */
-function unparkFor(stream: StreamState, message: Message): void {
+function unparkFor(stream: Queuing, message: Message): void {
   const { phase, parkedCommit } = stream.head;
-  if (phase === "parked" && stream.queue.length === 1 && parkedCommit !== positionOf(message).commit)
-    setPhase(stream, "queued", 0);
+  if (phase === "parked" && stream.queue.length === 1 && parkedCommit !== positionOf(message).commit) becomeQueued(stream, 0);
 }
 
 /** Gives a message its sequence number and id. A repeat of `unanswered` keeps the number, and the id if the body is the same. */
-export function numbered(stream: StreamState, message: Message): Message {
+export function numbered(stream: Queuing, message: Message): Message {
   if (message.id !== "") return message;
   const { unanswered } = stream;
   // Under `every` each message is numbered before the previous message is sent.
-  if (stream.rule?.order === "every") stream.unanswered = null;
+  if (stream.rule?.order === "every") forgetUnanswered(stream);
   const isRepetition = unanswered !== null && isSameEvent(unanswered, message);
   const placed = isRepetition
     ? { ...unanswered, endedIn: message.endedIn, runningUnreported: message.runningUnreported }
@@ -101,28 +145,59 @@ export function numbered(stream: StreamState, message: Message): Message {
 }
 
 /** Starts at Unix time in seconds: a recreated stream must use greater numbers, or receivers would drop its messages. */
-function nextSequence(stream: StreamState, { createdMs }: Message): number {
-  stream.sequence = (stream.sequence || Math.floor(createdMs / 1_000)) + 1;
+function nextSequence(stream: Queuing, { createdMs }: Message): number {
+  raiseSequence(stream, (stream.sequence || Math.floor(createdMs / 1_000)) + 1);
   return stream.sequence;
 }
 
-/** Removes the finished head. The next message starts with no pause and no failures. */
-export function shiftHead(stream: StreamState): void {
-  stream.queue.shift();
+export function raiseSequence(stream: Queue, sequence: number): void {
+  change(stream, { sequence: Math.max(stream.sequence, sequence) });
+}
+
+/** Gives the first message, `message`, its number and id if it has none, and returns it. */
+export function numberHead(stream: Queuing, message: Message): Message {
+  const placed = numbered(stream, message);
+  change(stream, { queue: stream.queue.with(0, placed) });
+  return placed;
+}
+
+/** Takes the id from the first message, whose body has changed. It must be stored under a new id before it is sent. */
+export function renewHead(stream: Queuing, message: Message): void {
+  change(stream, { queue: stream.queue.with(0, { ...message, id: "" }) });
+  becomeQueued(stream, stream.head.notBeforeMs);
+}
+
+/** Once a later message may have arrived, the unanswered one must not be repeated. */
+export function forgetUnanswered(stream: Queue): void {
+  change(stream, { unanswered: null });
+}
+
+/** Removes the delivered head. */
+export function shiftHead(stream: Queuing, message: Message, now: number): void {
+  change(stream, { queue: stream.queue.slice(1) });
+  succeed(stream, message, now);
+}
+
+/** Do not call while a message is in flight. */
+export function dropQueue(stream: Queuing): void {
+  change(stream, { queue: [] });
   resetHead(stream);
 }
 
-/** Removes a head that will not be retried. It may have arrived, so the next message inherits its `verify` and its pause. */
-export function dropHead(stream: StreamState): void {
-  stream.queue.shift();
-  resetHeadKeepingPause(stream);
+/** Removes the oldest `count` of the unplaced messages. */
+export function dropUnplaced(stream: Queue, count = Infinity): void {
+  change(stream, { unplaced: stream.unplaced.slice(count) });
 }
 
-/** A parked stream stays parked: another message about the same commit fixes nothing, and `unpark` must find the stream. */
-function resetHeadKeepingPause(stream: StreamState): void {
-  const { phase, verify, notBeforeMs, failures, parkedFor, parkedCommit } = stream.head;
-  const parked = phase === "parked" ? { phase, parkedFor, parkedCommit } : {};
-  resetHead(stream, { verify, notBeforeMs, failures, ...parked });
+/** Continues with a queue that was merged with another process's (storage/adopt.ts). Only here can `sequence` go back. */
+export function adoptMerged(stream: Queue, merged: Pick<Queue, "queue" | "sequence" | "unanswered" | "unplaced">): void {
+  change(stream, merged);
+}
+
+/** Removes a head that will not be retried. It may have arrived, so the next message inherits its `verify` and its pause. */
+export function dropHead(stream: Queuing): void {
+  change(stream, { queue: stream.queue.slice(1) });
+  resetHeadKeepingPause(stream);
 }
 
 /**
@@ -143,24 +218,23 @@ export function isSameEvent(a: Message, b: Message): boolean {
 }
 
 /** Drops a head that cannot be delivered, so that the messages behind it can be sent. */
-export function giveUp(stream: StreamState): void {
+export function giveUp(stream: Queuing): void {
   drop(stream, 0);
   resetHead(stream);
 }
 
 /** Drops the oldest messages that are not in flight until count and bytes are within their bounds. */
-function dropOverflow(stream: StreamState): number {
+function dropOverflow(stream: Queuing): number {
   const first = stream.head.phase === "queued" ? 0 : 1;
   const before = stream.dropped;
   while (stream.queue.length > first + 1 && isOverfull(stream.queue)) drop(stream, first);
   return stream.dropped - before;
 }
 
-function drop(stream: StreamState, index: number): void {
-  const [dropped, ...behind] = stream.queue.splice(index);
+function drop(stream: Queuing, index: number): void {
+  const [dropped, ...behind] = stream.queue.slice(index);
   if (dropped === undefined) return;
-  stream.queue.push(...closeGap(dropped, behind));
-  stream.dropped += 1;
+  change(stream, { queue: [...stream.queue.slice(0, index), ...closeGap(dropped, behind)], dropped: stream.dropped + 1 });
 }
 
 function isOverfull(queue: readonly Message[]): boolean {

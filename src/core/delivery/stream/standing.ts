@@ -1,29 +1,34 @@
+import { limits } from "../../limits.ts";
 import type { Message } from "../../message/message.ts";
-import type { DestinationConfig, Rule } from "../../notification/rule.ts";
+import type { Rule } from "../../notification/rule.ts";
 import { meansDeployed } from "./event-meaning.ts";
 import { isUnderWayShown, shownText } from "./shown-text.ts";
-import { type ReceiverPosition, positionAfter, isSamePosition, positionOf } from "./receiver-position.ts";
+import { type ReceiverPosition, positionAfter, isSamePosition, positionOf, possiblePositions } from "./receiver-position.ts";
+import type { Attachment } from "./attachment.ts";
+import { type Change, changeStream } from "./change.ts";
 
 /** The receiver's acknowledged and possible positions. The next message is compared with them and continues from them. */
-export interface Standing {
-  /** Kept so that pending marks can be closed after the rule is gone. */
-  destinationType: DestinationConfig["type"] | "";
+interface Received {
   /** The last position that the receiver is known to have seen; null before the first sight. */
-  acknowledged: ReceiverPosition | null;
+  readonly acknowledged: ReceiverPosition | null;
   /** Later positions that the receiver may have seen, oldest first. Only the latest of each epoch is kept. */
-  possible: readonly ReceiverPosition[];
+  readonly possible: readonly ReceiverPosition[];
   /**
    * The base of the next range of pull requests: the last commit acknowledged as deployed, or an older commit if a rollback to it
    * may have been reported. "" if there is none.
    */
-  pullRequestBase: string;
+  readonly pullRequestBase: string;
   /** A running commit that the rule did not ask to report, or "". Going back from it is still a rollback. */
-  runningUnreported: string;
+  readonly runningUnreported: string;
   /** True if the receiver may have got a failure, and nothing has ended it since. */
-  hasOpenFailure: boolean;
+  readonly hasOpenFailure: boolean;
   /** The last text sent beside the event, such as a status description. If it changes, the event is sent again. */
-  shownText: string;
+  readonly shownText: string;
 }
+
+export type Standing = Received & Pick<Attachment, "destinationType">;
+
+const change: Change<Received> = changeStream;
 
 export function standingAfter(
   { destinationType, possible, pullRequestBase, hasOpenFailure }: Standing,
@@ -52,4 +57,85 @@ export function standingAfter(
  */
 export function standingOf(stream: Standing & { readonly queue: readonly Message[] }, rule: Rule): Standing {
   return rule.order === "every" ? stream.queue.reduce<Standing>(standingAfter, stream) : stream;
+}
+
+/** The receiver may get `message` from now on. `position` replaces the possible one of its epoch. */
+export function makePossible(stream: Standing, position: ReceiverPosition, message: Message): void {
+  const possible = [...stream.possible.filter((it) => it.epoch !== position.epoch), position].slice(-limits.possibleMax);
+  change(stream, { possible, hasOpenFailure: stream.hasOpenFailure || message.rollout.failure !== null });
+}
+
+export function acknowledge(stream: Standing, message: Message): void {
+  change(stream, standingAfter(stream, message));
+}
+
+/** Takes a commit that was already deployed at first sight as known to the receiver. */
+export function assumeDeployed(stream: Standing, { commit, attempt }: Pick<ReceiverPosition, "commit" | "attempt">): void {
+  const acknowledged = { epoch: 0, commit, event: "GitRepoReady", attempt, rolledBackFrom: "" } as const;
+  change(stream, { acknowledged, pullRequestBase: commit });
+}
+
+/** Takes a message as known to the receiver, without sending it. */
+export function assumeReceived(stream: Standing, message: Message): void {
+  change(stream, { acknowledged: positionOf(message), hasOpenFailure: message.rollout.failure !== null });
+}
+
+/** The acknowledged state has ended in `event` without a message. If it begins again, it is news. */
+export function endAcknowledged(stream: Standing, event: ReceiverPosition["event"]): void {
+  if (stream.acknowledged !== null) change(stream, { acknowledged: { ...stream.acknowledged, event } });
+}
+
+export function endFailure(stream: Standing): void {
+  change(stream, { hasOpenFailure: false });
+}
+
+export function runUnreported(stream: Standing, commit: string): void {
+  change(stream, { runningUnreported: commit });
+}
+
+export function countPullRequestsFrom(stream: Standing, commit: string): void {
+  change(stream, { pullRequestBase: commit });
+}
+
+export function doubtShownText(stream: Standing): void {
+  change(stream, { shownText: "" });
+}
+
+/** Another stream closes all that the receiver may have seen. The last commit still counts for the order. */
+export function closePositions(stream: Standing): void {
+  const last = possiblePositions(stream).at(-1);
+  change(stream, { acknowledged: last === undefined ? null : { ...last, event: "GitRepoRemoved" }, possible: [] });
+}
+
+/** An open failure stays, because the receiver still waits for its end. */
+export function forgetPositions(stream: Standing): void {
+  change(stream, { acknowledged: null, possible: [] });
+}
+
+/** Forgets every commit of a former repository. */
+export function forgetCommits(stream: Standing): void {
+  forgetPositions(stream);
+  change(stream, { pullRequestBase: "", runningUnreported: "" });
+}
+
+/** Moves all positions to unused epochs, so that Fleet's current state is trusted. Possible ones stay unacknowledged. */
+export function renewEpochs(stream: Standing): void {
+  const epochs = possiblePositions(stream).map((it) => it.epoch);
+  const laterBy = 1 + Math.max(...epochs) - Math.min(...epochs);
+  const later = (it: ReceiverPosition): ReceiverPosition => ({ ...it, epoch: it.epoch + laterBy });
+  change(stream, { acknowledged: stream.acknowledged && later(stream.acknowledged), possible: stream.possible.map(later) });
+}
+
+/** Takes the standing from a process that has sent more than this one. */
+export function adoptStanding(stream: Standing, other: Standing): void {
+  const { acknowledged, possible, pullRequestBase, runningUnreported, hasOpenFailure, shownText } = other;
+  change(stream, { acknowledged, possible, pullRequestBase, runningUnreported, hasOpenFailure, shownText });
+}
+
+/** Adds what another process may have sent before this one. */
+export function adoptPossible(
+  stream: Standing,
+  { possible, hasOpenFailure }: Pick<Standing, "possible" | "hasOpenFailure">,
+): void {
+  change(stream, { possible: [...possible, ...stream.possible], hasOpenFailure: hasOpenFailure || stream.hasOpenFailure });
 }

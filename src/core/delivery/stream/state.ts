@@ -1,8 +1,8 @@
 import { limits } from "../../limits.ts";
 import { type Address, Endpoints } from "./endpoint.ts";
 import { type Part, type PartGroup, hasSpace, markDirty, newPart, partGroup } from "./part.ts";
-import { setPhase } from "./head.ts";
-import { type StreamIdentity, type StreamState, gitRepoNameOf, postponeGivingUp, newStream, streamKey } from "./stream.ts";
+import { postponeGivingUp, becomeQueued } from "./head.ts";
+import { type StreamIdentity, type StreamState, gitRepoNameOf, newStream, streamKey } from "./stream.ts";
 
 /** The whole state of core/delivery. Only `step` and the functions that it calls mutate it. */
 export interface DeliveryState {
@@ -89,7 +89,7 @@ export function streamsNamed(state: DeliveryState, name: string): StreamState[] 
 
 /** Adds a stored stream. If a request may have been in flight, the stream waits for it to end before it sends again. */
 export function addRestored(state: DeliveryState, { stream, part }: { stream: StreamState; part: Part }, now: number): void {
-  if (stream.head.verify) setPhase(stream, "queued", now + limits.unknownOutcomeMs);
+  if (stream.head.verify) becomeQueued(stream, now + limits.unknownOutcomeMs);
   postponeGivingUp(stream, now);
   addStream(state, stream, part);
 }

@@ -1,14 +1,14 @@
-import type { Gate } from "../../gate/gate.ts";
-import type { Revert } from "../../history/reverts.ts";
-import { limits } from "../../limits.ts";
-import type { CommentRow } from "../../message/comment-row.ts";
-import type { Message } from "../../message/message.ts";
-import type { HostAccount } from "../../destination/account.ts";
-import type { NotificationIdentity, Rule } from "../../notification/rule.ts";
-import { type Head, newHead } from "./head.ts";
-import { noHistory, type RolloutHistory } from "./rollout-history.ts";
+import type { NotificationIdentity } from "../../notification/rule.ts";
+import { newHead, type Tries } from "./head.ts";
+import { noHistory } from "./rollout-history.ts";
 import type { Standing } from "./standing.ts";
-import type { ReceiverPosition } from "./receiver-position.ts";
+import type { Attachment } from "./attachment.ts";
+import type { Orphanhood } from "./orphanhood.ts";
+import type { Observed } from "./observed.ts";
+import type { Obstacles } from "./obstacles.ts";
+import type { Queue } from "./queue.ts";
+import type { Saves } from "./saves.ts";
+import type { Rows } from "./rows.ts";
 
 /** Names a stream: the ordered messages for one (Notification, destination, GitRepo, target, subject). */
 export interface StreamIdentity {
@@ -22,90 +22,10 @@ export interface StreamIdentity {
   readonly subject: string;
 }
 
-/**
- * removed: the GitRepo is gone · vacant: it has no cluster in the target · moved: another shard has it · suspended: it is
- * suspended · unreported: the Notification, destination or target is gone · muted: the rule is suspended or invalid.
- */
-export type Orphaned = "removed" | "vacant" | "moved" | "unreported" | "muted" | "suspended";
-
-export interface StreamState extends Standing {
+/** All fields are read-only. Each group has a file beside this one, and only the functions of that file change it. */
+export interface StreamState extends Attachment, Orphanhood, Observed, Obstacles, Queue, Tries, Saves, Standing, Rows {
   readonly key: string;
   readonly identity: StreamIdentity;
-  /** The GitRepo's uid and repository: another uid with the same repository continues in a new epoch. */
-  gitRepoUid: string;
-  repo: string;
-  /** The GitRepos of the group, if the stream is about a group. Known once one of them was judged. */
-  memberUids: readonly string[];
-  /**
-   * The group's newest commit, and the GitRepos that had it (at most `limits.storedMembersMax`). If all of these are gone, the
-   * commit of the other GitRepos is not a rollback.
-   */
-  shownBy: { readonly commit: string; readonly uids: readonly string[] };
-  /** null until a Notification that has this destination is seen; afterwards the last rule that was in force. */
-  rule: Rule | null;
-  /** The name of the stream's marks (`markNameOf`), or "" if it has none. After a rename, the old pending marks are closed. */
-  markName: string;
-  /** The account that wrote the marks (`Rule.account`), kept for closing them. */
-  account: HostAccount | null;
-  /** The time when the stream became an orphan, and the reason. 0 and "" if it is not an orphan. */
-  orphanedMs: number;
-  orphanedFor: Orphaned | "";
-
-  /**
-   * The first commit seen in progress, or "". Once it is set, outcomes are news even if nothing was reported yet
-   * (docs/guarantees.md#first-sight). Ranges of pull requests begin here until a commit is deployed.
-   */
-  origin: string;
-  /** The last successful save, which must cover a message before it is sent. Numbers above `sequence` are in memory only. */
-  stored: { possible: readonly ReceiverPosition[]; markName: string; messageId: string; sequence: number };
-  history: RolloutHistory;
-
-  /** The last sequence number given to a message; 0 before the first. Numbers do not start at 1 (`nextSequence`). */
-  sequence: number;
-  /** `latest`: the one being sent and at most one that waits. `every`: all, oldest first, bounded by count and bytes. */
-  queue: Message[];
-  /** The time when any process first prepared to send the head; 0 if none has yet. */
-  triedSinceMs: number;
-  /**
-   * A withdrawn webhook message that may have arrived, or null. If the next message reports the same event, this message is sent
-   * in its place, so that the receiver can recognize the repetition.
-   */
-  unanswered: Message | null;
-  /**
-   * Under `every`: the unsent, unstored messages that were queued when a former holder's late write was adopted (adopt.ts),
-   * oldest first. requeue-unplaced.ts queues them again once their git relations are known. Bounded like the queue.
-   */
-  unplaced: Message[];
-  readonly head: Head;
-  /**
-   * True if the last queued message has an old text (it is in flight, or see `reportsTheSame`). After its delivery the rollout is
-   * judged again, or the newer text would never be sent.
-   */
-  isTextOutdated: boolean;
-  /** The row of the last acknowledged message in a pull request's comment; null if there is none. */
-  row: CommentRow | null;
-  /** The row of the last acknowledged message that reported a commit as deployed. */
-  deployedRow: CommentRow | null;
-  /** The last few reverts, so that the row stays true when a slower stream edits the reverted pull request's comment. */
-  reverts: readonly Revert[];
-  /** The error from the last evaluation of the rule's `when`, or "". */
-  conditionError: string;
-  /** The commit that is held back because it is behind a reported commit or diverged from it, or "". */
-  staleCommit: string;
-  /** The time when the stream began to wait for git history; Infinity if it does not wait. A webhook waits at most `maxHold`. */
-  awaitsHistorySinceMs: number;
-  /** Set while a report is overdue (core/held-back.ts). It is stored, so that `explain` can show it. */
-  heldBack: { readonly cause: string; readonly reason: string; readonly sinceMs: number } | undefined;
-  /** Messages that fell off a full `every` queue or were given up. */
-  dropped: number;
-  lastSentMs: number;
-  lastError: string;
-  /** The rollout's memory, serialized by core/rollout and opaque here. */
-  rolloutMemory: string;
-  /** Absent unless the destination is a gate. */
-  gate?: Gate | undefined;
-  /** Grows with every save. */
-  revision: number;
 }
 
 /** True if the stream has messages to send. The messages of a moved stream are sent by another shard. */
@@ -171,12 +91,6 @@ export function newStream(identity: StreamIdentity): StreamState {
     rolloutMemory: "",
     revision: 0,
   };
-}
-
-/** After a long break (no process ran, or a suspension), the head is tried for `limits.triedAgainMs` before it is given up. */
-export function postponeGivingUp(stream: StreamState, now: number): void {
-  if (stream.triedSinceMs === 0) return;
-  stream.triedSinceMs = Math.max(stream.triedSinceMs, now - limits.giveUpMs + limits.triedAgainMs);
 }
 
 /** Compares two copies of a stream. `sequence` goes first: a recreated stream is later, although it was saved less often. */

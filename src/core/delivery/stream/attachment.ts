@@ -1,0 +1,51 @@
+import type { Rule } from "../../notification/rule.ts";
+import type { DestinationConfig } from "../../destination/kinds.ts";
+import type { HostAccount } from "../../destination/account.ts";
+import { type Change, changeStream } from "./change.ts";
+
+/** What a stream reports on, and where. The place of its marks outlives the rule, so that they can still be closed. */
+export interface Attachment {
+  /** The GitRepo's uid and repository: another uid with the same repository continues in a new epoch. */
+  readonly gitRepoUid: string;
+  readonly repo: string;
+  /** The GitRepos of the group, if the stream is about a group. Known once one of them was judged. */
+  readonly memberUids: readonly string[];
+  /**
+   * The group's newest commit, and the GitRepos that had it (at most `limits.storedMembersMax`). If all of these are gone, the
+   * commit of the other GitRepos is not a rollback.
+   */
+  readonly shownBy: { readonly commit: string; readonly uids: readonly string[] };
+  /** null until a Notification that has this destination is seen; afterwards the last rule that was in force. */
+  readonly rule: Rule | null;
+  readonly destinationType: DestinationConfig["type"] | "";
+  /** The name of the stream's marks (`markNameOf`), or "" if it has none. After a rename, the old pending marks are closed. */
+  readonly markName: string;
+  /** The account that wrote the marks (`Rule.account`), kept for closing them. */
+  readonly account: HostAccount | null;
+}
+
+const change: Change<Attachment> = changeStream;
+
+export function followGitRepo(stream: Attachment, { uid, repo }: { readonly uid: string; readonly repo: string }): void {
+  change(stream, { gitRepoUid: uid, repo });
+}
+
+export function followMembers(stream: Attachment, { memberUids, shownBy }: Pick<Attachment, "memberUids" | "shownBy">): void {
+  change(stream, { memberUids, shownBy });
+}
+
+/** The stream writes where the rule says from now on. A stream about rollouts passes the name of its marks. */
+export function followRule(stream: Attachment, rule: Rule, markName?: string): void {
+  change(stream, { rule, destinationType: rule.config.type });
+  if (markName !== undefined) change(stream, { markName, account: rule.account });
+}
+
+/** Sets the rule for an orphan's remaining messages. The place of its marks stays. */
+export function finishByRule(stream: Attachment, rule: Rule | null): void {
+  change(stream, { rule });
+}
+
+/** The rule names the former account, so it goes too. */
+export function replaceAccount(stream: Attachment, account: Attachment["account"]): void {
+  change(stream, { account, rule: null });
+}

@@ -1,0 +1,51 @@
+import { type RolloutHistory, noHistory, runningNothing } from "./rollout-history.ts";
+import type { Gate } from "../../gate/gate.ts";
+import { type Change, changeStream } from "./change.ts";
+
+/** What a stream has seen Fleet do with the commits of one repository, whether or not it was reported. */
+export interface Observed {
+  /**
+   * The first commit seen in progress, or "". Once it is set, outcomes are news even if nothing was reported yet
+   * (docs/guarantees.md#first-sight). Ranges of pull requests begin here until a commit is deployed.
+   */
+  readonly origin: string;
+  readonly history: RolloutHistory;
+  /** The rollout's memory, serialized by core/rollout and opaque here. */
+  readonly rolloutMemory: string;
+  /** Absent unless the destination is a gate. */
+  readonly gate?: Gate | undefined;
+}
+
+const change: Change<Observed> = changeStream;
+
+/** Ends the silence of the first sight. */
+export function beginAt(stream: Observed, commit: string): void {
+  change(stream, { origin: commit });
+}
+
+/** The functions of rollout-history.ts make the new value from the old one. */
+export function recordHistory(stream: Observed, history: RolloutHistory): void {
+  change(stream, { history });
+}
+
+export function recordMemory(stream: Observed, rolloutMemory: string): void {
+  change(stream, { rolloutMemory });
+}
+
+export function recordGate(stream: Observed, gate: Observed["gate"]): void {
+  change(stream, { gate });
+}
+
+/** Forgets the former repository. `commit`, the first of the new one, is news. */
+export function observeRepository(stream: Observed, commit: string): void {
+  change(stream, { origin: commit, history: noHistory, rolloutMemory: "" });
+}
+
+/** The GitRepo was created again, so no commit counts as running. */
+export function observeRecreation(stream: Observed): void {
+  change(stream, { history: runningNothing(stream.history), rolloutMemory: "" });
+}
+
+export function adoptObserved(stream: Observed, { origin, history }: Observed): void {
+  change(stream, { origin, history });
+}

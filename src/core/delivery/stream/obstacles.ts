@@ -1,0 +1,36 @@
+import { type Change, changeStream } from "./change.ts";
+
+/** Why a stream does not report. Each obstacle is found again when the stream is judged. */
+export interface Obstacles {
+  /** The error from the last evaluation of the rule's `when`, or "". */
+  readonly conditionError: string;
+  /** The commit that is held back because it is behind a reported commit or diverged from it, or "". */
+  readonly staleCommit: string;
+  /** The time when the stream began to wait for git history; Infinity if it does not wait. A webhook waits at most `maxHold`. */
+  readonly awaitsHistorySinceMs: number;
+  /** Set while a report is overdue (core/held-back.ts). It is stored, so that `explain` can show it. */
+  readonly heldBack: { readonly cause: string; readonly reason: string; readonly sinceMs: number } | undefined;
+}
+
+const change: Change<Obstacles> = changeStream;
+
+/** A wait that has begun keeps its start, or its deadline would never come. */
+export function awaitHistory(stream: Obstacles, now: number): void {
+  change(stream, { awaitsHistorySinceMs: Math.min(stream.awaitsHistorySinceMs, now) });
+}
+
+export function stopAwaitingHistory(stream: Obstacles): void {
+  change(stream, { awaitsHistorySinceMs: Infinity });
+}
+
+export function noteConditionError(stream: Obstacles, conditionError: string): void {
+  change(stream, { conditionError });
+}
+
+export function noteStaleCommit(stream: Obstacles, staleCommit: string): void {
+  change(stream, { staleCommit });
+}
+
+export function noteHeldBack(stream: Obstacles, heldBack: Obstacles["heldBack"]): void {
+  change(stream, { heldBack });
+}

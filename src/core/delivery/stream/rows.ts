@@ -1,0 +1,40 @@
+import type { CommentRow } from "../../message/comment-row.ts";
+import type { Revert } from "../../history/reverts.ts";
+import { type Change, changeStream } from "./change.ts";
+import type { Attachment } from "./attachment.ts";
+import type { Message } from "../../message/message.ts";
+import { traitsOf } from "../../destination/traits.ts";
+
+/** What a stream shows in pull requests' comments. `deployedRow` is `row` or an earlier one. */
+export interface Rows {
+  /** The row of the last acknowledged message in a pull request's comment; null if there is none. */
+  readonly row: CommentRow | null;
+  /** The row of the last acknowledged message that reported a commit as deployed. */
+  readonly deployedRow: CommentRow | null;
+  /** The last few reverts, so that the row stays true when a slower stream edits the reverted pull request's comment. */
+  readonly reverts: readonly Revert[];
+}
+
+const change: Change<Rows> = changeStream;
+
+const rememberedRevertsMax = 10;
+
+export function acknowledgeRow(stream: Rows, row: CommentRow, { isDeployed }: { isDeployed: boolean }): void {
+  change(stream, { row, deployedRow: isDeployed ? row : stream.deployedRow });
+}
+
+export function forgetRows(stream: Rows): void {
+  change(stream, { row: null, deployedRow: null });
+}
+
+export function adoptRows(stream: Rows, { row, deployedRow }: Rows): void {
+  change(stream, { row, deployedRow });
+}
+
+/** Updates `reverts`. A pull request that a success names again is restored. */
+export function rememberReverts(stream: Rows & Attachment, { event, reverts = [], pullRequests }: Message): void {
+  if (!traitsOf(stream.destinationType).keepsRow || event !== "GitRepoReady") return;
+  const named = new Set([...reverts.map((it) => it.commit), ...pullRequests.map((it) => it.mergeCommit)]);
+  const added = reverts.map(({ commit, by, byName }) => ({ commit, by, byName }));
+  change(stream, { reverts: [...stream.reverts.filter((it) => !named.has(it.commit)), ...added].slice(-rememberedRevertsMax) });
+}
