@@ -20,7 +20,10 @@ function playerWith(commitStatus: object): CorePlayer {
 }
 
 const removed = (uid: string): CoreInput => ({ kind: "fleet", change: { kind: "remove", recordKind: "GitRepo", uid } });
-const orphansOf = ({ state }: CorePlayer) => [...state.delivery.orphans].map((it) => [it.identity.gitRepoName, it.orphanedFor]);
+const orphansOf = ({ state }: CorePlayer) =>
+  [...state.delivery.streams.values()]
+    .filter((it) => it.orphanedFor !== "")
+    .map((it) => [it.identity.gitRepoName, it.orphanedFor]);
 
 test("a GitRepo that is created or deleted causes no work for the GitRepos of other repositories", () => {
   const player = playerWith({});

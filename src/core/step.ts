@@ -94,18 +94,24 @@ export function dueMs(state: CoreState): number {
   );
 }
 
-/** The rows of a pull request's comment, for the destination that writes it; null while GitHub is asked for the history. */
+/**
+ * The rows of a pull request's comment, for the destination that writes it; null while git history is missing. This runs between
+ * steps and changes nothing. The `inquiries` are asked once they come back with the input "sent".
+ */
 export function rowsFor(
   state: CoreState,
   { stream, message, pullRequest }: { stream: string; message: Message; pullRequest: PullRequest },
-  now: number,
-): readonly CommentRow[] | null {
+): { readonly rows: readonly CommentRow[] | null; readonly inquiries: readonly Inquiry[] } {
+  const inquiries: Inquiry[] = [];
   const known = state.delivery.streams.get(stream);
-  if (known === undefined) return [];
+  if (known === undefined) return { rows: [], inquiries };
   const repository = parseRepository(message.gitRepo.repo);
-  return commentRows(state.delivery, { stream: known, message, mergeCommit: pullRequest.mergeCommit }, (base, head) =>
-    state.history.relation({ repository, base, head }, now),
-  );
+  const rows = commentRows(state.delivery, { stream: known, message, mergeCommit: pullRequest.mergeCommit }, (base, head) => {
+    const { relation, inquiry } = state.history.peek({ repository, base, head });
+    if (inquiry !== undefined) inquiries.push(inquiry);
+    return relation;
+  });
+  return { rows, inquiries };
 }
 
 function take(state: CoreState, input: CoreInput, now: number): CoreEffect[] {
@@ -124,6 +130,7 @@ function take(state: CoreState, input: CoreInput, now: number): CoreEffect[] {
       state.checksAllForOrphans = true;
       return [];
     case "sent":
+      for (const inquiry of input.inquiries ?? []) state.history.want(inquiry, now);
       touchAfter(state, input);
       return takeDelivery(state.delivery, input, now);
     case "saveConflicted":
@@ -237,8 +244,8 @@ function touchAfter(state: CoreState, { stream: key, outcome }: Extract<CoreInpu
 function touchRepository(state: CoreState, repository: Repository): void {
   const key = repositoryKey(repository);
   touchGitRepos(state, key);
-  for (const stream of state.delivery.orphans) {
-    if (!closingWaits(stream) || repositoryKeyOf(stream.repo) !== key) continue;
+  for (const stream of state.delivery.streamsIn.of(key)) {
+    if (!closingWaits(stream)) continue;
     const { gitRepoNamespace: namespace, gitRepoName: name } = stream.identity;
     state.toCheckForOrphans.push({ namespace, name, repo: stream.repo });
   }

@@ -31,7 +31,7 @@ export interface ActorPorts {
   readonly signal: AbortSignal;
 }
 
-/** Performs effects, and returns each result as an input for the core. Never rejects. */
+/** Performs effects, and returns each result as an input for the core. Only reads the core's state. Never rejects. */
 export class Actor {
   readonly #ports: ActorPorts;
 
@@ -55,7 +55,7 @@ export class Actor {
       case "takeOver":
         return { kind: "takenOver", gitRepoUids: effect.gitRepoUids, others: await this.#othersDocuments() };
       case "send":
-        return { kind: "sent", stream: effect.send.stream, outcome: await this.#send(effect.send, state) };
+        return await this.#send(effect.send, state);
       case "forgetSlots":
         this.#ports.slots.forget();
         return null;
@@ -105,7 +105,18 @@ export class Actor {
     }
   }
 
-  async #send(send: Send, state: CoreState): Promise<Outcome> {
+  async #send(send: Send, state: CoreState): Promise<CoreInput> {
+    const { stream, message } = send;
+    const wanted: Inquiry[] = [];
+    const outcome = await this.#apply(send, (pullRequest) => {
+      const { rows, inquiries } = rowsFor(state, { stream, message, pullRequest });
+      wanted.push(...inquiries);
+      return rows;
+    });
+    return { kind: "sent", stream, outcome, ...(wanted.length > 0 && { inquiries: wanted }) };
+  }
+
+  async #apply(send: Send, rows: DestinationIo["rows"]): Promise<Outcome> {
     const { stream, rule, message, verify } = send;
     const { clock, io, instance, signal } = this.#ports;
     const attempt = {
@@ -116,7 +127,6 @@ export class Actor {
       verify,
       repository: parseRepository(message.gitRepo.repo),
     };
-    const rows: DestinationIo["rows"] = (pullRequest) => rowsFor(state, { stream, message, pullRequest }, clock.now());
     try {
       return await applyTo(attempt, { ...io(send), rows, now: () => clock.now() }, signal);
     } catch (error) {

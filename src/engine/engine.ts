@@ -1,7 +1,6 @@
 import type { CoreEffect } from "../core/state/core-effect.ts";
 import type { CoreState } from "../core/state/core-state.ts";
 import { reportedFailureOf } from "../core/delivery/storage/reported-failure.ts";
-import { isUnwritten } from "../core/delivery/stream/part.ts";
 import { holdCauses, owesReport } from "../core/held-back.ts";
 import { type CoreInput, dueMs, step } from "../core/step.ts";
 import type { Actor } from "./actor.ts";
@@ -134,7 +133,7 @@ export class Engine {
 
   /** During shutdown an unwritten Delivery counts as busy, so that `idle` waits for the retry of a failed write. */
   #isBusy(): boolean {
-    if (this.#isDraining && [...this.#state.delivery.parts].some(isUnwritten)) return true;
+    if (this.#isDraining && this.#state.delivery.unwritten.size > 0) return true;
     return this.#inputs.length > 0 || this.#isTurnDue || this.#inFlight > 0;
   }
 

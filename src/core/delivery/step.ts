@@ -5,12 +5,14 @@ import { learn } from "./sending/learn.ts";
 import type { Outcome } from "./stream/outcome.ts";
 import type { DeliveryState } from "./stream/state.ts";
 import { type SaveInput, learnSave, load, saveDue, saveDueMs } from "./storage/storage.ts";
+import type { Inquiry } from "../history/inquiry.ts";
 
 /** The result of an effect, or a command. Rollouts come in through `consider`. */
 export type DeliveryInput =
   | { readonly kind: "loaded"; readonly documents: readonly DeliveryDocument[] }
   | SaveInput
-  | { readonly kind: "sent"; readonly stream: string; readonly outcome: Outcome }
+  /** `inquiries`: the git history that the message's comments needed (`rowsFor` in core/step.ts). */
+  | { readonly kind: "sent"; readonly stream: string; readonly outcome: Outcome; readonly inquiries?: readonly Inquiry[] }
   /** Shutdown: from now on every change is written at once. */
   | { readonly kind: "flush" };
 
@@ -31,8 +33,7 @@ export function take(state: DeliveryState, input: DeliveryInput, now: number): D
 }
 
 /**
- * Returns the sends and writes that are due (see `DeliveryEffect` for their order). It visits every active stream and every part,
- * so call it once after all inputs were taken and considered, and at `dueMs`.
+ * Returns the sends and writes that are due (see `DeliveryEffect` for their order). Call it once after all inputs were taken and considered, and at `dueMs`.
  */
 export function handOut(state: DeliveryState, now: number): DeliveryEffect[] {
   // Dispatch first: it records intents, and the saves then write them in the same batch.

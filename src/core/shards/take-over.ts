@@ -1,7 +1,7 @@
 import type { DeliveryDocument } from "../delivery/stream/delivery-document.ts";
 import type { Note } from "../delivery/stream/effect.ts";
 import { resume } from "../delivery/deciding/orphan.ts";
-import { type DeliveryState, closeStream, receiveStream, streamsNamed } from "../delivery/stream/state.ts";
+import { type DeliveryState, closeStream, receiveStream, streamsNamed, recheckOrphan } from "../delivery/stream/state.ts";
 import { restoreStream } from "../delivery/storage/stored-stream.ts";
 import { type StreamState, isLater } from "../delivery/stream/stream.ts";
 import type { GitRepoRecord, GitRepoReference } from "../fleet/record.ts";
@@ -26,20 +26,31 @@ export type HandoverEffect =
   | { readonly kind: "note"; readonly note: Note };
 
 /** Notes that the GitRepo belongs to another shard. */
-export function leave({ handover }: ShardState, { uid, namespace, name, repo }: GitRepoRecord): void {
+export function leave({ handover, delivery }: ShardState, { uid, namespace, name, repo }: GitRepoRecord): void {
   handover.arrivals.delete(uid);
   handover.elsewhere.set(`${namespace}/${name}`, { uid, namespace, repo });
+  recheckMoved(delivery, `${namespace}/${name}`);
 }
 
 /** Records that a GitRepo arrived in this shard: it was created, moved, or listed at the start. */
-export function arrive({ handover }: ShardState, gitRepo: GitRepoRecord): void {
+export function arrive({ handover, delivery }: ShardState, gitRepo: GitRepoRecord): void {
   handover.elsewhere.delete(nameOf(gitRepo));
   handover.arrivals.set(gitRepo.uid, { gitRepo, sinceMs: Infinity, askAtMs: 0, outcome: "" });
+  recheckMoved(delivery, nameOf(gitRepo));
 }
 
 /** Forgets a deleted GitRepo. A pending take-over still goes on, because this shard must send the last messages. */
-export function forgetGitRepo({ handover }: ShardState, uid: string): void {
-  for (const [name, it] of handover.elsewhere) if (it.uid === uid) handover.elsewhere.delete(name);
+export function forgetGitRepo({ handover, delivery }: ShardState, uid: string): void {
+  for (const [name, it] of handover.elsewhere) {
+    if (it.uid !== uid) continue;
+    handover.elsewhere.delete(name);
+    recheckMoved(delivery, name);
+  }
+}
+
+/** Moved streams are kept while their GitRepo is in another shard. That may be over for the GitRepo of this name. */
+function recheckMoved(delivery: DeliveryState, name: string): void {
+  for (const stream of streamsNamed(delivery, name)) recheckOrphan(delivery, stream);
 }
 
 /**

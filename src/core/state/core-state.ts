@@ -12,7 +12,7 @@ import type { RepositoryPolicy } from "../notification/repository-policy.ts";
 import { type NotificationSet, newNotificationSet } from "./notification-set.ts";
 import type { RolloutMemory } from "../rollout/track.ts";
 import type { ReportedBundles } from "./reported-bundles.ts";
-import { Wakes } from "./wakes.ts";
+import { Wakes } from "../delivery/stream/wakes.ts";
 import { type Watched, nothingWatched } from "./watched.ts";
 import type { IsOwnHost } from "../destination/account.ts";
 

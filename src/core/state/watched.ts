@@ -1,5 +1,5 @@
 import type { WatchedSpan } from "../gate/sight.ts";
-import { Wakes } from "./wakes.ts";
+import { Wakes } from "../delivery/stream/wakes.ts";
 
 /** How far the watches have come. Gates count by this and not by the clock, which also runs while a watch is cut. */
 export interface Watched {

@@ -33,7 +33,6 @@ export function orphan(state: DeliveryState, { stream, reason, knowledge = nothi
   stopAwaitingHistory(stream);
   if (stream.orphanedFor !== reason) {
     beginOrphanhood(stream, reason, now);
-    state.orphans.add(stream);
     noteConditionError(stream, "");
     // The GitRepo's new shard waits for this write.
     markUnsaved(state, stream, { isUrgent: reason === "moved", now });
@@ -103,7 +102,6 @@ export function closingWaits({ orphanedFor, awaitsHistorySinceMs }: StreamState)
 export function resume(state: DeliveryState, stream: StreamState, now: number): void {
   if (stream.orphanedFor === "") return;
   endOrphanhood(stream);
-  state.orphans.delete(stream);
   postponeGivingUp(stream, now);
   markUnsaved(state, stream, { isUrgent: false, now });
 }
@@ -135,18 +133,28 @@ export function sweepOrphans(
   now: number,
 ): DeliveryEffect[] {
   const effects: DeliveryEffect[] = [];
-  for (const stream of state.orphans) {
-    if (isKept(stream) || stream.head.phase === "sending" || (stream.orphanedFor === "moved" && isInAnotherShard(stream)))
+  const { changed, ends } = state.orphans;
+  for (const stream of ends.due(now)) changed.add(stream);
+  for (const stream of changed) {
+    changed.delete(stream);
+    const endMs = stream.orphanedFor === "moved" && isInAnotherShard(stream) ? Infinity : endMsOf(stream);
+    if (endMs > now) {
+      ends.set(stream, endMs);
       continue;
-    const isDone = isLeftover(stream.identity) ? isClosed(stream) : stream.orphanedFor === "removed" && isFullyReported(stream);
-    const isReporting = isStillReporting(stream);
-    if (!isDone && now - stream.orphanedMs < (isReporting ? limits.giveUpMs : limits.orphanKeptMs)) continue;
-    // A recreated stream starts numbering at the current second (`nextSequence`), and must not reuse a number.
-    if (stream.sequence >= Math.floor(now / 1_000)) continue;
-    if (isReporting) effects.push(...abandon(stream));
+    }
+    if (isStillReporting(stream)) effects.push(...abandon(stream));
     closeStream(state, stream, now);
   }
   return effects;
+}
+
+/** The time from which the stream can be forgotten; Infinity if it must change first. */
+function endMsOf(stream: StreamState): number {
+  if (stream.orphanedFor === "" || isKept(stream) || stream.head.phase === "sending") return Infinity;
+  const isDone = isLeftover(stream.identity) ? isClosed(stream) : stream.orphanedFor === "removed" && isFullyReported(stream);
+  const keptUntilMs = isDone ? 0 : stream.orphanedMs + (isStillReporting(stream) ? limits.giveUpMs : limits.orphanKeptMs);
+  // A recreated stream starts numbering at the current second (`nextSequence`), and must not reuse a number.
+  return Math.max(keptUntilMs, (stream.sequence + 1) * 1_000);
 }
 
 /** True if the GitRepo and the rule still exist, which bounds such streams. They may resume; learn.ts gives up old messages. */

@@ -14,7 +14,7 @@ import { SideLanes } from "./side-lanes.ts";
 import { withWebhookId } from "../stream/webhook-id.ts";
 
 /**
- * Advances the head of every stream (see `HeadPhase`), and returns the due sends by `urgency`, as many as each endpoint has room
+ * Advances the head of every due stream (see `HeadPhase`), and returns the due sends by `urgency`, as many as each endpoint has room
  * for. An endpoint that keeps failing gets one request at a time. The stream and repository with the fewest failures go first
  * then, because the fault may be in one message or one repository.
  */
@@ -22,20 +22,20 @@ export function dispatch(state: DeliveryState, now: number): DeliveryEffect[] {
   const { endpoints } = state;
   const due: Due[] = [];
   const sideLanes = new SideLanes(state, now);
-  for (const stream of state.active) {
-    if (stream.queue.length === 0) {
-      state.active.delete(stream);
+  for (const stream of state.active.takeDue(now, (it) => sideLaneOf(state, it))) {
+    const rule = ruleToSendBy(state, stream);
+    if (rule === null || stream.queue.length === 0) {
+      passOver(state, stream);
       continue;
     }
-    const rule = ruleToSendBy(state, stream);
-    if (rule === null) continue;
     const address = nextAddress(stream, rule);
-    if (address.isSideLane === true && !sideLanes.admit(stream, address)) continue;
-    advance(state, stream, now);
+    if (address.isSideLane !== true || sideLanes.admit(stream, address)) advance(state, stream, now);
+    const { phase } = stream.head;
     // A side lane must count its streams in every pass.
-    if (stream.head.phase === "storing" && address.isSideLane !== true) state.active.delete(stream);
+    if (phase === "storing" && address.isSideLane !== true) state.active.delete(stream);
+    else state.active.sleep(stream, pausedUntilMs(stream), phase === "stored" ? address : undefined);
     const [message] = stream.queue;
-    if (message === undefined || stream.head.phase !== "stored" || sendFromMs(stream) > now) continue;
+    if (message === undefined || phase !== "stored" || pausedUntilMs(stream) > now) continue;
     if (endpoints.roomFromMs(address) > now) continue;
     const failures = endpoints.failuresOf(address);
     due.push({ stream, rule, message, address, failures: failures === null ? 0 : failures + stream.head.failures });
@@ -55,21 +55,34 @@ interface Due {
 
 /** The next time when `dispatch` has work without a new input; Infinity if never. */
 export function dispatchDueMs(state: DeliveryState): number {
-  let next = Infinity;
-  for (const stream of state.active) {
-    const { head } = stream;
+  let next = state.active.soonestMs;
+  for (const stream of state.active.awake) {
     const rule = ruleToSendBy(state, stream);
     if (rule === null) continue;
-    if (head.phase === "parked") next = Math.min(next, head.notBeforeMs);
-    if (head.phase === "queued" && head.deferredUntilMs > 0) next = Math.min(next, head.deferredUntilMs);
-    if (head.phase !== "stored") continue;
-    next = Math.min(next, Math.max(sendFromMs(stream), state.endpoints.roomFromMs(nextAddress(stream, rule))));
+    const roomFromMs = stream.head.phase === "stored" ? state.endpoints.roomFromMs(nextAddress(stream, rule)) : 0;
+    next = Math.min(next, Math.max(pausedUntilMs(stream), roomFromMs));
   }
   return next;
 }
 
-function sendFromMs({ head }: StreamState): number {
-  return Math.max(head.notBeforeMs, head.deferredUntilMs);
+/** The end of the stream's own pause; Infinity if it waits for something other than time. */
+function pausedUntilMs({ head: { phase, notBeforeMs, deferredUntilMs } }: StreamState): number {
+  if (phase === "stored") return Math.max(notBeforeMs, deferredUntilMs);
+  if (phase === "parked") return notBeforeMs;
+  return phase === "queued" && deferredUntilMs > 0 ? deferredUntilMs : Infinity;
+}
+
+/** Handles a stream that cannot send now. It may sleep only if the reason lies in the stream, whose next change wakes it. */
+function passOver({ active }: DeliveryState, stream: StreamState): void {
+  if (stream.queue.length === 0) active.delete(stream);
+  else if (stream.rule === null || stream.head.phase === "sending" || isSilenced(stream)) active.sleep(stream, Infinity);
+  else active.wake(stream);
+}
+
+function sideLaneOf(state: DeliveryState, stream: StreamState): Address | null {
+  const rule = stream.queue.length === 0 ? null : ruleToSendBy(state, stream);
+  const address = rule && nextAddress(stream, rule);
+  return address?.isSideLane === true ? address : null;
 }
 
 /** null if the stream has no rule yet or may not send now. It then needs no urgent write of an intent either. */

@@ -2,7 +2,7 @@ import type { Rule } from "../../notification/rule.ts";
 import { type Address, addressOf } from "../stream/endpoint.ts";
 import type { StreamState } from "../stream/stream.ts";
 
-/** A cache: every step needs the address of every waiting stream, and parsing a URL is expensive. */
+/** A cache: each visit to a stream needs its address, and parsing a URL is expensive. */
 const addresses = new WeakMap<StreamState, { rule: Rule; repo: string; isUnchanged: boolean; address: Address }>();
 
 /** The address of the stream's first message. */

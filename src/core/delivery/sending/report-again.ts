@@ -16,9 +16,8 @@ export function reportOthersAgain(
 ): void {
   const last = closed.at(-1);
   if (!traitsOf(destinationType).marksCommits || last === undefined) return;
-  for (const other of state.streams.values()) {
-    const isAlike = other.markName === markName && other.destinationType === destinationType;
-    const isSameSlot = isAlike && repositoryKeyOf(other.repo) === repositoryKeyOf(repo);
+  for (const other of state.streamsIn.of(repositoryKeyOf(repo))) {
+    const isSameSlot = other.markName === markName && other.destinationType === destinationType;
     if (other.key === key || other.orphanedFor !== "" || !isSameSlot) continue;
     const isClosed = (commit: string | undefined) => closed.some((it) => it.commit === commit);
     if (isClosed(other.acknowledged?.commit)) reportAgain(state, other, now);

@@ -1,4 +1,3 @@
-import { repositoryKeyOf } from "../../history/parse-repository.ts";
 import type { Address } from "../stream/endpoint.ts";
 import { isDealtWith } from "../stream/rollout-history.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
@@ -62,10 +61,7 @@ export class SideLanes {
 
   /** Lets a row wait for the rows of the repository's other GitRepos, so that one edit shows them all. */
   #gather(stream: StreamState, { repository }: Address): void {
-    const isSibling = (it: StreamState) =>
-      it.destinationType === stream.destinationType &&
-      it.gitRepoUid !== stream.gitRepoUid &&
-      repositoryKeyOf(it.repo) === repository;
-    if ([...this.#state.streams.values()].some(isSibling)) deferUntil(stream, this.#now + gatherMs);
+    const isSibling = (it: StreamState) => it.destinationType === stream.destinationType && it.gitRepoUid !== stream.gitRepoUid;
+    if (this.#state.streamsIn.of(repository).some(isSibling)) deferUntil(stream, this.#now + gatherMs);
   }
 }

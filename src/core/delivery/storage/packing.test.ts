@@ -124,7 +124,7 @@ describe("the packing of streams into parts of a Delivery", () => {
       for (const it of story) piled.happen(it);
       piled.restart();
       const revisions = new Map<string, number>();
-      for (const part of piled.state.parts) {
+      for (const part of new Set(piled.state.partOf.values())) {
         for (const stream of part.streams.values()) {
           expect(revisions.has(stream.identity.gitRepoName)).toBe(false);
           revisions.set(stream.identity.gitRepoName, stream.revision);

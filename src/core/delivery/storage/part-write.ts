@@ -2,7 +2,7 @@ import { limits } from "../../limits.ts";
 import { backoffMs } from "../stream/backoff.ts";
 import type { DeliveryDocument } from "../stream/delivery-document.ts";
 import { failureOf } from "./reported-failure.ts";
-import { type Part, digest, markDirty } from "../stream/part.ts";
+import { type Part, digest } from "../stream/part.ts";
 import { type StreamState, isPending } from "../stream/stream.ts";
 import { storedNow, storeStream } from "./stored-stream.ts";
 import { raiseRevision, beginWrite, confirmWrite } from "../stream/saves.ts";
@@ -69,11 +69,10 @@ export function saved(part: Part): void {
   part.notBeforeMs = 0;
 }
 
-/** Schedules a retry of a write that is not known to be stored. Messages that depend on it keep waiting. */
+/** Delays the retry of a write that is not known to be stored. Messages that depend on it keep waiting. */
 export function saveFailed(part: Part, reason: string, now: number): void {
   part.saving = null;
   part.failures += 1;
   part.refusal = reason;
-  markDirty(part, { isUrgent: true }, now);
   part.notBeforeMs = now + backoffMs(part.failures, part.name, { minMs: limits.saveRetryMinMs, maxMs: limits.saveRetryMaxMs });
 }

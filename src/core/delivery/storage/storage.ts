@@ -2,9 +2,9 @@ import { limits } from "../../limits.ts";
 import { adopt } from "./adopt.ts";
 import type { DeliveryDocument } from "../stream/delivery-document.ts";
 import type { DeliveryEffect } from "../stream/effect.ts";
-import { type Part, digest, isOverfull, markDirty, newPart, saveDueMs as partDueMs, split } from "../stream/part.ts";
+import { type Part, digest, isOverfull, newPart, saveDueMs as partDueMs, split } from "../stream/part.ts";
 import { beginSave, bytesOf, saved, saveFailed, storeStreams } from "./part-write.ts";
-import { type DeliveryState, addPart, addRestored, closeStream, putPart, removePart } from "../stream/state.ts";
+import { markDirty, type DeliveryState, addPart, addRestored, closeStream, putPart, removePart } from "../stream/state.ts";
 import { restoreStream } from "./stored-stream.ts";
 import { isLater } from "../stream/stream.ts";
 
@@ -25,8 +25,8 @@ export type SaveInput =
  */
 export function saveDue(state: DeliveryState, now: number): DeliveryEffect[] {
   const roomIn = roomForSaves(state);
-  const due = [...state.parts].filter((part) => partDueMs(part, state) <= now);
-  due.sort((one, other) => partDueMs(one, state) - partDueMs(other, state));
+  const due = [...state.unwritten].filter((part) => partDueMs(part, state) <= now);
+  due.sort((one, other) => partDueMs(one, state) - partDueMs(other, state) || one.place - other.place);
   const chosen = [...Map.groupBy(due, (it) => it.namespace)].flatMap(([namespace, parts]) => parts.slice(0, roomIn(namespace)));
   return chosen.map((part) => save(state, part, now));
 }
@@ -35,14 +35,14 @@ export function saveDue(state: DeliveryState, now: number): DeliveryEffect[] {
 export function saveDueMs(state: DeliveryState): number {
   const roomIn = roomForSaves(state);
   let next = Infinity;
-  for (const part of state.parts) if (roomIn(part.namespace) > 0) next = Math.min(next, partDueMs(part, state));
+  for (const part of state.unwritten) if (roomIn(part.namespace) > 0) next = Math.min(next, partDueMs(part, state));
   return next;
 }
 
 /** Counts by namespace, so that writes which hang in one (on an admission webhook, for example) delay no other namespace. */
-function roomForSaves({ parts }: DeliveryState): (namespace: string) => number {
+function roomForSaves({ unwritten }: DeliveryState): (namespace: string) => number {
   const inFlight = new Map<string, number>();
-  for (const { saving, namespace } of parts) if (saving !== null) inFlight.set(namespace, (inFlight.get(namespace) ?? 0) + 1);
+  for (const { saving, namespace } of unwritten) if (saving !== null) inFlight.set(namespace, (inFlight.get(namespace) ?? 0) + 1);
   return (namespace) => limits.savesInFlightMax - (inFlight.get(namespace) ?? 0);
 }
 
@@ -50,12 +50,14 @@ export function learnSave(state: DeliveryState, input: SaveInput, now: number): 
   const part = findPart(state, input);
   if (part === undefined) return [];
   const delivery = `${input.namespace}/${input.name}`;
+  if (input.kind !== "saved") markDirty(state, part, { isUrgent: true, now });
   switch (input.kind) {
     case "saved": {
       const { failures } = part;
       saved(part);
       for (const stream of part.streams.values()) state.active.add(stream);
-      for (const other of state.parts) if (other.after === part) other.after = null;
+      for (const other of state.unwritten) if (other.after === part) other.after = null;
+      if (part.dirtySinceMs === Infinity) state.unwritten.delete(part);
       if (part.streams.size === 0 && part.dirtySinceMs === Infinity) removePart(state, part);
       return [{ kind: "note", note: { kind: "saved", delivery, failures } }];
     }
@@ -83,7 +85,8 @@ function save(state: DeliveryState, part: Part, now: number): DeliveryEffect {
 /** Returns the new part. */
 function moveHalf(state: DeliveryState, part: Part, now: number): Part {
   const to = addPart(state, part);
-  split(part, to, now);
+  split(part, to);
+  for (const it of [to, part]) markDirty(state, it, { isUrgent: true, now });
   for (const key of to.streams.keys()) state.partOf.set(key, to);
   return to;
 }
@@ -98,19 +101,19 @@ export function load(state: DeliveryState, { namespace, name, spec }: DeliveryDo
   for (const stream of spec.streams.flatMap((text) => restoreStream(text) ?? [])) {
     const known = state.streams.get(stream.key);
     if (known !== undefined && !isLater(stream, known)) {
-      markDirty(part, { isUrgent: false }, now);
+      markDirty(state, part, { isUrgent: false, now });
       continue;
     }
     if (known !== undefined) closeStream(state, known, now);
     addRestored(state, { stream, part }, now);
   }
   // The Delivery has no usable stream, and may never get one. Marking it dirty leads to its removal.
-  if (part.streams.size === 0) markDirty(part, { isUrgent: false }, now);
+  if (part.streams.size === 0) markDirty(state, part, { isUrgent: false, now });
   part.bytes = bytesOf(spec.streams);
   part.ours = [digest(spec.streams)];
 }
 
 function findPart(state: DeliveryState, identity: { namespace: string; name: string }): Part | undefined {
-  for (const part of state.parts) if (part.namespace === identity.namespace && part.name === identity.name) return part;
+  for (const part of state.unwritten) if (part.namespace === identity.namespace && part.name === identity.name) return part;
   return undefined;
 }

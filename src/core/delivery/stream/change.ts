@@ -9,6 +9,10 @@ export function onChange(stream: object, listener: () => void): void {
   listeners.set(stream, listener);
 }
 
+export function stopListening(stream: object): void {
+  listeners.delete(stream);
+}
+
 /** The one place where a stream is written. */
 export function changeStream<Group extends object>(stream: Group, fields: Partial<NoInfer<Group>>): void {
   Object.assign(stream, fields);

@@ -100,7 +100,7 @@ export class Endpoints {
     return this.#known.size;
   }
 
-  /** The earliest time for another request; Infinity if an answer must come first. Runs per waiting stream in every step. */
+  /** The earliest time for another request; Infinity if an answer must come first. Runs per waiting endpoint in every step. */
   roomFromMs({ endpoint, host, hostInFlightMax, isSideLane }: Address): number {
     const left = hostInFlightMax - (this.#inFlight.get(host) ?? 0);
     if (left <= 0) return Infinity;

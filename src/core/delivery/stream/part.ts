@@ -17,6 +17,8 @@ export interface Part {
   readonly destination: string;
   readonly shard: string;
   readonly part: number;
+  /** Grows with each part in this process. Of two parts that are due at the same time, the older is written first. */
+  readonly place: number;
   readonly streams: Map<string, StreamState>;
   dirtySinceMs: number;
   isUrgent: boolean;
@@ -53,7 +55,7 @@ export function partGroup({ notification, destination, namespace, shard }: PartG
   return [notification.kind, notification.namespace, notification.name, destination, namespace, shard].join("/");
 }
 
-export function newPart(group: PartGroup, part: number): Part {
+export function newPart(group: PartGroup, part: number): Omit<Part, "place"> {
   const { notification, destination, namespace, shard } = group;
   const shortHash = hash("sha256", partGroup(group), "hex").slice(0, 8);
   const readable = `${notification.name}-${destination}`
@@ -82,7 +84,7 @@ export function newPart(group: PartGroup, part: number): Part {
 }
 
 /** Moves the newer half of the streams to a new part, which is stored first: a crash in between leaves two copies, never none. */
-export function split(part: Part, to: Part, now: number): void {
+export function split(part: Part, to: Part): void {
   const keys = [...part.streams.keys()];
   for (const key of keys.slice(Math.ceil(keys.length / 2))) {
     const stream = part.streams.get(key);
@@ -90,8 +92,6 @@ export function split(part: Part, to: Part, now: number): void {
     if (stream !== undefined) to.streams.set(key, stream);
   }
   part.after = to;
-  markDirty(to, { isUrgent: true }, now);
-  markDirty(part, { isUrgent: true }, now);
 }
 
 /** True if a part does not fit into one Delivery. A single stream always fits (`limits.queuedBytesMax`). */
@@ -103,19 +103,9 @@ export function hasSpace(part: Part): boolean {
   return part.bytes < fillBytes;
 }
 
-export function markDirty(part: Part, { isUrgent }: { isUrgent: boolean }, now: number): void {
-  part.dirtySinceMs = Math.min(part.dirtySinceMs, now);
-  part.isUrgent ||= isUrgent;
-}
-
 /** The time to write the part; Infinity if it is clean or must wait for a write. `isEnding` makes every write urgent. */
 export function saveDueMs(part: Part, { isEnding }: { isEnding: boolean }): number {
   if (part.saving !== null || part.dirtySinceMs === Infinity || part.after !== null) return Infinity;
   const quietMs = part.isUrgent || isEnding ? 0 : limits.acknowledgementFlushMs;
   return Math.max(part.dirtySinceMs + quietMs, part.notBeforeMs);
-}
-
-/** True if the part has changes that are not known to be stored. */
-export function isUnwritten(part: Part): boolean {
-  return part.dirtySinceMs !== Infinity || part.saving !== null;
 }

@@ -1,31 +1,40 @@
 import { limits } from "../../limits.ts";
 import { type Address, Endpoints } from "./endpoint.ts";
-import { type Part, type PartGroup, hasSpace, markDirty, newPart, partGroup } from "./part.ts";
+import { type Part, type PartGroup, hasSpace, newPart, partGroup } from "./part.ts";
 import { postponeGivingUp, becomeQueued } from "./head.ts";
 import { type StreamIdentity, type StreamState, gitRepoNameOf, newStream, streamKey } from "./stream.ts";
+import { StreamIndex } from "./stream-index.ts";
+import { Wakes } from "./wakes.ts";
+import { ActiveStreams } from "./active-streams.ts";
+import { repositoryKeyOf } from "../../history/parse-repository.ts";
+import { onChange, stopListening } from "./change.ts";
 
 /** The whole state of core/delivery. Only `step` and the functions that it calls mutate it. */
 export interface DeliveryState {
   readonly shard: string;
   readonly streams: Map<string, StreamState>;
   /** The streams by their GitRepo's "namespace/name", or by the repository of their group (`aboutOf`). */
-  readonly streamsAbout: Map<string, Set<StreamState>>;
-  /** The streams with `orphanedFor` set. `sweepOrphans` checks which of them can be forgotten. */
-  readonly orphans: Set<StreamState>;
+  readonly streamsAbout: StreamIndex;
+  /** The streams by the key of their repository. */
+  readonly streamsIn: StreamIndex;
+  /** The orphans that have changed since `sweepOrphans` ran, and the time when each of the others can be forgotten. */
+  readonly orphans: { readonly changed: Set<StreamState>; readonly ends: Wakes<StreamState> };
   /** The part that holds each stream, by the stream's key. */
   readonly partOf: Map<string, Part>;
   /** The parts of a group, in the order of their numbers. */
   readonly groups: Map<string, Part[]>;
-  /** All parts, oldest first. Every step checks each for a due write. Bounded by streams / streams per Delivery. */
-  readonly parts: Set<Part>;
+  /** The parts with changes that are not known to be stored. Every step checks each for a due write. */
+  readonly unwritten: Set<Part>;
+  /** The number of parts that were ever made or loaded. */
+  partsMade: number;
   readonly endpoints: Endpoints;
   /** The address of each message in flight, by stream key. The stream may be gone or have a new address when the answer comes. */
   readonly inFlight: Map<string, Address>;
   /**
-   * The streams that `dispatch` visits. It removes those that have no message or that wait for a write. A stream is added when it
+   * The streams that `dispatch` serves. It removes those that have no message or that wait for a write. A stream is added when it
    * gets a message, and when its part is saved.
    */
-  readonly active: Set<StreamState>;
+  readonly active: ActiveStreams;
   /**
    * Uids of the GitRepos that changed and were not judged since. Their streams send nothing, because a message or a rule may be
    * outdated. A GitRepo that was just judged and waits for `limits.judgePauseMs` is not in this set.
@@ -41,17 +50,20 @@ export interface DeliveryState {
 }
 
 export function newDeliveryState(shard: string): DeliveryState {
+  const endpoints = new Endpoints();
   return {
     shard,
     streams: new Map(),
-    streamsAbout: new Map(),
-    orphans: new Set(),
+    streamsAbout: new StreamIndex(),
+    streamsIn: new StreamIndex(),
+    orphans: { changed: new Set(), ends: new Wakes() },
     partOf: new Map(),
     groups: new Map(),
-    parts: new Set(),
-    endpoints: new Endpoints(),
+    unwritten: new Set(),
+    partsMade: 0,
+    endpoints,
     inFlight: new Map(),
-    active: new Set(),
+    active: new ActiveStreams(endpoints),
     toJudge: new Set(),
     undecided: new Map(),
     isEnding: false,
@@ -69,12 +81,31 @@ export function openStream(state: DeliveryState, identity: StreamIdentity): Stre
 
 export function addStream(state: DeliveryState, stream: StreamState, part: Part): void {
   state.streams.set(stream.key, stream);
-  const about = aboutOf(gitRepoNameOf(stream));
-  state.streamsAbout.set(about, (state.streamsAbout.get(about) ?? new Set()).add(stream));
-  if (stream.orphanedFor !== "") state.orphans.add(stream);
+  state.streamsAbout.add(aboutOf(gitRepoNameOf(stream)), stream);
+  state.streamsIn.add(repositoryKeyOf(stream.repo), stream);
+  recheckOrphan(state, stream);
+  followChanges(state, stream);
   state.partOf.set(stream.key, part);
   part.streams.set(stream.key, stream);
   if (stream.queue.length > 0) state.active.add(stream);
+}
+
+/** Tells the next step of each change, so that no caller of a transition can forget to. */
+function followChanges(state: DeliveryState, stream: StreamState): void {
+  let { repo } = stream;
+  onChange(stream, () => {
+    state.active.wake(stream);
+    recheckOrphan(state, stream);
+    if (stream.repo === repo) return;
+    state.streamsIn.delete(repositoryKeyOf(repo), stream);
+    repo = stream.repo;
+    state.streamsIn.add(repositoryKeyOf(repo), stream);
+  });
+}
+
+/** Has `sweepOrphans` look at the stream, if it is an orphan. */
+export function recheckOrphan({ orphans }: DeliveryState, stream: StreamState): void {
+  if (stream.orphanedFor !== "") orphans.changed.add(stream);
 }
 
 /** Groups of one repository differ in what follows the "@". */
@@ -84,7 +115,7 @@ function aboutOf(name: string): string {
 
 /** The streams of the GitRepo "namespace/name", or of all groups of "namespace/repository". */
 export function streamsNamed(state: DeliveryState, name: string): StreamState[] {
-  return [...(state.streamsAbout.get(aboutOf(name)) ?? [])];
+  return state.streamsAbout.of(aboutOf(name));
 }
 
 /** Adds a stored stream. If a request may have been in flight, the stream waits for it to end before it sends again. */
@@ -106,15 +137,15 @@ export function receiveStream(state: DeliveryState, stream: StreamState, now: nu
 export function closeStream(state: DeliveryState, stream: StreamState, now: number): void {
   const part = state.partOf.get(stream.key);
   state.streams.delete(stream.key);
-  const about = aboutOf(gitRepoNameOf(stream));
-  const others = state.streamsAbout.get(about);
-  others?.delete(stream);
-  if (others?.size === 0) state.streamsAbout.delete(about);
-  state.orphans.delete(stream);
+  stopListening(stream);
+  state.streamsAbout.delete(aboutOf(gitRepoNameOf(stream)), stream);
+  state.streamsIn.delete(repositoryKeyOf(stream.repo), stream);
+  state.orphans.changed.delete(stream);
+  state.orphans.ends.delete(stream);
   state.partOf.delete(stream.key);
   state.active.delete(stream);
   part?.streams.delete(stream.key);
-  if (part !== undefined) markDirty(part, { isUrgent: false }, now);
+  if (part !== undefined) markDirty(state, part, { isUrgent: false, now });
 }
 
 /** Notes that a stream changed. `isUrgent`: write its part without delay. */
@@ -124,7 +155,13 @@ export function markUnsaved(
   { isUrgent, now }: { isUrgent: boolean; now: number },
 ): void {
   const part = state.partOf.get(stream.key);
-  if (part !== undefined) markDirty(part, { isUrgent }, now);
+  if (part !== undefined) markDirty(state, part, { isUrgent, now });
+}
+
+export function markDirty(state: DeliveryState, part: Part, { isUrgent, now }: { isUrgent: boolean; now: number }): void {
+  part.dirtySinceMs = Math.min(part.dirtySinceMs, now);
+  part.isUrgent ||= isUrgent;
+  state.unwritten.add(part);
 }
 
 /** A new part at the end of its group. */
@@ -133,10 +170,10 @@ export function addPart(state: DeliveryState, group: PartGroup): Part {
   return putPart(state, newPart(group, 1 + Math.max(0, ...parts.map((it) => it.part))));
 }
 
-export function putPart(state: DeliveryState, part: Part): Part {
+export function putPart(state: DeliveryState, made: Omit<Part, "place">): Part {
+  const part = { ...made, place: state.partsMade++ };
   const key = partGroup(part);
   state.groups.set(key, [...(state.groups.get(key) ?? []), part]);
-  state.parts.add(part);
   return part;
 }
 
@@ -145,7 +182,6 @@ export function removePart(state: DeliveryState, part: Part): void {
   const rest = (state.groups.get(key) ?? []).filter((it) => it !== part);
   if (rest.length === 0) state.groups.delete(key);
   else state.groups.set(key, rest);
-  state.parts.delete(part);
 }
 
 function roomFor(state: DeliveryState, { notification, destination, gitRepoNamespace }: StreamIdentity): Part {

@@ -1,0 +1,53 @@
+/** The times at which GitRepos or streams are looked at again without a change. The soonest is cached: every turn reads it. */
+export class Wakes<Key = string> {
+  readonly #atMs = new Map<Key, number>();
+  /** No time is before this one. */
+  #floorMs = Infinity;
+  /** The number of keys with exactly that time. While there is one, the floor is the soonest time. */
+  #onFloor = 0;
+
+  /** Infinity clears the key's time. */
+  set(key: Key, atMs: number): void {
+    this.delete(key);
+    if (atMs === Infinity) return;
+    this.#atMs.set(key, atMs);
+    this.#count(atMs);
+  }
+
+  /** Like `set`, but keeps an earlier time. */
+  setSooner(key: Key, atMs: number): void {
+    if (atMs < (this.#atMs.get(key) ?? Infinity)) this.set(key, atMs);
+  }
+
+  delete(key: Key): void {
+    if (this.#atMs.get(key) === this.#floorMs) this.#onFloor -= 1;
+    this.#atMs.delete(key);
+  }
+
+  get size(): number {
+    return this.#atMs.size;
+  }
+
+  /** Infinity if no time is set. */
+  get soonestMs(): number {
+    if (this.#onFloor === 0) {
+      this.#floorMs = Infinity;
+      for (const atMs of this.#atMs.values()) this.#count(atMs);
+    }
+    return this.#floorMs;
+  }
+
+  /** The keys whose time has come. Each stays due until it is set again or deleted. */
+  due(now: number): readonly Key[] {
+    if (this.#floorMs > now || this.soonestMs > now) return [];
+    const due: Key[] = [];
+    for (const [key, atMs] of this.#atMs) if (atMs <= now) due.push(key);
+    return due;
+  }
+
+  #count(atMs: number): void {
+    if (atMs > this.#floorMs) return;
+    this.#onFloor = atMs === this.#floorMs ? this.#onFloor + 1 : 1;
+    this.#floorMs = atMs;
+  }
+}
