@@ -3,6 +3,7 @@ import { parseArgs } from "node:util";
 import { hasRealServer } from "./api-server.ts";
 import type { Figure, FigureResult } from "./figure.ts";
 import { burst, largeBurst } from "./figures/burst.ts";
+import { deadReceiver } from "./figures/dead-receiver.ts";
 import { latency } from "./figures/latency.ts";
 import { growth } from "./figures/growth.ts";
 import { monorepo } from "./figures/monorepo.ts";
@@ -21,7 +22,7 @@ import { renderTable } from "./table.ts";
  *   --quick                tiny sizes, some seconds in all: shows that the bench still runs
  *   --simulated            on the simulated API server, even if a real one is available
  */
-const figures: readonly Figure[] = [latency, burst, largeBurst, slowReceivers, monorepo, scale, growth, start, simulate];
+const figures: readonly Figure[] = [latency, burst, largeBurst, slowReceivers, deadReceiver, monorepo, scale, growth, start, simulate];
 
 const { values } = parseArgs({
   options: {
