@@ -10,7 +10,7 @@ const withNock = [
 /** Random histories, worlds, and replays of every recording: minutes of computing, which `.ci/run` has and `npm test` has not. */
 const histories = [
   "simulator/world/git-history.test.ts",
-  "test/contract/recordings.simulated.test.ts",
+  "test/contract/{git-host,recordings}.simulated.test.ts",
   "test/{properties,replay,simulation,truth}/**/*.test.ts",
 ];
 

@@ -12,6 +12,7 @@ import { trialInstance } from "../settings/trial-instance.ts";
 import { apart } from "./send/apart.ts";
 import { type SentTrial, sendTrial } from "./send/send-trial.ts";
 import { isOnHost } from "../core/destination/kinds.ts";
+import { hostTitleOf } from "../core/destination/account.ts";
 
 /**
  * `send FILE… --event E`: sends each request that `render` shows, once, and prints the result. This tests a receiver, its Secrets
@@ -43,16 +44,16 @@ export async function send(invocation: Invocation): Promise<number> {
 function sampleOnHost(trials: readonly Trial[], { gitRepo, event }: Settings): string {
   if (gitRepo !== null) return "";
   const sending = trials.filter((it) => silenceOf(it) === "");
-  const onGitHub = namesOf(sending.filter((it) => isOnHost(it.rule.config)));
-  if (onGitHub.length === 0) return "";
+  const onHost = namesOf(sending.filter((it) => isOnHost(it.rule.config)));
+  if (onHost.length === 0) return "";
   const elsewhere = namesOf(sending.filter((it) => !isOnHost(it.rule.config)));
   const remedies = [
     ...(event !== "" && isLiveEvent(event) ? ["send the state of a real GitRepo with --gitrepo NAMESPACE/NAME"] : []),
     ...(elsewhere.length === 0 ? [] : [`send only one webhook with --destination (${elsewhere.join(", ")})`]),
     'preview all requests with "signalman render"',
   ];
-  const names = onGitHub.map((it) => JSON.stringify(it)).join(", ");
-  return `nothing was sent: the sample commit does not exist on GitHub, so ${names} cannot report on it. Remedies: ${remedies.join("; ")}.`;
+  const names = onHost.map((it) => JSON.stringify(it)).join(", ");
+  return `nothing was sent: the sample commit does not exist on ${hostTitleOf(sending.find((it) => isOnHost(it.rule.config))?.rule.account ?? null)}, so ${names} cannot report on it. Remedies: ${remedies.join("; ")}.`;
 }
 
 function namesOf(trials: readonly Trial[]): readonly string[] {

@@ -30,13 +30,13 @@ export interface Shown extends MarkContent {
 export interface CommitMark<Hosted extends HostedRepository = HostedRepository> {
   /** The key that separates this mark from others on the commit, such as "status" and the context. */
   slotOf(write: StatusWrite): string;
-  /** False if the remembered mark is not the one to write to, so GitHub is asked again. Omitted if a slot holds only one mark. */
+  /** False if the remembered mark is not the one to write to, so the host is asked again. Omitted if a slot holds only one mark. */
   isAbout?(shown: Shown, write: StatusWrite): boolean;
-  /** False if a write takes several requests. After a failed write, the state on GitHub is then unknown. */
+  /** False if a write takes several requests. After a failed write, the state on the host is then unknown. */
   readonly writesOnce: boolean;
   /** What the mark shows after this write. */
   contentOf(write: StatusWrite): MarkContent;
-  /** Reads the commit's mark from GitHub, over all pages; `nothingShown` if there is none. */
+  /** Reads the commit's mark from the host, over all pages; `nothingShown` if there is none. */
   ask(hosted: Hosted, write: StatusWrite): Promise<Shown>;
   /** Writes the mark over `shown`, and returns the new `Shown.id`. */
   write(hosted: Hosted, write: StatusWrite & { readonly worth: Worth }, shown: Shown): Promise<number>;
@@ -47,11 +47,11 @@ export const nothingShown: Shown = { id: 0, state: null, text: "" };
 
 /**
  * Performs the `writes` of a message (see `statusWrites`), one at a time in each slot (repository, sha, mark).
- * A write is skipped if GitHub already shows the same text. Each write is remembered. If a slot's content is unknown (after a
- * restart or a lost answer), GitHub is asked first.
+ * A write is skipped if the host already shows the same text. Each write is remembered. If a slot's content is unknown (after a
+ * restart or a lost answer), the host is asked first.
  *
  * The first write that needs a retry ends the try, and the next try skips the finished writes.
- * Commits other than the running commit may be gone from GitHub (rebased heads, rewritten history). That only adds a remark.
+ * Commits other than the running commit may be gone from the host (rebased heads, rewritten history). That only adds a remark.
  */
 export async function markCommits<Hosted extends HostedRepository>(
   mark: CommitMark<Hosted>,
@@ -82,14 +82,14 @@ interface Place {
   readonly marking: Marking;
 }
 
-/** The outcome of one write. `isAboutCommit`: GitHub refuses marks on this commit, but may accept them on the others. */
+/** The outcome of one write. `isAboutCommit`: the host refuses marks on this commit, but may accept them on the others. */
 type Put = Outcome & { readonly isAboutCommit?: boolean };
 
 async function putAll(place: Place): Promise<Outcome> {
   const running = runningCommit(place.marking.attempt.message);
   const remarks: string[] = [];
   let ownOutcome: Outcome | null = null;
-  /** The time from which GitHub may know a commit that it does not know yet. */
+  /** The time from which the host may know a commit that it does not know yet. */
   let knownFromMs = 0;
   for (const write of place.marking.writes) {
     const { isAboutCommit = false, ...outcome } = await put(place, write);
@@ -154,7 +154,7 @@ async function put(place: Place, write: StatusWrite): Promise<Put> {
         memory.set(shown === null ? remembered : JSON.stringify(shown));
         return outcome;
       }
-      // If GitHub refuses an update in place, the object may be deleted or belong to another account.
+      // If the host refuses an update in place, the object may be deleted or belong to another account.
       const isGone = isWrite && outcome.kind === "park" && shown !== null && shown.id !== 0;
       const isKnown = outcome.kind !== "unknown" && (!isWrite || mark.writesOnce) && shown !== null && !isGone;
       memory.set(isKnown ? JSON.stringify(shown) : writing);
@@ -183,7 +183,7 @@ function isFresh({ message, verify }: Attempt, { sha }: StatusWrite): boolean {
   return sha === message.commit && !verify && message.relation === "ahead" && message.epoch === 0;
 }
 
-/** True if GitHub already shows this text, or shows a state that this write may not replace (`over`). */
+/** True if the host already shows this text, or shows a state that this write may not replace (`over`). */
 function shouldSkipWrite({ over, wanted }: Pick<StatusWrite, "over"> & { wanted: MarkContent }, shown: MarkContent): boolean {
   if (shown.state === wanted.state && shown.text === wanted.text) return true;
   switch (over) {
@@ -199,7 +199,7 @@ function shouldSkipWrite({ over, wanted }: Pick<StatusWrite, "over"> & { wanted:
 }
 
 /**
- * Recognises errors that concern only this commit. GitHub's API may learn of a commit later than Fleet, so an unknown commit is
+ * Recognises errors that concern only this commit. The host's API may learn of a commit later than Fleet, so an unknown commit is
  * retried for a while. Some endpoints answer 404 instead of 422 for it. A commit with 1000 statuses accepts no more
  * (github-facts §1.1).
  */

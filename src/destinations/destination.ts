@@ -20,13 +20,13 @@ export interface DestinationIo<Hosted extends HostedRepository = HostedRepositor
   /** Runs `work` alone in the slot (one write at a time), with the memory of the slot's content. */
   inSlot<T>(slot: string, work: (known: SlotMemory) => Promise<T>): Promise<T>;
   /**
-   * The rows for the pull request from all streams of this Notification × destination. null while GitHub is still being asked
+   * The rows for the pull request from all streams of this Notification × destination. null while the host is still being asked
    * which streams contain the pull request.
    */
   rows(pullRequest: PullRequest): readonly CommentRow[] | null;
 }
 
-/** This process's memory of a slot: a fingerprint of the last acknowledged content, or null if GitHub must be asked. */
+/** This process's memory of a slot: a fingerprint of the last acknowledged content, or null if the host must be asked. */
 export interface SlotMemory {
   get(): string | null;
   set(hash: string | null): void;

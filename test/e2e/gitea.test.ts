@@ -139,7 +139,7 @@ test("each report came once, and in order", async () => {
     "GitRepoReady rebase ahead #3",
     "GitRepoFailed broken ahead #4",
     "GitRepoReady revert ahead #5",
-    "GitRepoRolledBack revert rolledBack #3 #5",
+    "GitRepoRolledBack revert rolledBack #3 #4 #5",
     "GitRepoReady revert ahead #3 #5",
     "GitRepoReady forced diverged",
     "GitRepoReady killed ahead #6",
@@ -157,7 +157,7 @@ test("each report came once, and in order", async () => {
 });
 
 test("explain names the destination, and send writes a status of its own", async () => {
-  expect(await command(["explain", "fleet-default/shop", "--rules"])).toContain("gitea.apiUrl");
+  expect(await command(["explain", "fleet-default/shop", "--notifications"])).toContain("gitea.apiUrl");
   const metadata = { name: "shop", namespace: "fleet-default" };
   const file = JSON.stringify({ apiVersion: "signalman.dev/v1alpha1", kind: "Notification", metadata, spec: specOf("shop") });
   const before = await shop.statuses(shas["outage"]!);

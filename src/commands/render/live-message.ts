@@ -63,7 +63,7 @@ async function sayingOf(
     fates: [],
   };
   const repository = parseRepository(repo);
-  if (repository === null) return { content: first, unknown: "the GitRepo's URL does not name a GitHub repository" };
+  if (repository === null) return { content: first, unknown: "the GitRepo's URL does not name a repository" };
   const base = stream === null || stream.pullRequestBase === head ? "" : stream.pullRequestBase;
   const accounts = rule.account === null ? [] : [rule.account];
   const [relation, found] = await Promise.all([
@@ -76,6 +76,6 @@ async function sayingOf(
       ...(relation?.kind === "relation" && { relation: relation.relation }),
       ...(found.kind === "pullRequests" && { pullRequests: found.pullRequests, commitText: found.headText ?? null }),
     },
-    unknown: found.kind === "pullRequests" ? "" : "reason" in found ? found.reason : "GitHub does not know the commit",
+    unknown: found.kind === "pullRequests" ? "" : "reason" in found ? found.reason : "the git host does not know the commit",
   };
 }
