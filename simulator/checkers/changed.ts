@@ -51,7 +51,9 @@ function isDenied(world: SimulatedWorld, before: Success, { status, release }: S
   if (status.description.startsWith("No changes")) return release !== before.release;
   // A process that died before it stored the ids leaves its successor in doubt, and then a commit counts as a change.
   const hasRestarted = world.ledger.of("look").some(({ why, ms }) => why === "start" && ms >= former.fromMs && ms <= status.ms);
-  return release === before.release && !hasRestarted;
+  // Fleet left the former commit after its success, and came back. The way back is a change that no status has reported.
+  const hasReturned = before.status.ms < former.fromMs;
+  return release === before.release && !hasRestarted && !hasReturned;
 }
 
 function releaseOf(world: SimulatedWorld, { context, sha }: Status): string {
