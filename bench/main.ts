@@ -22,7 +22,18 @@ import { renderTable } from "./table.ts";
  *   --quick                tiny sizes, some seconds in all: shows that the bench still runs
  *   --simulated            on the simulated API server, even if a real one is available
  */
-const figures: readonly Figure[] = [latency, burst, largeBurst, slowReceivers, deadReceiver, monorepo, scale, growth, start, simulate];
+const figures: readonly Figure[] = [
+  latency,
+  burst,
+  largeBurst,
+  slowReceivers,
+  deadReceiver,
+  monorepo,
+  scale,
+  growth,
+  start,
+  simulate,
+];
 
 const { values } = parseArgs({
   options: {

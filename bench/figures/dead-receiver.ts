@@ -13,7 +13,12 @@ export const deadReceiver: Figure = {
     const [few, many] = [40, isQuick ? 100 : 5_000];
     const players = [few, many].map((waiting) => new DeadReceiver(waiting));
     const rounds = Array.from({ length: 9 }, () => players.map((it) => microsEach(it, isQuick ? 10 : 1_000)));
-    const [floor = Number.NaN, value = Number.NaN] = players.map((_, index) => percentile(rounds.flatMap((it) => it[index] ?? []), 0.5));
+    const [floor = Number.NaN, value = Number.NaN] = players.map((_, index) =>
+      percentile(
+        rounds.flatMap((it) => it[index] ?? []),
+        0.5,
+      ),
+    );
     return Promise.resolve({
       setting: `the core alone, 100 commits a virtual second, median of 9 paired rounds; the floor has ${few} waiting streams`,
       measures: [
