@@ -1,4 +1,5 @@
 import { restoreStream } from "../core/delivery/storage/stored-stream.ts";
+import { attemptOf } from "../core/delivery/stream/receiver-position.ts";
 import type { StreamState } from "../core/delivery/stream/stream.ts";
 import { type GitRepoView, Inventory } from "../core/fleet/inventory.ts";
 import { project } from "../core/fleet/project.ts";
@@ -71,6 +72,10 @@ export class LiveCluster {
     const stored = memoryAmong(this.streams, view.gitRepo.uid);
     const memory = stored ?? newMemory();
     track(memory, view, now);
+    // An attempt that `run` saw ready was confirmed, even if the restored memory does not show that.
+    const attempt = memory.key === null ? null : attemptOf(memory.key);
+    if (this.streams.some((it) => it.gitRepoUid === view.gitRepo.uid && it.history.attempt === attempt))
+      memory.confirmedMs = Math.min(memory.confirmedMs, now);
     return { view, memory, isRemembered: stored !== null };
   }
 

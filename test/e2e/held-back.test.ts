@@ -81,7 +81,9 @@ test("values that break staging are no success for production, until their fix r
   );
 
   await play(fix, failedMs, Infinity);
-  expect(await waitFor(fix, "prod")).toMatchObject({ exitCode: 0 });
+  for (const target of ["staging", "prod"]) expect(await waitFor(fix, target)).toMatchObject({ exitCode: 0 });
   // `run` stores an outcome a second after it has sent it.
-  await expect.poll(explained, { timeout: 10_000, interval: 500 }).toMatchObject({ exitCode: 0 });
+  await expect
+    .poll(explained, { timeout: 10_000, interval: 500 })
+    .toMatchObject({ exitCode: 0, stdout: expect.not.stringContaining("waits for") as unknown });
 });
