@@ -24,7 +24,7 @@ try {
   await page.goto(url);
   await page.locator("#explain", { hasText: "deployed" }).waitFor({ timeout: 10_000 });
   await page.locator("#pull .comment table", { hasText: "Deployed" }).waitFor({ timeout: 20_000 });
-  await page.locator("#explain", { hasText: "deployed; clusters: 3/3 ready" }).waitFor({ timeout: 20_000 });
+  await page.locator("#explain", { hasText: "deployed; clusters: 2/3 ready" }).waitFor({ timeout: 20_000 });
   await page.locator("#pull-title").hover();
   await page.screenshot({ path });
   await browser.close();

@@ -45,7 +45,7 @@ export function demoStory({ crash }: { readonly crash: (() => Promise<void>) | n
     ...rollback(known),
     ...forcePush(known, crash),
     ...failure(known),
-    ...clusterAway(known),
+    ...clusterAway(),
   ];
 }
 
@@ -108,27 +108,19 @@ function failure(known: Known): readonly StoryStep[] {
   ];
 }
 
-function clusterAway(known: Known): readonly StoryStep[] {
+function clusterAway(): readonly StoryStep[] {
   return [
     {
       title: "lisbon has been switched off for an hour; the Notification lets an outcome leave one such cluster out",
       act: async (world) => {
         world.act((fleet) => fleet.setClusterAway("lisbon", 3_600_000));
         const { number, sha, headSha } = await world.mergeChange("Sell coffee", prices("{ tea: 2, coffee: 3 }"));
-        known.newest = sha;
         return [
           expectStatus(sha, "success", /^Deployed to 2\/3 clusters; offline: lisbon$/),
           expectStatus(headSha, "success", /offline: lisbon/),
           expectComment(number, /offline: lisbon/),
           expectEvent("GitRepoReady", sha),
         ];
-      },
-    },
-    {
-      title: "lisbon comes back and catches up",
-      act: async (world) => {
-        world.act((fleet) => fleet.setClusterOnline("lisbon", true));
-        return [expectClusters(known.newest, 3)];
       },
     },
   ];

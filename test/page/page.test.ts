@@ -138,11 +138,14 @@ describe("the page of demo, in a browser", { timeout: 60_000 }, () => {
   });
 
   test("of two quick pull requests, the older commit is held back and reported with the newer one", async () => {
+    // The older commit must not be done before the newer one comes.
+    await flip("tokyo");
     await press("Merge a pull request");
     const older = head();
     await expect.poll(() => status(older), { timeout: 10_000 }).toMatch(/^pending/);
     await press("Merge a pull request");
     await shows("#order", /1 older commit held back/);
+    await flip("tokyo");
     await expect.poll(() => status(older), { timeout: 20_000 }).toMatch(/^success: Deployed with/);
   });
 
