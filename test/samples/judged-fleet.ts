@@ -47,8 +47,8 @@ export class JudgedFleet {
   }
 
   /** A new attempt at the same commit. */
-  editGitRepo(): void {
-    this.#put(gitRepo(this.#rollout), "shop", { generation: 2, observedGeneration: 2 });
+  editGitRepo({ observedGeneration = 2 } = {}): void {
+    this.#put(gitRepo(this.#rollout), "shop", { generation: 2, observedGeneration });
   }
 
   set(name: string, fields: Fields): void {

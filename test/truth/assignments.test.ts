@@ -145,3 +145,11 @@ test("a new attempt at a commit does not forget what the commit changed", () => 
   fleet.editGitRepo();
   expect(fleet.pass(minuteMs)).toMatchObject({ phase: "ready", key: { generation: 2 }, changed: true });
 });
+
+test("a new revision does not inherit the change of the commit that ran, though it begins as an attempt at that one", () => {
+  const fleet = new JudgedFleet(2);
+  fleet.editGitRepo({ observedGeneration: 1 });
+  fleet.pass(100);
+  fleet.push("second");
+  expect(fleet.pass(minuteMs)).toMatchObject({ phase: "ready", changed: false });
+});

@@ -49,14 +49,17 @@ export interface Succession {
   readonly to: string;
   /** False if the Job of `from` may have cloned `to`, or did not finish. */
   readonly isConfirmed: boolean;
+  /** True if the ending rollout was a further attempt at `from`. A new `revision` begins with such an attempt. */
+  readonly isRepeat: boolean;
 }
 
 /** Takes an assignment into the next rollout. A change that has not run yet stays open, under the commit that made it. */
-export function carryOver(assignment: Assignment, { from, to, isConfirmed }: Succession): void {
+export function carryOver(assignment: Assignment, { from, to, isConfirmed, isRepeat }: Succession): void {
   const { changedBy, hasRun, health } = assignment;
   // The watch of BundleDeployments can be ahead of the watch of GitRepos.
   const isAhead = changedBy === to && to !== from;
-  if (changedBy === from && !isConfirmed) assignment.changedBy = to;
+  const ranBefore = isRepeat && hasRun && assignment.staged === "no";
+  if (changedBy === from && !isConfirmed && !ranBefore) assignment.changedBy = to;
   else if (changedBy !== to && (hasRun || health.soundMs !== Infinity)) assignment.changedBy = "";
   assignment.labelledMs = Infinity;
   assignment.staged = isAhead && !hasRun ? "withLabel" : "no";

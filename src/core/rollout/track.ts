@@ -107,7 +107,7 @@ function begin(memory: RolloutMemory, { key, gitRepo }: { key: RolloutKey; gitRe
   memory.former = formerOf(memory);
   memory.failedJob = failedJobOf(memory);
   for (const it of [...memory.bundles.values(), ...memory.deployments.values()])
-    carryOver(it, { from, to: key.commit, isConfirmed });
+    carryOver(it, { from, to: key.commit, isConfirmed, isRepeat: memory.commitMs < memory.startedMs });
   if (isConfirmed && from !== key.commit) {
     memory.removed.clusters.clear();
     memory.isChangedEverywhere = false;
