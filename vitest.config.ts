@@ -7,9 +7,12 @@ const withNock = [
   "src/hosts/github/{outcome,start-github,token-clients}.test.ts",
 ];
 
-/** Random histories, worlds, and replays of every recording: minutes of computing, which `.ci/run` has and `npm test` has not. */
+/** Random inputs, worlds, and replays of every recording: minutes of computing, which `.ci/run` has and `npm test` has not. */
 const histories = [
   "simulator/world/git-history.test.ts",
+  "src/core/template/{fuzz,handlebars-oracle}.test.ts",
+  "src/core/delivery/storage/packing.test.ts",
+  "test/scenarios/many-commits.test.ts",
   "test/contract/{git-host,recordings}.simulated.test.ts",
   "test/{properties,replay,simulation,truth}/**/*.test.ts",
 ];

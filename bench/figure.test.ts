@@ -16,5 +16,5 @@ test("numbers are shown with the digits that count", () => {
 
 test("an aim says whether it is met", () => {
   const measure = { what: "p99", value: 21.6, unit: "ms", floor: 9.88, aim: { text: "≤ 20", isMet: false } };
-  expect(cellsOf(measure)).toEqual(["p99", "21.6 ms", "floor 9.88", "aim ≤ 20: no"]);
+  expect(cellsOf(measure)).toEqual(["p99", "21.6 ms", "9.88", "aim ≤ 20: no"]);
 });

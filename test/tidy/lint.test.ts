@@ -68,7 +68,7 @@ describe("lint keeps the core pure, and gives the remedy", () => {
 
   test.each([
     ["http", "destinations/destination.ts", "http/ may not know destinations/"],
-    ["hosts", "engine/engine.ts", "github/ may not know engine/"],
+    ["hosts", "engine/engine.ts", "hosts/ may not know engine/"],
     ["telemetry", "kubernetes/client.ts", "telemetry/ may not know kubernetes/"],
     ["http", "main.ts", "main.ts is in no room"],
     ["cellar", "clock/clock.ts", "cellar/ has no place in the order"],
