@@ -34,10 +34,11 @@ try {
     "the pull request is deployed",
     async () => (await isDeployed(head)) && (await shop.comments(1)).join().split("✅").length > 2,
   );
-  const browser = await startChromium({ colorScheme: "light", viewport: { width: 1_200, height: 820 } });
+  const browser = await startChromium({ colorScheme: "light", viewport: { width: 1_200, height: 900 } });
   const page = await browser.context.newPage();
   await page.goto(`${world.gitea.url}/acme/shop/pulls/1`, { waitUntil: "networkidle" });
-  await page.screenshot({ path });
+  await page.getByText("Participants").waitFor();
+  await page.screenshot({ path, clip: { x: 0, y: 138, width: 1_200, height: 752 } });
   await browser.close();
   console.log(path);
 } finally {

@@ -34,7 +34,7 @@ export interface HostHistory {
   relation(base: string, head: string): Promise<Comparison>;
   branchHead(branch: string): Promise<string>;
   defaultBranch(): Promise<string>;
-  /** The commits of base..head, oldest first. Keeps the newest `limits.rangeCommitsMax`. */
+  /** The commits of base..head, oldest first. Beyond `limits.rangeCommitsMax`, the oldest pages are left out. */
   range(base: string, head: string): Promise<readonly ListedCommit[]>;
   /** Adds each commit's message, and the pull request that brought it to `branch` ("": any). Leaves out unknown commits. */
   describe(commits: readonly CommitNode[], branch: string): Promise<readonly FoundCommit[]>;

@@ -35,10 +35,15 @@ async function found({ base, head }: Pair, list: readonly CommitNode[] | null): 
     if (list === null) return await Promise.resolve({ status: 404, headers: {}, data: { message } });
     const [size, page] = [Number(query.get("per_page")), Number(query.get("page"))];
     const shown = list.slice((page - 1) * size, page * size);
-    const commits = shown.map(({ sha, parents }) => ({ sha, parents: parents.map((it) => ({ sha: it })) }));
+    const commits = shown.map(({ sha, parents }) => ({
+      sha,
+      parents: parents.map((it) => ({ sha: it })),
+      commit: { message: "" },
+    }));
     return await Promise.resolve({ status: 200, headers: {}, data: { total_commits: list.length, commits } });
   });
-  return await commitRange({ octokit, repository, base, head }, new AbortController().signal);
+  const range = await commitRange({ octokit, repository, base, head }, new AbortController().signal);
+  return range.map(({ sha, parents }) => ({ sha, parents }));
 }
 
 const longLength = 1_500;

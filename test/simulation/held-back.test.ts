@@ -23,7 +23,7 @@ function shown({ state, world }: Monorepo, name: string) {
 
 const nothing = { failing: null, pending: 0, metric: {}, explained: "" };
 
-test("a report that waits for history shows after two minutes, also after a restart, until it is sent", async () => {
+test("a report that waits for history after an error shows within a minute, also after a restart, until it is sent", async () => {
   let isBroken = true;
   const error = { kind: "unavailable", retryAtMs: 0, reason: "the response is not a comparison" } as const;
   const host: Seams["host"] = (real) => ({
@@ -33,7 +33,7 @@ test("a report that waits for history shows after two minutes, also after a rest
   });
   const played = await Monorepo.start({ gitRepos: 1, spec, seams: { host } });
   played.merge(["app0"]);
-  await played.pass(115_000);
+  await played.pass(25_000);
   expect(shown(played, "app0")).toEqual(nothing);
 
   const reason = "waiting for GitHub's commit history; the last error: the response is not a comparison";
@@ -46,7 +46,7 @@ test("a report that waits for history shows after two minutes, also after a rest
     metric: { history: 1 },
     explained: `\nReports that are held back:\n  Notification deployments, destination status, since 2026-11-23 12:03 UTC: ${reason}\n`,
   };
-  await played.pass(45_000);
+  await played.pass(35_000);
   expect(shown(played, "app0")).toEqual(held);
   played.world.kill("test");
   await played.pass(60_000);

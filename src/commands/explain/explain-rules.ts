@@ -86,7 +86,7 @@ function resolved(
     notSelecting: valid.filter((it) => !isSelecting(it)).map((it) => it.identity),
     remarks: needsGrant
       ? [
-          `GitHub destinations of namespace ${gitRepo.namespace} work only if "signalman run" has a --repository-policy for it. Pass the same flag to explain to check this.`,
+          `Statuses, comments and deployments of namespace ${gitRepo.namespace} work only if "signalman run" has a --repository-policy for it. Pass the same flag to explain to check this.`,
         ]
       : [],
   };

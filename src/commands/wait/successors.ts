@@ -10,8 +10,8 @@ export type Successors =
 
 /** `commits`: the range from the commit to the head of a branch that contains it. */
 export function successorsOf(sha: string, commits: readonly ListedCommit[]): Successors {
-  // A commit that is not listed may be a revert.
-  if (commits.length >= limits.rangeCommitsMax)
+  // A long range is cut by whole pages, and a commit that is not listed may be a revert.
+  if (commits.length > limits.rangeCommitsMax / 2)
     return { kind: "unknown", reason: `the branch is at least ${commits.length} commits ahead` };
   const seen: DescribedCommit[] = [{ sha, parents: [], message: "" }];
   /** The commit, and the merges that brought it. A revert may name any of them. */
