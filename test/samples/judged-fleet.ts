@@ -61,6 +61,7 @@ export class JudgedFleet {
     this.set(name, {
       appliedDeploymentId: "",
       reportedMs: this.now,
+      helmRevision: 1,
       deployed: { status: "False", reason: "Error", message: "no" },
     });
   }

@@ -37,6 +37,7 @@ export function projectBundleDeployment(object: RawObject): BundleDeploymentReco
     deploymentId: nameOf(spec["deploymentID"]),
     stagedDeploymentId: nameOf(spec["stagedDeploymentID"]),
     appliedDeploymentId: nameOf(status["appliedDeploymentID"]),
+    helmRevision: Number(/:(\d{1,9})$/.exec(nameOf(status["release"]))?.[1] ?? 0),
     paused: flagOf(spec["paused"]),
     offSchedule: flagOf(spec["offSchedule"]),
     waitingForValues: flagOf(spec["waitingForValues"]) || flagOf(status["waitingForValues"]),

@@ -131,6 +131,8 @@ export interface BundleDeploymentRecord {
   readonly deploymentId: string;
   readonly stagedDeploymentId: string;
   readonly appliedDeploymentId: string;
+  /** The number in `status.release`, which grows with each upgrade; 0 if there is none. */
+  readonly helmRevision: number;
   readonly paused: boolean;
   readonly offSchedule: boolean;
   readonly waitingForValues: boolean;

@@ -4,12 +4,13 @@ import { shortSha } from "../message/names.ts";
 import { type CommitState, commitState } from "../message/status-description.ts";
 import { formatDuration } from "../notification/duration.ts";
 import { type Gate, type GateLook, healthyForMsOf } from "./gate.ts";
+import { passedText } from "./passed-text.ts";
 
 /** The status of Fleet's current commit. It shows no progress, so that a healthy commit costs three writes. */
 export function currentStatus({ passed, announcedMs }: Gate, { rule, rollout, sight }: GateLook): CommitState {
   const duration = formatDuration(healthyForMsOf(rule));
   const clusters = `${rollout.clusters.total}/${rollout.clusters.total} clusters`;
-  if (passed[rollout.key.commit] === "running") return commitState("success", { head: `Healthy for ${duration} on ${clusters}` });
+  if (passed[rollout.key.commit] === "running") return commitState("success", { head: passedText(duration, clusters) });
   if (rollout.phase === "failed") return commitState("failure", failureSentence(rollout));
   if (sight.silentNames.length > 0)
     return commitState("pending", { head: "No time counts while a cluster does not check in", names: sight.silentNames });

@@ -10,7 +10,7 @@ export interface WatchedSpan {
 
 /** What a gate sees of its target's clusters, whichever commit they name. */
 export interface Sight {
-  /** A digest of which cluster was given which content and options. */
+  /** A digest of which cluster was given which content and options. Helm's revision shows a change that came and went unseen. */
   readonly content: string;
   /** A digest of the times of the agents' last reports. It shows an illness that began and ended between two looks. */
   readonly reports: string;
@@ -44,7 +44,7 @@ export function sightOf({ judged, rollout }: Judgement, view: GitRepoView, watch
     if (missedMs <= watched.untilMs) silent.add(cluster);
   }
   return {
-    content: digestOf(judged.map(({ deployment }) => `${deployment.uid} ${deployment.deploymentId}`)),
+    content: digestOf(judged.map(({ deployment }) => `${deployment.uid} ${deployment.deploymentId} ${deployment.helmRevision}`)),
     reports: digestOf(judged.map(({ deployment }) => `${deployment.uid} ${deployment.reportedMs}`)),
     areResourcesReady: judged.every(({ deployment }) => deployment.isReady),
     healthySinceMs,

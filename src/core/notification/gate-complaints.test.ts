@@ -9,8 +9,16 @@ test("a gate refuses every setting that could leave a false success, and an ordi
       when: "true",
       unchanged: "skip",
       order: "every",
-      github: { commitStatus: { ...gate, group: "repository", pullRequestHeads: true } },
+      github: { commitStatus: { ...gate, group: "repository", pullRequestHeads: true, description: "ok" } },
     }).map((it) => it.path?.at(-1));
-  expect(refused({ healthyFor: "1h" })).toEqual(["events", "when", "unchanged", "order", "group", "pullRequestHeads"]);
+  expect(refused({ healthyFor: "1h" })).toEqual([
+    "events",
+    "when",
+    "unchanged",
+    "order",
+    "group",
+    "pullRequestHeads",
+    "description",
+  ]);
   expect(refused({})).toEqual([]);
 });

@@ -4,7 +4,7 @@ import type { ChosenHost } from "../destination/written-host.ts";
 
 /** Refuses the settings with which a gate could show a success that a commit has not earned, or has lost. */
 export function gateComplaints({ events, when, unchanged, order }: WrittenDestination, host: ChosenHost): readonly Complaint[] {
-  const { healthyFor, group, pullRequestHeads } = host.written.commitStatus ?? {};
+  const { healthyFor, group, pullRequestHeads, description } = host.written.commitStatus ?? {};
   if (healthyFor === undefined) return [];
   const filters = "it could not take a success back";
   const refusals: readonly (readonly [isSet: boolean, path: string, setting: string, why: string])[] = [
@@ -14,6 +14,7 @@ export function gateComplaints({ events, when, unchanged, order }: WrittenDestin
     [order === "every", "order", "order: every", "an outdated success could be sent"],
     [group === "repository", `${host.name}.commitStatus.group`, "group: repository", "each GitRepo has a gate of its own"],
     [pullRequestHeads === true, `${host.name}.commitStatus.pullRequestHeads`, "pullRequestHeads", "those commits have not run"],
+    [description !== undefined, `${host.name}.commitStatus.description`, "description", "wait knows a gate by its text"],
   ];
   return refusals
     .filter(([isSet]) => isSet)

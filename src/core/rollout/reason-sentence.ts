@@ -14,7 +14,7 @@ const sentences: Readonly<Record<ReasonCode, readonly [part: "A" | "B" | "C" | "
     "branch and revision are both set, so Fleet deploys the branch's head but labels it with the revision; set only one",
   ],
   AwaitingPoll: ["A", "a later poll of the branch must still show the commit"],
-  AwaitingBranchHead: ["A", "the branch's head at GitHub must still be the commit"],
+  AwaitingBranchHead: ["A", "the branch's head at the git host must still be the commit"],
   NoBundles: ["B", "the commit brought no bundles"],
   BundlesElsewhere: ["B", "the GitRepo's bundles stay in another shard until the next commit or forced sync"],
   AwaitingVersion: ["B", "Fleet's next poll must choose a version of the chart"],
