@@ -33,6 +33,7 @@ export interface CommitView {
   /** False if a force-push took it off the branch. */
   readonly isOnBranch: boolean;
   readonly status: StatusView | null;
+  readonly gate: StatusView | null;
 }
 
 export interface StatusView {

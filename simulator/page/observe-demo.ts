@@ -12,6 +12,7 @@ import type {
   PullRequestView,
   WebhookView,
 } from "./demo-view.ts";
+import { gateContext } from "../story/gate-step.ts";
 import { headOf, type Observed, pinnedTo, statusesOf, subjectOf } from "./observed.ts";
 import { observePromises, observeWords } from "./observe-promises.ts";
 
@@ -66,7 +67,8 @@ function commits({ world, startMs }: Observed): readonly CommitView[] {
       pullRequest: pullRequests.find(({ mergeCommitSha }) => mergeCommitSha === sha)?.number ?? null,
       isHead: sha === head,
       isOnBranch: onBranch.has(sha),
-      status: statusesOf(world, sha)[0] ?? null,
+      status: statusesOf(world, sha).find((it) => it.context !== gateContext) ?? null,
+      gate: statusesOf(world, sha).find((it) => it.context === gateContext) ?? null,
     }));
 }
 

@@ -2,6 +2,7 @@ import { demoNames } from "../demo-world.ts";
 import { eventOf } from "../story/expectation.ts";
 import type { Said } from "./chronicle.ts";
 import type { HeldBackView, PromisesView, SaidView, WordView } from "./demo-view.ts";
+import { gateContext } from "../story/gate-step.ts";
 import { statusesOf, subjectOf, type Observed } from "./observed.ts";
 
 /** How many of the newest entries the page shows. */
@@ -70,7 +71,7 @@ export function observePromises(observed: Observed): PromisesView {
 
 function heldBack({ world, chronicle, startMs }: Observed): readonly HeldBackView[] {
   return world.commits().flatMap((commit) => {
-    const description = statusesOf(world, commit)[0]?.description ?? "";
+    const description = statusesOf(world, commit).find((it) => it.context !== gateContext)?.description ?? "";
     if (!/^(?:Deployed with|Replaced by)/.test(description)) return [];
     const claim = chronicle.naive.find((it) => it.commit === commit);
     return [{ commit, subject: subjectOf(world, commit), description, naive: claim === undefined ? null : said(claim, startMs) }];

@@ -6,6 +6,7 @@ import type { EventType } from "../../src/core/notification/rule.ts";
 import { isSha } from "../../src/core/rollout/is-confirmed.ts";
 import { HttpError } from "../../src/http/http-error.ts";
 import { everySabotages } from "./every-sabotages.ts";
+import { gateSabotages } from "./gate-sabotages.ts";
 import { gitHubSabotages } from "./git-hub-sabotages.ts";
 import { historySabotages } from "./history-sabotages.ts";
 import { leaseSabotages } from "./lease-sabotages.ts";
@@ -132,6 +133,7 @@ export const sabotages: Readonly<Record<string, Sabotage>> = {
   ...gitHubSabotages,
   ...receiverSabotages,
   ...everySabotages,
+  ...gateSabotages,
 };
 
 function withSpec(fields: object): Seams["notification"] {

@@ -8,6 +8,7 @@ import {
   expectTurnedAway,
   type Expectation,
 } from "./expectation.ts";
+import { gateStep } from "./gate-step.ts";
 
 /** One step of a story: an action, and the results that must be visible before the next step. There are no fixed waits. */
 export interface StoryStep {
@@ -46,6 +47,7 @@ export function demoStory({ crash }: { readonly crash: (() => Promise<void>) | n
     ...forcePush(known, crash),
     ...failure(known),
     ...clusterAway(),
+    gateStep,
   ];
 }
 

@@ -2,6 +2,7 @@ import { demoNames, type DemoWorld } from "../demo-world.ts";
 import type { GitHubRequest } from "../world/github.ts";
 import type { ReceivedRequest } from "../world/receiver.ts";
 import { eventOf, shownByFleet } from "./expectation.ts";
+import { gateContext } from "./gate-step.ts";
 
 export interface NarratorOptions {
   /** Gets one line at a time, without line end. */
@@ -79,13 +80,14 @@ export class Narrator {
   #tellGitHub({ method, path, body, status }: GitHubRequest): void {
     const [, kind = "", subject = ""] = /\/(statuses|issues|comments)\/([^/]+)/.exec(path) ?? [];
     if (method === "GET" || kind === "" || status >= 300) return;
-    const said = body as { readonly state?: string; readonly description?: string; readonly body?: string };
+    const said = body as Readonly<Partial<Record<"state" | "description" | "context" | "body", string>>>;
     if (kind === "statuses") {
       const state = said.state ?? "";
+      const gate = said.context === gateContext ? " gate" : "";
       this.#line(
         "Signalman",
         "magenta",
-        `${short(subject)} ${this.#paint(state, stateColours[state] ?? "dim")}: ${said.description ?? ""}`,
+        `${short(subject)}${gate} ${this.#paint(state, stateColours[state] ?? "dim")}: ${said.description ?? ""}`,
       );
     } else {
       const row = /^\| [^|]* \| [^|]* \| ([^|]*) \|/m.exec((said.body ?? "").split("|---").at(-1) ?? "")?.[1] ?? "";

@@ -36,7 +36,7 @@ export function history({ commits }: DemoView): readonly HTMLElement[] {
   return [element("ol", { class: "history", reversed: "" }, ...commits.map(commit))];
 }
 
-function commit({ sha: name, subject, atMs, pullRequest, isHead, isOnBranch, status }: CommitView): HTMLElement {
+function commit({ sha: name, subject, atMs, pullRequest, isHead, isOnBranch, status, gate }: CommitView): HTMLElement {
   const said = status === null ? "nothing said yet" : status.description;
   return element(
     "li",
@@ -66,6 +66,14 @@ function commit({ sha: name, subject, atMs, pullRequest, isHead, isOnBranch, sta
         isOnBranch ? null : element("span", { class: "pill" }, "force-pushed away"),
       ),
       element("p", { class: "note" }, sha(name), ` ${said}`),
+      gate === null
+        ? null
+        : element(
+            "p",
+            { class: "note" },
+            element("strong", {}, gate.state === "success" ? "Gate open" : "Gate closed"),
+            `: ${gate.description}`,
+          ),
     ),
     element("time", {}, time(atMs)),
   );

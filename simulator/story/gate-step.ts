@@ -1,0 +1,28 @@
+import { demoNames, type DemoWorld } from "../demo-world.ts";
+import { kinds } from "../world/kubernetes-kind.ts";
+import type { Expectation } from "./expectation.ts";
+
+export const gateContext = `gate/${demoNames.namespace}/${demoNames.gitRepo}`;
+
+/** Adds a gate, and waits until it opens for the commit that runs. A real one takes minutes or days. */
+export const gateStep = {
+  title: "A gate is added: production may have a commit once it has run healthy here for 3 s",
+  act: async ({ objects, repository }: DemoWorld): Promise<readonly Expectation[]> => {
+    const spec = {
+      timing: { settle: "500ms" },
+      destinations: [{ name: "gate", github: { commitStatus: { healthyFor: "3s" } } }],
+    };
+    objects.create(
+      kinds.notification,
+      { metadata: { name: "promotion", namespace: demoNames.namespace }, spec },
+      { nowMs: Date.now() },
+    );
+    const sha = repository.git.head(repository.defaultBranch) ?? "";
+    return [
+      {
+        text: `the gate of ${sha.slice(0, 7)} is open`,
+        holds: ({ gitHub }) => gitHub.latestStatuses(demoNames.repository, sha).get(gateContext)?.state === "success",
+      },
+    ];
+  },
+};
