@@ -195,6 +195,16 @@ describe("the command", () => {
     expect(await called({})).toMatchObject({ exitCode: 1, stdout: expect.stringContaining("Rolled back") as unknown });
   });
 
+  test("a skipped commit does not pass a gate by its successor", async () => {
+    const sha = await push("fix");
+    post("success", "Healthy for 1h30m on 2/2 clusters", { sha });
+    expect(await called({ commit: sha })).toMatchObject({ exitCode: 0 });
+    expect(await called({})).toMatchObject({
+      exitCode: 1,
+      stdout: `error    Only the newer ${sha.slice(0, 7)} passed this gate\n`,
+    });
+  });
+
   test("a skipped commit that was reverted is not deployed, until the revert of the revert is", async () => {
     const undoing = await revert(github.first);
     deploy(undoing);

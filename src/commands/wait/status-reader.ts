@@ -1,3 +1,4 @@
+import { isPassedText } from "../../core/gate/passed-text.ts";
 import { oneLine } from "../../core/template/one-line.ts";
 import { shortSha } from "../../core/message/names.ts";
 import { type Successors, successorsOf } from "./successors.ts";
@@ -83,6 +84,9 @@ export class StatusReader {
     for (const commit of new Set([...commits.slice(0, successorsReadMax), ...commits.slice(-successorsReadMax)])) {
       const found = await this.#find(hosted, commit);
       if (found === null) continue;
+      // The newer commit may have mended this one.
+      if (isPassedText(found.description))
+        return { kind: "shown", state: "error", description: `Only the newer ${shortSha(commit)} passed this gate` };
       newest = { ...found, description: `${shortSha(commit)}, which contains this commit: ${found.description}` };
       if (found.state === "success") break;
     }
