@@ -1,8 +1,8 @@
 import { DeadReceiver } from "../../test/samples/dead-receiver.ts";
 import { atMost, type Figure, percentile } from "../figure.ts";
 
-/** A round of 1,000 commits then lasts ten virtual seconds, so it includes one periodic report on Notifications. */
-const gapMs = 10;
+/** A round of 250 commits then lasts ten virtual seconds, so it includes one periodic report on Notifications. */
+const gapMs = 40;
 
 /** What streams that wait for a dead receiver add to the cost of other messages. */
 export const deadReceiver: Figure = {
@@ -12,7 +12,7 @@ export const deadReceiver: Figure = {
     // Both fill the Deliveries of the busy GitRepo, so that a write costs the same.
     const [few, many] = [40, isQuick ? 100 : 5_000];
     const players = [few, many].map((waiting) => new DeadReceiver(waiting));
-    const rounds = Array.from({ length: 9 }, () => players.map((it) => microsEach(it, isQuick ? 10 : 1_000)));
+    const rounds = Array.from({ length: 9 }, () => players.map((it) => microsEach(it, isQuick ? 10 : 250)));
     const [floor = Number.NaN, value = Number.NaN] = players.map((_, index) =>
       percentile(
         rounds.flatMap((it) => it[index] ?? []),
@@ -20,7 +20,7 @@ export const deadReceiver: Figure = {
       ),
     );
     return Promise.resolve({
-      setting: `the core alone, 100 commits a virtual second, median of 9 paired rounds; the floor has ${few} waiting streams`,
+      setting: `the core alone, 25 commits a virtual second, median of 9 paired rounds; the floor has ${few} waiting streams`,
       measures: [
         {
           what: `CPU a message while ${many.toLocaleString("en-US")} streams wait`,

@@ -4,6 +4,7 @@ import { CorePlayer } from "./core-player.ts";
 import { modifiedRollout, put } from "./rollout-inputs.ts";
 
 const urlOf = (name: string) => `https://${name}.example.com/hook`;
+const ahead = { kind: "relation", relation: "ahead", commits: [] } as const;
 const refused = { kind: "retry", reason: "connection refused", notBeforeMs: 0, endpointUntilMs: 0 } as const;
 
 /** A commit counts as deployed only if the agent was seen to answer it, so a rollout takes two steps. */
@@ -27,9 +28,13 @@ export class DeadReceiver extends CorePlayer {
     super(
       { kind: "notification", change: { kind: "put", object: notification(destinations) } },
       ...put({ ...cluster("c0"), kind: "Cluster" }, "c0"),
-      ...["busy", ...names].flatMap((name) => objectsOf(name, 0, "ready")),
+      ...objectsOf("busy", 0, "ready"),
     );
-    for (const stage of stages) this.rest(...names.flatMap((name) => objectsOf(name, 1, stage)));
+    // In batches, because a call takes only so many arguments.
+    for (const batch of Map.groupBy(names, (_, index) => Math.floor(index / 500)).values()) {
+      this.rest(...batch.flatMap((name) => objectsOf(name, 0, "ready")));
+      for (const stage of stages) this.rest(...batch.flatMap((name) => objectsOf(name, 1, stage)));
+    }
     const deleted = names.filter((_, index) => index % 2 === 1);
     this.pass(
       600_000,
@@ -38,9 +43,10 @@ export class DeadReceiver extends CorePlayer {
   }
 
   override turn(...inputs: CoreInput[]): CoreInput[] {
-    const answers = super.turn(...inputs);
-    if (this.isBack) return answers;
-    return answers.map((it) => (it.kind === "sent" && it.stream.includes("/dead:") ? { ...it, outcome: refused } : it));
+    return super.turn(...inputs).map((it) => {
+      if (it.kind === "answered" && it.inquiry.kind === "relation") return { ...it, answer: ahead };
+      return it.kind === "sent" && !this.isBack && it.stream.includes("/dead:") ? { ...it, outcome: refused } : it;
+    });
   }
 
   /** Deploys commits to the GitRepo "busy", one each `gapMs`. Returns the number of messages that the live receiver got. */

@@ -48,7 +48,7 @@ test("writes that hang in one namespace delay no other namespace", () => {
 
 test("a stream that waits for a write is not visited until that write ends, and then sends at once", () => {
   const { state, firstSaved } = burst();
-  expect(state.active.size).toBe(0);
+  expect(state.active.takeDue(startMs, () => null)).toEqual([]);
   const sends = step(state, firstSaved, startMs).filter((it) => it.kind === "send");
   expect(sends.map(({ send }) => send.rule.destination)).toEqual(["hook-0"]);
 });

@@ -6,6 +6,7 @@ interface Entry {
   readonly stream: StreamState;
   /** Grows with each added stream. Of two equally urgent messages, the one that has waited longer is sent first. */
   readonly place: number;
+  /** Where it has slept last. While it is awake, its time there is Infinity. */
   sleepsIn: Wakes<Entry> | null;
   lane: Lane | null;
 }
@@ -24,7 +25,8 @@ interface Lane {
  */
 export class ActiveStreams {
   readonly #endpoints: Endpoints;
-  readonly #entries = new Map<StreamState, Entry>();
+  /** A WeakMap stays fast when the same streams enter and leave it often (see `Wakes.replace`). */
+  readonly #entries = new WeakMap<StreamState, Entry>();
   readonly #awake = new Set<Entry>();
   readonly #sleeping = new Wakes<Entry>();
   /** Both by endpoint. */
@@ -34,10 +36,6 @@ export class ActiveStreams {
 
   constructor(endpoints: Endpoints) {
     this.#endpoints = endpoints;
-  }
-
-  get size(): number {
-    return this.#entries.size;
   }
 
   get awake(): readonly StreamState[] {
@@ -70,8 +68,7 @@ export class ActiveStreams {
   wake(stream: StreamState): void {
     const entry = this.#entries.get(stream);
     if (entry === undefined) return;
-    entry.sleepsIn?.delete(entry);
-    entry.sleepsIn = null;
+    entry.sleepsIn?.replace(entry, Infinity);
     this.#awake.add(entry);
   }
 
@@ -79,8 +76,10 @@ export class ActiveStreams {
   sleep(stream: StreamState, untilMs: number, address?: Address): void {
     const entry = this.#entries.get(stream);
     if (entry === undefined || !this.#awake.delete(entry)) return;
-    entry.sleepsIn = address === undefined ? this.#sleeping : this.#lineOf(address);
-    entry.sleepsIn.set(entry, untilMs);
+    const wakes = address === undefined ? this.#sleeping : this.#lineOf(address);
+    if (entry.sleepsIn !== wakes) entry.sleepsIn?.delete(entry);
+    entry.sleepsIn = wakes;
+    wakes.replace(entry, untilMs);
   }
 
   /** The streams to visit now, in the order in which they were added. `laneOf` gives a stream's side lane, or null. */

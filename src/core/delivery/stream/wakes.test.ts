@@ -12,6 +12,7 @@ test("the soonest wake-up matches a reference model that scans all of them", () 
       const twin = new Map<string, number>();
       for (const [name, atMs] of calls) {
         if (atMs === null) wakes.delete(name);
+        else if (name < "c") wakes.replace(name, atMs);
         else wakes.set(name, atMs);
         twin.set(name, atMs ?? Infinity);
         expect(wakes.soonestMs).toBe(Math.min(...twin.values()));

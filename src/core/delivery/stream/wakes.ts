@@ -9,7 +9,15 @@ export class Wakes<Key = string> {
   /** Infinity clears the key's time. */
   set(key: Key, atMs: number): void {
     this.delete(key);
-    if (atMs === Infinity) return;
+    if (atMs !== Infinity) this.replace(key, atMs);
+  }
+
+  /**
+   * Like `set`, but the key keeps its entry, even for Infinity. In V8, a key that often leaves and enters a Map gets slower with
+   * the size of the Map.
+   */
+  replace(key: Key, atMs: number): void {
+    if (this.#atMs.get(key) === this.#floorMs) this.#onFloor -= 1;
     this.#atMs.set(key, atMs);
     this.#count(atMs);
   }
