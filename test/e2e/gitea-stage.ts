@@ -13,12 +13,14 @@ import { Stage } from "./stage.ts";
 const namespace = "fleet-default";
 const notifications = `/apis/signalman.dev/v1alpha1/namespaces/${namespace}/notifications`;
 
+type Served = Pick<GiteaRepository, "url" | "git" | "heads" | "trees">;
+
 /** A real API server and a real Gitea, with a simulated Fleet that deploys Gitea's repositories (see `treeOfFiles`). */
 export class GiteaStage {
   /** Has the API server, the receiver of webhooks, and `startProduct`. */
   readonly stage: Stage;
   readonly gitea: RealGitea;
-  readonly #repositories = new Map<string, GiteaRepository>();
+  readonly #repositories = new Map<string, Served>();
   readonly #mirrored: MirroredObjects;
   readonly #fleet: Fleet;
   readonly #timer: NodeJS.Timeout;
@@ -72,8 +74,13 @@ export class GiteaStage {
   /** Makes acme/<name>, by default with the bundle "app". The caller adds GitRepos for its `url`. */
   async repository(name: string, files: Files = { "app/fleet.yaml": "" }): Promise<GiteaRepository> {
     const repository = await GiteaRepository.create(this.gitea, name, files);
-    this.#repositories.set(repository.url, repository);
+    this.serve(repository);
     return repository;
+  }
+
+  /** Lets Fleet read a repository, which may be on another host. */
+  serve(repository: Served): void {
+    this.#repositories.set(repository.url, repository);
   }
 
   /** The fields of a `gitea` destination that say where, and with which token. */

@@ -4,6 +4,8 @@ import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import type { ProductProcess } from "../../simulator/product-process.ts";
 import type { MergeMethod } from "../../simulator/world/github-pull-request.ts";
 import type { GiteaRepository } from "../gitea/gitea-repository.ts";
+import { treeOfFiles } from "../../simulator/world/fleet-tree-of-files.ts";
+import { simulatedGitLab } from "../contract/host-under-test.ts";
 import { GiteaStage } from "./gitea-stage.ts";
 
 let world: GiteaStage;
@@ -104,6 +106,43 @@ test.concurrent("a wrong token, another server and a missing right each show wit
   await says(1, /Deployed/, blog);
 });
 
+test.concurrent("the same process reports a merge and its rollback to a simulated GitLab", async ({ onTestFinished }) => {
+  const server = await simulatedGitLab();
+  onTestFinished(async () => void (await server.close()));
+  const { git, project, apiUrl } = server;
+  const served = { url: "git@127.0.0.1:acme/team/shop.git", git, heads: new Map(), trees: new Map() };
+  const deploy = async (sha: string) => {
+    served.trees.set(sha, treeOfFiles(await git.files(sha)));
+    served.heads.set("main", sha);
+    await vi.waitFor(() => expect(project.deployments.at(-1)).toMatchObject({ sha, status: "success" }), soon);
+    return sha;
+  };
+  const body = { metadata: { name: "gitlab" }, stringData: server.tokens };
+  await world.stage.client.request("POST", "/api/v1/namespaces/fleet-default/secrets", { body });
+  const auth = { tokenSecretRef: { name: "gitlab", key: "signalman" } };
+  const destinations = ["commitStatus", "pullRequestComment", "deployment"].map((kind) => ({
+    name: kind.toLowerCase(),
+    gitlab: { apiUrl, auth, [kind]: {} },
+  }));
+  await world.notify("lab", { ...specOf("lab"), destinations });
+  world.serve(served);
+  world.fleet.addGitRepo({ name: "lab", repo: served.url, pollingIntervalMs: 1_000 });
+  const first = await deploy(await git.commit({ "app/fleet.yaml": "" }));
+  await git.commit({ "app/more.yaml": "" }, { branch: "more", parents: [first] });
+  const merged = await deploy(await server.merge(await server.openPullRequest("more", "More"), "merge"));
+  const notes = () => project.mergeRequest(1).notes.map((it) => it.body);
+  await vi.waitFor(() => expect(notes()).toEqual([expect.stringContaining("Deployed")]), soon);
+  world.fleet.setRevision("lab", first);
+  await vi.waitFor(() => {
+    expect(notes()).toEqual([expect.stringContaining("Rolled back")]);
+    expect(project.deployments).toMatchObject([first, merged, first].map((sha) => ({ sha, status: "success" })));
+    expect(project.jobs.filter((it) => !it.retried)).toMatchObject([
+      { sha: first, status: "success" },
+      { sha: merged, status: "failed" },
+    ]);
+  }, soon);
+});
+
 test("a rollback and a force-push are reported", async () => {
   world.fleet.setRevision("shop", shas["squash"]!);
   await shows(shas["revert"], /^failure Rolled back/);
@@ -162,7 +201,7 @@ test("explain names the destination, and send writes a status of its own", async
   const file = JSON.stringify({ apiVersion: "signalman.dev/v1alpha1", kind: "Notification", metadata, spec: specOf("shop") });
   const before = await shop.statuses(shas["outage"]!);
   const sent = await command(
-    ["send", "-", "--gitrepo=fleet-default/shop", "--destination=status", "--allow-egress=127.0.0.0/8"],
+    ["send", "-", "--gitrepo=fleet-default/shop", "--destination=status", "--event=GitRepoReady", "--allow-egress=127.0.0.0/8"],
     file,
   );
   expect(sent).toContain(`POST ${world.gitea.url}/api/v1/repos/acme/shop/statuses/${shas["outage"]}`);
