@@ -32,6 +32,7 @@ const coreRooms = [
   "group",
   "shards",
   "state",
+  "follow",
   "news",
 ];
 /** The edges, rooms of `src/` beside `core`: each imports only from those before it, so that no two import each other. */

@@ -406,6 +406,23 @@ spec:
                                 pattern: \S
                                 minLength: 1
                                 maxLength: 32768
+                              cherryPicks:
+                                description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
+                                type: boolean
+                              previews:
+                                description: "Also comment on the open pull requests of the branch that a GitRepo follows. Default: false."
+                                type: boolean
+                              sources:
+                                description: "Also comment on the pull requests of applications. Maps a name to a repository on the same host, like cart:
+                                  acme/cart. The label source.signalman.dev/cart in fleet.yaml then gives the full SHA that a
+                                  bundle deploys. Default: none."
+                                type: object
+                                maxProperties: 100
+                                additionalProperties:
+                                  type: string
+                                  pattern: ^[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)+$
+                                  minLength: 1
+                                  maxLength: 255
                           deployment:
                             description: A GitHub deployment for each rollout, with statuses that follow its progress. It merges nothing and waits for no
                               checks.
@@ -608,6 +625,23 @@ spec:
                                 pattern: \S
                                 minLength: 1
                                 maxLength: 32768
+                              cherryPicks:
+                                description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
+                                type: boolean
+                              previews:
+                                description: "Also comment on the open pull requests of the branch that a GitRepo follows. Default: false."
+                                type: boolean
+                              sources:
+                                description: "Also comment on the pull requests of applications. Maps a name to a repository on the same host, like cart:
+                                  acme/cart. The label source.signalman.dev/cart in fleet.yaml then gives the full SHA that a
+                                  bundle deploys. Default: none."
+                                type: object
+                                maxProperties: 100
+                                additionalProperties:
+                                  type: string
+                                  pattern: ^[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)+$
+                                  minLength: 1
+                                  maxLength: 255
                           auth:
                             description: The credentials. Required.
                             type: object
@@ -742,6 +776,23 @@ spec:
                                 pattern: \S
                                 minLength: 1
                                 maxLength: 32768
+                              cherryPicks:
+                                description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
+                                type: boolean
+                              previews:
+                                description: "Also comment on the open pull requests of the branch that a GitRepo follows. Default: false."
+                                type: boolean
+                              sources:
+                                description: "Also comment on the pull requests of applications. Maps a name to a repository on the same host, like cart:
+                                  acme/cart. The label source.signalman.dev/cart in fleet.yaml then gives the full SHA that a
+                                  bundle deploys. Default: none."
+                                type: object
+                                maxProperties: 100
+                                additionalProperties:
+                                  type: string
+                                  pattern: ^[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)+$
+                                  minLength: 1
+                                  maxLength: 255
                           deployment:
                             description: A deployment for each rollout, in an environment for each GitRepo and target. It touches no pipeline.
                             type: object
@@ -1545,6 +1596,23 @@ spec:
                                       pattern: \S
                                       minLength: 1
                                       maxLength: 32768
+                                    cherryPicks:
+                                      description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
+                                      type: boolean
+                                    previews:
+                                      description: "Also comment on the open pull requests of the branch that a GitRepo follows. Default: false."
+                                      type: boolean
+                                    sources:
+                                      description: "Also comment on the pull requests of applications. Maps a name to a repository on the same host, like cart:
+                                        acme/cart. The label source.signalman.dev/cart in fleet.yaml then gives the full SHA that
+                                        a bundle deploys. Default: none."
+                                      type: object
+                                      maxProperties: 100
+                                      additionalProperties:
+                                        type: string
+                                        pattern: ^[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)+$
+                                        minLength: 1
+                                        maxLength: 255
                                 deployment:
                                   description: A GitHub deployment for each rollout, with statuses that follow its progress. It merges nothing and waits for no
                                     checks.
@@ -1747,6 +1815,23 @@ spec:
                                       pattern: \S
                                       minLength: 1
                                       maxLength: 32768
+                                    cherryPicks:
+                                      description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
+                                      type: boolean
+                                    previews:
+                                      description: "Also comment on the open pull requests of the branch that a GitRepo follows. Default: false."
+                                      type: boolean
+                                    sources:
+                                      description: "Also comment on the pull requests of applications. Maps a name to a repository on the same host, like cart:
+                                        acme/cart. The label source.signalman.dev/cart in fleet.yaml then gives the full SHA that
+                                        a bundle deploys. Default: none."
+                                      type: object
+                                      maxProperties: 100
+                                      additionalProperties:
+                                        type: string
+                                        pattern: ^[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)+$
+                                        minLength: 1
+                                        maxLength: 255
                                 auth:
                                   description: The credentials. Required.
                                   type: object
@@ -1881,6 +1966,23 @@ spec:
                                       pattern: \S
                                       minLength: 1
                                       maxLength: 32768
+                                    cherryPicks:
+                                      description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
+                                      type: boolean
+                                    previews:
+                                      description: "Also comment on the open pull requests of the branch that a GitRepo follows. Default: false."
+                                      type: boolean
+                                    sources:
+                                      description: "Also comment on the pull requests of applications. Maps a name to a repository on the same host, like cart:
+                                        acme/cart. The label source.signalman.dev/cart in fleet.yaml then gives the full SHA that
+                                        a bundle deploys. Default: none."
+                                      type: object
+                                      maxProperties: 100
+                                      additionalProperties:
+                                        type: string
+                                        pattern: ^[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)+$
+                                        minLength: 1
+                                        maxLength: 255
                                 deployment:
                                   description: A deployment for each rollout, in an environment for each GitRepo and target. It touches no pipeline.
                                   type: object

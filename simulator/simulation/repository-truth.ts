@@ -30,6 +30,8 @@ export class RepositoryTruth {
   /** Other branches, by name. */
   readonly branches = new Map<string, string>();
   readonly tags = new Map<string, string>();
+  /** The open pull requests, by number. */
+  readonly open = new Map<number, { readonly branch: string; readonly pullRequest: PullRequest }>();
   /** When a tag was last moved. */
   tagMovedMs = -Infinity;
 

@@ -1,7 +1,9 @@
+import { pickedShas } from "../../src/core/history/copies.ts";
+import { type MergedRange, withOriginals } from "../../src/core/history/originals.ts";
 import type { Repository } from "../../src/core/history/relation.ts";
 import { type DescribedCommit, revertedIn, revertedShas } from "../../src/core/history/reverts.ts";
 import { restUntil } from "../../src/hosts/github/rest-until.ts";
-import type { RepositoryHost } from "../../src/ports/ports.ts";
+import type { HostAnswer, RepositoryHost } from "../../src/ports/ports.ts";
 import type { FaultPlan } from "./fault-plan.ts";
 import type { Life } from "./life.ts";
 import type { QuestionTimeline } from "./question-timeline.ts";
@@ -26,6 +28,7 @@ interface Range {
   readonly repository: Repository;
   readonly base: string;
   readonly head: string;
+  readonly withOriginals?: boolean;
 }
 
 type Unavailable = Extract<Awaited<ReturnType<RepositoryHost["relation"]>>, { kind: "unavailable" }>;
@@ -90,8 +93,28 @@ export class SimulatedHost implements RepositoryHost {
     if (!isKnown) return { kind: "commitNotKnown" };
     const commits = base === "" ? [] : repository.between(base, head);
     const range = commits.map(({ sha }) => ({ message: "", ...repository.commit(sha) }));
-    const { reverts, restored } = revertedIn(range, namedBefore(repository, range));
-    return { kind: "pullRequests", pullRequests: [...restored, ...repository.pullRequests(base, head)], reverts, commits };
+    const earlier = namedBefore(repository, range);
+    const { reverts, restored } = revertedIn(range, earlier);
+    const merged = { pullRequests: [...restored, ...repository.pullRequests(base, head)], reverts };
+    const found = question.withOriginals === true ? withPicked(repository, merged, [...earlier, ...range]) : merged;
+    return { kind: "pullRequests", ...found, commits };
+  }
+
+  async openPullRequests(question: { repository: Repository; branch: string }): Promise<HostAnswer<"openPullRequests">> {
+    const denied = await this.#ask();
+    if (denied !== null) return denied;
+    const repository = this.#find(question.repository);
+    if (repository === null) return { kind: "noRepository", reason: "404" };
+    const open = [...repository.open.values()].filter((it) => it.branch === question.branch);
+    return { kind: "openPullRequests", pullRequests: open.map((it) => it.pullRequest) };
+  }
+
+  async commit(question: { repository: Repository; commit: string }): Promise<HostAnswer<"commit">> {
+    const denied = await this.#ask();
+    if (denied !== null) return denied;
+    const repository = this.#find(question.repository);
+    if (repository === null) return { kind: "noRepository", reason: "404" };
+    return { kind: this.#knows(repository, question.commit) ? "commit" : "commitNotKnown" };
   }
 
   /** null if GitHub answers. */
@@ -126,6 +149,17 @@ export class SimulatedHost implements RepositoryHost {
   #knows(repository: RepositoryTruth, sha: string): boolean {
     return repository.isKnown(sha, this.#options.now());
   }
+}
+
+/** Only whole pull requests are picked here, by their merge commits. test/contract/cherry-picks.ts has the other ways. */
+function withPicked(repository: RepositoryTruth, merged: MergedRange, commits: readonly DescribedCommit[]) {
+  const picks = commits.flatMap(({ sha, message }) => pickedShas(message).map((named) => ({ commit: sha, named })));
+  const originals = picks.flatMap(({ named }) => {
+    const pullRequest = repository.commits.get(named)?.pullRequest;
+    return pullRequest ? [[named, { pullRequest, wholes: [[named]] }] as const] : [];
+  });
+  const unknownOriginals = picks.filter(({ named }) => !repository.commits.has(named));
+  return { ...withOriginals(merged, { commits, originals: new Map(originals), sign: "#" }), unknownOriginals };
 }
 
 /** The earlier commits that reverts among `commits` name, and those that these name, oldest first. */

@@ -43,7 +43,7 @@ export function writeBundle(context: FleetContext, gitRepo: GitRepoState, { path
   const { paused, forceSyncGeneration, targets, labels } = gitRepo.spec;
   const { manifest, outcome, options = [], dependsOn = [], rollout = null } = content;
   const written = {
-    inherited: labels,
+    inherited: { ...labels, ...content.labels },
     commit,
     sha,
     manifest,

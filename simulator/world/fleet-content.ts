@@ -19,6 +19,8 @@ export interface BundleContent {
   /** Identifies the content: equal strings mean equal content. */
   readonly manifest: string;
   readonly outcome: BundleOutcome;
+  /** `labels` of the fleet.yaml, which the Bundle gets. Default: none. */
+  readonly labels?: Labels;
   /** A cluster gets the first entry that it matches, as with `targetCustomizations`. Default: no values. */
   readonly options?: readonly BundleOptions[];
   /** Paths of the bundles that must be ready on a cluster before this bundle is applied there. Default: none. */

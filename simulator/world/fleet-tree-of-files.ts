@@ -1,3 +1,4 @@
+import { parse } from "yaml";
 import { sha256, type BundleContent, type BundleOutcome, type FleetTree } from "./fleet-content.ts";
 
 const ok: BundleOutcome = { kind: "ok" };
@@ -17,9 +18,18 @@ export function treeOfFiles(files: ReadonlyMap<string, string>): FleetTree {
     const folder = path.slice(0, -"/fleet.yaml".length);
     const own = [...files].filter(([name]) => name.startsWith(`${folder}/`)).sort(([one], [other]) => (one < other ? -1 : 1));
     const manifest = sha256(JSON.stringify(own));
-    tree.set(folder, { manifest, outcome: outcomeOf(files.get(path) ?? "", own.map(([, content]) => content).join("\n---\n")) });
+    tree.set(folder, {
+      manifest,
+      ...labelsOf(files.get(path) ?? ""),
+      outcome: outcomeOf(files.get(path) ?? "", own.map(([, content]) => content).join("\n---\n")),
+    });
   }
   return tree;
+}
+
+function labelsOf(fleetYaml: string): Pick<BundleContent, "labels"> {
+  const [block] = /^labels:.*(?:\n +.*)*/m.exec(fleetYaml) ?? [];
+  return block === undefined ? {} : (parse(block) as Pick<BundleContent, "labels">);
 }
 
 function outcomeOf(fleetYaml: string, manifests: string): BundleOutcome {

@@ -1,7 +1,7 @@
 import { asksForBundles, forgetBundles, reportBundles } from "./news/bundle-news.ts";
 import type { CoreEffect } from "./state/core-effect.ts";
 import { type CoreState, recheckRules } from "./state/core-state.ts";
-import { consider } from "./delivery/deciding/consider.ts";
+import { considerConcerned } from "./follow/concerned.ts";
 import { decideGate } from "./decide-gate.ts";
 import { healthyForMsOf } from "./gate/gate.ts";
 import { knowledgeOf } from "./state/knowledge-of.ts";
@@ -54,6 +54,7 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
     return [];
   }
   state.decided.set(uid, now);
+  state.references.forget(uid);
   const rules = rulesOf(state, gitRepo).filter((rule) => !rule.suspended && !gitRepo.suspended);
   const memory = remember(state, gitRepo);
   track(memory, view, now);
@@ -67,7 +68,8 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
   let wakeAtMs = rules.length === 0 ? Infinity : stored.changesMs;
   for (const rule of rules) {
     const { key } = rule.targets;
-    const judgements = judged.get(key) ?? judgeWithHead(state, { view, memory, targets: rule.targets }, now);
+    const division = divisionOf(state, { view, memory, targets: rule.targets }, now);
+    const judgements = judged.get(key) ?? judgeWithHead(state, division, now);
     judged.set(key, judgements);
     const judgement = judgements.get(rule.target);
     if (judgement === undefined) throw new Error(`target "${rule.target}" is missing from the rule's target set`);
@@ -82,7 +84,8 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
       continue;
     }
     const pass = { rule, rollout, memory: kept, knowledge, judgement, view };
-    const considered = healthyForMsOf(rule) > 0 ? decideGate(state, pass, now) : consider(state.delivery, pass, now);
+    const considered =
+      healthyForMsOf(rule) > 0 ? decideGate(state, pass, now) : considerConcerned(state, { ...pass, rules, division }, now);
     kept = "";
     effects.push(...considered.effects);
     state.isReportDue ||= considered.isReportDue;
@@ -90,6 +93,21 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
   }
   const members = grouped.map((it, index) => ({ ...it, memory: index === 0 ? kept : "" }));
   takeMember(state, gitRepo, members);
+  const news = reportNews(state, { view, memory, rules }, now);
+  // Everything due was just judged. Wake strictly later, or the loop would never rest.
+  state.wakes.set(uid, Math.max(Math.min(wakeAtMs, news.wakeAtMs), now + 1));
+  return [...effects, ...news.effects];
+}
+
+/** Reports the GitRepo's events that are not about its rollout. */
+function reportNews(
+  state: CoreState,
+  { view, memory, rules }: { view: GitRepoView; memory: RolloutMemory; rules: readonly Rule[] },
+  now: number,
+): { wakeAtMs: number; effects: CoreEffect[] } {
+  const { gitRepo } = view;
+  const effects: CoreEffect[] = [];
+  let wakeAtMs = Infinity;
   for (const rule of rules) {
     effects.push(...reportAdded(state, { rule, gitRepo }, now));
     const ofPolling = reportPolling(state, { rule, gitRepo, memory }, now);
@@ -99,9 +117,7 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
   const ofBundles = reportBundlesByTargets(state, { view, memory, rules: rules.filter(asksForBundles) }, now);
   effects.push(...ofBundles.effects);
   wakeAtMs = Math.min(wakeAtMs, ofBundles.wakeAtMs);
-  // Everything due was just judged. Wake strictly later, or the loop would never rest.
-  state.wakes.set(uid, Math.max(wakeAtMs, now + 1));
-  return effects;
+  return { wakeAtMs, effects };
 }
 
 /** Reports bundle events to `rules`, which all ask for them. Returns when to look again even if nothing changes. */
@@ -136,12 +152,8 @@ function takeMember(state: CoreState, gitRepo: GitRepoRecord, judged: readonly J
  * Judges with the branch's head from GitHub, which decides cases that Fleet's objects cannot (fleet-facts §1.3). The head is
  * requested once the commit is applied (is-applied.ts), or if polls cannot confirm a rollback.
  */
-function judgeWithHead(
-  state: CoreState,
-  { view, memory, targets }: { view: GitRepoView; memory: RolloutMemory; targets: TargetSet },
-  now: number,
-): ReadonlyMap<string, Judgement> {
-  const division = divisionOf(state, { view, memory, targets }, now);
+function judgeWithHead(state: CoreState, division: Division, now: number): ReadonlyMap<string, Judgement> {
+  const { view, memory } = division;
   const judgements = judgeTargets(division, now);
   const [first] = judgements.values();
   // The question is the same for all targets of the GitRepo.
@@ -180,6 +192,7 @@ function forget(state: CoreState, uid: string): void {
   state.memories.delete(uid);
   state.reportedBundles.delete(uid);
   state.decided.delete(uid);
+  state.references.forget(uid);
   state.wakes.delete(uid);
   for (const group of state.repositoryGroups.remove(uid)) state.toJudge.add(group);
   noteConflicts(state, uid, []);

@@ -85,13 +85,16 @@ export function noteConflicts(state: CoreState, uid: string, problems: readonly 
 /** The distinct accounts that the repository's rules use instead of Signalman's own; at most `limits.accountsAskedMax`. */
 export function accountsFor(state: CoreState, repository: Repository): readonly HostAccount[] {
   const accounts = new Map<string, HostAccount>();
-  for (const gitRepo of state.gitRepos.of(repositoryKey(repository))) {
+  const key = repositoryKey(repository);
+  for (const { rule } of state.references.readersOf(key))
+    if (rule.account !== null) accounts.set(accountKey(rule.account), rule.account);
+  for (const gitRepo of state.gitRepos.of(key)) {
+    if (accounts.size >= limits.accountsAskedMax) break;
     for (const { account } of state.notifications.resolution.rulesOf(gitRepo).rules) {
       if (account !== null && siteOf(account)?.hosts.has(repository.host) !== false) accounts.set(accountKey(account), account);
-      if (accounts.size === limits.accountsAskedMax) return [...accounts.values()];
     }
   }
-  return [...accounts.values()];
+  return [...accounts.values()].slice(0, limits.accountsAskedMax);
 }
 
 /** Reports the Notifications whose status changed. Runs every `limits.reportMs` at most, or soon after one was edited. */
@@ -178,7 +181,7 @@ function reportOf(
     generation: known.generation,
     problems: [...known.problems, ...found].slice(0, limits.problemsMax),
     isRefused: known.notification === null,
-    failing: failingOf(state, { failing, news }),
+    failing: failingOf(state, { failing, news }) ?? badReferences(state.references.problemsOf(isOurs)),
     streams: { total: streams.length, pending: streams.filter(owesReport).length, failing: failing.length },
     lastSentMs: Math.max(0, ...streams.map((it) => it.lastSentMs)),
     lastError: first === undefined ? "" : reportedFailureOf(state.delivery, first),
@@ -207,6 +210,11 @@ function failingOf(
   }
   const retrying = refused ?? failing[0];
   return retrying === undefined ? null : { code: "Retrying", message: retrying.lastError };
+}
+
+function badReferences(problems: readonly string[]): NotificationReport["failing"] {
+  if (problems.length === 0) return null;
+  return { code: "BadReference", message: `${problems.slice(0, limits.problemsMax).join(" ")} All other reports are delivered.` };
 }
 
 function subjectOf({ identity: { gitRepoNamespace, gitRepoName, subject } }: Pick<StreamState, "identity">): string {

@@ -7,9 +7,11 @@ import { reportFailureGone } from "./news/failure-gone.ts";
 import { takeRule } from "./news/news.ts";
 import { setFinalRule, orphan, resume } from "./delivery/deciding/orphan.ts";
 import { withdrawWaiting } from "./delivery/stream/queue.ts";
+import { asksToFollow, isAboutRollouts, isFollowed } from "./delivery/stream/followed.ts";
+import { streamsNamed } from "./delivery/stream/state.ts";
 import { isLeftover } from "./delivery/stream/leftover-identity.ts";
 import { gitRepoSubject, pollingSubject } from "./news/news-identity.ts";
-import { type StreamState, gitRepoNameOf, streamKey } from "./delivery/stream/stream.ts";
+import { type StreamState, gitRepoNameOf } from "./delivery/stream/stream.ts";
 import { helmOpNameOf } from "./fleet/helm-op.ts";
 import type { GitRepoRecord, GitRepoReference } from "./fleet/record.ts";
 import { repositoryKeyOf } from "./history/parse-repository.ts";
@@ -95,14 +97,15 @@ function check(
  * every` the queue is still sent. Other streams go silent, like muted ones.
  */
 export function vacate(state: CoreState, { rule, gitRepo }: { rule: Rule; gitRepo: GitRepoRecord }, now: number): void {
-  const { notification, destination, target } = rule;
-  const named = { gitRepoNamespace: gitRepo.namespace, gitRepoName: gitRepo.name };
-  const stream = state.delivery.streams.get(streamKey({ notification, destination, target, ...named, subject: "" }));
-  if (stream === undefined) return;
-  // After a restart only this line gives the stream a rule for the rest of its queue.
-  if (rule.order === "every") finishByRule(stream, rule);
-  reportFailureGone(state.delivery, { stream, rule }, now);
-  orphan(state.delivery, { stream, reason: "vacant", knowledge: knowledgeIn(state, stream, now) }, now);
+  for (const stream of streamsNamed(state.delivery, `${gitRepo.namespace}/${gitRepo.name}`)) {
+    if (!isRuleOf(rule, stream.identity) || !isAboutRollouts(stream.identity) || !asksAbout(rule, stream.identity.subject))
+      continue;
+    if (isFollowed(stream.identity.subject) && !state.repositoryPolicy({ ...gitRepo, repo: stream.repo })) continue;
+    // After a restart only this line gives the stream a rule for the rest of its queue.
+    if (rule.order === "every") finishByRule(stream, rule);
+    reportFailureGone(state.delivery, { stream, rule }, now);
+    orphan(state.delivery, { stream, reason: "vacant", knowledge: knowledgeIn(state, stream, now) }, now);
+  }
 }
 
 /**
@@ -117,8 +120,8 @@ function ruleOfLostTarget(state: CoreState, { identity, rule }: StreamState, git
 }
 
 /** Asks the history of the repository that the stream last reported on. */
-function knowledgeIn(state: CoreState, { repo }: StreamState, now: number): Knowledge {
-  return knowledgeOf(state, { repo, branch: "" }, now);
+function knowledgeIn(state: CoreState, { repo, rule }: StreamState, now: number): Knowledge {
+  return knowledgeOf(state, { repo, branch: "", rule }, now);
 }
 
 /** `gitRepos`: the stream's GitRepo, or the members of its group. */
@@ -158,6 +161,7 @@ function hadNoListener(stream: StreamState): boolean {
 
 function asksAbout(rule: Rule, subject: string): boolean {
   if (subject === "") return true;
+  if (isFollowed(subject)) return asksToFollow(rule, subject);
   if (subject === pollingSubject) return asksForPolling(rule);
   return subject === gitRepoSubject ? asksForGitRepos(rule) : asksForBundles(rule);
 }

@@ -106,7 +106,7 @@ export function rowsFor(
   const known = state.delivery.streams.get(stream);
   if (known === undefined) return { rows: [], inquiries };
   const repository = parseRepository(message.gitRepo.repo);
-  const rows = commentRows(state.delivery, { stream: known, message, mergeCommit: pullRequest.mergeCommit }, (base, head) => {
+  const rows = commentRows(state.delivery, { stream: known, message, ...pullRequest }, (base, head) => {
     const { relation, inquiry } = state.history.peek({ repository, base, head });
     if (inquiry !== undefined) inquiries.push(inquiry);
     return relation;
@@ -244,6 +244,7 @@ function touchAfter(state: CoreState, { stream: key, outcome }: Extract<CoreInpu
 function touchRepository(state: CoreState, repository: Repository): void {
   const key = repositoryKey(repository);
   touchGitRepos(state, key);
+  for (const { uid } of state.references.readersOf(key)) state.toJudge.add(uid);
   for (const stream of state.delivery.streamsIn.of(key)) {
     if (!closingWaits(stream)) continue;
     const { gitRepoNamespace: namespace, gitRepoName: name } = stream.identity;

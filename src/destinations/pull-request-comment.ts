@@ -72,7 +72,9 @@ interface Known {
 async function put(place: Place, io: DestinationIo): Promise<Outcome & { readonly isClosed?: boolean }> {
   const { repository, pullRequest, attempt } = place;
   const { rule, instance } = attempt;
-  const marker = commentMarker({ instance, notification: rule.notification, destination: rule.destination });
+  // A preview's rows cannot share a comment with those after the merge: a squash leaves no commit that both contain.
+  const destination = pullRequest.isPreview === true ? `${rule.destination}/preview` : rule.destination;
+  const marker = commentMarker({ instance, notification: rule.notification, destination });
   const slot = `comment ${repositoryKey(repository)} ${pullRequest.number} ${marker} ${writerKey(rule)}`;
   return await inSettledSlot(io, slot, async (memory) => {
     const rows = io.rows(pullRequest);

@@ -31,6 +31,8 @@ export interface ActorPorts {
   readonly signal: AbortSignal;
 }
 
+const notRecorded: InquiryAnswer = { kind: "noRepository", reason: "a recording does not show this" };
+
 /** Performs effects, and returns each result as an input for the core. Only reads the core's state. Never rejects. */
 export class Actor {
   readonly #ports: ActorPorts;
@@ -97,6 +99,10 @@ export class Actor {
           return await host.relation({ ...inquiry, accounts }, signal);
         case "branchHead":
           return await host.branchHead({ ...inquiry, accounts }, signal);
+        case "openPullRequests":
+          return (await host.openPullRequests?.({ ...inquiry, accounts }, signal)) ?? notRecorded;
+        case "commit":
+          return (await host.commit?.({ ...inquiry, accounts }, signal)) ?? notRecorded;
         case "pullRequests":
           return await host.pullRequests({ ...inquiry, accounts }, signal);
       }

@@ -7,6 +7,7 @@ import { limits } from "../core/limits.ts";
 import type { GitHost, HostFailure, HostHistory } from "../ports/git-host.ts";
 import type { HostAnswer, Question, RepositoryHost } from "../ports/ports.ts";
 import type { Log } from "../telemetry/log.ts";
+import { CherryPicks } from "./cherry-picks.ts";
 import type { HostOf } from "./connect-hosts.ts";
 import { pullRequestsOf } from "./pull-requests.ts";
 
@@ -46,14 +47,33 @@ export class HistoryReader implements RepositoryHost {
   }
 
   async pullRequests(
-    { base, head, branch, ...question }: Question & { base: string; head: string; branch: string },
+    { base, head, branch, withOriginals = false, ...question }: Parameters<RepositoryHost["pullRequests"]>[0],
     signal: AbortSignal,
   ): Promise<HostAnswer<"pullRequests">> {
-    return await this.#ask(question, signal, async (history) => {
+    return await this.#ask(question, signal, async (history, host) => {
+      const isUnknownCommit = (error: unknown) => mayBeUnknownCommit(host.failureOf(error, this.#clock.now()));
+      const picks = withOriginals ? new CherryPicks(history, isUnknownCommit) : null;
       const commits = base === "" ? [{ sha: head, parents: [] }] : await history.range(base, head);
-      const found = await pullRequestsOf(history, commits, branch);
+      const found = await pullRequestsOf(history, commits, { branch, picks, isHeadAlone: base === "" });
       const nodes = commits.flatMap(({ sha, parents }) => (parents.length > 0 ? [{ sha, parents }] : []));
       return { kind: "pullRequests", ...found, commits: nodes };
+    });
+  }
+
+  async openPullRequests(
+    { branch, ...question }: Question & { branch: string },
+    signal: AbortSignal,
+  ): Promise<HostAnswer<"openPullRequests">> {
+    return await this.#ask(question, signal, async (history) => ({
+      kind: "openPullRequests",
+      pullRequests: await history.openPullRequests(branch),
+    }));
+  }
+
+  async commit({ commit, ...question }: Question & { commit: string }, signal: AbortSignal): Promise<HostAnswer<"commit">> {
+    return await this.#ask(question, signal, async (history) => {
+      const found = await history.describe([{ sha: commit, parents: [] }], "");
+      return found.length > 0 ? { kind: "commit" } : { kind: "commitNotKnown" };
     });
   }
 
@@ -61,13 +81,13 @@ export class HistoryReader implements RepositoryHost {
   async #ask<const Answer>(
     { repository, accounts = [] }: Question,
     signal: AbortSignal,
-    ask: (history: HostHistory) => Promise<Answer>,
+    ask: (history: HostHistory, host: GitHost) => Promise<Answer>,
   ): Promise<Answer | Failed> {
     let failed: Failed | null = null;
     for (const account of [...accounts.slice(0, limits.accountsAskedMax), null]) {
       const host = this.#hostOf(account);
       try {
-        return await ask((await host.open(repository, signal)).history);
+        return await ask((await host.open(repository, signal)).history, host);
       } catch (error) {
         const next = await this.#failed({ repository, host, signal }, host.failureOf(error, this.#clock.now()));
         if (next.kind === "commitNotKnown") return next;
@@ -93,10 +113,9 @@ export class HistoryReader implements RepositoryHost {
       case "refused":
         break;
     }
-    // An unknown commit or branch gets 404 or 422, and an empty repository 409. The commit may appear soon, so wait for it. But
-    // 404 can also mean that the repository does not exist or is hidden from us.
-    const isCommit = [404, 409, 422].includes(failure.status);
-    if (isCommit && (failure.status !== 404 || !(await this.#isMissing(asker)))) return { kind: "commitNotKnown" };
+    // The commit may appear soon, so wait for it. But 404 can also mean that the repository does not exist or is hidden from us.
+    if (mayBeUnknownCommit(failure) && (failure.status !== 404 || !(await this.#isMissing(asker))))
+      return { kind: "commitNotKnown" };
     this.#warn(asker, reason);
     // After a 401, wait for new credentials.
     return failure.status === 401 ? later() : denied;
@@ -125,4 +144,9 @@ export class HistoryReader implements RepositoryHost {
       `cannot read the commit history from ${host.title}`,
     );
   }
+}
+
+/** An unknown commit or branch gets 404 or 422, and an empty repository 409. */
+function mayBeUnknownCommit(failure: HostFailure): boolean {
+  return failure.kind === "refused" && [404, 409, 422].includes(failure.status);
 }

@@ -25,9 +25,13 @@ export interface RepositoryHost {
    * The pull requests that came in with base..head; base "" = with head alone. At most `limits.pullRequestsMax`, oldest first.
    */
   pullRequests(
-    question: Question & { base: string; head: string; branch: string },
+    question: Question & { base: string; head: string; branch: string; withOriginals?: boolean },
     signal: AbortSignal,
   ): Promise<HostAnswer<"pullRequests">>;
+  /** The open pull requests from a branch. A recording cannot answer this question and the next. */
+  openPullRequests?(question: Question & { branch: string }, signal: AbortSignal): Promise<HostAnswer<"openPullRequests">>;
+  /** Whether the repository has the commit. */
+  commit?(question: Question & { commit: string }, signal: AbortSignal): Promise<HostAnswer<"commit">>;
 }
 
 /**

@@ -1,6 +1,9 @@
 import { describe } from "vitest";
+import { cherryPicksContract } from "./cherry-picks.ts";
 import { gitHostContract } from "./git-host.ts";
 import { simulatedGitHub, simulatedGitLab } from "./host-under-test.ts";
 
 describe("the simulated GitHub", () => gitHostContract(simulatedGitHub));
 describe("the simulated GitLab", () => gitHostContract(simulatedGitLab));
+describe("cherry-picks on the simulated GitHub", () => cherryPicksContract(simulatedGitHub));
+describe("cherry-picks on the simulated GitLab", () => cherryPicksContract(simulatedGitLab));

@@ -5,14 +5,15 @@ import { noSeams } from "../../simulator/simulation/seams.ts";
 import { shardLabels } from "../../simulator/simulation/shard-acts.ts";
 import { SimulatedWorld } from "../../simulator/simulation/simulated-world.ts";
 import type { GitRepoOfWorld } from "../../simulator/simulation/world-setting.ts";
+import type { NotificationReport } from "../../src/core/state/core-effect.ts";
 import { changeCluster } from "./change-cluster.ts";
+import { Commits } from "./commits.ts";
 import { optionsOf } from "./options-of.ts";
 import { Places } from "./places.ts";
 import { received } from "./received.ts";
 import { type Act, durationMs, receivedMark, type Scenario } from "./scenario.ts";
 import { settingOf } from "./scenario-setting.ts";
 import { faultAt, ScriptedFaults } from "./scripted-faults.ts";
-import { treeOf } from "./tree-of.ts";
 import { WrittenAnew } from "./written-anew.ts";
 
 /** How long a scenario continues after its last action. Every grace period, deadline and first retry ends by then. */
@@ -37,8 +38,8 @@ export async function playScenario(scenario: Scenario): Promise<string> {
 class Player {
   readonly #faults = new ScriptedFaults();
   readonly #world: SimulatedWorld;
-  /** The scenario's name of each commit, by SHA. */
-  readonly #names = new Map<string, string>();
+  readonly #commits: Commits;
+  readonly #printed: string[] = [];
   #shown = 0;
   readonly #places = new Places();
   readonly #written = new WrittenAnew();
@@ -48,6 +49,7 @@ class Player {
     this.#setting = setting;
     const seams = { ...noSeams, notification: (object: unknown) => this.#written.apply(object) };
     this.#world = new SimulatedWorld({ seed: 1, seams, setting: settingOf(setting, this.#faults) });
+    this.#commits = new Commits(this.#world);
     // No checker reads the timeline of a scenario, and on a large fleet it would take most of the time.
     this.#world.lookAtTruth = () => {};
   }
@@ -70,28 +72,31 @@ class Player {
   readonly #acts: Readonly<Record<string, (words: readonly string[]) => void | Promise<void>>> = {
     start: () => this.#world.start(),
     wait: ([duration = ""]) => this.#world.advance(this.#world.nowMs + durationMs(duration)),
-    push: ([name = "", ...words]) => this.#push(name, words),
-    merge: ([name = "", ...words]) => this.#merge(name, words),
-    commit: ([name = "", ...words]) => void this.#add(name, optionsOf(words)),
-    branch: ([, name = ""]) => this.#repository(name).moveHead(this.#sha(name), this.#world.nowMs),
-    tag: ([tag = "", , name = ""]) => void this.#repository(name).tags.set(tag, this.#sha(name)),
+    push: ([name = "", ...words]) => this.#commits.push(name, optionsOf(words)),
+    merge: ([name = "", ...words]) => this.#commits.merge(name, optionsOf(words)),
+    open: ([number, , branch = ""]) => this.#commits.open(Number(number), branch),
+    close: ([number]) => void this.#commits.repositoryNamed(undefined).open.delete(Number(number)),
+    condition: () => this.#condition(),
+    commit: ([name = "", ...words]) => this.#commits.add(name, optionsOf(words)),
+    branch: ([, name = ""]) => this.#commits.repositoryOf(name).moveHead(this.#commits.sha(name), this.#world.nowMs),
+    tag: ([tag = "", , name = ""]) => void this.#commits.repositoryOf(name).tags.set(tag, this.#commits.sha(name)),
     switch: ([name = "", , branch = ""]) => this.#world.fleet.changeGitRepo(name, { branch }),
     repo: ([name = "", , repository = ""]) => {
       const gitRepo = this.#world.find(name);
-      gitRepo.repository = this.#repositoryNamed(repository);
+      gitRepo.repository = this.#commits.repositoryNamed(repository);
       if (gitRepo.isThere) this.#world.fleet.changeGitRepo(name, { repo: gitRepo.repository.url });
     },
-    rollback: ([, name = ""]) => this.#pin(this.#isTag(name) ? name : this.#sha(name)),
+    rollback: ([, name = ""]) => this.#pin(this.#isTag(name) ? name : this.#commits.sha(name)),
     unpin: () => this.#pin(""),
-    hold: ([name = "", , commit = ""]) => this.#hold(this.#world.find(name), this.#sha(commit)),
-    add: ([name = ""]) => this.#addGitRepo(this.#world.find(name)),
+    hold: ([name = "", , commit = ""]) => this.#hold(this.#world.find(name), this.#commits.sha(commit)),
+    add: ([name = "", , branch]) => this.#addGitRepo(this.#world.find(name), branch),
     remove: ([name = ""]) => {
       this.#world.find(name).isThere = false;
       this.#world.fleet.removeGitRepo(name);
     },
     move: ([name = "", , shard = ""]) =>
       this.#world.fleet.changeGitRepo(name, { labels: shardLabels(shard === "unsharded" ? "" : shard) }),
-    hook: ([name = "", commit = ""]) => this.#world.fleet.webhook(name, this.#sha(commit)),
+    hook: ([name = "", commit = ""]) => this.#world.fleet.webhook(name, this.#commits.sha(commit)),
     pause: ([name = ""]) => this.#world.fleet.setPaused(name, true),
     unpause: ([name = ""]) => this.#world.fleet.setPaused(name, false),
     forcesync: ([name = ""]) => this.#world.fleet.forceSync(name),
@@ -128,83 +133,6 @@ class Player {
     }
   }
 
-  /** `push NAME [onto NAME,…] [on BRANCH] [in REPOSITORY] [unknown DURATION|ever] [OUTCOME]`. */
-  #push(name: string, words: readonly string[]): void {
-    const options = optionsOf(words);
-    const repository = this.#add(name, options);
-    const branch = options.get("on");
-    if (branch === undefined) repository.moveHead(this.#sha(name), this.#world.nowMs);
-    else repository.branches.set(branch, this.#sha(name));
-  }
-
-  /** A commit, and no branch moves. */
-  #add(name: string, options: ReadonlyMap<string, string>): GitRepoOfWorld["repository"] {
-    const repository = this.#repositoryNamed(options.get("in"));
-    const head = repository.headOf(options.get("on") ?? "main") ?? repository.head;
-    const onto = options.get("onto")?.split(",") ?? [];
-    const parents = onto.length > 0 ? onto.map((it) => this.#sha(it)) : head === "" ? [] : [head];
-    this.#commit(name, { repository, parents, options });
-    return repository;
-  }
-
-  /** `merge NAME as 7 [in REPOSITORY] [OUTCOME]`: pull request 7, by a merge commit. */
-  #merge(name: string, words: readonly string[]): void {
-    const options = optionsOf(words);
-    const repository = this.#repositoryNamed(options.get("in"));
-    const number = Number(options.get("as"));
-    const onto = repository.head;
-    const head = `${name}-head`;
-    this.#commit(head, { repository, parents: [onto], options: new Map([...options].filter(([it]) => it !== "reverts")) });
-    this.#commit(name, {
-      repository,
-      parents: [onto, this.#sha(head)],
-      options,
-      pullRequest: { number, headSha: this.#sha(head) },
-    });
-    repository.moveHead(this.#sha(name), this.#world.nowMs);
-  }
-
-  #commit(
-    name: string,
-    {
-      repository,
-      parents,
-      options,
-      pullRequest,
-    }: {
-      repository: GitRepoOfWorld["repository"];
-      parents: readonly string[];
-      options: ReadonlyMap<string, string>;
-      pullRequest?: { number: number; headSha: string };
-    },
-  ): void {
-    if ([...this.#names.values()].includes(name)) throw new Error(`there is a commit "${name}" already`);
-    const sha = (this.#names.size + 1).toString(16).padStart(7, "c").padEnd(40, "0");
-    this.#names.set(sha, name);
-    const nowMs = this.#world.nowMs;
-    const reverts = options.get("reverts");
-    const reverted = reverts === undefined ? null : repository.commit(this.#sha(reverts));
-    const unknown = options.get("unknown");
-    const ownMs = unknown === "ever" ? Infinity : nowMs + (unknown === undefined ? 0 : durationMs(unknown));
-    repository.add({
-      sha,
-      parents,
-      tree: treeOf(repository, { sha, parents, options, reverted }),
-      message: reverted === null ? name : `Revert "${reverts}"\n\nThis reverts commit ${reverted.sha}.`,
-      pushedMs: nowMs,
-      knownMs: Math.max(ownMs, ...parents.map((parent) => repository.commit(parent).knownMs)),
-      pullRequest:
-        pullRequest === undefined
-          ? null
-          : {
-              ...pullRequest,
-              mergeCommit: sha,
-              title: `Change ${pullRequest.number}`,
-              url: `${repository.url}/pull/${pullRequest.number}`,
-            },
-    });
-  }
-
   #pin(revision: string): void {
     for (const gitRepo of this.#world.gitRepos) {
       const { isThere, repository } = gitRepo;
@@ -228,13 +156,14 @@ class Player {
     this.#world.putNotification(this.#world.notification);
   }
 
-  #addGitRepo(gitRepo: GitRepoOfWorld): void {
+  #addGitRepo(gitRepo: GitRepoOfWorld, branch: string | undefined): void {
     gitRepo.isThere = true;
     const paths = this.#setting.gitRepos.find(({ name }) => name === gitRepo.name)?.paths ?? [];
     this.#world.fleet.addGitRepo({
       namespace,
       name: gitRepo.name,
       repo: gitRepo.repository.url,
+      ...(branch !== undefined && { branch }),
       ...(paths.length > 0 && { paths }),
     });
   }
@@ -244,39 +173,26 @@ class Player {
     this.#world.putNotification(this.#world.notification);
   }
 
-  #repositoryNamed(name: string | undefined): GitRepoOfWorld["repository"] {
-    const found = this.#world.repositories.find((it) => name === undefined || it.name === name);
-    if (found === undefined) throw new Error(`no repository "${name}"`);
-    return found;
-  }
-
-  #repository(commit: string): GitRepoOfWorld["repository"] {
-    const sha = this.#sha(commit);
-    return this.#world.repositories.find((it) => it.commits.has(sha))!;
-  }
-
   #isTag(name: string): boolean {
     return this.#world.repositories.some(({ tags }) => tags.has(name));
   }
 
-  #sha(name: string): string {
-    for (const [sha, given] of this.#names) if (given === name) return sha;
-    throw new Error(`no commit "${name}" yet. There are: ${[...this.#names.values()].join(", ")}`);
+  /** `condition`: prints the last reported reason why the Notification is not delivering. */
+  #condition(): void {
+    const [known] = this.#world.shards[0]!.process!.state.notifications.known.values();
+    const { failing } = JSON.parse(known!.reported) as NotificationReport;
+    this.#printed.push(
+      `${receivedMark}${failing === null ? "Delivering" : `${failing.code}: ${this.#commits.named(failing.message)}`}`,
+    );
   }
 
   #fresh(): readonly string[] {
     const { entries } = this.#world.ledger;
     const fresh = entries.slice(this.#shown).flatMap((entry) => {
-      const line = received(entry, { nameOf: (text) => this.#named(text), places: this.#places });
+      const line = received(entry, { nameOf: (text) => this.#commits.named(text), places: this.#places });
       return line === null ? [] : [receivedMark + line];
     });
     this.#shown = entries.length;
-    return fresh;
-  }
-
-  #named(text: string): string {
-    let named = text;
-    for (const [sha, name] of this.#names) named = named.replaceAll(sha, name).replaceAll(sha.slice(0, 7), name);
-    return named;
+    return [...fresh, ...this.#printed.splice(0)];
   }
 }

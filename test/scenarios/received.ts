@@ -22,7 +22,7 @@ function textOf(entry: Entry, places: Places): string | null {
     case "status":
       return `${markOf(entry)} ${entry.sha} ${entry.context.split("/").at(-1)} ${entry.state} "${entry.description}"`;
     case "comment":
-      return `comment ${entry.repository}#${entry.number} ${entry.isNew ? "created" : "edited"}: ${rows(entry.body)}${folds(entry.body)}`;
+      return `${entry.body.includes("### Previews") ? "preview" : "comment"} ${entry.repository}#${entry.number} ${entry.isNew ? "created" : "edited"}: ${rows(entry.body)}${folds(entry.body)}`;
     case "hook": {
       const { type, gitRepo, target, commit, relation, rolledBackFrom, rolledBackTo, pullRequests } = toldEvent(entry);
       const from = rolledBackFrom === "" || type === "GitRepoRolledBack" ? "" : ` rolledBackFrom ${rolledBackFrom}`;

@@ -18,6 +18,10 @@ const destinations: Readonly<Record<string, object>> = {
   environment: { name: "environment", github: { deployment: {} } },
   workflows: { name: "workflows", github: { repositoryDispatch: {} } },
   pr: { name: "pr", github: { pullRequestComment: {} } },
+  followed: {
+    name: "followed",
+    github: { pullRequestComment: { cherryPicks: true, previews: true, sources: { cart: "acme/cart" } } },
+  },
   chat: { name: "chat", webhook: { url: `https://${receivers.latest}/hook` } },
   log: { name: "log", order: "every", events, webhook: { url: `https://${receivers.every}/hook` } },
   comings: { name: "comings", events: ["GitRepoAdded", "GitRepoRemoved"], webhook: { url: `https://${receivers.news}/hook` } },

@@ -6,16 +6,17 @@ interface NewCommit {
   readonly parents: readonly string[];
   readonly options: ReadonlyMap<string, string>;
   readonly reverted: TrueCommit | null;
+  readonly labels: Readonly<Record<string, string>>;
 }
 
 /** The first parent's tree, with new content in the folders that `at` names. A revert returns to the tree before its commit. */
-export function treeOf(repository: RepositoryTruth, { sha, parents: [parent], options, reverted }: NewCommit): FleetTree {
+export function treeOf(repository: RepositoryTruth, { sha, parents: [parent], options, reverted, labels }: NewCommit): FleetTree {
   if (reverted !== null) return repository.commit(reverted.parents[0] ?? "").tree;
   const outcome = options.get("outcome") ?? "ok";
   const tree = new Map(parent === undefined ? [] : repository.commit(parent).tree);
   if (outcome === "same" && parent !== undefined) return tree;
   const kind = (outcome === "same" ? "ok" : outcome) as BundleOutcome["kind"];
   for (const path of (options.get("at") ?? "web").split(","))
-    tree.set(path, { manifest: `${path} ${sha} ${kind}`, outcome: { kind, message: `it is ${kind}` } });
+    tree.set(path, { labels, manifest: `${path} ${sha} ${kind}`, outcome: { kind, message: `it is ${kind}` } });
   return tree;
 }

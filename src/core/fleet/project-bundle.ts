@@ -4,6 +4,7 @@ import { readMetadata } from "./metadata.ts";
 import { bundleVersionOf } from "./project-helm-op.ts";
 import { type RawObject, flagOf, nameOf, numberOf, objectOf } from "./raw-value.ts";
 import type { BundleRecord } from "./record.ts";
+import { sourceLabelsOf } from "./source-labels.ts";
 import { withheldOf } from "./withheld.ts";
 
 /** A Bundle that belongs to a GitRepo or a HelmOp; null for other Bundles, which have no commit. */
@@ -23,6 +24,7 @@ export function projectBundle(object: RawObject): BundleRecord | null {
     ...(helmOpNameOf(gitRepoName) === null
       ? { commit: nameOf(metadata.labels["fleet.cattle.io/commit"]) }
       : bundleVersionOf(spec)),
+    ...sourceLabelsOf(metadata.labels),
     deleting: metadata.deleting,
     generation: metadata.generation,
     observedGeneration: numberOf(status["observedGeneration"]),

@@ -94,6 +94,8 @@ export interface BundleRecord {
   readonly commit: string | null;
   /** Set if a HelmOp's Bundle has a range in place of a version. */
   readonly awaitsVersion?: true;
+  /** See `source-labels.ts`. */
+  readonly sourceLabels?: Readonly<Record<string, string>>;
   readonly deleting: boolean;
   readonly generation: number;
   readonly observedGeneration: number;

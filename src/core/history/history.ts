@@ -1,3 +1,4 @@
+import type { UnknownOriginal } from "./copies.ts";
 import { limits } from "../limits.ts";
 import type { BranchHead } from "../rollout/memory.ts";
 import { type Inquiry, callsForLook, failed, inquiryKey, noRepository, notKnown } from "./inquiry.ts";
@@ -24,7 +25,10 @@ export type InquiryAnswer =
       readonly reverts?: readonly Revert[];
       /** The text of the range's newest commit. */
       readonly headText?: CommitText | null;
+      readonly unknownOriginals?: readonly UnknownOriginal[];
     }
+  | { readonly kind: "openPullRequests"; readonly pullRequests: readonly PullRequest[] }
+  | { readonly kind: "commit" }
   | { readonly kind: "commitNotKnown" }
   | { readonly kind: "noRepository"; readonly reason: string }
   | { readonly kind: "unavailable"; readonly retryAtMs: number; readonly reason: string };
@@ -34,6 +38,27 @@ interface Pair {
   readonly base: string;
   readonly head: string;
 }
+
+interface Range extends Pair {
+  readonly branch: string;
+  readonly withOriginals?: boolean;
+}
+
+interface OpenPullRequests {
+  readonly pullRequests: readonly PullRequest[];
+  readonly askedMs: number;
+}
+
+/** `problem` is "" if the commit is found, or if it is too early to say. */
+interface CommitSearch {
+  readonly isFound: boolean;
+  readonly problem: string;
+}
+
+/** Each open pull request of a branch costs a stream. */
+const openPullRequestsMax = 10;
+/** Fewer failed questions in a row are no problem that a person must hear of. */
+const passingFailuresMax = 3;
 
 /**
  * The known git history of all repositories, and the open questions about it.
@@ -47,6 +72,10 @@ export class History {
   /** The text of each range's newest commit. */
   readonly #texts = new Map<string, CommitText>();
   readonly #heads = new Map<string, BranchHead>();
+  /** By the newest commit of their range. */
+  readonly #unknownOriginals = new Map<string, readonly UnknownOriginal[]>();
+  readonly #openPullRequests = new Map<string, OpenPullRequests>();
+  readonly #searches = new Map<string, CommitSearch>();
   readonly #open = new OpenInquiries();
   #revision = 0;
 
@@ -78,10 +107,7 @@ export class History {
   }
 
   /** The pull requests merged in base..head (base "": by head alone). null: asked for, not known yet. [] if none can be known. */
-  pullRequests(
-    range: { repository: Repository | null; base: string; head: string; branch: string },
-    now: number,
-  ): readonly PullRequest[] | null {
+  pullRequests(range: Range, now: number): readonly PullRequest[] | null {
     const { repository } = range;
     if (repository === null || range.base === range.head) return [];
     const inquiry: Inquiry = { kind: "pullRequests", ...range, repository };
@@ -91,15 +117,7 @@ export class History {
   }
 
   /** The reverts that came with the pull requests of this range. Records no question. */
-  reverts({
-    repository,
-    ...range
-  }: {
-    repository: Repository | null;
-    base: string;
-    head: string;
-    branch: string;
-  }): readonly Revert[] {
+  reverts({ repository, ...range }: Range): readonly Revert[] {
     return repository === null
       ? []
       : (this.#ranges.get(inquiryKey({ kind: "pullRequests", ...range, repository }))?.reverts ?? []);
@@ -108,6 +126,24 @@ export class History {
   /** The commit's text, if it came with the pull requests of a range that ends at this commit; else null. Records no question. */
   commitText({ repository, commit }: { repository: Repository | null; commit: string }): CommitText | null {
     return repository === null ? null : (this.#texts.get(`${repositoryKey(repository)} ${commit}`) ?? null);
+  }
+
+  /** The bad references in a range that ends at this commit. Records no question. */
+  unknownOriginals({ repository, commit }: { repository: Repository | null; commit: string }): readonly UnknownOriginal[] {
+    return (repository && this.#unknownOriginals.get(`${repositoryKey(repository)} ${commit}`)) ?? [];
+  }
+
+  /** The last answer, however old. Records no question. */
+  openPullRequests(inquiry: Extract<Inquiry, { kind: "openPullRequests" }>): OpenPullRequests | undefined {
+    return this.#openPullRequests.get(inquiryKey(inquiry));
+  }
+
+  /** Says whether the repository has the commit, and asks until it does. */
+  findCommit(named: { repository: Repository; commit: string }, now: number): CommitSearch {
+    const inquiry: Inquiry = { kind: "commit", ...named };
+    const search = this.#searches.get(inquiryKey(inquiry)) ?? { isFound: false, problem: "" };
+    if (!search.isFound) this.want(inquiry, now);
+    return search;
   }
 
   /** The branch's head. If there is no answer from `notBeforeMs` or later, asks again and returns null. */
@@ -150,7 +186,8 @@ export class History {
   answer({ inquiry, answer, askedMs }: { inquiry: Inquiry; answer: InquiryAnswer; askedMs: number }, now: number): boolean {
     const key = inquiryKey(inquiry);
     const open = this.#open.settle(inquiry);
-    for (const known of [this.#ranges, this.#texts, this.#heads]) forgetOldest(known, limits.inquiriesMax - 1);
+    for (const known of [this.#ranges, this.#texts, this.#heads, this.#unknownOriginals, this.#openPullRequests, this.#searches])
+      forgetOldest(known, limits.inquiriesMax - 1);
     if (inquiry.kind === "relation") this.#revision += 1;
     if (answer.kind === "relation" || answer.kind === "pullRequests") this.learn(inquiry.repository, answer.commits);
     if (open === undefined) return true;
@@ -162,6 +199,8 @@ export class History {
       case "pullRequests":
         if (inquiry.kind === "pullRequests" && answer.headText)
           this.#texts.set(`${repositoryKey(inquiry.repository)} ${inquiry.head}`, answer.headText);
+        if (inquiry.kind === "pullRequests" && answer.unknownOriginals?.length)
+          this.#unknownOriginals.set(`${repositoryKey(inquiry.repository)} ${inquiry.head}`, answer.unknownOriginals);
         this.#ranges.set(key, {
           pullRequests: answer.pullRequests.slice(0, limits.pullRequestsMax),
           reverts: (answer.reverts ?? []).slice(-limits.pullRequestsMax),
@@ -170,6 +209,14 @@ export class History {
         return true;
       case "head":
         this.#heads.set(key, { sha: answer.sha, askedMs });
+        this.#open.close(open);
+        return true;
+      case "openPullRequests":
+        this.#openPullRequests.set(key, { pullRequests: answer.pullRequests.slice(0, openPullRequestsMax), askedMs });
+        this.#open.close(open);
+        return true;
+      case "commit":
+        this.#searches.set(key, { isFound: true, problem: "" });
         this.#open.close(open);
         return true;
       case "commitNotKnown":
@@ -183,7 +230,14 @@ export class History {
         break;
     }
     this.#open.pause(open);
-    return callsForLook(open, now);
+    if (inquiry.kind !== "commit" || (answer.kind === "unavailable" && open.failures <= passingFailuresMax))
+      return callsForLook(open, now);
+    this.#searches.set(key, {
+      isFound: false,
+      problem: answer.kind === "commitNotKnown" ? "there is no such commit" : answer.reason,
+    });
+    open.calledMs = now;
+    return true;
   }
 
   #commitsOf(repository: Repository): KnownCommits {

@@ -6,19 +6,26 @@ import type { Repository } from "./relation.ts";
 export type Inquiry =
   | { readonly kind: "relation"; readonly repository: Repository; readonly base: string; readonly head: string }
   | { readonly kind: "branchHead"; readonly repository: Repository; readonly branch: string }
+  | { readonly kind: "openPullRequests"; readonly repository: Repository; readonly branch: string }
+  | { readonly kind: "commit"; readonly repository: Repository; readonly commit: string }
   | {
       readonly kind: "pullRequests";
       readonly repository: Repository;
       readonly base: string;
       readonly head: string;
       readonly branch: string;
+      /** True if the originals of cherry-picked commits are wanted too. */
+      readonly withOriginals?: boolean;
     };
 
 /** Equal for two questions that have the same answer. */
 export function inquiryKey(inquiry: Inquiry): string {
   const repository = repositoryKey(inquiry.repository);
-  if (inquiry.kind === "branchHead") return `${inquiry.kind} ${repository} ${inquiry.branch}`;
-  return `${inquiry.kind} ${repository} ${inquiry.base} ${inquiry.head}`;
+  if (inquiry.kind === "branchHead" || inquiry.kind === "openPullRequests")
+    return `${inquiry.kind} ${repository} ${inquiry.branch}`;
+  if (inquiry.kind === "commit") return `${inquiry.kind} ${repository} ${inquiry.commit}`;
+  const kind = inquiry.kind === "pullRequests" && inquiry.withOriginals === true ? "originals" : inquiry.kind;
+  return `${kind} ${repository} ${inquiry.base} ${inquiry.head}`;
 }
 
 /**

@@ -1,3 +1,5 @@
+import type { Copy } from "./copies.ts";
+
 /**
  * The relation of a candidate to a base in git history (docs/guarantees.md#order).
  * `unknownYet`: the API is down, or GitHub does not know the commit yet. Wait and ask again.
@@ -38,4 +40,8 @@ export interface PullRequest {
   readonly url: string;
   /** The login that opened it. Absent if that account is gone, and in data stored by an earlier version. */
   readonly author?: string | undefined;
+  /** Set if the range has only a copy of the pull request. `mergeCommit` is then the copy's commit. */
+  readonly copy?: Copy | undefined;
+  /** Set if the pull request is not merged, and its branch is deployed. */
+  readonly isPreview?: true | undefined;
 }

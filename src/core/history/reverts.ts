@@ -64,7 +64,7 @@ export function revertedIn(
 }
 
 /** The commit with which this one reached the branch. */
-function mergeOf({ sha, pullRequest }: DescribedCommit): string {
+export function mergeOf({ sha, pullRequest }: DescribedCommit): string {
   return pullRequest?.mergeCommit ?? sha;
 }
 

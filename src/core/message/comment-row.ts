@@ -1,3 +1,6 @@
+import type { Copy } from "../history/copies.ts";
+import type { PullRequest } from "../history/relation.ts";
+
 /** One row of a pull request's comment: the state of that pull request in one stream (GitRepo × target). */
 export interface CommentRow {
   /** `namespace/name`. */
@@ -15,6 +18,10 @@ export interface CommentRow {
   readonly rolledBackTo: string;
   /** The commit that was deployed before. Set only if `commit` belongs to another history. */
   readonly replaced?: string;
+  /** Set if the pull request came as a copy, or as a part of an application. `name` needs no escaping. */
+  readonly deployedAs?: Pick<Copy, "name" | "isPartial">;
+  /** The pull request of a preview's row. The host no longer lists it when the preview ends. */
+  readonly previewOf?: PullRequest | undefined;
   readonly ready: number;
   readonly total: number;
   readonly offline: number;

@@ -12,9 +12,15 @@ export interface Comment {
   readonly rows: readonly CommentRow[];
 }
 
-const heading = "### Deployments of this pull request";
 const tableHead = ["| GitRepo | Target | State | Commit | Clusters | Updated (UTC) |", "|---|---|---|---|---|---|"];
-const footer = "<sub>Commit: what Fleet deployed, containing this pull request. Kept up to date by Signalman.</sub>";
+const ofMerged = {
+  heading: "### Deployments of this pull request",
+  footer: "<sub>Commit: what Fleet deployed, containing this pull request. Kept up to date by Signalman.</sub>",
+};
+const ofPreview = {
+  heading: "### Previews of this pull request",
+  footer: "<sub>Commit: the last one that Fleet took from this branch. Kept up to date by Signalman.</sub>",
+};
 
 /**
  * The default body of a pull request's comment: a table with a row for each GitRepo × target, the errors of failed rows, and a
@@ -22,6 +28,7 @@ const footer = "<sub>Commit: what Fleet deployed, containing this pull request. 
  * errors are left out to fit, failed rows last, and a line counts them.
  */
 export function commentBody({ marker, rows }: Comment): string {
+  const { heading, footer } = rows.some((row) => row.previewOf !== undefined) ? ofPreview : ofMerged;
   const sorted = rows.toSorted(byName);
   const isCrowded = new Set(sorted.filter(isUndecided).map((row) => row.gitRepo)).size > undecidedShownMax;
   const { folded = [], unfolded = [] } = Object.groupBy(sorted, (row) =>
@@ -90,7 +97,12 @@ class Budget {
 
 /** By GitRepo and target. */
 export function byName(a: CommentRow, b: CommentRow): number {
-  return compare(a.gitRepo, b.gitRepo) || compare(a.target, b.target) || compare(a.commit, b.commit);
+  return (
+    compare(a.gitRepo, b.gitRepo) ||
+    compare(a.target, b.target) ||
+    compare(a.deployedAs?.name ?? "", b.deployedAs?.name ?? "") ||
+    compare(a.commit, b.commit)
+  );
 }
 
 /** By code unit: the same on every machine, whatever its locale. */
@@ -106,6 +118,13 @@ function tableRow(row: CommentRow): string {
 
 /** `✅ Deployed`, in Markdown. */
 export function stateLabel(row: CommentRow): string {
+  const { deployedAs } = row;
+  if (deployedAs === undefined) return stateWords(row);
+  if (deployedAs.isPartial !== true) return `${stateWords(row)} (as ${deployedAs.name})`;
+  return `${stateWords(row).replace("✅", "⚠️")} (only some commits, as ${deployedAs.name})`;
+}
+
+function stateWords(row: CommentRow): string {
   const headline = escapeMarkdown(row.headline ?? "");
   switch (row.state) {
     case "reverted":

@@ -76,7 +76,7 @@ export function fateDescription({ commit, fate }: Fate, message: Message): Commi
     case "rewritten":
       return commitState("error", { head: `Not deployed: history was rewritten, now ${now}` });
     case "unrelated":
-      return commitState("error", { head: `Replaced by ${now}; GitHub does not tell whether that contains this commit` });
+      return commitState("error", { head: `Replaced by ${now}; the git host does not tell whether that contains this commit` });
     case "removed":
       return commitState("error", { head: "GitRepo deleted before this commit was deployed" });
     case "gone":

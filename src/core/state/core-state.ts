@@ -11,6 +11,7 @@ import { repositoryKeyOf } from "../history/parse-repository.ts";
 import type { RepositoryPolicy } from "../notification/repository-policy.ts";
 import { type NotificationSet, newNotificationSet } from "./notification-set.ts";
 import type { RolloutMemory } from "../rollout/track.ts";
+import { References } from "./references.ts";
 import type { ReportedBundles } from "./reported-bundles.ts";
 import { Wakes } from "../delivery/stream/wakes.ts";
 import { type Watched, nothingWatched } from "./watched.ts";
@@ -30,6 +31,7 @@ export interface CoreState {
   readonly reportedBundles: Map<string, Map<string, ReportedBundles>>;
   readonly clusterWatch: ClusterWatch;
   readonly history: History;
+  readonly references: References;
   readonly delivery: DeliveryState;
   readonly handover: Handover;
   /** Uids of the GitRepos still to be judged. The same set as `delivery.toJudge`, which holds back their messages. */
@@ -81,6 +83,7 @@ export function newCoreState({
     reportedBundles: new Map(),
     clusterWatch: { dueMs: Infinity, lookedMs: -Infinity, syncedMs: 0, aheadMs: 0 },
     history: new History(),
+    references: new References(),
     delivery,
     handover: newHandover(),
     toJudge: delivery.toJudge,

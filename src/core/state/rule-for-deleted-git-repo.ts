@@ -1,5 +1,6 @@
 import type { CoreState } from "./core-state.ts";
 import type { StreamIdentity, StreamState } from "../delivery/stream/stream.ts";
+import { asksToFollow, isFollowed } from "../delivery/stream/followed.ts";
 import { selectsWithLabels } from "../notification/match.ts";
 import type { Rule } from "../notification/rule.ts";
 import { keyOf } from "./notification-set.ts";
@@ -15,6 +16,8 @@ export function ruleForDeletedGitRepo(state: CoreState, { rule, identity, repo }
   const last =
     ruleWithoutLabels(state, { ...identity, repo }) ?? rule ?? (isSelectedByLabels(state, identity) ? current : null) ?? null;
   if (last === null) return null;
+  const { subject, gitRepoNamespace: namespace } = identity;
+  if (isFollowed(subject) && !(asksToFollow(last, subject) && state.repositoryPolicy({ namespace, repo }))) return null;
   const suspended = current?.suspended ?? true;
   return last.suspended === suspended ? last : { ...last, suspended };
 }

@@ -28,7 +28,7 @@ async function revert(sha: string): Promise<string> {
 /** The range's pull requests, and then its reverts. */
 async function found(base: string, head: string): Promise<string> {
   const { history } = await hostThrough(async () => github.octokit()).open(repository, signal);
-  const { pullRequests, reverts } = await pullRequestsOf(history, await history.range(base, head), "main");
+  const { pullRequests, reverts } = await pullRequestsOf(history, await history.range(base, head), { branch: "main" });
   return [
     ...pullRequests.map((it) => `#${it.number}`),
     ...reverts.map((it) => `(#${it.pullRequest?.number} by ${it.byName})`),

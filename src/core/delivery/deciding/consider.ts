@@ -16,7 +16,7 @@ import { waitingDueMs } from "./next-event.ts";
 import { withdraw } from "./withdraw.ts";
 import { noteReady } from "./running-unreported.ts";
 import type { Pass } from "./pass.ts";
-import { rememberReverts } from "../stream/rows.ts";
+import { rememberCopies, rememberReverts } from "../stream/rows.ts";
 import { stopAwaitingHistory, awaitHistory, noteConditionError, noteStaleCommit } from "../stream/obstacles.ts";
 import { countPullRequestsFrom, assumeDeployed } from "../stream/standing.ts";
 import { recordHistory, beginAt, recordMemory } from "../stream/observed.ts";
@@ -26,6 +26,8 @@ interface Considered extends Omit<Pass, "stream"> {
   readonly knowledge: Knowledge;
   /** See `attachStream`. */
   readonly isDeserted?: boolean;
+  /** Set for the stream of a preview or an application. */
+  readonly subject?: string;
 }
 
 /**
@@ -34,12 +36,12 @@ interface Considered extends Omit<Pass, "stream"> {
  */
 export function consider(
   state: DeliveryState,
-  { rule, rollout, memory, knowledge, isDeserted = false }: Considered,
+  { rule, rollout, memory, knowledge, isDeserted = false, subject = "" }: Considered,
   now: number,
 ): { wakeAtMs: number; isReportDue: boolean; effects: DeliveryEffect[] } {
   const { notification, destination } = rule;
   const { namespace: gitRepoNamespace, name: gitRepoName } = rollout.gitRepo;
-  const identity = { notification, destination, gitRepoNamespace, gitRepoName, target: rollout.target, subject: "" };
+  const identity = { notification, destination, gitRepoNamespace, gitRepoName, target: rollout.target, subject };
   const stream = openStream(state, identity);
   const attachment = attachStream(state, { stream, rule, rollout, isDeserted }, now);
   if (attachment.kind === "postponed")
@@ -99,6 +101,7 @@ function follow(state: DeliveryState, { stream, rule, rollout, decision }: Decid
       const { kind, superseded, overflowed } = enqueue(stream, rule, decision.message);
       if (kind === "enqueued") markUnsaved(state, stream, { isUrgent: false, now });
       rememberReverts(stream, decision.message);
+      rememberCopies(stream, decision.message);
       noteTextOutdated(
         stream,
         kind === "alreadyQueued" && lastQueuedTextDiffers(stream, shownText(rule.config.type, decision.message)),

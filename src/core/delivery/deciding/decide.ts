@@ -1,3 +1,4 @@
+import { isFollowed } from "../stream/followed.ts";
 import { admit } from "../../history/admit.ts";
 import { limits } from "../../limits.ts";
 import { asksFor, mayAskFor, mayAskWithHistory } from "../../message/asks-for.ts";
@@ -56,7 +57,8 @@ export function decide(
   if (commit === "") return nothing("firstSight");
   const standing = withRunningUnreported(standingOf(stream, rule), { commit, attempt: stream.history.attempt }, knowledge);
   const positions = possiblePositions(standing);
-  if (positions.length === 0 && stream.origin === "" && !isNew(rollout, rule, now)) {
+  // The stream of a preview or an application may begin after its rollout has ended.
+  if (positions.length === 0 && stream.origin === "" && !isFollowed(stream.identity.subject) && !isNew(rollout, rule, now)) {
     if (rollout.phase === "ready") return { kind: "settled" };
     if (rollout.phase === "deploying" && looksSettled(rollout)) return nothing("firstSight");
   }
@@ -111,7 +113,10 @@ function decideDraft(
   const { stream, standing, rule, rollout } = draft;
   const bare = bareMessage(draft, now);
   if (isSkipped(draft, bare) || !mayAskWithHistory(rule, bare)) return nothing("notAsked");
-  const message = withPullRequests(draft, bare, knowledge);
+  const { preview } = knowledge;
+  const message: Message | null = preview
+    ? { ...bare, pullRequests: [{ ...preview, isPreview: true }] }
+    : withPullRequests(draft, bare, knowledge);
   if (message === null) return { kind: "awaitHistory", reason: "pullRequests", wakeAtMs: historyDeadlineMs };
   const answer = asksFor(rule, message);
   if (answer.kind === "error") return { kind: "undecided", message, error: answer.error };

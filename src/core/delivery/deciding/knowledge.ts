@@ -14,6 +14,8 @@ export interface Knowledge {
   readonly reverts?: (base: string, head: string) => readonly Revert[];
   /** null if the text is not known. Records no question. */
   readonly commitText?: (commit: string) => CommitText | null;
+  /** Set for the stream of a preview: the one pull request that all its messages are for. */
+  readonly preview?: PullRequest;
   /** Grows with each answer about relations. While it is unchanged, so are the results of `relation`. Absent if not tracked. */
   readonly revision?: number;
 }

@@ -89,6 +89,7 @@ function closingFates({ stream, reason, knowledge }: Required<Left>): readonly F
 function leftPullRequests({ stream, reason, knowledge }: Required<Left>): readonly PullRequest[] | null {
   const { acknowledged, row, rule, pullRequestBase, origin, history } = stream;
   if (!isGone(reason) || acknowledged === null || row === null || row.state === "removed" || rule === null) return [];
+  if (row.previewOf !== undefined) return [row.previewOf];
   const since = { runs: "", pullRequestBase: deployedBefore(history, pullRequestBase), origin };
   return arrivals({ ...since, rule, turns: history.turns, event: "GitRepoReady", commit: acknowledged.commit }, knowledge);
 }

@@ -17,7 +17,9 @@ function rows(prepare: (other: StreamState) => void): readonly CommentRow[] {
   const open = (gitRepoName: string) => {
     const notification = { kind: "Notification", namespace: "fleet-default", name: "n" } as const;
     const identity = { notification, destination: "pr", gitRepoNamespace: "fleet-default", gitRepoName, target: "", subject: "" };
-    return Object.assign(openStream(state, identity), { destinationType: "pullRequestComment", repo });
+    const stream = openStream(state, identity);
+    changeStream(stream, { destinationType: "pullRequestComment", repo });
+    return stream;
   };
   const [stream, other] = [open("one"), open("other")];
   prepare(other);
@@ -42,7 +44,7 @@ describe("another GitRepo's row in a pull request's comment", () => {
     ["git@github.com:Acme/Shop.git", ["failed c4"]],
     ["https://github.com/acme/shops", []],
   ])("is shown if the GitRepo names the same repository, in any spelling: %s", (written, expected) => {
-    const reported = shown((it) => Object.assign(it, { repo: written, row: row({ state: "failed", commit: "c4" }) }));
+    const reported = shown((it) => changeStream(it, { repo: written, row: row({ state: "failed", commit: "c4" }) }));
     expect(reported).toEqual(expected);
   });
 
@@ -58,7 +60,7 @@ describe("another GitRepo's row in a pull request's comment", () => {
   test.each(["inProgress", "failed"] as const)(
     "is %s only if its outcome will follow: not for a pull request merged before the GitRepo's first known commit",
     (state) => {
-      const open = (origin: string) => shown((it) => Object.assign(it, { origin, row: row({ state, commit: "c5" }) }));
+      const open = (origin: string) => shown((it) => changeStream(it, { origin, row: row({ state, commit: "c5" }) }));
       expect(["c2", "c3", "c4"].map(open)).toEqual([[`${state} c5`], [`${state} c5`], []]);
     },
   );
@@ -76,7 +78,7 @@ describe("another GitRepo's row in a pull request's comment", () => {
     ["unreported", []],
     ["moved", []],
   ] as const)("stays if its stream is muted or removed, and is left out for other orphans: %s", (orphanedFor, expected) => {
-    expect(shown((it) => Object.assign(it, { orphanedFor, row: row({ state: "deployed", commit: "c4" }) }))).toEqual(expected);
+    expect(shown((it) => changeStream(it, { orphanedFor, row: row({ state: "deployed", commit: "c4" }) }))).toEqual(expected);
   });
 
   test("shows the message in flight, so that two concurrent writers do not undo each other", () => {

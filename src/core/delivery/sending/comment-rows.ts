@@ -1,8 +1,11 @@
+import { isPreview, sourceNameIn } from "../stream/followed.ts";
+import type { Copy } from "../../history/copies.ts";
+import { byName } from "../../message/comment.ts";
 import { repositoryKeyOf } from "../../history/parse-repository.ts";
-import type { RelationOrUnknown } from "../../history/relation.ts";
+import type { PullRequest, RelationOrUnknown } from "../../history/relation.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
 import type { Message } from "../../message/message.ts";
-import { headlineOf, isLeftOutOf, rowOnPullRequest } from "./own-row.ts";
+import { type Arrival, headlineOf, isLeftOutOf, rowOnPullRequest } from "./own-row.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { listNames } from "../../message/names.ts";
 import { leftOut } from "../../message/progress.ts";
@@ -39,6 +42,7 @@ export function rowOf(message: Message): CommentRow {
     updatedMs: message.createdMs,
     ...(message.event === "GitRepoReady" && clusters.offline > 0 && { headline: `Deployed${leftOut(message.rollout)}` }),
     ...headlineOf(message),
+    ...(message.pullRequests[0]?.isPreview && { previewOf: message.pullRequests[0] }),
     ...(message.departed !== undefined && { replaced: message.departed.commit }),
   };
 }
@@ -50,61 +54,88 @@ export function rowOf(message: Message): CommentRow {
  */
 export function commentRows(
   state: DeliveryState,
-  { stream, message, mergeCommit }: { stream: StreamState; message: Message; mergeCommit: string },
+  { stream, message, mergeCommit, copy }: { stream: StreamState; message: Message } & Pick<PullRequest, "mergeCommit" | "copy">,
   relation: (base: string, head: string) => RelationOrUnknown,
 ): readonly CommentRow[] | null {
+  const siblings = [...state.streamsIn.of(repositoryKeyOf(stream.repo))].filter((it) => sharesComment(it, stream));
+  // Each push changes an open pull request, so only the newest commit of its branch counts.
+  if (isPreview(stream.identity.subject))
+    return [rowOf(message), ...siblings.flatMap((it) => shownRow(it) ?? [])].map(runningRow).sort(byName);
   let isKnown = true;
-  const isIn = (commit: string, part = mergeCommit) => {
+  const contains = (commit: string, part: string) => {
     const to = relation(part, commit);
     if (to === "unknownYet") isKnown = false;
     return to === "same" || to === "ahead";
   };
-  /** Adapts a row to this pull request: "deployed" if a rollback kept it, "rewritten" if a rewritten history lost it. */
-  const adaptRow = (row: CommentRow): CommentRow => {
-    const { rolledBackTo, replaced } = row;
-    if (replaced !== undefined && !isIn(row.commit))
-      return { ...row, state: "rewritten", commit: replaced, rolledBackTo: row.commit };
-    if (rolledBackTo === "" || !isIn(rolledBackTo)) return row;
-    return { ...row, state: "deployed", commit: rolledBackTo, rolledBackTo: "" };
+  const original = copy?.of ?? mergeCommit;
+  const arrivalAs = (it: Copy | undefined): Arrival => {
+    const arrived = it?.commit ?? original;
+    return { mergeCommit: arrived, copy: it, isIn: (commit, part = arrived) => contains(commit, part) };
   };
+  const finished = (row: CommentRow, of: StreamState, arrival: Arrival): CommentRow => {
+    const name = sourceNameIn(of.identity.subject);
+    const deployedAs = arrival.copy ?? (name === undefined ? undefined : { name });
+    return { ...rowOnPullRequest(row, of, { ...arrival, message }), ...(deployedAs && { deployedAs }) };
+  };
+  const others = siblings.flatMap((other) => {
+    const has = (part: string) => [shownRow(other), other.deployedRow].some((row) => row !== null && contains(row.commit, part));
+    const copies = [...(copy ? [copy] : []), ...other.copies].filter((it) => it.of === original);
+    const arrival = arrivalAs(copies.findLast((it) => has(it.commit) && !(it.isPartial === true && has(original))));
+    const row = siblingRow(other, arrival);
+    return row === null || isLeftOutOf(other, arrival.isIn) ? [] : [finished(row, other, arrival)];
+  });
+  const arrival = arrivalAs(copy);
+  const own = finished(adaptRow(rowOf(message), arrival), stream, arrival);
+  return isKnown ? [own, ...others].sort(byName) : null;
+}
+
+/** True if another stream of the repository writes to the same comments. Previews have a comment of their own. */
+function sharesComment(other: StreamState, stream: StreamState): boolean {
+  const { notification, destination, subject } = stream.identity;
+  return (
+    other !== stream &&
+    traitsOf(other.destinationType).keepsRow &&
+    (isPreview(subject) ? other.identity.subject === subject : !isPreview(other.identity.subject)) &&
+    !gone.has(other.orphanedFor) &&
+    other.identity.destination === destination &&
+    other.identity.notification.name === notification.name &&
+    other.identity.notification.namespace === notification.namespace &&
+    other.identity.notification.kind === notification.kind
+  );
+}
+
+/** A deployed pull request stays deployed while a later commit is in progress or fails. */
+function siblingRow(other: StreamState, arrival: Arrival): CommentRow | null {
+  const { isIn } = arrival;
   const isAbout = ({ commit, replaced }: CommentRow) => isIn(commit) || (replaced !== undefined && isIn(replaced));
-  const relevantRow = (row: CommentRow | null) => (row === null || !isAbout(row) ? null : adaptRow(row));
-  /** True if the stream's next outcome names this pull request. If not, its row would stay "in progress" or "failed" for ever. */
-  const isAwaited = ({ pullRequestBase, origin }: StreamState) => {
-    const since = pullRequestBase || origin;
-    return since === "" || !isIn(since) || (pullRequestBase === "" && since === mergeCommit);
-  };
-  /** A deployed pull request stays deployed while a later commit is in progress or fails. */
-  const rowFor = (other: StreamState): CommentRow | null => {
-    const latest = relevantRow(shownRow(other));
-    if (latest?.state === "rolledBack" || latest?.state === "rewritten" || latest?.state === "removed") return latest;
-    const deployed = latest?.state === "deployed" ? latest : relevantRow(other.deployedRow);
-    const row = deployed?.state === "deployed" ? deployed : latest;
-    const isOpen = row?.state === "inProgress" || row?.state === "failed";
-    const hasRun =
-      row?.state === "failed" && other.history.runs !== "" && other.history.runs !== row.commit && isIn(other.history.runs);
-    return hasRun || (isOpen && !isAwaited(other)) ? null : row;
-  };
-  const { notification, destination } = stream.identity;
-  const repository = repositoryKeyOf(stream.repo);
-  const pullRequest = { mergeCommit, message, isIn };
-  const others: CommentRow[] = [];
-  for (const other of state.streams.values()) {
-    const isSibling =
-      other !== stream &&
-      !gone.has(other.orphanedFor) &&
-      traitsOf(other.destinationType).keepsRow &&
-      (other.repo === stream.repo || repositoryKeyOf(other.repo) === repository) &&
-      other.identity.destination === destination &&
-      other.identity.notification.name === notification.name &&
-      other.identity.notification.namespace === notification.namespace &&
-      other.identity.notification.kind === notification.kind;
-    const row = isSibling ? rowFor(other) : null;
-    if (row !== null && !isLeftOutOf(other, isIn)) others.push(rowOnPullRequest(row, other, pullRequest));
-  }
-  const own = rowOnPullRequest(adaptRow(rowOf(message)), stream, pullRequest);
-  if (!isKnown) return null;
-  return [own, ...others].sort((a, b) => compareText(`${a.gitRepo} ${a.target}`, `${b.gitRepo} ${b.target}`));
+  const relevantRow = (row: CommentRow | null) => (row === null || !isAbout(row) ? null : adaptRow(row, arrival));
+  const latest = relevantRow(shownRow(other));
+  if (latest?.state === "rolledBack" || latest?.state === "rewritten" || latest?.state === "removed") return latest;
+  const deployed = latest?.state === "deployed" ? latest : relevantRow(other.deployedRow);
+  const row = deployed?.state === "deployed" ? deployed : latest;
+  const isOpen = row?.state === "inProgress" || row?.state === "failed";
+  const hasRun =
+    row?.state === "failed" && other.history.runs !== "" && other.history.runs !== row.commit && isIn(other.history.runs);
+  return hasRun || (isOpen && !isAwaited(other, arrival)) ? null : row;
+}
+
+/** True if the stream's next outcome names this pull request. If not, its row would stay "in progress" or "failed" for ever. */
+function isAwaited({ pullRequestBase, origin }: StreamState, { mergeCommit, isIn }: Arrival): boolean {
+  const since = pullRequestBase || origin;
+  return since === "" || !isIn(since) || (pullRequestBase === "" && since === mergeCommit);
+}
+
+/** Adapts a row to this pull request: "deployed" if a rollback kept it, "rewritten" if a rewritten history lost it. */
+function adaptRow(row: CommentRow, { isIn }: Arrival): CommentRow {
+  const { rolledBackTo, replaced } = row;
+  if (replaced !== undefined && !isIn(row.commit))
+    return { ...row, state: "rewritten", commit: replaced, rolledBackTo: row.commit };
+  return rolledBackTo !== "" && isIn(rolledBackTo) ? runningRow(row) : row;
+}
+
+/** After a rollback, the row of the commit that runs now. */
+function runningRow(row: CommentRow): CommentRow {
+  return row.rolledBackTo === "" ? row : { ...row, state: "deployed", commit: row.rolledBackTo, rolledBackTo: "" };
 }
 
 /**
@@ -122,8 +153,4 @@ function failureText({ clusters: [first], message, uninstalled }: Failure): stri
   if (uninstalled !== undefined) return `Fleet uninstalled ${listNames(uninstalled, 0)} before this error:\n${message}`;
   if (first === undefined) return message;
   return first.bundle === "" || first.message === "" ? first.message : `${first.bundle}: ${first.message}`;
-}
-
-function compareText(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
 }

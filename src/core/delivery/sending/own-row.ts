@@ -1,3 +1,5 @@
+import type { Copy } from "../../history/copies.ts";
+import type { Revert } from "../../history/reverts.ts";
 import { limits } from "../../limits.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
 import type { Message } from "../../message/message.ts";
@@ -30,14 +32,24 @@ export function isLeftOutOf({ rule, history: { turns } }: StreamState, isIn: IsI
   return first !== undefined && first !== turns[0] && isPassedOver(first, rule);
 }
 
+/** A pull request as one stream has it: merged, or as a copy. */
+export interface Arrival {
+  /** The copy's commit, if there is a copy. */
+  readonly mergeCommit: string;
+  readonly copy: Copy | undefined;
+  readonly isIn: IsIn;
+}
+
 /** `message` is the one that is being sent. It may know of a revert that the row's stream has forgotten. */
 export function rowOnPullRequest(
   row: CommentRow,
   { reverts, history }: StreamState,
-  { mergeCommit, message, isIn }: { mergeCommit: string; message: Message; isIn: IsIn },
+  { mergeCommit, copy, message, isIn }: Arrival & { message: Message },
 ): CommentRow {
   if (row.state === "deployed") {
-    const revert = [...reverts, ...(message.reverts ?? [])].find((it) => it.commit === mergeCommit && isIn(row.commit, it.by));
+    // A cherry-picked revert names the original.
+    const undoes = ({ commit, by }: Revert) => commit === mergeCommit || (commit === copy?.of && isIn(by));
+    const revert = [...reverts, ...(message.reverts ?? [])].find((it) => undoes(it) && isIn(row.commit, it.by));
     // A change and its revert together may change nothing. The row that said "failed" or "waiting" must not be folded then.
     const changed = row.changed || history.turns.some((it) => it.commit === mergeCommit && it.change !== "none");
     return revert === undefined ? row : { ...row, state: "reverted", headline: `Reverted by ${revert.byName}`, changed };

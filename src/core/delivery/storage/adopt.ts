@@ -1,3 +1,4 @@
+import { isAboutRollouts } from "../stream/followed.ts";
 import { repositoryKeyOf } from "../../history/parse-repository.ts";
 import type { Message } from "../../message/message.ts";
 import type { DeliveryDocument } from "../stream/delivery-document.ts";
@@ -117,5 +118,5 @@ function appendNews(stream: StreamState, message: Message): void {
 
 /** True if the stream reports rollouts and is not an orphan. */
 function followsHistory({ identity, orphanedFor }: StreamState): boolean {
-  return identity.subject === "" && orphanedFor === "";
+  return isAboutRollouts(identity) && orphanedFor === "";
 }

@@ -30,6 +30,8 @@ const pullRequest = z.looseObject({
   title: text,
   url: text,
   author: text.optional(),
+  copy: storedCopy.optional(),
+  isPreview: z.literal(true).optional(),
 } satisfies Shape<PullRequest>);
 
 export const storedRevert = z.object({
@@ -148,6 +150,7 @@ export const storedRow = z.looseObject({
   headline: text.optional(),
   causeCommit: text.optional(),
   replaced: text.optional(),
+  previewOf: pullRequest.optional(),
   ready: number,
   total: number,
   offline: number,
@@ -156,4 +159,4 @@ export const storedRow = z.looseObject({
   failureMessage: text,
   changed: z.boolean(),
   updatedMs: number,
-} satisfies Shape<CommentRow>);
+} satisfies Shape<Omit<CommentRow, "deployedAs">>);

@@ -8,7 +8,7 @@ import { meansFailed } from "../stream/event-meaning.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { type FormerFields, formerFieldsOf, historyOf, storedHistory } from "./stored-history.ts";
-import { restoreMessage, storedMessage, storedRevert, storedRow, storeMessage } from "./stored-message.ts";
+import { restoreMessage, storedCopy, storedMessage, storedRevert, storedRow, storeMessage } from "./stored-message.ts";
 import { type StreamState, newStream } from "../stream/stream.ts";
 
 const storedPosition = z.object({
@@ -52,6 +52,7 @@ const storedStream = z.object({
   triedSinceMs: z.number().default(0),
   shownText: z.string(),
   row: storedRow.nullable(),
+  copies: z.array(storedCopy).default([]),
   reverts: z.array(storedRevert).default([]),
   deployedRow: storedRow.nullable().default(null),
   heldBack: z.object({ cause: z.string(), reason: z.string(), sinceMs: z.number() }).optional(),
@@ -95,6 +96,7 @@ export function storeStream(stream: StreamState): string {
     shownText: stream.shownText,
     // 0.1.0 does not know the state "removed" and would drop the stream. The row is no longer needed anyway.
     row: stream.row?.state === "removed" ? null : stream.row,
+    copies: stream.copies,
     reverts: stream.reverts,
     deployedRow: stream.deployedRow,
     heldBack: stream.heldBack,

@@ -1,3 +1,4 @@
+import type { Copy } from "../../history/copies.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
 import type { Revert } from "../../history/reverts.ts";
 import { type Change, changeStream } from "./change.ts";
@@ -13,10 +14,13 @@ export interface Rows {
   readonly deployedRow: CommentRow | null;
   /** The last few reverts, so that the row stays true when a slower stream edits the reverted pull request's comment. */
   readonly reverts: readonly Revert[];
+  /** The last cherry-picks, so that the row stays when another stream edits the original pull request's comment. */
+  readonly copies: readonly Copy[];
 }
 
 const change: Change<Rows> = changeStream;
 
+const rememberedCopiesMax = 50;
 const rememberedRevertsMax = 10;
 
 export function acknowledgeRow(stream: Rows, row: CommentRow, { isDeployed }: { isDeployed: boolean }): void {
@@ -24,11 +28,11 @@ export function acknowledgeRow(stream: Rows, row: CommentRow, { isDeployed }: { 
 }
 
 export function forgetRows(stream: Rows): void {
-  change(stream, { row: null, deployedRow: null });
+  change(stream, { row: null, deployedRow: null, copies: [] });
 }
 
-export function adoptRows(stream: Rows, { row, deployedRow }: Rows): void {
-  change(stream, { row, deployedRow });
+export function adoptRows(stream: Rows, { row, deployedRow, copies }: Rows): void {
+  change(stream, { row, deployedRow, copies });
 }
 
 /** Updates `reverts`. A pull request that a success names again is restored. */
@@ -37,4 +41,11 @@ export function rememberReverts(stream: Rows & Attachment, { event, reverts = []
   const named = new Set([...reverts.map((it) => it.commit), ...pullRequests.map((it) => it.mergeCommit)]);
   const added = reverts.map(({ commit, by, byName }) => ({ commit, by, byName }));
   change(stream, { reverts: [...stream.reverts.filter((it) => !named.has(it.commit)), ...added].slice(-rememberedRevertsMax) });
+}
+
+export function rememberCopies(stream: Rows, { pullRequests, arrivedPullRequests = [], reverts = [] }: Message): void {
+  const added = [...pullRequests, ...arrivedPullRequests, ...reverts.map((it) => it.pullRequest)].flatMap((it) => it?.copy ?? []);
+  if (added.length === 0) return;
+  const kept = stream.copies.filter(({ of, commit }) => !added.some((it) => it.of === of && it.commit === commit));
+  change(stream, { copies: [...kept, ...added].slice(-rememberedCopiesMax) });
 }

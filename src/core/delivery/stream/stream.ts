@@ -81,6 +81,7 @@ export function newStream(identity: StreamIdentity): StreamState {
     row: null,
     deployedRow: null,
     reverts: [],
+    copies: [],
     conditionError: "",
     staleCommit: "",
     awaitsHistorySinceMs: Infinity,

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { limits } from "../../limits.ts";
 import { gitHubMarkdown } from "../../template/escaping.ts";
 import { commentShape } from "../../template/shape.ts";
-import { text } from "../../fields/schema-parts.ts";
+import { dnsLabelPattern, mapOf, text } from "../../fields/schema-parts.ts";
 import { templateComplaints } from "../../fields/template-complaints.ts";
 import { hostEvents } from "../event-types.ts";
 import type { HostKind } from "../kind.ts";
@@ -11,7 +11,27 @@ export interface PullRequestCommentConfig {
   readonly type: "pullRequestComment";
   /** A template in Markdown; "" for the table of core/message/comment.ts. */
   readonly body: string;
+  /** For these three see core/follow/concerned.ts. */
+  readonly cherryPicks?: boolean | undefined;
+  readonly previews?: boolean | undefined;
+  readonly sources?: Readonly<Record<string, string>> | undefined;
 }
+
+const sourcesMax = 100;
+
+const sourceName = text({
+  max: limits.labelValueMax,
+  pattern: dnsLabelPattern,
+  code: "InvalidName",
+  allowed: 'the name of a source. Use lowercase letters, digits and "-", with a letter or digit at both ends',
+});
+
+const sourceRepository = text({
+  max: 255,
+  pattern: "^[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)+$",
+  code: "InvalidName",
+  allowed: 'the path of a repository. Write it without the host, like "acme/cart"',
+});
 
 const schema = z
   .strictObject({
@@ -26,12 +46,25 @@ const schema = z
       .describe(
         "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values are escaped. Default: a table of the rows, and the errors.",
       ),
+    cherryPicks: z
+      .boolean()
+      .optional()
+      .describe("Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."),
+    previews: z
+      .boolean()
+      .optional()
+      .describe("Also comment on the open pull requests of the branch that a GitRepo follows. Default: false."),
+    sources: mapOf(sourceName, sourceRepository, { max: sourcesMax })
+      .optional()
+      .describe(
+        "Also comment on the pull requests of applications. Maps a name to a repository on the same host, like cart: acme/cart. The label source.signalman.dev/cart in fleet.yaml then gives the full SHA that a bundle deploys. Default: none.",
+      ),
   })
   .describe("One comment on each pull request that a rollout brings in. The comment is edited as the state changes.");
 
 export const pullRequestComment: HostKind<typeof schema, PullRequestCommentConfig> = {
   schema,
-  config: ({ body = "" }) => ({ type: "pullRequestComment", body }),
+  config: ({ body = "", ...followed }) => ({ type: "pullRequestComment", body, ...followed }),
   onByDefault: hostEvents,
   traits: {
     marksCommits: false,

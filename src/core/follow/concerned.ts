@@ -1,0 +1,77 @@
+import { consider } from "../delivery/deciding/consider.ts";
+import { orphan } from "../delivery/deciding/orphan.ts";
+import { withdraw } from "../delivery/deciding/withdraw.ts";
+import type { DeliveryEffect } from "../delivery/stream/effect.ts";
+import { finishByRule } from "../delivery/stream/attachment.ts";
+import { asksForOriginals, asksForPreviews } from "../delivery/stream/followed.ts";
+import { streamsNamed } from "../delivery/stream/state.ts";
+import { parseRepository } from "../history/parse-repository.ts";
+import { shortSha } from "../message/names.ts";
+import { printable } from "../fields/found.ts";
+import type { CoreState } from "../state/core-state.ts";
+import { knowledgeOf } from "../state/knowledge-of.ts";
+import { isRuleOf } from "../state/rule-for-deleted-git-repo.ts";
+import type { Concern, FollowingRule, JudgedRule } from "./concern.ts";
+import { previewConcerns } from "./previews.ts";
+import { sourceConcerns } from "./sources.ts";
+
+/**
+ * Which pull requests does a rollout concern? Always those that its commits merged. A comment can ask for more:
+ *
+ * | field         | pull requests                           | reported by                                          |
+ * |---------------|-----------------------------------------|------------------------------------------------------|
+ * | `cherryPicks` | the originals of its copied commits     | the GitRepo's stream, whose history then lists them  |
+ * | `sources`     | those of the applications that it bumps | a stream for each application, in that one's history |
+ * | `previews`    | the open ones of its branch             | a stream for each of them                            |
+ *
+ * Streams do not wait for each other, so a bad reference stops no other report.
+ */
+function concernsOf(state: CoreState, following: FollowingRule, now: number): { concerns: readonly Concern[]; wakeAtMs: number } {
+  const { rule, rollout } = following;
+  const { repo, branch } = rollout.gitRepo;
+  const own: Concern = { subject: "", kind: "report", rollout, knowledge: knowledgeOf(state, { repo, branch, rule }, now) };
+  if (asksForOriginals(rule)) noteUnknownOriginals(state, following);
+  const previews = asksForPreviews(rule) ? previewConcerns(state, following, now) : { concerns: [], wakeAtMs: Infinity };
+  return { ...previews, concerns: [own, ...sourceConcerns(state, following, now), ...previews.concerns] };
+}
+
+/** Shows a rollout to each stream of the rule that it concerns. Only the GitRepo's own stream stores `memory`. */
+export function considerConcerned(
+  state: CoreState,
+  { memory, ...judged }: JudgedRule & { readonly memory: string },
+  now: number,
+): { wakeAtMs: number; isReportDue: boolean; effects: DeliveryEffect[] } {
+  const { delivery } = state;
+  const { rule } = judged;
+  const { namespace, name } = judged.rollout.gitRepo;
+  const ofRule = streamsNamed(delivery, `${namespace}/${name}`).filter((it) => isRuleOf(rule, it.identity));
+  const streams = new Map(ofRule.map((it) => [it.identity.subject, it]));
+  const found = concernsOf(state, { ...judged, streams }, now);
+  let { wakeAtMs } = found;
+  let isReportDue = false;
+  const effects: DeliveryEffect[] = [];
+  for (const concern of found.concerns) {
+    const stream = streams.get(concern.subject);
+    if (concern.kind === "report") {
+      const considered = consider(delivery, { ...concern, rule, memory: concern.subject === "" ? memory : "" }, now);
+      effects.push(...considered.effects);
+      isReportDue ||= considered.isReportDue;
+      wakeAtMs = Math.min(wakeAtMs, considered.wakeAtMs);
+    } else if (stream === undefined) continue;
+    else if (concern.kind === "hold") effects.push(...withdraw(delivery, { stream, rule }, now));
+    else {
+      finishByRule(stream, rule);
+      orphan(delivery, { stream, reason: concern.kind, knowledge: concern.knowledge }, now);
+    }
+  }
+  return { wakeAtMs, isReportDue, effects };
+}
+
+function noteUnknownOriginals({ history, references }: CoreState, { rule, rollout: { gitRepo, key } }: JudgedRule): void {
+  for (const { commit, named } of history.unknownOriginals({ repository: parseRepository(gitRepo.repo), commit: key.commit })) {
+    const problem =
+      `Commit ${shortSha(commit)} says that it was cherry-picked from ${printable(named)}, which is not the full SHA of a commit ` +
+      `in ${gitRepo.repo}. Pick commits that were merged there.`;
+    references.add(gitRepo.uid, { rule, problem });
+  }
+}

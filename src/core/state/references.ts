@@ -1,0 +1,35 @@
+import type { Rule } from "../notification/rule.ts";
+
+interface Reference {
+  readonly rule: Rule;
+  /** The key of an application's repository that the rule reads. */
+  readonly repository?: string;
+  /** Why the reference cannot be followed. */
+  readonly problem?: string;
+}
+
+/** What each GitRepo refers to outside its own history. It is found anew whenever the GitRepo is judged. */
+export class References {
+  readonly #byUid = new Map<string, Reference[]>();
+
+  add(uid: string, reference: Reference): void {
+    this.#byUid.set(uid, [...(this.#byUid.get(uid) ?? []), reference]);
+  }
+
+  forget(uid: string): void {
+    this.#byUid.delete(uid);
+  }
+
+  /** The GitRepos and rules that read the history of an application's repository. */
+  readersOf(repository: string): readonly { readonly uid: string; readonly rule: Rule }[] {
+    return [...this.#byUid].flatMap(([uid, all]) =>
+      all.filter((it) => it.repository === repository).map(({ rule }) => ({ uid, rule })),
+    );
+  }
+
+  /** Each problem once, however many targets and destinations meet it. */
+  problemsOf(isOurs: (rule: Rule) => boolean): readonly string[] {
+    const ours = [...this.#byUid.values()].flat().filter((it) => isOurs(it.rule));
+    return [...new Set(ours.flatMap((it) => it.problem ?? []))].sort();
+  }
+}
