@@ -140,7 +140,7 @@ export function sweepOrphans(
     changed.delete(stream);
     const endMs = stream.orphanedFor === "moved" && isInAnotherShard(stream) ? Infinity : endMsOf(stream);
     if (endMs > now) {
-      ends.set(stream, endMs);
+      ends.replace(stream, endMs);
       continue;
     }
     if (isStillReporting(stream)) effects.push(...abandon(stream));
