@@ -9,9 +9,13 @@ import { settingProblemCodes } from "../../src/settings/setting-problem.ts";
 
 /** Does not compile where a code is missing. */
 const deliveringCodes: Readonly<
-  Record<ParkCode | NotificationWarning["code"] | "Retrying" | "ConditionFailed" | "NotStored" | "HeldBack", true>
+  Record<
+    ParkCode | NotificationWarning["code"] | "Retrying" | "ConditionFailed" | "NotStored" | "HeldBack" | "BadReference",
+    true
+  >
 > = {
   Abandoned: true,
+  BadReference: true,
   ConditionFailed: true,
   EgressRefused: true,
   Gone: true,
