@@ -46,8 +46,8 @@ export function demoStory({ crash }: { readonly crash: (() => Promise<void>) | n
     ...rollback(known),
     ...forcePush(known, crash),
     ...failure(known),
-    ...clusterAway(),
     gateStep,
+    ...clusterAway(),
   ];
 }
 
