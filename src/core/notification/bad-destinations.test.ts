@@ -87,7 +87,7 @@ test("the error for every bad destination says where, what was found, what is al
     WrongType spec.destinations[0].github.commitStatus: Found nothing; expected an object. Write {} to set no fields, or remove the field.
 
     # an option that a comment has not
-    UnknownField spec.destinations[0].github.pullRequestComment.text: There is no field "text" here. Allowed: body.
+    UnknownField spec.destinations[0].github.pullRequestComment.text: There is no field "text" here. Allowed: body, cherryPicks, previews, sources.
 
     # a comment with a field of events
     TemplateUnknownField spec.destinations[0].github.pullRequestComment.body: Line 1, column 3: There is no field "commit". Allowed: pullRequest, rows.
