@@ -1,5 +1,5 @@
 import { stringify } from "yaml";
-import { apiGroup } from "../../src/core/notification/schema.ts";
+import { apiGroup } from "../../src/core/notification/schema/schema.ts";
 import type { StructuralSchema } from "./structural-schema.ts";
 
 export interface PrinterColumn {

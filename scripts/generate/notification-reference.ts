@@ -1,7 +1,7 @@
 import { customResources } from "./resources.ts";
 import type { StructuralSchema } from "./structural-schema.ts";
 import { tableRow } from "./table-row.ts";
-import { formerEventsNames } from "../../src/core/notification/former-events.ts";
+import { formerEventsNames } from "../../src/core/notification/schema/former-events.ts";
 
 /** docs/reference/notification.md */
 export function notificationReference(): string {

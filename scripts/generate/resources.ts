@@ -1,6 +1,6 @@
 import type { z } from "zod";
-import { clusterNotificationSpecSchema, notificationSpecSchema } from "../../src/core/notification/schema.ts";
-import { formerEventsNames } from "../../src/core/notification/former-events.ts";
+import { clusterNotificationSpecSchema, notificationSpecSchema } from "../../src/core/notification/schema/schema.ts";
+import { formerEventsNames } from "../../src/core/notification/schema/former-events.ts";
 import type { CustomResource, PrinterColumn } from "./custom-resource-definition.ts";
 import { deliverySpecSchema } from "./delivery-schema.ts";
 import { notificationStatusSchema } from "./notification-status-schema.ts";

@@ -1,6 +1,6 @@
 import { newCoreState, type CoreState } from "../../src/core/state/core-state.ts";
 import { limits } from "../../src/core/limits.ts";
-import { anyRepository } from "../../src/core/notification/repository-policy.ts";
+import { anyRepository } from "../../src/core/notification/resolving/repository-policy.ts";
 import { accountKey } from "../../src/core/destination/account.ts";
 import type { Send } from "../../src/core/delivery/stream/effect.ts";
 import { runningCommit } from "../../src/destinations/commit-marks.ts";

@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { limits } from "../core/limits.ts";
-import { formatDuration } from "../core/notification/duration.ts";
+import { formatDuration } from "../core/notification/schema/duration.ts";
 import { oneLine } from "../core/template/one-line.ts";
 import { systemClock } from "../clock/system-clock.ts";
 import { ownSite } from "../core/destination/hosts/github-site.ts";

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { notification } from "../../test/notifications/make-notification.ts";
 import { sampleGitRepo } from "../../test/samples/rollout.ts";
 import { newCoreState } from "./state/core-state.ts";
-import { anyRepository } from "./notification/repository-policy.ts";
-import { resolveRules } from "./notification/resolve.ts";
+import { anyRepository } from "./notification/resolving/repository-policy.ts";
+import { resolveRules } from "./notification/resolving/resolve.ts";
 import { rulesOf } from "./notifications.ts";
 import { step } from "./step.ts";
 

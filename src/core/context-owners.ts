@@ -12,8 +12,8 @@ import {
   markNameOf,
   type RuleProblem,
   type Settled,
-} from "./notification/context-conflicts.ts";
-import type { ContextOwner, ContextOwners } from "./notification/context-owner.ts";
+} from "./notification/resolving/context-conflicts.ts";
+import type { ContextOwner, ContextOwners } from "./notification/resolving/context-owner.ts";
 import type { Rule } from "./notification/rule.ts";
 
 /**

@@ -6,7 +6,7 @@ import { knowledgeOf } from "./state/knowledge-of.ts";
 import { type StreamState, streamKey } from "./delivery/stream/stream.ts";
 import { withdraw } from "./delivery/deciding/withdraw.ts";
 import type { RelationOrUnknown } from "./history/relation.ts";
-import { nameOf } from "./notification/context-conflicts.ts";
+import { nameOf } from "./notification/resolving/context-conflicts.ts";
 import { limits } from "./limits.ts";
 import { combineRollouts } from "./group/combine-rollouts.ts";
 import { memoriesOf } from "./group/member-memories.ts";

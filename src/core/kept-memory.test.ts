@@ -3,7 +3,7 @@ import { cluster, notification, type Rollout, shaOf } from "../../bench/rollout-
 import { modifiedRollout, noOthers, put } from "../../test/samples/rollout-inputs.ts";
 import { newCoreState } from "./state/core-state.ts";
 import type { DeliveryDocument } from "./delivery/stream/delivery-document.ts";
-import { anyRepository } from "./notification/repository-policy.ts";
+import { anyRepository } from "./notification/resolving/repository-policy.ts";
 import { type CoreInput, dueMs, step } from "./step.ts";
 
 const startMs = Date.UTC(2026, 10, 23, 12);

@@ -9,7 +9,7 @@ import { newCoreState } from "./state/core-state.ts";
 import { openStream } from "./delivery/stream/state.ts";
 import { becomeParked } from "./delivery/stream/head.ts";
 import { sampleMessage } from "./message/sample-message.ts";
-import { anyRepository } from "./notification/repository-policy.ts";
+import { anyRepository } from "./notification/resolving/repository-policy.ts";
 import { type NotificationChange, warnOfAbandoned } from "./notifications.ts";
 import { type CoreInput, step } from "./step.ts";
 

@@ -12,11 +12,11 @@ import { limits } from "./limits.ts";
 import { repositoryKey } from "./history/parse-repository.ts";
 import type { Repository } from "./history/relation.ts";
 import { accountKey, type HostAccount, siteOf } from "./destination/account.ts";
-import { parseNotification } from "./notification/parse-notification.ts";
-import type { Notification, NotificationProblem } from "./notification/notification.ts";
-import { resolveRules } from "./notification/resolve.ts";
+import { parseNotification } from "./notification/schema/parse-notification.ts";
+import type { Notification, NotificationProblem } from "./notification/schema/notification.ts";
+import { resolveRules } from "./notification/resolving/resolve.ts";
 import type { NotificationIdentity, Rule } from "./notification/rule.ts";
-import type { WrittenSpec } from "./notification/written-target.ts";
+import type { WrittenSpec } from "./notification/schema/written-target.ts";
 import { type KnownNotification, keyOf } from "./state/notification-set.ts";
 import { chosenHost } from "./destination/written-host.ts";
 

@@ -11,7 +11,7 @@ import type { InquiryAnswer } from "./history/history.ts";
 import type { Inquiry } from "./history/inquiry.ts";
 import { parseRepository, repositoryKey, repositoryKeyOf } from "./history/parse-repository.ts";
 import { limits } from "./limits.ts";
-import { isSelectedAlike } from "./notification/match.ts";
+import { isSelectedAlike } from "./notification/resolving/match.ts";
 import type { CommitNode, PullRequest, Repository } from "./history/relation.ts";
 import type { FleetChange, GitRepoRecord, RecordChange } from "./fleet/record.ts";
 import { isSameRecord } from "./fleet/same-record.ts";

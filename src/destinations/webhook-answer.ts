@@ -1,6 +1,6 @@
 import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import { limits } from "../core/limits.ts";
-import { type Condition, compileCondition } from "../core/notification/condition.ts";
+import { type Condition, compileCondition } from "../core/notification/conditions/condition.ts";
 import type { WebhookConfig } from "../core/notification/rule.ts";
 import { cut } from "../core/template/cut.ts";
 import { oneLine } from "../core/template/one-line.ts";

@@ -3,7 +3,7 @@ import { describe, expect, test, vi } from "vitest";
 import { sampleMessage } from "../core/message/sample-message.ts";
 import type { NotificationReport } from "../core/state/core-effect.ts";
 import { newCoreState } from "../core/state/core-state.ts";
-import { anyRepository } from "../core/notification/repository-policy.ts";
+import { anyRepository } from "../core/notification/resolving/repository-policy.ts";
 import { project } from "../core/fleet/project.ts";
 import type { DeliveryDocument } from "../core/delivery/stream/delivery-document.ts";
 import type { DestinationIo } from "../destinations/destination.ts";

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { NotificationReport } from "../core/state/core-effect.ts";
 import { limits } from "../core/limits.ts";
-import { formatProblem } from "../core/notification/problem.ts";
+import { formatProblem } from "../core/notification/schema/problem.ts";
 import { oneLine } from "../core/template/one-line.ts";
 import type { NotificationIdentity } from "../core/notification/rule.ts";
 import type { Clock } from "../clock/clock.ts";

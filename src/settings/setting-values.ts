@@ -1,7 +1,7 @@
-import { formatDuration, parseDuration } from "../core/notification/duration.ts";
+import { formatDuration, parseDuration } from "../core/notification/schema/duration.ts";
 import { parseSourceName } from "../core/fleet/helm-op.ts";
 import { parseRepository } from "../core/history/parse-repository.ts";
-import type { RepositoryGrant } from "../core/notification/repository-policy.ts";
+import type { RepositoryGrant } from "../core/notification/resolving/repository-policy.ts";
 import { nearest } from "../core/template/suggest.ts";
 import { type HostName, hostNames } from "../core/destination/hosts.ts";
 

@@ -1,5 +1,5 @@
 import type { Counter, Gauge, Histogram, Registry } from "prom-client";
-import { hostEvents, webhookEvents } from "../core/notification/destination-events.ts";
+import { hostEvents, webhookEvents } from "../core/notification/schema/destination-events.ts";
 import { hostKindNames } from "../core/destination/kinds.ts";
 import { type MetricDefinition, metricDefinitions } from "./metric-definitions.ts";
 import { version } from "./version.ts";

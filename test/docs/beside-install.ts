@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { parse, parseAllDocuments } from "yaml";
 import { type Recording, readRecording } from "../../src/commands/replay/recording.ts";
 import { type ReplayedRequest, replayRecording } from "../../src/commands/replay/replay-recording.ts";
-import { apiVersion } from "../../src/core/notification/schema.ts";
+import { apiVersion } from "../../src/core/notification/schema/schema.ts";
 import { relabelled } from "../replay/relabelled.ts";
 import { readDocuments, root } from "./markdown.ts";
 

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { check } from "../../src/commands/check.ts";
 import { render } from "../../src/commands/render.ts";
-import { webhookEvents } from "../../src/core/notification/destination-events.ts";
+import { webhookEvents } from "../../src/core/notification/schema/destination-events.ts";
 import { root } from "./markdown.ts";
 import { runCommand } from "./run-command.ts";
 

@@ -4,7 +4,7 @@ import { render } from "../../src/commands/render.ts";
 import { replay } from "../../src/commands/replay.ts";
 import { storedAccount } from "../../src/core/destination/account.ts";
 import { parseRepository } from "../../src/core/history/parse-repository.ts";
-import { repositoryPolicy } from "../../src/core/notification/repository-policy.ts";
+import { repositoryPolicy } from "../../src/core/notification/resolving/repository-policy.ts";
 import { parseRepositoryGrant } from "../../src/settings/setting-values.ts";
 import { runCommand } from "../docs/run-command.ts";
 import { clusterNotification, codesOf, notification, rulesOf } from "../notifications/make-notification.ts";
@@ -23,7 +23,9 @@ test.each([
 ])("check accepts %s.%s, and render shows its request", async (host, kind, path) => {
   const text = file(`${host}: { ${account}, ${kind}: {} }`);
   expect(await runCommand(check, ["-"], text)).toMatchObject({ exitCode: 0 });
-  expect((await runCommand(render, ["-", "--event=GitRepoReady"], text)).stdout).toContain(`POST https://git.example.com/api/${path}`);
+  expect((await runCommand(render, ["-", "--event=GitRepoReady"], text)).stdout).toContain(
+    `POST https://git.example.com/api/${path}`,
+  );
 });
 
 test.each([

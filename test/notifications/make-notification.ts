@@ -1,8 +1,8 @@
 import { parse } from "yaml";
 import type { GitRepoRecord } from "../../src/core/fleet/record.ts";
-import type { Notification } from "../../src/core/notification/notification.ts";
-import { parseNotification } from "../../src/core/notification/parse-notification.ts";
-import { resolveRules } from "../../src/core/notification/resolve.ts";
+import type { Notification } from "../../src/core/notification/schema/notification.ts";
+import { parseNotification } from "../../src/core/notification/schema/parse-notification.ts";
+import { resolveRules } from "../../src/core/notification/resolving/resolve.ts";
 import type { Rule } from "../../src/core/notification/rule.ts";
 
 interface Made {

@@ -1,7 +1,7 @@
 import { parse } from "yaml";
-import { parseNotification } from "../../src/core/notification/parse-notification.ts";
-import { formatProblem } from "../../src/core/notification/problem.ts";
-import { resolveRules } from "../../src/core/notification/resolve.ts";
+import { parseNotification } from "../../src/core/notification/schema/parse-notification.ts";
+import { formatProblem } from "../../src/core/notification/schema/problem.ts";
+import { resolveRules } from "../../src/core/notification/resolving/resolve.ts";
 import type { Problem } from "../../src/core/notification/rule.ts";
 
 /** All problems of a Notification in YAML, assuming that no other Notification exists. */

@@ -3,7 +3,7 @@ import type { NotificationReport } from "../../src/core/state/core-effect.ts";
 import type { DeliveryDocument } from "../../src/core/delivery/stream/delivery-document.ts";
 import type { Note } from "../../src/core/delivery/stream/effect.ts";
 import type { Outcome } from "../../src/core/delivery/stream/outcome.ts";
-import { anyRepository } from "../../src/core/notification/repository-policy.ts";
+import { anyRepository } from "../../src/core/notification/resolving/repository-policy.ts";
 import { type CoreInput, dueMs, step } from "../../src/core/step.ts";
 import { noOthers } from "./rollout-inputs.ts";
 

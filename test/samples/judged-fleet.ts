@@ -1,7 +1,7 @@
 import { bundle, bundleDeployment, cluster, gitRepo, job, shaOf } from "../../bench/rollout-objects.ts";
 import { Inventory } from "../../src/core/fleet/inventory.ts";
 import type { BundleDeploymentRecord, FleetRecord } from "../../src/core/fleet/record.ts";
-import { timingDefaults } from "../../src/core/notification/defaults.ts";
+import { timingDefaults } from "../../src/core/notification/resolving/defaults.ts";
 import { judge } from "../../src/core/rollout/judge.ts";
 import type { Rollout } from "../../src/core/rollout/rollout.ts";
 import type { Standards } from "../../src/core/rollout/scope.ts";

@@ -6,7 +6,7 @@ import type { DeliveryDocument } from "../../src/core/delivery/stream/delivery-d
 import type { GitRepoRecord } from "../../src/core/fleet/record.ts";
 import { project } from "../../src/core/fleet/project.ts";
 import { forShard } from "../../src/core/fleet/for-shard.ts";
-import { anyRepository } from "../../src/core/notification/repository-policy.ts";
+import { anyRepository } from "../../src/core/notification/resolving/repository-policy.ts";
 import { type CoreInput, dueMs, step } from "../../src/core/step.ts";
 
 const startMs = Date.UTC(2026, 10, 23, 12);

@@ -1,4 +1,4 @@
-import { parseDuration } from "../../src/core/notification/duration.ts";
+import { parseDuration } from "../../src/core/notification/schema/duration.ts";
 
 /** One line of a scenario that does something. */
 export interface Act {

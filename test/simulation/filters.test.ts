@@ -7,8 +7,8 @@ import { illnessStory } from "../../simulator/simulation/illness-story.ts";
 import { play } from "../../simulator/simulation/play.ts";
 import { noSeams } from "../../simulator/simulation/seams.ts";
 import type { SimulatedWorld } from "../../simulator/simulation/simulated-world.ts";
-import { hostEvents, webhookEvents } from "../../src/core/notification/destination-events.ts";
-import type { WrittenDestination } from "../../src/core/notification/written-destination.ts";
+import { hostEvents, webhookEvents } from "../../src/core/notification/schema/destination-events.ts";
+import type { WrittenDestination } from "../../src/core/notification/schema/written-destination.ts";
 
 /** Few worlds have a failure that lasts until it is reported and then ends. Only those put a filter to the test. */
 const seeds = Array.from({ length: 600 }, (_, index) => index + 1).filter((seed) => illnessStory(seed, 0).length > 0);

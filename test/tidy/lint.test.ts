@@ -58,6 +58,7 @@ describe("lint keeps the core pure, and gives the remedy", () => {
     ["src/destinations/sample.ts", 'import "../hosts/index.ts";', "destinations/ may not know hosts/"],
     ["src/destinations/sample.ts", 'import "@octokit/rest";', "use ports/git-host.ts"],
     ["src/engine/sample.ts", 'export const f = (it?: { type: string }) => it?.type !== "webhook";', "ask `traitsOf`"],
+    ["src/core/notification/schema/sample.ts", 'import "../resolving/resolve.ts";', "schema may not know"],
     ["src/core/news/sample.ts", 'import "../step.ts";', "core/news may not know core/step.ts"],
     ["src/core/attic/sample.ts", 'import "../step.ts";', "is in no room of the core"],
     ["src/engine/sample.ts", 'import { x } from "../commands/run.ts";\nexport const y = x;', "nothing imports commands/"],

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { z } from "zod";
 import { type RecordedChange, readRecording } from "../../src/commands/replay/recording.ts";
-import { timingDefaults } from "../../src/core/notification/defaults.ts";
+import { timingDefaults } from "../../src/core/notification/resolving/defaults.ts";
 import { falseSuccesses, type Judgeable, readJudgeables } from "./judged.ts";
 
 const gitRepo = z.object({

@@ -1,6 +1,6 @@
 import { MemoryDeliveryStore } from "../../src/commands/replay/memory-delivery-store.ts";
 import { newCoreState } from "../../src/core/state/core-state.ts";
-import { anyRepository } from "../../src/core/notification/repository-policy.ts";
+import { anyRepository } from "../../src/core/notification/resolving/repository-policy.ts";
 import type { NotificationReport, NotificationWarning } from "../../src/core/state/core-effect.ts";
 import type { Note } from "../../src/core/delivery/stream/effect.ts";
 import { project } from "../../src/core/fleet/project.ts";

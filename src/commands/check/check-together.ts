@@ -1,6 +1,6 @@
-import type { Notification } from "../../core/notification/notification.ts";
+import type { Notification } from "../../core/notification/schema/notification.ts";
 import type { Problem } from "../../core/notification/rule.ts";
-import { resolveRules } from "../../core/notification/resolve.ts";
+import { resolveRules } from "../../core/notification/resolving/resolve.ts";
 import { type CheckedNotification, type Finding, validOf } from "./check-source.ts";
 import { tryTemplates } from "./try-templates.ts";
 

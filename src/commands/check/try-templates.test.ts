@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { parseNotification } from "../../core/notification/parse-notification.ts";
+import { parseNotification } from "../../core/notification/schema/parse-notification.ts";
 import { tryTemplates } from "./try-templates.ts";
 
 const failedNames = (separator: string) =>

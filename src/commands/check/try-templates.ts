@@ -2,15 +2,15 @@ import { eventDocument } from "../../core/message/event-document.ts";
 import type { Message } from "../../core/message/message.ts";
 import { sampleMessage } from "../../core/message/sample-message.ts";
 import { webhookBody } from "../../core/message/webhook-body.ts";
-import { compileCondition } from "../../core/notification/condition.ts";
-import { defaultEvents } from "../../core/notification/destination-events.ts";
-import { incompletenessOf } from "../../core/notification/incomplete.ts";
-import { makeWebhookConfig } from "../../core/notification/make-webhook-config.ts";
-import type { Notification } from "../../core/notification/notification.ts";
+import { compileCondition } from "../../core/notification/conditions/condition.ts";
+import { defaultEvents } from "../../core/notification/schema/destination-events.ts";
+import { incompletenessOf } from "../../core/notification/schema/incomplete.ts";
+import { makeWebhookConfig } from "../../core/notification/resolving/make-webhook-config.ts";
+import type { Notification } from "../../core/notification/schema/notification.ts";
 import type { EventType, Problem } from "../../core/notification/rule.ts";
-import { wholeDestination } from "../../core/notification/target-set.ts";
-import type { WrittenDestination } from "../../core/notification/written-destination.ts";
-import type { WrittenSpec } from "../../core/notification/written-target.ts";
+import { wholeDestination } from "../../core/notification/resolving/target-set.ts";
+import type { WrittenDestination } from "../../core/notification/schema/written-destination.ts";
+import type { WrittenSpec } from "../../core/notification/schema/written-target.ts";
 import { TemplateError } from "../../core/template/template-problem.ts";
 
 /**

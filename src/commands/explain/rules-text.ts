@@ -1,8 +1,8 @@
 import { sourceKindOf } from "../../core/fleet/helm-op.ts";
-import { nameOf } from "../../core/notification/context-conflicts.ts";
-import { formatPath, formatProblem } from "../../core/notification/problem.ts";
+import { nameOf } from "../../core/notification/resolving/context-conflicts.ts";
+import { formatPath, formatProblem } from "../../core/notification/schema/problem.ts";
 import type { NotificationIdentity, Rule } from "../../core/notification/rule.ts";
-import type { Origin, TracedField, TracedRule } from "../../core/notification/trace-rule.ts";
+import type { Origin, TracedField, TracedRule } from "../../core/notification/resolving/trace-rule.ts";
 import { cut } from "../../core/template/cut.ts";
 import { oneLine } from "../../core/template/one-line.ts";
 import type { ExplainedRules } from "./explain-rules.ts";

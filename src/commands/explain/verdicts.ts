@@ -1,5 +1,5 @@
-import { nameOf } from "../../core/notification/context-conflicts.ts";
-import { timingDefaults } from "../../core/notification/defaults.ts";
+import { nameOf } from "../../core/notification/resolving/context-conflicts.ts";
+import { timingDefaults } from "../../core/notification/resolving/defaults.ts";
 import type { Rule } from "../../core/notification/rule.ts";
 import { judge } from "../../core/rollout/judge.ts";
 import type { Rollout } from "../../core/rollout/rollout.ts";

@@ -1,6 +1,6 @@
-import type { Notification } from "../../core/notification/notification.ts";
-import { knownPolicy } from "../../core/notification/repository-policy.ts";
-import { resolveRules } from "../../core/notification/resolve.ts";
+import type { Notification } from "../../core/notification/schema/notification.ts";
+import { knownPolicy } from "../../core/notification/resolving/repository-policy.ts";
+import { resolveRules } from "../../core/notification/resolving/resolve.ts";
 import type { Rollout, RolloutPhase } from "../../core/rollout/rollout.ts";
 import { systemClock } from "../../clock/system-clock.ts";
 import { HistoryReader } from "../../hosts/history-reader.ts";

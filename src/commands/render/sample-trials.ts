@@ -1,8 +1,8 @@
 import { project } from "../../core/fleet/project.ts";
 import type { Message } from "../../core/message/message.ts";
 import { sampleMessage } from "../../core/message/sample-message.ts";
-import type { Notification } from "../../core/notification/notification.ts";
-import { resolveRules } from "../../core/notification/resolve.ts";
+import type { Notification } from "../../core/notification/schema/notification.ts";
+import { resolveRules } from "../../core/notification/resolving/resolve.ts";
 import type { EventType } from "../../core/notification/rule.ts";
 import { isGrouping } from "../../core/group/repository-group.ts";
 import { asGroup } from "./as-group.ts";

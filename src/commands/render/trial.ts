@@ -3,8 +3,8 @@ import { streamKey } from "../../core/delivery/stream/stream.ts";
 import { parseRepository } from "../../core/history/parse-repository.ts";
 import { eventDocument } from "../../core/message/event-document.ts";
 import type { Message } from "../../core/message/message.ts";
-import { nameOf } from "../../core/notification/context-conflicts.ts";
-import type { NotificationProblem } from "../../core/notification/notification.ts";
+import { nameOf } from "../../core/notification/resolving/context-conflicts.ts";
+import type { NotificationProblem } from "../../core/notification/schema/notification.ts";
 import type { Rule } from "../../core/notification/rule.ts";
 import type { Attempt, Instance } from "../../destinations/destination.ts";
 

@@ -1,4 +1,4 @@
-import type { Notification } from "../../core/notification/notification.ts";
+import type { Notification } from "../../core/notification/schema/notification.ts";
 
 /** Sets a default namespace, because a file may leave the namespace to `kubectl apply -n`. */
 export function withNamespace(notification: Notification, namespace: string): Notification {

@@ -1,5 +1,5 @@
 import { healthyForMsOf } from "../../core/gate/gate.ts";
-import type { Notification } from "../../core/notification/notification.ts";
+import type { Notification } from "../../core/notification/schema/notification.ts";
 import { oneLine } from "../../core/template/one-line.ts";
 import { nearest } from "../../core/template/suggest.ts";
 import type { Instance } from "../../destinations/destination.ts";

@@ -1,5 +1,5 @@
 import { newCoreState } from "../../core/state/core-state.ts";
-import { anyRepository } from "../../core/notification/repository-policy.ts";
+import { anyRepository } from "../../core/notification/resolving/repository-policy.ts";
 import type { Send } from "../../core/delivery/stream/effect.ts";
 import { project } from "../../core/fleet/project.ts";
 import { recordKindOf } from "../../core/fleet/helm-op.ts";

@@ -1,12 +1,12 @@
 import type { CoreEffect } from "../../core/state/core-effect.ts";
 import type { Message } from "../../core/message/message.ts";
 import { listNames } from "../../core/message/names.ts";
-import { nameOf } from "../../core/notification/context-conflicts.ts";
+import { nameOf } from "../../core/notification/resolving/context-conflicts.ts";
 import { sourceKindOf } from "../../core/fleet/helm-op.ts";
-import { formatProblem } from "../../core/notification/problem.ts";
-import { compileMatcher } from "../../core/notification/match.ts";
+import { formatProblem } from "../../core/notification/schema/problem.ts";
+import { compileMatcher } from "../../core/notification/resolving/match.ts";
 import type { Rule } from "../../core/notification/rule.ts";
-import { parseNotification } from "../../core/notification/parse-notification.ts";
+import { parseNotification } from "../../core/notification/schema/parse-notification.ts";
 import { project } from "../../core/fleet/project.ts";
 import { titleOf } from "../render/trial.ts";
 import type { Recording } from "./recording.ts";

@@ -1,7 +1,7 @@
 import type { NotificationReport, NotificationWarning } from "../../core/state/core-effect.ts";
 import { backoffMs } from "../../core/delivery/stream/backoff.ts";
 import { limits } from "../../core/limits.ts";
-import { formatProblem } from "../../core/notification/problem.ts";
+import { formatProblem } from "../../core/notification/schema/problem.ts";
 import type { Clock } from "../../clock/clock.ts";
 import type { KubernetesEventInput, KubernetesEvents } from "../../kubernetes/kubernetes-events.ts";
 import type { NotificationStatusWriter } from "../../kubernetes/notification-status.ts";

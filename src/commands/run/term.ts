@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { type CoreState, newCoreState } from "../../core/state/core-state.ts";
 import { backoffMs } from "../../core/delivery/stream/backoff.ts";
 import { limits } from "../../core/limits.ts";
-import { repositoryPolicy } from "../../core/notification/repository-policy.ts";
+import { repositoryPolicy } from "../../core/notification/resolving/repository-policy.ts";
 import type { Repository } from "../../core/history/relation.ts";
 import type { DestinationIo, Instance } from "../../destinations/destination.ts";
 import { rerunChecks } from "../../hosts/github/rerun-checks.ts";

@@ -1,4 +1,4 @@
-import type { Answer } from "../notification/condition.ts";
+import type { Answer } from "../notification/conditions/condition.ts";
 import type { Rule } from "../notification/rule.ts";
 import type { SeenData } from "../template/event-data.ts";
 import { eventDocument } from "./event-document.ts";

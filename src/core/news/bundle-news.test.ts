@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { asksForBundles, takeOpenBundles, reportBundles } from "./bundle-news.ts";
 import { type CoreState, newCoreState } from "../state/core-state.ts";
-import { anyRepository } from "../notification/repository-policy.ts";
+import { anyRepository } from "../notification/resolving/repository-policy.ts";
 import { step } from "../../../test/samples/step-delivery.ts";
 import { sampleGitRepo, sampleRule } from "../../../test/samples/rollout.ts";
 import type { GitRepoView } from "../fleet/inventory.ts";

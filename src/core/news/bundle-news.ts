@@ -12,7 +12,7 @@ import { limits } from "../limits.ts";
 import { mayAskFor } from "../message/asks-for.ts";
 import { composeNews } from "../message/compose-news.ts";
 import type { Message } from "../message/message.ts";
-import { bundleEvents } from "../notification/destination-events.ts";
+import { bundleEvents } from "../notification/schema/destination-events.ts";
 import type { EventType, Rule } from "../notification/rule.ts";
 import { type BundleState, bundleStates } from "../rollout/bundle-states.ts";
 import type { Division } from "../rollout/scope.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { newCoreState } from "../state/core-state.ts";
-import { anyRepository } from "../notification/repository-policy.ts";
+import { anyRepository } from "../notification/resolving/repository-policy.ts";
 import { dueMs, step, type CoreInput } from "../step.ts";
 import type { DeliveryDocument } from "../delivery/stream/delivery-document.ts";
 import { projectCluster } from "../fleet/project-cluster.ts";

@@ -11,7 +11,7 @@ import { limits } from "../limits.ts";
 import { asksFor, mayAskFor } from "../message/asks-for.ts";
 import { composeNews } from "../message/compose-news.ts";
 import type { Message } from "../message/message.ts";
-import { clusterEvents } from "../notification/destination-events.ts";
+import { clusterEvents } from "../notification/schema/destination-events.ts";
 import type { EventType, Rule } from "../notification/rule.ts";
 import { isRuleOf } from "../state/rule-for-deleted-git-repo.ts";
 import { finishByRule } from "../delivery/stream/attachment.ts";

@@ -7,7 +7,7 @@ import type { GitRepoRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
 import { asksFor, mayAskFor } from "../message/asks-for.ts";
 import { composeNews } from "../message/compose-news.ts";
-import { pollingEvents } from "../notification/destination-events.ts";
+import { pollingEvents } from "../notification/schema/destination-events.ts";
 import type { Rule } from "../notification/rule.ts";
 import type { RolloutMemory } from "../rollout/track.ts";
 

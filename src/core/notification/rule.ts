@@ -1,6 +1,6 @@
 import type { DestinationConfig } from "../destination/kinds.ts";
 import type { LabelSelector } from "../fleet/label-selector.ts";
-import type { Condition } from "./condition.ts";
+import type { Condition } from "./conditions/condition.ts";
 import type { HostAccount } from "../destination/account.ts";
 import type { EventType } from "../destination/event-types.ts";
 import type { Timing } from "../rollout/rollout.ts";

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { Inventory } from "../fleet/inventory.ts";
 import { project } from "../fleet/project.ts";
 import { limits } from "../limits.ts";
-import { timingDefaults } from "../notification/defaults.ts";
+import { timingDefaults } from "../notification/resolving/defaults.ts";
 import { judge } from "./judge.ts";
 import { newMemory, track } from "./track.ts";
 

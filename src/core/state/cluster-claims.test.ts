@@ -3,7 +3,7 @@ import { ClusterClaims } from "./cluster-claims.ts";
 import { Inventory } from "../fleet/inventory.ts";
 import { project } from "../fleet/project.ts";
 import type { BundleDeploymentRecord, FleetKind } from "../fleet/record.ts";
-import { targetSetOf } from "../notification/target-set.ts";
+import { targetSetOf } from "../notification/resolving/target-set.ts";
 
 const set = targetSetOf(
   {

@@ -1,7 +1,7 @@
 import type { Inventory } from "../fleet/inventory.ts";
 import type { Place, ClusterRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
-import { matchesCluster } from "../notification/matches-cluster.ts";
+import { matchesCluster } from "../notification/resolving/matches-cluster.ts";
 import type { TargetSet } from "../notification/rule.ts";
 import { type Claim, wholeClaim } from "../rollout/scope.ts";
 

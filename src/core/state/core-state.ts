@@ -8,7 +8,7 @@ import { GitRepoIndex } from "./git-repo-index.ts";
 import { type Handover, newHandover } from "../shards/handover.ts";
 import { History } from "../history/history.ts";
 import { repositoryKeyOf } from "../history/parse-repository.ts";
-import type { RepositoryPolicy } from "../notification/repository-policy.ts";
+import type { RepositoryPolicy } from "../notification/resolving/repository-policy.ts";
 import { type NotificationSet, newNotificationSet } from "./notification-set.ts";
 import type { RolloutMemory } from "../rollout/track.ts";
 import { References } from "./references.ts";

@@ -3,7 +3,7 @@ import { sampleGitRepo } from "../../../test/samples/rollout.ts";
 import { newCoreState } from "./core-state.ts";
 import { openStream } from "../delivery/stream/state.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
-import { anyRepository } from "../notification/repository-policy.ts";
+import { anyRepository } from "../notification/resolving/repository-policy.ts";
 import { groupsIn } from "./groups-in.ts";
 
 const notification = { kind: "Notification", namespace: "fleet-default", name: "deployments" } as const;

@@ -1,6 +1,6 @@
-import type { Notification } from "../notification/notification.ts";
-import type { ContextOwners } from "../notification/context-owner.ts";
-import { type Resolution, resolveRules } from "../notification/resolve.ts";
+import type { Notification } from "../notification/schema/notification.ts";
+import type { ContextOwners } from "../notification/resolving/context-owner.ts";
+import { type Resolution, resolveRules } from "../notification/resolving/resolve.ts";
 import type { NotificationIdentity, Problem } from "../notification/rule.ts";
 
 export interface KnownNotification {

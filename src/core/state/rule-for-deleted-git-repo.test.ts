@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { notification, workspace } from "../../../bench/rollout-objects.ts";
 import { newCoreState } from "./core-state.ts";
 import { openStream } from "../delivery/stream/state.ts";
-import { anyRepository } from "../notification/repository-policy.ts";
+import { anyRepository } from "../notification/resolving/repository-policy.ts";
 import { ruleForDeletedGitRepo, ruleWithoutLabels } from "./rule-for-deleted-git-repo.ts";
 import { type CoreInput, step } from "../step.ts";
 import { changeStream } from "../delivery/stream/change.ts";

@@ -1,7 +1,7 @@
 import type { CoreState } from "./core-state.ts";
 import type { StreamIdentity, StreamState } from "../delivery/stream/stream.ts";
 import { asksToFollow, isFollowed } from "../delivery/stream/followed.ts";
-import { selectsWithLabels } from "../notification/match.ts";
+import { selectsWithLabels } from "../notification/resolving/match.ts";
 import type { Rule } from "../notification/rule.ts";
 import { keyOf } from "./notification-set.ts";
 

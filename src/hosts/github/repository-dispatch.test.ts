@@ -5,7 +5,7 @@ import {
   neverAborted,
   type DestinationUnderTest,
 } from "../../../test/github/destination-under-test.ts";
-import { webhookEvents } from "../../core/notification/destination-events.ts";
+import { webhookEvents } from "../../core/notification/schema/destination-events.ts";
 import { sampleMessage } from "../../core/message/sample-message.ts";
 import { repositoryDispatch } from "./repository-dispatch.ts";
 

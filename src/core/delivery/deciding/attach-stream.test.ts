@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { sampleCommitStatus } from "../../../../test/samples/commit-status.ts";
 import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
 import { streamPlayer } from "../../../../test/samples/stream-player.ts";
-import { markNameOf } from "../../notification/context-conflicts.ts";
+import { markNameOf } from "../../notification/resolving/context-conflicts.ts";
 import type { HostAccount } from "../../destination/account.ts";
 import type { Send } from "../stream/effect.ts";
 

@@ -1,6 +1,6 @@
 import { repositoryKeyOf } from "../../history/parse-repository.ts";
 import { limits } from "../../limits.ts";
-import { markNameOf } from "../../notification/context-conflicts.ts";
+import { markNameOf } from "../../notification/resolving/context-conflicts.ts";
 import { leaveBehind } from "./leftovers.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { marksElsewhere, resume } from "./orphan.ts";

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
 import { step } from "../../../../test/samples/step-delivery.ts";
 import type { Message } from "../../message/message.ts";
-import { compileCondition } from "../../notification/condition.ts";
+import { compileCondition } from "../../notification/conditions/condition.ts";
 import type { Rollout } from "../../rollout/rollout.ts";
 import { consider } from "./consider.ts";
 import type { Knowledge } from "./knowledge.ts";

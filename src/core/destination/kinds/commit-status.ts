@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { limits } from "../../limits.ts";
 import { statusShape, streamShape } from "../../template/shape.ts";
-import { parseDuration } from "../../notification/duration.ts";
-import { durationText } from "../../notification/timing-schema.ts";
+import { parseDuration } from "../../notification/schema/duration.ts";
+import { durationText } from "../../notification/schema/timing-schema.ts";
 import { text } from "../../fields/schema-parts.ts";
 import { templateComplaints } from "../../fields/template-complaints.ts";
 import { statusUrlSchema } from "../../fields/url-schema.ts";

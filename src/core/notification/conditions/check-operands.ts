@@ -1,0 +1,48 @@
+import type { Shape } from "../../template/shape.ts";
+
+/** The shapes of the operands of a CEL function or operator. A shape is null if it depends on the event. */
+interface Operands {
+  /** The value that a method is called on; null for an operator or a function. */
+  readonly target: Shape | null;
+  readonly args: readonly (Shape | null)[];
+}
+
+type Kinds = readonly Shape["kind"][];
+
+const arithmetic: Readonly<Record<string, string>> = { "_-_": "-", "_*_": "*", "_/_": "/", "_%_": "%", "-_": "-" };
+const ofTexts = new Set(["contains", "startsWith", "endsWith", "matches"]);
+const addable: Kinds = ["number", "text", "list"];
+
+/** The error message for a CEL call with operands of the wrong type; "" if the types fit. */
+export function operandComplaint(name: string, { target, args }: Operands): string {
+  const [one = null, other = null] = args;
+  const sign = arithmetic[name];
+  if (sign !== undefined) return typeMismatch([one, other], ["number"], `${sign} is for numbers`);
+  if (name === "_+_") {
+    if (one !== null && other !== null && one.kind !== other.kind)
+      return `This adds ${aKind(one)} and ${aKind(other)}. Add values of the same type.`;
+    return typeMismatch([one, other], addable, "+ is for numbers, strings and lists");
+  }
+  if (name === "@in") return typeMismatch([other], ["list", "object"], '"in" needs a list or an object on its right');
+  if (ofTexts.has(name)) return typeMismatch([target, one], ["text"], `${name} is for strings`);
+  if (name === "size") return typeMismatch([target ?? one], ["text", "list", "object"], "size is for strings, lists and objects");
+  return "";
+}
+
+function typeMismatch(shapes: readonly (Shape | null)[], allowed: Kinds, rule: string): string {
+  const found = shapes.find((it) => it !== null && !allowed.includes(it.kind));
+  return found === undefined || found === null ? "" : `${rule}; this is ${aKind(found)}.`;
+}
+
+/** "a number". */
+export function aKind({ kind }: Shape): string {
+  const kinds = {
+    text: "a string",
+    number: "a number",
+    boolean: "true or false",
+    nothing: "null",
+    list: "a list",
+    object: "an object",
+  };
+  return kinds[kind];
+}

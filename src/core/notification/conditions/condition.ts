@@ -1,0 +1,82 @@
+import { type CelInput, celEnv, celMap, isCelError, parse, plan } from "@bufbuild/cel";
+import { isOpenRecord } from "../../template/open-record.ts";
+import { limits } from "../../limits.ts";
+import { ConditionMeter } from "./condition-meter.ts";
+import { meteredEnvironment, meterLoops, type Parsed } from "./metered-environment.ts";
+
+const environment = celEnv();
+
+/** The result of evaluating a condition. `error` is one line for users. */
+export type Answer = { readonly kind: "yes" | "no" } | { readonly kind: "error"; readonly error: string };
+
+/** An expression that is true or false (`when` of a destination), compiled. */
+export interface Condition {
+  readonly source: string;
+  /** Evaluates it on an event (core/template/event-data.ts) or other data, in at most `limits.conditionStepsMax` steps. */
+  ask(event: object): Answer;
+}
+
+/** True if CEL has a function or method of that name. */
+export function hasFunction(name: string): boolean {
+  return environment.funcs.find(name) !== undefined;
+}
+
+/**
+ * Parses an expression. The parser and the code that walks its tree recurse at each bracket, so the depth is checked first.
+ * @throws Error if the source is too deep, or with CEL's message if it is not an expression.
+ */
+export function parseCondition(source: string): Parsed {
+  let depth = 0;
+  for (const character of source) {
+    if ("([{".includes(character)) depth += 1;
+    if (")]}".includes(character)) depth -= 1;
+    if (depth > limits.conditionDepthMax) throw new Error(`more than ${limits.conditionDepthMax} levels of nested brackets`);
+  }
+  return parse(source);
+}
+
+/** Compiles an expression in which `checkCondition` finds nothing wrong. */
+export function compileCondition(source: string): Condition {
+  const meter = new ConditionMeter();
+  const parsed = parseCondition(source);
+  meterLoops(parsed.expr);
+  const evaluate = plan(meteredEnvironment(environment, meter), parsed);
+  return {
+    source,
+    ask(event) {
+      // CEL's errors are values, and a list can make thousands. Their stack traces are never read, and would take ten times as
+      // long as the rest of the evaluation.
+      const { stackTraceLimit } = Error;
+      Error.stackTraceLimit = 0;
+      meter.restart();
+      try {
+        const result = evaluate(asInput(event) as Record<string, CelInput>);
+        if (typeof result === "boolean") return { kind: result ? "yes" : "no" };
+        return { kind: "error", error: isCelError(result) ? result.message : "the result is neither true nor false" };
+      } catch (error) {
+        return { kind: "error", error: error instanceof Error ? error.message : String(error) };
+      } finally {
+        Error.stackTraceLimit = stackTraceLimit;
+      }
+    },
+  };
+}
+
+/** CEL's integers are BigInt. A JavaScript number would be a double, which changes the result of `5 / 2`. */
+function asInput(value: unknown): unknown {
+  if (typeof value === "number") return Number.isInteger(value) ? BigInt(value) : value;
+  if (Array.isArray(value)) return value.map(asInput);
+  if (typeof value !== "object" || value === null) return value;
+  if (isOpenRecord(value)) return openMap(value as Readonly<Record<string, string>>);
+  return Object.fromEntries(Object.entries(value).map(([name, it]) => [name, asInput(it)]));
+}
+
+/** A map that returns "" for a missing key, as in templates. `in` and `has` still show whether the key exists. */
+function openMap(texts: Readonly<Record<string, string>>): CelInput {
+  const map = celMap(new Map(Object.entries(texts)));
+  const open: PropertyDescriptorMap = {
+    get: { value: (name: string) => map.get(name) ?? "" },
+    has: { value: (name: string) => map.has(name) },
+  };
+  return Object.create(map, open) as CelInput;
+}

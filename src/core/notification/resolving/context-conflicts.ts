@@ -1,0 +1,115 @@
+import { hostKinds, placeName, isOnHost } from "../../destination/kinds.ts";
+import { parseRepository } from "../../history/parse-repository.ts";
+import type { CommitPlace } from "../../destination/kind.ts";
+import type { SelectedGitRepo } from "./match.ts";
+import type { NotificationProblem } from "../schema/notification.ts";
+import type { NotificationIdentity, Rule, TargetSet } from "../rule.ts";
+import { type IsOwnHost, siteOf } from "../../destination/account.ts";
+
+export interface Settled {
+  readonly rules: readonly Rule[];
+  readonly problems: readonly RuleProblem[];
+}
+
+export interface RuleProblem extends NotificationProblem {
+  /** Set if the problem concerns only clusters outside of these targets. Often there are none, and then nothing is missing. */
+  readonly outsideOf?: TargetSet;
+}
+
+/**
+ * Keeps one commit status or check run for each name. Two streams would overwrite each other, and a branch rule that requires one
+ * would also wait for the other (github-facts §1.2). Names ignore case, as on GitHub.
+ * The oldest Notification wins. Ties go by kind, namespace and name, then by the order of destinations. Suspended rules and rules
+ * for another GitHub do not compete.
+ */
+export function settleContexts(rules: readonly Rule[], gitRepo: SelectedGitRepo, isOwnHost: IsOwnHost): Settled {
+  const rivals = rules.filter((it) => claimedNameOf(it, gitRepo, isOwnHost) !== "").sort(byAge);
+  const winners = new Map<string, Rule>();
+  const losers = new Set<Rule>();
+  const problems: RuleProblem[] = [];
+  for (const rule of rivals) {
+    const place = markNameOf(rule, gitRepo);
+    const winner = winners.get(place.toLowerCase());
+    if (winner === undefined) winners.set(place.toLowerCase(), rule);
+    else {
+      losers.add(rule);
+      problems.push(conflictOf(rule, { winner, gitRepo, place, other: null }));
+    }
+  }
+  return losers.size === 0 ? { rules, problems } : { rules: rules.filter((it) => !losers.has(it)), problems };
+}
+
+/** The name of a rule's marks on the commits of a GitRepo; "" if they cannot collide with other marks. */
+export function markNameOf({ config, target }: Rule, gitRepo: CommitPlace["gitRepo"]): string {
+  return placeName(config, { gitRepo, target });
+}
+
+/** Like `markNameOf`, but "" if the rule cannot write now: it is suspended, or its GitHub does not host the repository. */
+export function claimedNameOf(rule: Rule, gitRepo: SelectedGitRepo, isOwnHost: IsOwnHost): string {
+  const repository = parseRepository(gitRepo.repo);
+  if (rule.suspended || repository === null) return "";
+  const isThere = siteOf(rule.account)?.hosts.has(repository.host) ?? isOwnHost(repository.host);
+  return isThere ? markNameOf(rule, gitRepo) : "";
+}
+
+/** `the commit status "fleet/fleet-default/shop"` */
+function nameOfPlace({ config }: Rule, place: string): string {
+  const noun = isOnHost(config) ? (hostKinds[config.type].place?.noun ?? "") : "";
+  return `the ${noun} "${place}"`;
+}
+
+interface Conflict {
+  readonly winner: Rule;
+  readonly gitRepo: SelectedGitRepo;
+  readonly place: string;
+  /** The other GitRepo of the repository that owns the name; null if `gitRepo` itself owns it. */
+  readonly other: Pick<SelectedGitRepo, "namespace" | "name"> | null;
+}
+
+/** The problem that is reported for the rule that lost the name. */
+export function conflictOf(rule: Rule, { winner, gitRepo: { namespace, name }, place, other }: Conflict): RuleProblem {
+  const { notification } = rule;
+  const isAmongTargets = other === null && rule.target !== winner.target && nameOf(notification) === nameOf(winner.notification);
+  const where = other === null ? "" : ` for GitRepo ${other.namespace}/${other.name} of the same repository`;
+  const remedy = isAmongTargets
+    ? "Put {{target.name}} into the context, so that each target has its own."
+    : `${other === null ? "Keep one of them" : "Put gitRepo.name into the context"}, or select other GitRepos.`;
+  const writer = isAmongTargets ? "" : `${nameOf(winner.notification)}, `;
+  const message =
+    `Destination "${rule.destination}"${ofTarget(rule)} is not sent for GitRepo ${namespace}/${name}: ${writer}destination ` +
+    `"${winner.destination}"${ofTarget(winner)} writes ${nameOfPlace(winner, place)} already${where}. ${remedy}${other === null ? overrideHint(rule, winner) : ""}`;
+  return {
+    notification,
+    problem: { code: "ContextConflict", path: ["spec", "destinations"], message },
+    ...(isOutsideTargets(rule) && { outsideOf: rule.targets }),
+  };
+}
+
+/** A Notification beside a ClusterNotification is usually meant to change it, which only the same names do. */
+function overrideHint({ notification: own }: Rule, { notification, destination }: Rule): string {
+  if (own.kind !== "Notification" || notification.kind !== "ClusterNotification") return "";
+  return ` To override it, name the Notification "${notification.name}" and its destination "${destination}".`;
+}
+
+/** If a Notification has targets, its destinations are sent for each of them, and for the clusters that none claims. */
+function isOutsideTargets({ target, targets }: Rule): boolean {
+  return target === "" && targets.targets.length > 1;
+}
+
+function ofTarget(rule: Rule): string {
+  if (rule.target !== "") return ` of target "${rule.target}"`;
+  return isOutsideTargets(rule) ? " of the clusters outside of all targets" : "";
+}
+
+/** Negative if the first argument has priority. */
+export function byAge(one: Rule, other: Rule): number {
+  const byCreation = one.creationMs - other.creationMs;
+  if (byCreation !== 0) return byCreation;
+  const [left, right] = [nameOf(one.notification), nameOf(other.notification)];
+  return left < right ? -1 : left > right ? 1 : 0;
+}
+
+/** `Notification fleet-default/deployments`. */
+export function nameOf({ kind, namespace, name }: NotificationIdentity): string {
+  return `${kind} ${namespace === "" ? name : `${namespace}/${name}`}`;
+}

@@ -1,0 +1,70 @@
+import { defaultEvents } from "../schema/destination-events.ts";
+import { makeWebhookConfig } from "./make-webhook-config.ts";
+import type { WrittenDestination } from "../schema/written-destination.ts";
+import type { WrittenTiming } from "../schema/written-target.ts";
+import { accountOf } from "../../destination/account.ts";
+import { hostKinds, isOnHost } from "../../destination/kinds.ts";
+import type { Condition } from "../conditions/condition.ts";
+import { parseDuration } from "../schema/duration.ts";
+import { timingDefaults } from "./defaults.ts";
+import type { DestinationConfig, NotificationIdentity, Rule, Target, TargetSet, Timing } from "../rule.ts";
+import { traitsOf } from "../../destination/traits.ts";
+import { hostConfig } from "../../destination/written-host.ts";
+
+/** The merged settings of the levels above a destination. */
+export interface RuleFrame {
+  readonly notification: NotificationIdentity;
+  readonly generation: number;
+  readonly creationMs: number;
+  readonly suspend: boolean;
+  readonly target: Target;
+  readonly targets: TargetSet;
+  /** Compiles `when`, with a cache. */
+  readonly conditionOf: (source: string) => Condition;
+  /** The default namespace for Secrets. */
+  readonly namespace: string;
+}
+
+/** A complete destination (see `incompletenessOf`) with every default filled in. */
+export function makeRule(frame: RuleFrame, destination: WrittenDestination): Rule {
+  const { events, order = "latest", suspend = false } = destination;
+  const config = configOf(destination, frame.namespace);
+  const byDefault = isOnHost(config) ? hostKinds[config.type].onByDefault : defaultEvents.webhook;
+  return {
+    notification: frame.notification,
+    generation: frame.generation,
+    creationMs: frame.creationMs,
+    destination: destination.name,
+    target: frame.target.name,
+    targets: frame.targets,
+    events: new Set(events ?? byDefault),
+    when: destination.when === undefined ? null : frame.conditionOf(destination.when),
+    unchanged: destination.unchanged ?? (traitsOf(config.type).skipsUnchanged ? "skip" : "report"),
+    order,
+    timing: frame.target.timing,
+    modified: frame.target.modified,
+    suspended: frame.suspend || suspend,
+    config,
+    account: accountOf(destination, frame.namespace),
+  };
+}
+
+/** Takes each duration from the first level that sets it, else from the defaults. */
+export function mergeTiming(...levels: readonly (WrittenTiming | undefined)[]): Timing {
+  const pick = (field: keyof WrittenTiming, fallback: number) => {
+    const text = levels.map((it) => it?.[field]).find((it) => it !== undefined);
+    return (text === undefined ? null : parseDuration(text)) ?? fallback;
+  };
+  return {
+    settleMs: pick("settle", timingDefaults.settleMs),
+    errorGraceMs: pick("errorGrace", timingDefaults.errorGraceMs),
+    ...(levels.some((it) => it?.errorGrace !== undefined) && { isErrorGraceChosen: true }),
+    notReadyDeadlineMs: pick("notReadyDeadline", timingDefaults.notReadyDeadlineMs),
+    maxHoldMs: pick("maxHold", timingDefaults.maxHoldMs),
+  };
+}
+
+function configOf({ webhook, ...onHosts }: WrittenDestination, namespace: string): DestinationConfig {
+  if (webhook !== undefined) return makeWebhookConfig(webhook, namespace);
+  return hostConfig(onHosts);
+}

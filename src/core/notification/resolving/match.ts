@@ -1,0 +1,66 @@
+import { helmOpNameOf } from "../../fleet/helm-op.ts";
+import type { GitRepoRecord } from "../../fleet/record.ts";
+import { isSameValue } from "../../fleet/same-record.ts";
+import { compileGlob, type Glob } from "./glob.ts";
+import { type LabelSelector, matchesLabels } from "../../fleet/label-selector.ts";
+import type { Notification } from "../schema/notification.ts";
+import type { NotificationIdentity } from "../rule.ts";
+
+interface WrittenGitRepos {
+  readonly names?: readonly string[] | undefined;
+  readonly namespaces?: readonly string[] | undefined;
+  readonly selector?: LabelSelector | undefined;
+}
+
+/** The fields of a GitRepo that its rules depend on. */
+export type SelectedGitRepo = Pick<GitRepoRecord, "namespace" | "name" | "labels" | "repo" | "branch" | "revision">;
+
+/** True if the two records agree in every field that rules depend on. */
+export function isSelectedAlike(one: SelectedGitRepo, other: SelectedGitRepo): boolean {
+  if (one === other) return true;
+  const { namespace, name, repo, branch, revision } = one;
+  const isThere = namespace === other.namespace && name === other.name && repo === other.repo;
+  return isThere && branch === other.branch && revision === other.revision && isSameValue(one.labels, other.labels);
+}
+
+/** True if the Notification is about the GitRepo. */
+export type GitRepoMatcher = (gitRepo: Pick<GitRepoRecord, "namespace" | "name" | "labels">) => boolean;
+
+/**
+ * Compiles `spec.gitRepos`. A Notification selects in its own namespace. A ClusterNotification selects in the namespaces that it
+ * names, by default in all. Names, namespaces and labels must all match; an absent field matches everything.
+ * `spec.helmOps` selects HelmOps in the same way, but selects none if it is absent.
+ */
+export function compileMatcher({ identity, spec }: Notification): GitRepoMatcher {
+  const ofGitRepos = compileSelection(identity, spec.gitRepos ?? {});
+  const ofHelmOps = spec.helmOps === undefined ? () => false : compileSelection(identity, spec.helmOps);
+  return (gitRepo) => {
+    const name = helmOpNameOf(gitRepo.name);
+    return name === null ? ofGitRepos(gitRepo) : ofHelmOps({ ...gitRepo, name });
+  };
+}
+
+function compileSelection(identity: NotificationIdentity, written: WrittenGitRepos): GitRepoMatcher {
+  const { names, namespaces, selector } = written;
+  const fitsName = anyOf(names);
+  const isCluster = identity.kind === "ClusterNotification";
+  const fitsNamespace: Glob = isCluster ? anyOf(namespaces) : (it) => it === identity.namespace;
+  return ({ namespace, name, labels }) =>
+    fitsNamespace(namespace) && fitsName(name) && (selector === undefined || matchesLabels(selector, labels));
+}
+
+/**
+ * True if the Notification has a label selector and all its other conditions match. The labels of a deleted GitRepo are unknown.
+ */
+export function selectsWithLabels({ identity, spec }: Notification, gitRepo: { namespace: string; name: string }): boolean {
+  const field = helmOpNameOf(gitRepo.name) === null ? "gitRepos" : "helmOps";
+  const { selector, ...others }: WrittenGitRepos = spec[field] ?? {};
+  if (selector === undefined) return false;
+  return compileMatcher({ identity, spec: { ...spec, [field]: others } } as Notification)({ ...gitRepo, labels: {} });
+}
+
+function anyOf(patterns: readonly string[] | undefined): Glob {
+  if (patterns === undefined) return () => true;
+  const globs = patterns.map(compileGlob);
+  return (name) => globs.some((glob) => glob(name));
+}

@@ -1,0 +1,28 @@
+import type { WrittenWebhook } from "../schema/written-webhook.ts";
+
+/**
+ * Overrides a webhook with the lower level's fields. An override that changes the address (`url`, `urlSecretRef`) does not
+ * inherit auth, headers, signing or tls. Otherwise a tenant could have the platform's token sent to the tenant's own server.
+ * An override that changes the body does not inherit `auth.body`: that key is given for the platform's own text.
+ */
+export function mergeWebhook(upper: WrittenWebhook, lower: WrittenWebhook | undefined): WrittenWebhook {
+  if (lower === undefined) return upper;
+  const changes = Object.fromEntries(Object.entries(lower).filter(([, value]) => value !== undefined)) as WrittenWebhook;
+  if (!isMoved(upper, lower)) return { ...(isRewritten(upper, lower) ? withoutBodyAuth(upper) : upper), ...changes };
+  const { url: _url, urlSecretRef: _secret, auth: _auth, headers: _headers, signing: _signing, tls: _tls, ...harmless } = upper;
+  return { ...harmless, ...changes };
+}
+
+/** Any `urlSecretRef` in the override counts as a new address, because the author of the override chose that Secret. */
+function isMoved(upper: WrittenWebhook, { url, urlSecretRef }: WrittenWebhook): boolean {
+  return urlSecretRef !== undefined || (url !== undefined && url !== upper.url);
+}
+
+function isRewritten(upper: WrittenWebhook, lower: WrittenWebhook): boolean {
+  return (["body", "format", "contentType"] as const).some((it) => lower[it] !== undefined && lower[it] !== upper[it]);
+}
+
+function withoutBodyAuth(webhook: WrittenWebhook): WrittenWebhook {
+  const { auth, ...others } = webhook;
+  return auth?.body === undefined ? webhook : others;
+}

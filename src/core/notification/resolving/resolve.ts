@@ -1,0 +1,248 @@
+import { settleContexts } from "./context-conflicts.ts";
+import { type Condition, compileCondition } from "../conditions/condition.ts";
+import type { WrittenDestination } from "../schema/written-destination.ts";
+import { canReport } from "./helm-ops.ts";
+import { incompletenessOf } from "../schema/incomplete.ts";
+import { makeRule, type RuleFrame } from "./make-rule.ts";
+import { limits } from "../../limits.ts";
+import { compileMatcher, type GitRepoMatcher, isSelectedAlike, type SelectedGitRepo } from "./match.ts";
+import { mergeDestination } from "./merge-destination.ts";
+import { problemsOf } from "./resolve-problems.ts";
+import { destinationsIn, targetOf, targetSetOf } from "./target-set.ts";
+import type { Notification, NotificationProblem } from "../schema/notification.ts";
+import { anyRepository, type RepositoryPolicy, settlePolicy } from "./repository-policy.ts";
+import type { NotificationIdentity, Rule, Target, TargetSet } from "../rule.ts";
+import type { IsOwnHost } from "../../destination/account.ts";
+
+export interface Resolution {
+  /** The rules for the Clusters of a namespace, suspended ones included. A Notification's GitRepo selector is ignored. */
+  clusterRulesOf(namespace: string): readonly Rule[];
+  /** Problems that do not depend on a GitRepo, such as destinations that no level completes. These make no rules. */
+  readonly problems: readonly NotificationProblem[];
+  /**
+   * The rules of one GitRepo, suspended ones included, and their conflicts. They depend only on its namespace, name, labels and
+   * repository, and for a status context on its branch or revision. The result is cached until one of these changes. Costs
+   * O(ClusterNotifications + Notifications of the namespace).
+   */
+  rulesOf(gitRepo: SelectedGitRepo): RulesOfGitRepo;
+}
+
+export interface RulesOfGitRepo {
+  readonly rules: readonly Rule[];
+  readonly problems: readonly NotificationProblem[];
+}
+
+/**
+ * Limits the GitRepos that are reported on GitHub: by the policy, and by the hosts of Signalman's own GitHub. Default: no limit.
+ */
+interface GitHubAccess {
+  readonly policy: RepositoryPolicy;
+  readonly isOwnHost: IsOwnHost;
+}
+
+interface Level {
+  readonly notification: Notification;
+  readonly selects: GitRepoMatcher;
+}
+
+/**
+ * Applies the levels (docs/reference/configuration.md#two-levels), and the targets within them. For one GitRepo:
+ *
+ * 1. A ClusterNotification that selects the GitRepo applies with all its destinations and targets.
+ * 2. So does a Notification that selects it.
+ * 3. If both have the same name, their targets are joined: first the ClusterNotification's, in order, then the Notification's
+ *    other targets. If both have a target, the Notification's `match` wins. Unclaimed clusters form the unnamed target.
+ * 4. In each target, `modified` and each duration of `timing` come from the first of these that sets them: the Notification's
+ *    target, the Notification, the ClusterNotification's target, the ClusterNotification.
+ * 5. On each level, a target's destinations first override the level's destinations of the same name. Then the Notification's
+ *    result overrides the ClusterNotification's. So a Notification wins over a target of the ClusterNotification.
+ * 6. An override works field by field: `events`, `when`, `unchanged`, `order`, `suspend`, and every field of `webhook` and of each type of
+ *    `github`. A list or map is one field. An override without a type keeps the type. One of another type inherits nothing.
+ * 7. An override of a webhook's address (`url`, `urlSecretRef`) inherits no `auth`, `headers`, `signing` or `tls` from any level.
+ * 8. A destination that only a target has makes a rule only for that target.
+ * 9. A field that no level sets gets its default (docs/reference/notification.md).
+ * 10. A destination that still lacks a type, a url or a template's body makes no rule. That is a problem (`problemsOf`), unless a
+ *     ClusterNotification has the destination but does not select this GitRepo: then there is nothing to override. A target
+ *     without a `match` claims no cluster.
+ * 11. `suspend` on a Notification, a target or a destination mutes its rules. The caller checks the GitRepo's own annotation.
+ * 12. A GitHub destination makes no rule if the GitRepo's namespace may not report to its repository (`settlePolicy`). It makes
+ *     none for a HelmOp either, because a chart has no commit on GitHub (`canReport`).
+ * 13. If two commit statuses or check runs have the same name on the GitRepo's host, the younger makes no rule
+ *     (`settleContexts`). core/context-owners.ts does the same between the GitRepos of one repository.
+ * 14. Events of a cluster follow the rules of its namespace, whichever GitRepos a Notification selects there (`clusterRulesOf`).
+ * 15. An invalid Notification suspends, in its namespace, the rules of the ClusterNotification of the same name. The override
+ *     might have muted them or changed their address.
+ *
+ * An overridden destination keeps the ClusterNotification's identity, so its streams continue when the override is added or
+ * removed. A Secret is read from the namespace given by the level that names it.
+ */
+export function resolveRules(
+  notifications: readonly Notification[],
+  access: Partial<GitHubAccess> = {},
+  invalid: readonly NotificationIdentity[] = [],
+): Resolution {
+  // Resolve on first use. At startup each arriving Notification changes the result, and only the last result is read.
+  let made: Resolution | null = null;
+  const resolution = () =>
+    (made ??= resolve(notifications, { policy: anyRepository, isOwnHost: () => true, ...access }, invalid));
+  return {
+    get problems() {
+      return resolution().problems;
+    },
+    clusterRulesOf: (namespace) => resolution().clusterRulesOf(namespace),
+    rulesOf: (gitRepo) => resolution().rulesOf(gitRepo),
+  };
+}
+
+function resolve(
+  notifications: readonly Notification[],
+  { policy, isOwnHost }: GitHubAccess,
+  invalid: readonly NotificationIdentity[],
+): Resolution {
+  const upper = levelsOf(notifications, "ClusterNotification");
+  const lower = levelsOf(notifications, "Notification");
+  const upperByName = new Map(upper.map((it) => [it.notification.identity.name, it]));
+  const lowerByNamespace = Map.groupBy(lower, (it) => it.notification.identity.namespace);
+  const conditionOf = compileOnce();
+  const rulesOfSelection = onceForEachSelection((selected) => rulesOfLevels(selected, conditionOf));
+  const muted = new Set(invalid.filter((it) => it.kind === "Notification").map((it) => `${it.namespace}/${it.name}`));
+  const rulesIn = (namespace: string, selection: Selection) =>
+    rulesOfSelection(selection).map((rule) => {
+      const { kind, name } = rule.notification;
+      return kind === "ClusterNotification" && muted.has(`${namespace}/${name}`) ? { ...rule, suspended: true } : rule;
+    });
+  // A cache with one entry for each namespace: these rules are needed each time the clusters are checked.
+  const ofClusters = new Map<string, readonly Rule[]>();
+  return {
+    problems: [
+      ...upper.flatMap(({ notification }) => problemsOf(notification, null)),
+      ...lower.flatMap(({ notification }) => {
+        return problemsOf(notification, upperByName.get(notification.identity.name)?.notification ?? null);
+      }),
+    ],
+    clusterRulesOf(namespace) {
+      const known = ofClusters.get(namespace);
+      if (known !== undefined) return known;
+      const rules = rulesIn(namespace, { over: upper, under: lowerByNamespace.get(namespace) ?? [] });
+      ofClusters.set(namespace, rules);
+      return rules;
+    },
+    rulesOf: onceForEach((gitRepo) => {
+      const over = upper.filter((it) => it.selects(gitRepo));
+      const under = (lowerByNamespace.get(gitRepo.namespace) ?? []).filter((it) => it.selects(gitRepo));
+      const applicable = rulesIn(gitRepo.namespace, { over, under }).filter((it) => canReport(it, gitRepo));
+      const allowed = settlePolicy(applicable, { gitRepo, policy });
+      const settled = settleContexts(allowed.rules, gitRepo, isOwnHost);
+      return { rules: settled.rules, problems: [...allowed.problems, ...settled.problems] };
+    }),
+  };
+}
+
+/**
+ * Caches a GitRepo's rules until a field that they depend on changes. Each poll makes a new record of the GitRepo, and each of
+ * its streams asks for the rules. Bounded by `limits.gitReposKnownMax`.
+ */
+function onceForEach(make: Resolution["rulesOf"]): Resolution["rulesOf"] {
+  const known = new Map<string, { gitRepo: SelectedGitRepo; rules: RulesOfGitRepo }>();
+  return (gitRepo) => {
+    const key = `${gitRepo.namespace}/${gitRepo.name}`;
+    const before = known.get(key);
+    if (before !== undefined && isSelectedAlike(before.gitRepo, gitRepo)) return before.rules;
+    if (known.size >= limits.gitReposKnownMax) known.clear();
+    const rules = make(gitRepo);
+    known.set(key, { gitRepo, rules });
+    return rules;
+  };
+}
+
+/** The levels that select a GitRepo. */
+interface Selection {
+  readonly over: readonly Level[];
+  readonly under: readonly Level[];
+}
+
+/** Caches the rules for each set of levels, because most GitRepos share the same set. Bounded by the number of GitRepos. */
+function onceForEachSelection(make: (selection: Selection) => readonly Rule[]): (selection: Selection) => readonly Rule[] {
+  const known = new Map<string, readonly Rule[]>();
+  return (selection) => {
+    const key = JSON.stringify([...selection.over, ...selection.under].map(({ notification }) => notification.identity));
+    const rules = known.get(key) ?? make(selection);
+    known.set(key, rules);
+    return rules;
+  };
+}
+
+function rulesOfLevels({ over, under }: Selection, conditionOf: RuleFrame["conditionOf"]): Rule[] {
+  const underByName = new Map(under.map((it) => [it.notification.identity.name, it.notification]));
+  const rules = over.flatMap(({ notification }) => {
+    return rulesOfPair([notification, underByName.get(notification.identity.name) ?? null], conditionOf);
+  });
+  const overridden = new Set(over.map((it) => it.notification.identity.name));
+  const own = under.filter((it) => !overridden.has(it.notification.identity.name));
+  return [...rules, ...own.flatMap((it) => rulesOfPair([null, it.notification], conditionOf))];
+}
+
+function levelsOf(notifications: readonly Notification[], kind: "Notification" | "ClusterNotification"): readonly Level[] {
+  return notifications
+    .filter((it) => it.identity.kind === kind)
+    .map((notification) => ({ notification, selects: compileMatcher(notification) }));
+}
+
+/** Caches compiled conditions until a Notification changes, because many rules share a condition. */
+function compileOnce(): RuleFrame["conditionOf"] {
+  const known = new Map<string, Condition>();
+  return (source) => {
+    const condition = known.get(source) ?? compileCondition(source);
+    known.set(source, condition);
+    return condition;
+  };
+}
+
+type Pair = readonly [upper: Notification | null, lower: Notification | null];
+
+/** The rules of a ClusterNotification and the Notification of the same name. Each is null unless it selects the GitRepo. */
+function rulesOfPair(pair: Pair, conditionOf: RuleFrame["conditionOf"]): Rule[] {
+  const [upper, lower] = pair;
+  const targets = targetSetOf(upper?.spec ?? null, lower?.spec ?? null);
+  return targets.targets.flatMap((target) => rulesOfTarget(pair, { targets, target, conditionOf }));
+}
+
+interface InTarget {
+  readonly conditionOf: RuleFrame["conditionOf"];
+  readonly targets: TargetSet;
+  readonly target: Target;
+}
+
+function rulesOfTarget(pair: Pair, inTarget: InTarget): Rule[] {
+  const [upper, lower] = pair;
+  const { name } = inTarget.target;
+  const changes = new Map(destinationsIn(lower?.spec ?? null, name).map((it) => [it.name, it]));
+  const inherited = destinationsIn(upper?.spec ?? null, name).flatMap((destination) => {
+    const change = changes.get(destination.name);
+    changes.delete(destination.name);
+    const whole = change === undefined ? destination : mergeDestination(destination, change);
+    return ruleOf(whole, frameOf(pair, upper, inTarget));
+  });
+  return [...inherited, ...[...changes.values()].flatMap((it) => ruleOf(it, frameOf(pair, lower, inTarget)))];
+}
+
+function ruleOf(destination: WrittenDestination, frame: RuleFrame | null): Rule[] {
+  if (frame === null || incompletenessOf(destination).length > 0) return [];
+  return [makeRule(frame, destination)];
+}
+
+function frameOf([upper, lower]: Pair, owner: Notification | null, { targets, target, conditionOf }: InTarget): RuleFrame | null {
+  if (owner === null) return null;
+  const isTargetSuspended =
+    targetOf(lower?.spec ?? null, target.name)?.suspend ?? targetOf(upper?.spec ?? null, target.name)?.suspend;
+  return {
+    notification: owner.identity,
+    generation: (upper?.generation ?? 0) + (lower?.generation ?? 0),
+    creationMs: owner.creationMs,
+    suspend: (lower?.spec.suspend ?? upper?.spec.suspend ?? false) || (isTargetSuspended ?? false),
+    target,
+    targets,
+    conditionOf,
+    namespace: lower?.identity.namespace ?? "",
+  };
+}

@@ -1,0 +1,45 @@
+import { oneOf } from "../../fields/found.ts";
+import type { Complaint } from "../../fields/schema-parts.ts";
+import type { WrittenDestination } from "./written-destination.ts";
+import { type EventType, hostEvents } from "../../destination/event-types.ts";
+import { chosenHost } from "../../destination/written-host.ts";
+
+export { hostEvents } from "../../destination/event-types.ts";
+
+/** Events about one bundle on one cluster, and about one cluster. They have their own streams. */
+export const bundleEvents = ["BundleDeployed", "BundleFailed", "BundleDrifted"] as const satisfies readonly EventType[];
+export const clusterEvents = ["ClusterOffline", "ClusterOnline"] as const satisfies readonly EventType[];
+
+/** Whether Fleet can read a GitRepo's repository. */
+export const pollingEvents = ["GitRepoUnreadable", "GitRepoReadable"] as const satisfies readonly EventType[];
+
+/** Every event that a destination can ask for. */
+export const webhookEvents = [
+  "GitRepoAdded",
+  "GitRepoRemoved",
+  "GitRepoDeploying",
+  "GitRepoWaiting",
+  "GitRepoReady",
+  "GitRepoFailed",
+  "GitRepoRolledBack",
+  "GitRepoDegraded",
+  ...bundleEvents,
+  ...clusterEvents,
+  ...pollingEvents,
+] as const satisfies readonly EventType[];
+
+/** The default for a destination's `events`. */
+export const defaultEvents = {
+  webhook: ["GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded"] as const satisfies readonly EventType[],
+};
+
+/** The entries of `events` that the destination cannot report. */
+export function foreignEvents(destination: WrittenDestination): readonly Complaint[] {
+  const host = chosenHost(destination);
+  if (host === null) return [];
+  return (destination.events ?? []).flatMap((event, index): Complaint[] => {
+    if (hostEvents.some((it) => it === event)) return [];
+    const message = `A ${host.name} destination cannot report ${event}; expected ${oneOf(hostEvents)}. Remove it, or use a webhook.`;
+    return [{ code: "EventNotTheirs", path: ["events", index], message }];
+  });
+}

@@ -1,0 +1,26 @@
+import type { Complaint } from "../../fields/schema-parts.ts";
+import type { WrittenDestination } from "./written-destination.ts";
+import type { ChosenHost } from "../../destination/written-host.ts";
+
+/** Refuses the settings with which a gate could show a success that a commit has not earned, or has lost. */
+export function gateComplaints({ events, when, unchanged, order }: WrittenDestination, host: ChosenHost): readonly Complaint[] {
+  const { healthyFor, group, pullRequestHeads, description } = host.written.commitStatus ?? {};
+  if (healthyFor === undefined) return [];
+  const filters = "it could not take a success back";
+  const refusals: readonly (readonly [isSet: boolean, path: string, setting: string, why: string])[] = [
+    [events !== undefined, "events", "events", filters],
+    [when !== undefined, "when", "when", filters],
+    [unchanged === "skip", "unchanged", "unchanged: skip", "a commit without the status could never be merged"],
+    [order === "every", "order", "order: every", "an outdated success could be sent"],
+    [group === "repository", `${host.name}.commitStatus.group`, "group: repository", "each GitRepo has a gate of its own"],
+    [pullRequestHeads === true, `${host.name}.commitStatus.pullRequestHeads`, "pullRequestHeads", "those commits have not run"],
+    [description !== undefined, `${host.name}.commitStatus.description`, "description", "wait knows a gate by its text"],
+  ];
+  return refusals
+    .filter(([isSet]) => isSet)
+    .map(([, path, setting, why]) => ({
+      code: "UnusedField",
+      path: path.split("."),
+      message: `A gate (healthyFor) cannot have ${setting}: ${why}. Remove it, or make the gate a destination of its own.`,
+    }));
+}

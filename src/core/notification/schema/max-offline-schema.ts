@@ -1,0 +1,16 @@
+import { z } from "zod";
+import { found } from "../../fields/found.ts";
+import { checked } from "../../fields/schema-parts.ts";
+
+const percentage = "^[0-9]{1,2}%$";
+const allowed = 'a whole number from 0, or a percentage from "0%" to "99%"';
+
+/** A number or a percentage, as Fleet's `maxUnavailable` is. A union has no form in a CRD, so `complain` checks the type too. */
+export const maxOfflineSchema = checked(z.unknown() as z.ZodType<number | string>, {
+  complain: (value) => {
+    const isValid = typeof value === "string" ? new RegExp(percentage).test(value) : Number.isSafeInteger(value) && value >= 0;
+    return isValid
+      ? []
+      : [{ code: "UnknownValue", message: `${found(value)} is not ${allowed}. Write 3, without quotes, or 10%.` }];
+  },
+}).meta({ "x-kubernetes-int-or-string": true, pattern: percentage, minimum: 0 });

@@ -1,0 +1,48 @@
+import { z } from "zod";
+import { limits } from "../../limits.ts";
+import { durationPattern, formatDuration, parseDuration } from "./duration.ts";
+import { found } from "../../fields/found.ts";
+import { text } from "../../fields/schema-parts.ts";
+
+/** A duration string between two bounds (milliseconds, both included). */
+export function durationText({ minMs, maxMs }: { minMs: number; maxMs: number }): z.ZodString {
+  const [min, max] = [formatDuration(minMs), formatDuration(maxMs)];
+  return text({
+    max: limits.durationTextMax,
+    pattern: durationPattern,
+    code: "InvalidDuration",
+    allowed: 'a duration. Write whole numbers with units h, m, s or ms, the largest first: "15s", "1h30m"',
+    complain: (value) => {
+      const ms = parseDuration(value) ?? -1;
+      if (ms >= minMs && ms <= maxMs) return null;
+      return { code: "DurationOutOfRange", message: `${found(value)} is out of range; expected ${min} to ${max}.` };
+    },
+    cel: [
+      {
+        rule: `duration(self) >= duration('${min}') && duration(self) <= duration('${max}')`,
+        message: `expected ${min} to ${max}`,
+      },
+    ],
+  });
+}
+
+const { settleMaxMs, deadlineMaxMs, notReadyDeadlineMinMs } = limits;
+
+/** The durations for judging a rollout and for waiting for the order of commits. All are optional: see `timingDefaults`. */
+export const timingSchema = z
+  .strictObject({
+    settle: durationText({ minMs: 0, maxMs: settleMaxMs }).describe(
+      "How long everything must stay ready before a success is reported. Default 15s.",
+    ),
+    errorGrace: durationText({ minMs: 0, maxMs: deadlineMaxMs }).describe(
+      "How long an error on a cluster may last before it counts as a failure. Fleet recovers from many errors by itself. Values below 10s count as 10s. Default 3m, and 10s for errors that no retry mends, such as an invalid manifest.",
+    ),
+    notReadyDeadline: durationText({ minMs: notReadyDeadlineMinMs, maxMs: deadlineMaxMs }).describe(
+      "How long a bundle may stay not ready, or a rollout make no progress, before it counts as a failure. Default 10m.",
+    ),
+    maxHold: durationText({ minMs: 0, maxMs: deadlineMaxMs }).describe(
+      "How long a webhook message waits if GitHub cannot be asked which commit is newer. Default 10m.",
+    ),
+  })
+  .partial()
+  .describe("The durations that decide when a rollout counts as deployed or failed.");

@@ -1,0 +1,163 @@
+import { z } from "zod";
+import { limits } from "../../limits.ts";
+import { answerRoot } from "../conditions/check-condition.ts";
+import { conditionComplaint } from "../conditions/condition-complaint.ts";
+import { printable } from "../../fields/found.ts";
+import { headersSchema } from "./header-schema.ts";
+import { type CelRule, checked, type Complaint, text } from "../../fields/schema-parts.ts";
+import type { SecretSchema } from "../../fields/secret-schema.ts";
+import { templateComplaints } from "../../fields/template-complaints.ts";
+import { durationText } from "./timing-schema.ts";
+import { hasBody, webhookFormats, webhookMethods } from "../../destination/kinds/webhook-config.ts";
+import { authSchema, signingSchema, tlsSchema } from "./webhook-credentials-schema.ts";
+import { webhookUrlSchema } from "../../fields/url-schema.ts";
+import type { WrittenWebhook } from "./written-webhook.ts";
+
+const body = text({
+  max: limits.templateSourceMax,
+  code: "MissingField",
+  allowed: "a template. Write the body to send",
+}).describe("The request's body for format template: a Handlebars template over the event's data.");
+
+const fields = (secret: SecretSchema) => ({
+  url: webhookUrlSchema.describe(
+    "The receiver's URL: http or https. The part after the host may be a template; inserted values are percent-encoded.",
+  ),
+  urlSecretRef: secret.describe("The receiver's URL from a Secret, instead of url. It cannot be a template."),
+  method: z.enum(webhookMethods).describe("The request's method. Default POST. GET and HEAD send no body."),
+  headers: headersSchema,
+  format: z
+    .enum(webhookFormats)
+    .describe(
+      "event sends the documented JSON of the event, cloudevents the same as a CloudEvent (1.0, structured), template sends body. Default event.",
+    ),
+  contentType: z
+    .enum(["application/json", "application/x-www-form-urlencoded", "text/plain"])
+    .describe(
+      "The body's content type for format template. Inserted values are escaped for this type, and a JSON body is checked before it is sent. Default application/json.",
+    ),
+  body,
+  auth: authSchema(secret),
+  signing: signingSchema(secret),
+  tls: tlsSchema(secret),
+  deliveredWhen: text({
+    max: limits.conditionMax,
+    code: "MissingField",
+    allowed: "an expression. Write what must be true of the answer, like answer.ok",
+    complain: (value) => conditionComplaint(value, answerRoot),
+  }).describe(
+    "A CEL expression over `answer`, the body of the receiver's response as JSON or else as text. A message counts as delivered if the status is 2xx and the expression is true. Default: 2xx is enough.",
+  ),
+  timeout: durationText({ minMs: limits.webhookTimeoutMinMs, maxMs: limits.webhookTimeoutMaxMs }).describe(
+    "How long one attempt may take. Default 10s.",
+  ),
+});
+
+/**
+ * Finds fields of one webhook that contradict each other. Fields that may be inherited are checked after the levels are merged.
+ */
+function complainOfCombination(webhook: WrittenWebhook): readonly Complaint[] {
+  return [
+    ...complainOfAddress(webhook),
+    ...complainOfHeader(webhook),
+    ...complainOfBodyAuth(webhook),
+    ...complainOfFormat(webhook),
+  ];
+}
+
+function complainOfAddress({ url, urlSecretRef, tls }: WrittenWebhook): readonly Complaint[] {
+  const complaints: Complaint[] = [];
+  if (url !== undefined && urlSecretRef !== undefined) {
+    complaints.push({
+      code: "UnusedField",
+      path: ["urlSecretRef"],
+      message: "url and urlSecretRef are both set. Keep one of them.",
+    });
+  }
+  if (tls !== undefined && url?.startsWith("http://") === true) {
+    complaints.push({ code: "UnusedField", path: ["tls"], message: "http:// does not use tls. Remove it, or write https://." });
+  }
+  return complaints;
+}
+
+/** A header that auth sends cannot be set by `headers` too. */
+function complainOfHeader({ headers = {}, auth }: WrittenWebhook): readonly Complaint[] {
+  const name = auth?.header?.name;
+  const twice = Object.keys(headers).find((it) => it.toLowerCase() === name?.toLowerCase());
+  if (name === undefined || twice === undefined) return [];
+  return [
+    {
+      code: "DuplicateHeader",
+      path: ["headers", twice],
+      message: `auth.header sends ${printable(name)} too. Remove one of the two.`,
+    },
+  ];
+}
+
+function complainOfBodyAuth({ auth, method = "POST", contentType }: WrittenWebhook): readonly Complaint[] {
+  if (auth?.body === undefined || (hasBody(method) && contentType !== "text/plain")) return [];
+  const found = hasBody(method) ? "text/plain has no fields" : `${method} sends no body`;
+  const message = `${found}. Send a JSON or form body, or use another kind of auth.`;
+  return [{ code: "UnusedField", path: ["auth", "body"], message }];
+}
+
+/** Checks `body` and `contentType`, which only `format: template` uses. */
+function complainOfFormat(webhook: WrittenWebhook): readonly Complaint[] {
+  const { format, method } = webhook;
+  if (webhook.body !== undefined && method !== undefined && !hasBody(method)) {
+    return [{ code: "UnusedField", path: ["body"], message: `${method} sends no body. Remove it, or write method: POST.` }];
+  }
+  if (format === undefined || format === "template") return complainOfTemplate(webhook);
+  return (["body", "contentType"] as const).flatMap((field): Complaint[] => {
+    if (webhook[field] === undefined) return [];
+    const message = `format ${format} does not use ${field}. Remove it, or set format: template.`;
+    return [{ code: "UnusedField", path: [field], message }];
+  });
+}
+
+/** Checks the body. An override may inherit its content type from another level, so its body is checked as text by default. */
+function complainOfTemplate({ url, urlSecretRef, format, contentType, body = "" }: WrittenWebhook): readonly Complaint[] {
+  if (body === "") return [];
+  const isWhole = (url !== undefined || urlSecretRef !== undefined) && format === "template";
+  return templateComplaints(body, { contentType: contentType ?? (isWhole ? "application/json" : "text/plain"), path: ["body"] });
+}
+
+const cel: readonly CelRule[] = [
+  {
+    rule: "!has(self.body) || !has(self.method) || !(self.method in ['GET', 'HEAD'])",
+    message: "GET and HEAD send no body",
+    fieldPath: ".body",
+  },
+  {
+    rule: "!has(self.url) || !has(self.urlSecretRef)",
+    message: "url and urlSecretRef are both set",
+    fieldPath: ".urlSecretRef",
+  },
+  {
+    rule: "!has(self.url) || !has(self.tls) || !self.url.startsWith('http://')",
+    message: "http:// does not use tls",
+    fieldPath: ".tls",
+  },
+  {
+    rule: "!has(self.auth) || !has(self.auth.header) || !has(self.headers) || self.headers.all(it, it.lowerAscii() != self.auth.header.name.lowerAscii())",
+    message: "auth.header sends this header too",
+    fieldPath: ".headers",
+  },
+  {
+    rule: "!has(self.auth) || !has(self.auth.body) || !((has(self.method) && self.method in ['GET', 'HEAD']) || (has(self.contentType) && self.contentType == 'text/plain'))",
+    message: "auth.body needs a JSON or form body",
+    fieldPath: ".auth.body",
+  },
+  ...(["body", "contentType"] as const).map((field) => ({
+    rule: `!has(self.format) || self.format == 'template' || !has(self.${field})`,
+    message: `${field} is used only with format template`,
+    fieldPath: `.${field}`,
+  })),
+];
+
+/** A webhook as a Notification may write it: every field may come from the ClusterNotification of the same name. */
+export function webhookSchema(secret: SecretSchema) {
+  return checked(z.strictObject(fields(secret)).partial(), { complain: complainOfCombination, cel }).describe(
+    "An HTTP request to any receiver.",
+  );
+}

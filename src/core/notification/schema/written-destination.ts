@@ -1,0 +1,14 @@
+import type { EventType } from "../rule.ts";
+import type { WrittenWebhook } from "./written-webhook.ts";
+import type { WrittenHosts } from "../../destination/written-host.ts";
+
+/** One entry of `spec.destinations`, of either kind, as written. Absent fields come from the level above or are defaults. */
+export interface WrittenDestination extends WrittenHosts {
+  readonly name: string;
+  readonly events?: readonly EventType[] | undefined;
+  readonly when?: string | undefined;
+  readonly unchanged?: "report" | "skip" | undefined;
+  readonly order?: "latest" | "every" | undefined;
+  readonly suspend?: boolean | undefined;
+  readonly webhook?: WrittenWebhook | undefined;
+}
