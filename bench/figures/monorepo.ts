@@ -82,7 +82,7 @@ async function costOfMerge(played: Monorepo, name: string): Promise<Cost> {
     (it) => it.identity.gitRepoName === name && it.identity.destination === "status",
   );
   return {
-    delayMs: (success?.ms ?? Infinity) - (stream?.history.readyMs ?? 0),
+    delayMs: (success?.ms ?? Infinity) - (stream?.journal.readyMs ?? 0),
     writes: count("status") + count("comment"),
     commentWrites: count("comment"),
     chatMessages: count("hook"),

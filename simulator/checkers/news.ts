@@ -76,7 +76,7 @@ function wasSo(world: SimulatedWorld, { hook, type, timestampMs, gitRepo, commit
   const content = releaseOf(repository.commit(commit).tree, path);
   const wanted = `${path}=${content?.manifest}`;
   // A bundle that fails at once looks healthy to its agent for some seconds (fleet-facts §1.2, W8). If the watch is cut in that
-  // time, the hold can end before the failure is seen.
+  // time, the settle time can end before the failure is seen.
   const seemsWell = content?.outcome.kind === "unhealthyLate" ? [wanted, `${wanted} ill`] : [wanted];
   return world.truth.heldOn({ gitRepo, cluster: targeted(world).indexOf(cluster), span }, (bundles) => {
     if (type === "BundleDeployed") return bundles.some((it) => seemsWell.includes(it));

@@ -2,7 +2,7 @@ import type { Ledger } from "../simulation/ledger.ts";
 import type { NotificationOfWorld } from "../simulation/notification-of-world.ts";
 import type { QuestionTimeline } from "../simulation/question-timeline.ts";
 import type { Given } from "../simulation/shards-of.ts";
-import type { SimulatedGitHub } from "../simulation/simulated-git-hub.ts";
+import type { SimulatedGitHub } from "../simulation/simulated-github.ts";
 import type { TruthTimeline } from "../simulation/truth-timeline.ts";
 import type { WantedTimeline } from "../simulation/wanted-timeline.ts";
 import type { GitRepoOfWorld } from "../simulation/world-setting.ts";

@@ -1,5 +1,5 @@
 import type { RateLimits } from "../../src/hosts/github/rate-limits.ts";
-import { answer, type Answer } from "./simulated-git-hub-call.ts";
+import { answer, type Answer } from "./simulated-github-call.ts";
 
 /** The owner of all repositories in a world, and the rate limit resource that requests use. */
 const account = { owner: "acme", resource: "core" } as const;

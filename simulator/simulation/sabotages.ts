@@ -7,7 +7,7 @@ import { isSha } from "../../src/core/rollout/is-confirmed.ts";
 import { HttpError } from "../../src/http/http-error.ts";
 import { everySabotages } from "./every-sabotages.ts";
 import { gateSabotages } from "./gate-sabotages.ts";
-import { gitHubSabotages } from "./git-hub-sabotages.ts";
+import { gitHubSabotages } from "./github-sabotages.ts";
 import { historySabotages } from "./history-sabotages.ts";
 import { leaseSabotages } from "./lease-sabotages.ts";
 import { receiverSabotages } from "./receiver-sabotages.ts";
@@ -165,14 +165,14 @@ function forgetMarkNames(state: CoreState): void {
 
 function forgetPossible(state: CoreState): void {
   for (const stream of state.delivery.streams.values())
-    if (stream.head.phase !== "storing") changeStream(stream, { possible: [] });
+    if (stream.front.phase !== "storing") changeStream(stream, { possible: [] });
 }
 
 function forgetWaiting({ delivery }: CoreState): void {
   for (const stream of delivery.streams.values()) {
     const { acknowledged, queue } = stream;
     const previousCommit = acknowledged?.commit ?? "";
-    // Replace only messages behind the head, which have not left yet. Do not replace them again in the next turn.
+    // Replace only messages behind the front, which have not left yet. Do not replace them again in the next turn.
     for (const [index, it] of queue.entries())
       if (index > 0 && it.previousCommit !== previousCommit)
         changeStream(stream, { queue: stream.queue.with(index, { ...it, previousCommit }) });
@@ -181,8 +181,8 @@ function forgetWaiting({ delivery }: CoreState): void {
 
 function unparkSoon({ delivery }: CoreState, latestMs: number): void {
   for (const stream of delivery.streams.values())
-    if (stream.head.phase === "parked" && stream.head.notBeforeMs > latestMs)
-      changeStream(stream, { head: { ...stream.head, notBeforeMs: latestMs } });
+    if (stream.front.phase === "parked" && stream.front.notBeforeMs > latestMs)
+      changeStream(stream, { front: { ...stream.front, notBeforeMs: latestMs } });
 }
 
 /** Throws on access to a field that only the judgement reads. */

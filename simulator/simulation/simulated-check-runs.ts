@@ -1,5 +1,5 @@
 import type { Ledger } from "./ledger.ts";
-import { answer, type Answer, type Call, type Happening, pageOf } from "./simulated-git-hub-call.ts";
+import { answer, type Answer, type Call, type Happening, pageOf } from "./simulated-github-call.ts";
 
 interface CheckRun {
   readonly id: number;

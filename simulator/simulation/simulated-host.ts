@@ -10,7 +10,7 @@ import type { QuestionTimeline } from "./question-timeline.ts";
 import type { RepositoryTruth } from "./repository-truth.ts";
 import { type Asker, askConsiderately } from "./considerate-ask.ts";
 import type { SimulatedAccess } from "./simulated-access.ts";
-import { answer, type Answer } from "./simulated-git-hub-call.ts";
+import { answer, type Answer } from "./simulated-github-call.ts";
 import type { SimulatedRateLimit } from "./simulated-rate-limit.ts";
 
 export interface HostOptions {

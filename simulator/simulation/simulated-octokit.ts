@@ -1,6 +1,6 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { Octokit } from "@octokit/rest";
-import type { Answer, Ask, Call } from "./simulated-git-hub-call.ts";
+import type { Answer, Ask, Call } from "./simulated-github-call.ts";
 
 /** The current message's request function. It follows the async context, so one client serves all messages and worlds. */
 export const askOfMessage = new AsyncLocalStorage<Ask>();

@@ -18,7 +18,7 @@ import type { QuestionTimeline } from "./question-timeline.ts";
 import type { RepositoryTruth } from "./repository-truth.ts";
 import type { Seams } from "./seams.ts";
 import type { SimulatedAccess } from "./simulated-access.ts";
-import { botLogin, type SimulatedGitHub } from "./simulated-git-hub.ts";
+import { botLogin, type SimulatedGitHub } from "./simulated-github.ts";
 import { SimulatedHost } from "./simulated-host.ts";
 import { askOfMessage, newOctokit } from "./simulated-octokit.ts";
 import { receive } from "./simulated-receiver.ts";

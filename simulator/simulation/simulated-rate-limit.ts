@@ -1,5 +1,5 @@
 import type { Life } from "./life.ts";
-import { answer, type Answer } from "./simulated-git-hub-call.ts";
+import { answer, type Answer } from "./simulated-github-call.ts";
 
 /** GitHub's hourly limit, or one of the limits whose remaining quota it does not report. */
 export type RateLimitKind = "primary" | "secondary";

@@ -1,5 +1,5 @@
 import { limits } from "../../src/core/limits.ts";
-import type { Answer } from "./simulated-git-hub-call.ts";
+import type { Answer } from "./simulated-github-call.ts";
 
 /** A request to GitHub, and the process and stream that made it. */
 export interface Asked {

@@ -12,7 +12,7 @@ import type { Seams } from "./seams.ts";
 import { NotificationOfWorld, type Rewriting } from "./notification-of-world.ts";
 import { SimulatedAccess } from "./simulated-access.ts";
 import type { Given } from "./shards-of.ts";
-import { SimulatedGitHub } from "./simulated-git-hub.ts";
+import { SimulatedGitHub } from "./simulated-github.ts";
 import { labelsOf, namespace, notificationName } from "./simulated-notification.ts";
 import { SimulatedLease } from "./simulated-lease.ts";
 import { skewMaxMs } from "./simulated-replica.ts";

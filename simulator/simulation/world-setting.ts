@@ -78,7 +78,7 @@ export interface WorldSetting {
 const cutMaxMs = 20_000;
 /**
  * The time until an unhealthy bundle is reported (fleet-timings.ts, agentNotices and agentReport). A watch that is cut for longer
- * than the rest of the hold hides the report until the hold is over (docs/guarantees.md).
+ * than the rest of the settle time hides the report until the settle time is over (docs/guarantees.md).
  */
 const seenLateMs = 6_000;
 

@@ -74,7 +74,7 @@ export class LiveCluster {
     track(memory, view, now);
     // An attempt that `run` saw ready was confirmed, even if the restored memory does not show that.
     const attempt = memory.key === null ? null : attemptOf(memory.key);
-    if (this.streams.some((it) => it.gitRepoUid === view.gitRepo.uid && it.history.attempt === attempt))
+    if (this.streams.some((it) => it.gitRepoUid === view.gitRepo.uid && it.journal.attempt === attempt))
       memory.confirmedMs = Math.min(memory.confirmedMs, now);
     return { view, memory, isRemembered: stored !== null };
   }

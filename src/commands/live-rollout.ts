@@ -1,4 +1,4 @@
-import type { SeenCommit } from "../core/delivery/stream/rollout-history.ts";
+import type { SeenCommit } from "../core/delivery/stream/journal.ts";
 import { streamKey } from "../core/delivery/stream/stream.ts";
 import { limits } from "../core/limits.ts";
 import type { Rule } from "../core/notification/rule.ts";
@@ -16,7 +16,7 @@ export interface Snapshot {
 }
 
 /**
- * The verdict of `run` for one rule: its judge, with the rule's targets and settings. `run` does not store when the hold began,
+ * The verdict of `run` for one rule: its judge, with the rule's targets and settings. `run` does not store when the settle time began,
  * or when a young problem began. The outcome in the rule's stream stands in for these times.
  */
 export function liveRollout(rule: Rule, snapshot: Snapshot): Rollout {
@@ -34,7 +34,7 @@ export function storedOutcome(rule: Rule, { gitRepo, key }: Rollout, cluster: Li
   const stream = cluster.stream(
     streamKey({ ...rule, gitRepoNamespace: gitRepo.namespace, gitRepoName: gitRepo.name, subject: "" }),
   );
-  const turn = stream?.history.turns.at(-1);
+  const turn = stream?.journal.turns.at(-1);
   return turn?.commit === key.commit ? turn.outcome : null;
 }
 
@@ -49,7 +49,7 @@ function judged(rule: Rule, snapshot: Snapshot, { holds }: { holds: boolean }): 
   return judgement.rollout;
 }
 
-/** The hold cannot have begun before the rollout, or before the target's agents last reported. */
+/** The settle time cannot have begun before the rollout, or before the target's agents last reported. */
 function lastChangeMs(rule: Rule, snapshot: Snapshot): number {
   const { view, memory } = snapshot.live;
   const claimOn = claimsOf(rule, snapshot);

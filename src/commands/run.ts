@@ -7,7 +7,7 @@ import { withoutSecrets } from "../secrets/without-secrets.ts";
 import { printSettings } from "../settings/print-settings.ts";
 import type { Invocation } from "./invocation.ts";
 import { folderChange } from "./run/folder-change.ts";
-import { gitHubAccess } from "./run/git-hub-access.ts";
+import { gitHubAccess } from "./run/github-access.ts";
 import { startSignalman } from "./run/start-signalman.ts";
 
 /** `run`: the watcher and the GitHub App in one process, until SIGTERM. Exit codes: 0; 1 cannot start; 2 invalid settings. */

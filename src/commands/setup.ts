@@ -5,7 +5,7 @@ import { oneLine } from "../core/template/one-line.ts";
 import { systemClock } from "../clock/system-clock.ts";
 import { ownSite } from "../core/destination/hosts/github-site.ts";
 import { convertManifest, type RegisteredApp } from "../hosts/github/convert-manifest.ts";
-import { type AnonymousAccess, reachGitHub } from "../hosts/github/reach-git-hub.ts";
+import { type AnonymousAccess, reachGitHub } from "../hosts/github/reach-github.ts";
 import { readSettings, type Settings } from "../settings/settings.ts";
 import { printSettings } from "../settings/print-settings.ts";
 import { clusterProblem } from "./cluster-problem.ts";

@@ -59,7 +59,7 @@ function considerGroup(
   state.isReportDue ||= isReportDue;
   const stream = streamOf(state, { ...first, group });
   // Keep the former members until the request in flight has ended.
-  if (isDeserted && stream?.head.phase === "sending") return { effects, wakeAtMs };
+  if (isDeserted && stream?.front.phase === "sending") return { effects, wakeAtMs };
   if (stream !== undefined)
     followMembers(stream, { memberUids: [...members.keys()], shownBy: shownNow(stream, judged, rollout.key.commit) });
   return { effects, wakeAtMs };

@@ -87,13 +87,13 @@ function waitOf(state: CoreState, stream: StreamState, now: number): Wait | null
 }
 
 function waitToSend({ delivery }: CoreState, { stream, rule }: { stream: StreamState; rule: Rule }, sinceMs: number): Wait {
-  const { head, lastError } = stream;
+  const { front, lastError } = stream;
   const hindrance = delivery.endpoints.hindranceOf(nextAddress(stream, rule));
   // In a busy repository each "No changes" is replaced while it is young, so the time of its lane counts.
   if (hindrance?.isOverBudget === true)
     return { cause: "writeBudget", reason: hindrance.reason, sinceMs: Math.min(sinceMs, hindrance.sinceMs) };
-  if (head.phase === "storing") return { cause: "storage", reason: "waiting until its Delivery is written", sinceMs };
-  if (head.deferredUntilMs > 0 && lastError !== "") return { cause: "writeBudget", reason: lastError, sinceMs };
+  if (front.phase === "storing") return { cause: "storage", reason: "waiting until its Delivery is written", sinceMs };
+  if (front.deferredUntilMs > 0 && lastError !== "") return { cause: "writeBudget", reason: lastError, sinceMs };
   const reason = lastError || (hindrance?.reason ?? "waiting behind other messages to the same receiver");
   return { cause: "receiver", reason, sinceMs };
 }

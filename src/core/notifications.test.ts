@@ -7,7 +7,7 @@ import { gitRepo } from "../../test/notifications/make-notification.ts";
 import { sampleRule } from "../../test/samples/rollout.ts";
 import { newCoreState } from "./state/core-state.ts";
 import { openStream } from "./delivery/stream/state.ts";
-import { becomeParked } from "./delivery/stream/head.ts";
+import { becomeParked } from "./delivery/stream/front.ts";
 import { sampleMessage } from "./message/sample-message.ts";
 import { anyRepository } from "./notification/resolving/repository-policy.ts";
 import { type NotificationChange, warnOfAbandoned } from "./notifications.ts";
@@ -119,7 +119,7 @@ test.each([
   const { kind, ...metadata } = notification;
   const object = { apiVersion: "signalman.dev/v1alpha1", kind, metadata, spec: { destinations: [{ name: destination }] } };
   step(state, [{ kind: "notification", change: { kind: "put", object } }], 1_000);
-  expect(stream.head.phase).toBe(phase);
+  expect(stream.front.phase).toBe(phase);
 });
 
 test("an invalid override suspends the ClusterNotification in its namespace until the override is valid or gone", () => {

@@ -193,8 +193,8 @@ function failingOf(
   { delivery }: CoreState,
   { failing, news }: { failing: readonly StreamState[]; news: readonly Pick<StreamState, "identity" | "conditionError">[] },
 ): NotificationReport["failing"] {
-  const parked = failing.find((it) => isPending(it) && it.head.phase === "parked");
-  if (parked !== undefined) return { code: parked.head.parkedFor, message: parked.lastError };
+  const parked = failing.find((it) => isPending(it) && it.front.phase === "parked");
+  if (parked !== undefined) return { code: parked.front.parkedFor, message: parked.lastError };
   const undecided = [...failing, ...news].find((it) => it.conditionError !== "");
   if (undecided !== undefined) {
     const message = `The when expression of destination "${undecided.identity.destination}" failed for ${subjectOf(undecided)}: ${undecided.conditionError}.`;
@@ -202,7 +202,7 @@ function failingOf(
   }
   const refusal = failing.map((it) => refusedWriteOf(delivery, it)).find((it) => it !== "");
   if (refusal !== undefined) return { code: "NotStored", message: refusal };
-  const refused = failing.find((it) => isPending(it) && it.head.failures > 0 && it.lastError !== "");
+  const refused = failing.find((it) => isPending(it) && it.front.failures > 0 && it.lastError !== "");
   const held = failing.find((it) => it.heldBack !== undefined);
   if (refused === undefined && held?.heldBack !== undefined) {
     const message = `The report of destination "${held.identity.destination}" about ${subjectOf(held)} is held back: ${held.heldBack.reason}`;

@@ -16,7 +16,7 @@ export function refusals(verb: Verb, settings: Settings): readonly SettingProble
   return [...gitHubRefusals({ ...settings, app }, verb), ...ofRun, ...hostRefusals(settings)];
 }
 
-/** `run` may start without an App or WEBHOOK_SECRET, because they can be added later (commands/run/git-hub-access.ts). */
+/** `run` may start without an App or WEBHOOK_SECRET, because they can be added later (commands/run/github-access.ts). */
 function gitHubRefusals(settings: Settings, verb: Verb): readonly SettingProblem[] {
   const { app, appId, privateKey, privateKeyPath, webhookSecret, gitHubToken } = settings;
   const problems: SettingProblem[] = [];

@@ -33,7 +33,7 @@ export const made: Readonly<Record<string, () => string | Promise<string>>> = {
   cloudEvent: () => fenced("json", cloudEventShown()),
   rollback: () => fenced("json", rollback()),
   replay: async () => fenced("json", await replayed()),
-  memory: () => table(["what happens", "`acknowledged`", "`possible`", "`history`: seen, shown"], streamMemory()),
+  memory: () => table(["what happens", "`acknowledged`", "`possible`", "`journal`: seen, shown"], streamMemory()),
   metrics: () => table(["metric", "type", "labels", ""], metricRows()),
   alerts: () => table(["alert", "after", "what is wrong", "what to do"], alertRows()),
 };

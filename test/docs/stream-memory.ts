@@ -48,8 +48,8 @@ export function streamMemory(): string[][] {
   return rows.slice(1);
 }
 
-function remembered({ acknowledged, possible, history }: StreamState): string[] {
-  const turns = history.turns.map(({ commit, outcome, shows }) => `${commit} ${outcome}, ${shows || "nothing"}`);
+function remembered({ acknowledged, possible, journal }: StreamState): string[] {
+  const turns = journal.turns.map(({ commit, outcome, shows }) => `${commit} ${outcome}, ${shows || "nothing"}`);
   return [acknowledged === null ? "" : positionText(acknowledged), possible.map(positionText).join(", "), turns.join(" · ")];
 }
 

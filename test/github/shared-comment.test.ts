@@ -8,7 +8,7 @@ import { sampleMessage } from "../../src/core/message/sample-message.ts";
 import { pullRequestComment } from "../../src/destinations/pull-request-comment.ts";
 import { attemptOf, type DestinationUnderTest, destinationUnderTest, neverAborted } from "./destination-under-test.ts";
 import { changeStream } from "../../src/core/delivery/stream/change.ts";
-import { becomeSending } from "../../src/core/delivery/stream/head.ts";
+import { becomeSending } from "../../src/core/delivery/stream/front.ts";
 
 let under: DestinationUnderTest;
 let state: DeliveryState;

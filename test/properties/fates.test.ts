@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { sampleRollout } from "../samples/rollout.ts";
 import { fatesToReport } from "../../src/core/delivery/deciding/fates.ts";
-import { type SeenCommit, noHistory, observe, shown } from "../../src/core/delivery/stream/rollout-history.ts";
+import { type SeenCommit, emptyJournal, observe, shown } from "../../src/core/delivery/stream/journal.ts";
 import { KnownCommits } from "../../src/core/history/known-commits.ts";
 import type { CommitNode } from "../../src/core/history/relation.ts";
 import { type GitGraph, GitGraphs } from "./git-graph.ts";
@@ -27,7 +27,7 @@ function shownAtLast(history: readonly CommitNode[], walk: Walk): ReadonlyMap<st
   commits.add(history);
   const relation = (base: string, head: string) => commits.relation({ base, head }) ?? "unknownYet";
   const last = walk.slice(-1).map((it) => ({ ...it, phase: "ready", isTold: true }) as const);
-  let known = noHistory;
+  let known = emptyJournal;
   for (const { place, phase, isTold } of [...walk, ...last]) {
     const commit = at(history, place);
     const key = { gitRepoUid: "u", commit, generation: 1, forceSyncGeneration: 0 };

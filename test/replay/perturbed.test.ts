@@ -23,7 +23,7 @@ describe.each(perturbations)("$name", (as) => {
   });
 });
 
-test("counter-test: without the hold, there are false successes", async () => {
+test("counter-test: without the settle time, there are false successes", async () => {
   const timing = { settle: "0s" };
   const found: string[] = [];
   for (const as of perturbations)

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { replayed } from "./replayed.ts";
 
-/** The statuses of a recording, as `commit state: description`; the hold and its "confirming" left out. */
+/** The statuses of a recording, as `commit state: description`; the settle time and its "confirming" left out. */
 async function statusesOf(file: string, timing: object = {}): Promise<readonly string[]> {
   const { statuses } = await replayed(file, { timing });
   return statuses

@@ -128,7 +128,7 @@ describe("two bundles, one of which fails on d2 (recording 14), with d1 in dev a
     expect([isRunning("d1"), isRunning("d2")]).toEqual([true, false]);
   });
 
-  test("the cluster that waits goes from prod to dev and back within the hold: neither is called deployed in between", async () => {
+  test("the cluster that waits goes from prod to dev and back within the settle time: neither is called deployed in between", async () => {
     const told = await replayed(file, [
       ...stages,
       { ms: 20_000, cluster: "d2", stage: "dev" },

@@ -125,7 +125,7 @@ describe("one stream through crashes, lost answers and failed writes", () => {
 
   test("counter-test: compared with the acknowledged cursor alone, the order breaks", () => {
     const forget = (state: DeliveryState) => {
-      for (const stream of state.streams.values()) if (stream.head.phase !== "storing") changeStream(stream, { possible: [] });
+      for (const stream of state.streams.values()) if (stream.front.phase !== "storing") changeStream(stream, { possible: [] });
     };
     expect(allOf(sampleRule("webhook"), forget).length).toBeGreaterThan(0);
   });

@@ -18,7 +18,7 @@ export interface TruthWorldOptions {
   readonly rule?: ReadyRule;
   readonly settleMs?: number;
   readonly pollingIntervalMs?: number;
-  /** Jobs and agents take up to 40 s, so that every window outlasts the hold. */
+  /** Jobs and agents take up to 40 s, so that every window outlasts the settle time. */
   readonly isSlow?: boolean;
   /** GitHub answers which commit is the branch's head. */
   readonly hasGitHub?: boolean;

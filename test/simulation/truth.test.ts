@@ -35,7 +35,7 @@ describe("random stories in the simulated Fleet: commits good and bad, reverts, 
     },
   );
 
-  test("counter-test: without the hold, a commit that becomes unhealthy late is called ready", () => {
+  test("counter-test: without the settle time, a commit that becomes unhealthy late is called ready", () => {
     expect(liars(play({ settleMs: 0 })).length).toBeGreaterThan(0);
   });
 

@@ -12,7 +12,7 @@ beforeAll(async () => {
 const driftedByHand = "0.16.1-12-drift";
 
 describe("the rule of fleet-facts §1.3 over every recording", () => {
-  test("with the hold, there is no false success", () => {
+  test("with the settle time, there is no false success", () => {
     const lies = recordings
       .filter((it) => it.name !== driftedByHand && falseSuccesses(it, { settleMs }).length > 0)
       .map((it) => it.name);
@@ -34,7 +34,7 @@ describe("the rule of fleet-facts §1.3 over every recording", () => {
     expect(late).toEqual([]);
   });
 
-  test("counter-test: without the hold, problems that Fleet has not noticed yet cause false successes", () => {
+  test("counter-test: without the settle time, problems that Fleet has not noticed yet cause false successes", () => {
     const lies = recordings.filter((it) => falseWords(it, { settleMs: 0 }) > 0);
     expect(lies.length).toBeGreaterThan(3);
   });
@@ -48,7 +48,7 @@ function without(part: Part, name: string): ReadyRule {
 }
 
 /**
- * For each clause: how many recordings have more false verdicts without it, and the first of them. The hold is off, so that every
+ * For each clause: how many recordings have more false verdicts without it, and the first of them. The settle time is off, so that every
  * window shows. "none" means that the other clauses cover it in all recordings.
  */
 describe("each part of the rule, left out", () => {

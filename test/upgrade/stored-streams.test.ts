@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import type { FormerFields } from "../../src/core/delivery/storage/stored-history.ts";
+import type { FormerFields } from "../../src/core/delivery/storage/stored-journal.ts";
 import { restoreStream, storeStream } from "../../src/core/delivery/storage/stored-stream.ts";
 import type { StreamState } from "../../src/core/delivery/stream/stream.ts";
 import { restoreMemory } from "../../src/core/rollout/stored-memory.ts";
@@ -30,7 +30,7 @@ test.each(readdirSync(folder))("every stream stored by %s is read and keeps its 
   }
 });
 
-describe("the fields that 0.1.0 stored instead of the history", () => {
+describe("the fields that 0.1.0 stored instead of the journal", () => {
   const texts = textsOf("0.1.0.jsonl");
   const stored = texts.map((text) => JSON.parse(text) as FormerFields & Record<string, unknown>);
   const goneBack = texts.flatMap((text) => {
@@ -71,7 +71,7 @@ test.each(readdirSync(folder))("every rollout that %s remembered is read, with i
   for (const text of texts) {
     const { key, startedMs, changed, held, troubles } = JSON.parse(text) as Record<string, unknown>;
     const memory = restoreMemory(text);
-    expect(memory).toMatchObject({ key, startedMs, isChangedEverywhere: changed, hasHeld: held });
+    expect(memory).toMatchObject({ key, startedMs, isChangedEverywhere: changed, hasMetRule: held });
     for (const [uid, [brokenMs, errorMs]] of Object.entries(troubles as Record<string, (number | null)[]>))
       expect(memory?.troubles.get(uid)).toMatchObject({ brokenMs, errorMs: errorMs ?? Infinity });
   }

@@ -19,9 +19,9 @@ export function rulesText({ gitRepo, rules, problems, notSelecting, remarks }: E
   const muted = suspended ? '\n  muted: its annotation signalman.dev/suspend is "true"' : "";
   const isHelmOp = sourceKindOf(name) === "HelmOp";
   const alone = isHelmOp ? "\n  webhooks only: a chart has no commit on GitHub" : "";
-  const head = `${namespace}/${name}: ${rules.length === 0 ? "no Notification sends anything for it" : counted(rules.length, "rule")}${alone}${muted}\n`;
+  const opening = `${namespace}/${name}: ${rules.length === 0 ? "no Notification sends anything for it" : counted(rules.length, "rule")}${alone}${muted}\n`;
   return [
-    head,
+    opening,
     ...rules.map(ruleText),
     ...section(
       "Not sent, because something is wrong",

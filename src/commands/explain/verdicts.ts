@@ -45,7 +45,7 @@ function worstOf(rollouts: readonly Rollout[]): Rollout {
   return rollouts.reduce((worst, it) => (badness[it.phase] > badness[worst.phase] ? it : worst));
 }
 
-/** Nobody has watched the hold, so a rollout that only waits for it counts as deployed. */
+/** Nobody has watched the settle time, so a rollout that only waits for it counts as deployed. */
 function byDefaults({ live, now }: Snapshot): Rollout {
   return judge({ ...live, timing: { ...timingDefaults, settleMs: 0 }, modified: "failure" }, now).rollout;
 }

@@ -80,7 +80,7 @@ describe("delivery", () => {
     expect(driver.reported).toEqual(["GitRepoDeploying a"]);
   });
 
-  test("first sight: a rollout that only waits for the poll or the hold is not in progress", () => {
+  test("first sight: a rollout that only waits for the poll or the settle time is not in progress", () => {
     const driver = new Driver(sampleRule("commitStatus"));
     const all = sampleRollout("a", "ready").clusters;
     driver.look(
@@ -245,7 +245,7 @@ describe("delivery", () => {
     driver.look(sampleRollout("b", "ready"));
     driver.answer(delivered);
     expect(driver.sends.at(-1)?.message.fates).toEqual([{ commit: "a", fate: "deployed", isRevised: true }]);
-    expect([...driver.state.streams.values()][0]?.history.turns.map((it) => it.shows)).toEqual(["deployed", "ended"]);
+    expect([...driver.state.streams.values()][0]?.journal.turns.map((it) => it.shows)).toEqual(["deployed", "ended"]);
   });
 
   test("a GitRepo that is deleted leaves nothing pending, and its stream is forgotten after a day", () => {

@@ -1,4 +1,4 @@
-import { isDealtWith } from "../delivery/stream/rollout-history.ts";
+import { isDealtWith } from "../delivery/stream/journal.ts";
 import type { StreamState } from "../delivery/stream/stream.ts";
 import { followedBranch } from "../fleet/followed-branch.ts";
 import { parseRepository } from "../history/parse-repository.ts";
@@ -38,8 +38,8 @@ export function previewConcerns(
 }
 
 /** The stream's pull request, if its row waits for this rollout. It gets the outcome even if it is closed by then. */
-function owedOutcome({ history, row }: StreamState, { key }: Rollout): PullRequest | undefined {
-  const turn = history.turns.at(-1);
+function owedOutcome({ journal, row }: StreamState, { key }: Rollout): PullRequest | undefined {
+  const turn = journal.turns.at(-1);
   return turn?.commit === key.commit && !isDealtWith(turn) ? row?.previewOf : undefined;
 }
 

@@ -1,4 +1,4 @@
-import { isDealtWith } from "../delivery/stream/rollout-history.ts";
+import { isDealtWith } from "../delivery/stream/journal.ts";
 import type { StreamState } from "../delivery/stream/stream.ts";
 import type { BundleRecord } from "../fleet/record.ts";
 import { sourceLabelPrefix } from "../fleet/source-labels.ts";
@@ -78,7 +78,7 @@ function isAboutOthers(
   application: Application,
   { commit, stream }: { commit: string; stream: StreamState | undefined },
 ): boolean {
-  const turn = stream?.history.turns.at(-1);
+  const turn = stream?.journal.turns.at(-1);
   return turn?.commit === commit && isDealtWith(turn) && application.rollout.phase !== "ready" && !failsItself(application);
 }
 

@@ -10,23 +10,23 @@ import { passedText } from "./passed-text.ts";
 export function currentStatus({ passed, announcedMs }: Gate, { rule, rollout, sight }: GateLook): CommitState {
   const duration = formatDuration(healthyForMsOf(rule));
   const clusters = `${rollout.clusters.total}/${rollout.clusters.total} clusters`;
-  if (passed[rollout.key.commit] === "running") return commitState("success", { head: passedText(duration, clusters) });
+  if (passed[rollout.key.commit] === "running") return commitState("success", { opening: passedText(duration, clusters) });
   if (rollout.phase === "failed") return commitState("failure", failureSentence(rollout));
   if (sight.silentNames.length > 0)
-    return commitState("pending", { head: "No time counts while a cluster does not check in", names: sight.silentNames });
+    return commitState("pending", { opening: "No time counts while a cluster does not check in", names: sight.silentNames });
   if (announcedMs === 0)
-    return commitState("pending", { head: `Passes once it has been healthy on every cluster for ${duration}` });
+    return commitState("pending", { opening: `Passes once it has been healthy on every cluster for ${duration}` });
   const time = `${new Date(announcedMs).toISOString().slice(0, 19).replace("T", " ")} UTC`;
-  return commitState("pending", { head: `Healthy on ${clusters}; passes when they check in after ${time} (${duration})` });
+  return commitState("pending", { opening: `Healthy on ${clusters}; passes when they check in after ${time} (${duration})` });
 }
 
 /** The status that closes a replaced commit. It is never a success: a commit passes only while it is the current one. */
 export function replacedStatus(sha: string, { passed }: Gate, { rollout }: GateLook): GateStatus & Pick<Fate, "fate"> {
   const current = shortSha(rollout.key.commit);
-  const takenBack = (head: string) => ({ sha, over: "anything", ...commitState("failure", { head }) }) as const;
+  const takenBack = (opening: string) => ({ sha, over: "anything", ...commitState("failure", { opening }) }) as const;
   if (passed[sha] === "rolledBack") return { ...takenBack(`Rolled back to ${current}`), fate: "rolledBack" };
   if (passed[sha] === "ill") return { ...takenBack(`Became unhealthy after it passed; replaced by ${current}`), fate: "failed" };
   // A success that was earned stays, if it has arrived.
   const over = sha in passed ? "pending" : "anything";
-  return { sha, over, fate: "leftBehind", ...commitState("error", { head: `Replaced by ${current} before it passed` }) };
+  return { sha, over, fate: "leftBehind", ...commitState("error", { opening: `Replaced by ${current} before it passed` }) };
 }

@@ -14,7 +14,7 @@ import { summary } from "./summary.ts";
  */
 export function checkRunPage(message: Message): string {
   const { clusters, failure } = message.rollout;
-  const head = [
+  const opening = [
     escapeMarkdown(summary(message)),
     "",
     "| Clusters | | |",
@@ -24,8 +24,8 @@ export function checkRunPage(message: Message): string {
     "",
     ...(clusters.paused > 0 ? ["Some clusters are paused and keep what they have.", ""] : []),
   ].join("\n");
-  if (failure === null) return head.trimEnd();
-  return `${head}\n### Errors\n\n${errorsOf(failure, limits.checkRunPageMax - head.length - reservedForNote)}`.trimEnd();
+  if (failure === null) return opening.trimEnd();
+  return `${opening}\n### Errors\n\n${errorsOf(failure, limits.checkRunPageMax - opening.length - reservedForNote)}`.trimEnd();
 }
 
 /** Space for the heading and for the line that counts the omitted errors. */

@@ -12,7 +12,7 @@ export interface Comment {
   readonly rows: readonly CommentRow[];
 }
 
-const tableHead = ["| GitRepo | Target | State | Commit | Clusters | Updated (UTC) |", "|---|---|---|---|---|---|"];
+const tableHeader = ["| GitRepo | Target | State | Commit | Clusters | Updated (UTC) |", "|---|---|---|---|---|---|"];
 const ofMerged = {
   heading: "### Deployments of this pull request",
   footer: "<sub>Commit: what Fleet deployed, containing this pull request. Kept up to date by Signalman.</sub>",
@@ -34,7 +34,7 @@ export function commentBody({ marker, rows }: Comment): string {
   const { folded = [], unfolded = [] } = Object.groupBy(sorted, (row) =>
     (isUndecided(row) ? isCrowded : !row.changed && !alwaysShown.has(row.state)) ? "folded" : "unfolded",
   );
-  const budget = new Budget(limits.commentBodyMax - lengthOfAll([marker, heading, ...tableHead, footer]) - reservedForNotes);
+  const budget = new Budget(limits.commentBodyMax - lengthOfAll([marker, heading, ...tableHeader, footer]) - reservedForNotes);
 
   // Importance decides which rows fit (failed rows first). The table itself is sorted by name.
   const byImportance = unfolded.toSorted((a, b) => importance[a.state] - importance[b.state]);
@@ -47,7 +47,7 @@ export function commentBody({ marker, rows }: Comment): string {
   return [
     marker,
     heading,
-    ...(table.length > 0 ? [...tableHead, ...table] : []),
+    ...(table.length > 0 ? [...tableHeader, ...table] : []),
     "",
     ...notShown(unfolded.length - table.length, "row"),
     ...errors,
@@ -184,7 +184,7 @@ function foldedDetails(rows: readonly CommentRow[], shown: readonly string[]): s
   const line = `${count} by the latest commit${rows.some(isUndecided) ? " so far" : ""}`;
   if (shown.length === 0) return [`${line}.`, ""];
   const notes = notShown(rows.length - shown.length, "row");
-  return [`<details><summary>${line}</summary>`, "", ...tableHead, ...shown, "", ...notes, "</details>", ""];
+  return [`<details><summary>${line}</summary>`, "", ...tableHeader, ...shown, "", ...notes, "</details>", ""];
 }
 
 function notShown(count: number, what: string): string[] {

@@ -7,7 +7,7 @@ import type { Sentence } from "./sentence.ts";
 /** Explains why a rollout failed: the clusters or the step, and the cause from Fleet's message. */
 export function failureSentence(rollout: MessageRollout): Sentence {
   const { failure, clusters } = rollout;
-  if (failure === null) return { head: `Failed; ${countReady(rollout)}` };
+  if (failure === null) return { opening: `Failed; ${countReady(rollout)}` };
   const reason = errorLine(failure.message);
   switch (failure.kind) {
     case "cluster": {
@@ -15,7 +15,7 @@ export function failureSentence(rollout: MessageRollout): Sentence {
       const names = [...new Set(named.length > 0 ? named : clusters.failedNames)];
       const own = failure.clusters.map(bundleErrorLine).find((it) => it !== "");
       return {
-        head: `${clusters.failed}/${clusters.total} clusters failed`,
+        opening: `${clusters.failed}/${clusters.total} clusters failed`,
         names,
         count: clusters.failed,
         reason: own ?? reason,
@@ -23,21 +23,21 @@ export function failureSentence(rollout: MessageRollout): Sentence {
     }
     case "deadline":
       return rollout.applied
-        ? { head: `Not deployed in time, ${countReady(rollout)}`, reason }
-        : { head: "Fleet did not apply this commit in time", reason };
+        ? { opening: `Not deployed in time, ${countReady(rollout)}`, reason }
+        : { opening: "Fleet did not apply this commit in time", reason };
     case "job":
-      if (failure.uninstalled === undefined) return { head: "Fleet could not apply this commit", reason };
-      return { head: `Fleet uninstalled ${listNames(failure.uninstalled, 0)}, then could not apply this commit`, reason };
+      if (failure.uninstalled === undefined) return { opening: "Fleet could not apply this commit", reason };
+      return { opening: `Fleet uninstalled ${listNames(failure.uninstalled, 0)}, then could not apply this commit`, reason };
     case "accepted":
     case "bundle":
     case "repository":
-      return { head: "Fleet could not apply this commit", reason };
+      return { opening: "Fleet could not apply this commit", reason };
   }
 }
 
 /** Describes the problem of a commit that was deployed before: the failure, or the clusters that are no longer ready. */
 export function degradedSentence(rollout: MessageRollout): Sentence {
   if (rollout.failure?.kind === "bundle")
-    return { head: "Fleet cannot update a bundle", reason: errorLine(rollout.failure.message) };
+    return { opening: "Fleet cannot update a bundle", reason: errorLine(rollout.failure.message) };
   return rollout.failure === null ? progress(rollout) : failureSentence(rollout);
 }

@@ -25,18 +25,18 @@ export function progress(rollout: MessageRollout): Sentence {
   const isAllReady = clusters.total > 0 && clusters.ready === clusters.total;
   const cause = waitingFor.find((it) => causeOf(it) !== "");
   const why = cause === undefined ? {} : { reason: causeOf(cause) };
-  if (isAllReady && isConfirming(rollout)) return { head: `${countReady(rollout)}, confirming` };
+  if (isAllReady && isConfirming(rollout)) return { opening: `${countReady(rollout)}, confirming` };
   if (has("BranchAndRevision"))
-    return { head: "The GitRepo sets both branch and revision, so what runs is not known; set only one" };
-  if (has("AwaitingVersion")) return { head: "Waiting for Fleet's next poll to choose a version of the chart" };
-  if (has("BundlesElsewhere")) return { head: "Bundles stay in another shard until the next commit or forced sync" };
+    return { opening: "The GitRepo sets both branch and revision, so what runs is not known; set only one" };
+  if (has("AwaitingVersion")) return { opening: "Waiting for Fleet's next poll to choose a version of the chart" };
+  if (has("BundlesElsewhere")) return { opening: "Bundles stay in another shard until the next commit or forced sync" };
   if (!rollout.applied && !(isConfirming(rollout) && waitingFor.length > 0))
-    return { head: "Waiting for Fleet to apply this commit", ...(has("NotAccepted") && why) };
-  if (has("NoBundles")) return { head: "No bundles in the paths of this GitRepo" };
-  if (has("BundleError")) return { head: "Fleet cannot update a bundle", ...why };
-  if (clusters.total === 0) return { head: "No clusters match this GitRepo" };
-  if (isAllReady) return { head: `${countReady(rollout)}, waiting for Fleet` };
-  if (clusters.paused > 0 && clusters.ready + clusters.paused === clusters.total) return { head: paused(clusters.paused) };
+    return { opening: "Waiting for Fleet to apply this commit", ...(has("NotAccepted") && why) };
+  if (has("NoBundles")) return { opening: "No bundles in the paths of this GitRepo" };
+  if (has("BundleError")) return { opening: "Fleet cannot update a bundle", ...why };
+  if (clusters.total === 0) return { opening: "No clusters match this GitRepo" };
+  if (isAllReady) return { opening: `${countReady(rollout)}, waiting for Fleet` };
+  if (clusters.paused > 0 && clusters.ready + clusters.paused === clusters.total) return { opening: paused(clusters.paused) };
   // The names of offline or paused clusters would seem to belong to another cluster's error.
   const isMixed = cause !== undefined && clusters.offline + clusters.paused > 0;
   return { ...clusterGroups(rollout), ...why, ...(isMixed && { reason: `on ${oneLine(cause.cluster)}, ${causeOf(cause)}` }) };
@@ -68,10 +68,10 @@ function clusterGroups(rollout: MessageRollout): Sentence {
     { count: clusters.failed, word: "failing", names: clusters.failedNames },
     { count: clusters.offline, word: "offline", names: clusters.offlineNames },
   ].filter((group) => group.count > 0);
-  const head = [countReady(rollout), ...groups.map((group) => `${group.count} ${group.word}`)].join(", ");
+  const opening = [countReady(rollout), ...groups.map((group) => `${group.count} ${group.word}`)].join(", ");
   const last = groups.at(-1);
-  if (last === undefined || (last.word === "updating" && last.count > limits.namesInDescriptionMax)) return { head };
-  return { head, names: last.names, count: last.count };
+  if (last === undefined || (last.word === "updating" && last.count > limits.namesInDescriptionMax)) return { opening };
+  return { opening, names: last.names, count: last.count };
 }
 
 /** Tells a reader without access to the clusters what a pending commit waits for; "" if the counts say it all. */

@@ -2,7 +2,7 @@ import type { Message } from "./message.ts";
 import type { Sentence } from "./sentence.ts";
 
 /** `No changes; failing since 12:03 UTC on 23 Nov, before this commit`. "" unless the failure is older than the commit. */
-export function standingHead({ rollout: { failure, changed, applied }, blamed }: Message): string {
+export function standingOpening({ rollout: { failure, changed, applied }, blamed }: Message): string {
   if (failure?.standingSinceMs === undefined) return "";
   // "Mon, 23 Nov 2026 12:03:05 GMT"
   const time = new Date(failure.standingSinceMs).toUTCString();
@@ -14,8 +14,8 @@ export function standingHead({ rollout: { failure, changed, applied }, blamed }:
 
 /** The sentence about a failure, changed so that it does not blame a commit for an older failure. */
 export function withoutBlame(message: Message, sentence: Sentence): Sentence {
-  const head = standingHead(message);
-  return head === "" ? sentence : { ...sentence, head, reason: sentence.reason?.replace(/ since \d\d:\d\d UTC/, "") ?? "" };
+  const opening = standingOpening(message);
+  return opening === "" ? sentence : { ...sentence, opening, reason: sentence.reason?.replace(/ since \d\d:\d\d UTC/, "") ?? "" };
 }
 
 /** The message as it concerns `commit`: for a commit that caused the standing failure, that failure is its own. */

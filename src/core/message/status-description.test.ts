@@ -35,7 +35,7 @@ describe("pending says what the commit waits for", () => {
       `"pending: 36/40 clusters ready, 4 updating"`,
     );
   });
-  test("all are ready, the hold or the later poll is left", () => {
+  test("all are ready, the settle time or the later poll is left", () => {
     const clusters = { ...none, ready: 40 };
     expect(pending({ confirming: true, clusters, waitingFor: [waiting("Settling")] })).toMatchInlineSnapshot(
       `"pending: 40/40 clusters ready, confirming"`,

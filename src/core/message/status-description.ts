@@ -5,7 +5,7 @@ import type { Fate, Message } from "./message.ts";
 import { shortSha } from "./names.ts";
 import { countReady, leftOut, progress } from "./progress.ts";
 import { type Sentence, writeSentence } from "./sentence.ts";
-import { asSeenBy, standingHead, withoutBlame } from "./standing-failure.ts";
+import { asSeenBy, standingOpening, withoutBlame } from "./standing-failure.ts";
 import { withoutEmoji } from "./without-emoji.ts";
 
 /** The content of a commit status: GitHub's state, and one line of at most `limits.statusDescriptionMax` code points. */
@@ -27,7 +27,7 @@ export function statusDescription(message: Message): CommitState {
     case "GitRepoReady":
       return commitState(
         "success",
-        gitRepos === undefined ? deployed(message) : { head: `${groupProgress(gitRepos).head}${leftOut(rollout)}` },
+        gitRepos === undefined ? deployed(message) : { opening: `${groupProgress(gitRepos).opening}${leftOut(rollout)}` },
       );
     case "GitRepoFailed":
       return commitState(
@@ -37,7 +37,7 @@ export function statusDescription(message: Message): CommitState {
     case "GitRepoDegraded":
       return commitState("failure", degradedSentence(rollout));
     case "GitRepoRolledBack":
-      return commitState("failure", { head: rolledBack(message) });
+      return commitState("failure", { opening: rolledBack(message) });
     case "BundleDeployed":
     case "BundleFailed":
     case "BundleDrifted":
@@ -48,7 +48,7 @@ export function statusDescription(message: Message): CommitState {
       // The schema refuses these events for every destination that shows a status.
       throw new Error(`${message.event} has no commit status`);
     case "GitRepoRemoved":
-      return commitState("error", { head: "GitRepo deleted before this commit was deployed" });
+      return commitState("error", { opening: "GitRepo deleted before this commit was deployed" });
   }
 }
 
@@ -57,36 +57,38 @@ export function fateDescription({ commit, fate }: Fate, message: Message): Commi
   const now = shortSha(message.rolledBackTo || message.commit);
   switch (fate) {
     case "waiting":
-      return commitState("pending", { head: `Replaced by ${now}; waiting for it` });
+      return commitState("pending", { opening: `Replaced by ${now}; waiting for it` });
     case "deployed":
-      return commitState("success", { head: `Deployed with ${now} ${onClusters(message, "to")}` });
+      return commitState("success", { opening: `Deployed with ${now} ${onClusters(message, "to")}` });
     case "ran":
-      return commitState("success", { head: `Deployed before ${successorText(message)}` });
+      return commitState("success", { opening: `Deployed before ${successorText(message)}` });
     case "failed":
-      if (standingHead(message) !== "") return statusDescription(asSeenBy(commit, message));
-      return commitState("failure", { head: `${now}, which contains this commit, failed` });
+      if (standingOpening(message) !== "") return statusDescription(asSeenBy(commit, message));
+      return commitState("failure", { opening: `${now}, which contains this commit, failed` });
     case "rolledBack":
-      return commitState("failure", { head: rolledBack(message) });
+      return commitState("failure", { opening: rolledBack(message) });
     case "reverted":
       return commitState("failure", {
-        head: `Reverted by ${message.reverts?.find((it) => it.commit === commit)?.byName ?? now}`,
+        opening: `Reverted by ${message.reverts?.find((it) => it.commit === commit)?.byName ?? now}`,
       });
     case "leftBehind":
-      return commitState("failure", { head: `Not deployed: Fleet went back to ${now}, which failed` });
+      return commitState("failure", { opening: `Not deployed: Fleet went back to ${now}, which failed` });
     case "rewritten":
-      return commitState("error", { head: `Not deployed: history was rewritten, now ${now}` });
+      return commitState("error", { opening: `Not deployed: history was rewritten, now ${now}` });
     case "unrelated":
-      return commitState("error", { head: `Replaced by ${now}; the git host does not tell whether that contains this commit` });
+      return commitState("error", {
+        opening: `Replaced by ${now}; the git host does not tell whether that contains this commit`,
+      });
     case "removed":
-      return commitState("error", { head: "GitRepo deleted before this commit was deployed" });
+      return commitState("error", { opening: "GitRepo deleted before this commit was deployed" });
     case "gone":
-      return commitState("success", { head: "No longer deployed" });
+      return commitState("success", { opening: "No longer deployed" });
     case "crowdedOut":
       return commitState("pending", {
-        head: `Replaced by ${now}; more than ${limits.replacedMax} commits wait. The newest commit will show the outcome`,
+        opening: `Replaced by ${now}; more than ${limits.replacedMax} commits wait. The newest commit will show the outcome`,
       });
     case "unreported":
-      return commitState("error", { head: "No longer reported" });
+      return commitState("error", { opening: "No longer reported" });
   }
 }
 
@@ -103,7 +105,7 @@ function rolledBack(message: Message): string {
 function deployed(message: Message): Sentence {
   const { rollout } = message;
   return {
-    head: rollout.changed ? `Deployed ${onClusters(message, "to")}` : `No changes; ${countReady(rollout)}${leftOut(rollout)}`,
+    opening: rollout.changed ? `Deployed ${onClusters(message, "to")}` : `No changes; ${countReady(rollout)}${leftOut(rollout)}`,
   };
 }
 

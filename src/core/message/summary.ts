@@ -7,7 +7,7 @@ import { degradedSentence, failureSentence } from "./failure-sentence.ts";
 import type { Message } from "./message.ts";
 import { shortSha } from "./names.ts";
 import { countReady, leftOut, progress } from "./progress.ts";
-import { standingHead, withoutBlame } from "./standing-failure.ts";
+import { standingOpening, withoutBlame } from "./standing-failure.ts";
 import { type Sentence, writeSentence } from "./sentence.ts";
 
 /**
@@ -17,7 +17,7 @@ import { type Sentence, writeSentence } from "./sentence.ts";
 export function summary(message: Message): string {
   const sentence = happened(message);
   return writeSentence(
-    { ...sentence, head: `${subject(message)}: ${rewordForHelmOp(message.gitRepo.name, sentence.head)}` },
+    { ...sentence, opening: `${subject(message)}: ${rewordForHelmOp(message.gitRepo.name, sentence.opening)}` },
     limits.summaryMax,
   );
 }
@@ -34,42 +34,42 @@ function happened(message: Message): Sentence {
   const commit = shortSha(message.commit);
   switch (message.event) {
     case "GitRepoAdded":
-      return { head: `${sourceKindOf(message.gitRepo.name)} added` };
+      return { opening: `${sourceKindOf(message.gitRepo.name)} added` };
     case "GitRepoRemoved":
       if (message.endsFailure === true)
-        return { head: `${commit} no longer fails here: the ${sourceKindOf(message.gitRepo.name)} or the target is gone` };
-      return { head: `${sourceKindOf(message.gitRepo.name)} deleted` };
+        return { opening: `${commit} no longer fails here: the ${sourceKindOf(message.gitRepo.name)} or the target is gone` };
+      return { opening: `${sourceKindOf(message.gitRepo.name)} deleted` };
     case "GitRepoDeploying":
-      return { head: `deploying ${commit}`, ...reason(message, progress(rollout)) };
+      return { opening: `deploying ${commit}`, ...reason(message, progress(rollout)) };
     case "GitRepoWaiting":
-      return { head: `${commit} is still waiting`, ...reason(message, progress(rollout)) };
+      return { opening: `${commit} is still waiting`, ...reason(message, progress(rollout)) };
     case "GitRepoReady":
       return {
-        head: rollout.changed
+        opening: rollout.changed
           ? `${commit} deployed to ${ready}/${total} clusters${leftOut(rollout)}`
           : `${commit} changes nothing; ${countReady(rollout)}${leftOut(rollout)}`,
       };
     case "GitRepoFailed":
       return failed(message);
     case "GitRepoDegraded":
-      return { head: `${commit} degraded`, ...reason(message, degradedSentence(rollout)) };
+      return { opening: `${commit} degraded`, ...reason(message, degradedSentence(rollout)) };
     case "BundleDeployed":
-      return { head: `bundle ${bundleOn(message)} runs ${commit}` };
+      return { opening: `bundle ${bundleOn(message)} runs ${commit}` };
     case "BundleFailed":
-      return { head: `bundle ${bundleOn(message)} failed`, ...reasonOf(message) };
+      return { opening: `bundle ${bundleOn(message)} failed`, ...reasonOf(message) };
     case "BundleDrifted":
-      return { head: `bundle ${bundleOn(message)} was modified`, ...reasonOf(message) };
+      return { opening: `bundle ${bundleOn(message)} was modified`, ...reasonOf(message) };
     case "ClusterOffline":
-      return { head: `offline; its agent's last check-in was on ${isoMinute(rollout.startedMs)}` };
+      return { opening: `offline; its agent's last check-in was on ${isoMinute(rollout.startedMs)}` };
     case "ClusterOnline":
-      return { head: "its agent checks in again" };
+      return { opening: "its agent checks in again" };
     case "GitRepoUnreadable":
-      return { head: "Fleet cannot read the repository, and sees no new commits", ...reasonOf(message) };
+      return { opening: "Fleet cannot read the repository, and sees no new commits", ...reasonOf(message) };
     case "GitRepoReadable":
-      return { head: "Fleet reads the repository again" };
+      return { opening: "Fleet reads the repository again" };
     case "GitRepoRolledBack":
       return {
-        head: `${commit} rolled back to ${shortSha(message.rolledBackTo)} on ${ready}/${total} clusters${leftOut(rollout)}`,
+        opening: `${commit} rolled back to ${shortSha(message.rolledBackTo)} on ${ready}/${total} clusters${leftOut(rollout)}`,
       };
   }
 }
@@ -78,9 +78,9 @@ function happened(message: Message): Sentence {
 function failed(message: Message): Sentence {
   const { rollout, commit, blamed = [] } = message;
   const sentence = failureSentence(rollout);
-  const own = standingHead(message) === "" ? commit : blamed.find((it) => it === rollout.failure?.causeCommit);
-  if (own === undefined) return { head: shortSha(commit), ...reason(message, withoutBlame(message, sentence)) };
-  return { head: `${shortSha(own)} failed`, ...reason(message, sentence) };
+  const own = standingOpening(message) === "" ? commit : blamed.find((it) => it === rollout.failure?.causeCommit);
+  if (own === undefined) return { opening: shortSha(commit), ...reason(message, withoutBlame(message, sentence)) };
+  return { opening: `${shortSha(own)} failed`, ...reason(message, sentence) };
 }
 
 /** `2026-11-23 at 12:01 UTC`. A message may be read much later, when "52 min ago" would no longer be true. */
@@ -101,5 +101,5 @@ function reasonOf({ rollout: { failure } }: Message): Pick<Sentence, "reason"> {
 
 /** Uses a whole sentence as the `reason` of another sentence. */
 function reason({ gitRepo }: Message, sentence: Sentence): Pick<Sentence, "reason"> {
-  return { reason: writeSentence({ ...sentence, head: rewordForHelmOp(gitRepo.name, sentence.head) }, limits.summaryMax) };
+  return { reason: writeSentence({ ...sentence, opening: rewordForHelmOp(gitRepo.name, sentence.opening) }, limits.summaryMax) };
 }

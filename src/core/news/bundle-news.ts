@@ -110,7 +110,7 @@ function leaveOthers(
   for (const key of reported.open) {
     if (present.has(key)) continue;
     const stream = state.delivery.streams.get(key);
-    if (stream?.head.phase === "sending") continue;
+    if (stream?.front.phase === "sending") continue;
     if (stream !== undefined && rule.order === "every" && stream.queue.length > 0) {
       // After a restart the stream has no rule yet.
       takeRule(state.delivery, { stream, rule }, now);

@@ -127,7 +127,7 @@ function leaveOthers(
 ): void {
   let gone = 0;
   for (const stream of state.delivery.streams.values()) {
-    const { identity, key, head, queue } = stream;
+    const { identity, key, front, queue } = stream;
     if (!isOfCluster(identity) || open.has(key)) continue;
     const there = clusters.get(identity.gitRepoNamespace) ?? [];
     const isWatch = identity.subject === watchSubject;
@@ -140,7 +140,7 @@ function leaveOthers(
     if (!isWatch) gone += 1;
     const isForgotten = isWatch || (gone > limits.newsStreamsMax && queue.length === 0);
     if (!isForgotten) leaveGone(state, stream, now);
-    else if (head.phase !== "sending") closeStream(state.delivery, stream, now);
+    else if (front.phase !== "sending") closeStream(state.delivery, stream, now);
   }
 }
 

@@ -3,7 +3,7 @@ import { limits } from "../limits.ts";
 import type { Alarm } from "./alarm.ts";
 import type { Findings } from "./find-reasons.ts";
 import { healthMessage } from "./health-message.ts";
-import { waitsForOthers } from "./held-back.ts";
+import { waitsForOthers } from "./blockers.ts";
 import { isUnreadable, jobFailure } from "./job-failure.ts";
 import type { Judged } from "./judge-deployment.ts";
 import { graceEndMs } from "./verdict-of.ts";

@@ -15,7 +15,7 @@ export interface Findings {
   /** The broken clauses of rules A and B, in this order. */
   readonly ofRollout: readonly Reason[];
   /** Since when the whole rule holds; Infinity if it does not. */
-  readonly heldSinceMs: number;
+  readonly settlingSinceMs: number;
   /** Since when the commit is applied and confirmed. Valid only if `ofRollout` has no reason against that. */
   readonly confirmedMs: number;
   /** Since when rule B holds for the bundles that the commit changed. */
@@ -35,11 +35,17 @@ export function findReasons(scope: Scope, tally: Tally, now: number): Findings {
   if (view.bundles.size === 0) ofRollout.push(reason(whereBundlesAre(scope, now), memory.startedMs));
   else if (tally.counts.total === 0 && memory.countsMs !== Infinity) ofRollout.push(reason("NoTargets", memory.startedMs));
   const reasons = [...ofRollout, ...tally.reasons].sort((one, other) => rankOf(one.code) - rankOf(other.code));
-  // A commit that is cloned by its SHA needs no poll, so a poll does not restart the hold.
+  // A commit that is cloned by its SHA needs no poll, so a poll does not restart the settle time.
   const isConfirmedByPoll = memory.confirmedMs !== Infinity && !isSha(view.gitRepo.revision);
   const confirmedMs = Math.max(memory.appliedMs, isConfirmedByPoll ? memory.confirmedMs : memory.firstAppliedMs);
-  const heldSinceMs = Math.max(confirmedMs, memory.countsMs, bundles.okMs, tally.okMs);
-  return { reasons: reasons.slice(0, limits.reasonsMax), ofRollout, heldSinceMs, confirmedMs, ownBundlesOkMs: bundles.ownOkMs };
+  const settlingSinceMs = Math.max(confirmedMs, memory.countsMs, bundles.okMs, tally.okMs);
+  return {
+    reasons: reasons.slice(0, limits.reasonsMax),
+    ofRollout,
+    settlingSinceMs,
+    confirmedMs,
+    ownBundlesOkMs: bundles.ownOkMs,
+  };
 }
 
 /** Bundles keep the shard that their GitRepo had at its last Job. After a move, the next Job moves them to the new shard. */

@@ -6,7 +6,7 @@ import type { ReasonCode } from "./rollout.ts";
  * The state of one Bundle or BundleDeployment, whichever commit it names: **ok** (`code` null) or **broken** for a reason. `follow`
  * makes the transitions.
  *
- * - `okMs`: the time when the object last became ok. The hold counts from here.
+ * - `okMs`: the time when the object last became ok. The settle time counts from here.
  * - `brokenMs`: the time when it broke. Deadlines count from here. A recovery of seconds does not reset this time; new work (a
  *   changed deploymentID) and the end of an excused wait do.
  * - `unhealthyMs` adds up if it has **relapsed**: resources that were ready fail repeatedly, for longer than they are healthy in

@@ -43,7 +43,7 @@ export function whyNotConfirmed(subject: ConfirmedSubject, clauses = confirmedCl
   return allBroken(clauses, subject);
 }
 
-/** True if polling is off or slow (hourly with a webhook). No confirming poll would come in time, so only the hold protects. */
+/** True if polling is off or slow (hourly with a webhook). No confirming poll would come in time, so only the settle time protects. */
 export function isPollTooLate({ pollingDisabled, pollingIntervalMs }: GitRepoRecord): boolean {
   return pollingDisabled || pollingIntervalMs > limits.confirmingPollMaxMs;
 }

@@ -34,9 +34,9 @@ export function judge({ view, memory, ...standards }: Subject & Standards, now: 
  * GitRepo's BundleDeployments), however many targets share them.
  *
  * `phaseOf` alone decides the phase:
- * - **deploying** while a condition of `readyRule` is broken, and during the hold (`settle`). The hold starts when
+ * - **deploying** while a condition of `readyRule` is broken, and during the settle time, which starts when
  *   the last part is met, and starts again after any part breaks.
- * - **ready** when the hold is over, also after a failure.
+ * - **ready** when the settle time is over, also after a failure.
  * - **failed** if a problem will not fix itself or has outlasted its grace (find-failure.ts).
  */
 export function judgeTargets({ view, memory, targets, claimOn }: Division, now: number): ReadonlyMap<string, Judgement> {
@@ -92,7 +92,7 @@ function judgeScope(scope: Scope, tally: Tally, alarm: Alarm): Judgement {
 
 /** The ids do not show what a commit changes if Fleet cannot apply it. It then counts as a change if the failure is new. */
 function changeOf({ memory }: Scope, { change }: Tally, failure: Failure | null): Tally["change"] {
-  if (failure === null || failure.kind === "cluster" || memory.hasHeld) return change;
+  if (failure === null || failure.kind === "cluster" || memory.hasMetRule) return change;
   if (failure.standingSinceMs === undefined) return "own";
   return failure.kind === "job" ? "none" : change;
 }
@@ -104,10 +104,10 @@ function phaseOf(
 ): RolloutPhase {
   if (failure) return "failed";
   if (findings.reasons.length > 0) return "deploying";
-  return alarm.passed(findings.heldSinceMs + settleMs) ? "ready" : "deploying";
+  return alarm.passed(findings.settlingSinceMs + settleMs) ? "ready" : "deploying";
 }
 
-function settling({ heldSinceMs, confirmedMs }: Findings): Reason {
+function settling({ settlingSinceMs, confirmedMs }: Findings): Reason {
   const code: ReasonCode = "Settling";
-  return { code, bundle: "", cluster: "", message: "", sinceMs: heldSinceMs === Infinity ? confirmedMs : heldSinceMs };
+  return { code, bundle: "", cluster: "", message: "", sinceMs: settlingSinceMs === Infinity ? confirmedMs : settlingSinceMs };
 }

@@ -41,7 +41,7 @@ export interface RolloutMemory {
   /** The first of the Jobs that failed alike before this rollout; null if the last Job succeeded. */
   failedJob: { readonly commit: string; readonly cause: string; readonly sinceMs: number } | null;
   /** True once the whole rule held. Later changes do not belong to the rollout. */
-  hasHeld: boolean;
+  hasMetRule: boolean;
   /** The time of the rollout's last progress. A repeated step does not count. */
   progressMs: number;
 
@@ -115,7 +115,7 @@ export function newMemory(rule: ReadyRule = readyRule): RolloutMemory {
     removed: { clusters: new Map(), bundles: new Set() },
     isChangedEverywhere: false,
     failedJob: null,
-    hasHeld: false,
+    hasMetRule: false,
     progressMs: 0,
     job: { outcome: "notSeen", message: "", completedMs: 0, uid: "", endedCount: 0, missedPollMs: 0 },
     polls: { newestMs: 0, pollingCommit: "", failingMs: Infinity, later: 0 },

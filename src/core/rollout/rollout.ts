@@ -10,7 +10,7 @@ export interface RolloutKey {
 
 /**
  * - deploying: in progress, or waiting (see `waitingFor`).
- * - ready: deployed by the rule of fleet-facts §1.3, and held for `settle`.
+ * - ready: deployed by the rule of fleet-facts §1.3, and healthy for `settle`.
  * - failed: Fleet will not fix the problem by itself, or has not fixed it within the grace period.
  */
 export type RolloutPhase = "deploying" | "ready" | "failed";
@@ -67,7 +67,7 @@ export type ReasonCode =
   | "WaitingForValues"
   | "Offline"
   | "ContentNotCurrent"
-  // the hold
+  // the settle time
   | "Settling";
 
 /** The cause of a failed rollout. `clusters` is empty unless `kind` is "cluster". */
@@ -125,7 +125,7 @@ export interface Rollout {
   readonly phase: RolloutPhase;
   /** True if rule A holds: the commit's bundles are in the API. */
   readonly applied: boolean;
-  /** True if the whole rule holds and only the hold is left ("40/40 clusters ready, confirming"). */
+  /** True if the whole rule holds and only the settle time is left ("40/40 clusters ready, confirming"). */
   readonly confirming: boolean;
   /** Ordered by importance, at most `limits.reasonsMax`; empty when ready. */
   readonly waitingFor: readonly Reason[];

@@ -26,7 +26,7 @@ export interface TargetStandards extends Standards {
 export interface Claim {
   readonly target: string;
   /**
-   * The time at which the cluster left the target `from`, which restarts the hold in both. -Infinity and "" if it never moved.
+   * The time at which the cluster left the target `from`, which restarts the settle time in both. -Infinity and "" if it never moved.
    */
   readonly movedMs: number;
   readonly from: string;

@@ -65,13 +65,13 @@ export function storeMemory(memory: RolloutMemory): { readonly text: string; rea
     ...memory.followed,
     startedMs: memory.startedMs,
     changed: everywhere || clusters.size > 0 || assignments.commits.some((it) => it !== ""),
-    held: memory.hasHeld,
+    held: memory.hasMetRule,
     job: job.outcome,
     jobMessage: job.message.slice(0, limits.storedMessageMax),
     applied: memory.firstAppliedMs === Infinity ? null : { ms: memory.firstAppliedMs, pollMs: memory.firstAppliedPollMs },
     confirmed: memory.confirmedMs !== Infinity,
     wanted: memory.polls.later >= 2,
-    stuckSinceMs: !memory.hasHeld && isOld(memory.progressMs) ? memory.progressMs : null,
+    stuckSinceMs: !memory.hasMetRule && isOld(memory.progressMs) ? memory.progressMs : null,
     waits: Object.fromEntries([...memory.waits].filter(([, sinceMs]) => isOld(sinceMs))),
     objects: {
       ...assignments,
@@ -95,7 +95,7 @@ export function restoreMemory(text: string): RolloutMemory | null {
   memory.key = value.key;
   memory.followed = { branch: value.branch, revision: value.revision };
   memory.startedMs = value.startedMs;
-  memory.hasHeld = value.held;
+  memory.hasMetRule = value.held;
   memory.progressMs = value.stuckSinceMs ?? Infinity;
   memory.job.outcome = value.job;
   memory.job.message = value.jobMessage;

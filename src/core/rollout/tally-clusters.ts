@@ -1,7 +1,7 @@
 import { limits } from "../limits.ts";
 import type { Alarm } from "./alarm.ts";
 import { countClusters } from "./count-clusters.ts";
-import { type Blockers, blockersOf, withBlocker } from "./held-back.ts";
+import { type Blockers, blockersOf, withBlocker } from "./blockers.ts";
 import { type Judged, isLabelled, judgeDeployment } from "./judge-deployment.ts";
 import { leaveOutOffline } from "./leave-out-offline.ts";
 import type { Division, Scope } from "./scope.ts";

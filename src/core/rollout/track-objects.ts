@@ -44,7 +44,7 @@ export function followObjects(memory: RolloutMemory, view: GitRepoView, now: num
 function forget(memory: RolloutMemory, uid: string): void {
   const { bundles, bundlesByName, deployments, removed } = memory;
   const place = deployments.get(uid)?.place;
-  if (place !== undefined && !memory.hasHeld) {
+  if (place !== undefined && !memory.hasMetRule) {
     removed.clusters.set(`${place.clusterNamespace}/${place.clusterName}`, place);
     removed.bundles.add(place.bundleName);
   }
@@ -128,7 +128,7 @@ function assign(
   const assignment = known ?? newAssignment(ids);
   const isCurrent = label === memory.key?.commit;
   // A change after the whole rule held (a cluster that joins) does not belong to the rollout.
-  const changedBy = isCurrent && memory.hasHeld ? assignment.changedBy : label;
+  const changedBy = isCurrent && memory.hasMetRule ? assignment.changedBy : label;
   if (isFirst) {
     const { trouble, ...recalled } = memory.recalled.get(ids.key) ?? { changedBy, trouble: memory.troubles.get(troubleKey(uid)) };
     return { assignment: Object.assign(assignment, recalled), isNewWork: false, trouble };

@@ -38,7 +38,7 @@ export function track(memory: RolloutMemory, view: GitRepoView, now: number): vo
   followObjects(memory, view, now);
   followApplied(memory, view, now);
   if (isShownByPoll && memory.polls.newestMs > memory.firstAppliedPollMs) memory.confirmedMs = Math.min(memory.confirmedMs, now);
-  if (!memory.hasHeld) memory.hasHeld = meetsReadyRule(memory, view, now);
+  if (!memory.hasMetRule) memory.hasMetRule = meetsReadyRule(memory, view, now);
   memory.trackedMs = now;
 }
 
@@ -95,7 +95,7 @@ function resume(memory: RolloutMemory, view: GitRepoView, now: number): void {
 function forgetRecalled(memory: RolloutMemory): void {
   if (memory.recalled.size + memory.troubles.size === 0) return;
   const hasLostObjects = memory.recalled.size > memory.bundles.size + memory.deployments.size;
-  memory.isChangedEverywhere ||= hasLostObjects && !memory.hasHeld;
+  memory.isChangedEverywhere ||= hasLostObjects && !memory.hasMetRule;
   memory.recalled = new Map();
   memory.troubles = new Map();
 }
@@ -103,7 +103,7 @@ function forgetRecalled(memory: RolloutMemory): void {
 function begin(memory: RolloutMemory, { key, gitRepo }: { key: RolloutKey; gitRepo: GitRepoRecord }, now: number): void {
   const from = memory.key?.commit ?? "";
   const needsNoPoll = isPollTooLate(gitRepo) || isSha(gitRepo.revision);
-  const isConfirmed = memory.hasHeld || memory.confirmedMs !== Infinity || (needsNoPoll && memory.firstAppliedMs !== Infinity);
+  const isConfirmed = memory.hasMetRule || memory.confirmedMs !== Infinity || (needsNoPoll && memory.firstAppliedMs !== Infinity);
   memory.former = formerOf(memory);
   memory.failedJob = failedJobOf(memory);
   for (const it of [...memory.bundles.values(), ...memory.deployments.values()])
@@ -119,7 +119,7 @@ function begin(memory: RolloutMemory, { key, gitRepo }: { key: RolloutKey; gitRe
   memory.key = key;
   memory.startedMs = now;
   memory.progressMs = now;
-  memory.hasHeld = false;
+  memory.hasMetRule = false;
   Object.assign(memory.job, { outcome: "notSeen", message: "", completedMs: 0, uid: "", missedPollMs: memory.polls.newestMs });
   memory.polls.later = 0;
   memory.branchHead = null;

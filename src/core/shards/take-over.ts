@@ -7,7 +7,7 @@ import { type StreamState, isLater } from "../delivery/stream/stream.ts";
 import type { GitRepoRecord, GitRepoReference } from "../fleet/record.ts";
 import type { Arrival, Handover } from "./handover.ts";
 import { limits } from "../limits.ts";
-import { verifyFirst } from "../delivery/stream/head.ts";
+import { verifyFirst } from "../delivery/stream/front.ts";
 import { raiseSequence } from "../delivery/stream/queue.ts";
 
 /** The part of the core's state that a hand-over reads and changes. */

@@ -14,7 +14,7 @@ interface Known extends Claim {
 /**
  * Assigns clusters to targets. Each claim is cached, so a cluster is matched again only when it or a ClusterGroup changes.
  *
- * - A cluster that **moves** between targets restarts the hold of both. Labels are changed in several steps, and a passing state
+ * - A cluster that **moves** between targets restarts the settle time of both. Labels are changed in several steps, and a passing state
  *   must not be reported as an outcome.
  * - A **deleted** cluster keeps its target until its BundleDeployments are gone too, so its last errors affect no other target.
  */

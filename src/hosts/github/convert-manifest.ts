@@ -1,6 +1,6 @@
 import { limits } from "../../core/limits.ts";
 import { gitHubFailure } from "./failure.ts";
-import { type AnonymousAccess, anonymousClient } from "./reach-git-hub.ts";
+import { type AnonymousAccess, anonymousClient } from "./reach-github.ts";
 
 /** A GitHub App's details, which GitHub returns only once, at registration. */
 export interface RegisteredApp {

@@ -5,11 +5,11 @@ import { leaveBehind } from "./leftovers.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { marksElsewhere, resume } from "./orphan.ts";
 import type { DeliveryState } from "../stream/state.ts";
-import { mayBePending, shownNothing } from "../stream/rollout-history.ts";
+import { mayBePending, shownNothing } from "../stream/journal.ts";
 import type { StreamState } from "../stream/stream.ts";
 import type { Pass } from "./pass.ts";
 import { isOnHost } from "../../destination/kinds.ts";
-import { recordHistory, observeRepository, observeRecreation } from "../stream/observed.ts";
+import { recordJournal, observeRepository, observeRecreation } from "../stream/observed.ts";
 import { followRule, followGitRepo } from "../stream/attachment.ts";
 import { dropQueue, dropUnplaced } from "../stream/queue.ts";
 import { forgetCommits, renewEpochs } from "../stream/standing.ts";
@@ -32,15 +32,15 @@ export function attachStream(
   const isOfAnother = isDeserted || (stream.repo !== "" && repositoryKeyOf(stream.repo) !== repositoryKeyOf(gitRepo.repo));
   if (isOfAnother || marksElsewhere(stream, rule)) {
     // Wait for the request in flight, or its answer would be taken for the next message's answer.
-    if (stream.head.phase === "sending") return { kind: "postponed", untilMs: now + limits.retryMinMs };
-    if (traitsOf(stream.destinationType).marksCommits && mayBePending(stream.history).length > 0) leaveBehind(state, stream, now);
-    recordHistory(stream, shownNothing(stream.history));
+    if (stream.front.phase === "sending") return { kind: "postponed", untilMs: now + limits.retryMinMs };
+    if (traitsOf(stream.destinationType).marksCommits && mayBePending(stream.journal).length > 0) leaveBehind(state, stream, now);
+    recordJournal(stream, shownNothing(stream.journal));
   }
   resume(state, stream, now);
   followRule(stream, rule, markNameOf(rule, gitRepo));
   if (isOfAnother) {
     // GitHub refused a write to the former repository, but may accept one to the new repository.
-    if (isOnHost(rule.config) && stream.head.phase === "parked") dropQueue(stream);
+    if (isOnHost(rule.config) && stream.front.phase === "parked") dropQueue(stream);
     // Finish the former repository's queue first: commits of two repositories cannot be compared.
     if (rule.order === "every" && stream.queue.length > 0) return { kind: "postponed", untilMs: now + limits.retryMinMs };
     if (key.commit === "") return { kind: "postponed", untilMs: Infinity };

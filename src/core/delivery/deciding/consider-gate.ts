@@ -6,7 +6,7 @@ import type { Message } from "../../message/message.ts";
 import type { DeliveryEffect } from "../stream/effect.ts";
 import { enqueue } from "../stream/queue.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
-import { type SeenCommit, isOpen, noHistory } from "../stream/rollout-history.ts";
+import { type SeenCommit, isOpen, emptyJournal } from "../stream/journal.ts";
 import { shownText } from "../stream/shown-text.ts";
 import { type DeliveryState, markUnsaved, openStream } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
@@ -14,7 +14,7 @@ import { attachStream } from "./attach-stream.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { noneMoved } from "./moved-pull-requests.ts";
 import { withdraw } from "./withdraw.ts";
-import { recordHistory, recordGate, recordMemory } from "../stream/observed.ts";
+import { recordJournal, recordGate, recordMemory } from "../stream/observed.ts";
 import { doubtShownText } from "../stream/standing.ts";
 
 interface Considered extends GateLook {
@@ -56,7 +56,7 @@ export function considerGate(state: DeliveryState, considered: Considered, now: 
   if (attachment.kind === "postponed") return { ...hold(state, { stream, rule }, now), wakeAtMs: attachment.untilMs };
   const before = stream.gate;
   // The destination may have been an ordinary status until now. Its outcomes are not the gate's to close.
-  if (before === undefined) recordHistory(stream, { ...noHistory, turns: stream.history.turns.filter(isOpen) });
+  if (before === undefined) recordJournal(stream, { ...emptyJournal, turns: stream.journal.turns.filter(isOpen) });
   const isSure = isCommitSure(stream, considered);
   const look = isSure ? considered : { ...considered, rollout: { ...rollout, key: { ...rollout.key, commit: "" } } };
   const counted = gateAfter(before, look, now);
@@ -72,22 +72,22 @@ export function considerGate(state: DeliveryState, considered: Considered, now: 
 }
 
 /** False for a commit that may come from a late git webhook. It must not close the commit that really runs. */
-function isCommitSure({ history }: StreamState, { rollout: { key, wanted, phase }, knowledge }: Considered): boolean {
-  const last = history.turns.at(-1)?.commit ?? key.commit;
+function isCommitSure({ journal }: StreamState, { rollout: { key, wanted, phase }, knowledge }: Considered): boolean {
+  const last = journal.turns.at(-1)?.commit ?? key.commit;
   if (key.commit === "") return false;
   return last === key.commit || wanted || phase !== "deploying" || knowledge.relation(last, key.commit) === "ahead";
 }
 
-/** Makes the rollout's commit the last of the stream's history, and finds the passed commits that Fleet has gone back from. */
+/** Makes the rollout's commit the last of the stream's journal, and finds the passed commits that Fleet has gone back from. */
 function followCommit({ stream, gate, rollout: { key, wanted }, knowledge }: GatePass): Gate {
   const { commit } = key;
-  const before = stream.history.turns;
+  const before = stream.journal.turns;
   const others = before.filter((it, index) => it.commit !== commit && (isOpen(it) || index >= before.length - rememberedMax));
   // With another outcome than "open", orphan.ts would close a pending commit with a success.
   const turns = [...others, before.find((it) => it.commit === commit) ?? ({ commit, shows: "" } as const)].map(
     (it): SeenCommit => ({ commit: it.commit, shows: it.shows, outcome: "open" }),
   );
-  recordHistory(stream, { ...noHistory, turns });
+  recordJournal(stream, { ...emptyJournal, turns });
   const passed = Object.entries(gate.passed)
     .filter(([sha]) => turns.some((it) => it.commit === sha))
     .map(([sha, it]) => [sha, wanted && knowledge.relation(sha, commit) === "behind" ? "rolledBack" : it] as const);
@@ -115,9 +115,9 @@ function report(state: DeliveryState, pass: GatePass, now: number): Result {
 
 /** The text that the message's commit shows; "" if that is not certain, or if another commit needs a write. */
 function surelyShown(stream: StreamState, { commit, fates }: Message): string {
-  const { queue, head, acknowledged, history } = stream;
-  const isOurs = acknowledged?.commit === commit && acknowledged.event !== "GitRepoRemoved" && history.turns.at(-1)?.shows !== "";
-  return isOurs && queue.length === 0 && !head.verify && fates.length === 0 ? stream.shownText : "";
+  const { queue, front, acknowledged, journal } = stream;
+  const isOurs = acknowledged?.commit === commit && acknowledged.event !== "GitRepoRemoved" && journal.turns.at(-1)?.shows !== "";
+  return isOurs && queue.length === 0 && !front.verify && fates.length === 0 ? stream.shownText : "";
 }
 
 /** Sends nothing for now. A part of a withdrawn message may have arrived. */
@@ -136,7 +136,7 @@ const events = {
 function messageOf(pass: GatePass, now: number): Message {
   const { stream, gate, rollout } = pass;
   const current = currentStatus(gate, pass);
-  const replaced = stream.history.turns.slice(0, -1).flatMap((turn) => {
+  const replaced = stream.journal.turns.slice(0, -1).flatMap((turn) => {
     const status = replacedStatus(turn.commit, gate, pass);
     const isClosed = status.over === "pending" ? !isOpen(turn) : turn.shows === "" || turn.shows === status.fate;
     return isClosed ? [] : [status];

@@ -7,7 +7,7 @@ import { attachStream } from "./attach-stream.ts";
 import { type Knowledge, withHistoryDeadline } from "./knowledge.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { enqueue, noteTextOutdated } from "../stream/queue.ts";
-import { type RolloutHistory, isLeftOutSuccess, leftOut, observe, shown } from "../stream/rollout-history.ts";
+import { type Journal, isLeftOutSuccess, leftOut, observe, shown } from "../stream/journal.ts";
 import { type DeliveryState, openStream, markUnsaved } from "../stream/state.ts";
 import { shownText } from "../stream/shown-text.ts";
 import type { StreamState } from "../stream/stream.ts";
@@ -19,7 +19,7 @@ import type { Pass } from "./pass.ts";
 import { rememberCopies, rememberReverts } from "../stream/rows.ts";
 import { stopAwaitingHistory, awaitHistory, noteConditionError, noteStaleCommit } from "../stream/obstacles.ts";
 import { countPullRequestsFrom, assumeDeployed } from "../stream/standing.ts";
-import { recordHistory, beginAt, recordMemory } from "../stream/observed.ts";
+import { recordJournal, beginAt, recordMemory } from "../stream/observed.ts";
 
 interface Considered extends Omit<Pass, "stream"> {
   readonly memory: string;
@@ -53,14 +53,14 @@ export function consider(
   if (stream.unplaced.length < unplaced) markUnsaved(state, stream, { isUrgent: false, now });
   rewindPullRequestBase(stream, known);
   const seenCommitsMax = traitsOf(rule.config.type).marksCommits ? limits.seenCommitsMax : limits.unmarkedSeenCommitsMax;
-  const history = observe(stream.history, rollout, { seenCommitsMax, now });
-  const decision = decide({ stream, rule, rollout, history }, known, now);
+  const journal = observe(stream.journal, rollout, { seenCommitsMax, now });
+  const decision = decide({ stream, rule, rollout, journal }, known, now);
   const { conditionError } = stream;
   remember(state, { stream, rule, rollout, memory, decision }, now);
-  // An unconfirmed commit may come from a late git webhook, so it is not added to the stream's history.
+  // An unconfirmed commit may come from a late git webhook, so it is not added to the stream's journal.
   if (decision.kind !== "unconfirmed" && !isSuspendedOrBaseline(decision)) {
     const isLeftOut = rollout.phase !== "deploying" && decision.kind === "nothing" && decision.reason === "notAsked";
-    keepHistory(state, { stream, history: isLeftOut ? leftOut(history) : history }, now);
+    keepJournal(state, { stream, journal: isLeftOut ? leftOut(journal) : journal }, now);
   }
   // Keep `awaitsHistorySinceMs` after `maxHold`, or the next pass waits again and withdraws this message.
   if (decision.kind !== "awaitHistory" && !known.hasGuessed) stopAwaitingHistory(stream);
@@ -72,21 +72,17 @@ export function consider(
   }
   if (stream.queue.length > 0) state.active.add(stream);
   const wakeAtMs = decision.kind === "nothing" || decision.kind === "awaitHistory" ? decision.wakeAtMs : Infinity;
-  const dueMs = waitingDueMs({ rule, rollout, history });
+  const dueMs = waitingDueMs({ rule, rollout, journal });
   return { wakeAtMs: dueMs > now ? Math.min(wakeAtMs, dueMs) : wakeAtMs, isReportDue, effects };
 }
 
-function keepHistory(
-  state: DeliveryState,
-  { stream, history }: { stream: StreamState; history: RolloutHistory },
-  now: number,
-): void {
-  if (history === stream.history) return;
-  const before = stream.history.turns.at(-1);
+function keepJournal(state: DeliveryState, { stream, journal }: { stream: StreamState; journal: Journal }, now: number): void {
+  if (journal === stream.journal) return;
+  const before = stream.journal.turns.at(-1);
   // A success that was left out takes its pull requests with it. Until it is replaced, `when` may still let it through.
-  if (before !== undefined && isLeftOutSuccess(before) && before.commit !== history.turns.at(-1)?.commit)
+  if (before !== undefined && isLeftOutSuccess(before) && before.commit !== journal.turns.at(-1)?.commit)
     countPullRequestsFrom(stream, before.commit);
-  recordHistory(stream, history);
+  recordJournal(stream, journal);
   markUnsaved(state, stream, { isUrgent: false, now });
 }
 
@@ -175,6 +171,6 @@ function setBaseline(state: DeliveryState, { stream, rollout }: Omit<Pass, "rule
   const attempt = attemptOf(rollout.key);
   const { commit } = rollout.key;
   assumeDeployed(stream, { commit, attempt });
-  recordHistory(stream, { ...shown(stream.history, new Map([[commit, "ended"]])), readyMs: 0 });
+  recordJournal(stream, { ...shown(stream.journal, new Map([[commit, "ended"]])), readyMs: 0 });
   markUnsaved(state, stream, { isUrgent: false, now });
 }

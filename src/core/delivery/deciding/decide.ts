@@ -11,7 +11,7 @@ import { fatesToReport } from "./fates.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { nextEvent, restatedEvent } from "./next-event.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import type { RolloutHistory } from "../stream/rollout-history.ts";
+import type { Journal } from "../stream/journal.ts";
 import { looksSettled } from "../stream/event-meaning.ts";
 import { shownText } from "../stream/shown-text.ts";
 import { standingOf } from "../stream/standing.ts";
@@ -44,18 +44,18 @@ type SilenceReason = "said" | "notAsked" | "suspended" | "firstSight" | "tooSoon
 const nothing = (reason: SilenceReason, wakeAtMs = Infinity): Decision => ({ kind: "nothing", reason, wakeAtMs });
 
 /**
- * Compares a rollout with the receiver's standing, and does not change the stream. `history` already includes this rollout.
+ * Compares a rollout with the receiver's standing, and does not change the stream. `journal` already includes this rollout.
  * `knowledge` comes from `withHistoryDeadline`.
  */
 export function decide(
-  { stream, rule, rollout, history }: Pass & { history: RolloutHistory },
+  { stream, rule, rollout, journal }: Pass & { journal: Journal },
   knowledge: Knowledge,
   now: number,
 ): Decision {
   if (rule.suspended || rollout.gitRepo.suspended) return nothing("suspended");
   const { commit } = rollout.key;
   if (commit === "") return nothing("firstSight");
-  const standing = withRunningUnreported(standingOf(stream, rule), { commit, attempt: stream.history.attempt }, knowledge);
+  const standing = withRunningUnreported(standingOf(stream, rule), { commit, attempt: stream.journal.attempt }, knowledge);
   const positions = possiblePositions(standing);
   // The stream of a preview or an application may begin after its rollout has ended.
   if (positions.length === 0 && stream.origin === "" && !isFollowed(stream.identity.subject) && !isNew(rollout, rule, now)) {
@@ -73,9 +73,9 @@ export function decide(
   if (admission.kind === "unconfirmed") return admission;
   const back = stepBack(standing, { ...admission, commit }, knowledge);
   if (back === null) return { kind: "awaitHistory", reason: "relation", wakeAtMs: historyDeadlineMs };
-  const news = nextEvent({ stream, standing, rule, rollout, history }, back, now);
+  const news = nextEvent({ stream, standing, rule, rollout, journal }, back, now);
   const isReady = rollout.phase === "ready";
-  const all = traitsOf(rule.config.type).marksCommits ? fatesToReport(history, { isReady }, knowledge) : [];
+  const all = traitsOf(rule.config.type).marksCommits ? fatesToReport(journal, { isReady }, knowledge) : [];
   // Mark no other commit as failed yet: the commit that the clusters run may count as deployed in a moment.
   const fates = rollout.former?.hasSettled === false ? all.filter(({ fate }) => fate !== "failed") : all;
   const event = news ?? restatedEvent(positions, { rule, rollout, fates });
@@ -90,7 +90,7 @@ export function decide(
     admission,
     event,
     rolledBackFrom: back.from,
-    history,
+    journal,
     fates,
     isRestated,
   };
@@ -122,7 +122,7 @@ function decideDraft(
   if (answer.kind === "error") return { kind: "undecided", message, error: answer.error };
   if (answer.kind === "no") return nothing("notAsked");
   // After a try with an unknown outcome, the text at the receiver is unknown.
-  const isShown = !stream.head.verify && shownText(rule.config.type, message) === standing.shownText;
+  const isShown = !stream.front.verify && shownText(rule.config.type, message) === standing.shownText;
   if (draft.isRestated && isShown && draft.fates.length === 0) return nothing("said");
   // A destination that has shown nothing of this rollout yet uses the shorter pauses of a status.
   const { pauseMs, share, ofPullRequestMs } =

@@ -4,7 +4,7 @@ import type { Fate, Message } from "../../message/message.ts";
 import type { EventType } from "../../notification/rule.ts";
 import { meansDeployed, meansFailed } from "../stream/event-meaning.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
-import { type RolloutHistory, deployedBefore, ranBefore } from "../stream/rollout-history.ts";
+import { type Journal, deployedBefore, ranBefore } from "../stream/journal.ts";
 import type { Standing } from "../stream/standing.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { fatesOfMerges } from "./fates.ts";
@@ -20,8 +20,8 @@ export interface Draft extends Pass {
   readonly admission: Admitted;
   readonly event: EventType;
   readonly rolledBackFrom: string;
-  /** The stream's history, including this rollout. */
-  readonly history: RolloutHistory;
+  /** The stream's journal, including this rollout. */
+  readonly journal: Journal;
   /** The new states of other commits. */
   readonly fates: readonly Fate[];
   /** True if the event was already reported, and only its text or another commit's fate may have changed. */
@@ -30,14 +30,14 @@ export interface Draft extends Pass {
 
 /** The message without the parts that GitHub must be asked for. */
 export function bareMessage(draft: Draft, now: number): Message {
-  const { standing, rollout, admission, event, rolledBackFrom, history, isRestated } = draft;
+  const { standing, rollout, admission, event, rolledBackFrom, journal, isRestated } = draft;
   const { epoch, relation, base: previousCommit } = admission;
   // The outcome of a change that was replaced too soon comes with this commit's outcome.
-  const isOwed = owedChanges(turnsAfterQueue(draft, history.turns), event).length > 0;
+  const isOwed = owedChanges(turnsAfterQueue(draft, journal.turns), event).length > 0;
   const isStanding = rollout.failure?.standingSinceMs !== undefined;
   const changed =
-    rollout.changed || (isOwed && event !== "GitRepoDeploying") || (event === "GitRepoReady" && hasHealedChanges(history.turns));
-  const endsFailure = rollout.phase === "ready" && (standing.hasOpenFailure || history.turns.at(-1)?.isRecovery === true);
+    rollout.changed || (isOwed && event !== "GitRepoDeploying") || (event === "GitRepoReady" && hasHealedChanges(journal.turns));
+  const endsFailure = rollout.phase === "ready" && (standing.hasOpenFailure || journal.turns.at(-1)?.isRecovery === true);
   const isForwards = rolledBackFrom === "" && relation !== "diverged";
   const isAsBefore = { deploying: true, ready: !standing.hasOpenFailure, failed: isStanding && standing.hasOpenFailure }[
     rollout.phase
@@ -64,44 +64,44 @@ export function bareMessage(draft: Draft, now: number): Message {
 
 /** True if `unchanged: skip` leaves the message out. An outcome is still sent if the receiver waits for one. */
 export function isSkipped(
-  { rule, standing, history, event, isRestated }: Draft,
+  { rule, standing, journal, event, isRestated }: Draft,
   { rollout, fates, isUnchanged }: Message,
 ): boolean {
   if (rule.unchanged !== "skip" || isRestated) return false;
-  const isOwn = history.turns.at(-1)?.change === "some";
+  const isOwn = journal.turns.at(-1)?.change === "some";
   if (event === "GitRepoDeploying") return !isOwn;
-  if (event === "GitRepoWaiting") return !isOwn && owedChanges(history.turns, event).length === 0;
+  if (event === "GitRepoWaiting") return !isOwn && owedChanges(journal.turns, event).length === 0;
   const isShown = rollout.phase === "ready" ? meansDeployed : meansFailed;
   return isUnchanged === true && fates.length === 0 && possiblePositions(standing).every((it) => isShown(it.event));
 }
 
 /** Completes the bare message from git history. null: an answer is missing. */
 export function withPullRequests(draft: Draft, bare: Message, knowledge: Knowledge): Message | null {
-  const { stream, rule, rollout, event, rolledBackFrom, history } = draft;
+  const { stream, rule, rollout, event, rolledBackFrom, journal } = draft;
   const { commit } = rollout.key;
-  const turns = turnsAfterQueue(draft, history.turns);
+  const turns = turnsAfterQueue(draft, journal.turns);
   const range = { ...rangeBefore(draft, commit), origin: stream.origin, turns, told: toldTheSame(bare, { rule, turns }) };
   const moved = movedPullRequests({ ...range, rule, event, commit, rolledBackFrom }, knowledge);
   if (moved === null) return null;
   const { marksCommits } = traitsOf(rule.config.type);
-  const ofMerges = marksCommits && !draft.isRestated ? fatesOfMerges(moved, { event, history: stream.history }) : [];
+  const ofMerges = marksCommits && !draft.isRestated ? fatesOfMerges(moved, { event, journal: stream.journal }) : [];
   const base = range.pullRequestBase || (stream.origin === commit ? "" : stream.origin);
   const message = withReverts(
     { ...bare, ...reportedMoves(moved), fates: [...bare.fates, ...ofMerges] },
-    { rule, base, runs: history.runs },
+    { rule, base, runs: journal.runs },
     knowledge,
   );
   const text = knowledge.commitText?.(bare.commit);
   return message && withBlame({ ...message, ...(text && { commitText: reportedText(text) }) }, { rule, turns }, knowledge);
 }
 
-/** The commits that ran and were deployed before `commit`. A webhook continues from its last message, GitHub from the history. */
-function rangeBefore({ standing, rule, history }: Draft, commit: string): { runs: string; pullRequestBase: string } {
+/** The commits that ran and were deployed before `commit`. A webhook continues from its last message, GitHub from the journal. */
+function rangeBefore({ standing, rule, journal }: Draft, commit: string): { runs: string; pullRequestBase: string } {
   const { pullRequestBase } = standing;
-  if (traitsOf(rule.config.type).repeatsMessage) return { runs: history.runs === commit ? "" : history.runs, pullRequestBase };
+  if (traitsOf(rule.config.type).repeatsMessage) return { runs: journal.runs === commit ? "" : journal.runs, pullRequestBase };
   // A repeated outcome names the same pull requests as the first outcome.
-  const isAgain = pullRequestBase === commit && history.readyMs > 0;
-  return { runs: ranBefore(history, commit), pullRequestBase: isAgain ? deployedBefore(history, commit) : pullRequestBase };
+  const isAgain = pullRequestBase === commit && journal.readyMs > 0;
+  return { runs: ranBefore(journal, commit), pullRequestBase: isAgain ? deployedBefore(journal, commit) : pullRequestBase };
 }
 
 /** True if the receiver may know the commit, and so perhaps its outcome, even from a message that arrived only in part. */

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { sampleRollout } from "../../../../test/samples/rollout.ts";
 import type { RelationOrUnknown } from "../../history/relation.ts";
 import { fateOf, fatesToReport } from "./fates.ts";
-import { type RolloutHistory, type SeenCommit, intended, observe } from "../stream/rollout-history.ts";
+import { type Journal, type SeenCommit, intended, observe } from "../stream/journal.ts";
 
 const turn = (commit: string, outcome: SeenCommit["outcome"], shows: SeenCommit["shows"]): SeenCommit => ({
   commit,
@@ -43,22 +43,22 @@ describe("the fate of a replaced commit", () => {
 test("fates are cached until the rollout history or the known git history changes", () => {
   let questions = 0;
   const relation = (base: string, head: string) => (questions++, alphabetic(base, head));
-  const history: RolloutHistory = { turns: [turn("b", "open", "pending"), opensD], runs: "", attempt: "", readyMs: 0 };
-  const look = (seen: RolloutHistory, revision: number) => fatesToReport(seen, { isReady: false }, { relation, revision });
-  const asked = [history, history].map((it) => (look(it, 1), questions));
+  const journal: Journal = { turns: [turn("b", "open", "pending"), opensD], runs: "", attempt: "", readyMs: 0 };
+  const look = (seen: Journal, revision: number) => fatesToReport(seen, { isReady: false }, { relation, revision });
+  const asked = [journal, journal].map((it) => (look(it, 1), questions));
   expect(asked[0]).toBeGreaterThan(0);
   expect(asked[1]).toBe(asked[0]);
-  look(history, 2);
+  look(journal, 2);
   expect(questions).toBe(2 * (asked[0] ?? 0));
   const key = { gitRepoUid: "u", commit: "e", generation: 1, forceSyncGeneration: 0 };
-  look(observe(history, sampleRollout(key.commit, "deploying", { key }), { seenCommitsMax: 9, now: 1 }), 2);
+  look(observe(journal, sampleRollout(key.commit, "deploying", { key }), { seenCommitsMax: 9, now: 1 }), 2);
   expect(questions).toBeGreaterThan(2 * (asked[0] ?? 0));
 });
 
 test("an unacknowledged shared failure is repeated while the commit is unhealthy, and revised when it recovers", () => {
   const turns = [turn("b", "open", "deployed"), turn("c", "ill", "ended")];
-  const unhealthy: RolloutHistory = { turns, runs: "c", attempt: "", readyMs: 1 };
-  const fatesOf = (history: RolloutHistory, isReady: boolean) => fatesToReport(history, { isReady }, { relation: alphabetic });
+  const unhealthy: Journal = { turns, runs: "c", attempt: "", readyMs: 1 };
+  const fatesOf = (journal: Journal, isReady: boolean) => fatesToReport(journal, { isReady }, { relation: alphabetic });
   const attempted = intended(unhealthy, "c", { event: "GitRepoFailed", fates: fatesOf(unhealthy, false) });
   expect(fatesOf(attempted, false)).toEqual([{ commit: "b", fate: "failed", isRevised: true }]);
   const key = { gitRepoUid: "u", commit: "c", generation: 1, forceSyncGeneration: 0 };

@@ -4,7 +4,7 @@ import type { Fate } from "../../message/message.ts";
 import type { EventType } from "../../notification/rule.ts";
 import type { Knowledge } from "./knowledge.ts";
 import type { MovedPullRequests } from "./moved-pull-requests.ts";
-import { type RolloutHistory, type SeenCommit, hasRun, isOpen, showsSuccess } from "../stream/rollout-history.ts";
+import { type Journal, type SeenCommit, hasRun, isOpen, showsSuccess } from "../stream/journal.ts";
 
 interface Found {
   readonly isReady: boolean;
@@ -12,25 +12,25 @@ interface Found {
   readonly fates: readonly Fate[];
 }
 
-/** A cache, because every change of an object judges its rollout again. Valid until the history or the git knowledge changes. */
-const found = new WeakMap<RolloutHistory, Found>();
+/** A cache, because every change of an object judges its rollout again. Valid until the journal or the git knowledge changes. */
+const found = new WeakMap<Journal, Found>();
 
 /**
  * Returns the changed fates of all commits except Fleet's current one. Without `isReady` (the running commit is tried again, or
  * fails for a moment), "deployed" and "rolledBack" are held back.
  */
 export function fatesToReport(
-  history: RolloutHistory,
+  journal: Journal,
   { isReady }: { readonly isReady: boolean },
   { relation, revision }: Pick<Knowledge, "relation" | "revision">,
 ): readonly Fate[] {
-  const known = found.get(history);
+  const known = found.get(journal);
   if (revision !== undefined && known?.isReady === isReady && known.revision === revision) return known.fates;
-  const others = history.turns.slice(0, -1);
+  const others = journal.turns.slice(0, -1);
   const crowded = new Set(others.filter(isOpen).slice(0, -limits.replacedMax));
   const fates = others.flatMap((turn): readonly Fate[] => {
     if (turn.shows === "" && (!hasRun(turn) || (turn.isLeftOut === true && turn.change === "none"))) return [];
-    const ownFate = fateOf(turn, history, relation);
+    const ownFate = fateOf(turn, journal, relation);
     const fate = ownFate === "waiting" && crowded.has(turn) ? "crowdedOut" : ownFate;
     // An unknown fate is reported later, and does not delay the fates of other commits.
     if (fate === null || fate === "unknownYet" || fate === turn.shows) return [];
@@ -39,12 +39,12 @@ export function fatesToReport(
     // A commit without a mark gets one only if it is rolled back. A success is not repeated.
     if (turn.shows === "" ? fate !== "rolledBack" : isSuccess && showsSuccess(turn)) return [];
     // The mark may show another commit's outcome, if only a part of a message arrived. A commit's own failure stays.
-    const isUnhealthy = fate === "failed" && history.turns.at(-1)?.outcome === "ill";
+    const isUnhealthy = fate === "failed" && journal.turns.at(-1)?.outcome === "ill";
     const mayShowOpposite = (isSuccess || isUnhealthy) && turn.outcome !== "failed";
     const isRevised = fate !== "rolledBack" && turn.shows !== "ended" && (mayShowOpposite || !isOpen(turn));
     return [{ commit: turn.commit, fate, ...(isRevised && { isRevised }) }];
   });
-  found.set(history, { isReady, revision, fates });
+  found.set(journal, { isReady, revision, fates });
   return fates;
 }
 
@@ -68,7 +68,7 @@ export function fatesToReport(
  */
 export function fateOf(
   turn: SeenCommit,
-  { turns, runs }: RolloutHistory,
+  { turns, runs }: Journal,
   relation: (base: string, head: string) => RelationOrUnknown,
 ): Fate["fate"] | null | "unknownYet" {
   const now = turns.at(-1);
@@ -97,9 +97,9 @@ export function fateOf(
 /** The fates of merge commits that Fleet never deployed on their own, because they came between two of its polls. */
 export function fatesOfMerges(
   { pullRequests, arrivedPullRequests }: Pick<MovedPullRequests, "pullRequests" | "arrivedPullRequests">,
-  { event, history }: { readonly event: EventType; readonly history: RolloutHistory },
+  { event, journal }: { readonly event: EventType; readonly journal: Journal },
 ): readonly Fate[] {
-  const known = new Set(history.turns.filter((it) => it.shows !== "reverted").map((it) => it.commit));
+  const known = new Set(journal.turns.filter((it) => it.shows !== "reverted").map((it) => it.commit));
   const sharing = (fate: Fate["fate"]) => (it: PullRequest) => ({ commit: it.mergeCommit, fate, isRevised: true }) as const;
   const shared = { GitRepoReady: "deployed", GitRepoFailed: "failed", GitRepoRolledBack: "rolledBack" } as const;
   const moved = event in shared ? pullRequests.map(sharing(shared[event as keyof typeof shared])) : [];

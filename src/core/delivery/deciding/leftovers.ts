@@ -4,9 +4,9 @@ import { orphan } from "./orphan.ts";
 import { withdrawWaiting, dropQueue } from "../stream/queue.ts";
 import { type DeliveryState, addStream, closeStream } from "../stream/state.ts";
 import { leftoverOf, writerOf } from "../stream/leftover-identity.ts";
-import { becomeQueued } from "../stream/head.ts";
+import { becomeQueued } from "../stream/front.ts";
 import { type StreamState, streamKey } from "../stream/stream.ts";
-import { recordHistory } from "../stream/observed.ts";
+import { recordJournal } from "../stream/observed.ts";
 import { closePositions } from "../stream/standing.ts";
 import { replaceAccount } from "../stream/attachment.ts";
 
@@ -22,9 +22,9 @@ export function leaveBehind(state: DeliveryState, stream: StreamState, now: numb
   const left: StreamState = { ...stream, identity, key: streamKey(identity), rolloutMemory: "" };
   const former = state.streams.get(left.key);
   if (former !== undefined) {
-    const own = new Set(left.history.turns.flatMap((it) => (it.shows === "" ? [] : [it.commit])));
-    const others = former.history.turns.filter((it) => !own.has(it.commit));
-    recordHistory(left, { ...left.history, turns: [...others, ...left.history.turns.filter((it) => own.has(it.commit))] });
+    const own = new Set(left.journal.turns.flatMap((it) => (it.shows === "" ? [] : [it.commit])));
+    const others = former.journal.turns.filter((it) => !own.has(it.commit));
+    recordJournal(left, { ...left.journal, turns: [...others, ...left.journal.turns.filter((it) => own.has(it.commit))] });
     // A muted stream may have queued a message that closes only its own marks. `orphan` makes a new one for both streams.
     withdrawWaiting(left);
     closeStream(state, former, now);

@@ -3,7 +3,7 @@ import type { Departed } from "../../message/message.ts";
 import type { EventType, Rule } from "../../notification/rule.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { type Span, reportedSpans } from "./own-change.ts";
-import type { SeenCommit } from "../stream/rollout-history.ts";
+import type { SeenCommit } from "../stream/journal.ts";
 import { traitsOf } from "../../destination/traits.ts";
 
 /** See the same fields of `Message`. */
@@ -13,7 +13,7 @@ export interface MovedPullRequests {
   readonly departed: Departed;
 }
 
-/** The ends of a range of pull requests. See `RolloutHistory.runs`, `Standing.pullRequestBase` and `StreamState.origin`. */
+/** The ends of a range of pull requests. See `Journal.runs`, `Standing.pullRequestBase` and `StreamState.origin`. */
 interface RolloutRange {
   readonly runs: string;
   readonly pullRequestBase: string;

@@ -3,7 +3,7 @@ import { mayAskFor } from "../../message/asks-for.ts";
 import type { EventType } from "../../notification/rule.ts";
 import { isNews, looksSettled, meansUnsettled, wasDeployed } from "../stream/event-meaning.ts";
 import { type ReceiverPosition, attemptOf, possiblePositions } from "../stream/receiver-position.ts";
-import { isLeftOutSuccess } from "../stream/rollout-history.ts";
+import { isLeftOutSuccess } from "../stream/journal.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import type { Draft } from "./draft.ts";
 import type { Pass } from "./pass.ts";
@@ -11,7 +11,7 @@ import type { StepBack } from "./step-back.ts";
 
 /** The event that brings the receiver to the rollout's state; null if it is there already. */
 export function nextEvent(
-  { stream, standing, rule, rollout, history }: Pass & Pick<Draft, "standing" | "history">,
+  { stream, standing, rule, rollout, journal }: Pass & Pick<Draft, "standing" | "journal">,
   back: StepBack,
   now: number,
 ): EventType | null {
@@ -20,7 +20,7 @@ export function nextEvent(
   const { phase, key } = rollout;
   // Without an acknowledged position the receiver may know nothing, so every phase is news.
   const isKnown = acknowledged !== null && !positions.some((it) => isNews(rollout, it));
-  if ((!isKnown || acknowledged.event === "GitRepoDeploying") && waitingDueMs({ rule, rollout, history }) <= now)
+  if ((!isKnown || acknowledged.event === "GitRepoDeploying") && waitingDueMs({ rule, rollout, journal }) <= now)
     return "GitRepoWaiting";
   if (isKnown) return null;
   if (phase === "deploying") return "GitRepoDeploying";
@@ -28,22 +28,22 @@ export function nextEvent(
   // A receiver that does not ask for GitRepoReady can get GitRepoDegraded without an earlier success.
   const isReadyKnown =
     !mayAskFor(rule, { type: "GitRepoReady" }) ||
-    isLeftOutSuccess(stream.history.turns.at(-1)) ||
+    isLeftOutSuccess(stream.journal.turns.at(-1)) ||
     (acknowledged !== null && positions.every((it) => it.commit === key.commit && wasDeployed(it.event)));
-  if (!isReadyKnown || attemptOf(key) !== stream.history.attempt) return "GitRepoFailed";
+  if (!isReadyKnown || attemptOf(key) !== stream.journal.attempt) return "GitRepoFailed";
   // A mark on GitHub must not stay green if the commit was ready only for a moment (a crash loop).
   const isMark = traitsOf(rule.config.type).followsText !== "never" && !rule.events.has("GitRepoDegraded");
-  return isMark && now - stream.history.readyMs <= limits.unhealthyAfterSuccessMs ? "GitRepoFailed" : "GitRepoDegraded";
+  return isMark && now - stream.journal.readyMs <= limits.unhealthyAfterSuccessMs ? "GitRepoFailed" : "GitRepoDegraded";
 }
 
 /** By this time after `notReadyDeadline`, a rollout that was only slow or broken has its outcome. */
 const waitingAfterDeadlineMs = 300_000;
 
 /** The time from which a rollout without an outcome is reported as waiting; Infinity if it is not. */
-export function waitingDueMs({ rule, rollout, history }: Pick<Draft, "rule" | "rollout" | "history">): number {
-  const isWaiting = history.turns.at(-1)?.outcome === "open" && !rollout.confirming && !looksSettled(rollout);
+export function waitingDueMs({ rule, rollout, journal }: Pick<Draft, "rule" | "rollout" | "journal">): number {
+  const isWaiting = journal.turns.at(-1)?.outcome === "open" && !rollout.confirming && !looksSettled(rollout);
   if (!isWaiting || traitsOf(rule.config.type).marksCommits || !mayAskFor(rule, { type: "GitRepoWaiting" })) return Infinity;
-  const longMs = (history.openSinceMs ?? rollout.startedMs) + rule.timing.notReadyDeadlineMs + waitingAfterDeadlineMs;
+  const longMs = (journal.openSinceMs ?? rollout.startedMs) + rule.timing.notReadyDeadlineMs + waitingAfterDeadlineMs;
   // A commit that joins a long wait first gets time to reach the other clusters.
   return Math.max(longMs, rollout.startedMs + limits.pendingUpdateMs);
 }

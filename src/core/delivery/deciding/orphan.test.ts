@@ -21,7 +21,7 @@ function orphaned(options: {
   const stream = openStream(state, { notification, destination, target, ...gitRepo, subject: "" });
   Object.assign(stream, { rule, destinationType: type, lastError: "HTTP 503", queue: [sampleMessage("GitRepoReady")] });
   changeStream(stream, {
-    history: { turns: [{ commit: "a", outcome: "open", shows: "pending" }], runs: "", attempt: "", readyMs: 0 },
+    journal: { turns: [{ commit: "a", outcome: "open", shows: "pending" }], runs: "", attempt: "", readyMs: 0 },
   });
   orphan(state, { stream, reason }, 1);
   return state;
@@ -73,7 +73,7 @@ test("a deleted GitRepo's pending commit is closed once history shows whether th
     { commit: "b", outcome: "open", shows: "waiting" },
     { commit: "c", outcome: "ran", shows: "" },
   ] as const;
-  Object.assign(stream, { destinationType: "commitStatus", history: { turns, runs: "c", attempt: "", readyMs: 0 } });
+  Object.assign(stream, { destinationType: "commitStatus", journal: { turns, runs: "c", attempt: "", readyMs: 0 } });
   orphan(state, { stream, reason: "removed", knowledge: { relation: () => "unknownYet", pullRequests: () => [] } }, 1);
   sweepOrphans(state, () => false, limits.giveUpMs);
   expect(state.streams.size).toBe(1);

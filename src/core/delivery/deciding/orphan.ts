@@ -13,13 +13,13 @@ import type { Knowledge } from "./knowledge.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { arrivals } from "./moved-pull-requests.ts";
 import { withdrawWaiting, appendUnnumbered } from "../stream/queue.ts";
-import { deployedBefore, mayBePending, showsSuccess } from "../stream/rollout-history.ts";
+import { deployedBefore, mayBePending, showsSuccess } from "../stream/journal.ts";
 import { type DeliveryState, closeStream, markUnsaved } from "../stream/state.ts";
 import { isLeftover } from "../stream/leftover-identity.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 import { type Orphaned, beginOrphanhood, endOrphanhood } from "../stream/orphanhood.ts";
-import { postponeGivingUp } from "../stream/head.ts";
+import { postponeGivingUp } from "../stream/front.ts";
 import { stopAwaitingHistory, noteConditionError, awaitHistory } from "../stream/obstacles.ts";
 import { finishByRule } from "../stream/attachment.ts";
 
@@ -70,13 +70,13 @@ function isGone(reason: Orphaned): boolean {
 
 /** The fates that close the marks; null: not known yet. A deleted GitRepo's commit that ran, even in a newer one, says so. */
 function closingFates({ stream, reason, knowledge }: Required<Left>): readonly Fate[] | null {
-  const { history, destinationType } = stream;
-  const open = mayBePending(history);
+  const { journal, destinationType } = stream;
+  const open = mayBePending(journal);
   const isLeft = isGone(reason) && traitsOf(destinationType).showsEnvironment;
-  const active = isLeft ? history.turns.filter((it) => it.shows !== "deployed" && showsSuccess(it)).slice(-1) : [];
+  const active = isLeft ? journal.turns.filter((it) => it.shows !== "deployed" && showsSuccess(it)).slice(-1) : [];
   const fates = open.map(({ commit, ...turn }): { commit: string; fate: Fate["fate"] | "unknownYet" } => {
     if (reason !== "removed") return { commit, fate: "unreported" };
-    const fate = fateOf({ commit, ...turn }, history, (base, head) => knowledge.relation(base, head));
+    const fate = fateOf({ commit, ...turn }, journal, (base, head) => knowledge.relation(base, head));
     if (fate === "unknownYet") return { commit, fate };
     const hasRun = fate === "deployed" || fate === "ran";
     return { commit, fate: !hasRun ? "removed" : isLeft ? "gone" : "ran" };
@@ -87,11 +87,11 @@ function closingFates({ stream, reason, knowledge }: Required<Left>): readonly F
 
 /** The pull requests of the last reported commit, whose comments still say deployed or in progress. null: not known yet. */
 function leftPullRequests({ stream, reason, knowledge }: Required<Left>): readonly PullRequest[] | null {
-  const { acknowledged, row, rule, pullRequestBase, origin, history } = stream;
+  const { acknowledged, row, rule, pullRequestBase, origin, journal } = stream;
   if (!isGone(reason) || acknowledged === null || row === null || row.state === "removed" || rule === null) return [];
   if (row.previewOf !== undefined) return [row.previewOf];
-  const since = { runs: "", pullRequestBase: deployedBefore(history, pullRequestBase), origin };
-  return arrivals({ ...since, rule, turns: history.turns, event: "GitRepoReady", commit: acknowledged.commit }, knowledge);
+  const since = { runs: "", pullRequestBase: deployedBefore(journal, pullRequestBase), origin };
+  return arrivals({ ...since, rule, turns: journal.turns, event: "GitRepoReady", commit: acknowledged.commit }, knowledge);
 }
 
 /** True while an orphan needs an answer about git history before it can close its marks or comment rows. */
@@ -151,7 +151,7 @@ export function sweepOrphans(
 
 /** The time from which the stream can be forgotten; Infinity if it must change first. */
 function endMsOf(stream: StreamState): number {
-  if (stream.orphanedFor === "" || isKept(stream) || stream.head.phase === "sending") return Infinity;
+  if (stream.orphanedFor === "" || isKept(stream) || stream.front.phase === "sending") return Infinity;
   const isDone = isLeftover(stream.identity) ? isClosed(stream) : stream.orphanedFor === "removed" && isFullyReported(stream);
   const keptUntilMs = isDone ? 0 : stream.orphanedMs + (isStillReporting(stream) ? limits.giveUpMs : limits.orphanKeptMs);
   // A recreated stream starts numbering at the current second (`nextSequence`), and must not reuse a number.
@@ -165,7 +165,7 @@ function isKept({ orphanedFor, identity }: StreamState): boolean {
 
 /** An empty queue is not enough: after a restart, pending marks are known before their closing message is queued. */
 function isClosed(stream: StreamState): boolean {
-  return stream.queue.length === 0 && mayBePending(stream.history).length === 0;
+  return stream.queue.length === 0 && mayBePending(stream.journal).length === 0;
 }
 
 /** True if the orphan still tries to send its last messages or to close marks. Other orphans only keep their queue. */

@@ -1,6 +1,6 @@
 import type { Message } from "../../message/message.ts";
 import type { EventType, Rule } from "../../notification/rule.ts";
-import { type SeenCommit, sinceLastRun, isDealtWith, isLeftOutSuccess } from "../stream/rollout-history.ts";
+import { type SeenCommit, sinceLastRun, isDealtWith, isLeftOutSuccess } from "../stream/journal.ts";
 import { positionOf } from "../stream/receiver-position.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import type { Knowledge } from "./knowledge.ts";
@@ -8,7 +8,7 @@ import type { Pass } from "./pass.ts";
 
 // Fleet gives every GitRepo of a repository every commit. These functions find the commits that a message really concerns.
 
-/** The commits of the history, as if the messages that wait under `order: every` had arrived. */
+/** The commits of the journal, as if the messages that wait under `order: every` had arrived. */
 export function turnsAfterQueue({ stream, rule }: Omit<Pass, "rollout">, turns: readonly SeenCommit[]): readonly SeenCommit[] {
   const queued = rule.order === "every" ? stream.queue.filter((it) => it.rollout.phase !== "deploying") : [];
   const ended = new Set(queued.map((it) => positionOf(it).commit));

@@ -25,7 +25,7 @@ export function requeueUnplaced({ stream, rule }: { stream: StreamState; rule: R
     const { event } = message;
     const { pullRequestBase } = standing;
     const moved = movedPullRequests(
-      { runs: "", pullRequestBase, origin: stream.origin, turns: stream.history.turns, rule, event, commit, rolledBackFrom },
+      { runs: "", pullRequestBase, origin: stream.origin, turns: stream.journal.turns, rule, event, commit, rolledBackFrom },
       knowledge,
     );
     if (moved === null) break;

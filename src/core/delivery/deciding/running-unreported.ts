@@ -52,8 +52,8 @@ export function withRunningUnreported(
 }
 
 /** The last queued message that will not be withdrawn, if any. Under `latest`, waiting messages are withdrawn. */
-function lastKeptMessage({ queue, head }: StreamState, rule: Rule): Message | undefined {
-  return rule.order === "every" || head.phase === "sending" ? queue.at(-1) : undefined;
+function lastKeptMessage({ queue, front }: StreamState, rule: Rule): Message | undefined {
+  return rule.order === "every" || front.phase === "sending" ? queue.at(-1) : undefined;
 }
 
 /** The receiver's position after `lastKeptMessage` is delivered. */

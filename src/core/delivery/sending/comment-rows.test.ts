@@ -6,7 +6,7 @@ import { commentRows, rowOf } from "./comment-rows.ts";
 import { newDeliveryState, openStream } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { changeStream } from "../stream/change.ts";
-import { becomeSending } from "../stream/head.ts";
+import { becomeSending } from "../stream/front.ts";
 
 const repo = "https://github.com/acme/shop";
 const message = { ...sampleMessage("GitRepoReady"), commit: "c9" };

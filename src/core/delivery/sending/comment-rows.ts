@@ -115,7 +115,7 @@ function siblingRow(other: StreamState, arrival: Arrival): CommentRow | null {
   const row = deployed?.state === "deployed" ? deployed : latest;
   const isOpen = row?.state === "inProgress" || row?.state === "failed";
   const hasRun =
-    row?.state === "failed" && other.history.runs !== "" && other.history.runs !== row.commit && isIn(other.history.runs);
+    row?.state === "failed" && other.journal.runs !== "" && other.journal.runs !== row.commit && isIn(other.journal.runs);
   return hasRun || (isOpen && !isAwaited(other, arrival)) ? null : row;
 }
 
@@ -142,9 +142,9 @@ function runningRow(row: CommentRow): CommentRow {
  * Prefers the row that is in flight or ready to leave. So one edit shows all rows that are due, and two streams that send at the
  * same time do not undo each other's row.
  */
-function shownRow({ head, queue, row, orphanedFor }: StreamState): CommentRow | null {
+function shownRow({ front, queue, row, orphanedFor }: StreamState): CommentRow | null {
   const [message] = queue;
-  const isDue = head.phase === "sending" || (head.phase === "stored" && orphanedFor === "");
+  const isDue = front.phase === "sending" || (front.phase === "stored" && orphanedFor === "");
   return isDue && message !== undefined ? rowOf(message) : row;
 }
 

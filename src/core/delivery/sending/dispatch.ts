@@ -4,17 +4,17 @@ import type { DeliveryEffect } from "../stream/effect.ts";
 import type { Address } from "../stream/endpoint.ts";
 import { intend, isCovered } from "../storage/intent.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import { numberHead, renewHead, forgetUnanswered } from "../stream/queue.ts";
+import { numberFront, renewFront, forgetUnanswered } from "../stream/queue.ts";
 import { meansUnsettled } from "../stream/event-meaning.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
-import { becomeQueued, becomeStoring, becomeStored, becomeSending } from "../stream/head.ts";
+import { becomeQueued, becomeStoring, becomeStored, becomeSending } from "../stream/front.ts";
 import { type StreamState, isMuted } from "../stream/stream.ts";
 import { hasOnlyUnchanged, nextAddress } from "./next-address.ts";
 import { SideLanes } from "./side-lanes.ts";
 import { withWebhookId } from "../stream/webhook-id.ts";
 
 /**
- * Advances the head of every due stream (see `HeadPhase`), and returns the due sends by `urgency`, as many as each endpoint has room
+ * Advances the front of every due stream (see `FrontPhase`), and returns the due sends by `urgency`, as many as each endpoint has room
  * for. An endpoint that keeps failing gets one request at a time. The stream and repository with the fewest failures go first
  * then, because the fault may be in one message or one repository.
  */
@@ -30,7 +30,7 @@ export function dispatch(state: DeliveryState, now: number): DeliveryEffect[] {
     }
     const address = nextAddress(stream, rule);
     if (address.isSideLane !== true || sideLanes.admit(stream, address)) advance(state, stream, now);
-    const { phase } = stream.head;
+    const { phase } = stream.front;
     // A side lane must count its streams in every pass.
     if (phase === "storing" && address.isSideLane !== true) state.active.delete(stream);
     else state.active.sleep(stream, pausedUntilMs(stream), phase === "stored" ? address : undefined);
@@ -38,7 +38,7 @@ export function dispatch(state: DeliveryState, now: number): DeliveryEffect[] {
     if (message === undefined || phase !== "stored" || pausedUntilMs(stream) > now) continue;
     if (endpoints.roomFromMs(address) > now) continue;
     const failures = endpoints.failuresOf(address);
-    due.push({ stream, rule, message, address, failures: failures === null ? 0 : failures + stream.head.failures });
+    due.push({ stream, rule, message, address, failures: failures === null ? 0 : failures + stream.front.failures });
   }
   due.sort((a, b) => a.failures - b.failures || urgency(a) - urgency(b) || a.stream.triedSinceMs - b.stream.triedSinceMs);
   return due.flatMap((it) => (endpoints.roomFromMs(it.address) > now ? [] : send(state, it, now)));
@@ -59,14 +59,14 @@ export function dispatchDueMs(state: DeliveryState): number {
   for (const stream of state.active.awake) {
     const rule = ruleToSendBy(state, stream);
     if (rule === null) continue;
-    const roomFromMs = stream.head.phase === "stored" ? state.endpoints.roomFromMs(nextAddress(stream, rule)) : 0;
+    const roomFromMs = stream.front.phase === "stored" ? state.endpoints.roomFromMs(nextAddress(stream, rule)) : 0;
     next = Math.min(next, Math.max(pausedUntilMs(stream), roomFromMs));
   }
   return next;
 }
 
 /** The end of the stream's own pause; Infinity if it waits for something other than time. */
-function pausedUntilMs({ head: { phase, notBeforeMs, deferredUntilMs } }: StreamState): number {
+function pausedUntilMs({ front: { phase, notBeforeMs, deferredUntilMs } }: StreamState): number {
   if (phase === "stored") return Math.max(notBeforeMs, deferredUntilMs);
   if (phase === "parked") return notBeforeMs;
   return phase === "queued" && deferredUntilMs > 0 ? deferredUntilMs : Infinity;
@@ -75,7 +75,7 @@ function pausedUntilMs({ head: { phase, notBeforeMs, deferredUntilMs } }: Stream
 /** Handles a stream that cannot send now. It may sleep only if the reason lies in the stream, whose next change wakes it. */
 function passOver({ active }: DeliveryState, stream: StreamState): void {
   if (stream.queue.length === 0) active.delete(stream);
-  else if (stream.rule === null || stream.head.phase === "sending" || isSilenced(stream)) active.sleep(stream, Infinity);
+  else if (stream.rule === null || stream.front.phase === "sending" || isSilenced(stream)) active.sleep(stream, Infinity);
   else active.wake(stream);
 }
 
@@ -103,26 +103,26 @@ function isSilenced(stream: StreamState): boolean {
   return stream.orphanedFor === "moved" || (isMutedNow && !marksCommits);
 }
 
-/** Moves the head towards the phase "stored", as far as possible now. */
+/** Moves the front towards the phase "stored", as far as possible now. */
 function advance(state: DeliveryState, stream: StreamState, now: number): void {
   const [message] = stream.queue;
   if (message === undefined) return;
-  if (stream.head.phase === "parked" && stream.head.notBeforeMs <= now) becomeQueued(stream, now);
-  if (stream.head.phase === "queued") {
-    const placed = numberHead(stream, message);
+  if (stream.front.phase === "parked" && stream.front.notBeforeMs <= now) becomeQueued(stream, now);
+  if (stream.front.phase === "queued") {
+    const placed = numberFront(stream, message);
     intend(stream, placed);
     becomeStoring(stream, now);
     const isStored = isCovered(stream, placed);
     if (isStored) becomeStored(stream);
     markUnsaved(state, stream, { isUrgent: !isStored, now });
-  } else if (stream.head.phase === "storing" && isCovered(stream, message)) becomeStored(stream);
+  } else if (stream.front.phase === "storing" && isCovered(stream, message)) becomeStored(stream);
 }
 
 function send(state: DeliveryState, { stream, rule, message, address }: Due, now: number): DeliveryEffect[] {
-  const { head } = stream;
+  const { front } = stream;
   // A changed template or destination makes another body.
   if (traitsOf(rule.config.type).repeatsMessage && withWebhookId(message, stream.key, rule).id !== message.id) {
-    renewHead(stream, message);
+    renewFront(stream, message);
     advance(state, stream, now);
     return [];
   }
@@ -135,7 +135,7 @@ function send(state: DeliveryState, { stream, rule, message, address }: Due, now
   return [
     {
       kind: "send",
-      send: { stream: stream.key, rule, message: hasOnlyUnchanged(stream) ? message : urgent, verify: head.verify },
+      send: { stream: stream.key, rule, message: hasOnlyUnchanged(stream) ? message : urgent, verify: front.verify },
     },
   ];
 }

@@ -5,17 +5,17 @@ import { rowOf } from "./comment-rows.ts";
 import { changeAccount } from "../deciding/leftovers.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import type { Outcome } from "../stream/outcome.ts";
-import { dropHead, giveUp, shiftHead, noteTextOutdated } from "../stream/queue.ts";
+import { dropFront, giveUp, shiftFront, noteTextOutdated } from "../stream/queue.ts";
 import { reportOthersAgain, reportAgain } from "./report-again.ts";
-import { type SeenCommit, shown } from "../stream/rollout-history.ts";
+import { type SeenCommit, shown } from "../stream/journal.ts";
 import { meansDeployed } from "../stream/event-meaning.ts";
 import { acknowledge } from "../stream/standing.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
 import { isLeftover } from "../stream/leftover-identity.ts";
-import { becomeParked, awaitRetry } from "../stream/head.ts";
+import { becomeParked, awaitRetry } from "../stream/front.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { positionOf } from "../stream/receiver-position.ts";
-import { recordHistory } from "../stream/observed.ts";
+import { recordJournal } from "../stream/observed.ts";
 import { acknowledgeRow } from "../stream/rows.ts";
 
 /**
@@ -30,9 +30,9 @@ export function learn(
   settleEndpoint(state, { key, outcome }, now);
   const stream = state.streams.get(key);
   if (stream === undefined) return [];
-  const { head, rule } = stream;
+  const { front, rule } = stream;
   const [message] = stream.queue;
-  if (message === undefined || rule === null || head.phase !== "sending") return [];
+  if (message === undefined || rule === null || front.phase !== "sending") return [];
   // The GitRepo's new shard waits until no message is in flight.
   if (stream.orphanedFor === "moved") markUnsaved(state, stream, { isUrgent: true, now });
   const send = { stream: key, message, rule };
@@ -80,13 +80,13 @@ function settleEndpoint(state: DeliveryState, { key, outcome }: { key: string; o
 function deliver(state: DeliveryState, { stream, message }: { stream: StreamState; message: Message }, now: number): void {
   acknowledge(stream, message);
   const position = positionOf(message);
-  recordHistory(stream, shown(stream.history, shownAfter(message)));
+  recordJournal(stream, shown(stream.journal, shownAfter(message)));
   if (traitsOf(stream.destinationType).keepsRow)
     acknowledgeRow(stream, rowOf(message), { isDeployed: meansDeployed(position.event) });
   if (stream.orphanedFor === "unreported" || stream.orphanedFor === "removed")
     reportOthersAgain(state, { stream, closed: message.fates.filter(({ fate }) => fate !== "gone") }, now);
-  if (stream.head.isClosed) reportAgain(state, stream, now);
-  shiftHead(stream, message, now);
+  if (stream.front.isClosed) reportAgain(state, stream, now);
+  shiftFront(stream, message, now);
   if (stream.isTextOutdated && stream.queue.length === 0) {
     noteTextOutdated(stream, false);
     state.toJudge.add(stream.gitRepoUid);
@@ -107,5 +107,5 @@ function shownAfter(message: Message): ReadonlyMap<string, SeenCommit["shows"]> 
 /** Drops a failed message that was in flight when the stream became an orphan. Only closing messages are retried (orphan.ts). */
 function dropLeft(stream: StreamState, { event }: Message): void {
   const isLeft = stream.orphanedFor !== "" && stream.orphanedFor !== "moved";
-  if (isLeft && traitsOf(stream.destinationType).marksCommits && event !== "GitRepoRemoved") dropHead(stream);
+  if (isLeft && traitsOf(stream.destinationType).marksCommits && event !== "GitRepoRemoved") dropFront(stream);
 }

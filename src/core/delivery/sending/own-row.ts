@@ -6,9 +6,9 @@ import type { Message } from "../../message/message.ts";
 import { shortSha } from "../../message/names.ts";
 import { progress } from "../../message/progress.ts";
 import { writeSentence } from "../../message/sentence.ts";
-import { standingHead } from "../../message/standing-failure.ts";
+import { standingOpening } from "../../message/standing-failure.ts";
 import { isPassedOver } from "../deciding/own-change.ts";
-import { sinceLastRun } from "../stream/rollout-history.ts";
+import { sinceLastRun } from "../stream/journal.ts";
 import type { StreamState } from "../stream/stream.ts";
 
 // A stream's row is about its newest commit. These functions make it say what one pull request did.
@@ -20,12 +20,12 @@ type IsIn = (commit: string, part?: string) => boolean;
 export function headlineOf(message: Message): Pick<CommentRow, "headline" | "causeCommit"> {
   const { event, rollout } = message;
   if (event === "GitRepoWaiting") return { headline: `Waiting: ${writeSentence(progress(rollout), limits.summaryMax)}` };
-  const headline = standingHead(message);
+  const headline = standingOpening(message);
   return headline === "" ? {} : { headline, causeCommit: rollout.failure?.causeCommit };
 }
 
 /** True if the stream's rule left out the commit that brought the pull request. Its later rows are about other changes. */
-export function isLeftOutOf({ rule, history: { turns } }: StreamState, isIn: IsIn): boolean {
+export function isLeftOutOf({ rule, journal: { turns } }: StreamState, isIn: IsIn): boolean {
   if (rule === null || !turns.some((it) => isPassedOver(it, rule))) return false;
   const first = turns.find((it) => it.change !== undefined && isIn(it.commit));
   // The oldest remembered commit also contains all pull requests before it.
@@ -43,7 +43,7 @@ export interface Arrival {
 /** `message` is the one that is being sent. It may know of a revert that the row's stream has forgotten. */
 export function rowOnPullRequest(
   row: CommentRow,
-  { reverts, history }: StreamState,
+  { reverts, journal }: StreamState,
   { mergeCommit, copy, message, isIn }: Arrival & { message: Message },
 ): CommentRow {
   if (row.state === "deployed") {
@@ -51,12 +51,12 @@ export function rowOnPullRequest(
     const undoes = ({ commit, by }: Revert) => commit === mergeCommit || (commit === copy?.of && isIn(by));
     const revert = [...reverts, ...(message.reverts ?? [])].find((it) => undoes(it) && isIn(row.commit, it.by));
     // A change and its revert together may change nothing. The row that said "failed" or "waiting" must not be folded then.
-    const changed = row.changed || history.turns.some((it) => it.commit === mergeCommit && it.change !== "none");
+    const changed = row.changed || journal.turns.some((it) => it.commit === mergeCommit && it.change !== "none");
     return revert === undefined ? row : { ...row, state: "reverted", headline: `Reverted by ${revert.byName}`, changed };
   }
   if (row.causeCommit !== undefined && isIn(row.causeCommit)) return { ...row, headline: undefined };
   if (row.state !== "inProgress" || row.headline !== undefined) return row;
   // If the newer commit fails too, this pull request is left alone. Its row must stay true then.
-  const failed = sinceLastRun(history.turns).findLast((it) => it.shows === "ended" && isIn(it.commit));
+  const failed = sinceLastRun(journal.turns).findLast((it) => it.shows === "ended" && isIn(it.commit));
   return failed === undefined ? row : { ...row, headline: `${shortSha(failed.commit)} failed; Fleet went on to a newer commit` };
 }

@@ -4,7 +4,7 @@ import { traitsOf } from "../../destination/traits.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { positionOf } from "../stream/receiver-position.ts";
-import { noteClosedInFlight } from "../stream/head.ts";
+import { noteClosedInFlight } from "../stream/front.ts";
 import { beginAt } from "../stream/observed.ts";
 import { endAcknowledged } from "../stream/standing.ts";
 
@@ -23,7 +23,7 @@ export function reportOthersAgain(
     if (isClosed(other.acknowledged?.commit)) reportAgain(state, other, now);
     if (other.acknowledged === null && other.origin === "") begin(state, { stream: other, commit: last.commit }, now);
     const [message] = other.queue;
-    if (other.head.phase === "sending" && isClosed(message && positionOf(message).commit)) noteClosedInFlight(other);
+    if (other.front.phase === "sending" && isClosed(message && positionOf(message).commit)) noteClosedInFlight(other);
   }
 }
 

@@ -1,10 +1,10 @@
 import type { Address } from "../stream/endpoint.ts";
-import { isDealtWith } from "../stream/rollout-history.ts";
+import { isDealtWith } from "../stream/journal.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import { deferUntil } from "../stream/head.ts";
-import { recordHistory } from "../stream/observed.ts";
+import { deferUntil } from "../stream/front.ts";
+import { recordJournal } from "../stream/observed.ts";
 import { countPullRequestsFrom } from "../stream/standing.ts";
 
 /** Enough to keep a lane busy while the next intents are written. */
@@ -31,7 +31,7 @@ export class SideLanes {
   admit(stream: StreamState, address: Address): boolean {
     if (stream.rule?.order !== "latest") return true;
     const { marksCommits, keepsRow, repeatsMessage } = traitsOf(stream.destinationType);
-    const { phase, notBeforeMs } = stream.head;
+    const { phase, notBeforeMs } = stream.front;
     if (!repeatsMessage && this.#state.endpoints.hindranceOf(address)?.isOverBudget === true) this.#keepPullRequests(stream);
     if (keepsRow && phase === "queued") this.#gather(stream, address);
     // A message that waits for its own retry keeps no other from being sent.
@@ -49,12 +49,12 @@ export class SideLanes {
   #keepPullRequests(stream: StreamState): void {
     const [message] = stream.queue;
     if (message?.event !== "GitRepoReady" || stream.pullRequestBase === message.commit) return;
-    const { history, pullRequestBase: before } = stream;
+    const { journal, pullRequestBase: before } = stream;
     // If the "No changes" before this one was replaced unsent, it is left out for good.
-    const turns = history.turns.map((it) =>
+    const turns = journal.turns.map((it) =>
       it.commit === before && !isDealtWith(it) ? { ...it, isLeftOut: true as const } : it,
     );
-    recordHistory(stream, { ...history, turns });
+    recordJournal(stream, { ...journal, turns });
     countPullRequestsFrom(stream, message.commit);
     markUnsaved(this.#state, stream, { isUrgent: false, now: this.#now });
   }

@@ -6,7 +6,7 @@ import { digest, type Part } from "../stream/part.ts";
 import { append, isSameEvent, dropQueue, forgetUnanswered, adoptMerged } from "../stream/queue.ts";
 import { addRestored, type DeliveryState } from "../stream/state.ts";
 import { restoreStream } from "./stored-stream.ts";
-import { awaitOtherProcess } from "../stream/head.ts";
+import { awaitOtherProcess } from "../stream/front.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { type ReceiverPosition, possiblePositions } from "../stream/receiver-position.ts";
 import { raiseRevision, noteStoredSequence } from "../stream/saves.ts";
@@ -43,7 +43,7 @@ function adoptStream(state: DeliveryState, { stream, other }: { stream: StreamSt
   raiseRevision(stream, other.revision);
   // An old copy of our own state was restored. All its messages were sent since.
   if (isOlder) return;
-  const isSending = stream.head.phase === "sending";
+  const isSending = stream.front.phase === "sending";
   const isElsewhere = repositoryKeyOf(stream.repo) !== repositoryKeyOf(other.repo);
   const isFurther = !isSending && (isElsewhere || lastFinishedSequence(other) > lastFinishedSequence(stream));
   const known = new Set(possiblePositions(stream).map((it) => `${it.epoch} ${it.commit}`));
@@ -89,8 +89,8 @@ function laterThan(acknowledged: ReceiverPosition | null, other: StreamState): r
  * messages were never sent, so they go behind. A stored message that the former holder no longer has was delivered.
  */
 function adoptQueue(stream: StreamState, other: StreamState): void {
-  const [head] = stream.queue;
-  const inFlight = stream.head.phase === "sending" && head !== undefined ? [head] : [];
+  const [front] = stream.queue;
+  const inFlight = stream.front.phase === "sending" && front !== undefined ? [front] : [];
   const isOwn = (it: Message) => !inFlight.includes(it) && (it.sequence === 0 || it.sequence > stream.stored.sequence);
   const own = stream.queue.filter(isOwn).map((it): Message => ({ ...it, id: "", sequence: 0 }));
   const theirs = other.queue.filter((it) => !inFlight.some(({ id }) => id === it.id));

@@ -1,9 +1,9 @@
 import type { Message } from "../../message/message.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import { deployedBefore, intended } from "../stream/rollout-history.ts";
+import { deployedBefore, intended } from "../stream/journal.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { isSamePosition, positionOf } from "../stream/receiver-position.ts";
-import { recordHistory } from "../stream/observed.ts";
+import { recordJournal } from "../stream/observed.ts";
 import { makePossible, countPullRequestsFrom } from "../stream/standing.ts";
 
 /**
@@ -23,16 +23,16 @@ export function intend(stream: StreamState, message: Message): void {
   const event = isCoarse || !isAlone ? "any" : position.event;
   if (message.event === "GitRepoFailed" && message.pullRequests.length > 0 && !repeatsMessage)
     reopenPullRequests(stream, position.commit);
-  recordHistory(stream, intended(stream.history, position.commit, message));
+  recordJournal(stream, intended(stream.journal, position.commit, message));
   makePossible(stream, { ...position, event }, message);
 }
 
 /** If a commit fails after it ran, its pull requests change from "deployed" to "failed". The next success names them again. */
 function reopenPullRequests(stream: StreamState, failedCommit: string): void {
-  const { history, pullRequestBase } = stream;
-  const before = deployedBefore(history, failedCommit);
-  const hasRun = failedCommit === pullRequestBase || (failedCommit === history.runs && before !== "");
-  if (hasRun && history.readyMs > 0) countPullRequestsFrom(stream, before);
+  const { journal, pullRequestBase } = stream;
+  const before = deployedBefore(journal, failedCommit);
+  const hasRun = failedCommit === pullRequestBase || (failedCommit === journal.runs && before !== "");
+  if (hasRun && journal.readyMs > 0) countPullRequestsFrom(stream, before);
 }
 
 /** A message may be sent only if a stored intent covers it (docs/internals/decisions/0002-possible-is-stored-before-the-send.md). */

@@ -17,9 +17,9 @@ export function reportedFailureOf(state: DeliveryState, stream: StreamState): st
   return refusedWriteOf(state, stream) || failureOf(stream);
 }
 
-/** The reason why the head cannot be stored, and so is not sent; "" if the write has failed only a few times, or never. */
+/** The reason why the front cannot be stored, and so is not sent; "" if the write has failed only a few times, or never. */
 export function refusedWriteOf({ partOf }: DeliveryState, stream: StreamState): string {
-  if (!isPending(stream) || stream.head.phase !== "storing") return "";
+  if (!isPending(stream) || stream.front.phase !== "storing") return "";
   let part = partOf.get(stream.key);
   while (part !== undefined && part.after !== null) part = part.after;
   if (part === undefined || !isRefused(part)) return "";

@@ -43,7 +43,7 @@ test("a message that may have been sent is restored exactly, because it is repea
 const earlier = `{"identity":{"notification":{"kind":"Notification","namespace":"fleet-default","name":"deployments"},"destination":"commitStatus","gitRepoNamespace":"fleet-default","gitRepoName":"shop","target":"","subject":""},"gitRepoUid":"uid-shop","repo":"https://github.com/acme/shop.git","destinationType":"commitStatus","markName":"fleet/fleet-default/shop","account":null,"orphanedMs":0,"orphanedFor":"","origin":"a","acknowledged":{"epoch":0,"commit":"c","event":"GitRepoFailed","attempt":"c/3/0","rolledBackFrom":""},"possible":[],"deployed":"b","readyAttempt":"b/2/0","replaced":[],"sequence":4,"queue":[],"unanswered":null,"shownText":"failure Fleet could not apply this commit: invalid fleet.yaml","row":null,"deployedRow":null,"dropped":0,"lastSentMs":1240000,"lastError":"","rollout":"","revision":4}`;
 
 test("the deployed commit is restored from an earlier version's data, so that a rollback can revise it", () => {
-  expect(restoreStream(earlier)?.history.turns).toEqual([
+  expect(restoreStream(earlier)?.journal.turns).toEqual([
     { commit: "b", outcome: "ran", shows: "ended" },
     { commit: "c", outcome: "failed", shows: "ended" },
   ]);

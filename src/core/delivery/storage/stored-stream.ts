@@ -7,7 +7,7 @@ import type { Message } from "../../message/message.ts";
 import { meansFailed } from "../stream/event-meaning.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import { type FormerFields, formerFieldsOf, historyOf, storedHistory } from "./stored-history.ts";
+import { type FormerFields, formerFieldsOf, journalOf, storedJournal } from "./stored-journal.ts";
 import { restoreMessage, storedCopy, storedMessage, storedRevert, storedRow, storeMessage } from "./stored-message.ts";
 import { type StreamState, newStream } from "../stream/stream.ts";
 
@@ -44,8 +44,8 @@ const storedStream = z.object({
   deployed: z.string(),
   unheard: z.string().default(""),
   hasOpenFailure: z.boolean().default(false),
-  // Absent in an earlier version's data; `historyOf` then builds it.
-  history: storedHistory.optional(),
+  // Absent in an earlier version's data; `journalOf` then builds it.
+  history: storedJournal.optional(),
   sequence: z.number(),
   queue: z.array(storedMessage),
   unanswered: storedMessage.nullable().default(null),
@@ -70,7 +70,7 @@ const storedStream = z.object({
  */
 export function storeStream(stream: StreamState): string {
   // Another shard may take over the stream only when no message is in flight.
-  const isStillOurs = stream.orphanedFor === "moved" && stream.head.phase === "sending";
+  const isStillOurs = stream.orphanedFor === "moved" && stream.front.phase === "sending";
   const stored: Readonly<Record<keyof z.infer<typeof storedStream> | keyof FormerFields, unknown>> = {
     identity: stream.identity,
     gitRepoUid: stream.gitRepoUid,
@@ -87,8 +87,8 @@ export function storeStream(stream: StreamState): string {
     deployed: stream.pullRequestBase,
     unheard: stream.runningUnreported,
     hasOpenFailure: stream.hasOpenFailure,
-    history: stream.history,
-    ...formerFieldsOf(stream.history),
+    history: stream.journal,
+    ...formerFieldsOf(stream.journal),
     sequence: stream.sequence,
     queue: keptQueue(stream).map(storeMessage),
     unanswered: stream.unanswered && storeMessage(stream.unanswered),
@@ -122,10 +122,10 @@ export function storedNow({ possible, markName, queue, sequence }: StreamState):
 export function restoreStream(text: string): StreamState | null {
   const parsed = parseStored(text);
   if (parsed === null) return null;
-  const { deployed, unheard, rollout, queue, unanswered, history = historyOf(JSON.parse(text)), ...stored } = parsed;
+  const { deployed, unheard, rollout, queue, unanswered, history: journal = journalOf(JSON.parse(text)), ...stored } = parsed;
   const stream: StreamState = {
     ...newStream(stored.identity),
-    ...({ ...stored, history } as Pick<StreamState, keyof typeof stored | "history">),
+    ...({ ...stored, journal } as Pick<StreamState, keyof typeof stored | "journal">),
     pullRequestBase: deployed,
     runningUnreported: unheard,
     rolloutMemory: rollout,
@@ -139,8 +139,8 @@ export function restoreStream(text: string): StreamState | null {
     hasOpenFailure: stream.hasOpenFailure || mayHaveFailed,
     // Loaded intents cover no message: until our first write, a former holder's late write can still remove them.
     stored: { ...stream.stored, sequence: stream.sequence },
-    // The former process may have sent the head.
-    head: { ...stream.head, verify: stream.possible.length > 0, leftMs: stream.queue[0]?.createdMs ?? 0 },
+    // The former process may have sent the front.
+    front: { ...stream.front, verify: stream.possible.length > 0, leftMs: stream.queue[0]?.createdMs ?? 0 },
   };
 }
 
@@ -160,7 +160,7 @@ function parseStored(text: string): z.infer<typeof storedStream> | null {
 
 /**
  * The messages to store: all under `every`, or if the rule is unknown (after a restart while it is suspended). Under `latest`,
- * GitHub's slots are derived again, so only `repeatsMessage` destinations store any: the head that may be in flight, to repeat
+ * GitHub's slots are derived again, so only `repeatsMessage` destinations store any: the front that may be in flight, to repeat
  * its id and body, and GitRepoRemoved, which cannot be composed again.
  */
 function keptQueue(stream: StreamState): readonly Message[] {

@@ -1,4 +1,4 @@
-import { type RolloutHistory, noHistory, runningNothing } from "./rollout-history.ts";
+import { type Journal, emptyJournal, runningNothing } from "./journal.ts";
 import type { Gate } from "../../gate/gate.ts";
 import { type Change, changeStream } from "./change.ts";
 
@@ -9,7 +9,7 @@ export interface Observed {
    * (docs/guarantees.md#first-sight). Ranges of pull requests begin here until a commit is deployed.
    */
   readonly origin: string;
-  readonly history: RolloutHistory;
+  readonly journal: Journal;
   /** The rollout's memory, serialized by core/rollout and opaque here. */
   readonly rolloutMemory: string;
   /** Absent unless the destination is a gate. */
@@ -23,9 +23,9 @@ export function beginAt(stream: Observed, commit: string): void {
   change(stream, { origin: commit });
 }
 
-/** The functions of rollout-history.ts make the new value from the old one. */
-export function recordHistory(stream: Observed, history: RolloutHistory): void {
-  change(stream, { history });
+/** The functions of journal.ts make the new value from the old one. */
+export function recordJournal(stream: Observed, journal: Journal): void {
+  change(stream, { journal });
 }
 
 export function recordMemory(stream: Observed, rolloutMemory: string): void {
@@ -38,14 +38,14 @@ export function recordGate(stream: Observed, gate: Observed["gate"]): void {
 
 /** Forgets the former repository. `commit`, the first of the new one, is news. */
 export function observeRepository(stream: Observed, commit: string): void {
-  change(stream, { origin: commit, history: noHistory, rolloutMemory: "" });
+  change(stream, { origin: commit, journal: emptyJournal, rolloutMemory: "" });
 }
 
 /** The GitRepo was created again, so no commit counts as running. */
 export function observeRecreation(stream: Observed): void {
-  change(stream, { history: runningNothing(stream.history), rolloutMemory: "" });
+  change(stream, { journal: runningNothing(stream.journal), rolloutMemory: "" });
 }
 
-export function adoptObserved(stream: Observed, { origin, history }: Observed): void {
-  change(stream, { origin, history });
+export function adoptObserved(stream: Observed, { origin, journal }: Observed): void {
+  change(stream, { origin, journal });
 }

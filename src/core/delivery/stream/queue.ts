@@ -4,7 +4,7 @@ import type { Message } from "../../message/message.ts";
 import type { Rule } from "../../notification/rule.ts";
 import { closeGap } from "./gap.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import { resetHead, type Tries, resetHeadKeepingPause, becomeQueued, succeed } from "./head.ts";
+import { resetFront, type Tries, resetFrontKeepingPause, becomeQueued, succeed } from "./front.ts";
 import { isSamePosition, positionOf } from "./receiver-position.ts";
 import { withWebhookId } from "./webhook-id.ts";
 import type { Attachment } from "./attachment.ts";
@@ -48,18 +48,18 @@ export interface Enqueued {
 
 /**
  * Withdraws all messages that are not in flight, and returns their number. The next message inherits the retry time, the failure
- * count and `verify` (read GitHub before writing) of the queue's first message, its head.
+ * count and `verify` (read GitHub before writing) of the queue's first message, its front.
  */
 export function withdrawWaiting(stream: Queuing): number {
   if (stream.queue.length === 0) return 0;
-  const keep = stream.head.phase === "sending" ? 1 : 0;
+  const keep = stream.front.phase === "sending" ? 1 : 0;
   const superseded = stream.queue.length - keep;
-  const [head] = stream.queue;
-  // A head that was never sent must not overwrite an earlier `unanswered` message.
-  const mayBeSent = head !== undefined && head.id !== "" && stream.head.leftMs > 0;
-  if (keep === 0 && traitsOf(stream.destinationType).repeatsMessage && mayBeSent) change(stream, { unanswered: head });
+  const [front] = stream.queue;
+  // A front that was never sent must not overwrite an earlier `unanswered` message.
+  const mayBeSent = front !== undefined && front.id !== "" && stream.front.leftMs > 0;
+  if (keep === 0 && traitsOf(stream.destinationType).repeatsMessage && mayBeSent) change(stream, { unanswered: front });
   change(stream, { queue: stream.queue.slice(0, keep) });
-  if (keep === 0) resetHeadKeepingPause(stream);
+  if (keep === 0) resetFrontKeepingPause(stream);
   return superseded;
 }
 
@@ -115,10 +115,10 @@ export function noteTextOutdated(stream: Queue, isTextOutdated: boolean): void {
   change(stream, { isTextOutdated });
 }
 
-/** Withdraws a failed head if a newer message was queued while it was in flight. Returns the number of withdrawn messages. */
+/** Withdraws a failed front if a newer message was queued while it was in flight. Returns the number of withdrawn messages. */
 function withdrawOutdated(stream: Queuing): number {
   const last = stream.queue.at(-1);
-  if (last === undefined || stream.queue.length === 1 || stream.head.phase === "sending") return 0;
+  if (last === undefined || stream.queue.length === 1 || stream.front.phase === "sending") return 0;
   const superseded = withdrawWaiting(stream) - 1;
   appendUnnumbered(stream, last);
   unparkFor(stream, last);
@@ -127,7 +127,7 @@ function withdrawOutdated(stream: Queuing): number {
 
 /** A stream that was parked for one commit must not delay another commit. */
 function unparkFor(stream: Queuing, message: Message): void {
-  const { phase, parkedCommit } = stream.head;
+  const { phase, parkedCommit } = stream.front;
   if (phase === "parked" && stream.queue.length === 1 && parkedCommit !== positionOf(message).commit) becomeQueued(stream, 0);
 }
 
@@ -155,16 +155,16 @@ export function raiseSequence(stream: Queue, sequence: number): void {
 }
 
 /** Gives the first message, `message`, its number and id if it has none, and returns it. */
-export function numberHead(stream: Queuing, message: Message): Message {
+export function numberFront(stream: Queuing, message: Message): Message {
   const placed = numbered(stream, message);
   change(stream, { queue: stream.queue.with(0, placed) });
   return placed;
 }
 
 /** Takes the id from the first message, whose body has changed. It must be stored under a new id before it is sent. */
-export function renewHead(stream: Queuing, message: Message): void {
+export function renewFront(stream: Queuing, message: Message): void {
   change(stream, { queue: stream.queue.with(0, { ...message, id: "" }) });
-  becomeQueued(stream, stream.head.notBeforeMs);
+  becomeQueued(stream, stream.front.notBeforeMs);
 }
 
 /** Once a later message may have arrived, the unanswered one must not be repeated. */
@@ -172,8 +172,8 @@ export function forgetUnanswered(stream: Queue): void {
   change(stream, { unanswered: null });
 }
 
-/** Removes the delivered head. */
-export function shiftHead(stream: Queuing, message: Message, now: number): void {
+/** Removes the delivered front. */
+export function shiftFront(stream: Queuing, message: Message, now: number): void {
   change(stream, { queue: stream.queue.slice(1) });
   succeed(stream, message, now);
 }
@@ -181,7 +181,7 @@ export function shiftHead(stream: Queuing, message: Message, now: number): void 
 /** Do not call while a message is in flight. */
 export function dropQueue(stream: Queuing): void {
   change(stream, { queue: [] });
-  resetHead(stream);
+  resetFront(stream);
 }
 
 /** Removes the oldest `count` of the unplaced messages. */
@@ -194,10 +194,10 @@ export function adoptMerged(stream: Queue, merged: Pick<Queue, "queue" | "sequen
   change(stream, merged);
 }
 
-/** Removes a head that will not be retried. It may have arrived, so the next message inherits its `verify` and its pause. */
-export function dropHead(stream: Queuing): void {
+/** Removes a front that will not be retried. It may have arrived, so the next message inherits its `verify` and its pause. */
+export function dropFront(stream: Queuing): void {
   change(stream, { queue: stream.queue.slice(1) });
-  resetHeadKeepingPause(stream);
+  resetFrontKeepingPause(stream);
 }
 
 /**
@@ -217,15 +217,15 @@ export function isSameEvent(a: Message, b: Message): boolean {
   return isSamePosition(positionOf(a), positionOf(b));
 }
 
-/** Drops a head that cannot be delivered, so that the messages behind it can be sent. */
+/** Drops a front that cannot be delivered, so that the messages behind it can be sent. */
 export function giveUp(stream: Queuing): void {
   drop(stream, 0);
-  resetHead(stream);
+  resetFront(stream);
 }
 
 /** Drops the oldest messages that are not in flight until count and bytes are within their bounds. */
 function dropOverflow(stream: Queuing): number {
-  const first = stream.head.phase === "queued" ? 0 : 1;
+  const first = stream.front.phase === "queued" ? 0 : 1;
   const before = stream.dropped;
   while (stream.queue.length > first + 1 && isOverfull(stream.queue)) drop(stream, first);
   return stream.dropped - before;

@@ -1,7 +1,7 @@
 import { limits } from "../../limits.ts";
 import { type Address, Endpoints } from "./endpoint.ts";
 import { type Part, type PartGroup, hasSpace, newPart, partGroup } from "./part.ts";
-import { postponeGivingUp, becomeQueued } from "./head.ts";
+import { postponeGivingUp, becomeQueued } from "./front.ts";
 import { type StreamIdentity, type StreamState, gitRepoNameOf, newStream, streamKey } from "./stream.ts";
 import { StreamIndex } from "./stream-index.ts";
 import { Wakes } from "./wakes.ts";
@@ -120,7 +120,7 @@ export function streamsNamed(state: DeliveryState, name: string): StreamState[] 
 
 /** Adds a stored stream. If a request may have been in flight, the stream waits for it to end before it sends again. */
 export function addRestored(state: DeliveryState, { stream, part }: { stream: StreamState; part: Part }, now: number): void {
-  if (stream.head.verify) becomeQueued(stream, now + limits.unknownOutcomeMs);
+  if (stream.front.verify) becomeQueued(stream, now + limits.unknownOutcomeMs);
   postponeGivingUp(stream, now);
   addStream(state, stream, part);
 }

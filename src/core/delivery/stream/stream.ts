@@ -1,6 +1,6 @@
 import type { NotificationIdentity } from "../../notification/rule.ts";
-import { newHead, type Tries } from "./head.ts";
-import { noHistory } from "./rollout-history.ts";
+import { newFront, type Tries } from "./front.ts";
+import { emptyJournal } from "./journal.ts";
 import type { Standing } from "./standing.ts";
 import type { Attachment } from "./attachment.ts";
 import type { Orphanhood } from "./orphanhood.ts";
@@ -69,13 +69,13 @@ export function newStream(identity: StreamIdentity): StreamState {
     pullRequestBase: "",
     runningUnreported: "",
     hasOpenFailure: false,
-    history: noHistory,
+    journal: emptyJournal,
     sequence: 0,
     queue: [],
     triedSinceMs: 0,
     unanswered: null,
     unplaced: [],
-    head: newHead(),
+    front: newFront(),
     isTextOutdated: false,
     shownText: "",
     row: null,

@@ -6,13 +6,13 @@ export type Glob = (name: string) => boolean;
  * takes at most name × pattern steps: each `*` takes the first position at which the next part fits, with no backtracking.
  */
 export function compileGlob(pattern: string): Glob {
-  const [head = "", ...rest] = pattern.split("*");
-  const tail = rest.pop();
-  if (tail === undefined) return (name) => name.length === head.length && fitsAt(name, head, 0);
+  const [prefix = "", ...rest] = pattern.split("*");
+  const suffix = rest.pop();
+  if (suffix === undefined) return (name) => name.length === prefix.length && fitsAt(name, prefix, 0);
   return (name) => {
-    const end = name.length - tail.length;
-    if (end < head.length || !fitsAt(name, head, 0) || !fitsAt(name, tail, end)) return false;
-    let position = head.length;
+    const end = name.length - suffix.length;
+    if (end < prefix.length || !fitsAt(name, prefix, 0) || !fitsAt(name, suffix, end)) return false;
+    let position = prefix.length;
     for (const segment of rest) {
       const found = findFrom(name, segment, { from: position, end });
       if (found < 0) return false;

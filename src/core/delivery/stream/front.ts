@@ -14,10 +14,10 @@ import type { Message } from "../../message/message.ts";
  *   the next write, and a webhook gets the identical message.
  * - parked: is queued again after a change, after a long pause, or when another commit must be reported.
  */
-export type HeadPhase = "queued" | "storing" | "stored" | "sending" | "parked";
+export type FrontPhase = "queued" | "storing" | "stored" | "sending" | "parked";
 
-export interface Head {
-  readonly phase: HeadPhase;
+export interface Front {
+  readonly phase: FrontPhase;
   /** The earliest time to send, or to try a parked message again. */
   readonly notBeforeMs: number;
   /** The end of a pause for this message alone. A message that replaces it may be more urgent, and does not inherit it. */
@@ -35,7 +35,7 @@ export interface Head {
   readonly isClosed: boolean;
 }
 
-export function newHead(): Head {
+export function newFront(): Front {
   return {
     phase: "queued",
     notBeforeMs: 0,
@@ -51,8 +51,8 @@ export function newHead(): Head {
 
 /** A stream's tries to send. Each function below is one move between the phases, or a note on the way. */
 export interface Tries {
-  readonly head: Head;
-  /** The time when any process first prepared to send the head; 0 if none has yet. */
+  readonly front: Front;
+  /** The time when any process first prepared to send the front; 0 if none has yet. */
   readonly triedSinceMs: number;
   readonly lastSentMs: number;
   readonly lastError: string;
@@ -60,33 +60,33 @@ export interface Tries {
 
 const change: Change<Tries> = changeStream;
 
-function changeHead(stream: Tries, fields: Partial<Head>): void {
-  change(stream, { head: { ...stream.head, ...fields } });
+function changeFront(stream: Tries, fields: Partial<Front>): void {
+  change(stream, { front: { ...stream.front, ...fields } });
 }
 
 export function becomeQueued(stream: Tries, notBeforeMs: number): void {
-  changeHead(stream, { phase: "queued", notBeforeMs });
+  changeFront(stream, { phase: "queued", notBeforeMs });
 }
 
 export function becomeStoring(stream: Tries, now: number): void {
-  changeHead(stream, { phase: "storing" });
+  changeFront(stream, { phase: "storing" });
   change(stream, { triedSinceMs: stream.triedSinceMs || now });
 }
 
 export function becomeStored(stream: Tries): void {
-  changeHead(stream, { phase: "stored" });
+  changeFront(stream, { phase: "stored" });
 }
 
 export function becomeSending(stream: Tries, now: number): void {
-  changeHead(stream, { phase: "sending", notBeforeMs: now, leftMs: now });
+  changeFront(stream, { phase: "sending", notBeforeMs: now, leftMs: now });
 }
 
 export function becomeParked(
   stream: Tries,
-  parking: Pick<Head, "parkedFor" | "parkedCommit" | "notBeforeMs">,
+  parking: Pick<Front, "parkedFor" | "parkedCommit" | "notBeforeMs">,
   reason: string,
 ): void {
-  changeHead(stream, { phase: "parked", ...parking });
+  changeFront(stream, { phase: "parked", ...parking });
   change(stream, { lastError: reason });
 }
 
@@ -96,16 +96,16 @@ export function awaitRetry(
   outcome: Exclude<Outcome, { kind: "delivered" | "park" }>,
   now: number,
 ): void {
-  const { head, key } = stream;
+  const { front, key } = stream;
   const isRetry = outcome.kind === "retry";
-  const askedMs = isRetry ? outcome.notBeforeMs : (outcome.settledMs ?? head.leftMs + limits.unknownOutcomeMs);
-  const failures = head.failures + (isWaiting(outcome) ? 0 : 1);
+  const askedMs = isRetry ? outcome.notBeforeMs : (outcome.settledMs ?? front.leftMs + limits.unknownOutcomeMs);
+  const failures = front.failures + (isWaiting(outcome) ? 0 : 1);
   const pauseMs = isWaiting(outcome) ? 0 : backoffMs(failures, key, { minMs: limits.retryMinMs, maxMs: limits.retryMaxMs });
   const isDeferred = isRetry && outcome.isOverBudget === true;
-  changeHead(stream, {
+  changeFront(stream, {
     phase: "stored",
     failures,
-    verify: head.verify || !isRetry,
+    verify: front.verify || !isRetry,
     deferredUntilMs: isDeferred ? askedMs : 0,
     notBeforeMs: isDeferred ? now : Math.max(askedMs, now + pauseMs),
   });
@@ -115,20 +115,20 @@ export function awaitRetry(
 /** The next message starts with no pause and no failures. */
 export function succeed(stream: Tries, { event }: Message, now: number): void {
   // A closing message does not read the mark of the running commit, so the next message must still verify.
-  startWith(stream, { verify: stream.head.verify && event === "GitRepoRemoved" });
+  startWith(stream, { verify: stream.front.verify && event === "GitRepoRemoved" });
   change(stream, { lastSentMs: now, lastError: "" });
 }
 
 export function deferUntil(stream: Tries, deferredUntilMs: number): void {
-  if (stream.head.deferredUntilMs !== deferredUntilMs) changeHead(stream, { deferredUntilMs });
+  if (stream.front.deferredUntilMs !== deferredUntilMs) changeFront(stream, { deferredUntilMs });
 }
 
 export function verifyFirst(stream: Tries): void {
-  changeHead(stream, { verify: true });
+  changeFront(stream, { verify: true });
 }
 
 export function noteClosedInFlight(stream: Tries): void {
-  changeHead(stream, { isClosed: true });
+  changeFront(stream, { isClosed: true });
 }
 
 /** Another process may have a request in flight. Waits for it to end, and verifies before the next write. */
@@ -136,23 +136,23 @@ export function awaitOtherProcess(stream: Tries, now: number): void {
   startWith(stream, { verify: true, leftMs: now, notBeforeMs: now + limits.unknownOutcomeMs });
 }
 
-/** After a long break (no process ran, or a suspension), the head is tried for `limits.triedAgainMs` before it is given up. */
+/** After a long break (no process ran, or a suspension), the front is tried for `limits.triedAgainMs` before it is given up. */
 export function postponeGivingUp(stream: Tries, now: number): void {
   if (stream.triedSinceMs === 0) return;
   change(stream, { triedSinceMs: Math.max(stream.triedSinceMs, now - limits.giveUpMs + limits.triedAgainMs) });
 }
 
-export function resetHead(stream: Tries): void {
+export function resetFront(stream: Tries): void {
   startWith(stream, {});
 }
 
 /** A parked stream stays parked: another message about the same commit fixes nothing, and `unpark` must find the stream. */
-export function resetHeadKeepingPause(stream: Tries): void {
-  const { phase, verify, notBeforeMs, failures, parkedFor, parkedCommit } = stream.head;
+export function resetFrontKeepingPause(stream: Tries): void {
+  const { phase, verify, notBeforeMs, failures, parkedFor, parkedCommit } = stream.front;
   const parked = phase === "parked" ? { phase, parkedFor, parkedCommit } : {};
   startWith(stream, { verify, notBeforeMs, failures, ...parked });
 }
 
-function startWith(stream: Tries, kept: Partial<Head>): void {
-  change(stream, { head: { ...newHead(), ...kept }, triedSinceMs: 0 });
+function startWith(stream: Tries, kept: Partial<Front>): void {
+  change(stream, { front: { ...newFront(), ...kept }, triedSinceMs: 0 });
 }

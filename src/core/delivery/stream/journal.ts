@@ -4,7 +4,7 @@ import { looksSettled } from "./event-meaning.ts";
 import { attemptOf } from "./receiver-position.ts";
 
 /** The commits that Fleet was seen to deploy, and the state that each shows. deciding/fates.ts derives fates from this. */
-export interface RolloutHistory {
+export interface Journal {
   /** Oldest first, each commit once: a commit that returns moves to the end. The last is Fleet's current commit. */
   readonly turns: readonly SeenCommit[];
   /** The commit that was last seen ready; "" if none was since the GitRepo was created. */
@@ -31,26 +31,26 @@ export interface SeenCommit {
   readonly isLeftOut?: true | undefined;
 }
 
-export const noHistory: RolloutHistory = { turns: [], runs: "", attempt: "", readyMs: 0 };
+export const emptyJournal: Journal = { turns: [], runs: "", attempt: "", readyMs: 0 };
 
 const outcomes = { deploying: "open", ready: "ran", failed: "failed" } as const;
 
-/** Adds the rollout's current state to the history. Needs no git relations, so it works while GitHub is unavailable. */
+/** Adds the rollout's current state to the journal. Needs no git relations, so it works while GitHub is unavailable. */
 export function observe(
-  history: RolloutHistory,
+  journal: Journal,
   rollout: Rollout,
   { seenCommitsMax, now }: { readonly seenCommitsMax: number; readonly now: number },
-): RolloutHistory {
+): Journal {
   const { phase, key, former } = rollout;
-  const { turns, ...running } = former?.hasSettled === true ? stillRunning(history, former.commit, now) : history;
+  const { turns, ...running } = former?.hasSettled === true ? stillRunning(journal, former.commit, now) : journal;
   const { commit } = key;
   const before = turns.find((it) => it.commit === commit);
   const isSame = before !== undefined && before === turns.at(-1);
   const turn = turnAfter(isSame ? before : { commit, outcome: "open", shows: before?.shows ?? "" }, rollout, turns);
-  const isAnother = phase === "ready" && attemptOf(key) !== history.attempt;
-  if (turn === before && !isAnother && turns === history.turns) return history;
+  const isAnother = phase === "ready" && attemptOf(key) !== journal.attempt;
+  if (turn === before && !isAnother && turns === journal.turns) return journal;
   const runs = isAnother ? { runs: commit, attempt: attemptOf(key), readyMs: now } : running;
-  const openSinceMs = turn.outcome === "open" ? (history.openSinceMs ?? rollout.startedMs) : undefined;
+  const openSinceMs = turn.outcome === "open" ? (journal.openSinceMs ?? rollout.startedMs) : undefined;
   return {
     ...runs,
     openSinceMs,
@@ -87,10 +87,10 @@ function isFailing(turns: readonly SeenCommit[]): boolean {
 }
 
 /** Records that the rule did not ask for the current commit's outcome. A degradation says nothing about the success before it. */
-export function leftOut(history: RolloutHistory): RolloutHistory {
-  const turn = history.turns.at(-1);
-  if (turn === undefined || turn.isLeftOut === true || turn.outcome === "ill") return history;
-  return { ...history, turns: [...history.turns.slice(0, -1), { ...turn, isLeftOut: true }] };
+export function leftOut(journal: Journal): Journal {
+  const turn = journal.turns.at(-1);
+  if (turn === undefined || turn.isLeftOut === true || turn.outcome === "ill") return journal;
+  return { ...journal, turns: [...journal.turns.slice(0, -1), { ...turn, isLeftOut: true }] };
 }
 
 export function isLeftOutSuccess(turn: SeenCommit | undefined): boolean {
@@ -103,10 +103,10 @@ export function isDealtWith({ shows, isLeftOut }: SeenCommit): boolean {
 }
 
 /** Records that every cluster runs `commit`, although another commit replaced it before it was judged ready. */
-function stillRunning(history: RolloutHistory, commit: string, now: number): RolloutHistory {
-  const { turns, runs } = history;
+function stillRunning(journal: Journal, commit: string, now: number): Journal {
+  const { turns, runs } = journal;
   const isNews = runs !== commit && turns.some((it) => it.commit === commit);
-  if (!isNews) return history;
+  if (!isNews) return journal;
   const seen = turns.map((it) => (it.commit === commit ? ({ ...it, outcome: "ran" } as const) : it));
   return { turns: seen, runs: commit, attempt: "", readyMs: now };
 }
@@ -142,39 +142,35 @@ function newest(
  * Sets `shows` to "unknown" before a message is sent, since only a part of it may arrive: for its commit, and for each commit
  * that loses a shared success by it. Only a pending message resets "ended".
  */
-export function intended(
-  history: RolloutHistory,
-  commit: string,
-  message: Pick<Message, "event" | "fates" | "isUnchanged">,
-): RolloutHistory {
+export function intended(journal: Journal, commit: string, message: Pick<Message, "event" | "fates" | "isUnchanged">): Journal {
   // A "No changes" that is replaced unsent leaves nothing to correct. If it was sent, it stays true until a rollback.
-  if (message.isUnchanged === true && message.event === "GitRepoReady" && history.turns.at(-1)?.shows === "") return history;
+  if (message.isUnchanged === true && message.event === "GitRepoReady" && journal.turns.at(-1)?.shows === "") return journal;
   const failing = new Set(message.fates.filter(({ fate }) => fate === "failed" || fate === "rolledBack").map((it) => it.commit));
-  const changing = history.turns.filter((it) =>
+  const changing = journal.turns.filter((it) =>
     it.commit === commit
       ? !isOpen(it) && (message.event === "GitRepoDeploying" || it.shows !== "ended")
       : (it.shows === "deployed" || it.shows === "ran") && failing.has(it.commit),
   );
-  return changing.length === 0 ? history : shown(history, new Map(changing.map((it) => [it.commit, "unknown"])));
+  return changing.length === 0 ? journal : shown(journal, new Map(changing.map((it) => [it.commit, "unknown"])));
 }
 
 /** Records the state that the receiver now shows for each commit in `states`. */
-export function shown(history: RolloutHistory, states: ReadonlyMap<string, SeenCommit["shows"]>): RolloutHistory {
-  return { ...history, turns: history.turns.map((it) => ({ ...it, shows: states.get(it.commit) ?? it.shows })) };
+export function shown(journal: Journal, states: ReadonlyMap<string, SeenCommit["shows"]>): Journal {
+  return { ...journal, turns: journal.turns.map((it) => ({ ...it, shows: states.get(it.commit) ?? it.shows })) };
 }
 
 /** Forgets the shown states: the marks no longer apply, or a leftover closes them. */
-export function shownNothing(history: RolloutHistory): RolloutHistory {
-  return { ...history, turns: history.turns.map((it) => ({ ...it, shows: "" })) };
+export function shownNothing(journal: Journal): Journal {
+  return { ...journal, turns: journal.turns.map((it) => ({ ...it, shows: "" })) };
 }
 
 /** For a recreated GitRepo: no commit runs, and the last commit must be deployed again. */
-export function runningNothing({ turns }: RolloutHistory): RolloutHistory {
+export function runningNothing({ turns }: Journal): Journal {
   const last = turns.slice(-1).map((it) => ({ ...it, outcome: "open" }) as const);
-  return { ...noHistory, turns: [...turns.slice(0, -1), ...last] };
+  return { ...emptyJournal, turns: [...turns.slice(0, -1), ...last] };
 }
 
-export function mayBePending({ turns }: RolloutHistory): readonly SeenCommit[] {
+export function mayBePending({ turns }: Journal): readonly SeenCommit[] {
   return turns.filter(isOpen);
 }
 
@@ -191,13 +187,13 @@ export function showsSuccess(turn: SeenCommit): boolean {
 }
 
 /** The running commit, or, if that is `commit` itself, the commit that ran before it; "" if there is none. */
-export function ranBefore({ turns, runs }: RolloutHistory, commit: string): string {
+export function ranBefore({ turns, runs }: Journal, commit: string): string {
   if (runs !== commit) return runs;
   return turns.findLast((it) => it.commit !== commit && hasRun(it))?.commit ?? "";
 }
 
 /** The last other commit reported as deployed. The pull requests of `commit` count from there, also in a repeated outcome. */
-export function deployedBefore({ turns }: RolloutHistory, commit: string): string {
+export function deployedBefore({ turns }: Journal, commit: string): string {
   return turns.findLast((it) => it.commit !== commit && isDealtWith(it) && hasRun(it))?.commit ?? "";
 }
 

@@ -3,7 +3,7 @@ import type { Hook, Ledger } from "./ledger.ts";
 import type { Life } from "./life.ts";
 import { SimulatedCheckRuns } from "./simulated-check-runs.ts";
 import { SimulatedDeployments } from "./simulated-deployments.ts";
-import { answer, type Answer, type Ask, type Call, type Happening, pageOf } from "./simulated-git-hub-call.ts";
+import { answer, type Answer, type Ask, type Call, type Happening, pageOf } from "./simulated-github-call.ts";
 import { SimulatedRateLimit } from "./simulated-rate-limit.ts";
 import { SimulatedRefusals } from "./simulated-refusals.ts";
 import { receivers } from "./simulated-notification.ts";

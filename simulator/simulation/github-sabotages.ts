@@ -2,7 +2,7 @@ import type { Octokit } from "@octokit/rest";
 import type { CoreState } from "../../src/core/state/core-state.ts";
 import type { DestinationIo } from "../../src/destinations/destination.ts";
 import { eachTurn, type Sabotage, sabotage } from "./sabotage.ts";
-import { botLogin } from "./simulated-git-hub.ts";
+import { botLogin } from "./simulated-github.ts";
 import { newOctokit } from "./simulated-octokit.ts";
 import { gitHubHost } from "../../src/hosts/github/github-host.ts";
 import { changeStream } from "../../src/core/delivery/stream/change.ts";
@@ -89,15 +89,15 @@ export const gitHubSabotages: Readonly<Record<string, Sabotage>> = {
 /** The streams that must verify an attempt of unknown result. Refused requests have their own pause and checker. */
 function unsettled({ delivery }: CoreState): readonly StreamState[] {
   return [...delivery.streams.values()].filter(
-    ({ head, lastError }) =>
-      head.verify && head.phase !== "sending" && head.phase !== "parked" && !lastError.startsWith("GitHub 4"),
+    ({ front, lastError }) =>
+      front.verify && front.phase !== "sending" && front.phase !== "parked" && !lastError.startsWith("GitHub 4"),
   );
 }
 
 function askSoon(state: CoreState): void {
   for (const stream of unsettled(state)) {
-    const { head } = stream;
-    changeStream(stream, { head: { ...head, notBeforeMs: Math.min(head.notBeforeMs, head.leftMs + 1_000) } });
+    const { front } = stream;
+    changeStream(stream, { front: { ...front, notBeforeMs: Math.min(front.notBeforeMs, front.leftMs + 1_000) } });
   }
 }
 

@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { type RolloutHistory, type SeenCommit, hasRun, isOpen, showsSuccess } from "../stream/rollout-history.ts";
+import { type Journal, type SeenCommit, hasRun, isOpen, showsSuccess } from "../stream/journal.ts";
 import type { ReceiverPosition } from "../stream/receiver-position.ts";
 
-export const storedHistory = z.object({
+export const storedJournal = z.object({
   turns: z.array(
     z.object({
       commit: z.string(),
@@ -20,7 +20,7 @@ export const storedHistory = z.object({
 });
 
 /**
- * The fields that 0.1.0 stores instead of a history. They are still written for one release, to allow a downgrade: 0.1.0
+ * The fields that 0.1.0 stores instead of a journal. They are still written for one release, to allow a downgrade: 0.1.0
  * continues from them, and drops a stream that lacks them.
  */
 export interface FormerFields {
@@ -35,7 +35,7 @@ export interface FormerFields {
   readonly replaced: readonly { readonly commit: string; readonly shown: boolean }[];
 }
 
-export function formerFieldsOf({ turns, runs, attempt }: RolloutHistory): FormerFields {
+export function formerFieldsOf({ turns, runs, attempt }: Journal): FormerFields {
   const last = (is: (turn: SeenCommit) => boolean) => turns.findLast(is)?.commit ?? "";
   return {
     ran: last(showsSuccess),
@@ -56,14 +56,14 @@ const afterEvent: Partial<Record<ReceiverPosition["event"], Partial<SeenCommit>>
   GitRepoRemoved: { shows: "unreported" },
 };
 
-/** Builds a history from the fields that 0.1.0 stored. Its early builds lack some of them. */
-export function historyOf(
+/** Builds a journal from the fields that 0.1.0 stored. Its early builds lack some of them. */
+export function journalOf(
   former: Partial<FormerFields> & {
     readonly acknowledged: ReceiverPosition | null;
     readonly possible: readonly ReceiverPosition[];
     readonly deployed: string;
   },
-): RolloutHistory {
+): Journal {
   const { acknowledged, possible, runs = "", readyAttempt: attempt = "" } = former;
   const turns = new Map<string, SeenCommit>();
   const put = (commit: string, fields: Partial<SeenCommit>) => {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { sampleSettings } from "../../../test/samples/settings.ts";
 import type { Settings } from "../../settings/settings.ts";
-import { gitHubAccess } from "./git-hub-access.ts";
+import { gitHubAccess } from "./github-access.ts";
 
 const app = { appId: 7, privateKey: "key", webhookSecret: "hush" };
 

@@ -1,0 +1,52 @@
+import { expect, test } from "vitest";
+import { sampleRollout } from "../../../../test/samples/rollout.ts";
+import type { RolloutPhase } from "../../rollout/rollout.ts";
+import { type Journal, intended, emptyJournal, observe, ranBefore, shown } from "./journal.ts";
+
+function look(journal: Journal, commit: string, phase: RolloutPhase, seenCommitsMax = 4): Journal {
+  const key = { gitRepoUid: "u", commit, generation: 1, forceSyncGeneration: 0 };
+  return observe(journal, sampleRollout(key.commit, phase, { key }), { seenCommitsMax, now: 1 });
+}
+
+const textOf = ({ turns, runs }: Journal) => [...turns.map((it) => `${it.commit} ${it.outcome}`), `runs ${runs}`].join(", ");
+
+test("each commit has one turn, the current commit is last, and its outcome stays during a new attempt", () => {
+  let journal = emptyJournal;
+  const histories = (["a ready", "b deploying", "b ready", "b deploying", "b failed", "a deploying", "a ready"] as const).map(
+    (it) => {
+      const [commit, phase] = it.split(" ") as [string, RolloutPhase];
+      journal = look(journal, commit, phase);
+      return textOf(journal);
+    },
+  );
+  expect(histories).toEqual([
+    "a ran, runs a",
+    "a ran, b open, runs a",
+    "a ran, b ran, runs b",
+    "a ran, b ran, runs b",
+    "a ran, b ill, runs b",
+    "b ill, a open, runs b",
+    "b ill, a ran, runs a",
+  ]);
+});
+
+test("an observation without changes returns the same journal, so nothing is stored or asked again", () => {
+  const journal = look(emptyJournal, "a", "ready");
+  expect(look(journal, "a", "ready")).toBe(journal);
+  expect(look(journal, "a", "deploying")).toBe(journal);
+});
+
+test("commits that show an outcome are forgotten first, then the oldest waiting ones, never the running one", () => {
+  let journal = look(emptyJournal, "a", "ready");
+  for (const commit of ["b", "c", "d", "e", "f"]) {
+    journal = intended(look(journal, commit, "deploying"), commit, { event: "GitRepoDeploying", fates: [] });
+    if (commit === "c") journal = shown(journal, new Map([["c", "ended"]]));
+  }
+  expect(textOf(journal)).toBe("a ran, d open, e open, f open, runs a");
+});
+
+test("the previous deployed commit is the nearest one, even if an earlier one ran unreported", () => {
+  let journal = look(look(emptyJournal, "a", "ready"), "b", "ready");
+  journal = look(shown(journal, new Map([["b", "ended"]])), "c", "ready");
+  expect(ranBefore(journal, "c")).toBe("b");
+});
