@@ -1,9 +1,9 @@
-import { limits } from "../../src/core/limits.ts";
+import { deliveryBytesMax } from "../../src/core/delivery/stream/part.ts";
 import type { Checker, Violation } from "./violation.ts";
 
 /** Checks that each Delivery stays within its size limit. */
 export const bounds: Checker = (world) =>
   world.ledger.of("save").flatMap(({ ms, name, bytes }): Violation[] => {
-    if (bytes <= limits.deliveryBytesMax) return [];
-    return [{ promise: "bounds", ms, text: `${name} has ${bytes} bytes; ${limits.deliveryBytesMax} are allowed` }];
+    if (bytes <= deliveryBytesMax) return [];
+    return [{ promise: "bounds", ms, text: `${name} has ${bytes} bytes; ${deliveryBytesMax} are allowed` }];
   });

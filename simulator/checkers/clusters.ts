@@ -1,4 +1,5 @@
 import { limits } from "../../src/core/limits.ts";
+import { retryMaxMs } from "../../src/core/delivery/stream/front.ts";
 import type { Hook } from "../simulation/ledger.ts";
 import { receivers } from "../simulation/simulated-notification.ts";
 import type { SimulatedWorld } from "../simulation/simulated-world.ts";
@@ -102,7 +103,7 @@ function mustBeTold(world: SimulatedWorld, { fromMs, toMs }: { fromMs: number; t
   const hasAsked = world.ledger.of("save").some((it) => it.ms < fromMs - world.skewMs && it.streams.some(isOfClusters));
   const tellsFromMs = Math.max(fromMs, Math.max(...startsMs) + limits.checkinIntervalDefaultMs) + world.skewMs;
   // A message that waited during the faults is retried within this time.
-  const retriedMs = world.access.hasParked ? limits.parkedMs : limits.retryMaxMs;
+  const retriedMs = world.access.hasParked ? limits.parkedMs : retryMaxMs;
   return hasAsked && Math.min(toMs, world.nowMs) > Math.max(tellsFromMs, world.calmSinceMs + retriedMs) + soonMs;
 }
 

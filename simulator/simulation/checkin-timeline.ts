@@ -1,4 +1,4 @@
-import { limits } from "../../src/core/limits.ts";
+import { offlineMinMs } from "../../src/core/fleet/checkins.ts";
 
 /** When the agent of each cluster checked in, as Fleet shows it. */
 export class CheckinTimeline {
@@ -18,7 +18,7 @@ export class CheckinTimeline {
    */
   silences(cluster: string): readonly { readonly fromMs: number; readonly toMs: number }[] {
     const seen = this.#checkins.get(cluster) ?? [];
-    const spans = seen.map((seenMs, index) => ({ fromMs: seenMs + limits.offlineMinMs, toMs: seen[index + 1] ?? Infinity }));
+    const spans = seen.map((seenMs, index) => ({ fromMs: seenMs + offlineMinMs, toMs: seen[index + 1] ?? Infinity }));
     return spans.filter(({ fromMs, toMs }) => fromMs <= toMs);
   }
 }

@@ -1,7 +1,6 @@
-import { limits } from "../../src/core/limits.ts";
 import { KubernetesError } from "../../src/kubernetes/kubernetes-error.ts";
 import type { KubernetesObject } from "../../src/kubernetes/kubernetes-object.ts";
-import type { LeaseClient } from "../../src/kubernetes/lease.ts";
+import { type LeaseClient, leaseRenewDeadlineMs } from "../../src/kubernetes/lease.ts";
 import type { FaultPlan } from "./fault-plan.ts";
 import type { Life } from "./life.ts";
 
@@ -36,7 +35,7 @@ export class SimulatedLease {
       return answer;
     };
     const read = () => {
-      const isExcepted = lookedMs < this.#createdMs && now() < this.#removedMs + limits.leaseRenewDeadlineMs;
+      const isExcepted = lookedMs < this.#createdMs && now() < this.#removedMs + leaseRenewDeadlineMs;
       if (isExcepted) throw new KubernetesError({ status: 503, reason: "ServiceUnavailable", message: "503" });
       return this.#read();
     };

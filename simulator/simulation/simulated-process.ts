@@ -1,5 +1,5 @@
 import { newCoreState, type CoreState } from "../../src/core/state/core-state.ts";
-import { limits } from "../../src/core/limits.ts";
+import { shutdownMs } from "../../src/commands/run/term.ts";
 import { anyRepository } from "../../src/core/notification/resolving/repository-policy.ts";
 import { accountKey } from "../../src/core/destination/account.ts";
 import type { Send } from "../../src/core/delivery/stream/effect.ts";
@@ -88,7 +88,7 @@ export class SimulatedProcess {
   /** Handles SIGTERM like commands/run/term.ts: stores decisions, lets requests in flight finish, and sends nothing more. */
   async drain(): Promise<void> {
     this.engine.drain();
-    await Promise.race([this.engine.idle(), this.life.sleep(limits.shutdownMs)]);
+    await Promise.race([this.engine.idle(), this.life.sleep(shutdownMs)]);
   }
 
   /** Ends the process when it no longer holds the Lease (commands/run/term.ts). */

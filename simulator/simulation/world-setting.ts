@@ -50,7 +50,7 @@ export interface WorldSetting {
   readonly clusters: readonly string[];
   /** The targets that the clusters are put into, in turn. Default: prod, dev. */
   readonly stageOrder?: readonly string[];
-  /** Fleet's polling interval: the default of 15 s, or the longest that still confirms a commit (limits.confirmingPollMaxMs). */
+  /** Fleet's polling interval: the default of 15 s, or the longest that still confirms a commit (confirmingPollMaxMs). */
   readonly pollingIntervalMs: number;
   /** The share of intervals with an extra poll that the git server does not answer. */
   readonly failedPolls: number;

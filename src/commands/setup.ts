@@ -1,5 +1,4 @@
 import { readFile } from "node:fs/promises";
-import { limits } from "../core/limits.ts";
 import { formatDuration } from "../core/notification/schema/duration.ts";
 import { oneLine } from "../core/template/one-line.ts";
 import { systemClock } from "../clock/system-clock.ts";
@@ -16,6 +15,9 @@ import { AppSecret } from "./setup/app-secret.ts";
 import { donePage, type Page, refusalPage } from "./setup/pages.ts";
 import { registration } from "./setup/registration.ts";
 
+/** The time for a user to read GitHub's page and press its button. GitHub's code is valid for an hour. */
+const setupMs = 900_000;
+
 /**
  * `setup`: registers the GitHub App through GitHub's manifest flow and stores its keys in the Secret that deploy/ reads. No
  * secret is printed, logged or written to a file. Exit codes: 0 success; 1 failure; 2 wrong usage.
@@ -26,7 +28,7 @@ export async function setup(invocation: Invocation): Promise<number> {
   if (read.kind !== "settings") return printSettings("setup", read, invocation);
   const { settings } = read;
   const connections = new Connections(settings);
-  const until = AbortSignal.any([signal, AbortSignal.timeout(limits.setupMs)]);
+  const until = AbortSignal.any([signal, AbortSignal.timeout(setupMs)]);
   try {
     const namespace = settings.namespace || "signalman";
     const secret = new AppSecret({ client: await connections.kubernetes(), namespace });
@@ -146,7 +148,7 @@ const again = "Run setup again; if GitHub lists an App without a key, delete it 
 
 function problemOf(error: unknown): string {
   const { name } = error as { name?: unknown };
-  if (name === "TimeoutError") return `the browser did not return from GitHub within ${formatDuration(limits.setupMs)}. ${again}`;
+  if (name === "TimeoutError") return `the browser did not return from GitHub within ${formatDuration(setupMs)}. ${again}`;
   if (name === "AbortError") return `cancelled before the browser returned from GitHub. ${again}`;
   return clusterProblem(error);
 }

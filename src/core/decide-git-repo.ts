@@ -12,7 +12,6 @@ import { isGrouping } from "./group/repository-group.ts";
 import type { JudgedMember } from "./group/repository-groups.ts";
 import { reportAdded } from "./news/git-repo-news.ts";
 import { parseRepository } from "./history/parse-repository.ts";
-import { limits } from "./limits.ts";
 import type { Rule, TargetSet } from "./notification/rule.ts";
 import { noteConflicts, rulesOf } from "./notifications.ts";
 import { occupancyOf } from "./occupancy.ts";
@@ -24,6 +23,9 @@ import { type Judgement, judgeTargets } from "./rollout/judge.ts";
 import type { Division } from "./rollout/scope.ts";
 import { storeMemory } from "./rollout/stored-memory.ts";
 import { type RolloutMemory, answerBranchHead, newMemory, track } from "./rollout/track.ts";
+
+/** The pause between two verdicts on a GitRepo, per BundleDeployment: 10 ms for 1,000 clusters, 250 ms for 25,000. */
+const judgePauseMs = 0.01;
 
 /**
  * Judges one touched GitRepo and passes the result to its streams. Costs O(its objects + its rules). The pause between two
@@ -48,7 +50,7 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
     return [];
   }
   const decidedMs = state.decided.get(uid) ?? -Infinity;
-  const soonestMs = decidedMs + Math.floor(view.bundleDeployments.size * limits.judgePauseMs);
+  const soonestMs = decidedMs + Math.floor(view.bundleDeployments.size * judgePauseMs);
   if (soonestMs > now) {
     state.wakes.set(uid, soonestMs);
     return [];

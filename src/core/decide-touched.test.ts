@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { cluster, notification, shaOf } from "../../bench/rollout-objects.ts";
 import { CorePlayer } from "../../test/samples/core-player.ts";
 import { modifiedRollout, put } from "../../test/samples/rollout-inputs.ts";
-import { limits } from "./limits.ts";
+import { defectPauseMs } from "./decide-touched.ts";
 import type { CoreInput } from "./step.ts";
 
 const rolloutOf = (name: string) => {
@@ -43,7 +43,7 @@ describe("a GitRepo that cannot be judged because of a bug", () => {
     const { length } = defects();
     player.rest();
     expect(defects().length).toBe(length);
-    player.now += limits.defectPauseMs;
+    player.now += defectPauseMs;
     player.rest();
     expect(defects().length).toBe(length + 1);
   });

@@ -20,6 +20,9 @@ import type { WrittenSpec } from "./notification/schema/written-target.ts";
 import { type KnownNotification, keyOf } from "./state/notification-set.ts";
 import { chosenHost } from "./destination/written-host.ts";
 
+/** A Notification's status is written at most this often. */
+const reportMs = 10_000;
+
 /** A Notification or ClusterNotification as the user wrote it, or its removal. */
 export type NotificationChange =
   | { readonly kind: "put"; readonly object: unknown }
@@ -97,12 +100,12 @@ export function accountsFor(state: CoreState, repository: Repository): readonly 
   return [...accounts.values()].slice(0, limits.accountsAskedMax);
 }
 
-/** Reports the Notifications whose status changed. Runs every `limits.reportMs` at most, or soon after one was edited. */
+/** Reports the Notifications whose status changed. Runs every `reportMs` at most, or soon after one was edited. */
 export function reportNotifications(state: CoreState, now: number): CoreEffect[] {
   if (now < reportDueMs(state)) return [];
   findHeldBack(state, now);
   state.isReportDue = false;
-  state.reportAtMs = now + limits.reportMs;
+  state.reportAtMs = now + reportMs;
   const ownStreams = [...state.delivery.streams.values()].filter((it) => it.orphanedFor !== "moved");
   const streams = Map.groupBy(ownStreams, (it) => keyOf(it.identity.notification));
   const effects: CoreEffect[] = [];

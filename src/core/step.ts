@@ -10,7 +10,6 @@ import type { Message } from "./message/message.ts";
 import type { InquiryAnswer } from "./history/history.ts";
 import type { Inquiry } from "./history/inquiry.ts";
 import { parseRepository, repositoryKey, repositoryKeyOf } from "./history/parse-repository.ts";
-import { limits } from "./limits.ts";
 import { isSelectedAlike } from "./notification/resolving/match.ts";
 import type { CommitNode, PullRequest, Repository } from "./history/relation.ts";
 import type { FleetChange, GitRepoRecord, RecordChange } from "./fleet/record.ts";
@@ -35,6 +34,9 @@ import {
 import { noteAnswer } from "./held-back.ts";
 import { orphanStreams } from "./orphan-streams.ts";
 import { isHostKind } from "./destination/kinds.ts";
+
+/** The delay of the status after a Notification changed: short because its author is watching, but enough to batch changes. */
+const reportSoonMs = 500;
 
 export type CoreInput =
   | DeliveryInput
@@ -63,7 +65,7 @@ export function step(state: CoreState, inputs: readonly CoreInput[], now: number
   const effects: CoreEffect[] = [];
   for (const input of inputs) effects.push(...take(state, input, now));
   if (inputs.some((it) => reportedInputs.has(it.kind))) state.isReportDue = true;
-  if (inputs.some((it) => it.kind === "notification")) state.reportAtMs = Math.min(state.reportAtMs, now + limits.reportSoonMs);
+  if (inputs.some((it) => it.kind === "notification")) state.reportAtMs = Math.min(state.reportAtMs, now + reportSoonMs);
   if (!state.isSynced) return effects;
   for (const uid of state.wakes.due(now)) state.toJudge.add(uid);
   effects.push(...askForArrivals(state, now));

@@ -3,11 +3,11 @@ import { cluster, notification, type Rollout, shaOf } from "../../bench/rollout-
 import { CorePlayer } from "../../test/samples/core-player.ts";
 import { modifiedRollout, put } from "../../test/samples/rollout-inputs.ts";
 import type { Outcome } from "./delivery/stream/outcome.ts";
-import { limits } from "./limits.ts";
+import { decidedObjectsMax, objectsInDecision } from "./decide-touched.ts";
 import { type CoreInput, dueMs } from "./step.ts";
 
 const delivered: Outcome = { kind: "delivered" };
-const gitReposCount = 4 * Math.ceil(limits.decidedObjectsMax / limits.objectsInDecision);
+const gitReposCount = 4 * Math.ceil(decidedObjectsMax / objectsInDecision);
 
 function rolloutOf(index: number): Rollout {
   const name = `repo-${index}`;

@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { plainContext } from "../core/destination/kind.ts";
 import { limits } from "../core/limits.ts";
+import { pendingAfterMs } from "../core/message/pending-from.ts";
 import type { Fate, Message } from "../core/message/message.ts";
 import { type SampleChanges, sampleMessage } from "../core/message/sample-message.ts";
 import { type StatusWrite, statusContext, statusWrites } from "./commit-status-writes.ts";
@@ -60,9 +61,9 @@ describe("which commits a message writes to", () => {
         }),
         withHeads,
       );
-    expect(unchanged(false, limits.pendingAfterMs - 1)).toEqual([]);
-    expect(unchanged(false, limits.pendingAfterMs)).toHaveLength(1);
-    expect(unchanged(true, 10 * limits.pendingAfterMs)).toEqual([]);
+    expect(unchanged(false, pendingAfterMs - 1)).toEqual([]);
+    expect(unchanged(false, pendingAfterMs)).toHaveLength(1);
+    expect(unchanged(true, 10 * pendingAfterMs)).toEqual([]);
   });
 
   test("each replaced commit gets its fate; no own failure or deployment is taken back by it", () => {

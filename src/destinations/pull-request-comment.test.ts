@@ -12,6 +12,7 @@ import { sampleRule } from "../../test/samples/rollout.ts";
 import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import type { PullRequest } from "../core/history/relation.ts";
 import { limits } from "../core/limits.ts";
+import { secondaryLimitMs } from "../hosts/github/rest-until.ts";
 import { commentMarker } from "../core/message/comment-marker.ts";
 import type { CommentRow } from "../core/message/comment-row.ts";
 import { type SampleChanges, sampleMessage } from "../core/message/sample-message.ts";
@@ -224,7 +225,7 @@ describe("what goes wrong", () => {
     under.github.world.fault({ kind: "secondaryLimit", times: 1, match: { method: "POST", path: /\/issues\/2\// } });
     expect(await apply({ pullRequests })).toMatchObject({
       kind: "retry",
-      endpointUntilMs: under.github.world.now() + limits.secondaryLimitMs,
+      endpointUntilMs: under.github.world.now() + secondaryLimitMs,
     });
     expect(await apply({ pullRequests })).toEqual({ kind: "delivered" });
     expect(pullRequests.map((it) => comments(it.number).length)).toEqual([1, 1]);

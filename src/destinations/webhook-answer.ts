@@ -1,5 +1,4 @@
 import type { Outcome } from "../core/delivery/stream/outcome.ts";
-import { limits } from "../core/limits.ts";
 import { type Condition, compileCondition } from "../core/notification/conditions/condition.ts";
 import type { WebhookConfig } from "../core/notification/rule.ts";
 import { cut } from "../core/template/cut.ts";
@@ -7,6 +6,9 @@ import { oneLine } from "../core/template/one-line.ts";
 import type { HttpResponse } from "../http/request.ts";
 import { webhookOutcome } from "./webhook-outcome.ts";
 import { withoutSecrets } from "./without-secrets.ts";
+
+/** The length of a receiver's reason for a refusal, as quoted in a condition: reasons are codes or one sentence. */
+const receiverReasonMax = 200;
 
 interface AnswerContext {
   /** The receiver's name in error messages. */
@@ -35,7 +37,7 @@ export function answerOutcome(config: WebhookConfig, response: HttpResponse, { r
   const answer = answerIn(response.body);
   const result = conditionOf(config).ask({ answer });
   if (result.kind === "yes") return { kind: "delivered" };
-  const reason = cut(withoutSecrets(oneLine(reasonIn(answer)), secrets), limits.receiverReasonMax);
+  const reason = cut(withoutSecrets(oneLine(reasonIn(answer)), secrets), receiverReasonMax);
   const meant = webhookOutcome({ ...response, status: passingErrors.get(reason) ?? response.status }, { receiver, now });
   if (meant.kind === "retry") return { ...meant, reason: `${answered} with the temporary error ${reason}` };
   const lacking = typeof answer === "string" ? "the response is not JSON" : "the response does not have the expected fields";

@@ -1,7 +1,10 @@
 import { createHmac } from "node:crypto";
 import type { WebhookSigning } from "../core/destination/kinds/webhook-config.ts";
-import { limits } from "../core/limits.ts";
 import type { UsableSecrets } from "../secrets/usable-secrets.ts";
+
+/** Standard Webhooks 1.0: the bytes of a signing secret. */
+const signingKeyBytesMin = 24;
+const signingKeyBytesMax = 64;
 
 /** The parts of a request that the signature covers. */
 interface Signed {
@@ -34,7 +37,6 @@ function sign({ id, timestamp, body }: Signed, key: Buffer): string {
 
 /** Decodes `whsec_` plus base64. The prefix is optional, because some receivers show the secret without it. */
 function keyOf(value: string, refuse: (why: string) => never): Buffer {
-  const { signingKeyBytesMin, signingKeyBytesMax } = limits;
   const text = value.replace(/^whsec_/, "");
   const key = Buffer.from(text, "base64");
   const isBase64 = /^[A-Za-z0-9+/]+={0,2}$/.test(text);

@@ -1,6 +1,8 @@
-import { limits } from "../core/limits.ts";
 import type { SlotMemory } from "../destinations/destination.ts";
 import { KeyedQueue } from "../clock/keyed-queue.ts";
+
+/** Slots whose content is known to this process; one costs some 150 bytes. */
+const slotsKnownMax = 20_000;
 
 /** Allows one write at a time in each slot, and remembers the slot's content. A forgotten slot costs one request to GitHub. */
 export class SlotMemories {
@@ -24,10 +26,10 @@ export class SlotMemories {
   }
 }
 
-/** Sets a slot's value; null deletes it. Keeps only the `limits.slotsKnownMax` most recently set slots. */
+/** Sets a slot's value; null deletes it. Keeps only the `slotsKnownMax` most recently set slots. */
 function put<Value>(values: Map<string, Value>, slot: string, value: Value | null): void {
   values.delete(slot);
   if (value !== null) values.set(slot, value);
   const [oldest] = values.keys();
-  if (values.size > limits.slotsKnownMax && oldest !== undefined) values.delete(oldest);
+  if (values.size > slotsKnownMax && oldest !== undefined) values.delete(oldest);
 }

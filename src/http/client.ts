@@ -10,6 +10,9 @@ import { type Fetch, fetchThrough, guardedFetch } from "./guarded-fetch.ts";
 import { HttpError } from "./http-error.ts";
 import { noProxies, type ProxySettings } from "./proxy-choice.ts";
 
+/** Look-up, TCP and TLS of one connection. */
+const connectMs = 5_000;
+
 export interface HttpClientOptions {
   readonly egress: EgressSettings;
   /** None by default. */
@@ -42,7 +45,7 @@ const noGuard: EgressGuard = { refusal: () => null, trustsName: () => true };
 /** @throws RangeError for an entry of `egress.allow` that is neither an address, a CIDR nor a host suffix. */
 export function createHttpClient({ egress, proxies = noProxies, onDeparture, resolve }: HttpClientOptions): HttpClient {
   const guard = createEgressGuard(egress);
-  const options = { timeoutMs: limits.connectMs, proxies, ...(resolve !== undefined && { resolve }) };
+  const options = { timeoutMs: connectMs, proxies, ...(resolve !== undefined && { resolve }) };
   const connector: MakeConnector = (tls) => createGuardedConnector(guard, { ...options, tls });
   const pools = new ConnectionPools(connector, {
     connections: limits.hostInFlightMax,

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { startWebhookReceiver } from "../../simulator/faces/webhook-receiver.ts";
 import { createAuthority } from "../../simulator/world/certificates.ts";
 import { createReceiverWorld, type ReceiverWorld } from "../../simulator/world/receiver.ts";
-import { limits } from "../core/limits.ts";
+import { tlsIdentitiesMax } from "./connection-pools.ts";
 import { createHttpClient, type HttpClient } from "./client.ts";
 
 const never = new AbortController().signal;
@@ -39,8 +39,8 @@ test("with too many TLS identities the oldest is evicted, finishes its requests,
   world.behaveNext({ kind: "slow", latencyMs: 300 });
   const slow = post(0);
   await expect.poll(() => world.requests.length).toBe(1);
-  for (let identity = 1; identity <= limits.tlsIdentitiesMax + 5; identity += 1) expect(await post(identity)).toBe(204);
+  for (let identity = 1; identity <= tlsIdentitiesMax + 5; identity += 1) expect(await post(identity)).toBe(204);
   expect(await slow).toBe(204);
   expect(await post(0)).toBe(204);
-  expect(world.accepted()).toHaveLength(limits.tlsIdentitiesMax + 7);
+  expect(world.accepted()).toHaveLength(tlsIdentitiesMax + 7);
 });

@@ -1,20 +1,24 @@
 import { createHash } from "node:crypto";
 import { Agent, type buildConnector } from "undici";
-import { limits } from "../core/limits.ts";
 import type { TlsIdentity } from "../secrets/tls-identity.ts";
 import type { ConnectorOptions } from "./guarded-connector.ts";
+
+/** Separate connection pools that are kept for receivers with their own certificate authorities or client certificate. */
+export const tlsIdentitiesMax = 64;
+/** Idle connections to receivers are kept this long, then closed: most servers close theirs after 5 s or more. */
+const keepAliveMs = 4_000;
 
 /** Makes connections with these options of TLS. */
 export type MakeConnector = (tls: ConnectorOptions["tls"]) => buildConnector.connector;
 
 /**
  * One connection pool for each TLS identity. Requests with different CAs or client certificates must never share a connection. A
- * rotated Secret is a new identity. Above `limits.tlsIdentitiesMax` identities, the least recently used is evicted.
+ * rotated Secret is a new identity. Above `tlsIdentitiesMax` identities, the least recently used is evicted.
  */
 export class ConnectionPools {
   readonly #connector: MakeConnector;
   readonly #system: Agent;
-  /** By identity, the least recently used first. At most `limits.tlsIdentitiesMax`. */
+  /** By identity, the least recently used first. At most `tlsIdentitiesMax`. */
   readonly #agents = new Map<string, Agent>();
   readonly #leaving = new Set<Agent>();
 
@@ -34,7 +38,7 @@ export class ConnectionPools {
     this.#agents.delete(key);
     this.#agents.set(key, agent);
     const [oldest] = this.#agents;
-    if (oldest !== undefined && this.#agents.size > limits.tlsIdentitiesMax) this.#retire(...oldest);
+    if (oldest !== undefined && this.#agents.size > tlsIdentitiesMax) this.#retire(...oldest);
     return agent;
   }
 
@@ -50,7 +54,7 @@ export class ConnectionPools {
       // One request at a time on a connection, so that we know which request a broken connection may have carried.
       allowH2: false,
       pipelining: 1,
-      keepAliveTimeout: limits.keepAliveMs,
+      keepAliveTimeout: keepAliveMs,
       ...this.#options,
     });
   }

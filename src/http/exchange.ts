@@ -1,9 +1,11 @@
 import type { IncomingHttpHeaders } from "node:http";
 import type { Dispatcher } from "undici";
-import { limits } from "../core/limits.ts";
 import type { HttpResponse } from "./request.ts";
 import { EgressRefusedError } from "./egress.ts";
 import { HttpError, type HttpErrorCode } from "./http-error.ts";
+
+/** Receivers' answers are read for their status and a short error text only. */
+const responseBytesMax = 65_536;
 
 type Controller = Dispatcher.DispatchController;
 
@@ -62,9 +64,9 @@ export class Exchange implements Dispatcher.DispatchHandler {
   }
 
   onResponseData(controller: Controller, chunk: Buffer): void {
-    this.#chunks.push(chunk.subarray(0, limits.responseBytesMax - this.#bytes));
+    this.#chunks.push(chunk.subarray(0, responseBytesMax - this.#bytes));
     this.#bytes += chunk.length;
-    if (this.#bytes < limits.responseBytesMax) return;
+    if (this.#bytes < responseBytesMax) return;
     this.#answer();
     controller.abort(new Error("enough was read"));
   }

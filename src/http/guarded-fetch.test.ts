@@ -1,7 +1,7 @@
 import { createServer, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
 import { afterEach, expect, test } from "vitest";
-import { limits } from "../core/limits.ts";
+import { gitHubAnswerBytesMax } from "./guarded-fetch.ts";
 import { createHttpClient } from "./client.ts";
 import { EgressRefusedError } from "./egress.ts";
 
@@ -49,5 +49,5 @@ test("an endless response is an error, so a user's host cannot exhaust the memor
     more();
   });
   await expect(answer.text()).rejects.toThrow();
-  expect(limits.gitHubAnswerBytesMax).toBeLessThanOrEqual(16 * 2 ** 20);
+  expect(gitHubAnswerBytesMax).toBeLessThanOrEqual(16 * 2 ** 20);
 });

@@ -2,6 +2,9 @@ import { type Dispatcher, fetch as undiciFetch } from "undici";
 import { limits } from "../core/limits.ts";
 import { ConnectionPools, type MakeConnector } from "./connection-pools.ts";
 
+/** One response from a GitHub server that a Notification names: 100 pull requests with texts of 64 KiB are 7 MiB. */
+export const gitHubAnswerBytesMax = 16 * 2 ** 20;
+
 /** The signature of the global `fetch`. */
 export type Fetch = (input: string | URL | Request, init?: RequestInit) => Promise<Response>;
 
@@ -15,11 +18,11 @@ export interface GuardedFetch {
   close(): Promise<void>;
 }
 
-/** `fetch` with connections that are made by a connector of ours. An answer above `limits.gitHubAnswerBytesMax` is an error. */
+/** `fetch` with connections that are made by a connector of ours. An answer above `gitHubAnswerBytesMax` is an error. */
 export function guardedFetch(connector: MakeConnector): GuardedFetch {
   const pools = new ConnectionPools(connector, {
     connections: limits.gitHubInFlightMax + limits.gitHubQuestionsMax,
-    maxResponseSize: limits.gitHubAnswerBytesMax,
+    maxResponseSize: gitHubAnswerBytesMax,
   });
   return {
     fetchTrusting: (ca) => async (input, init) => {

@@ -1,11 +1,15 @@
 import type { Server } from "node:http";
 import type { AddressInfo } from "node:net";
-import { limits } from "../core/limits.ts";
+
+/** A request to our own servers: GitHub itself gives up after 10 s (30 s on a GHES). */
+const requestInMs = 30_000;
+/** Connections that are still open after this are cut at shutdown. */
+const serverCloseMs = 2_000;
 
 /** Listens on `host`, or on all addresses if it is "". Rejects if the port cannot be bound. Slow requests time out. */
 export async function listen(server: Server, { host, port }: { host: string; port: number }): Promise<Server> {
-  server.requestTimeout = limits.requestInMs;
-  server.headersTimeout = limits.requestInMs;
+  server.requestTimeout = requestInMs;
+  server.headersTimeout = requestInMs;
   // During shutdown, close each connection as soon as its last response is sent.
   server.on("request", (_, response) => {
     response.once("close", () => server.listening || setImmediate(() => server.closeIdleConnections()));
@@ -30,7 +34,7 @@ export function urlOf(server: Server): string {
 
 /** Stops accepting connections, gives requests time to finish, then closes the remaining connections. */
 export async function closed(server: Server): Promise<void> {
-  const cut = setTimeout(() => server.closeAllConnections(), limits.serverCloseMs);
+  const cut = setTimeout(() => server.closeAllConnections(), serverCloseMs);
   await new Promise<void>((resolve) => {
     server.close(() => resolve());
     server.closeIdleConnections();

@@ -16,7 +16,7 @@ export interface HttpRequest {
 export interface HttpResponse {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
-  /** Cut at `limits.responseBytesMax`. */
+  /** Cut at `responseBytesMax`. */
   readonly body: string;
   /** Set if the body was interrupted or timed out. `body` is the part that arrived. */
   readonly isBrokenOff?: true;

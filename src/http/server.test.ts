@@ -5,11 +5,10 @@ import { networkInterfaces } from "node:os";
 import type { IncomingMessage } from "node:http";
 import { pino } from "pino";
 import { afterEach, describe, expect, test } from "vitest";
-import { limits } from "../core/limits.ts";
 import { settingsTable } from "../settings/settings-table.ts";
 import { Health } from "../telemetry/health.ts";
 import type { Metrics } from "../telemetry/metrics.ts";
-import { type RunningServer, type ServerOptions, startServer } from "./server.ts";
+import { type RunningServer, type ServerOptions, startServer, hookBytesMax } from "./server.ts";
 
 const running: RunningServer[] = [];
 afterEach(async () => {
@@ -142,7 +141,7 @@ describe("GitHub's webhooks", () => {
   test("a body that is declared larger than GitHub's largest is refused before it is read", async () => {
     const { bodies, hooks } = handler();
     const { appUrl } = await start({ hooks });
-    const head = `POST /hooks HTTP/1.1\r\nhost: x\r\ncontent-length: ${limits.hookBytesMax + 1}\r\n\r\n`;
+    const head = `POST /hooks HTTP/1.1\r\nhost: x\r\ncontent-length: ${hookBytesMax + 1}\r\n\r\n`;
     const answer = await raw(Number(new URL(appUrl).port), head);
     expect(answer).toMatch(/^HTTP\/1\.1 413 /);
     expect(bodies).toEqual([]);
@@ -232,7 +231,7 @@ async function status413(appUrl: string): Promise<number> {
     request.on("error", reject);
     let sent = 0;
     const more = () => {
-      while (sent <= limits.hookBytesMax + 2 * chunk.length) {
+      while (sent <= hookBytesMax + 2 * chunk.length) {
         sent += chunk.length;
         if (!request.write(chunk)) {
           request.once("drain", more);

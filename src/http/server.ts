@@ -1,10 +1,16 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
-import { limits } from "../core/limits.ts";
 import type { Health } from "../telemetry/health.ts";
 import type { Log } from "../telemetry/log.ts";
 import type { Metrics } from "../telemetry/metrics.ts";
 import { BoundedBodies } from "./bounded-bodies.ts";
 import { closed, listen, urlOf } from "./listening.ts";
+
+/** The largest webhook payload that GitHub delivers (github-facts §1.9). */
+export const hookBytesMax = 26_214_400;
+/** The body of a refused request is read this long before the connection is cut, so that the response can arrive. */
+const refusedBodyMs = 1_000;
+/** All webhook bodies that are being read at once: a sender without the secret can send bodies too, and the heap is small. */
+const hooksInFlightBytesMax = 67_108_864;
 
 /** Handles a request of GitHub's webhooks; false if it was for another path. */
 export type HookHandler = (request: IncomingMessage, response: ServerResponse) => Promise<boolean>;
@@ -52,7 +58,7 @@ async function listenForHooks(
   { host, port, hooks, log }: Pick<ServerOptions, "host" | "log"> & { port: number; hooks: HookHandler },
   ops: Server,
 ): Promise<Server> {
-  const bodies = new BoundedBodies({ bytesMax: limits.hookBytesMax, allBytesMax: limits.hooksInFlightBytesMax });
+  const bodies = new BoundedBodies({ bytesMax: hookBytesMax, allBytesMax: hooksInFlightBytesMax });
   const server = createServer(
     (request, response) => void answered({ request, response, log }, () => answerHook({ hooks, bodies }, request, response)),
   );
@@ -116,7 +122,7 @@ async function answerHook(
 
 /** Discards the rest of the body for a while. Closing a connection with unread bytes resets it, which loses the response. */
 function refuse(status: 413 | 503, request: IncomingMessage, response: ServerResponse): void {
-  const cut = setTimeout(() => request.destroy(), limits.refusedBodyMs);
+  const cut = setTimeout(() => request.destroy(), refusedBodyMs);
   request.once("close", () => clearTimeout(cut));
   request.resume();
   end(response, { status, body: status === 413 ? "too large\n" : "too busy\n" });

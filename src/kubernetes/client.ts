@@ -11,11 +11,18 @@ import { ListDecoder } from "./list-decoder.ts";
 import { statusError } from "./status-error.ts";
 import { TurnBudget } from "./turn-budget.ts";
 
+/** One read or write of one object; the API server itself ends a request after 60 s. */
+const kubernetesRequestMs = 10_000;
+/** The timeout for one page of a list, even if data is still arriving. */
+const kubernetesPageMs = 60_000;
+/** One answer that is read as a whole. */
+const kubernetesAnswerBytesMax = 16_777_216;
+
 export type Query = Readonly<Record<string, string | number | boolean>>;
 
 export interface RequestOptions {
   readonly signal: AbortSignal;
-  /** `limits.kubernetesRequestMs` by default. */
+  /** `kubernetesRequestMs` by default. */
   readonly timeoutMs?: number;
   readonly query?: Query;
   /** Asks for metadata only, so that a large object is not sent back and parsed. A server may still send the whole object. */
@@ -111,7 +118,7 @@ export class KubernetesClient {
 
   /** One page of a list (`limit`, `continue` and selectors go in `query`), object by object. */
   list(path: string, { onItem, onOversized, ...options }: ListOptions): Promise<ListPage> {
-    const call: Call = { timeoutMs: limits.kubernetesPageMs, ...options, method: "GET", path };
+    const call: Call = { timeoutMs: kubernetesPageMs, ...options, method: "GET", path };
     return this.#call(call, async ({ body }) => {
       const itemBytesMax = limits.kubernetesObjectBytesMax;
       const decoder = new ListDecoder({ itemBytesMax, onItem: (json) => onItem(parsed(json)), onOversized });
@@ -158,7 +165,7 @@ export class KubernetesClient {
 
   /** Sends the request and passes a 2xx response to `read`. Any other status or error becomes a KubernetesError. */
   async #call<T>(call: Call, read: (answer: Answer) => Promise<T>): Promise<T> {
-    const afterMs = call.timeoutMs ?? limits.kubernetesRequestMs;
+    const afterMs = call.timeoutMs ?? kubernetesRequestMs;
     const deadline = new Deadline({ clock: this.#clock, parent: call.signal, afterMs });
     try {
       // An exec plugin may hang, and cannot be aborted.
@@ -223,8 +230,7 @@ async function readText(body: Readable): Promise<string> {
   let bytes = 0;
   for await (const chunk of body as AsyncIterable<Buffer>) {
     bytes += chunk.length;
-    if (bytes > limits.kubernetesAnswerBytesMax)
-      throw invalidAnswer(`the answer is longer than ${limits.kubernetesAnswerBytesMax} bytes`);
+    if (bytes > kubernetesAnswerBytesMax) throw invalidAnswer(`the answer is longer than ${kubernetesAnswerBytesMax} bytes`);
     chunks.push(chunk);
   }
   return Buffer.concat(chunks).toString();

@@ -1,10 +1,12 @@
 import { hash } from "node:crypto";
 import type { KubeConfig } from "@kubernetes/client-node/dist/config.js";
 import { Agent, type Dispatcher } from "undici";
-import { limits } from "../core/limits.ts";
 import type { Clock } from "../clock/clock.ts";
 import { KubernetesError } from "./kubernetes-error.ts";
 import { type CredentialsSource, readKubeconfig } from "./read-kubeconfig.ts";
+
+/** Tokens and certificates are read again this often (client-go: a minute), and after a 401. */
+const credentialsMs = 30_000;
 
 /** The value of the setting: a kubeconfig's file, or "" for the default. */
 export function credentialsSource(kubeconfig: string): CredentialsSource {
@@ -23,7 +25,7 @@ export interface Credentials {
   readonly server: string;
   /** The context's namespace; "default" if it has none. */
   readonly namespace: string;
-  /** Reads tokens and certificates again at most every `limits.credentialsMs`. Throws KubernetesError "NoCredentials". */
+  /** Reads tokens and certificates again at most every `credentialsMs`. Throws KubernetesError "NoCredentials". */
   authorize(): Promise<Authorization>;
   /** Makes the next `authorize` read the credentials again. Called after a 401. */
   invalidate(): void;
@@ -83,7 +85,7 @@ class KubeConfigCredentials implements Credentials {
 
   authorize(): Promise<Authorization> {
     const now = this.#clock.now();
-    if (this.#current !== null && now - this.#current.atMs < limits.credentialsMs) return this.#current.authorization;
+    if (this.#current !== null && now - this.#current.atMs < credentialsMs) return this.#current.authorization;
     const authorization = this.#read();
     this.#current = { authorization, atMs: now };
     authorization.catch(() => this.invalidate());

@@ -1,4 +1,3 @@
-import { limits } from "../core/limits.ts";
 import type { NotificationIdentity } from "../core/notification/rule.ts";
 import { oneLine } from "../core/template/one-line.ts";
 import type { Clock } from "../clock/clock.ts";
@@ -6,6 +5,12 @@ import { withoutSecrets } from "../secrets/without-secrets.ts";
 import type { KubernetesClient } from "./client.ts";
 import { resourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
+
+/** events.k8s.io/v1 refuses longer notes. */
+const kubernetesEventNoteBytesMax = 1_024;
+/** The API server deletes events after an hour. An identical event is not written again before that. */
+const kubernetesEventRepeatMs = 3_600_000;
+const kubernetesEventsRememberedMax = 1_000;
 
 /** Something about a Notification that `kubectl describe` should show. */
 export interface KubernetesEventInput {
@@ -50,7 +55,7 @@ export class KubernetesEvents {
   /** Never rejects. Returns false if the event is a recent duplicate or the write failed. */
   async write(input: KubernetesEventInput, signal: AbortSignal): Promise<boolean> {
     const { client, clock } = this.#options;
-    const note = cutToBytes(oneLine(withoutSecrets(input.note)), limits.kubernetesEventNoteBytesMax);
+    const note = cutToBytes(oneLine(withoutSecrets(input.note)), kubernetesEventNoteBytesMax);
     const key = JSON.stringify([input.uid, input.type, input.reason, note]);
     if (!this.#isNew(key, clock.now())) return false;
     // By Kubernetes convention, events of cluster-scoped objects go to the namespace "default".
@@ -69,11 +74,11 @@ export class KubernetesEvents {
 
   #isNew(key: string, now: number): boolean {
     const before = this.#written.get(key);
-    if (before !== undefined && now - before < limits.kubernetesEventRepeatMs) return false;
+    if (before !== undefined && now - before < kubernetesEventRepeatMs) return false;
     this.#written.delete(key);
     this.#written.set(key, now);
     const [oldest] = this.#written.keys();
-    if (this.#written.size > limits.kubernetesEventsRememberedMax && oldest !== undefined) this.#written.delete(oldest);
+    if (this.#written.size > kubernetesEventsRememberedMax && oldest !== undefined) this.#written.delete(oldest);
     return true;
   }
 

@@ -1,5 +1,9 @@
-import { limits } from "../core/limits.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
+
+/**
+ * Two pauses between reads of the Lease plus one read that timed out. After a longer gap a replica may have missed a holder.
+ */
+const leaseUnwatchedMs = 10_000;
 
 /** coordination.k8s.io/v1 Lease, as far as the election reads it. */
 export interface LeaseObject extends KubernetesObject {
@@ -44,7 +48,7 @@ export function observe(
   if (stored === null) {
     if (before === null) return null;
     // A slow response does not count as a gap. Otherwise no replica could acquire the Lease while the API server is slow.
-    const isWatched = before.resourceVersion === gone && askedMs - before.lookedMs <= limits.leaseUnwatchedMs;
+    const isWatched = before.resourceVersion === gone && askedMs - before.lookedMs <= leaseUnwatchedMs;
     return { ...before, resourceVersion: gone, sinceMs: isWatched ? before.sinceMs : nowMs, lookedMs: nowMs };
   }
   const { resourceVersion } = stored.metadata;

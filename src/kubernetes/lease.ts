@@ -1,4 +1,3 @@
-import { limits } from "../core/limits.ts";
 import type { Clock } from "../clock/clock.ts";
 import type { KubernetesClient } from "./client.ts";
 import { Deadline } from "../clock/deadline.ts";
@@ -7,6 +6,13 @@ import { isFree, type LeaseObject, leaseObject, type ObservedLease, observe } fr
 import { pause } from "../clock/pause.ts";
 import { resourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
+
+/**
+ * The Lease, with client-go's defaults. A holder that does not renew it within the duration loses it, and stops before that.
+ */
+export const leaseDurationMs = 15_000;
+export const leaseRenewDeadlineMs = 10_000;
+const leaseRetryMs = 2_000;
 
 /** The requests to the API server that an election needs. */
 export type LeaseClient = Pick<KubernetesClient, "get" | "create" | "replace">;
@@ -42,9 +48,9 @@ export interface LeaseDurations {
 }
 
 const defaultDurations: LeaseDurations = {
-  durationMs: limits.leaseDurationMs,
-  renewDeadlineMs: limits.leaseRenewDeadlineMs,
-  retryMs: limits.leaseRetryMs,
+  durationMs: leaseDurationMs,
+  renewDeadlineMs: leaseRenewDeadlineMs,
+  retryMs: leaseRetryMs,
 };
 
 /**

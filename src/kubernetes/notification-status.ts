@@ -12,6 +12,11 @@ import { resourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
 import { joinShards, type ShardStatus, type ShardStatuses } from "./shard-status.ts";
 
+/** The second write merges changes that other shards made meanwhile. The next report merges later ones. */
+const statusWritesMax = 2;
+/** Notifications whose status is remembered, at some 1 KB each; one that was forgotten is read before it is written. */
+const statusesKnownMax = 1_000;
+
 export interface Condition {
   readonly type: string;
   readonly status: "True" | "False" | "Unknown";
@@ -67,7 +72,7 @@ export class NotificationStatusWriter {
       // A recreated Notification has a new uid and no status yet.
       let before = last?.uid === report.uid ? last.status : statusOf(await this.#client.get(path, { signal }));
       let answer: StatusAnswer = "unchanged";
-      for (let writes = 0; writes < limits.statusWritesMax; writes += 1) {
+      for (let writes = 0; writes < statusWritesMax; writes += 1) {
         const status = statusFrom(report, { before, now: this.#clock.now(), shard: this.#shard });
         if (isSame(before, status)) break;
         before = statusOf(
@@ -89,7 +94,7 @@ export class NotificationStatusWriter {
     this.#last.delete(path);
     this.#last.set(path, last);
     const [oldest] = this.#last.keys();
-    if (this.#last.size > limits.statusesKnownMax && oldest !== undefined) this.#last.delete(oldest);
+    if (this.#last.size > statusesKnownMax && oldest !== undefined) this.#last.delete(oldest);
   }
 }
 

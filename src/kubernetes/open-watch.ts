@@ -1,7 +1,13 @@
-import { limits } from "../core/limits.ts";
 import type { Clock } from "../clock/clock.ts";
 import type { Query } from "./client.ts";
 import { Deadline } from "../clock/deadline.ts";
+
+/** The range of a watch's random server-side timeout, so that watches do not reconnect together (client-go: 5 to 10 min). */
+const watchLifeMinMs = 240_000;
+const watchLifeMaxMs = 480_000;
+/** A watch is dead after a random time in this range without data. The server sends a bookmark about every minute. */
+const watchIdleMinMs = 90_000;
+const watchIdleMaxMs = 120_000;
 
 export interface OpenWatchOptions {
   readonly clock: Clock;
@@ -35,11 +41,11 @@ export class OpenWatch {
     this.#clock = clock;
     this.openedMs = clock.now();
     this.#lastDataMs = this.openedMs;
-    this.#idleMs = between(limits.watchIdleMinMs, limits.watchIdleMaxMs);
+    this.#idleMs = between(watchIdleMinMs, watchIdleMaxMs);
     this.#deadline = new Deadline({ clock, parent, afterMs: Infinity });
     this.query = {
       allowWatchBookmarks: true,
-      timeoutSeconds: Math.round(between(limits.watchLifeMinMs, limits.watchLifeMaxMs) / 1_000),
+      timeoutSeconds: Math.round(between(watchLifeMinMs, watchLifeMaxMs) / 1_000),
     };
     this.#cancelEnd = clock.wakeAt(endMs, () => this.#finish("due"));
     this.#checkIdle();

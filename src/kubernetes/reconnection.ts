@@ -1,5 +1,9 @@
 import { limits } from "../core/limits.ts";
 
+/** The range of the exponential backoff, with jitter, for failed lists and watches. */
+const reconnectMinMs = 500;
+const reconnectMaxMs = 30_000;
+
 /** How an attempt to list and watch ended. */
 export interface AttemptEnd {
   readonly lastedMs: number;
@@ -33,7 +37,7 @@ export class Reconnection {
     const isFailure = isRefusal || watchedMs < limits.watchShortMs;
     if (isFailure) this.#failures += 1;
     const exponent = isFailure ? this.#failures - 1 : 0;
-    const fullMs = Math.min(limits.reconnectMaxMs, limits.reconnectMinMs * 2 ** Math.min(exponent, 16));
+    const fullMs = Math.min(reconnectMaxMs, reconnectMinMs * 2 ** Math.min(exponent, 16));
     return Math.max(0, fullMs * (0.5 + this.#random() / 2) - lastedMs, retryAfterMs);
   }
 }

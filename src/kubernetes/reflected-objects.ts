@@ -1,7 +1,9 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { limits } from "../core/limits.ts";
 import type { KubernetesMetadata } from "./kubernetes-object.ts";
 import type { ReflectorStats } from "./reflector-stats.ts";
+
+/** Changes found by a list that are passed on in one turn of the event loop. */
+const changesInTurnMax = 500;
 
 /** A change of one object. An object that is recreated with the same name is a new object: remove, then put. */
 export type ReflectedChange<Record> =
@@ -97,7 +99,7 @@ export class ReflectedObjects<Record> {
   /** Yields to the event loop regularly, because after a long outage every object may have changed. */
   async #inTurns<T>(items: readonly T[], report: (item: T) => void): Promise<void> {
     for (const [index, item] of items.entries()) {
-      if (index > 0 && index % limits.changesInTurnMax === 0) await nextTurn();
+      if (index > 0 && index % changesInTurnMax === 0) await nextTurn();
       report(item);
     }
   }

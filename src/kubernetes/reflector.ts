@@ -9,6 +9,9 @@ import { type ReflectedChange, ReflectedObjects } from "./reflected-objects.ts";
 import { newReflectorStats, type ReflectorStats } from "./reflector-stats.ts";
 import { statusError } from "./status-error.ts";
 
+/** Everything is listed again this often, ±20 %, to find and count changes that a watch missed. */
+const relistMs = 900_000;
+
 export interface ReflectorOptions<Record> {
   readonly client: KubernetesClient;
   readonly clock: Clock;
@@ -142,7 +145,7 @@ export class Reflector<Record> {
       this.#isCheckDue = false;
       if (isExpired(failure)) throw error;
       this.stats.failures += 1;
-      const pauseMs = Math.min(limits.relistMs, limits.watchHealthyMs * 2 ** this.#checkFailures);
+      const pauseMs = Math.min(relistMs, limits.watchHealthyMs * 2 ** this.#checkFailures);
       this.#checkFailures += 1;
       this.#listDueMs = this.#options.clock.now() + Math.max(this.#spread(pauseMs), failure.retryAfterMs);
     }
@@ -169,7 +172,7 @@ export class Reflector<Record> {
     this.#isCheckDue = false;
     this.#checkFailures = 0;
     this.#reportedUpTo = resourceVersion;
-    this.#listDueMs = clock.now() + this.#spread(limits.relistMs);
+    this.#listDueMs = clock.now() + this.#spread(relistMs);
     this.#resolveSynced(true);
   }
 

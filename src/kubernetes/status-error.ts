@@ -1,6 +1,9 @@
 import { limits } from "../core/limits.ts";
 import { KubernetesError } from "./kubernetes-error.ts";
 
+/** The longest `Retry-After` of the API server that is honoured. */
+const kubernetesRetryAfterMaxMs = 120_000;
+
 interface StatusAnswer {
   readonly status: number;
   /** Parsed if it was JSON, else the text. */
@@ -31,7 +34,7 @@ export function statusError({ status, body, retryAfter, nowMs }: StatusAnswer): 
     ),
     retryAfterMs: Math.min(
       retryAfterMs(retryAfter, nowMs) || (typeof seconds === "number" ? seconds * 1_000 : 0),
-      limits.kubernetesRetryAfterMaxMs,
+      kubernetesRetryAfterMaxMs,
     ),
     isNamespaceGone: (status === 404 && kind === "namespaces") || (Array.isArray(causes) && causes.some(isTerminating)),
   });

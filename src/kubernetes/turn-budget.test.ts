@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
-import { limits } from "../core/limits.ts";
-import { TurnBudget } from "./turn-budget.ts";
+import { TurnBudget, turnMs } from "./turn-budget.ts";
 
 /** Resolves to whether `work` yielded to the event loop. */
 async function cameRound(work: () => Promise<void>): Promise<boolean> {
@@ -15,7 +14,7 @@ test("yields to the event loop only after the budget is spent", async () => {
   const turn = new TurnBudget();
   expect(await cameRound(() => turn.spend())).toBe(false);
   const began = performance.now();
-  while (performance.now() - began < limits.turnMs);
+  while (performance.now() - began < turnMs);
   expect(await cameRound(() => turn.spend())).toBe(true);
   expect(await cameRound(() => turn.spend())).toBe(false);
 });

@@ -14,6 +14,9 @@ import {
 } from "./setting-values.ts";
 import { verbSettings } from "./verb-settings.ts";
 
+/** A day. A cluster is reported offline only after three intervals. */
+const checkinIntervalMaxMs = 86_400_000;
+
 const kubernetes: readonly Verb[] = ["run", "render", "send", "explain", "record", "setup"];
 const gitHub: readonly Verb[] = ["run", "render", "send"];
 /** The verbs that must know where GitHub is. */
@@ -188,7 +191,7 @@ export const settingsTable = {
     flag: "agent-checkin-interval",
     variable: "AGENT_CHECKIN_INTERVAL",
     placeholder: "DURATION",
-    parse: parseDurationWithin({ minMs: 1_000, maxMs: limits.checkinIntervalMaxMs }),
+    parse: parseDurationWithin({ minMs: 1_000, maxMs: checkinIntervalMaxMs }),
     fallback: limits.checkinIntervalDefaultMs,
     usedBy: ["run", "render", "send", "explain"],
     description:

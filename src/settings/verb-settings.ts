@@ -1,4 +1,3 @@
-import { limits } from "../core/limits.ts";
 import { type EventType, eventTypes } from "../core/notification/rule.ts";
 import type { Setting, Verb } from "./setting.ts";
 import {
@@ -14,6 +13,10 @@ import {
   parseGitHost,
 } from "./setting-values.ts";
 import { hostNames } from "../core/destination/hosts.ts";
+
+/** GitHub ends a job on its hosted runners after 6 h; on a self-hosted runner a job may run for days. */
+const waitMaxMs = 86_400_000;
+const waitDefaultMs = 1_200_000;
 
 /** How `check` prints what it found. */
 export const checkOutputs = ["text", "json", "github"] as const;
@@ -170,8 +173,8 @@ export const verbSettings = {
     flag: "timeout",
     variable: null,
     placeholder: "DURATION",
-    parse: parseDurationWithin({ minMs: 1_000, maxMs: limits.waitMaxMs }),
-    fallback: limits.waitDefaultMs,
+    parse: parseDurationWithin({ minMs: 1_000, maxMs: waitMaxMs }),
+    fallback: waitDefaultMs,
     usedBy: ["wait"],
     description: "How long to wait for a final status before exiting with 3. Default: 20m.",
   },

@@ -4,6 +4,19 @@ import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { secretName } from "../../src/commands/setup/app-secret.ts";
 import { limits } from "../../src/core/limits.ts";
+import { seenCommitsMax } from "../../src/core/delivery/deciding/consider.ts";
+import { queuedMessagesMax, queuedBytesMax } from "../../src/core/delivery/stream/queue.ts";
+import { deliveryBytesMax } from "../../src/core/delivery/stream/part.ts";
+import { retryMaxMs } from "../../src/core/delivery/stream/front.ts";
+import { unknownHostInFlightMax, breakerFailures } from "../../src/core/delivery/stream/endpoint.ts";
+import { shutdownMs } from "../../src/commands/run/term.ts";
+import { orphanKeptMs } from "../../src/core/delivery/deciding/orphan.ts";
+import { savesInFlightMax } from "../../src/core/delivery/storage/storage.ts";
+import { templateStepsMax, templateOutputMax } from "../../src/core/template/evaluate-limits.ts";
+import { leaseDurationMs } from "../../src/kubernetes/lease.ts";
+import { webhookTimeoutMinMs, webhookTimeoutMaxMs } from "../../src/core/notification/schema/webhook-schema.ts";
+import { gitHubQuestionGapMs } from "../../src/hosts/github/paced-fetch.ts";
+import { gitHubWritesNeedHourly } from "../../src/hosts/github/rate-limits.ts";
 import { timingDefaults, webhookTimeoutDefaultMs } from "../../src/core/notification/resolving/defaults.ts";
 import { defaultEvents, hostEvents, webhookEvents } from "../../src/core/notification/schema/destination-events.ts";
 import { formatDuration } from "../../src/core/notification/schema/duration.ts";
@@ -110,39 +123,39 @@ describe("github.md", () => {
   });
 });
 
-describe("bounds are those of src/core/limits.ts", () => {
+describe("bounds are those of the code", () => {
   const amount = (it: number) => it.toLocaleString("en-US");
   const seconds = (ms: number) => `${ms / 1_000} s`;
 
   test.each([
     ["docs/reference/webhooks.md", `${amount(limits.templateSourceMax)} characters of source`],
-    ["docs/internals/delivery.md", `At most ${limits.savesInFlightMax} parts`],
-    ["docs/reference/webhooks.md", `${amount(limits.templateOutputMax)} of output`],
-    ["docs/reference/webhooks.md", `${amount(limits.templateStepsMax)} steps`],
+    ["docs/internals/delivery.md", `At most ${savesInFlightMax} parts`],
+    ["docs/reference/webhooks.md", `${amount(templateOutputMax)} of output`],
+    ["docs/reference/webhooks.md", `${amount(templateStepsMax)} steps`],
     [
       "docs/reference/webhooks.md",
-      `${limits.webhookTimeoutMinMs / 1_000} to ${seconds(limits.webhookTimeoutMaxMs)}, ${seconds(webhookTimeoutDefaultMs)} by default`,
+      `${webhookTimeoutMinMs / 1_000} to ${seconds(webhookTimeoutMaxMs)}, ${seconds(webhookTimeoutDefaultMs)} by default`,
     ],
-    ["docs/guarantees.md", `${seconds(limits.retryMinMs)} to ${limits.retryMaxMs / 60_000} min`],
-    ["docs/guarantees.md", `The last ${limits.seenCommitsMax} commits`],
-    ["docs/guarantees.md", `${limits.queuedMessagesMax} messages or ${limits.queuedBytesMax / 1_024} KiB`],
+    ["docs/guarantees.md", `${seconds(limits.retryMinMs)} to ${retryMaxMs / 60_000} min`],
+    ["docs/guarantees.md", `The last ${seenCommitsMax} commits`],
+    ["docs/guarantees.md", `${queuedMessagesMax} messages or ${queuedBytesMax / 1_024} KiB`],
     ["docs/guarantees.md", `At most ${limits.replacedMax} commits`],
     ["docs/guarantees.md", `${limits.giveUpMs / 3_600_000} h`],
-    ["docs/guarantees.md", `after ${limits.breakerFailures} failures in a row`],
+    ["docs/guarantees.md", `after ${breakerFailures} failures in a row`],
     ["docs/guarantees.md", `${limits.hostInFlightMax} requests at a time`],
-    ["docs/guarantees.md", `(a URL in a Secret ${limits.unknownHostInFlightMax})`],
+    ["docs/guarantees.md", `(a URL in a Secret ${unknownHostInFlightMax})`],
     ["docs/guarantees.md", `${limits.gitHubInFlightMax} messages at a time`],
     ["docs/guarantees.md", `no sooner than ${seconds(limits.unknownOutcomeMs)}`],
     ["docs/guarantees.md", `after ${limits.commitUnknownForNowMs / 60_000} min`],
-    ["docs/reference/runtime.md", `at most ${limits.deliveryBytesMax / 1_024} KiB`],
-    ["docs/reference/runtime.md", `renewed for ${seconds(limits.leaseDurationMs)}`],
-    ["docs/reference/runtime.md", `abandoned within ${seconds(limits.shutdownMs)}`],
-    ["docs/reference/runtime.md", `at most ${1_000 / limits.gitHubQuestionGapMs} a second`],
+    ["docs/reference/runtime.md", `at most ${deliveryBytesMax / 1_024} KiB`],
+    ["docs/reference/runtime.md", `renewed for ${seconds(leaseDurationMs)}`],
+    ["docs/reference/runtime.md", `abandoned within ${seconds(shutdownMs)}`],
+    ["docs/reference/runtime.md", `at most ${1_000 / gitHubQuestionGapMs} a second`],
     [
       "docs/reference/runtime.md",
-      `${amount(limits.gitHubWritesNeedHourly)} requests an hour (half of a limit that is below ${amount(2 * limits.gitHubWritesNeedHourly)})`,
+      `${amount(gitHubWritesNeedHourly)} requests an hour (half of a limit that is below ${amount(2 * gitHubWritesNeedHourly)})`,
     ],
-    ["docs/reference/configuration.md", `for ${limits.orphanKeptMs / 3_600_000} h`],
+    ["docs/reference/configuration.md", `for ${orphanKeptMs / 3_600_000} h`],
     ["docs/reference/configuration.md", `at most every ${seconds(limits.pendingUpdateMs)}`],
     ["docs/reference/configuration.md", `at least ${seconds(limits.errorGraceMinMs)}`],
   ])("%s: %s", (file, text) => {

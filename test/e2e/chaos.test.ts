@@ -6,7 +6,7 @@ import type { ObservedWorld } from "../../simulator/checkers/observed-world.ts";
 import { oneSender } from "../../simulator/checkers/one-sender.ts";
 import { Dice } from "../../simulator/simulation/dice.ts";
 import { type Entry, type Hook, Ledger, type Status } from "../../simulator/simulation/ledger.ts";
-import { limits } from "../../src/core/limits.ts";
+import { deliveryBytesMax } from "../../src/core/delivery/stream/part.ts";
 import { ChaosWorld } from "./chaos/chaos-world.ts";
 import { observe, storyOf } from "./chaos/observe.ts";
 import { Replicas } from "./chaos/replicas.ts";
@@ -183,7 +183,7 @@ describe(`${gitRepoCount * rolloutsOfEach} rollouts of ${gitRepoCount} GitRepos 
     };
     expect(doctored(comments)).toContain("no duplicates");
     const large = withEntries((entries) =>
-      entries.map((it) => (it.kind === "save" ? { ...it, bytes: limits.deliveryBytesMax + 1 } : it)),
+      entries.map((it) => (it.kind === "save" ? { ...it, bytes: deliveryBytesMax + 1 } : it)),
     );
     expect(doctored(large)).toContain("bounds");
     const backToFirst = withEntries((entries) => {

@@ -7,7 +7,7 @@ import { namespace, notificationName } from "../../simulator/simulation/simulate
 import { play } from "../../simulator/simulation/play.ts";
 import { type GitRepoOfWorld, startMs } from "../../simulator/simulation/simulated-world.ts";
 import { openStream } from "../../src/core/delivery/stream/state.ts";
-import { limits } from "../../src/core/limits.ts";
+import { deliveryBytesMax } from "../../src/core/delivery/stream/part.ts";
 import { doctoredWorld } from "./doctored-world.ts";
 
 const saved = {
@@ -25,7 +25,7 @@ test("a Delivery that is too large is found", () => {
     world.ledger.add({ ...saved, ms: startMs, bytes });
     return bounds(world).length;
   };
-  expect([said(limits.deliveryBytesMax), said(limits.deliveryBytesMax + 1)]).toEqual([0, 1]);
+  expect([said(deliveryBytesMax), said(deliveryBytesMax + 1)]).toEqual([0, 1]);
 });
 
 test("an engine that spins is found, with and without time", () => {

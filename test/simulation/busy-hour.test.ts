@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { limits } from "../../src/core/limits.ts";
+import { gitHubWritesHourly } from "../../src/hosts/github/paced-fetch.ts";
 import { writesOfBusyHour } from "./busy-hour.ts";
 
 test(
@@ -18,7 +18,7 @@ test(
       comment: 60,
     });
     const all = Object.values(writes).reduce((sum, it) => sum + it, 0);
-    expect(all).toBeLessThanOrEqual(limits.gitHubWritesHourly);
+    expect(all).toBeLessThanOrEqual(gitHubWritesHourly);
     const document = readFileSync(new URL("../../docs/reference/performance.md", import.meta.url), "utf8");
     expect(document).toContain(`**${all} writes an hour, ${(all * 24).toLocaleString("en")} a day**`);
   },

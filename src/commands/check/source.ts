@@ -2,7 +2,9 @@ import { createReadStream } from "node:fs";
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { addAbortSignal, type Readable } from "node:stream";
-import { limits } from "../../core/limits.ts";
+
+/** A file of Notifications: 8 MiB of YAML take some 10 s to parse. An endless source (a device, a pipe) is read no further. */
+const sourceBytesMax = 8_388_608;
 
 /** One input to check. `file` is the name shown to the user; `-` is the standard input. */
 export interface Source {
@@ -21,7 +23,7 @@ export interface Unreadable {
 const extensions = /\.(ya?ml|json)$/i;
 
 /**
- * Reads files, `-`, and all YAML and JSON files below folders, each up to `limits.sourceBytesMax`. A folder is read in name
+ * Reads files, `-`, and all YAML and JSON files below folders, each up to `sourceBytesMax`. A folder is read in name
  * order, without hidden entries, node_modules and links to folders.
  */
 export async function readSources(
@@ -83,8 +85,7 @@ async function readSource({ file, stream }: { file: string; stream: Readable }):
     for await (const chunk of stream) {
       chunks.push(Buffer.from(chunk as Uint8Array | string));
       bytes += chunks.at(-1)?.length ?? 0;
-      if (bytes > limits.sourceBytesMax)
-        return { file, reason: `it is larger than ${limits.sourceBytesMax / 2 ** 20} MiB. Split it` };
+      if (bytes > sourceBytesMax) return { file, reason: `it is larger than ${sourceBytesMax / 2 ** 20} MiB. Split it` };
     }
   } catch (error) {
     return { file, reason: reasonOf(error) };

@@ -1,11 +1,10 @@
 import { expect, onTestFinished, test } from "vitest";
-import { limits } from "../../core/limits.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
 import type { KubernetesObject } from "../../kubernetes/kubernetes-object.ts";
 import { KubernetesError } from "../../kubernetes/kubernetes-error.ts";
 import { Health } from "../../telemetry/health.ts";
 import type { Log } from "../../telemetry/log.ts";
-import { awaitCluster } from "./await-cluster.ts";
+import { awaitCluster, requirementsCheckMs, requirementsRetryMs } from "./await-cluster.ts";
 
 const statusReasons: Readonly<Record<number, string>> = { 0: "Disconnected", 403: "Forbidden", 404: "NotFound" };
 
@@ -57,10 +56,10 @@ test("a replica is ready, and stands for the Lease, once the cluster has all tha
     "Signalman lacks permission to list bundles.fleet.cattle.io, create deliveries.signalman.dev. " +
     "Apply the roles from Signalman's chart or from deploy/signalman.yaml.";
   expect(health.ready()).toEqual({ status: 503, body: `waiting for: cluster\n${reason}\n` });
-  await pass(limits.requirementsRetryMs);
+  await pass(requirementsRetryMs);
   expect(lines).toEqual([reason]);
   refused.clear();
-  await pass(limits.requirementsRetryMs);
+  await pass(requirementsRetryMs);
   expect(await uid).toBe("uid-of-cluster");
   expect(health.ready().status).toBe(200);
   expect(lines).toEqual([reason, "the cluster now meets all requirements"]);
@@ -71,24 +70,24 @@ test("a replica that loses a permission becomes unready; an API server outage ch
   await pass(0);
   await uid;
   refused.set("all", 0);
-  await pass(limits.requirementsCheckMs);
+  await pass(requirementsCheckMs);
   expect(health.ready().status).toBe(200);
   refused.clear();
   refused.set("/clusters", 403);
-  await pass(limits.requirementsCheckMs);
+  await pass(requirementsCheckMs);
   expect(health.ready()).toMatchObject({
     status: 503,
     body: expect.stringContaining("lacks permission to list clusters.fleet.cattle.io"),
   });
   refused.clear();
-  await pass(limits.requirementsRetryMs);
+  await pass(requirementsRetryMs);
   expect(health.ready().status).toBe(200);
 });
 
 test("an API server outage at startup is retried, and logged once", async () => {
   const { lines, stopping, uid, pass } = setting({ from: { all: 0 } });
   await pass(0);
-  await pass(limits.requirementsRetryMs);
+  await pass(requirementsRetryMs);
   expect(lines).toEqual([expect.stringMatching(/^A request to the API server failed: /)]);
   stopping.abort();
   expect(await uid).toBeNull();

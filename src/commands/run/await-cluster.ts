@@ -1,10 +1,13 @@
-import { limits } from "../../core/limits.ts";
 import type { Clock } from "../../clock/clock.ts";
 import type { KubernetesClient } from "../../kubernetes/client.ts";
 import { pause } from "../../clock/pause.ts";
 import { complainOfVersion, findLacks } from "../../kubernetes/requirements.ts";
 import type { Health } from "../../telemetry/health.ts";
 import type { Log } from "../../telemetry/log.ts";
+
+/** The pause between two checks of a replica's requirements in the cluster: if all are met, and if one is missing. */
+export const requirementsCheckMs = 60_000;
+export const requirementsRetryMs = 2_000;
 
 interface AwaitClusterOptions {
   readonly client: Pick<KubernetesClient, "get" | "list" | "create">;
@@ -50,7 +53,7 @@ async function keepChecking(
       onFulfilled(clusterUid);
     }
     lastReason = reason;
-    await pause({ clock, ms: reason === "" ? limits.requirementsCheckMs : limits.requirementsRetryMs, signal });
+    await pause({ clock, ms: reason === "" ? requirementsCheckMs : requirementsRetryMs, signal });
   }
   onFulfilled(null);
 }

@@ -2,9 +2,8 @@ import { mkdtemp, mkdir, rename, rm, symlink, writeFile } from "node:fs/promises
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
-import { limits } from "../../core/limits.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
-import { folderChange } from "./folder-change.ts";
+import { folderChange, restartCheckMs } from "./folder-change.ts";
 
 let folder = "";
 beforeEach(async () => {
@@ -28,10 +27,10 @@ async function isChangeSeen(path: string, change: () => Promise<void>): Promise<
   const clock = new VirtualClock(0);
   const stopping = new AbortController();
   const changed = folderChange(path, { clock, signal: stopping.signal });
-  await expect.poll(() => clock.nextMs()).toBe(limits.restartCheckMs);
+  await expect.poll(() => clock.nextMs()).toBe(restartCheckMs);
   await change();
   for (let looks = 1; looks <= 2; looks += 1) {
-    clock.moveTo(looks * limits.restartCheckMs);
+    clock.moveTo(looks * restartCheckMs);
     await Promise.race([changed, expect.poll(() => clock.nextMs()).toBeLessThan(Infinity)]);
   }
   stopping.abort();

@@ -1,9 +1,11 @@
 import { createHash } from "node:crypto";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { limits } from "../../core/limits.ts";
 import type { Clock } from "../../clock/clock.ts";
 import { pause } from "../../clock/pause.ts";
+
+/** The pause between two checks of a mounted Secret. The kubelet itself takes up to two minutes to update it. */
+export const restartCheckMs = 10_000;
 
 /**
  * Resolves with true once a file in the folder is changed, added or removed; with false if `signal` is aborted first. Polls,
@@ -12,7 +14,7 @@ import { pause } from "../../clock/pause.ts";
 export async function folderChange(folder: string, { clock, signal }: { clock: Clock; signal: AbortSignal }): Promise<boolean> {
   const before = await fingerprintOf(folder);
   while (!signal.aborted) {
-    await pause({ clock, ms: limits.restartCheckMs, signal });
+    await pause({ clock, ms: restartCheckMs, signal });
     if (!signal.aborted && (await fingerprintOf(folder)) !== before) return true;
   }
   return false;

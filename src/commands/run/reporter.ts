@@ -1,6 +1,5 @@
 import type { NotificationReport, NotificationWarning } from "../../core/state/core-effect.ts";
 import { backoffMs } from "../../core/delivery/stream/backoff.ts";
-import { limits } from "../../core/limits.ts";
 import { formatProblem } from "../../core/notification/schema/problem.ts";
 import type { Clock } from "../../clock/clock.ts";
 import type { KubernetesEventInput, KubernetesEvents } from "../../kubernetes/kubernetes-events.ts";
@@ -8,6 +7,10 @@ import type { NotificationStatusWriter } from "../../kubernetes/notification-sta
 import { pause } from "../../clock/pause.ts";
 import type { Log } from "../../telemetry/log.ts";
 import type { Metrics } from "../../telemetry/metrics.ts";
+
+/** The backoff range for a failed status write. The API server is usually back soon; a missing permission needs a person. */
+const statusRetryMinMs = 1_000;
+const statusRetryMaxMs = 300_000;
 
 export interface ReporterOptions {
   readonly clock: Clock;
@@ -86,7 +89,7 @@ export class Reporter {
     const { clock, signal } = this.#options;
     const superseded = new AbortController();
     writing.endPause = () => superseded.abort();
-    const ms = backoffMs(failures, key, { minMs: limits.statusRetryMinMs, maxMs: limits.statusRetryMaxMs });
+    const ms = backoffMs(failures, key, { minMs: statusRetryMinMs, maxMs: statusRetryMaxMs });
     await pause({ clock, ms, signal: AbortSignal.any([signal, superseded.signal]) });
   }
 

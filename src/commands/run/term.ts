@@ -35,6 +35,9 @@ import { Reporter } from "./reporter.ts";
 import { gitHubHost } from "../../hosts/github/github-host.ts";
 import { connectHosts } from "../../hosts/connect-hosts.ts";
 
+/** SIGTERM to exit 0. Kubernetes kills after 30 s. */
+export const shutdownMs = 10_000;
+
 export interface TermOptions {
   readonly clock: Clock;
   readonly log: Log;
@@ -80,12 +83,12 @@ export class Term {
     void this.#begin();
   }
 
-  /** Stores the decisions made so far and sends nothing new. Resolves when done, or after `limits.shutdownMs`. */
+  /** Stores the decisions made so far and sends nothing new. Resolves when done, or after `shutdownMs`. */
   async drain(): Promise<void> {
     const { clock } = this.#options;
     await this.#watch?.stop();
     this.engine.drain();
-    await Promise.race([this.engine.idle(), pause({ clock, ms: limits.shutdownMs, signal: this.#held })]);
+    await Promise.race([this.engine.idle(), pause({ clock, ms: shutdownMs, signal: this.#held })]);
     this.#end();
   }
 
@@ -112,8 +115,8 @@ export class Term {
         break;
       } catch (error) {
         log.error({ error }, "the Deliveries cannot be read; trying again");
-        const { saveRetryMinMs: minMs, saveRetryMaxMs: maxMs } = limits;
-        await pause({ clock, ms: backoffMs(failures, this.#options.identity, { minMs, maxMs }), signal: this.#held });
+        const bounds = { minMs: limits.saveRetryMinMs, maxMs: limits.saveRetryMaxMs };
+        await pause({ clock, ms: backoffMs(failures, this.#options.identity, bounds), signal: this.#held });
       }
     }
     if (this.#held.aborted) return;

@@ -1,9 +1,11 @@
-import { limits } from "../../core/limits.ts";
 import type { RegisteredApp } from "../../hosts/github/convert-manifest.ts";
 import type { KubernetesClient } from "../../kubernetes/client.ts";
 import { KubernetesError } from "../../kubernetes/kubernetes-error.ts";
 import { resourcePath } from "../../kubernetes/resource-path.ts";
 import { resources } from "../../kubernetes/resources.ts";
+
+/** Tries to store the App's keys, which GitHub returns only once. */
+const setupStoreTries = 3;
 
 /** The Secret that deploy/signalman.yaml reads; its keys are variables of `run`. */
 export const secretName = "signalman-github-app";
@@ -53,7 +55,7 @@ export class AppSecret {
       } catch (error) {
         const failure = error instanceof KubernetesError ? error : null;
         if (failure?.status === 409 && tried > 1) return;
-        if (failure?.isUnknown !== true || tried >= limits.setupStoreTries) throw error;
+        if (failure?.isUnknown !== true || tried >= setupStoreTries) throw error;
       }
     }
   }

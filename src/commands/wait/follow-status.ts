@@ -6,6 +6,14 @@ import type { Clock } from "../../clock/clock.ts";
 import { pause } from "../../clock/pause.ts";
 import type { Look, StatusPlace } from "./status-reader.ts";
 
+/**
+ * The polling interval for a commit's status. A workflow's token has 1,000 requests an hour for its whole repository
+ * (github-facts §1.7).
+ */
+const waitLookMs = 10_000;
+/** GitHub's API may not know a pushed commit for some seconds. A commit that stays unknown is not in this repository. */
+const waitUnknownCommitMs = 30_000;
+
 export interface Following {
   readonly place: StatusPlace;
   readonly timeoutMs: number;
@@ -34,7 +42,7 @@ export async function followStatus(following: Following, signal: AbortSignal): P
     const found = await look(clock.now(), signal);
     const now = clock.now();
     const text = textOf(found, place);
-    if (found.kind === "refused" || (found.kind === "commitUnknown" && now - startMs >= limits.waitUnknownCommitMs)) {
+    if (found.kind === "refused" || (found.kind === "commitUnknown" && now - startMs >= waitUnknownCommitMs)) {
       return { kind: "refused", reason: text };
     }
     if (found.kind === "shown") {
@@ -42,7 +50,7 @@ export async function followStatus(following: Following, signal: AbortSignal): P
       if (found.state !== "pending") return { kind: found.state === "success" ? "deployed" : "failed", reason: "" };
     } else if (!signal.aborted) printRemark(text);
     // The last poll is at the deadline, unless the host's rate limit lasts longer.
-    const nextMs = Math.max(Math.min(now + limits.waitLookMs, endMs), found.kind === "later" ? found.untilMs : 0);
+    const nextMs = Math.max(Math.min(now + waitLookMs, endMs), found.kind === "later" ? found.untilMs : 0);
     if (now >= endMs || nextMs > endMs) {
       return { kind: "timeUp", reason: `not deployed within ${formatDuration(timeoutMs)}. ${timeoutHint(found, text)}` };
     }

@@ -1,12 +1,11 @@
 import { describe, expect, test } from "vitest";
 import { sampleRollout, sampleRule } from "../../../test/samples/rollout.ts";
 import { step } from "../../../test/samples/step-delivery.ts";
-import { limits } from "../limits.ts";
 import type { Rule } from "../notification/rule.ts";
 import type { Rollout } from "../rollout/rollout.ts";
 import { consider } from "./deciding/consider.ts";
 import type { DeliveryEffect } from "./stream/effect.ts";
-import { orphan, sweepOrphans } from "./deciding/orphan.ts";
+import { orphan, sweepOrphans, orphanKeptMs } from "./deciding/orphan.ts";
 import type { Outcome } from "./stream/outcome.ts";
 import { newDeliveryState } from "./stream/state.ts";
 import { type DeliveryInput, dueMs } from "./step.ts";
@@ -257,9 +256,9 @@ describe("delivery", () => {
     driver.feed(null);
     expect(driver.sends.at(-1)?.message.fates).toEqual([{ commit: "a", fate: "removed" }]);
     driver.answer(delivered);
-    sweepOrphans(driver.state, () => false, driver.now + limits.orphanKeptMs - 60_000);
+    sweepOrphans(driver.state, () => false, driver.now + orphanKeptMs - 60_000);
     expect(driver.state.streams.size).toBe(1);
-    sweepOrphans(driver.state, () => false, driver.now + limits.orphanKeptMs);
+    sweepOrphans(driver.state, () => false, driver.now + orphanKeptMs);
     expect(driver.state.streams.size).toBe(0);
   });
 

@@ -1,4 +1,7 @@
-import { limits } from "../limits.ts";
+/**
+ * Changed objects remembered for each GitRepo, so that tracking reads only those. A reader further behind reads all objects.
+ */
+const changesMax = 4_096;
 
 /**
  * A log of changed objects, so that readers can skip the others. Bounded: a reader that is too far behind gets null and reads
@@ -20,8 +23,8 @@ export class ChangeLog {
 
   note(uid: string): void {
     this.#uids.push(uid);
-    if (this.#uids.length <= limits.changesMax) return;
-    const dropped = limits.changesMax / 2;
+    if (this.#uids.length <= changesMax) return;
+    const dropped = changesMax / 2;
     this.#uids = this.#uids.slice(dropped);
     this.#base += dropped;
   }

@@ -1,9 +1,11 @@
-import { limits } from "../limits.ts";
 import type { ClusterRecord } from "./record.ts";
+
+/** An agent that did not check in for this long is offline (fleet-facts §2.4). */
+export const offlineMinMs = 2_700_000;
 
 /** The time in ms without a check-in after which a cluster is offline. This is Fleet's own proposal (fleet-facts §2.4). */
 export function silenceMaxMs({ checkinIntervalMs }: ClusterRecord): number {
-  return Math.max(3 * checkinIntervalMs, limits.offlineMinMs);
+  return Math.max(3 * checkinIntervalMs, offlineMinMs);
 }
 
 /** `backMs` of a cluster's new record; `before` is its previous record. */

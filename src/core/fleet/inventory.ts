@@ -1,4 +1,3 @@
-import { limits } from "../limits.ts";
 import { ChangeLog } from "./change-log.ts";
 import { backMsOf } from "./checkins.ts";
 import { matchesLabels } from "./label-selector.ts";
@@ -15,6 +14,9 @@ import type {
 import { keyOf, placeOf } from "./record-key.ts";
 import { isSameRecord } from "./same-record.ts";
 import { StringPool } from "./string-pool.ts";
+
+/** Ended Jobs that are remembered for each GitRepo: Fleet deletes a successful one within milliseconds. */
+const endedJobsMax = 10;
 
 /** A GitRepo's Jobs in the order in which they were seen to end, deleted ones too. `count` counts all; `recent` is bounded. */
 export interface EndedJobs {
@@ -231,7 +233,7 @@ export class Inventory {
     jobs.present.set(job.uid, job);
     const { count, recent } = jobs.ended;
     if (job.outcome !== "unfinished" && !recent.some((it) => it.uid === job.uid)) {
-      jobs.ended = { count: count + 1, recent: [...recent, job].slice(-limits.endedJobsMax) };
+      jobs.ended = { count: count + 1, recent: [...recent, job].slice(-endedJobsMax) };
     }
     touched.add(job.gitRepoUid);
   }

@@ -1,8 +1,10 @@
-import { limits } from "../limits.ts";
 import type { LabelExpression, LabelSelector } from "./label-selector.ts";
 import { readMetadata } from "./metadata.ts";
 import { type RawObject, listOf, nameOf, objectOf, textsOf } from "./raw-value.ts";
 import type { ClusterGroupRecord } from "./record.ts";
+
+/** Labels and expressions of one ClusterGroup's selector, and values of one expression: people write a handful. */
+const clusterGroupTermsMax = 1_000;
 
 /** A ClusterGroup of `fleet.cattle.io/v1alpha1`; null if it has no identity. */
 export function projectClusterGroup(object: RawObject): ClusterGroupRecord | null {
@@ -18,12 +20,12 @@ function selectorOf(raw: unknown): LabelSelector | null {
   const { matchLabels, matchExpressions } = objectOf(raw);
   const labels = textsOf(matchLabels);
   const expressions = listOf(matchExpressions).map((it) => expressionOf(objectOf(it)));
-  if (Object.keys(labels).length + expressions.length > limits.clusterGroupTermsMax || expressions.includes(null)) return null;
+  if (Object.keys(labels).length + expressions.length > clusterGroupTermsMax || expressions.includes(null)) return null;
   return { matchLabels: labels, matchExpressions: expressions.filter((it) => it !== null) };
 }
 
 function expressionOf({ key, operator, values }: RawObject): LabelExpression | null {
-  const texts = listOf(values).slice(0, limits.clusterGroupTermsMax).map(nameOf);
+  const texts = listOf(values).slice(0, clusterGroupTermsMax).map(nameOf);
   switch (operator) {
     case "In":
     case "NotIn":

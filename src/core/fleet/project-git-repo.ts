@@ -1,9 +1,11 @@
-import { limits } from "../limits.ts";
 import { annotationsOf } from "./annotations.ts";
 import { conditionMs, conditionOf } from "./condition.ts";
 import { labelsOf, readMetadata } from "./metadata.ts";
 import { type RawObject, durationMsOf, flagOf, nameOf, numberOf, objectOf, timeMsOf, urlOf } from "./raw-value.ts";
 import type { GitRepoRecord } from "./record.ts";
+
+/** Fleet's default (fleet-facts §1.1). */
+const pollingIntervalDefaultMs = 15_000;
 
 /** A GitRepo of `fleet.cattle.io/v1alpha1`; null if it has no identity. */
 export function projectGitRepo(object: RawObject): GitRepoRecord | null {
@@ -28,7 +30,7 @@ export function projectGitRepo(object: RawObject): GitRepoRecord | null {
     revision: nameOf(spec["revision"]),
     paused: flagOf(spec["paused"]),
     pollingDisabled: flagOf(spec["disablePolling"]),
-    pollingIntervalMs: pollingMs > 0 ? pollingMs : limits.pollingIntervalDefaultMs,
+    pollingIntervalMs: pollingMs > 0 ? pollingMs : pollingIntervalDefaultMs,
     forceSyncGeneration: numberOf(spec["forceSyncGeneration"]),
     shard: metadata.shard,
     hasDeployments: numberOf(objectOf(status["summary"])["desiredReady"]) > 0,

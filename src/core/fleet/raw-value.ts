@@ -5,6 +5,9 @@
 import { limits } from "../limits.ts";
 import { addressWithoutCredentials, withoutCredentials } from "./without-credentials.ts";
 
+/** Names, ids and label values: Kubernetes allows 253, Fleet's deploymentIDs reach some 200, repository addresses 500. */
+const identifierMax = 512;
+
 export type RawObject = Readonly<Record<string, unknown>>;
 
 const nothing: RawObject = Object.freeze({});
@@ -29,7 +32,7 @@ export function numberOf(value: unknown): number {
 
 /** A name, id or SHA, without control characters and cut to a length that fits every valid Kubernetes name. */
 export function nameOf(value: unknown): string {
-  return typeof value === "string" ? clean(value, limits.identifierMax) : "";
+  return typeof value === "string" ? clean(value, identifierMax) : "";
 }
 
 /**

@@ -1,5 +1,7 @@
-import { limits } from "../limits.ts";
 import type { BundleDeploymentRecord } from "./record.ts";
+
+/** Strings that BundleDeployments share (ids, commits, names). A full pool starts again empty. */
+const sharedTextsMax = 100_000;
 
 /**
  * Lets records share equal strings, which are half of their memory. A BundleDeployment's three ids are usually equal, and 25,000
@@ -11,7 +13,7 @@ export class StringPool {
   share(text: string): string {
     const known = this.#texts.get(text);
     if (known !== undefined) return known;
-    if (this.#texts.size >= limits.sharedTextsMax) this.#texts.clear();
+    if (this.#texts.size >= sharedTextsMax) this.#texts.clear();
     this.#texts.set(text, text);
     return text;
   }

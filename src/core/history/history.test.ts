@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { limits } from "../limits.ts";
-import { History, type InquiryAnswer } from "./history.ts";
+import { History, type InquiryAnswer, branchHeadMs } from "./history.ts";
 
 const repository = { host: "github.com", owner: "acme", name: "shop" };
 const pair = { repository, base: "a", head: "b" };
@@ -136,7 +136,7 @@ describe("History", () => {
       history.answer({ inquiry, answer: { kind: "head", sha: "a" }, askedMs: 1_000 }, 1_200);
     expect(history.branchHead(branch, { now: 1_300, notBeforeMs: 500 })).toEqual({ sha: "a", askedMs: 1_000 });
     expect(history.branchHead(branch, { now: 1_300, notBeforeMs: 1_100 })).toBeNull();
-    expect(history.nextDueMs()).toBe(1_000 + limits.branchHeadMs);
+    expect(history.nextDueMs()).toBe(1_000 + branchHeadMs);
   });
 
   test("pull requests of a range are asked for once; a host that cannot be asked has none", () => {

@@ -9,6 +9,9 @@ import { repositoryKey } from "./parse-repository.ts";
 import type { Revert } from "./reverts.ts";
 import type { CommitNode, CommitText, PullRequest, RelationOrUnknown, Repository } from "./relation.ts";
 
+/** A branch's head is asked for at most this often for each branch. */
+export const branchHeadMs = 15_000;
+
 /** The host's answer to an `Inquiry`, or the reason for no answer. `retryAtMs` is 0 if the host gave no time for a retry. */
 export type InquiryAnswer =
   | {
@@ -157,7 +160,7 @@ export class History {
     const known = this.#heads.get(inquiryKey(inquiry));
     if (known !== undefined && known.askedMs >= notBeforeMs) return known;
     const open = this.#open.want(inquiry, now);
-    if (known !== undefined) open.notBeforeMs = Math.max(open.notBeforeMs, known.askedMs + limits.branchHeadMs);
+    if (known !== undefined) open.notBeforeMs = Math.max(open.notBeforeMs, known.askedMs + branchHeadMs);
     return null;
   }
 

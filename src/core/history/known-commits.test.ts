@@ -1,7 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { limits } from "../limits.ts";
-import { KnownCommits } from "./known-commits.ts";
+import { KnownCommits, knownCommitsMax } from "./known-commits.ts";
 import type { CommitNode } from "./relation.ts";
 
 /** Random DAGs: each commit has up to three parents among the earlier ones; none makes it a root (merges, criss-cross, octopus). */
@@ -66,14 +65,14 @@ describe("KnownCommits", () => {
     expect(commits.relation({ base: "b", head: "a" })).toBe("behind");
   });
 
-  test("at most limits.knownCommitsMax commits are remembered, the oldest are forgotten", () => {
+  test("at most knownCommitsMax commits are remembered, the oldest are forgotten", () => {
     const commits = new KnownCommits();
-    const chain = Array.from({ length: limits.knownCommitsMax + 2 }, (_, index) => ({
+    const chain = Array.from({ length: knownCommitsMax + 2 }, (_, index) => ({
       sha: `c${index}`,
       parents: index === 0 ? [] : [`c${index - 1}`],
     }));
     commits.add(chain);
     expect(commits.relation({ base: "c0", head: "c1" })).toBeNull();
-    expect(commits.relation({ base: `c${limits.knownCommitsMax}`, head: `c${limits.knownCommitsMax + 1}` })).toBe("ahead");
+    expect(commits.relation({ base: `c${knownCommitsMax}`, head: `c${knownCommitsMax + 1}` })).toBe("ahead");
   });
 });

@@ -1,11 +1,13 @@
-import { limits } from "../limits.ts";
 import { forgetOldest } from "./forget-oldest.ts";
 import type { CommitNode, Relation } from "./relation.ts";
+
+/** Commits of one repository that are remembered. */
+export const knownCommitsMax = 10_000;
 
 /**
  * The known part of one repository's commit graph, from compare answers, push events and recordings.
  *
- * It keeps the parents of commits (at most `limits.knownCommitsMax`, oldest forgotten first), and the relations that GitHub
+ * It keeps the parents of commits (at most `knownCommitsMax`, oldest forgotten first), and the relations that GitHub
  * returned. Both are immutable facts of git, so they never expire. Forgetting one only costs a question.
  */
 export class KnownCommits {
@@ -17,14 +19,14 @@ export class KnownCommits {
       this.#parents.delete(sha);
       this.#parents.set(sha, parents);
     }
-    forgetOldest(this.#parents, limits.knownCommitsMax);
+    forgetOldest(this.#parents, knownCommitsMax);
   }
 
   /** Records the relation of `head` to `base`, and its reverse. */
   addRelation(pair: { base: string; head: string }, relation: Relation): void {
     this.#relations.set(`${pair.base} ${pair.head}`, relation);
     this.#relations.set(`${pair.head} ${pair.base}`, mirrored(relation));
-    forgetOldest(this.#relations, limits.knownCommitsMax);
+    forgetOldest(this.#relations, knownCommitsMax);
   }
 
   /** The relation of `head` to `base`; null if the known facts are not enough. */
@@ -39,7 +41,7 @@ export class KnownCommits {
     return forward === "no" && backward === "no" ? "diverged" : null;
   }
 
-  /** Walks parents from `from`. "no" only if every ancestor is known down to the roots. Bounded by `limits.knownCommitsMax`. */
+  /** Walks parents from `from`. "no" only if every ancestor is known down to the roots. Bounded by `knownCommitsMax`. */
   #reaches({ from, to }: { from: string; to: string }): "yes" | "no" | "unknown" {
     const seen = new Set([from]);
     const open = [from];

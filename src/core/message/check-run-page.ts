@@ -7,9 +7,12 @@ import type { Message } from "./message.ts";
 import { moreNotShown } from "./names.ts";
 import { summary } from "./summary.ts";
 
+/** GitHub takes 65,535 characters in the page of a check run (github-facts §1.2). */
+const checkRunPageMax = 65_000;
+
 /**
  * The page of a check run, in Markdown: a summary line, a table of clusters by state, and each error with its cluster and bundle.
- * At most `limits.checkRunPageMax` UTF-16 units; errors that do not fit are counted. The page has no times, so the same state
+ * At most `checkRunPageMax` UTF-16 units; errors that do not fit are counted. The page has no times, so the same state
  * gives the same page and needs no new write.
  */
 export function checkRunPage(message: Message): string {
@@ -25,7 +28,7 @@ export function checkRunPage(message: Message): string {
     ...(clusters.paused > 0 ? ["Some clusters are paused and keep what they have.", ""] : []),
   ].join("\n");
   if (failure === null) return opening.trimEnd();
-  return `${opening}\n### Errors\n\n${errorsOf(failure, limits.checkRunPageMax - opening.length - reservedForNote)}`.trimEnd();
+  return `${opening}\n### Errors\n\n${errorsOf(failure, checkRunPageMax - opening.length - reservedForNote)}`.trimEnd();
 }
 
 /** Space for the heading and for the line that counts the omitted errors. */

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
-import { limits } from "../limits.ts";
-import { pendingFromMs } from "./pending-from.ts";
+import { pendingFromMs, pendingAfterMs } from "./pending-from.ts";
 
 const rollout = { changed: false, applied: true, confirming: false, waitingFor: [], startedMs: 5 };
 
@@ -13,7 +12,7 @@ test.each(["Paused", "ClusterCommit", "BundleNotObserved"] as const)(
   "a commit that waits (%s) is pending after a while",
   (code) => {
     const waitingFor = [{ code, bundle: "", cluster: "", message: "", sinceMs: 5 }];
-    expect(pendingFromMs({ ...rollout, applied: false })).toBe(5 + limits.pendingAfterMs);
-    expect(pendingFromMs({ ...rollout, waitingFor })).toBe(5 + limits.pendingAfterMs);
+    expect(pendingFromMs({ ...rollout, applied: false })).toBe(5 + pendingAfterMs);
+    expect(pendingFromMs({ ...rollout, waitingFor })).toBe(5 + pendingAfterMs);
   },
 );

@@ -1,8 +1,10 @@
-import { limits } from "../limits.ts";
 import type { TemplateContext } from "../template/event-data.ts";
 import { isTemplate } from "../template/is-template.ts";
 import { TemplateError } from "../template/template-problem.ts";
 import { renderField } from "../template/render-field.ts";
+
+/** A URL after its template is rendered: servers accept some 8 KiB for a request's first line. */
+export const urlRenderedMax = 8_000;
 
 /**
  * Renders a URL of a destination's configuration. Most fields allow a template only after the host. Inserted values are
@@ -13,7 +15,7 @@ import { renderField } from "../template/render-field.ts";
 export function renderUrl(config: object, { source, context }: { source: string; context: TemplateContext }): string {
   if (!isTemplate(source)) return source;
   const url = renderField(config, { source, contentType: "application/x-www-form-urlencoded", context });
-  if (url.length > limits.urlRenderedMax) throw refused(`${url.length} characters; at most ${limits.urlRenderedMax} are sent`);
+  if (url.length > urlRenderedMax) throw refused(`${url.length} characters; at most ${urlRenderedMax} are sent`);
   if (pathOf(url).some(isDots)) throw refused('a segment of the path is "." or "..", which would change the path');
   if (!isWrittenHost(hostOf(url), hostOf(source)) || !URL.canParse(url))
     throw refused("the host differs from the host in the template");

@@ -3,6 +3,9 @@ import { cut, lengthOf } from "../template/cut.ts";
 import { cutToCause } from "./cut-to-cause.ts";
 import { listNames } from "./names.ts";
 
+/** The minimum room for an error in a description. Names are dropped first. */
+const errorInDescriptionMin = 80;
+
 /** A sentence of three parts: `opening: names: reason`. Names and reason are shortened before the opening. */
 export interface Sentence {
   readonly opening: string;
@@ -15,13 +18,13 @@ export interface Sentence {
 
 /**
  * Writes a sentence of at most `max` code points. To fit, it first drops all names but one, then the middle of the reason, then the
- * last name. A name is shown only if the reason keeps `limits.errorInDescriptionMin` code points.
+ * last name. A name is shown only if the reason keeps `errorInDescriptionMin` code points.
  */
 export function writeSentence({ opening, names = [], count = names.length, reason = "" }: Sentence, max: number): string {
   let start = opening;
   for (let shown = Math.min(names.length, limits.namesInDescriptionMax); shown > 0; shown -= 1) {
     const withNames = `${opening}: ${listNames(names, count, shown)}`;
-    const reserved = reason === "" ? 0 : Math.min(lengthOf(reason), shown > 1 ? max : limits.errorInDescriptionMin) + 2;
+    const reserved = reason === "" ? 0 : Math.min(lengthOf(reason), shown > 1 ? max : errorInDescriptionMin) + 2;
     if (lengthOf(withNames) + reserved > max) continue;
     start = withNames;
     break;

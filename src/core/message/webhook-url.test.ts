@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { sampleWebhook } from "../../../test/samples/webhook.ts";
-import { limits } from "../limits.ts";
+import { urlRenderedMax } from "./render-url.ts";
 import { sampleMessage } from "./sample-message.ts";
 import { webhookUrl } from "./webhook-url.ts";
 
@@ -50,7 +50,7 @@ describe("a URL as a template", () => {
   });
 
   test("its length is bounded", () => {
-    expect(() => urlOf("https://x.example/{{target.name}}", "é".repeat(limits.urlRenderedMax))).toThrow(
+    expect(() => urlOf("https://x.example/{{target.name}}", "é".repeat(urlRenderedMax))).toThrow(
       /URL cannot be used: \d+ characters/,
     );
   });

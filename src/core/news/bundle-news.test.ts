@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { asksForBundles, takeOpenBundles, reportBundles } from "./bundle-news.ts";
+import { asksForBundles, takeOpenBundles, reportBundles, newsPauseMs } from "./bundle-news.ts";
 import { type CoreState, newCoreState } from "../state/core-state.ts";
 import { anyRepository } from "../notification/resolving/repository-policy.ts";
 import { step } from "../../../test/samples/step-delivery.ts";
@@ -69,7 +69,7 @@ test("2,500 bundles that fail at once open no more streams than the bound; those
     for (const { cluster } of deliverAll(state, at)) reported.add(cluster?.name ?? "");
     return wakeAtMs;
   };
-  expect(pass(now)).toBe(now + limits.newsPauseMs);
+  expect(pass(now)).toBe(now + newsPauseMs);
   expect(state.delivery.streams.size).toBe(limits.newsStreamsMax);
   expect(reported.size).toBe(limits.newsStreamsMax);
   pass(now + 1_000);

@@ -18,6 +18,9 @@ import { type BundleState, bundleStates } from "../rollout/bundle-states.ts";
 import type { Division } from "../rollout/scope.ts";
 import type { ReportedBundles } from "../state/reported-bundles.ts";
 
+/** Subjects that wait for a free stream are checked this often. */
+export const newsPauseMs = 1_000;
+
 const eventOf = { deployed: "BundleDeployed", failed: "BundleFailed", drifted: "BundleDrifted" } as const satisfies Record<
   string,
   EventType
@@ -48,7 +51,7 @@ export function reportBundles(
       if (result === "full") isFull = true;
       else effects.push(...result);
     }
-    if (isFull) next = Math.min(next, now + limits.newsPauseMs);
+    if (isFull) next = Math.min(next, now + newsPauseMs);
     effects.push(...leaveOthers(state, { rule, reported, present, isFull }, now));
   }
   return { wakeAtMs: next, effects };

@@ -16,10 +16,13 @@ import type { EventType, Rule } from "../notification/rule.ts";
 import { isRuleOf } from "../state/rule-for-deleted-git-repo.ts";
 import { finishByRule } from "../delivery/stream/attachment.ts";
 
+/** The minimum pause between two checks of all clusters. A thousand clusters may each check in every 15 min. */
+const clustersPauseMs = 1_000;
+
 /** Schedules `reportClusters`, because a cluster or a rule about clusters may have changed. */
 export function touchClusters({ clusterWatch, delivery }: CoreState): void {
   if (delivery.shard !== "") return;
-  clusterWatch.dueMs = Math.min(clusterWatch.dueMs, clusterWatch.lookedMs + limits.clustersPauseMs);
+  clusterWatch.dueMs = Math.min(clusterWatch.dueMs, clusterWatch.lookedMs + clustersPauseMs);
 }
 
 /**

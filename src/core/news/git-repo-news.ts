@@ -7,13 +7,15 @@ import { type StreamState, streamKey } from "../delivery/stream/stream.ts";
 import { withdraw } from "../delivery/deciding/withdraw.ts";
 import { possiblePositions } from "../delivery/stream/receiver-position.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
-import { limits } from "../limits.ts";
 import { mayAskFor } from "../message/asks-for.ts";
 import { composeNews } from "../message/compose-news.ts";
 import type { Rule } from "../notification/rule.ts";
 import { keyOf } from "../state/notification-set.ts";
 import { restoredMemory } from "../state/restored-memory.ts";
 import { ruleForDeletedGitRepo } from "../state/rule-for-deleted-git-repo.ts";
+
+/** A GitRepo that is older than this when it is first seen is not reported as added. */
+const addedMsMax = 86_400_000;
 
 /**
  * Reports `GitRepoAdded` for a GitRepo that was created after the Notification. This concerns the whole GitRepo, so only the
@@ -31,7 +33,7 @@ export function reportAdded(
   if (known !== undefined) takeRule(state.delivery, { stream: known, rule }, now);
   if (!mayAskFor(rule, { type: "GitRepoAdded" }))
     return known?.queue.at(-1)?.event === "GitRepoAdded" ? withdraw(state.delivery, { stream: known, rule }, now) : [];
-  const isNews = gitRepo.creationMs > rule.creationMs && (now - gitRepo.creationMs <= limits.addedMsMax || known !== undefined);
+  const isNews = gitRepo.creationMs > rule.creationMs && (now - gitRepo.creationMs <= addedMsMax || known !== undefined);
   if (!isNews) return [];
   const message = composeNews(
     { event: "GitRepoAdded", target: "", gitRepo, key: null, startedMs: gitRepo.creationMs, failure: "" },

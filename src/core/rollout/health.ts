@@ -2,6 +2,9 @@ import { limits } from "../limits.ts";
 import type { Broken } from "./clause.ts";
 import type { ReasonCode } from "./rollout.ts";
 
+/** A relapse counts as a failure only after it has lasted this long: a short dip is not a crash loop. */
+const relapseMinMs = 60_000;
+
 /**
  * The state of one Bundle or BundleDeployment, whichever commit it names: **ok** (`code` null) or **broken** for a reason. `follow`
  * makes the transitions.
@@ -171,7 +174,7 @@ export function steadySinceMs({ okMs, unhealthyMs, hasRelapsed }: Health, deadli
 
 /** The time at which relapses add up to the deadline; Infinity without a relapse. A short dip is never enough. */
 export function relapseDueMs({ codeMs, unhealthyMs, hasRelapsed }: Health, deadlineMs: number): number {
-  return hasRelapsed ? codeMs + Math.max(limits.relapseMinMs, deadlineMs - unhealthyMs) : Infinity;
+  return hasRelapsed ? codeMs + Math.max(relapseMinMs, deadlineMs - unhealthyMs) : Infinity;
 }
 
 function followError(health: Health, { code, message }: { code: ReasonCode; message: string }, now: number): void {

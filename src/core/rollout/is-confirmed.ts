@@ -1,6 +1,8 @@
 import type { GitRepoRecord } from "../fleet/record.ts";
-import { limits } from "../limits.ts";
 import { type Broken, type Clause, allBroken, broken } from "./clause.ts";
+
+/** fleet-facts §1.3: with a longer polling interval a confirming poll would never come in time. */
+const confirmingPollMaxMs = 60_000;
 
 export interface ConfirmedSubject {
   readonly gitRepo: GitRepoRecord;
@@ -45,7 +47,7 @@ export function whyNotConfirmed(subject: ConfirmedSubject, clauses = confirmedCl
 
 /** True if polling is off or slow (hourly with a webhook). No confirming poll would come in time, so only the settle time protects. */
 export function isPollTooLate({ pollingDisabled, pollingIntervalMs }: GitRepoRecord): boolean {
-  return pollingDisabled || pollingIntervalMs > limits.confirmingPollMaxMs;
+  return pollingDisabled || pollingIntervalMs > confirmingPollMaxMs;
 }
 
 /** Fleet treats 40 or 64 hex digits as a commit without asking the remote (fleet-facts §1.4). */

@@ -1,8 +1,10 @@
 import type { GitRepoRecord } from "../fleet/record.ts";
-import { limits } from "../limits.ts";
 import type { Alarm } from "./alarm.ts";
 import { isPollTooLate, isSha } from "./is-confirmed.ts";
 import type { RolloutMemory } from "./memory.ts";
+
+/** A branch head that did not confirm a rollback is requested again after this. */
+const branchHeadAgainMs = 300_000;
 
 /**
  * True if Fleet is known to want this commit, even if it is older than the previous one. That is: `spec.revision` pins it, GitHub
@@ -30,7 +32,7 @@ export function wantsBranchHead(memory: RolloutMemory, gitRepo: GitRepoRecord, a
   if (isWanted(memory, gitRepo)) return null;
   if (!isPollTooLate(gitRepo) && !mayBeLateWebhook(memory.key.commit, gitRepo)) return null;
   if (answeredMs < memory.startedMs) return memory.startedMs;
-  const againMs = answeredMs + limits.branchHeadAgainMs;
+  const againMs = answeredMs + branchHeadAgainMs;
   return alarm.passed(againMs) ? againMs : null;
 }
 

@@ -5,6 +5,9 @@ import { type RolloutMemory, newMemory } from "./memory.ts";
 import type { Trouble } from "./health.ts";
 import { recallAssignments, storeAssignments, storedAssignments } from "./stored-assignments.ts";
 
+/** The stored length of a failed Job's message. */
+const storedMessageMax = 300;
+
 const stored = z.object({
   key: z.object({
     gitRepoUid: z.string(),
@@ -67,7 +70,7 @@ export function storeMemory(memory: RolloutMemory): { readonly text: string; rea
     changed: everywhere || clusters.size > 0 || assignments.commits.some((it) => it !== ""),
     held: memory.hasMetRule,
     job: job.outcome,
-    jobMessage: job.message.slice(0, limits.storedMessageMax),
+    jobMessage: job.message.slice(0, storedMessageMax),
     applied: memory.firstAppliedMs === Infinity ? null : { ms: memory.firstAppliedMs, pollMs: memory.firstAppliedPollMs },
     confirmed: memory.confirmedMs !== Infinity,
     wanted: memory.polls.later >= 2,

@@ -5,6 +5,9 @@ import type { AppliedSubject } from "./is-applied.ts";
 import { type ConfirmedSubject, isPollTooLate } from "./is-confirmed.ts";
 import type { RolloutMemory } from "./memory.ts";
 
+/** The wait for Fleet to follow, after GitHub showed another branch head than the commit that was just deployed. */
+const branchHeadMovedMs = 60_000;
+
 /** The input of rule A: the current GitRepo and the last seen state of the commit's Job. */
 export function appliedSubject(memory: RolloutMemory, view: GitRepoView, now: number): AppliedSubject {
   const { job, key } = memory;
@@ -24,7 +27,7 @@ export function confirmedSubject(memory: RolloutMemory, gitRepo: GitRepoRecord, 
     branchHead !== null &&
     branchHead.sha !== key?.commit &&
     branchHead.askedMs >= firstAppliedMs &&
-    now < branchHead.askedMs + limits.branchHeadMovedMs;
+    now < branchHead.askedMs + branchHeadMovedMs;
   return { gitRepo, commit: key?.commit ?? "", confirmedMs, isHeadMoved };
 }
 

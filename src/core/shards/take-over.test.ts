@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { ShardedCluster } from "../../../test/samples/sharded-cluster.ts";
-import { limits } from "../limits.ts";
+import { handoverRetryMs, handoverMaxMs } from "./take-over.ts";
 
 describe("a GitRepo that moves to another shard", () => {
   test("continues its stream there without a repeated message", () => {
@@ -90,9 +90,9 @@ describe("a GitRepo that moves to another shard", () => {
     world.deploy("first");
     world.pass(60_000);
     world.move("b");
-    world.pass(limits.handoverMaxMs - 1_000);
+    world.pass(handoverMaxMs - 1_000);
     expect(two.notes).toEqual(["awaited"]);
-    world.pass(limits.handoverRetryMs + 1_000);
+    world.pass(handoverRetryMs + 1_000);
     expect(two.notes).toEqual(["awaited", "forced"]);
   });
 

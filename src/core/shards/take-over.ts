@@ -6,9 +6,13 @@ import { restoreStream } from "../delivery/storage/stored-stream.ts";
 import { type StreamState, isLater } from "../delivery/stream/stream.ts";
 import type { GitRepoRecord, GitRepoReference } from "../fleet/record.ts";
 import type { Arrival, Handover } from "./handover.ts";
-import { limits } from "../limits.ts";
 import { verifyFirst } from "../delivery/stream/front.ts";
 import { raiseSequence } from "../delivery/stream/queue.ts";
+
+/** The streams of an arriving GitRepo are read this often until the former shard has released them, usually within seconds. */
+export const handoverRetryMs = 2_000;
+/** A shard that has not released a GitRepo by then is down: its Lease expires in 15 s, and a dead watch shows within 2 min. */
+export const handoverMaxMs = 300_000;
 
 /** The part of the core's state that a hand-over reads and changes. */
 interface ShardState {
@@ -94,7 +98,7 @@ export function takeOver(
       effects.push({ kind: "note", note: { kind: "handover", gitRepo: nameOf(arrival.gitRepo), outcome, reason } });
     arrival.outcome = outcome;
     if (outcome === "awaited" || outcome === "unread") {
-      arrival.askAtMs = now + limits.handoverRetryMs;
+      arrival.askAtMs = now + handoverRetryMs;
       continue;
     }
     handover.arrivals.delete(uid);
@@ -136,11 +140,11 @@ function receive(
     const own = delivery.streams.get(it.key);
     if (own !== undefined) return isLater(it, own);
     // Bundle streams get closed. If this shard has reported on the GitRepo since, an absent stream is finished, not missing.
-    return it.identity.subject === "" || !isKnown || now - it.orphanedMs < limits.handoverMaxMs;
+    return it.identity.subject === "" || !isKnown || now - it.orphanedMs < handoverMaxMs;
   });
   if (later.length === 0) return "new";
   const isStillTheirs = later.some((it) => it.orphanedFor !== "moved");
-  if (isStillTheirs && now - arrival.sinceMs < limits.handoverMaxMs) return "awaited";
+  if (isStillTheirs && now - arrival.sinceMs < handoverMaxMs) return "awaited";
   for (const stream of later) {
     // Count from the clock, like a new stream (queue.ts, `nextSequence`), to stay above streams that this shard has closed.
     if (stream.identity.subject !== "") raiseSequence(stream, Math.floor(now / 1_000));

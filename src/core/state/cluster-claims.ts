@@ -1,9 +1,11 @@
 import type { Inventory } from "../fleet/inventory.ts";
 import type { Place, ClusterRecord } from "../fleet/record.ts";
-import { limits } from "../limits.ts";
 import { matchesCluster } from "../notification/resolving/matches-cluster.ts";
 import type { TargetSet } from "../notification/rule.ts";
 import { type Claim, wholeClaim } from "../rollout/scope.ts";
+
+/** Clusters whose target is cached, per set of targets, at about 150 bytes each. A full cache is cleared. */
+const claimsMax = 20_000;
 
 interface Known extends Claim {
   /** The inputs of the claim: while both stay the same, so does the target. */
@@ -19,7 +21,7 @@ interface Known extends Claim {
  * - A **deleted** cluster keeps its target until its BundleDeployments are gone too, so its last errors affect no other target.
  */
 export class ClusterClaims {
-  /** By `TargetSet.key`, then by `namespace/name` of the cluster; at most `limits.claimsMax` in each. */
+  /** By `TargetSet.key`, then by `namespace/name` of the cluster; at most `claimsMax` in each. */
   readonly #claims = new Map<string, Map<string, Known>>();
 
   /** null: the cluster was never seen. */
@@ -51,7 +53,7 @@ export class ClusterClaims {
       cluster,
       groupsVersion,
     };
-    if (claims.size >= limits.claimsMax) claims.clear();
+    if (claims.size >= claimsMax) claims.clear();
     claims.set(key, claim);
     return claim;
   }

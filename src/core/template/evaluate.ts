@@ -1,4 +1,4 @@
-import { limits } from "../limits.ts";
+import { templateStepsMax, templateOutputMax } from "./evaluate-limits.ts";
 import { escapeFor, type Escaping, rawRefusal } from "./escaping.ts";
 import { asText, callHelper, type HelperResult } from "./helpers.ts";
 import { afterJson, jsonRefusal, jsonStart, type JsonPosition } from "./json-position.ts";
@@ -28,7 +28,7 @@ export interface Rendering {
  * data properties and runs no code from the data.
  *
  * @throws TemplateError for an unknown field, for `{{{x}}}` or unquoted text in JSON, for a JSON body that does not parse, and if
- * `limits.templateStepsMax`, `limits.templateOutputMax` or `limits.templateDataDepthMax` is exceeded.
+ * `templateStepsMax`, `templateOutputMax` or `limits.templateDataDepthMax` is exceeded.
  */
 export function renderTemplate(template: Template, { context, escaping }: Rendering): string {
   const evaluation = new Evaluation(escaping);
@@ -171,21 +171,21 @@ class Evaluation {
 
   #step(position: Position): void {
     this.#steps += 1;
-    if (this.#steps <= limits.templateStepsMax) return;
+    if (this.#steps <= templateStepsMax) return;
     throw failure(
       "TemplateBudget",
       position,
-      `The template takes more than ${limits.templateStepsMax} steps. Use fewer or shorter loops.`,
+      `The template takes more than ${templateStepsMax} steps. Use fewer or shorter loops.`,
     );
   }
 
   #spend(units: number, position: Position): void {
     this.#units += units;
-    if (this.#units <= limits.templateOutputMax) return;
+    if (this.#units <= templateOutputMax) return;
     throw failure(
       "TemplateBudget",
       position,
-      `The template produces more than ${limits.templateOutputMax} characters. Use fewer or shorter loops.`,
+      `The template produces more than ${templateOutputMax} characters. Use fewer or shorter loops.`,
     );
   }
 }

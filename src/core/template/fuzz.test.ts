@@ -1,6 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { limits } from "../limits.ts";
+import { templateOutputMax } from "./evaluate-limits.ts";
 import { checkTemplate } from "./check-template.ts";
 import type { Escaping } from "./escaping.ts";
 import { renderTemplate } from "./evaluate.ts";
@@ -16,7 +17,7 @@ function survives(source: string, context: object, escaping: Escaping): "text" |
   const before = performance.now();
   try {
     const text = renderTemplate(compileTemplate(source), { context, escaping });
-    expect(text.length).toBeLessThanOrEqual(limits.templateOutputMax);
+    expect(text.length).toBeLessThanOrEqual(templateOutputMax);
     if (escaping === "json") JSON.parse(text);
     return "text";
   } catch (error) {

@@ -6,6 +6,11 @@ import { readTree } from "./read-tree.ts";
 import type { Position, TemplateNode } from "./syntax.ts";
 import { TemplateError, type TemplateProblem } from "./template-problem.ts";
 
+/** Blocks open at once, counted before parsing: Handlebars' parser copies its stack for every token. */
+const templateOpenBlocksMax = 200;
+/** The nesting depth of blocks and subexpressions. Real templates need 5, and the evaluator is recursive. */
+const templateDepthMax = 50;
+
 /** A template that can be rendered any number of times. */
 export interface Template {
   readonly nodes: readonly TemplateNode[];
@@ -65,7 +70,7 @@ function parseBraces(source: string, closing: ClosingBraces): hbs.AST.Program {
 }
 
 function tooDeepProblem(position: Position): TemplateProblem {
-  const message = `Blocks and subexpressions are nested more than ${limits.templateDepthMax} deep. Flatten the template.`;
+  const message = `Blocks and subexpressions are nested more than ${templateDepthMax} deep. Flatten the template.`;
   return { code: "TemplateTooLarge", ...position, message };
 }
 
@@ -84,7 +89,7 @@ function openBlocksExceeded(source: string): Position | null {
     if (tag === "/") blocks = Math.max(0, blocks - 1);
     else if (tag === "#" || tag === "^") blocks += 1;
     else if (tag !== undefined) links += 1;
-    if (Math.max(blocks, links, brackets) > limits.templateOpenBlocksMax) return positionAt(source, token.index);
+    if (Math.max(blocks, links, brackets) > templateOpenBlocksMax) return positionAt(source, token.index);
   }
   return null;
 }
@@ -102,7 +107,7 @@ function deepest(tree: hbs.AST.Program): Position | null {
     const node = item.node as { readonly type?: string; readonly loc?: hbs.AST.SourceLocation };
     const isNested = node.type === "BlockStatement" || node.type === "SubExpression";
     const depth = item.depth + (isNested ? 1 : 0);
-    if (depth > limits.templateDepthMax) return { line: node.loc?.start.line ?? 1, column: (node.loc?.start.column ?? 0) + 1 };
+    if (depth > templateDepthMax) return { line: node.loc?.start.line ?? 1, column: (node.loc?.start.column ?? 0) + 1 };
     for (const [key, child] of Object.entries(node)) if (key !== "loc") open.push({ node: child, depth });
   }
   return null;

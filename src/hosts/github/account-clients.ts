@@ -1,5 +1,4 @@
 import { hash } from "node:crypto";
-import { limits } from "../../core/limits.ts";
 import { accountKey, type HostAccount, type HostCredentials } from "../../core/destination/account.ts";
 import { maskedSecret } from "../../secrets/masked-secret.ts";
 import { type SecretSource, UsableSecrets } from "../../secrets/usable-secrets.ts";
@@ -7,6 +6,9 @@ import { certificates } from "../../secrets/tls-identity.ts";
 import type { GitHubClients } from "./clients.ts";
 import { privateKeyOf } from "../../secrets/private-key.ts";
 import { usableToken } from "../shared/usable-token.ts";
+
+/** Accounts of Notifications whose clients are cached. A dropped account connects again at its next use. */
+const gitHubAccountsMax = 100;
 
 /** Credentials that were read and can be used. */
 export type ReadCredentials =
@@ -28,7 +30,7 @@ export type Connect = (connection: Connection) => Promise<GitHubClients>;
 
 /**
  * Clients for Signalman itself and for the accounts that Notifications name. An account's Secret is read on every call. Its
- * clients, with their rate limits and tokens, are cached until the Secret changes. Above `limits.gitHubAccountsMax` accounts, the
+ * clients, with their rate limits and tokens, are cached until the Secret changes. Above `gitHubAccountsMax` accounts, the
  * least recently used is evicted.
  */
 export class AccountClients {
@@ -56,7 +58,7 @@ export class AccountClients {
     this.#known.delete(key);
     this.#known.set(key, { content, clients });
     const [oldest] = this.#known.keys();
-    if (oldest !== undefined && this.#known.size > limits.gitHubAccountsMax) this.#known.delete(oldest);
+    if (oldest !== undefined && this.#known.size > gitHubAccountsMax) this.#known.delete(oldest);
     return await clients;
   }
 

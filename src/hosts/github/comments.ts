@@ -1,8 +1,10 @@
-import { limits } from "../../core/limits.ts";
 import type { CommentWrite, HostComments } from "../../ports/git-host.ts";
 import { type Access, parametersOf } from "./access.ts";
 import { worth } from "./paced-fetch.ts";
 import { wholeList } from "./whole-list.ts";
+
+/** Pages of 100 comments that are searched for ours: conversations on GitHub stay below 5,000 comments. */
+const commentPagesMax = 50;
 
 export function gitHubComments(access: Access): HostComments {
   const { octokit } = access;
@@ -11,7 +13,7 @@ export function gitHubComments(access: Access): HostComments {
     asText: (body) => body,
     async *own(pullRequest) {
       const login = await access.login();
-      for (let page = 1; page <= limits.commentPagesMax; page += 1) {
+      for (let page = 1; page <= commentPagesMax; page += 1) {
         const { data } = await octokit.rest.issues.listComments({
           ...parametersOf(access),
           issue_number: pullRequest,

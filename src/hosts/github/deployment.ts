@@ -26,6 +26,9 @@ import type { Access } from "./access.ts";
 import { worth } from "./paced-fetch.ts";
 import type { GitHubRepository } from "./github-host.ts";
 
+/** Deployments of a stream that are searched for the last success. It is rare that so many in a row fail or are replaced. */
+const formerDeploymentsMax = 10;
+
 /**
  * GitHub's deployments: one for each rollout × environment, with a status for each stage. We only report, so `auto_merge` is off
  * (GitHub merges by default) and `required_contexts` is empty (github-facts §1.3). The newest deployment of an environment is the
@@ -275,7 +278,7 @@ async function findFormer(place: Access, query: Query, { id, key }: { id: number
     if (former === id) continue;
     if ((await newestStatus(place, former))?.state === "success") return former;
     looks += 1;
-    if (looks >= limits.formerDeploymentsMax) break;
+    if (looks >= formerDeploymentsMax) break;
   }
   return null;
 }

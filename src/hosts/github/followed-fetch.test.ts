@@ -1,9 +1,8 @@
 import { Octokit } from "@octokit/rest";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { gitHubUnderTest, shopParameters, type GitHubUnderTest } from "../../../simulator/faces/github-api-under-test.ts";
-import { limits } from "../../core/limits.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
-import { followedFetch } from "./followed-fetch.ts";
+import { followedFetch, renameKnownMs } from "./followed-fetch.ts";
 import { silent } from "./token-clients.ts";
 
 let github: GitHubUnderTest;
@@ -49,7 +48,7 @@ describe("a renamed repository", () => {
     const octokit = client();
     await octokit.rest.repos.get(shopParameters);
     const other = await github.world.createRepository("acme/shop");
-    clock.moveTo(limits.renameKnownMs);
+    clock.moveTo(renameKnownMs);
     expect((await octokit.rest.repos.get(shopParameters)).data.id).toBe(other.id);
   });
 

@@ -1,6 +1,9 @@
-import { limits } from "../../core/limits.ts";
 import type { Clock } from "../../clock/clock.ts";
 import type { Fetch } from "./clients.ts";
+
+const renamesKnownMax = 1_000;
+/** A renamed repository's address is looked up again after this: another repository may have taken the old name. */
+export const renameKnownMs = 3_600_000;
 
 /** The path of a renamed repository by id, which stays the same through every rename. */
 interface KnownRename {
@@ -43,9 +46,9 @@ export function followedFetch({ fetch, clock }: { fetch: Fetch; clock: Clock }):
     if (path === null) return notFollowed(answer);
     await answer.body?.cancel();
     renames.delete(key);
-    if (isPermanent(answer)) renames.set(key, { path, untilMs: clock.now() + limits.renameKnownMs });
+    if (isPermanent(answer)) renames.set(key, { path, untilMs: clock.now() + renameKnownMs });
     const [oldest] = renames.keys();
-    if (renames.size > limits.renamesKnownMax && oldest !== undefined) renames.delete(oldest);
+    if (renames.size > renamesKnownMax && oldest !== undefined) renames.delete(oldest);
     return notFollowed(await fetch(`${address.origin}${path}${address.rest}`, manual));
   };
 }

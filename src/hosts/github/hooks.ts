@@ -7,6 +7,9 @@ import { oneLine } from "../../core/template/one-line.ts";
 import type { Log } from "../../telemetry/log.ts";
 import type { Metrics } from "../../telemetry/metrics.ts";
 
+/** Ids of handled webhooks that are remembered; GitHub redelivers on request only. */
+const hooksRememberedMax = 10_000;
+
 export interface HookHandlers {
   readonly log: Log;
   readonly metrics: Metrics;
@@ -35,7 +38,7 @@ export function listenToHooks(
     await handle();
     handled.add(id);
     const [oldest] = handled;
-    if (handled.size > limits.hooksRememberedMax && oldest !== undefined) handled.delete(oldest);
+    if (handled.size > hooksRememberedMax && oldest !== undefined) handled.delete(oldest);
   };
   probot.onAny(({ name }) => metrics.count("signalman_hooks_total", { event: name, outcome: "taken" }));
   probot.on("push", async ({ id, payload }) => {

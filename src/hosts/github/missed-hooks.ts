@@ -1,7 +1,10 @@
 import type { Probot } from "probot";
-import { limits } from "../../core/limits.ts";
 import type { Clock } from "../../clock/clock.ts";
 import { wholeList } from "./whole-list.ts";
+
+/** GitHub is asked this often for missed hooks. Hooks older than `hookMissedMs` are no longer useful. */
+export const hooksFetchedMs = 60_000;
+export const hookMissedMs = 3_600_000;
 
 interface MissedHooksOptions {
   readonly probot: Probot;
@@ -31,7 +34,7 @@ export function fetchMissedHooks({ probot, clock, isWorking, onProblem }: Missed
   let listedMs = -Infinity;
   const list = async (app: App) => {
     const beganMs = clock.now();
-    for await (const delivery of deliveriesSince(app, Math.max(beganMs - limits.hookMissedMs, listedMs - overlapMs))) {
+    for await (const delivery of deliveriesSince(app, Math.max(beganMs - hookMissedMs, listedMs - overlapMs))) {
       if (isRerun(delivery) && !clicks.has(delivery.guid)) clicks.set(delivery.guid, { delivery, isHandled: false });
     }
     listedMs = beganMs;
@@ -44,12 +47,12 @@ export function fetchMissedHooks({ probot, clock, isWorking, onProblem }: Missed
     const app = await probot.auth();
     await list(app).catch(onProblem);
     for (const [guid, click] of [...clicks].toReversed()) {
-      if (clock.now() - Date.parse(click.delivery.delivered_at) >= limits.hookMissedMs) clicks.delete(guid);
+      if (clock.now() - Date.parse(click.delivery.delivered_at) >= hookMissedMs) clicks.delete(guid);
       else if (!click.isHandled) await handle(app, click.delivery).then(() => (click.isHandled = true), onProblem);
     }
   };
   const wakeLater = () => {
-    clock.wakeAt(clock.now() + limits.hooksFetchedMs, () => {
+    clock.wakeAt(clock.now() + hooksFetchedMs, () => {
       void (isWorking() ? look().catch(onProblem) : Promise.resolve()).then(wakeLater);
     });
   };

@@ -3,6 +3,9 @@ import type { Repository } from "../../core/history/relation.ts";
 import { limits } from "../../core/limits.ts";
 import type { Clock } from "../../clock/clock.ts";
 
+/** A repository without the App is checked again this often, which costs 60 of GitHub's 5,000 requests an hour. */
+const installationAskedMs = 60_000;
+
 export interface MissingInstallationsOptions {
   readonly clock: Clock;
   /** Looks up the installation. Rejects if the App is not installed or the request fails. */
@@ -39,7 +42,7 @@ export class MissingInstallations {
     if (this.#isWaking || this.#missed.size === 0) return;
     this.#isWaking = true;
     const { clock } = this.#options;
-    clock.wakeAt(clock.now() + limits.installationAskedMs, () => void this.#look());
+    clock.wakeAt(clock.now() + installationAskedMs, () => void this.#look());
   }
 
   async #look(): Promise<void> {

@@ -4,6 +4,7 @@ import { createServer, type AddressInfo } from "node:net";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { Outcome } from "../../core/delivery/stream/outcome.ts";
 import { limits } from "../../core/limits.ts";
+import { secondaryLimitMs } from "./rest-until.ts";
 import { NotInstalledError } from "../shared/not-installed-error.ts";
 import { hostOutcome } from "../../destinations/host-outcome.ts";
 import { silent } from "./token-clients.ts";
@@ -50,16 +51,16 @@ describe("a rate limit pauses the endpoint until the time that GitHub gives (git
     answerWrite(403, secondary, { "retry-after": "30", "x-ratelimit-remaining": "4000" });
     expect(await write()).toMatchObject(resting(30_000));
     answerWrite(403, secondary, { "x-ratelimit-remaining": "4000" });
-    expect(await write()).toMatchObject(resting(limits.secondaryLimitMs));
+    expect(await write()).toMatchObject(resting(secondaryLimitMs));
     answerRead(429, "");
-    expect(await read()).toMatchObject(resting(limits.secondaryLimitMs));
+    expect(await read()).toMatchObject(resting(secondaryLimitMs));
   });
 
   test("an abuse error with 403 or 422 counts as a secondary limit", async () => {
     answerWrite(403, { message: "You have triggered an abuse detection mechanism. Please retry your request again later." });
-    expect(await write()).toMatchObject(resting(limits.secondaryLimitMs));
+    expect(await write()).toMatchObject(resting(secondaryLimitMs));
     answerWrite(422, { message: "Validation Failed", errors: [{ resource: "IssueComment", code: "abuse", field: "base" }] });
-    expect(await write()).toMatchObject(resting(limits.secondaryLimitMs));
+    expect(await write()).toMatchObject(resting(secondaryLimitMs));
     answerWrite(422, { message: "Validation Failed", errors: [{ resource: "Status", code: "custom", field: "description" }] });
     expect(await write()).toMatchObject({ kind: "park", code: "Refused" });
   });

@@ -7,6 +7,18 @@ import { SpacedQueue } from "./spaced-queue.ts";
 import { WriteBudget } from "./write-budget.ts";
 import type { Worth } from "../../ports/git-host.ts";
 
+/** GitHub asks for a second between two writes (github-facts §1.7). */
+const gitHubWriteGapMs = 1_000;
+/**
+ * GitHub allows 900 points a minute (github-facts §1.7). 60 writes of 5 points, each after two reads, leave 480 points for
+ * history requests.
+ */
+export const gitHubQuestionGapMs = 125;
+/** Writes per owner and hour. GitHub allows 500, including those of people and other programs (github-facts §1.7). */
+export const gitHubWritesHourly = 480;
+/** A write that exceeds the budget is checked again after this: a more important message may have replaced it. */
+const gitHubRoomAskedMs = 60_000;
+
 /** Milliseconds between two requests of a kind for one owner. */
 export interface Pace {
   /** From the end of a write to the next one. */
@@ -92,7 +104,7 @@ export function pacedFetch({ clock, fetch, pace, limited = "owner", onDeparture,
 export function paceOf(baseUrl: string): Pace {
   const isGitHubs = /(^|\.)(github\.com|ghe\.com)$/.test(new URL(baseUrl).hostname);
   return isGitHubs
-    ? { writeGapMs: limits.gitHubWriteGapMs, questionGapMs: limits.gitHubQuestionGapMs, writesHourly: limits.gitHubWritesHourly }
+    ? { writeGapMs: gitHubWriteGapMs, questionGapMs: gitHubQuestionGapMs, writesHourly: gitHubWritesHourly }
     : { writeGapMs: 0, questionGapMs: 0 };
 }
 
@@ -115,7 +127,7 @@ function withoutRoom({ owner, worth }: { owner: string; worth: Worth }, pauseMs:
   const message = worth.startsWith("unchanged")
     ? `the rest of GitHub's hourly write limit for ${owner} is reserved for GitRepos that change. To leave out the others, set unchanged: skip on the destination`
     : `${owner} is at or near GitHub's hourly write limit; any remaining writes are reserved for outcomes and newer commits`;
-  const seconds = Math.ceil(Math.min(pauseMs, limits.gitHubRoomAskedMs) / 1_000);
+  const seconds = Math.ceil(Math.min(pauseMs, gitHubRoomAskedMs) / 1_000);
   return Response.json({ message }, { status: 429, headers: { "retry-after": String(seconds), [noRoomHeader]: "1" } });
 }
 

@@ -1,6 +1,9 @@
 import { limits } from "../../core/limits.ts";
 import { restUntil } from "./rest-until.ts";
 
+/** Requests that writes may need in an hour: GitHub allows 500 writes (github-facts §1.7), each after up to two reads. */
+export const gitHubWritesNeedHourly = 1_500;
+
 /** GitHub's names for the hourly limits of REST and GraphQL. Secondary limits apply to both together. */
 export type Resource = "core" | "graphql";
 
@@ -88,7 +91,7 @@ function longerRest(
 function keptUntilMs({ hourly }: OwnerLimits): number {
   if (hourly === null) return 0;
   const { limit, remaining, resetMs } = hourly;
-  const neededInHour = Math.min(limits.gitHubWritesNeedHourly, limit / 2);
+  const neededInHour = Math.min(gitHubWritesNeedHourly, limit / 2);
   return resetMs - ((remaining - 1) / neededInHour) * hourMs;
 }
 

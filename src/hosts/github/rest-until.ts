@@ -1,5 +1,8 @@
 import { limits } from "../../core/limits.ts";
 
+/** GitHub asks for at least a minute if a secondary limit names no time (github-facts §1.7). */
+export const secondaryLimitMs = 60_000;
+
 /** Response headers, with lowercase names. */
 export type AnswerHeaders = Readonly<Record<string, string | number | undefined>>;
 
@@ -28,5 +31,5 @@ export function restUntil(
     const resetMs = Number(headers["x-ratelimit-reset"]) * 1_000 || 0;
     return Math.min(latestMs, Math.max(now + 1_000, resetMs));
   }
-  return status === 429 || mentionsRateLimit(reason) ? now + limits.secondaryLimitMs : 0;
+  return status === 429 || mentionsRateLimit(reason) ? now + secondaryLimitMs : 0;
 }

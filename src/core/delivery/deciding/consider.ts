@@ -1,4 +1,3 @@
-import { limits } from "../../limits.ts";
 import { type Decision, decide } from "./decide.ts";
 import type { DeliveryEffect } from "../stream/effect.ts";
 import { requeueUnplaced } from "./requeue-unplaced.ts";
@@ -20,6 +19,11 @@ import { rememberCopies, rememberReverts } from "../stream/rows.ts";
 import { stopAwaitingHistory, awaitHistory, noteConditionError, noteStaleCommit } from "../stream/obstacles.ts";
 import { countPullRequestsFrom, assumeDeployed } from "../stream/standing.ts";
 import { recordJournal, beginAt, recordMemory } from "../stream/observed.ts";
+
+/** Commits remembered by a stream that marks commits, waiting ones included. At 90 bytes each, a seventh of a Delivery. */
+export const seenCommitsMax = 100;
+/** The same for a stream that marks no commits: a webhook's queue may fill all but 8 KiB of a Delivery. */
+const unmarkedSeenCommitsMax = 8;
 
 interface Considered extends Omit<Pass, "stream"> {
   readonly memory: string;
@@ -52,8 +56,8 @@ export function consider(
   const effects = noted("fellOff", stream, requeueUnplaced({ stream, rule }, known));
   if (stream.unplaced.length < unplaced) markUnsaved(state, stream, { isUrgent: false, now });
   rewindPullRequestBase(stream, known);
-  const seenCommitsMax = traitsOf(rule.config.type).marksCommits ? limits.seenCommitsMax : limits.unmarkedSeenCommitsMax;
-  const journal = observe(stream.journal, rollout, { seenCommitsMax, now });
+  const commitsMax = traitsOf(rule.config.type).marksCommits ? seenCommitsMax : unmarkedSeenCommitsMax;
+  const journal = observe(stream.journal, rollout, { seenCommitsMax: commitsMax, now });
   const decision = decide({ stream, rule, rollout, journal }, known, now);
   const { conditionError } = stream;
   remember(state, { stream, rule, rollout, memory, decision }, now);

@@ -21,6 +21,20 @@ import { withRunningUnreported } from "./running-unreported.ts";
 import type { Pass } from "./pass.ts";
 import { isOnHost } from "../../destination/kinds.ts";
 
+/** The pause is also at least this share of the rollout's age: a year is some 600 statuses, leaving room for the outcome. */
+const pendingUpdateShare = 0.02;
+/** Comments and deployments are updated less often. */
+const looseUpdateMs = 300_000;
+/** The pause for each comment that an update edits: 100 edits an hour, of the 500 that GitHub allows. */
+const commentUpdateMs = 36_000;
+/** Pauses grow with the rollout's age: failing on more and more clusters for a day costs some thirty edits. */
+const looseUpdateShare = 0.2;
+/**
+ * A GitRepo that is already deployed at first sight is not news, unless it was created within this time. A cut watch or a
+ * killed process is back within it.
+ */
+const newGitRepoMs = 60_000;
+
 /**
  * The decision about a rollout in one stream. `follow` in consider.ts carries it out.
  *
@@ -101,7 +115,7 @@ export function decide(
 
 /** Every state of a newly created GitRepo is news: its rollout may have started between two passes. */
 function isNew({ gitRepo: { creationMs } }: Rollout, rule: Rule, now: number): boolean {
-  return creationMs > rule.creationMs && now - creationMs <= limits.newGitRepoMs;
+  return creationMs > rule.creationMs && now - creationMs <= newGitRepoMs;
 }
 
 /** Composes the message, and runs the checks that need its content. */
@@ -135,8 +149,8 @@ function decideDraft(
 
 /** The pause before a text update is the longest of: `pauseMs`, a share of the rollout's age, and a time per pull request. */
 const restating = {
-  closely: { pauseMs: limits.pendingUpdateMs, share: limits.pendingUpdateShare, ofPullRequestMs: 0 },
-  loosely: { pauseMs: limits.looseUpdateMs, share: limits.looseUpdateShare, ofPullRequestMs: limits.commentUpdateMs },
+  closely: { pauseMs: limits.pendingUpdateMs, share: pendingUpdateShare, ofPullRequestMs: 0 },
+  loosely: { pauseMs: looseUpdateMs, share: looseUpdateShare, ofPullRequestMs: commentUpdateMs },
   never: { pauseMs: Infinity, share: 0, ofPullRequestMs: 0 },
 } as const;
 

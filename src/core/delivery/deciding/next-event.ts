@@ -9,6 +9,12 @@ import type { Draft } from "./draft.ts";
 import type { Pass } from "./pass.ts";
 import type { StepBack } from "./step-back.ts";
 
+/**
+ * A commit that becomes unhealthy within this time after its success turns red on GitHub: a crash loop shows within minutes. A
+ * later failure is blamed on the cluster.
+ */
+const unhealthyAfterSuccessMs = 3_600_000;
+
 /** The event that brings the receiver to the rollout's state; null if it is there already. */
 export function nextEvent(
   { stream, standing, rule, rollout, journal }: Pass & Pick<Draft, "standing" | "journal">,
@@ -33,7 +39,7 @@ export function nextEvent(
   if (!isReadyKnown || attemptOf(key) !== stream.journal.attempt) return "GitRepoFailed";
   // A mark on GitHub must not stay green if the commit was ready only for a moment (a crash loop).
   const isMark = traitsOf(rule.config.type).followsText !== "never" && !rule.events.has("GitRepoDegraded");
-  return isMark && now - stream.journal.readyMs <= limits.unhealthyAfterSuccessMs ? "GitRepoFailed" : "GitRepoDegraded";
+  return isMark && now - stream.journal.readyMs <= unhealthyAfterSuccessMs ? "GitRepoFailed" : "GitRepoDegraded";
 }
 
 /** By this time after `notReadyDeadline`, a rollout that was only slow or broken has its outcome. */

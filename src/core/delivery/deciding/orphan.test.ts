@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { sampleMessage } from "../../message/sample-message.ts";
 import { sampleRule } from "../../../../test/samples/rollout.ts";
 import { limits } from "../../limits.ts";
-import { orphan, sweepOrphans } from "./orphan.ts";
+import { orphan, sweepOrphans, orphanKeptMs } from "./orphan.ts";
 import { type DeliveryState, newDeliveryState, openStream } from "../stream/state.ts";
 import type { Orphaned } from "../stream/orphanhood.ts";
 import { changeStream } from "../stream/change.ts";
@@ -43,9 +43,9 @@ test.each([...finalMessages, { type: "commitStatus", order: "latest", reason: "u
 
 test.each(["unreported", "moved"] as const)("an orphan that sends nothing more is kept for a day: %s", (reason) => {
   const state = orphaned({ type: "webhook", order: "every", reason });
-  sweepOrphans(state, () => false, limits.orphanKeptMs);
+  sweepOrphans(state, () => false, orphanKeptMs);
   expect(state.streams.size).toBe(1);
-  expect(sweepOrphans(state, () => false, 1 + limits.orphanKeptMs)).toEqual([]);
+  expect(sweepOrphans(state, () => false, 1 + orphanKeptMs)).toEqual([]);
   expect(state.streams.size).toBe(0);
 });
 
@@ -60,7 +60,7 @@ test.each(["vacant", "muted"] as const)(
 
 test("a stream is kept while its GitRepo is in another shard, which may never run", () => {
   const state = orphaned({ type: "webhook", order: "every", reason: "moved" });
-  sweepOrphans(state, () => true, 10 * limits.orphanKeptMs);
+  sweepOrphans(state, () => true, 10 * orphanKeptMs);
   expect(state.streams.size).toBe(1);
 });
 

@@ -23,6 +23,9 @@ import { postponeGivingUp } from "../stream/front.ts";
 import { stopAwaitingHistory, noteConditionError, awaitHistory } from "../stream/obstacles.ts";
 import { finishByRule } from "../stream/attachment.ts";
 
+/** The streams of a deleted Notification are kept this long, under its name. */
+export const orphanKeptMs = 86_400_000;
+
 /**
  * Makes the stream an orphan, and closes its pending marks on GitHub ("No longer reported", "GitRepo deleted before this commit
  * was deployed"), so that no commit stays pending for ever. A moved stream closes nothing: another shard continues it. Calling
@@ -153,7 +156,7 @@ export function sweepOrphans(
 function endMsOf(stream: StreamState): number {
   if (stream.orphanedFor === "" || isKept(stream) || stream.front.phase === "sending") return Infinity;
   const isDone = isLeftover(stream.identity) ? isClosed(stream) : stream.orphanedFor === "removed" && isFullyReported(stream);
-  const keptUntilMs = isDone ? 0 : stream.orphanedMs + (isStillReporting(stream) ? limits.giveUpMs : limits.orphanKeptMs);
+  const keptUntilMs = isDone ? 0 : stream.orphanedMs + (isStillReporting(stream) ? limits.giveUpMs : orphanKeptMs);
   // A recreated stream starts numbering at the current second (`nextSequence`), and must not reuse a number.
   return Math.max(keptUntilMs, (stream.sequence + 1) * 1_000);
 }

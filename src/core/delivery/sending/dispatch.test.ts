@@ -3,6 +3,7 @@ import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/sampl
 import { step } from "../../../../test/samples/step-delivery.ts";
 import { sampleWebhook } from "../../../../test/samples/webhook.ts";
 import { limits } from "../../limits.ts";
+import { breakerPauseMaxMs } from "../stream/endpoint.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { RolloutPhase } from "../../rollout/rollout.ts";
 import { consider } from "../deciding/consider.ts";
@@ -136,6 +137,6 @@ describe("one slow receiver holds up only its own streams", () => {
     receivers.report(rule, ["healthy"]);
     receivers.rest(hourMs);
     const healthy = receivers.tries.find((it) => it.gitRepo === "healthy");
-    expect((healthy?.ms ?? Infinity) - reportedMs).toBeLessThanOrEqual(limits.breakerPauseMaxMs);
+    expect((healthy?.ms ?? Infinity) - reportedMs).toBeLessThanOrEqual(breakerPauseMaxMs);
   });
 });

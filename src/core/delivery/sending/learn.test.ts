@@ -3,6 +3,7 @@ import { sampleCommitStatus } from "../../../../test/samples/commit-status.ts";
 import { step } from "../../../../test/samples/step-delivery.ts";
 import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
 import { limits } from "../../limits.ts";
+import { acknowledgementFlushMs } from "../stream/part.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { RolloutPhase } from "../../rollout/rollout.ts";
 import { consider } from "../deciding/consider.ts";
@@ -151,7 +152,7 @@ test("an intent covers no message once the save that removes it has started", ()
   orphan(state, { stream, reason: "muted" }, startMs);
   feed(state, null, startMs);
   feed(state, { kind: "sent", stream: key, outcome: { kind: "delivered" } }, startMs);
-  const laterMs = startMs + limits.acknowledgementFlushMs;
+  const laterMs = startMs + acknowledgementFlushMs;
   const save = step(state, null, laterMs).find((it) => it.kind === "save");
   const knowledge = { relation: () => "same" as const, pullRequests: () => [] };
   consider(state, { rule, rollout: sampleRollout("a", "deploying"), memory: "", knowledge }, laterMs);
@@ -255,7 +256,7 @@ test("a Delivery counts a stream as failing from its first failure", () => {
   const { state, stream } = sending();
   const failing = (outcome: Outcome, now: number) => {
     feed(state, { kind: "sent", stream, outcome }, now);
-    const effects = feed(state, null, now + limits.acknowledgementFlushMs);
+    const effects = feed(state, null, now + acknowledgementFlushMs);
     return effects.flatMap((it) => (it.kind === "save" ? [it.document.spec.failing] : []));
   };
   expect(failing({ kind: "retry", reason: "503", notBeforeMs: startMs + 60_000, endpointUntilMs: 0 }, startMs)).toEqual([1]);

@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
 import { step } from "../../../../test/samples/step-delivery.ts";
 import { limits } from "../../limits.ts";
+import { deliveryBytesMax } from "../stream/part.ts";
 import { consider } from "../deciding/consider.ts";
 import type { DeliveryDocument } from "../stream/delivery-document.ts";
 import type { DeliveryEffect } from "../stream/effect.ts";
@@ -108,12 +109,12 @@ class PiledUp {
 const stories = fc.array(happening, { minLength: 5, maxLength: 60 });
 
 describe("the packing of streams into parts of a Delivery", () => {
-  test("no part that is written is larger than limits.deliveryBytesMax", () => {
+  test("no part that is written is larger than deliveryBytesMax", () => {
     const property = fc.property(stories, (story) => {
       const piled = new PiledUp();
       for (const it of story) piled.happen(it);
       piled.settle();
-      expect(Math.max(0, ...piled.sizes)).toBeLessThanOrEqual(limits.deliveryBytesMax);
+      expect(Math.max(0, ...piled.sizes)).toBeLessThanOrEqual(deliveryBytesMax);
     });
     fc.assert(property, { numRuns: 60 });
   });

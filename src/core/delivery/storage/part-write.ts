@@ -7,6 +7,9 @@ import { type StreamState, isPending } from "../stream/stream.ts";
 import { storedNow, storeStream } from "./stored-stream.ts";
 import { raiseRevision, beginWrite, confirmWrite } from "../stream/saves.ts";
 
+/** Writes of a Delivery with unknown outcome whose content is remembered. More than a handful in a row is rare. */
+const ownWritesMax = 8;
+
 /** Serializes the part's streams in order, and updates their revisions and `part.bytes`. */
 export function storeStreams(part: Part): readonly string[] {
   const texts = [...part.streams.values()].map((stream) => {
@@ -34,7 +37,7 @@ export function beginSave(part: Part, texts: readonly string[]): DeliveryDocumen
   part.saving = saving;
   part.dirtySinceMs = Infinity;
   part.isUrgent = false;
-  part.ours = [...part.ours.slice(1 - limits.ownWritesMax), digest(texts)];
+  part.ours = [...part.ours.slice(1 - ownWritesMax), digest(texts)];
   const streams = [...part.streams.values()];
   const lastSentMs = Math.max(0, ...streams.map((it) => it.lastSentMs));
   const failures = streams.map(failureOf).filter((it) => it !== "");

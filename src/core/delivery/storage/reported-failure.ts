@@ -1,7 +1,12 @@
-import { limits } from "../../limits.ts";
 import { isLeftover } from "../stream/leftover-identity.ts";
 import type { DeliveryState } from "../stream/state.ts";
 import { type StreamState, isPending } from "../stream/stream.ts";
+
+/**
+ * After this many failed writes in a row (some 5 s), waiting messages count as failing. One or two failures are only a conflict
+ * or a restart of the API server.
+ */
+const saveFailuresMax = 5;
 
 /**
  * Returns the last error if a message is pending, else the error of the rule's `when`, else why a report is overdue, else "". A withdrawn message no longer
@@ -28,5 +33,5 @@ export function refusedWriteOf({ partOf }: DeliveryState, stream: StreamState): 
 
 /** True if writing a Delivery has failed often enough to report it to users. */
 export function isRefused({ failures }: { readonly failures: number }): boolean {
-  return failures >= limits.saveFailuresMax;
+  return failures >= saveFailuresMax;
 }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
 import { step } from "../../../../test/samples/step-delivery.ts";
-import { limits } from "../../limits.ts";
+import { savesInFlightMax } from "./storage.ts";
 import { consider } from "../deciding/consider.ts";
 import { dueMs } from "../step.ts";
 import type { DeliveryEffect } from "../stream/effect.ts";
@@ -20,7 +20,7 @@ function burst() {
     for (const phase of ["deploying", "failed"] as const)
       consider(state, { rule, rollout: sampleRollout(commit, phase, { gitRepo }), memory: "", knowledge }, now);
   };
-  for (let index = 0; index <= limits.savesInFlightMax; index += 1) fail({ destination: `hook-${index}` }, startMs);
+  for (let index = 0; index <= savesInFlightMax; index += 1) fail({ destination: `hook-${index}` }, startMs);
   const saves = savesOf(step(state, null, startMs));
   const firstSaved = { kind: "saved", namespace: "shop", name: saves[0]?.name ?? "" } as const;
   return { state, fail, saves, firstSaved };
@@ -28,16 +28,14 @@ function burst() {
 
 test("a burst has a bounded number of writes in flight, and the engine rests until one ends", () => {
   const { state, saves } = burst();
-  expect(saves).toHaveLength(limits.savesInFlightMax);
+  expect(saves).toHaveLength(savesInFlightMax);
   expect(dueMs(state)).toBe(Infinity);
 });
 
 test("a Delivery that changes again does not overtake one that has waited longer", () => {
   const { state, fail, firstSaved } = burst();
   fail({ commit: "b" }, startMs + 1);
-  expect(savesOf(step(state, firstSaved, startMs + 2)).map((it) => it.spec.destination)).toEqual([
-    `hook-${limits.savesInFlightMax}`,
-  ]);
+  expect(savesOf(step(state, firstSaved, startMs + 2)).map((it) => it.spec.destination)).toEqual([`hook-${savesInFlightMax}`]);
 });
 
 test("writes that hang in one namespace delay no other namespace", () => {

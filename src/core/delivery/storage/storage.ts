@@ -1,4 +1,3 @@
-import { limits } from "../../limits.ts";
 import { adopt } from "./adopt.ts";
 import type { DeliveryDocument } from "../stream/delivery-document.ts";
 import type { DeliveryEffect } from "../stream/effect.ts";
@@ -7,6 +6,9 @@ import { beginSave, bytesOf, saved, saveFailed, storeStreams } from "./part-writ
 import { markDirty, type DeliveryState, addPart, addRestored, closeStream, putPart, removePart } from "../stream/state.ts";
 import { restoreStream } from "./stored-stream.ts";
 import { isLater } from "../stream/stream.ts";
+
+/** Writes of Deliveries in flight in one namespace. Each needs a connection, and a TLS handshake costs more than a write. */
+export const savesInFlightMax = 8;
 
 /** The result of writing or removing a Delivery. */
 export type SaveInput =
@@ -20,7 +22,7 @@ export type SaveInput =
   | { readonly kind: "saveFailed"; readonly namespace: string; readonly name: string; readonly reason: string };
 
 /**
- * Returns a `save` or `remove` for each Delivery (`Part`) that is due, the longest due first, up to `limits.savesInFlightMax` in
+ * Returns a `save` or `remove` for each Delivery (`Part`) that is due, the longest due first, up to `savesInFlightMax` in
  * each namespace. One write has all that has changed in the Delivery by then.
  */
 export function saveDue(state: DeliveryState, now: number): DeliveryEffect[] {
@@ -43,7 +45,7 @@ export function saveDueMs(state: DeliveryState): number {
 function roomForSaves({ unwritten }: DeliveryState): (namespace: string) => number {
   const inFlight = new Map<string, number>();
   for (const { saving, namespace } of unwritten) if (saving !== null) inFlight.set(namespace, (inFlight.get(namespace) ?? 0) + 1);
-  return (namespace) => limits.savesInFlightMax - (inFlight.get(namespace) ?? 0);
+  return (namespace) => savesInFlightMax - (inFlight.get(namespace) ?? 0);
 }
 
 export function learnSave(state: DeliveryState, input: SaveInput, now: number): DeliveryEffect[] {

@@ -1,7 +1,7 @@
 import type { NotificationIdentity } from "../../notification/rule.ts";
 
 /**
- * A stored `Delivery`: streams of one Notification × destination × GitRepo namespace × shard, up to `limits.deliveryBytesMax`.
+ * A stored `Delivery`: streams of one Notification × destination × GitRepo namespace × shard, up to `deliveryBytesMax`.
  * The columns of `kubectl get deliveries` are separate fields. Only core/delivery reads `streams`.
  */
 export interface DeliveryDocument {

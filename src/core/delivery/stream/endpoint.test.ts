@@ -4,7 +4,15 @@ import { sampleRule } from "../../../../test/samples/rollout.ts";
 import { sampleWebhook } from "../../../../test/samples/webhook.ts";
 import type { Rule, WebhookConfig } from "../../notification/rule.ts";
 import { limits } from "../../limits.ts";
-import { type Address, Endpoints, addressOf } from "./endpoint.ts";
+import {
+  type Address,
+  Endpoints,
+  addressOf,
+  unknownHostInFlightMax,
+  breakerFailures,
+  breakerPauseMaxMs,
+  endpointsMax,
+} from "./endpoint.ts";
 import type { Outcome } from "./outcome.ts";
 
 const secret = { namespace: "fleet-default", name: "hook", key: "url" };
@@ -50,7 +58,7 @@ test("a short outage causes a short pause, however many messages were in flight"
   let sent = 0;
   for (; endpoints.roomFromMs(address) === 0; sent += 1) endpoints.begin(address);
   for (let left = sent; left > 0; left -= 1) endpoints.settle(address, outcomeOf("failed", 0), 0);
-  expect(sent).toBeGreaterThan(4 * limits.breakerFailures);
+  expect(sent).toBeGreaterThan(4 * breakerFailures);
   expect(endpoints.roomFromMs(address)).toBeLessThanOrEqual(2 * limits.retryMinMs);
 });
 
@@ -62,11 +70,11 @@ test("a failing endpoint that is never used again is eventually forgotten", () =
     hostInFlightMax: limits.hostInFlightMax,
     repository: "",
   });
-  for (let index = 0; index < limits.endpointsMax + 10; index += 1) {
+  for (let index = 0; index < endpointsMax + 10; index += 1) {
     endpoints.begin(of(index));
     endpoints.settle(of(index), outcomeOf("failed", 1e12), 0);
   }
-  expect(endpoints.size).toBe(limits.endpointsMax);
+  expect(endpoints.size).toBe(endpointsMax);
   expect([endpoints.roomFromMs(of(0)), endpoints.roomFromMs(of(10))]).toEqual([0, 1e12]);
 });
 
@@ -131,7 +139,7 @@ class Twin {
   send(now: number): void {
     this.inFlight += 1;
     expect(now).toBeGreaterThanOrEqual(this.pausedUntilMs);
-    if (this.failed < limits.breakerFailures) return;
+    if (this.failed < breakerFailures) return;
     expect(this.inFlight).toBe(1);
     expect(now - this.lastFailureMs).toBeGreaterThanOrEqual(limits.retryMinMs / 2);
   }
@@ -140,7 +148,7 @@ class Twin {
     this.inFlight -= 1;
     if (withoutRequest.has(answerKind)) return;
     // Of the requests in flight when probing began, only the last counts.
-    const isLate = this.failed >= limits.breakerFailures && this.inFlight > 0;
+    const isLate = this.failed >= breakerFailures && this.inFlight > 0;
     if (!isLate || !failures.has(answerKind)) this.failed = failures.has(answerKind) ? this.failed + 1 : 0;
     if (failures.has(answerKind)) this.lastFailureMs = now;
     if (answerKind === "failed") this.pausedUntilMs = Math.max(this.pausedUntilMs, untilMs);
@@ -153,7 +161,7 @@ describe("the limits of endpoints that share a host, whatever happens", () => {
 
   test.each([
     ["three webhooks", hooks, limits.hostInFlightMax],
-    ["a webhook whose URL is in a Secret", [addressOfWebhook({ url: "", urlSecret: secret })], limits.unknownHostInFlightMax],
+    ["a webhook whose URL is in a Secret", [addressOfWebhook({ url: "", urlSecret: secret })], unknownHostInFlightMax],
     ["a GitHub owner", [addressOf(sampleRule("commitStatus"), "https://github.com/acme/shop")], limits.gitHubInFlightMax],
   ])("%s", (_, addresses, most) => {
     const property = fc.property(fc.array(happening, { maxLength: 300 }), (happenings) => {
@@ -180,14 +188,14 @@ describe("the limits of endpoints that share a host, whatever happens", () => {
             }
         }
         expect(twins.reduce((sum, { inFlight }) => sum + inFlight, 0)).toBeLessThanOrEqual(most);
-        expect(endpoints.failuresOf(twin.address)).toBe(twin.failed < limits.breakerFailures ? null : twin.failed);
+        expect(endpoints.failuresOf(twin.address)).toBe(twin.failed < breakerFailures ? null : twin.failed);
         // Three endpoints can never block a fourth.
         if (addresses === hooks) expect(endpoints.roomFromMs(fourth)).toBe(0);
       }
       // A dead endpoint is probed again in time, an idle one always has room.
       for (const { address, inFlight, pausedUntilMs } of twins) {
         for (let left = inFlight; left > 0; left -= 1) endpoints.settle(address, outcomeOf("unasked", 0), now);
-        expect(endpoints.roomFromMs(address)).toBeLessThanOrEqual(Math.max(now + limits.breakerPauseMaxMs, pausedUntilMs));
+        expect(endpoints.roomFromMs(address)).toBeLessThanOrEqual(Math.max(now + breakerPauseMaxMs, pausedUntilMs));
       }
     });
     fc.assert(property, { numRuns: 300 });

@@ -8,6 +8,20 @@ import { type Patience, patienceAfter, widthOf } from "./patience.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { isOnHost } from "../../destination/kinds.ts";
 
+/** The same for a URL in a Secret, whose host is not known: several of them may share the connections to one. */
+export const unknownHostInFlightMax = 16;
+/**
+ * An endpoint may have this many requests in flight for each free place at its host. A hanging endpoint takes 48 of 64, and
+ * three hanging endpoints still leave room for a fourth.
+ */
+const endpointShare = 3;
+/** Failures in a row after which an endpoint gets one probe at a time. */
+export const breakerFailures = 5;
+/** An endpoint's longest pause after a failed probe. A failed message also waits for its own backoff. */
+export const breakerPauseMaxMs = 60_000;
+/** Endpoints whose failures are remembered: some 300 bytes each. One that is forgotten gets `breakerFailures` more tries. */
+export const endpointsMax = 10_000;
+
 /**
  * The address of a message. Failures are counted per **endpoint**, concurrent requests per **host**.
  *
@@ -54,7 +68,7 @@ function addressOfWebhook({ url, urlSecret, tls }: WebhookConfig): Address {
   const secrets = tls === null ? [] : [tls.ca, tls.client?.certificate ?? null];
   const endpoint = ["webhook", written, ...secrets.map((it) => (it === null ? "-" : nameOf(it)))].join(" ");
   if (urlSecret !== null) {
-    return { endpoint, host: endpoint, hostInFlightMax: limits.unknownHostInFlightMax, repository: "" };
+    return { endpoint, host: endpoint, hostInFlightMax: unknownHostInFlightMax, repository: "" };
   }
   const host = `host ${URL.parse(url.replace(/[?#{].*/s, ""))?.origin ?? ""}`;
   return { endpoint, host, hostInFlightMax: limits.hostInFlightMax, repository: "" };
@@ -65,7 +79,7 @@ function nameOf({ namespace, name, key }: SecretReference): string {
 }
 
 /**
- * An endpoint is **open** while requests succeed. After `limits.breakerFailures` failures in a row it is **probing**: it gets one
+ * An endpoint is **open** while requests succeed. After `breakerFailures` failures in a row it is **probing**: it gets one
  * request at a time, with a doubling pause, until it answers. `pausedUntilMs` is the end of that pause, or the time that the
  * endpoint asked for (Retry-After, a rate limit).
  */
@@ -106,7 +120,7 @@ export class Endpoints {
     if (left <= 0) return Infinity;
     const known = this.#known.get(endpoint);
     if (known === undefined) return 0;
-    const share = endpoint === host ? Infinity : left * limits.endpointShare;
+    const share = endpoint === host ? Infinity : left * endpointShare;
     const hasRoom = known.inFlight < (isProbing(known) || isSideLane === true ? 1 : Math.min(share, widthOf(known.patience)));
     return hasRoom ? Math.max(known.pausedUntilMs, known.patience?.nextMs ?? 0) : Infinity;
   }
@@ -153,17 +167,17 @@ export class Endpoints {
     this.#forgetOldest();
   }
 
-  /** A failing endpoint may be deleted with its Notification, so idle entries beyond `limits.endpointsMax` are dropped. */
+  /** A failing endpoint may be deleted with its Notification, so idle entries beyond `endpointsMax` are dropped. */
   #forgetOldest(): void {
     for (const [endpoint, { inFlight }] of this.#known) {
-      if (this.#known.size <= limits.endpointsMax) return;
+      if (this.#known.size <= endpointsMax) return;
       if (inFlight === 0) this.#known.delete(endpoint);
     }
   }
 }
 
 function isProbing({ failures }: Endpoint): boolean {
-  return failures >= limits.breakerFailures;
+  return failures >= breakerFailures;
 }
 
 function judge(known: Endpoint, { address, outcome }: { address: Address; outcome: Outcome }, now: number): void {
@@ -186,8 +200,8 @@ function judge(known: Endpoint, { address, outcome }: { address: Address; outcom
     known.hindrance = { reason: outcome.reason, isOverBudget: false, sinceMs };
     known.failuresOf.set(repository, (known.failuresOf.get(repository) ?? 0) + 1);
   }
-  const probes = known.failures - limits.breakerFailures + 1;
-  const bounds = { minMs: limits.retryMinMs, maxMs: limits.breakerPauseMaxMs };
+  const probes = known.failures - breakerFailures + 1;
+  const bounds = { minMs: limits.retryMinMs, maxMs: breakerPauseMaxMs };
   const pauseMs = probes > 0 ? backoffMs(probes, endpoint, bounds) : 0;
   known.pausedUntilMs = Math.max(known.pausedUntilMs, isRetry ? outcome.endpointUntilMs : 0, now + pauseMs);
 }

@@ -4,6 +4,11 @@ import { limits } from "../../limits.ts";
 import { backoffMs } from "./backoff.ts";
 import type { Message } from "../../message/message.ts";
 
+/** The longest pause before a retry. */
+export const retryMaxMs = 900_000;
+/** After downtime or suspension a message is retried at least this long: its receiver may start together with this process. */
+const triedAgainMs = 3_600_000;
+
 /**
  * The phase of a queue's first message.
  *
@@ -100,7 +105,7 @@ export function awaitRetry(
   const isRetry = outcome.kind === "retry";
   const askedMs = isRetry ? outcome.notBeforeMs : (outcome.settledMs ?? front.leftMs + limits.unknownOutcomeMs);
   const failures = front.failures + (isWaiting(outcome) ? 0 : 1);
-  const pauseMs = isWaiting(outcome) ? 0 : backoffMs(failures, key, { minMs: limits.retryMinMs, maxMs: limits.retryMaxMs });
+  const pauseMs = isWaiting(outcome) ? 0 : backoffMs(failures, key, { minMs: limits.retryMinMs, maxMs: retryMaxMs });
   const isDeferred = isRetry && outcome.isOverBudget === true;
   changeFront(stream, {
     phase: "stored",
@@ -136,10 +141,10 @@ export function awaitOtherProcess(stream: Tries, now: number): void {
   startWith(stream, { verify: true, leftMs: now, notBeforeMs: now + limits.unknownOutcomeMs });
 }
 
-/** After a long break (no process ran, or a suspension), the front is tried for `limits.triedAgainMs` before it is given up. */
+/** After a long break (no process ran, or a suspension), the front is tried for `triedAgainMs` before it is given up. */
 export function postponeGivingUp(stream: Tries, now: number): void {
   if (stream.triedSinceMs === 0) return;
-  change(stream, { triedSinceMs: Math.max(stream.triedSinceMs, now - limits.giveUpMs + limits.triedAgainMs) });
+  change(stream, { triedSinceMs: Math.max(stream.triedSinceMs, now - limits.giveUpMs + triedAgainMs) });
 }
 
 export function resetFront(stream: Tries): void {

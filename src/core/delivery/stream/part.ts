@@ -1,7 +1,14 @@
 import { hash } from "node:crypto";
-import { limits } from "../../limits.ts";
 import type { NotificationIdentity } from "../../notification/rule.ts";
 import type { StreamState } from "./stream.ts";
+
+/**
+ * The streams of one Delivery, as text. Escaped quotes make the object a fifth larger. Such a write takes about 10 ms; etcd's
+ * own limit is 1.5 MB.
+ */
+export const deliveryBytesMax = 65_536;
+/** An acknowledgement that no other write carries is written after this quiet time. */
+export const acknowledgementFlushMs = 1_000;
 
 /**
  * One Delivery in memory.
@@ -36,8 +43,8 @@ export interface Part {
   after: Part | null;
 }
 
-/** A part takes new streams up to this size. The rest of `limits.deliveryBytesMax` is room for them to grow. */
-const fillBytes = limits.deliveryBytesMax / 2;
+/** A part takes new streams up to this size. The rest of `deliveryBytesMax` is room for them to grow. */
+const fillBytes = deliveryBytesMax / 2;
 
 export function digest(streams: readonly string[]): string {
   return hash("sha256", streams.join("\n"), "base64url");
@@ -94,9 +101,9 @@ export function split(part: Part, to: Part): void {
   part.after = to;
 }
 
-/** True if a part does not fit into one Delivery. A single stream always fits (`limits.queuedBytesMax`). */
+/** True if a part does not fit into one Delivery. A single stream always fits (`queuedBytesMax`). */
 export function isOverfull(part: Part): boolean {
-  return part.bytes > limits.deliveryBytesMax && part.streams.size > 1;
+  return part.bytes > deliveryBytesMax && part.streams.size > 1;
 }
 
 export function hasSpace(part: Part): boolean {
@@ -106,6 +113,6 @@ export function hasSpace(part: Part): boolean {
 /** The time to write the part; Infinity if it is clean or must wait for a write. `isEnding` makes every write urgent. */
 export function saveDueMs(part: Part, { isEnding }: { isEnding: boolean }): number {
   if (part.saving !== null || part.dirtySinceMs === Infinity || part.after !== null) return Infinity;
-  const quietMs = part.isUrgent || isEnding ? 0 : limits.acknowledgementFlushMs;
+  const quietMs = part.isUrgent || isEnding ? 0 : acknowledgementFlushMs;
   return Math.max(part.dirtySinceMs + quietMs, part.notBeforeMs);
 }

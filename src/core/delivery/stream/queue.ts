@@ -1,5 +1,4 @@
 import { isSameValue } from "../../fleet/same-record.ts";
-import { limits } from "../../limits.ts";
 import type { Message } from "../../message/message.ts";
 import type { Rule } from "../../notification/rule.ts";
 import { closeGap } from "./gap.ts";
@@ -9,6 +8,11 @@ import { isSamePosition, positionOf } from "./receiver-position.ts";
 import { withWebhookId } from "./webhook-id.ts";
 import type { Attachment } from "./attachment.ts";
 import { type Change, changeStream } from "./change.ts";
+
+/** `order: every`, for each stream. */
+export const queuedMessagesMax = 200;
+/** One stream's waiting messages may fill a part of their own, with room for the stream itself: some 40 messages. */
+export const queuedBytesMax = 57_344;
 
 /** A stream's messages. Their numbers grow along the queue, and a message in flight stays first until it is answered. */
 export interface Queue {
@@ -238,5 +242,5 @@ function drop(stream: Queuing, index: number): void {
 }
 
 function isOverfull(queue: readonly Message[]): boolean {
-  return queue.length > limits.queuedMessagesMax || Buffer.byteLength(JSON.stringify(queue)) > limits.queuedBytesMax;
+  return queue.length > queuedMessagesMax || Buffer.byteLength(JSON.stringify(queue)) > queuedBytesMax;
 }

@@ -1,4 +1,3 @@
-import { limits } from "../../limits.ts";
 import type { Message } from "../../message/message.ts";
 import type { Rule } from "../../notification/rule.ts";
 import { meansDeployed } from "./event-meaning.ts";
@@ -6,6 +5,9 @@ import { isUnderWayShown, shownText } from "./shown-text.ts";
 import { type ReceiverPosition, positionAfter, isSamePosition, positionOf, possiblePositions } from "./receiver-position.ts";
 import type { Attachment } from "./attachment.ts";
 import { type Change, changeStream } from "./change.ts";
+
+/** Epochs opened in a row by attempts of unknown outcome; more than a handful means a receiver that never answers. */
+export const possibleMax = 20;
 
 /** The receiver's acknowledged and possible positions. The next message is compared with them and continues from them. */
 interface Received {
@@ -61,7 +63,7 @@ export function standingOf(stream: Standing & { readonly queue: readonly Message
 
 /** The receiver may get `message` from now on. `position` replaces the possible one of its epoch. */
 export function makePossible(stream: Standing, position: ReceiverPosition, message: Message): void {
-  const possible = [...stream.possible.filter((it) => it.epoch !== position.epoch), position].slice(-limits.possibleMax);
+  const possible = [...stream.possible.filter((it) => it.epoch !== position.epoch), position].slice(-possibleMax);
   change(stream, { possible, hasOpenFailure: stream.hasOpenFailure || message.rollout.failure !== null });
 }
 

@@ -10,6 +10,9 @@ import { markEvents } from "../event-types.ts";
 import { type CommitPlace, type HostKind, groupContext, plainContext } from "../kind.ts";
 import { renderName } from "../render-name.ts";
 
+/** A template as written, of which 140 code points are shown. */
+const statusDescriptionSourceMax = 1_024;
+
 export interface CommitStatusConfig {
   readonly type: "commitStatus";
   readonly pullRequestHeads: boolean;
@@ -40,7 +43,7 @@ const schema = z
         "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default: fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by the target in brackets. SIGNALMAN_NAME, if set, is added as a prefix.",
       ),
     description: text({
-      max: limits.statusDescriptionSourceMax,
+      max: statusDescriptionSourceMax,
       pattern: "\\S",
       code: "MissingField",
       allowed: "a string, or a template of it",

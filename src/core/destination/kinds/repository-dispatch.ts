@@ -1,8 +1,10 @@
 import { z } from "zod";
-import { limits } from "../../limits.ts";
 import { text } from "../../fields/schema-parts.ts";
 import { markEvents } from "../event-types.ts";
 import type { HostKind } from "../kind.ts";
+
+/** GitHub's OpenAPI: `event_type` has at most 100 characters. */
+const dispatchEventTypeMax = 100;
 
 export interface RepositoryDispatchConfig {
   readonly type: "repositoryDispatch";
@@ -12,7 +14,7 @@ export interface RepositoryDispatchConfig {
 const schema = z
   .strictObject({
     eventType: text({
-      max: limits.dispatchEventTypeMax,
+      max: dispatchEventTypeMax,
       pattern: "^[A-Za-z0-9][-A-Za-z0-9_.]*$",
       code: "InvalidName",
       allowed: 'a valid name. Use letters, digits, "-", "_" and "."; a workflow lists it in `on.repository_dispatch.types`',

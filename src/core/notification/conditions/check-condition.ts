@@ -1,4 +1,3 @@
-import { limits } from "../../limits.ts";
 import { eventShape, fieldNames, fieldOf, fullNames, type Shape } from "../../template/shape.ts";
 import { nearest } from "../../template/suggest.ts";
 import { aKind, operandComplaint } from "./check-operands.ts";
@@ -6,6 +5,9 @@ import { hasFunction, parseCondition } from "./condition.ts";
 import { type Parsed, partsOf } from "./metered-environment.ts";
 import { isPattern, patternSize } from "./pattern-size.ts";
 import type { ProblemCode } from "../../fields/problem-codes.ts";
+
+/** Steps of all patterns of one `when` together, as RE2 compiles them: typical patterns have 50. */
+const patternSizeMax = 500;
 
 export interface ConditionProblem {
   readonly code: ProblemCode;
@@ -183,13 +185,13 @@ class Checker {
       this.add("ConditionPattern", expression, message);
     }
     if (constant?.case !== "stringValue") return;
-    if (this.#patternSize > limits.patternSizeMax) return;
+    if (this.#patternSize > patternSizeMax) return;
     this.#patternSize += patternSize(constant.value);
-    if (this.#patternSize > limits.patternSizeMax) {
+    if (this.#patternSize > patternSizeMax) {
       this.add(
         "ConditionPattern",
         expression,
-        `With this pattern, the condition's patterns total ${Math.ceil(this.#patternSize).toLocaleString("en")} steps; at most ${limits.patternSizeMax} are allowed. Write smaller numbers in braces, or fewer patterns.`,
+        `With this pattern, the condition's patterns total ${Math.ceil(this.#patternSize).toLocaleString("en")} steps; at most ${patternSizeMax} are allowed. Write smaller numbers in braces, or fewer patterns.`,
       );
     } else if (!isPattern(constant.value)) {
       this.add("ConditionSyntax", expression, "This is not a valid pattern. Use RE2 syntax, like 'shop-.*'.");

@@ -1,7 +1,9 @@
 import { isCelList, isCelMap } from "@bufbuild/cel";
 import { RE2JS } from "@bufbuild/re2";
-import { limits } from "../../limits.ts";
 import { patternSize } from "./pattern-size.ts";
+
+/** Steps of one evaluation of `when`, each 1 µs at most. The longest condition over 100 pull requests takes some 45,000. */
+const conditionStepsMax = 50_000;
 
 /** Measured costs of the slower operations. One step takes at most about 1 µs. */
 const stepsOfPattern = 25;
@@ -19,7 +21,7 @@ export class ConditionMeter {
 
   /** Begins an evaluation. */
   restart(): void {
-    this.#left = limits.conditionStepsMax;
+    this.#left = conditionStepsMax;
     this.#patterns.clear();
   }
 
@@ -27,7 +29,7 @@ export class ConditionMeter {
   charge(steps: number): void {
     this.#left -= steps;
     if (this.#left >= 0) return;
-    const allowed = limits.conditionStepsMax.toLocaleString("en");
+    const allowed = conditionStepsMax.toLocaleString("en");
     throw new Error(
       `the expression takes more than the ${allowed} steps allowed. Do less for each list entry, and use fewer patterns`,
     );

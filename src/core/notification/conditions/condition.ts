@@ -1,8 +1,10 @@
 import { type CelInput, celEnv, celMap, isCelError, parse, plan } from "@bufbuild/cel";
 import { isOpenRecord } from "../../template/open-record.ts";
-import { limits } from "../../limits.ts";
 import { ConditionMeter } from "./condition-meter.ts";
 import { meteredEnvironment, meterLoops, type Parsed } from "./metered-environment.ts";
+
+/** The nesting depth of brackets in `when`. Real conditions need 5, and CEL's parser is recursive. */
+const conditionDepthMax = 50;
 
 const environment = celEnv();
 
@@ -12,7 +14,7 @@ export type Answer = { readonly kind: "yes" | "no" } | { readonly kind: "error";
 /** An expression that is true or false (`when` of a destination), compiled. */
 export interface Condition {
   readonly source: string;
-  /** Evaluates it on an event (core/template/event-data.ts) or other data, in at most `limits.conditionStepsMax` steps. */
+  /** Evaluates it on an event (core/template/event-data.ts) or other data, in at most `conditionStepsMax` steps. */
   ask(event: object): Answer;
 }
 
@@ -30,7 +32,7 @@ export function parseCondition(source: string): Parsed {
   for (const character of source) {
     if ("([{".includes(character)) depth += 1;
     if (")]}".includes(character)) depth -= 1;
-    if (depth > limits.conditionDepthMax) throw new Error(`more than ${limits.conditionDepthMax} levels of nested brackets`);
+    if (depth > conditionDepthMax) throw new Error(`more than ${conditionDepthMax} levels of nested brackets`);
   }
   return parse(source);
 }

@@ -3,6 +3,9 @@ import { limits } from "../../limits.ts";
 import { labelSelectorSchema } from "./label-selector-schema.ts";
 import { setOf, text } from "../../fields/schema-parts.ts";
 
+/** Entries of `gitRepos.names` and `gitRepos.namespaces`. Labels can select more. */
+const globsMax = 50;
+
 const pattern = (what: string) =>
   text({
     max: limits.globLengthMax,
@@ -12,13 +15,11 @@ const pattern = (what: string) =>
   });
 
 const fieldsOf = (kind: "GitRepo" | "HelmOp") => ({
-  names: setOf(pattern(`names of ${kind}s`), { max: limits.globsMax }).describe(
-    `Patterns; one of them must match the ${kind}'s name.`,
-  ),
+  names: setOf(pattern(`names of ${kind}s`), { max: globsMax }).describe(`Patterns; one of them must match the ${kind}'s name.`),
   selector: labelSelectorSchema(`the ${kind}s`),
 });
 const namespacesOf = (kind: "GitRepo" | "HelmOp") =>
-  setOf(pattern("namespaces"), { max: limits.globsMax }).describe(`Patterns; one of them must match the ${kind}'s namespace.`);
+  setOf(pattern("namespaces"), { max: globsMax }).describe(`Patterns; one of them must match the ${kind}'s namespace.`);
 
 /** Selects the GitRepos of a Notification. */
 export const gitReposSchema = z

@@ -4,6 +4,9 @@ import { type Complaint, mapOf, text } from "../../fields/schema-parts.ts";
 import { isTemplate } from "../../template/is-template.ts";
 import { templateComplaints } from "../../fields/template-complaints.ts";
 
+const headersMax = 20;
+const headerNameMax = 100;
+
 /**
  * Headers that a Notification may not set, in lower case, each with its remedy: HTTP's connection and framing headers (RFC 9110
  * §7.6.1), and headers that Signalman sets itself.
@@ -41,7 +44,7 @@ const reservedPrefixes = ["webhook-", "signalman-"];
 const namePattern = "^[-A-Za-z0-9!#$%&'*+.^_`|~]+$";
 
 const name = text({
-  max: limits.headerNameMax,
+  max: headerNameMax,
   pattern: namePattern,
   code: "InvalidHeaderName",
   allowed: "the name of a header. Use letters, digits and -",
@@ -85,7 +88,7 @@ const celNames = (names: Readonly<Record<string, string>>) =>
 
 /** The name of a header whose value is a secret: `Authorization` is allowed here. */
 export const headerNameSchema = text({
-  max: limits.headerNameMax,
+  max: headerNameMax,
   pattern: namePattern,
   code: "InvalidHeaderName",
   allowed: "the name of a header. Use letters, digits and -",
@@ -100,7 +103,7 @@ export const headerNameSchema = text({
 
 const cel = [
   {
-    rule: `self.all(name, name.size() <= ${limits.headerNameMax} && name.matches(r"${namePattern}"))`,
+    rule: `self.all(name, name.size() <= ${headerNameMax} && name.matches(r"${namePattern}"))`,
     message: "a header name may contain only letters, digits and -",
   },
   {
@@ -109,6 +112,6 @@ const cel = [
   },
 ];
 
-export const headersSchema = mapOf(name, value, { max: limits.headersMax, complain, cel }).describe(
+export const headersSchema = mapOf(name, value, { max: headersMax, complain, cel }).describe(
   "Extra request headers. Values may be templates. For a secret, use auth.",
 );

@@ -2,10 +2,16 @@ import { z } from "zod";
 import { limits } from "../../limits.ts";
 import { checked, mapOf, text } from "../../fields/schema-parts.ts";
 
+/** Entries of `matchLabels`, `matchExpressions`, and values of one expression. */
+const labelTermsMax = 20;
+const labelValuesMax = 50;
+/** Kubernetes' limit: 253 for the prefix, "/", 63 for the name. */
+const labelKeyMax = 317;
+
 const labelKeyPattern = "^([a-z0-9][-a-z0-9.]{0,252}/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$";
 
 const labelKey = text({
-  max: limits.labelKeyMax,
+  max: labelKeyMax,
   pattern: labelKeyPattern,
   code: "InvalidName",
   allowed: 'the key of a label: letters, digits, "-", "_" and ".", at most 63 characters, after an optional "prefix/"',
@@ -28,7 +34,7 @@ const labelExpression = checked(
       .describe(
         "In and NotIn compare the label with values. Exists and DoesNotExist check only the key. NotIn also matches if the label is absent.",
       ),
-    values: z.array(labelValue).max(limits.labelValuesMax).optional().describe("The values for In and NotIn."),
+    values: z.array(labelValue).max(labelValuesMax).optional().describe("The values for In and NotIn."),
   }),
   {
     complain: ({ operator, values = [] }) => {
@@ -54,7 +60,7 @@ export const labelSelectorSchema = (whose: string) =>
   z
     .strictObject({
       matchLabels: mapOf(labelKey, labelValue, {
-        max: limits.labelTermsMax,
+        max: labelTermsMax,
         cel: [
           {
             rule: `self.all(key, key.matches('${labelKeyPattern}'))`,
@@ -62,7 +68,7 @@ export const labelSelectorSchema = (whose: string) =>
           },
         ],
       }).describe(`Labels that ${whose} must have, with these values.`),
-      matchExpressions: z.array(labelExpression).max(limits.labelTermsMax).describe("Conditions on labels; all must match."),
+      matchExpressions: z.array(labelExpression).max(labelTermsMax).describe("Conditions on labels; all must match."),
     })
     .partial()
     .describe(`A standard Kubernetes label selector for ${whose}. All its conditions must match.`);

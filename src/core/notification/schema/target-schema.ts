@@ -7,6 +7,9 @@ import { maxOfflineSchema } from "./max-offline-schema.ts";
 import { timingSchema } from "./timing-schema.ts";
 import { complainOfNames } from "./unique-names.ts";
 
+/** Targets of one Notification: stages and regions; each is a stream and a status context of every GitRepo. */
+const targetsMax = 20;
+
 const resourceName = (what: string) =>
   text({
     max: limits.globLengthMax,
@@ -93,14 +96,14 @@ const clusterTarget = z.strictObject({
 });
 
 /** `spec.targets` of a Notification: a target that only changes one of the ClusterNotification's needs no `match`. */
-export const targetsSchema = checked(z.array(target).min(1).max(limits.targetsMax), {
+export const targetsSchema = checked(z.array(target).min(1).max(targetsMax), {
   complain: (list) => complainOfNames("Target", list),
 })
   .meta(listMeta)
   .describe(listDescription);
 
 /** `spec.targets` of a ClusterNotification. */
-export const clusterTargetsSchema = checked(z.array(clusterTarget).min(1).max(limits.targetsMax), {
+export const clusterTargetsSchema = checked(z.array(clusterTarget).min(1).max(targetsMax), {
   complain: (list) => complainOfNames("Target", list),
 })
   .meta(listMeta)

@@ -13,6 +13,10 @@ import { authSchema, signingSchema, tlsSchema } from "./webhook-credentials-sche
 import { webhookUrlSchema } from "../../fields/url-schema.ts";
 import type { WrittenWebhook } from "./written-webhook.ts";
 
+/** The timeout of one webhook attempt: a shorter one is useless, and a longer one would outlive the Lease. */
+export const webhookTimeoutMinMs = 1_000;
+export const webhookTimeoutMaxMs = 30_000;
+
 const body = text({
   max: limits.templateSourceMax,
   code: "MissingField",
@@ -48,7 +52,7 @@ const fields = (secret: SecretSchema) => ({
   }).describe(
     "A CEL expression over `answer`, the body of the receiver's response as JSON or else as text. A message counts as delivered if the status is 2xx and the expression is true. Default: 2xx is enough.",
   ),
-  timeout: durationText({ minMs: limits.webhookTimeoutMinMs, maxMs: limits.webhookTimeoutMaxMs }).describe(
+  timeout: durationText({ minMs: webhookTimeoutMinMs, maxMs: webhookTimeoutMaxMs }).describe(
     "How long one attempt may take. Default 10s.",
   ),
 });
