@@ -1,4 +1,4 @@
-import { parseDuration } from "../../src/core/notification/schema/duration.ts";
+import { parseDuration } from "../../src/core/fields/duration.ts";
 import type { NotificationOfWorld } from "../simulation/notification-of-world.ts";
 import { namespace } from "../simulation/simulated-notification.ts";
 import type { GitRepoOfWorld, SimulatedWorld } from "../simulation/simulated-world.ts";

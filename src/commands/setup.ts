@@ -1,5 +1,5 @@
 import { readFile } from "node:fs/promises";
-import { formatDuration } from "../core/notification/schema/duration.ts";
+import { formatDuration } from "../core/fields/duration.ts";
 import { oneLine } from "../core/template/one-line.ts";
 import { systemClock } from "../clock/system-clock.ts";
 import { ownSite } from "../core/destination/hosts/github-site.ts";

@@ -1,4 +1,4 @@
-import { formatDuration, parseDuration } from "../core/notification/schema/duration.ts";
+import { formatDuration, parseDuration } from "../core/fields/duration.ts";
 import { parseSourceName } from "../core/fleet/helm-op.ts";
 import { parseRepository } from "../core/history/parse-repository.ts";
 import type { RepositoryGrant } from "../core/notification/resolving/repository-policy.ts";

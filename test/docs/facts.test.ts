@@ -19,7 +19,7 @@ import { gitHubQuestionGapMs } from "../../src/hosts/github/paced-fetch.ts";
 import { gitHubWritesNeedHourly } from "../../src/hosts/github/rate-limits.ts";
 import { timingDefaults, webhookTimeoutDefaultMs } from "../../src/core/notification/resolving/defaults.ts";
 import { defaultEvents, hostEvents, webhookEvents } from "../../src/core/notification/schema/destination-events.ts";
-import { formatDuration } from "../../src/core/notification/schema/duration.ts";
+import { formatDuration } from "../../src/core/fields/duration.ts";
 import { hosts } from "../../src/core/destination/hosts.ts";
 import type { EventType } from "../../src/core/notification/rule.ts";
 import { helperNames } from "../../src/core/template/syntax.ts";

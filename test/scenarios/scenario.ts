@@ -1,4 +1,4 @@
-import { parseDuration } from "../../src/core/notification/schema/duration.ts";
+import { parseDuration } from "../../src/core/fields/duration.ts";
 
 /** One line of a scenario that does something. */
 export interface Act {

@@ -1,6 +1,6 @@
 import { limits } from "../../core/limits.ts";
 import { listNames, shortSha } from "../../core/message/names.ts";
-import { formatDuration } from "../../core/notification/schema/duration.ts";
+import { formatDuration } from "../../core/fields/duration.ts";
 import { nearest } from "../../core/template/suggest.ts";
 import type { Clock } from "../../clock/clock.ts";
 import { pause } from "../../clock/pause.ts";

@@ -1,18 +1,23 @@
 import type { z } from "zod";
 import type { SecretSchema } from "../fields/secret-schema.ts";
 import type { HostConfig } from "./kinds.ts";
+import type { HostKind } from "./kind.ts";
 
 /** A kind of git host, as a Notification names it. Its requests are made in src/hosts/. */
 export interface Host {
   /** The name in messages: "GitLab". */
   readonly title: string;
   /** What can be written to it, by the field's name in a Notification. */
-  readonly kinds: Readonly<Record<string, { readonly schema: z.ZodType; readonly config: (written: never) => HostConfig }>>;
+  readonly kinds: Readonly<Record<string, OfferedKind>>;
   /** True if Signalman's settings can hold an account, so that a destination needs neither `apiUrl` nor `auth`. */
   readonly hasOwnAccount: boolean;
   readonly apiUrlSchema: z.ZodType;
   readonly authSchema: (secret: SecretSchema) => z.ZodType;
   readonly siteOf: (apiUrl: string) => Site;
+}
+
+interface OfferedKind extends Pick<HostKind<z.ZodType, HostConfig>, "schema" | "onByDefault"> {
+  readonly config: (written: never) => HostConfig;
 }
 
 /** One server. */

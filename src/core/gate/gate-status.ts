@@ -2,7 +2,7 @@ import { failureSentence } from "../message/failure-sentence.ts";
 import type { Fate, GateStatus } from "../message/message.ts";
 import { shortSha } from "../message/names.ts";
 import { type CommitState, commitState } from "../message/status-description.ts";
-import { formatDuration } from "../notification/schema/duration.ts";
+import { formatDuration } from "../fields/duration.ts";
 import { type Gate, type GateLook, healthyForMsOf } from "./gate.ts";
 import { passedText } from "./passed-text.ts";
 

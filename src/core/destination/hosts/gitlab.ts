@@ -13,6 +13,7 @@ export const gitlab = tokenHost({
   title: "GitLab",
   kinds: {
     commitStatus: {
+      ...commitStatus,
       schema: statusSchema,
       config: (written: z.output<typeof statusSchema>) => commitStatus.config({ ...written, pullRequestHeads: false }),
     },

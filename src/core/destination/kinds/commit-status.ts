@@ -1,14 +1,14 @@
 import { z } from "zod";
 import { limits } from "../../limits.ts";
 import { statusShape, streamShape } from "../../template/shape.ts";
-import { parseDuration } from "../../notification/schema/duration.ts";
-import { durationText } from "../../notification/schema/timing-schema.ts";
+import { parseDuration } from "../../fields/duration.ts";
 import { text } from "../../fields/schema-parts.ts";
 import { templateComplaints } from "../../fields/template-complaints.ts";
 import { statusUrlSchema } from "../../fields/url-schema.ts";
 import { markEvents } from "../event-types.ts";
 import { type CommitPlace, type HostKind, groupContext, plainContext } from "../kind.ts";
 import { renderName } from "../render-name.ts";
+import { durationText } from "../../fields/duration-schema.ts";
 
 /** A template as written, of which 140 code points are shown. */
 const statusDescriptionSourceMax = 1_024;

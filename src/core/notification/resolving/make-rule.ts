@@ -5,7 +5,7 @@ import type { WrittenTiming } from "../schema/written-target.ts";
 import { accountOf } from "../../destination/account.ts";
 import { hostKinds, isOnHost } from "../../destination/kinds.ts";
 import type { Condition } from "../conditions/condition.ts";
-import { parseDuration } from "../schema/duration.ts";
+import { parseDuration } from "../../fields/duration.ts";
 import { timingDefaults } from "./defaults.ts";
 import type { DestinationConfig, NotificationIdentity, Rule, Target, TargetSet, Timing } from "../rule.ts";
 import { traitsOf } from "../../destination/traits.ts";

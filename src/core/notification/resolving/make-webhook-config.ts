@@ -1,5 +1,5 @@
 import { webhookTimeoutDefaultMs } from "./defaults.ts";
-import { parseDuration } from "../schema/duration.ts";
+import { parseDuration } from "../../fields/duration.ts";
 import { secretOf } from "../../fields/secret-of.ts";
 import type { WebhookAuth, WebhookConfig, WebhookSigning, WebhookTls } from "../../destination/kinds/webhook-config.ts";
 import type { WrittenAuth, WrittenSigning, WrittenTls, WrittenWebhook } from "../schema/written-webhook.ts";

@@ -1,4 +1,4 @@
-import { formatDuration } from "../schema/duration.ts";
+import { formatDuration } from "../../fields/duration.ts";
 import type { Notification } from "../schema/notification.ts";
 import type { NotificationIdentity, Rule } from "../rule.ts";
 import { wholeDestination } from "./target-set.ts";

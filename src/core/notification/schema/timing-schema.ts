@@ -1,38 +1,12 @@
 import { z } from "zod";
-import { durationPattern, formatDuration, parseDuration } from "./duration.ts";
-import { found } from "../../fields/found.ts";
-import { text } from "../../fields/schema-parts.ts";
+import { durationText } from "../../fields/duration-schema.ts";
 
-/** The length of a duration such as `1h30m`. Every allowed duration fits. */
-const durationTextMax = 20;
 /** A settle time beyond this would hide deployments rather than confirm them. */
 const settleMaxMs = 600_000;
 /** Grace and deadlines: a week covers maintenance windows and long canaries. */
 const deadlineMaxMs = 604_800_000;
 /** A deadline below this is over before Fleet has polled once. */
 const notReadyDeadlineMinMs = 1_000;
-
-/** A duration string between two bounds (milliseconds, both included). */
-export function durationText({ minMs, maxMs }: { minMs: number; maxMs: number }): z.ZodString {
-  const [min, max] = [formatDuration(minMs), formatDuration(maxMs)];
-  return text({
-    max: durationTextMax,
-    pattern: durationPattern,
-    code: "InvalidDuration",
-    allowed: 'a duration. Write whole numbers with units h, m, s or ms, the largest first: "15s", "1h30m"',
-    complain: (value) => {
-      const ms = parseDuration(value) ?? -1;
-      if (ms >= minMs && ms <= maxMs) return null;
-      return { code: "DurationOutOfRange", message: `${found(value)} is out of range; expected ${min} to ${max}.` };
-    },
-    cel: [
-      {
-        rule: `duration(self) >= duration('${min}') && duration(self) <= duration('${max}')`,
-        message: `expected ${min} to ${max}`,
-      },
-    ],
-  });
-}
 
 /** The durations for judging a rollout and for waiting for the order of commits. All are optional: see `timingDefaults`. */
 export const timingSchema = z

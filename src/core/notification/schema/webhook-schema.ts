@@ -7,11 +7,11 @@ import { headersSchema } from "./header-schema.ts";
 import { type CelRule, checked, type Complaint, text } from "../../fields/schema-parts.ts";
 import type { SecretSchema } from "../../fields/secret-schema.ts";
 import { templateComplaints } from "../../fields/template-complaints.ts";
-import { durationText } from "./timing-schema.ts";
 import { hasBody, webhookFormats, webhookMethods } from "../../destination/kinds/webhook-config.ts";
 import { authSchema, signingSchema, tlsSchema } from "./webhook-credentials-schema.ts";
 import { webhookUrlSchema } from "../../fields/url-schema.ts";
 import type { WrittenWebhook } from "./written-webhook.ts";
+import { durationText } from "../../fields/duration-schema.ts";
 
 /** The timeout of one webhook attempt: a shorter one is useless, and a longer one would outlive the Lease. */
 export const webhookTimeoutMinMs = 1_000;
