@@ -45,8 +45,8 @@ export function demoStory({ crash }: { readonly crash: (() => Promise<void>) | n
     ...quickCommits(known),
     ...rollback(known),
     ...forcePush(known, crash),
-    ...failure(known),
     gateStep,
+    ...failure(known),
     ...clusterAway(),
   ];
 }

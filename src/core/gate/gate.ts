@@ -27,7 +27,7 @@ export interface GateLook {
 
 /** 0 if the rule is not a gate. */
 export function healthyForMsOf({ config }: Rule): number {
-  return config.type === "commitStatus" ? (config.healthyForMs ?? 0) : 0;
+  return "healthyForMs" in config ? config.healthyForMs : 0;
 }
 
 /** A shorter delay, such as a restart of Signalman, is not worth a write. */
