@@ -35,11 +35,11 @@ const stored = z.object({
   /** Absent in the format of 0.1.0, which has the three fields below instead. */
   objects: storedAssignments
     .extend({
-      commitMs: z.number(),
-      removed: z.array(z.object({ clusterNamespace: z.string(), clusterName: z.string(), bundleName: z.string() })),
-      removedBundles: z.array(z.string()),
-      everywhere: z.boolean(),
-      failedJob: z.object({ commit: z.string(), cause: z.string(), sinceMs: z.number() }).nullable(),
+      commitMs: z.number().optional(),
+      removed: z.array(z.object({ clusterNamespace: z.string(), clusterName: z.string(), bundleName: z.string() })).optional(),
+      removedBundles: z.array(z.string()).optional(),
+      everywhere: z.boolean().default(false),
+      failedJob: z.object({ commit: z.string(), cause: z.string(), sinceMs: z.number() }).optional(),
     })
     .optional(),
   /** By `troubleKey`: [brokenMs, errorMs or null]. Written empty, because 0.1.0 requires the field. */
@@ -65,7 +65,8 @@ export function storeMemory(memory: RolloutMemory): { readonly text: string; rea
   const everywhere = memory.isChangedEverywhere || clusters.size > limits.listedClustersMax;
   const value: z.input<typeof stored> = {
     key,
-    ...memory.followed,
+    branch: memory.followed.branch,
+    revision: memory.followed.revision,
     startedMs: memory.startedMs,
     changed: everywhere || clusters.size > 0 || assignments.commits.some((it) => it !== ""),
     held: memory.hasMetRule,
@@ -76,13 +77,15 @@ export function storeMemory(memory: RolloutMemory): { readonly text: string; rea
     wanted: memory.polls.later >= 2,
     stuckSinceMs: !memory.hasMetRule && isOld(memory.progressMs) ? memory.progressMs : null,
     waits: Object.fromEntries([...memory.waits].filter(([, sinceMs]) => isOld(sinceMs))),
+    // Every write of a Delivery carries this text, so the usual values are left out.
     objects: {
-      ...assignments,
-      commitMs: memory.commitMs,
-      removed: everywhere ? [] : [...clusters.values()],
-      removedBundles: [...bundles].sort().slice(0, limits.listedClustersMax),
-      everywhere,
-      failedJob: memory.failedJob,
+      commits: assignments.commits,
+      rows: assignments.rows,
+      commitMs: memory.commitMs === memory.startedMs ? undefined : memory.commitMs,
+      removed: everywhere || clusters.size === 0 ? undefined : [...clusters.values()],
+      removedBundles: bundles.size === 0 ? undefined : [...bundles].sort().slice(0, limits.listedClustersMax),
+      everywhere: everywhere || undefined,
+      failedJob: memory.failedJob ?? undefined,
     },
     troubles: {},
   };
