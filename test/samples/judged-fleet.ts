@@ -6,7 +6,7 @@ import { judge } from "../../src/core/rollout/judge.ts";
 import type { Rollout } from "../../src/core/rollout/rollout.ts";
 import type { Standards } from "../../src/core/rollout/scope.ts";
 import { restoreMemory, storeMemory } from "../../src/core/rollout/stored-memory.ts";
-import { newMemory, track } from "../../src/core/rollout/track.ts";
+import { answerBranchHead, newMemory, track } from "../../src/core/rollout/track.ts";
 import { put } from "./rollout-inputs.ts";
 
 type Fields = Partial<BundleDeploymentRecord>;
@@ -57,12 +57,12 @@ export class JudgedFleet {
     this.#put(bundleDeployment(this.#rollout, name, "ready"), `on-${name}`, all);
   }
 
-  fail(name: string): void {
+  fail(name: string, message = "no"): void {
     this.set(name, {
       appliedDeploymentId: "",
       reportedMs: this.now,
       helmRevision: 1,
-      deployed: { status: "False", reason: "Error", message: "no" },
+      deployed: { status: "False", reason: "Error", message },
     });
   }
 
@@ -77,6 +77,11 @@ export class JudgedFleet {
     for (const it of this.clusters) if (!this.silent.has(it)) this.#put(cluster(it), it, { lastSeenMs: this.now });
     this.tick(0);
     return judge({ view: this.#view, memory: this.#memory, ...this.#standards }, this.now).rollout;
+  }
+
+  /** The git host names another commit as the head of the branch. */
+  moveBranch(): void {
+    answerBranchHead(this.#memory, { sha: shaOf("newer"), askedMs: this.now });
   }
 
   restart(): void {

@@ -153,3 +153,15 @@ test("a new revision does not inherit the change of the commit that ran, though 
   fleet.push("second");
   expect(fleet.pass(minuteMs)).toMatchObject({ phase: "ready", changed: false });
 });
+
+test.each([
+  [false, "failed"],
+  [true, "deploying"],
+])("an invalid manifest fails early, unless it may be a newer commit's (branch moved: %s)", (hasMoved, phase) => {
+  const fleet = new JudgedFleet(1);
+  fleet.push("second", ["c0"]);
+  fleet.fail("c0", "spec.selector: field is immutable");
+  fleet.tick(1_000);
+  if (hasMoved) fleet.moveBranch();
+  expect(fleet.pass(10_000).phase).toBe(phase);
+});

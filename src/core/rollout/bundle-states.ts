@@ -69,7 +69,7 @@ function stateOf(
     return alarm.passed(health.codeMs + Math.max(timing.settleMs, limits.errorGraceMinMs)) ? "drifted" : "open";
   }
   // Drift can be older than its correction, which begins with a rollout.
-  if (health.code === "Modified" && !alarm.passed(graceEndMs(health, memory.startedMs, timing))) return "open";
+  if (health.code === "Modified" && !alarm.passed(graceEndMs(health, memory.startedMs, { timing, memory }))) return "open";
   const { status } = verdictOf({ health, cluster: scope.view.clusterOf(deployment), scope }, alarm);
   return status === "failed" ? "failed" : "open";
 }

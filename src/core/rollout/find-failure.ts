@@ -81,7 +81,8 @@ function refusal({ timing }: Scope, { ofRollout }: Findings, alarm: Alarm): Fail
 function bundleFailures({ view, memory, timing }: Scope, alarm: Alarm): readonly Failure[] {
   return [...memory.bundles].flatMap(([uid, { health, labelledMs, changedBy }]): Failure[] => {
     const { code, errorMs, message } = health;
-    if (code !== "BundleError" || labelledMs === Infinity || !alarm.passed(graceEndMs(health, errorMs, timing))) return [];
+    if (code !== "BundleError" || labelledMs === Infinity || !alarm.passed(graceEndMs(health, errorMs, { timing, memory })))
+      return [];
     const isStanding = changedBy !== memory.key?.commit && errorMs < memory.commitMs;
     const standing = isStanding ? standingOf([{ standingSinceMs: errorMs, changedBy }]) : {};
     return [{ kind: "bundle", message: `${view.bundles.get(uid)?.name}: ${message}`, clusters: [], ...standing }];

@@ -24,24 +24,38 @@ const stagings = ["no", "withLabel", "later"] as const;
 export const storedAssignments = z.object({ commits: z.array(z.string()), rows: z.array(z.string()) });
 type Stored = z.infer<typeof storedAssignments>;
 
+interface Row {
+  readonly keys: string[];
+  readonly brokenMs: number;
+  numbers: readonly number[];
+}
+
 /** Troubles come first, the oldest on top. An object that does not fit counts as changed after a restart. */
 export function storeAssignments(memory: RolloutMemory, alarm: Alarm): Stored {
   const commits: string[] = [];
-  const rows = new Map<string, { keys: string[]; brokenMs: number; numbers: readonly number[] }>();
-  for (const [uid, assignment] of [...memory.bundles, ...memory.deployments]) {
-    const { key, changedBy, staged, hasRun, health } = assignment;
+  const rows = new Map<number | string, Row>();
+  const add = (assignment: Assignment, uid: string) => {
+    const { key, changedBy, hasRun, health } = assignment;
     if (!commits.includes(changedBy)) commits.push(changedBy);
-    const state = [commits.indexOf(changedBy), stagings.indexOf(staged)];
-    const isTroubled = hasTrouble(assignment, alarm);
-    if (isTroubled) state.push(Number(hasRun), health.hasRelapsed ? health.unhealthyMs : 0);
-    const times = isTroubled ? timesOf(assignment, memory.unanswered.get(uid)).map((it) => it - memory.startedMs) : [];
+    const commit = commits.indexOf(changedBy);
+    const staged = stagings.indexOf(assignment.staged);
+    if (!hasTrouble(assignment, alarm)) {
+      const group = commit * stagings.length + staged;
+      if (!rows.has(group)) rows.set(group, { keys: [], brokenMs: Number.MAX_VALUE, numbers: [commit, staged] });
+      rows.get(group)?.keys.push(key);
+      return;
+    }
+    const state = [commit, staged, Number(hasRun), health.hasRelapsed ? health.unhealthyMs : 0];
+    const times = timesOf(assignment, memory.unanswered.get(uid)).map((it) => it - memory.startedMs);
     // Troubles of the same second share the times of the oldest, which is the one that fails the rollout.
     const group = [...state, ...times.map((it) => Math.floor(it / 1_000))].join();
-    const row = rows.get(group) ?? { keys: [], brokenMs: times[0] ?? Number.MAX_VALUE, numbers: [...state, ...times] };
-    if (isTroubled) row.numbers = [...state, ...times].map((it, index) => Math.min(it, row.numbers[index] ?? it));
+    const row = rows.get(group) ?? { keys: [], brokenMs: times[0] ?? 0, numbers: [] };
+    row.numbers = [...state, ...times].map((it, index) => Math.min(it, row.numbers[index] ?? it));
     row.keys.push(key);
     rows.set(group, row);
-  }
+  };
+  memory.bundles.forEach(add);
+  memory.deployments.forEach(add);
   let freeBytes = rowsBytesMax;
   const texts = [...rows.values()]
     .sort((one, other) => one.brokenMs - other.brokenMs)

@@ -22,6 +22,7 @@ interface Pass {
 export function followObjects(memory: RolloutMemory, view: GitRepoView, now: number): void {
   const pass = { memory, view, isFirst: memory.trackedMs === 0, now };
   const changed = memory.version === -1 ? null : view.changes.since(memory.version);
+  if (changed?.size === 0 && memory.unanswered.size === 0) return;
   const all = [memory.bundles, memory.deployments, view.bundles, view.bundleDeployments];
   const uids = new Set(changed === null ? all.flatMap((it) => [...it.keys()]) : [...changed, ...newlyCheckedIn(memory, view)]);
   for (const uid of uids) if (!view.bundles.has(uid) && !view.bundleDeployments.has(uid)) forget(memory, uid);

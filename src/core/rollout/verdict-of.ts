@@ -46,7 +46,7 @@ export function verdictOf(
   if (isExcused.has(code)) return waiting;
   // A cluster that was offline gets the full deadline once it is back.
   const brokenMs = Math.max(health.brokenMs, cluster?.backMs ?? 0);
-  const deadline = failsAt(health, { timing: scope.timing, brokenMs });
+  const deadline = failsAt(health, scope, brokenMs);
   if (deadline === null) return updating;
   // An agent that has not checked in since may be offline, which shows only after 45 min, and its resources may be ready by now.
   // A check-in has the GitRepo judged again.
@@ -63,9 +63,15 @@ function readySince(okMs: number): Verdict {
 }
 
 /** The time at which an error that began at `sinceMs` becomes a failure. */
-export function graceEndMs({ permanentMs }: Health, sinceMs: number, timing: Scope["timing"]): number {
+export function graceEndMs(
+  { permanentMs }: Health,
+  sinceMs: number,
+  { timing, memory }: Pick<Scope, "timing" | "memory">,
+): number {
   const endMs = sinceMs + Math.max(timing.errorGraceMs, limits.errorGraceMinMs);
-  return timing.isErrorGraceChosen === true ? endMs : Math.min(endMs, permanentMs + limits.errorGraceMinMs);
+  // If the branch has moved on, the Job may have cloned the newer commit, whose error this is. The next poll shows that.
+  const isInDoubt = memory.confirmedMs === Infinity && memory.branchHead !== null && memory.branchHead.sha !== memory.key?.commit;
+  return timing.isErrorGraceChosen === true || isInDoubt ? endMs : Math.min(endMs, permanentMs + limits.errorGraceMinMs);
 }
 
 interface Deadline {
@@ -77,7 +83,7 @@ interface Deadline {
 }
 
 /** The time at which a problem becomes a failure if nothing changes; null if it is not the agent's. `brokenMs`: the start of its deadline. */
-function failsAt(health: Health, { timing, brokenMs }: Pick<Scope, "timing"> & Pick<Health, "brokenMs">): Deadline | null {
+function failsAt(health: Health, { timing, memory }: Scope, brokenMs: number): Deadline | null {
   const { code, codeMs, errorMs } = health;
   const error = { isError: true, isOverdue: false, needsCheckin: false };
   switch (code) {
@@ -85,11 +91,11 @@ function failsAt(health: Health, { timing, brokenMs }: Pick<Scope, "timing"> & P
       // Helm's errors of this kind are not tried again (fleet-facts §2.1).
       return { ...error, atMs: codeMs + limits.errorGraceMinMs };
     case "ErrApplied":
-      return { ...error, atMs: graceEndMs(health, errorMs, timing) };
+      return { ...error, atMs: graceEndMs(health, errorMs, { timing, memory }) };
     case "Modified":
-      return { ...error, atMs: graceEndMs(health, codeMs, timing) };
+      return { ...error, atMs: graceEndMs(health, codeMs, { timing, memory }) };
     case "NotReady":
-      if (health.isResourceError) return { ...error, atMs: graceEndMs(health, codeMs, timing) };
+      if (health.isResourceError) return { ...error, atMs: graceEndMs(health, codeMs, { timing, memory }) };
       return {
         atMs: Math.min(brokenMs + timing.notReadyDeadlineMs, relapseDueMs(health, timing.notReadyDeadlineMs)),
         isError: false,
@@ -102,7 +108,7 @@ function failsAt(health: Health, { timing, brokenMs }: Pick<Scope, "timing"> & P
     case "NotMonitored":
       return errorMs === Infinity
         ? { atMs: brokenMs + timing.notReadyDeadlineMs, isError: false, isOverdue: true, needsCheckin: true }
-        : { ...error, atMs: graceEndMs(health, errorMs, timing) };
+        : { ...error, atMs: graceEndMs(health, errorMs, { timing, memory }) };
     default:
       return null;
   }
