@@ -60,7 +60,11 @@ export function arrivals(range: Omit<RolloutRange, "rolledBackFrom">, knowledge:
     base: (event === "GitRepoFailed" || event === "GitRepoWaiting") && runs !== "" ? runs : pullRequestBase,
     head: commit,
   };
-  const spans = reportedSpans({ ...whole, base: range.told ?? whole.base }, range);
+  // `told` may only shorten the range. After a failed rollback it lies before the start.
+  const { told = whole.base } = range;
+  const toTold = told === whole.base ? "same" : knowledge.relation(whole.base || origin || told, told);
+  if (toTold === "unknownYet") return null;
+  const spans = reportedSpans({ ...whole, base: toTold === "behind" ? whole.base : told }, range);
   const ends = spans.flatMap(({ base, head }) => [base, head]).filter((it) => it !== whole.base && it !== commit);
   const relations = ends.map((it) => knowledge.relation(it, commit));
   if (relations.includes("unknownYet")) return null;
