@@ -7,11 +7,13 @@ const withNock = [
   "src/hosts/github/{outcome,start-github,token-clients}.test.ts",
 ];
 
-/** Random inputs, worlds, and replays of every recording: minutes of computing, which `.ci/run` has and `npm test` has not. */
+/** Random inputs, worlds, replays and other slow tests: minutes of computing, which `.ci/run` has and `npm test` has not. */
 const histories = [
   "simulator/world/git-history.test.ts",
   "src/core/template/{fuzz,handlebars-oracle}.test.ts",
   "src/core/delivery/storage/packing.test.ts",
+  "src/{main,commands/render/render-trial,hosts/github/authorities}.test.ts",
+  "test/{notifications/smuggling,tidy/lint}.test.ts",
   "test/scenarios/many-commits.test.ts",
   "test/contract/{git-host,recordings}.simulated.test.ts",
   "test/{properties,replay,simulation,truth}/**/*.test.ts",

@@ -77,6 +77,7 @@ describe("each part of the rule, left out", () => {
         "confirmed revision: none",
         "bundle notDeleting: none",
         "bundle commit: none",
+        "bundle version: none",
         "bundle noError: none",
         "bundle observedGeneration: none",
         "cluster notDeleting: none",

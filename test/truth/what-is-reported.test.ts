@@ -161,7 +161,7 @@ test("a failure in another target does not fail this target, however the content
     "dev is ill": ["dev: GitRepoFailed second", "prod: GitRepoReady second"],
     "dev is ill, in a registry": ["dev: GitRepoFailed second", "prod: GitRepoReady second"],
     "dev is ill, and nothing is new in prod": ["dev: GitRepoFailed second"],
-    "nothing is new in prod": ["prod: GitRepoReady second", "dev: GitRepoReady second"],
+    "nothing is new in prod": ["dev: GitRepoReady second", "prod: GitRepoReady second"],
   });
 });
 
