@@ -16,14 +16,18 @@ import { makePossible, countPullRequestsFrom } from "../stream/standing.ts";
  */
 export function intend(stream: StreamState, message: Message): void {
   const position = positionOf(message);
-  const { repeatsMessage } = traitsOf(stream.destinationType);
+  const { repeatsMessage, showsEnvironment } = traitsOf(stream.destinationType);
   const isCoarse = !repeatsMessage && message.event === "GitRepoDeploying";
   const earlier = stream.possible.find((it) => it.epoch === position.epoch);
   const isAlone = earlier === undefined || (isSamePosition(earlier, position) && earlier.event === position.event);
   const event = isCoarse || !isAlone ? "any" : position.event;
   if (message.event === "GitRepoFailed" && message.pullRequests.length > 0 && !repeatsMessage)
     reopenPullRequests(stream, position.commit);
-  recordJournal(stream, intended(stream.journal, position.commit, message));
+  // A "No changes" that is replaced unsent leaves nothing to correct. If it was sent, it stays true until a rollback. A deployment
+  // is different: it takes two requests, and may be left without a status.
+  const isNoChanges =
+    message.isUnchanged === true && message.event === "GitRepoReady" && stream.journal.turns.at(-1)?.shows === "";
+  if (!isNoChanges || showsEnvironment) recordJournal(stream, intended(stream.journal, position.commit, message));
   makePossible(stream, { ...position, event }, message);
 }
 

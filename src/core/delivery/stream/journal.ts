@@ -142,9 +142,7 @@ function newest(
  * Sets `shows` to "unknown" before a message is sent, since only a part of it may arrive: for its commit, and for each commit
  * that loses a shared success by it. Only a pending message resets "ended".
  */
-export function intended(journal: Journal, commit: string, message: Pick<Message, "event" | "fates" | "isUnchanged">): Journal {
-  // A "No changes" that is replaced unsent leaves nothing to correct. If it was sent, it stays true until a rollback.
-  if (message.isUnchanged === true && message.event === "GitRepoReady" && journal.turns.at(-1)?.shows === "") return journal;
+export function intended(journal: Journal, commit: string, message: Pick<Message, "event" | "fates">): Journal {
   const failing = new Set(message.fates.filter(({ fate }) => fate === "failed" || fate === "rolledBack").map((it) => it.commit));
   const changing = journal.turns.filter((it) =>
     it.commit === commit
