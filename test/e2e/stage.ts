@@ -176,7 +176,11 @@ export async function expected(recording: Recording): Promise<Reported> {
   const { namespace, git } = recording.meta;
   const statuses: Record<string, string> = {};
   const hooks: string[] = [];
-  const spec = { destinations: destinations("https://hooks.example.com/x") };
+  const spec = {
+    // The grace is set, as in `prepare`: by default, some errors fail sooner.
+    timing: { errorGrace: "3m" },
+    destinations: destinations("https://hooks.example.com/x"),
+  };
   const notification = { apiVersion: "signalman.dev/v1alpha1", kind: "Notification", metadata: { name: "n", namespace }, spec };
   await replayRecording({ recording, commits: git, notifications: [notification] }, ({ destination, request }) => {
     const body = request.body as { state: string; description: string };

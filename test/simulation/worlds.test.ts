@@ -23,6 +23,10 @@ test.each(seeds)("ten random worlds from seed %i keep every promise", async (fir
   expect(await broken(first)).toEqual([]);
 });
 
+test.each([52001434, 52002665])("seed %i: an unchanged commit's deployment is not left without a status", async (seed) => {
+  expect(check(await play({ seed }))).toEqual([]);
+});
+
 test("the same seed produces the same messages", async () => {
   const [one, other] = [await play({ seed: 30 }), await play({ seed: 30 })];
   expect(one.ledger.entries.length).toBeGreaterThan(50);
