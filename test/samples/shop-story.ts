@@ -51,7 +51,7 @@ export class ShopStory {
     this.#notified = { kind: "notification", change: { kind: "put", object: { ...object, spec: { destinations, ...spec } } } };
     this.shown = shown;
     this.#player = new CorePlayer();
-    this.#checkIn();
+    this.checkIn();
     this.push("first");
     this.restart();
     this.pass(60_000);
@@ -132,7 +132,7 @@ export class ShopStory {
     const player = this.#player;
     for (const endMs = player.now + ms; player.now < endMs;) {
       if (this.#objects.has("shop")) this.#poll();
-      if (player.now - this.#checkedInMs >= checkinIntervalMs) this.#checkIn();
+      if (player.now - this.#checkedInMs >= checkinIntervalMs) this.checkIn();
       const news = this.#news;
       this.#news = [];
       player.pass(Math.min(pollingIntervalMs, endMs - player.now), ...news);
@@ -145,15 +145,16 @@ export class ShopStory {
     this.#player.restart(this.#notified, ...[...this.#objects.values()].flat());
   }
 
+  /** The agents that are not silent check in now. */
+  checkIn(): void {
+    this.#checkedInMs = this.#player.now;
+    for (const it of clusters) if (!this.silent.has(it)) this.#put(cluster(it), it, { lastSeenMs: this.#player.now });
+  }
+
   #poll(): void {
     const commit = this.#commit;
     const followed = { branch: "main", revision: "", lastPollingMs: this.#player.now };
     this.#put(gitRepo(this.#rollout), "shop", { commit, ...followed, ...this.shown });
-  }
-
-  #checkIn(): void {
-    this.#checkedInMs = this.#player.now;
-    for (const it of clusters) if (!this.silent.has(it)) this.#put(cluster(it), it, { lastSeenMs: this.#player.now });
   }
 
   #put(object: Parameters<typeof put>[0], uid: string, fields: Partial<FleetRecord>): void {

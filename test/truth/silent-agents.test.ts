@@ -43,6 +43,34 @@ describe("an error from before the fix was distributed", () => {
     expect(fixed({ ...away, after: "works" })).toEqual([...failed, "GitRepoReady fix"]);
   });
 
+  test.each([
+    ["was there all the time", 0],
+    ["has just come back", 5 * hourMs],
+  ])("does not count at a check-in while Helm works, if the agent %s", (_, absentMs) => {
+    const played = (after: "works" | "fails again", restarts = false) => {
+      const story = new ShopStory({ events });
+      story.push("broken");
+      story.deployment("c1", immutable);
+      story.pass(10 * minuteMs);
+      story.silent.add("c1");
+      story.push("fix");
+      story.deployment("c1", immutable);
+      story.pass(absentMs + 1_000);
+      story.silent.clear();
+      story.checkIn();
+      story.pass(20_000);
+      if (restarts) story.restart();
+      story.pass(30_000);
+      if (after === "works") story.deployment("c1");
+      story.pass(30_000);
+      return story.told;
+    };
+    for (const restarts of [false, true]) {
+      expect(played("works", restarts)).toEqual([...failed, "GitRepoReady fix"]);
+      expect(played("fails again", restarts)).toEqual([...failed, "GitRepoFailed fix"]);
+    }
+  });
+
   test("counts against the fix if it remains after the agent reports", () => {
     expect(fixed({ absentMs: 0, after: "fails again" })).toEqual([...failed, "GitRepoFailed fix"]);
     expect(fixed({ absentMs: 5 * hourMs, after: "fails again" })).toEqual([...failed, "GitRepoFailed fix"]);

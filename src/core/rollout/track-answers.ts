@@ -6,27 +6,41 @@ import type { Health } from "./health.ts";
 import type { RolloutMemory } from "./memory.ts";
 import type { ReasonCode } from "./rollout.ts";
 
+/** An agent checks in while Helm works. So a check-in confirms an older error only after the agent has had this long. */
+export const agentWorkMs = 60_000;
+
 /**
- * Tracks whether the agent has answered new work. A BundleDeployment's status stays the same if its agent is away, or fails at
- * the new work as it did at the old (fleet-facts §2.1). So after work is **given**, the status is stale until the agent is
- * **heard**: it changes the status, or its cluster checks in. Until then the uid is in `RolloutMemory.unanswered`.
+ * Tracks whether the agent has answered new work. A BundleDeployment's status stays the same if its agent is away, is busy, or
+ * fails at the new work as it did at the old (fleet-facts §2.1). So after work is **given**, the status is stale until the agent
+ * is **heard**: it changes the status, or it checks in and has had `agentWorkMs`. Until then the uid is in
+ * `RolloutMemory.unanswered`.
  */
 export function followAnswer(
   { unanswered }: RolloutMemory,
-  { health, deployment, cluster, isGiven }: Followed,
-): "open" | "heard" | "back" {
+  { health, deployment, cluster, isGiven, workSinceMs }: Followed,
+  now: number,
+): Answer {
   const { uid, reportedMs } = deployment;
   const hasReported = reportedMs !== health.reportedMs;
   health.reportedMs = reportedMs;
   if (isGiven && !hasReported) unanswered.set(uid, cluster?.lastSeenMs ?? 0);
   const givenMs = unanswered.get(uid);
-  if (givenMs === undefined) return "heard";
+  if (givenMs === undefined) return { isOpen: false, isBack: false };
   const hasCheckedIn = cluster !== null && cluster.lastSeenMs > givenMs;
-  if (!hasReported && !hasCheckedIn) return "open";
-  unanswered.delete(uid);
-  // An agent that missed a check-in was away, and has only just begun the work.
-  const wasAway = cluster !== null && cluster.lastSeenMs - givenMs > cluster.checkinIntervalMs + limits.checkinLateMs;
-  return wasAway ? "back" : "heard";
+  const isBack = hasCheckedIn && cluster.lastSeenMs - givenMs > cluster.checkinIntervalMs + limits.checkinLateMs;
+  const mayBeBusy = isBack || (workSinceMs <= now && now < workSinceMs + agentWorkMs);
+  const isOpen = !hasReported && (!hasCheckedIn || mayBeBusy);
+  if (!isOpen) unanswered.delete(uid);
+  // The entry moves to just before the check-in: that still counts as a check-in, and no longer as a return.
+  else if (hasCheckedIn) unanswered.set(uid, cluster.lastSeenMs - 1);
+  return { isOpen, isBack };
+}
+
+interface Answer {
+  /** The status is still about the former work. */
+  readonly isOpen: boolean;
+  /** The agent missed a check-in. It was away, and has only just begun the work. */
+  readonly isBack: boolean;
 }
 
 interface Followed {
@@ -35,6 +49,8 @@ interface Followed {
   readonly cluster: ClusterRecord | null;
   /** The BundleDeployment is new, or its deploymentID has changed. */
   readonly isGiven: boolean;
+  /** Since when the agent has had the work; Infinity if it has none. */
+  readonly workSinceMs: number;
 }
 
 /** Unanswered BundleDeployments whose cluster has checked in. The change log misses them, because they did not change. */

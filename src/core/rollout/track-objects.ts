@@ -75,7 +75,7 @@ function followBundle(pass: Pass, bundle: BundleRecord): void {
 }
 
 function followDeployment(pass: Pass, deployment: BundleDeploymentRecord): void {
-  const { memory, view, isFirst } = pass;
+  const { memory, view, isFirst, now } = pass;
   const { uid, bundleName, clusterNamespace, clusterName, stagedDeploymentId: wantedId, deploymentId: givenId } = deployment;
   const commit = memory.key?.commit ?? "";
   const bundle = memory.bundlesByName.get(bundleName);
@@ -90,17 +90,18 @@ function followDeployment(pass: Pass, deployment: BundleDeploymentRecord): void 
   if (isFirst) health.reportedMs = deployment.reportedMs;
   if (trouble !== undefined && trouble.givenMs !== Infinity) memory.unanswered.set(uid, trouble.givenMs);
   health.isResourceError = deployment.resourceError;
-  const answer = followAnswer(memory, { health, deployment, cluster: view.clusterOf(deployment), isGiven: isNewWork });
-  if (answer === "back") health.brokenMs = Infinity;
+  const work = { isGiven: isNewWork, workSinceMs: (trouble ?? health).brokenMs };
+  const answer = followAnswer(memory, { health, deployment, cluster: view.clusterOf(deployment), ...work }, now);
+  if (answer.isBack) health.brokenMs = Infinity;
   const { cluster: clauses } = memory.rule;
   const subject = { deployment, commit: label, reach: reachOf(assignment, deployment, bundle?.withheld ?? null) };
   const broken = whyNotDeployed(subject, clauses);
-  const found = answer === "open" ? ofFormerWork(broken) : broken;
+  const found = answer.isOpen ? ofFormerWork(broken) : broken;
   const isReported = found !== null && reportedByAgent.has(found.code);
   const isSound = found === null || (found.code === "Modified" && isOnlyModified(subject, clauses));
   followLabel(pass, assignment, label === commit || whyNotDeployed({ ...subject, commit }, clauses)?.code !== "ClusterCommit");
   followHealth(pass, assignment, { found, isSound, isNewWork, isPermanent: isReported && isPermanent(found.message) });
-  if (trouble !== undefined && answer !== "back") backdate(health, trouble);
+  if (trouble !== undefined && !answer.isBack) backdate(health, trouble);
   else if (isFirst && isReported && deployment.reportedMs >= memory.startedMs) backdate(health, since(deployment.reportedMs));
 }
 

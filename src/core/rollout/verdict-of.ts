@@ -4,6 +4,7 @@ import { limits } from "../limits.ts";
 import type { Alarm } from "./alarm.ts";
 import type { Scope } from "./scope.ts";
 import { isExcused, relapseDueMs, type Health, steadySinceMs } from "./health.ts";
+import { agentWorkMs } from "./track-answers.ts";
 
 /** The verdict on one bundle on one cluster, in one scope. */
 export interface Verdict {
@@ -53,6 +54,8 @@ export function verdictOf(
   const isUnproven = deadline.needsCheckin && cluster !== null && cluster.lastSeenMs < health.brokenMs;
   const { isError, isOverdue, atMs } = deadline;
   if (isOffline(cluster, alarm)) return { ...waiting, status: "offline", showsError: !isUnproven };
+  // No object changes when the agent has had its time (track-answers.ts).
+  if (code === "AwaitingAgent") alarm.passed(health.brokenMs + agentWorkMs);
   if (isUnproven) return waiting;
   if (!alarm.passed(atMs)) return { ...updating, showsError: isError };
   return { ...updating, status: "failed", isOverdue, showsError: isError, failedMs: atMs };
