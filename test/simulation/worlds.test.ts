@@ -52,6 +52,8 @@ test.each([
   [163_124_140, "a late write says that a message newer than the unanswered one has arrived"],
   [162_093_517, "a second secondary limit doubles a long rest"],
   [162_094_972, "a GitRepo with a deployment is deleted while its Notification is suspended"],
+  [53_002_158, "an agent checks in a second after it got a fix, and its report is late"],
+  [53_002_843, "a rollback's deployment is made, and the next commit comes before its status"],
 ])("world %i keeps every promise: %s", async (seed) => {
   expect(check(await play({ seed }))).toEqual([]);
 });

@@ -23,11 +23,13 @@ export function intend(stream: StreamState, message: Message): void {
   const event = isCoarse || !isAlone ? "any" : position.event;
   if (message.event === "GitRepoFailed" && message.pullRequests.length > 0 && !repeatsMessage)
     reopenPullRequests(stream, position.commit);
-  // A "No changes" that is replaced unsent leaves nothing to correct. If it was sent, it stays true until a rollback. A deployment
-  // is different: it takes two requests, and may be left without a status.
+  // A deployment takes two requests, so any message may leave one without a status, also for a commit that had its outcome.
+  const mayLeavePending = showsEnvironment || message.event === "GitRepoDeploying";
+  // A "No changes" that is replaced unsent leaves nothing to correct. If it was sent, it stays true until a rollback.
   const isNoChanges =
     message.isUnchanged === true && message.event === "GitRepoReady" && stream.journal.turns.at(-1)?.shows === "";
-  if (!isNoChanges || showsEnvironment) recordJournal(stream, intended(stream.journal, position.commit, message));
+  if (mayLeavePending || !isNoChanges)
+    recordJournal(stream, intended(stream.journal, position.commit, { fates: message.fates, mayLeavePending }));
   makePossible(stream, { ...position, event }, message);
 }
 

@@ -39,7 +39,7 @@ test("an observation without changes returns the same journal, so nothing is sto
 test("commits that show an outcome are forgotten first, then the oldest waiting ones, never the running one", () => {
   let journal = look(emptyJournal, "a", "ready");
   for (const commit of ["b", "c", "d", "e", "f"]) {
-    journal = intended(look(journal, commit, "deploying"), commit, { event: "GitRepoDeploying", fates: [] });
+    journal = intended(look(journal, commit, "deploying"), commit, { mayLeavePending: true, fates: [] });
     if (commit === "c") journal = shown(journal, new Map([["c", "ended"]]));
   }
   expect(textOf(journal)).toBe("a ran, d open, e open, f open, runs a");

@@ -140,13 +140,17 @@ function newest(
 
 /**
  * Sets `shows` to "unknown" before a message is sent, since only a part of it may arrive: for its commit, and for each commit
- * that loses a shared success by it. Only a pending message resets "ended".
+ * that loses a shared success by it. "ended" is reset only if the message may leave the commit pending.
  */
-export function intended(journal: Journal, commit: string, message: Pick<Message, "event" | "fates">): Journal {
-  const failing = new Set(message.fates.filter(({ fate }) => fate === "failed" || fate === "rolledBack").map((it) => it.commit));
+export function intended(
+  journal: Journal,
+  commit: string,
+  { fates, mayLeavePending }: Pick<Message, "fates"> & { readonly mayLeavePending: boolean },
+): Journal {
+  const failing = new Set(fates.filter(({ fate }) => fate === "failed" || fate === "rolledBack").map((it) => it.commit));
   const changing = journal.turns.filter((it) =>
     it.commit === commit
-      ? !isOpen(it) && (message.event === "GitRepoDeploying" || it.shows !== "ended")
+      ? !isOpen(it) && (mayLeavePending || it.shows !== "ended")
       : (it.shows === "deployed" || it.shows === "ran") && failing.has(it.commit),
   );
   return changing.length === 0 ? journal : shown(journal, new Map(changing.map((it) => [it.commit, "unknown"])));
