@@ -9,9 +9,6 @@ import { type StreamState, isPending } from "./delivery/stream/stream.ts";
 import type { GitRepoRecord } from "./fleet/record.ts";
 import { findHeldBack, owesReport } from "./held-back.ts";
 import { limits } from "./limits.ts";
-import { repositoryKey } from "./history/parse-repository.ts";
-import type { Repository } from "./history/relation.ts";
-import { accountKey, type HostAccount, siteOf } from "./destination/account.ts";
 import { parseNotification } from "./notification/schema/parse-notification.ts";
 import type { Notification, NotificationProblem } from "./notification/schema/notification.ts";
 import { resolveRules } from "./notification/resolving/resolve.ts";
@@ -83,21 +80,6 @@ export function noteConflicts(state: CoreState, uid: string, problems: readonly 
   if (JSON.stringify(before) !== JSON.stringify(problems)) state.isReportDue = true;
   if (problems.length > 0) conflicts.set(uid, problems);
   else conflicts.delete(uid);
-}
-
-/** The distinct accounts that the repository's rules use instead of Signalman's own; at most `limits.accountsAskedMax`. */
-export function accountsFor(state: CoreState, repository: Repository): readonly HostAccount[] {
-  const accounts = new Map<string, HostAccount>();
-  const key = repositoryKey(repository);
-  for (const { rule } of state.references.readersOf(key))
-    if (rule.account !== null) accounts.set(accountKey(rule.account), rule.account);
-  for (const gitRepo of state.gitRepos.of(key)) {
-    if (accounts.size >= limits.accountsAskedMax) break;
-    for (const { account } of state.notifications.resolution.rulesOf(gitRepo).rules) {
-      if (account !== null && siteOf(account)?.hosts.has(repository.host) !== false) accounts.set(accountKey(account), account);
-    }
-  }
-  return [...accounts.values()].slice(0, limits.accountsAskedMax);
 }
 
 /** Reports the Notifications whose status changed. Runs every `reportMs` at most, or soon after one was edited. */

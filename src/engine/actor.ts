@@ -3,7 +3,7 @@ import type { InquiryAnswer } from "../core/history/history.ts";
 import type { Inquiry } from "../core/history/inquiry.ts";
 import type { CoreEffect } from "../core/state/core-effect.ts";
 import type { CoreState } from "../core/state/core-state.ts";
-import { accountsFor } from "../core/notifications.ts";
+import { accountsFor } from "../core/history-accounts.ts";
 import { type CoreInput, rowsFor } from "../core/step.ts";
 import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import type { Send } from "../core/delivery/stream/effect.ts";

@@ -71,9 +71,14 @@ export function siteOf(account: HostAccount | null): Site | null {
   return withSshHost(hosts[hostNameOf(account)].siteOf(account.apiUrl), account.sshHost);
 }
 
+export function secretOfAccount({ credentials }: HostAccount): SecretReference {
+  return credentials.kind === "token" ? credentials.token : credentials.privateKey;
+}
+
 /** Identifies an account, ignoring its `ca`. The key holds the name of a Secret, never its content. */
-export function accountKey({ host, apiUrl, sshHost, credentials }: HostAccount): string {
-  const { namespace, name, key } = credentials.kind === "token" ? credentials.token : credentials.privateKey;
+export function accountKey(account: HostAccount): string {
+  const { host, apiUrl, sshHost, credentials } = account;
+  const { namespace, name, key } = secretOfAccount(account);
   return [host, apiUrl, sshHost, credentials.kind, `${namespace}/${name}/${key}`].filter((it) => it !== undefined).join(" ");
 }
 

@@ -21,8 +21,10 @@ export type RepositoryPolicy = (gitRepo: Pick<SelectedGitRepo, "namespace" | "re
 /** The policy for runs that write nothing to GitHub: replays, checks, simulations without tenants. */
 export const anyRepository: RepositoryPolicy = () => true;
 
-/** The namespaces in which platform teams keep their own GitRepos, and tenants may not write. */
-const trustedNamespaces = new Set(["fleet-default", "fleet-local"]);
+/** True for the namespaces in which platform teams keep their own GitRepos, and tenants may not write. */
+export function isPlatformNamespace(namespace: string): boolean {
+  return namespace === "fleet-default" || namespace === "fleet-local";
+}
 
 /**
  * Decides which namespace may report to which repository (docs/guide/security.md#who-may-report-where). Without a policy, any author of a
@@ -45,7 +47,7 @@ export function repositoryPolicy(grants: readonly RepositoryGrant[]): Repository
     const repository = parseRepository(repo);
     if (repository === null) return true;
     const own = compiled.filter((it) => it.isOfNamespace(namespace));
-    if (own.length === 0) return trustedNamespaces.has(namespace);
+    if (own.length === 0) return isPlatformNamespace(namespace);
     const name = `${repository.owner}/${repository.name}`.toLowerCase();
     return own.some((it) => it.isOfHost(repository.host) && it.isOfRepository(name));
   };
