@@ -1,18 +1,22 @@
+import type * as Gitea from "gitea-js";
 import { z } from "zod";
+import type { FieldsOf } from "../shared/answer-fields.ts";
 
 /** The parts of Gitea's answers that are read. */
-export const user = z.object({ id: z.number(), login: z.string() });
+export const user = z.object({ id: z.number(), login: z.string() } satisfies FieldsOf<Gitea.User>);
 
-export const repository = z.object({ full_name: z.string(), default_branch: z.string() });
+export const repository = z.object({ full_name: z.string(), default_branch: z.string() } satisfies FieldsOf<Gitea.Repository>);
 
-export const branch = z.object({ commit: z.object({ id: z.string() }) });
+export const branch = z.object({
+  commit: z.object({ id: z.string() } satisfies FieldsOf<Gitea.PayloadCommit>),
+} satisfies FieldsOf<Gitea.Branch>);
+
+const parent = z.object({ sha: z.string() } satisfies FieldsOf<Gitea.CommitMeta>);
+const author = z.object({ name: z.string() } satisfies FieldsOf<Gitea.CommitUser>);
+const content = z.object({ message: z.string(), author } satisfies FieldsOf<Gitea.RepoCommit>);
 
 export const commit = z
-  .object({
-    sha: z.string(),
-    parents: z.array(z.object({ sha: z.string() })),
-    commit: z.object({ message: z.string(), author: z.object({ name: z.string() }) }),
-  })
+  .object({ sha: z.string(), parents: z.array(parent), commit: content } satisfies FieldsOf<Gitea.Commit>)
   .transform(({ sha, parents, commit }) => ({
     sha,
     parents: parents.map((it) => it.sha),
@@ -21,7 +25,7 @@ export const commit = z
   }));
 export const commits = z.array(commit);
 
-const side = z.object({ ref: z.string(), sha: z.string(), repo_id: z.number() });
+const side = z.object({ ref: z.string(), sha: z.string(), repo_id: z.number() } satisfies FieldsOf<Gitea.PRBranchInfo>);
 
 export const pullRequest = z.object({
   number: z.number(),
@@ -31,12 +35,21 @@ export const pullRequest = z.object({
   merged_at: z.string().nullable(),
   head: side,
   base: side,
-});
+} satisfies FieldsOf<Gitea.PullRequest>);
 export const pullRequests = z.array(pullRequest);
 
-const status = z.object({ context: z.string(), status: z.string(), description: z.string(), target_url: z.string() });
+const status = z.object({
+  context: z.string(),
+  status: z.string(),
+  description: z.string(),
+  target_url: z.string(),
+} satisfies FieldsOf<Gitea.CommitStatus>);
 
 /** The combined status. Its own `state` covers only one page, so it is not read. */
-export const statuses = z.object({ statuses: z.array(status).nullable() }).transform((it) => it.statuses ?? []);
+export const statuses = z
+  .object({ statuses: z.array(status).nullable() } satisfies FieldsOf<Gitea.CombinedStatus>)
+  .transform((it) => it.statuses ?? []);
 
-export const comments = z.array(z.object({ id: z.number(), body: z.string(), user: user.nullable() }));
+export const comments = z.array(
+  z.object({ id: z.number(), body: z.string(), user: user.nullable() } satisfies FieldsOf<Gitea.Comment>),
+);

@@ -1,3 +1,4 @@
+import type { CreateStatusOption } from "gitea-js";
 import type { HostStatus, HostStatuses } from "../../ports/git-host.ts";
 import { path } from "../shared/path.ts";
 import * as answers from "./answers.ts";
@@ -26,7 +27,12 @@ export function giteaStatuses(place: Place): HostStatuses {
       return null;
     },
     async write(sha, { state, description, context, targetUrl }) {
-      const body = { state, description, context, ...(targetUrl !== "" && { target_url: targetUrl }) };
+      const body = {
+        state,
+        description,
+        context,
+        ...(targetUrl !== "" && { target_url: targetUrl }),
+      } satisfies CreateStatusOption;
       try {
         await api.write("POST", root + path`/statuses/${sha}`, body);
       } catch (error) {

@@ -1,14 +1,27 @@
+import type * as GitLab from "@gitbeaker/core";
 import { z } from "zod";
+import type { FieldsOf } from "../shared/answer-fields.ts";
 
 /** The parts of GitLab's answers that are read. */
-export const user = z.object({ id: z.number(), username: z.string() });
+export const user = z.object({ id: z.number(), username: z.string() } satisfies FieldsOf<GitLab.SimpleUserSchema>);
 
-export const project = z.object({ id: z.number(), path_with_namespace: z.string(), default_branch: z.string().nullish() });
+export const project = z.object({
+  id: z.number(),
+  path_with_namespace: z.string(),
+  default_branch: z.string().nullish(),
+} satisfies FieldsOf<GitLab.ProjectSchema>);
 
-export const branch = z.object({ commit: z.object({ id: z.string() }) });
+export const branch = z.object({
+  commit: z.object({ id: z.string() } satisfies FieldsOf<GitLab.CommitSchema>),
+} satisfies FieldsOf<GitLab.BranchSchema>);
 
 export const commit = z
-  .object({ id: z.string(), parent_ids: z.array(z.string()).nullish(), message: z.string(), author_name: z.string() })
+  .object({
+    id: z.string(),
+    parent_ids: z.array(z.string()).nullish(),
+    message: z.string(),
+    author_name: z.string(),
+  } satisfies FieldsOf<GitLab.CommitSchema>)
   .transform((it) => ({ sha: it.id, parents: it.parent_ids ?? [], message: it.message, author: it.author_name }));
 export const commits = z.array(commit);
 
@@ -25,8 +38,11 @@ export const mergeRequest = z.object({
   merge_commit_sha: z.string().nullable(),
   squash_commit_sha: z.string().nullish(),
   merged_at: z.string().nullable(),
-});
+} satisfies FieldsOf<GitLab.MergeRequestSchema>);
 export const mergeRequests = z.array(mergeRequest);
+
+/** GitLab sends `pipeline_id`, which the client's type lacks. */
+type Job = GitLab.CommitStatusSchema & { readonly pipeline_id: number };
 
 export const job = z.object({
   id: z.number(),
@@ -36,9 +52,13 @@ export const job = z.object({
   description: z.string().nullish(),
   target_url: z.string().nullish(),
   pipeline_id: z.number().nullish(),
-});
+} satisfies FieldsOf<Job>);
 export const jobs = z.array(job);
 
-export const notes = z.array(z.object({ id: z.number(), body: z.string(), author: user.nullable() }));
+export const notes = z.array(
+  z.object({ id: z.number(), body: z.string(), author: user.nullable() } satisfies FieldsOf<GitLab.MergeRequestNoteSchema>),
+);
 
-export const deployments = z.array(z.object({ id: z.number(), sha: z.string(), status: z.string() }));
+export const deployments = z.array(
+  z.object({ id: z.number(), sha: z.string(), status: z.string() } satisfies FieldsOf<GitLab.DeploymentSchema>),
+);

@@ -1,3 +1,4 @@
+import type { CommitablePipelineStatus, DeploymentStatus } from "@gitbeaker/core";
 import { followedBranch } from "../../core/fleet/followed-branch.ts";
 import type { FollowedRef, HostStatus } from "../../ports/git-host.ts";
 import type { RestApi } from "../shared/rest-api.ts";
@@ -18,7 +19,10 @@ export function refOf({ defaultBranch }: Project, gitRepo: FollowedRef): { reado
 }
 
 /** GitLab's words for the states of jobs and deployments. Our "error" means: not deployed, but not failed. */
-export const words = { pending: "running", success: "success", failure: "failed", error: "canceled" } as const;
+export const words = { pending: "running", success: "success", failure: "failed", error: "canceled" } as const satisfies Record<
+  HostStatus["state"],
+  CommitablePipelineStatus & DeploymentStatus
+>;
 
 export function stateOf(word: string): HostStatus["state"] {
   if (word === words.success) return "success";
