@@ -3,9 +3,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { parse } from "yaml";
+import { shaOf } from "../../bench/rollout-objects.ts";
+import { createRollouts } from "../../bench/write-objects.ts";
 import { type KubernetesApi, startKubernetesApi } from "../../simulator/faces/kubernetes-api.ts";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
+import { ApiClient } from "../../test/contract/api-client.ts";
 import { runCommand } from "../../test/docs/run-command.ts";
 import { explain } from "./explain.ts";
 
@@ -177,4 +180,16 @@ test("explain --output json: the derivation as one object", async () => {
       expect.objectContaining({ code: "NoCommit", text: "A  Fleet has not seen a commit yet" }) as unknown,
     ]) as unknown,
   });
+});
+
+test.each([
+  ["failure", 1, "live resources differ"],
+  ["ignore", 0, "deployed; clusters: 1/1 ready"],
+])("explain judges modified resources as the Notification does: %s", async (modified, exitCode, words) => {
+  const client = new ApiClient({ url: kubernetes.url, token: kubernetes.token, certificateAuthority: "" });
+  const rollout = { gitRepo: "shop", commit: shaOf("a"), repo: "https://github.com/acme/shop.git", clusters: ["c0"] };
+  await createRollouts(client, [rollout], "modified");
+  await client.close();
+  add("notification", "n", `{ modified: ${modified}, destinations: [{ name: status, github: { commitStatus: {} } }] }`);
+  expect(await explained("fleet-default/shop")).toMatchObject({ exitCode, stdout: expect.stringContaining(words) as unknown });
 });

@@ -10,8 +10,8 @@ export interface Explained {
   readonly now: number;
   /** False if `run` has stored no state for the rollout. */
   readonly isRemembered: boolean;
-  /** The commit was deployed at some time, even if it is unhealthy now. */
-  readonly hasRun: boolean;
+  /** See `Verdict.hasRun`. */
+  readonly hasRun: boolean | null;
 }
 
 /** One paragraph for each verdict. It names the Notifications only if they do not all say the same. */
@@ -64,8 +64,8 @@ function unreadable({ gitRepo: { name, gitPolling, gitPollingMs } }: Rollout, no
 function verdict({ phase, waitingFor }: Rollout, { hasRun }: Explained): string {
   if (phase === "ready") return "deployed";
   const hasDrifted = waitingFor.length > 0 && waitingFor.every((it) => it.code === "Modified");
-  if (hasDrifted && (hasRun || phase !== "failed")) return "deployed, and changed on the clusters since";
-  if (hasRun) return phase === "failed" ? "deployed, and failed since" : "deployed, but currently unhealthy";
+  if (hasDrifted && (hasRun ?? phase !== "failed")) return "deployed, and changed on the clusters since";
+  if (hasRun === true) return phase === "failed" ? "deployed, and failed since" : "deployed, but currently unhealthy";
   return phase === "failed" ? "failed" : "not deployed yet";
 }
 

@@ -10,21 +10,21 @@ export interface Verdict {
   readonly rollout: Rollout;
   /** The Notifications that judge like this; empty if none selects the GitRepo. */
   readonly notifications: readonly string[];
-  /** The commit was deployed there at some time, even if it is unhealthy now. */
-  readonly hasRun: boolean;
+  /** The commit was deployed there at some time, even if it is unhealthy now; null if `run` has stored nothing about it. */
+  readonly hasRun: boolean | null;
 }
 
 /** One verdict for each target that has clusters. Notifications with the same targets and settings share their verdicts. */
 export function verdictsOf(rules: readonly Rule[], snapshot: Snapshot): readonly Verdict[] {
   const { live, cluster } = snapshot;
-  if (rules.length === 0) return [{ rollout: byDefaults(snapshot), notifications: [], hasRun: false }];
+  if (rules.length === 0) return [{ rollout: byDefaults(snapshot), notifications: [], hasRun: null }];
   const alike = Map.groupBy(rules, (it) => JSON.stringify([it.targets.key, it.target]));
   const verdicts = [...alike.values()].map((same): Verdict => {
     // A destination that has sent nothing about the commit may have stored nothing about it.
     const rollout = worstOf(same.map((it) => liveRollout(it, snapshot)));
-    const outcomes = new Set(same.map((it) => storedOutcome(it, rollout, cluster)));
+    const outcomes = same.flatMap((it) => storedOutcome(it, rollout, cluster) ?? []);
     const notifications = [...new Set(same.map((it) => nameOf(it.notification)))];
-    return { rollout, notifications, hasRun: outcomes.has("ran") || outcomes.has("ill") };
+    return { rollout, notifications, hasRun: outcomes.length === 0 ? null : outcomes.some((it) => it === "ran" || it === "ill") };
   });
   const occupied = verdicts.filter(({ rollout }) =>
     live.view.bundleDeployments.size === 0 ? rollout.target === "" : rollout.clusters.total > 0,
