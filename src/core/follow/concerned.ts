@@ -3,7 +3,7 @@ import { orphan } from "../delivery/deciding/orphan.ts";
 import { withdraw } from "../delivery/deciding/withdraw.ts";
 import type { DeliveryEffect } from "../delivery/stream/effect.ts";
 import { finishByRule } from "../delivery/stream/attachment.ts";
-import { asksForOriginals, asksForPreviews } from "../delivery/stream/followed.ts";
+import { asksForOriginals, asksForPreviews, sourcesOf } from "../delivery/stream/followed.ts";
 import { streamsNamed } from "../delivery/stream/state.ts";
 import { parseRepository } from "../history/parse-repository.ts";
 import { shortSha } from "../message/names.ts";
@@ -11,7 +11,7 @@ import { printable } from "../fields/found.ts";
 import type { CoreState } from "../state/core-state.ts";
 import { knowledgeOf } from "../state/knowledge-of.ts";
 import { isRuleOf } from "../state/rule-for-deleted-git-repo.ts";
-import type { Concern, FollowingRule, JudgedRule } from "./concern.ts";
+import type { JudgedRule } from "./concern.ts";
 import { previewConcerns } from "./previews.ts";
 import { sourceConcerns } from "./sources.ts";
 
@@ -24,36 +24,42 @@ import { sourceConcerns } from "./sources.ts";
  * | `sources`     | those of the applications that it bumps | a stream for each application, in that one's history |
  * | `previews`    | the open ones of its branch             | a stream for each of them                            |
  *
- * Streams do not wait for each other, so a bad reference stops no other report.
+ * Shows the rollout to each of these streams. They do not wait for each other, so a bad reference stops no other report. Only the
+ * GitRepo's own stream stores `memory`.
  */
-function concernsOf(state: CoreState, following: FollowingRule, now: number): { concerns: readonly Concern[]; wakeAtMs: number } {
-  const { rule, rollout } = following;
+export function considerConcerned(state: CoreState, judged: JudgedRule & { readonly memory: string }, now: number): Considered {
+  const { rule, rollout, memory } = judged;
   const { repo, branch } = rollout.gitRepo;
-  const own: Concern = { subject: "", kind: "report", rollout, knowledge: knowledgeOf(state, { repo, branch, rule }, now) };
-  if (asksForOriginals(rule)) noteUnknownOriginals(state, following);
-  const previews = asksForPreviews(rule) ? previewConcerns(state, following, now) : { concerns: [], wakeAtMs: Infinity };
-  return { ...previews, concerns: [own, ...sourceConcerns(state, following, now), ...previews.concerns] };
+  if (asksForOriginals(rule)) noteUnknownOriginals(state, judged);
+  const knowledge = knowledgeOf(state, { repo, branch, rule }, now);
+  const own = consider(state.delivery, { rule, rollout, memory, knowledge }, now);
+  if (!asksForPreviews(rule) && sourcesOf(rule).length === 0) return own;
+  const followed = considerFollowed(state, judged, now);
+  return {
+    wakeAtMs: Math.min(own.wakeAtMs, followed.wakeAtMs),
+    isReportDue: own.isReportDue || followed.isReportDue,
+    effects: [...own.effects, ...followed.effects],
+  };
 }
 
-/** Shows a rollout to each stream of the rule that it concerns. Only the GitRepo's own stream stores `memory`. */
-export function considerConcerned(
-  state: CoreState,
-  { memory, ...judged }: JudgedRule & { readonly memory: string },
-  now: number,
-): { wakeAtMs: number; isReportDue: boolean; effects: DeliveryEffect[] } {
+type Considered = ReturnType<typeof consider>;
+
+/** Shows a rollout to the streams of the rule's applications and previews. */
+function considerFollowed(state: CoreState, judged: JudgedRule, now: number): Considered {
   const { delivery } = state;
   const { rule } = judged;
   const { namespace, name } = judged.rollout.gitRepo;
   const ofRule = streamsNamed(delivery, `${namespace}/${name}`).filter((it) => isRuleOf(rule, it.identity));
   const streams = new Map(ofRule.map((it) => [it.identity.subject, it]));
-  const found = concernsOf(state, { ...judged, streams }, now);
-  let { wakeAtMs } = found;
+  const following = { ...judged, streams };
+  const previews = asksForPreviews(rule) ? previewConcerns(state, following, now) : { concerns: [], wakeAtMs: Infinity };
+  let { wakeAtMs } = previews;
   let isReportDue = false;
   const effects: DeliveryEffect[] = [];
-  for (const concern of found.concerns) {
+  for (const concern of [...sourceConcerns(state, following, now), ...previews.concerns]) {
     const stream = streams.get(concern.subject);
     if (concern.kind === "report") {
-      const considered = consider(delivery, { ...concern, rule, memory: concern.subject === "" ? memory : "" }, now);
+      const considered = consider(delivery, { ...concern, rule, memory: "" }, now);
       effects.push(...considered.effects);
       isReportDue ||= considered.isReportDue;
       wakeAtMs = Math.min(wakeAtMs, considered.wakeAtMs);

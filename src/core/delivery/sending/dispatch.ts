@@ -80,7 +80,7 @@ function passOver({ active }: DeliveryState, stream: StreamState): void {
 }
 
 function sideLaneOf(state: DeliveryState, stream: StreamState): Address | null {
-  const rule = stream.queue.length === 0 ? null : ruleToSendBy(state, stream);
+  const rule = stream.queue.length > 0 && hasOnlyUnchanged(stream) ? ruleToSendBy(state, stream) : null;
   const address = rule && nextAddress(stream, rule);
   return address?.isSideLane === true ? address : null;
 }
