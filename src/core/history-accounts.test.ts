@@ -60,3 +60,18 @@ test("the platform team's server answers, whatever a tenant names", () => {
   const forAll = notified("", gitea("git.example.com", { namespace: "signalman" }));
   expect(asked({ "team-a": gitea("a.example.com"), "team-b": null }, forAll)).toEqual(["git.example.com"]);
 });
+
+test("a host that no account reaches is not asked, until a Notification names an account", () => {
+  const state = newCoreState({ shard: "", repositoryPolicy: policy, hasHistoryOf: (host) => host === "github.com" });
+  const known = (host: string) => {
+    const pair = { repository: { ...repository, host }, base: "a", head: "b" };
+    state.history.branchHead({ ...pair, branch: "" }, { now: 0, notBeforeMs: 0 });
+    const answers = [state.history.relation(pair, 0), state.history.pullRequests({ ...pair, branch: "" }, 0)];
+    return [...answers, state.history.takeDue(0).length];
+  };
+  step(state, [notified("team-a", webhook)], 0);
+  expect(known(repository.host)).toEqual(["unknownEver", [], 0]);
+  expect(known("github.com")).toEqual(["unknownYet", null, 3]);
+  step(state, [notified("team-b", gitea("git.example.com"))], 0);
+  expect(known(repository.host)).toEqual(["unknownYet", null, 3]);
+});

@@ -44,6 +44,7 @@ export function changeNotification(state: CoreState, change: NotificationChange,
   touchClusters(state);
   for (const { uid } of state.inventory.gitRepos()) state.toJudge.add(uid);
   const changed = known.get(keyOf(identity))?.notification ?? null;
+  state.history.askOnly(valid.some(namesAccount) ? () => true : state.hasHistoryOf);
   // The account may be able to read a repository that no other account could.
   if (changed !== null && namesAccount(changed)) state.history.retryFailed(now);
   state.delivery.undecided.clear();

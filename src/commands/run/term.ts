@@ -77,6 +77,7 @@ export class Term {
       shard: instance.shard,
       repositoryPolicy: repositoryPolicy(settings.repositoryPolicy),
       isOwnHost: github.isOwnHost,
+      hasHistoryOf: github.isOwnHost,
     });
     this.engine = new Engine({ state: this.#state, clock, actor: this.#actor(installation) });
     held.addEventListener("abort", () => this.#end(), { once: true });

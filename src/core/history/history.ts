@@ -81,6 +81,13 @@ export class History {
   readonly #searches = new Map<string, CommitSearch>();
   readonly #open = new OpenInquiries();
   #revision = 0;
+  #canAsk: (host: string) => boolean = () => true;
+
+  /** Names the hosts that some account may reach. About the others, a question would only cost each GitRepo a second verdict. */
+  askOnly(canAsk: (host: string) => boolean): void {
+    this.#canAsk = canAsk;
+    this.#revision += 1;
+  }
 
   /** Grows whenever `relation` may return a different answer. */
   get revision(): number {
@@ -100,6 +107,7 @@ export class History {
     if (repository === null) return { relation: "unknownEver" };
     const known = this.#commits.get(repositoryKey(repository))?.relation({ base, head }) ?? null;
     if (known !== null) return { relation: known };
+    if (!this.#canAsk(repository.host)) return { relation: "unknownEver" };
     const inquiry: Inquiry = { kind: "relation", repository, base, head };
     return { relation: this.#open.isHopeless(inquiry) ? "unknownEver" : "unknownYet", inquiry };
   }
@@ -116,7 +124,7 @@ export class History {
     const inquiry: Inquiry = { kind: "pullRequests", ...range, repository };
     const known = this.#ranges.get(inquiryKey(inquiry));
     if (known !== undefined) return known.pullRequests;
-    return this.#open.want(inquiry, now).hopeless ? [] : null;
+    return !this.#canAsk(repository.host) || this.#open.want(inquiry, now).hopeless ? [] : null;
   }
 
   /** The reverts that came with the pull requests of this range. Records no question. */
@@ -155,7 +163,7 @@ export class History {
     { now, notBeforeMs }: { now: number; notBeforeMs: number },
   ): BranchHead | null {
     const { repository } = branch;
-    if (repository === null) return null;
+    if (repository === null || !this.#canAsk(repository.host)) return null;
     const inquiry: Inquiry = { kind: "branchHead", repository, branch: branch.branch };
     const known = this.#heads.get(inquiryKey(inquiry));
     if (known !== undefined && known.askedMs >= notBeforeMs) return known;

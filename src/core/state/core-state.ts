@@ -26,6 +26,8 @@ export interface CoreState {
   readonly notifications: NotificationSet;
   readonly repositoryPolicy: RepositoryPolicy;
   readonly isOwnHost: IsOwnHost;
+  /** True if a host's history can be read without a Notification's account. A recording has it for any host. */
+  readonly hasHistoryOf: (host: string) => boolean;
   readonly clusterClaims: ClusterClaims;
   /** By GitRepo uid, then by rule. */
   readonly reportedBundles: Map<string, Map<string, ReportedBundles>>;
@@ -70,7 +72,9 @@ export function newCoreState({
   shard,
   repositoryPolicy,
   isOwnHost = () => true,
-}: Pick<CoreState, "repositoryPolicy"> & Partial<Pick<CoreState, "isOwnHost">> & { readonly shard: string }): CoreState {
+  hasHistoryOf = () => true,
+}: Pick<CoreState, "repositoryPolicy"> &
+  Partial<Pick<CoreState, "isOwnHost" | "hasHistoryOf">> & { readonly shard: string }): CoreState {
   const delivery = newDeliveryState(shard);
   return {
     inventory: new Inventory(),
@@ -79,6 +83,7 @@ export function newCoreState({
     notifications: newNotificationSet(),
     repositoryPolicy,
     isOwnHost,
+    hasHistoryOf,
     clusterClaims: new ClusterClaims(),
     reportedBundles: new Map(),
     clusterWatch: { dueMs: Infinity, lookedMs: -Infinity, syncedMs: 0, aheadMs: 0 },
