@@ -7,13 +7,18 @@ export async function until(what: string, holds: () => boolean | Promise<boolean
   const endMs = performance.now() + timeoutMs;
   let problem = "";
   while (performance.now() < endMs) {
+    const begunMs = performance.now();
+    let busyMs = 0;
     try {
-      if (await holds()) return;
+      const answer = holds();
+      busyMs = performance.now() - begunMs;
+      if (await answer) return;
       problem = "";
     } catch (error) {
       problem = ` (${error instanceof Error ? error.message : String(error)})`;
     }
-    await delay(pollMs);
+    // The simulated servers run in this process. A condition that computes for long must leave them most of the time.
+    await delay(Math.max(pollMs, 3 * busyMs));
   }
   throw new Error(`not within ${timeoutMs / 1_000} s: ${what}${problem}`);
 }
