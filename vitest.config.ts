@@ -48,7 +48,8 @@ export default defineConfig({
           include: ["test/e2e/**/*.test.ts", "test/contract/**/*.real.test.ts"],
           testTimeout: 300_000,
           hookTimeout: 120_000,
-          fileParallelism: false,
+          // Each file has servers of its own, and mostly waits for real time to pass. Three files would keep two cores busy.
+          maxWorkers: 2,
         },
       },
       {
