@@ -1,6 +1,6 @@
 import { check } from "../../simulator/checkers/index.ts";
 import { play } from "../../simulator/simulation/play.ts";
-import { atLeast, type Figure } from "../figure.ts";
+import { atLeast, atMost, type Figure } from "../figure.ts";
 
 /** The seeds are fixed, so that every run plays the same worlds. */
 const firstSeed = 1;
@@ -16,7 +16,7 @@ export const simulate: Figure = {
     if (!isQuick) await playWorlds({ from: firstSeed, count: warmUpWorlds });
     const cpu = process.cpuUsage();
     const begunMs = performance.now();
-    await playWorlds({ from: firstSeed + warmUpWorlds, count: worlds });
+    const broken = await playWorlds({ from: firstSeed + warmUpWorlds, count: worlds });
     const seconds = (performance.now() - begunMs) / 1_000;
     const rate = worlds / seconds;
     const { user, system } = process.cpuUsage(cpu);
@@ -25,14 +25,19 @@ export const simulate: Figure = {
       measures: [
         { what: "worlds a second", value: rate, unit: "/s", floor: null, aim: atLeast(rate, 100, "100") },
         { what: "CPU a world", value: (user + system) / 1_000 / worlds, unit: "ms", floor: null, aim: null },
+        { what: "worlds that broke a promise", value: broken, unit: "", floor: null, aim: atMost(broken, 0, "0") },
       ],
     };
   },
 };
 
-async function playWorlds({ from, count }: { from: number; count: number }): Promise<void> {
+/** Returns how many broke a promise. To throw would lose every figure of the run. */
+async function playWorlds({ from, count }: { from: number; count: number }): Promise<number> {
+  let broken = 0;
   for (let seed = from; seed < from + count; seed += 1) {
-    const violations = check(await play({ seed }));
-    if (violations.length > 0) throw new Error(`world ${seed} broke a promise: npm run simulate -- --seed ${seed} --trace`);
+    if (check(await play({ seed })).length === 0) continue;
+    broken += 1;
+    console.error(`world ${seed} broke a promise: npm run simulate -- --seed ${seed} --trace`);
   }
+  return broken;
 }
