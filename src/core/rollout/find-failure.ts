@@ -1,7 +1,7 @@
 import { rewordForHelmOp } from "../fleet/helm-op.ts";
 import { limits } from "../limits.ts";
 import type { Alarm } from "./alarm.ts";
-import type { Findings } from "./find-reasons.ts";
+import { type Findings, bundlesWithError } from "./find-reasons.ts";
 import { healthMessage } from "./health-message.ts";
 import { waitsForOthers } from "./blockers.ts";
 import { isUnreadable, jobFailure } from "./job-failure.ts";
@@ -112,7 +112,7 @@ const controllerReasons: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
 /** Finds work that Fleet's controllers should have finished long ago, counted from the rollout's last progress. */
 function overdue(scope: Scope, { tally, findings }: { tally: Tally; findings: Findings }, alarm: Alarm): Reason | null {
   const { memory, timing } = scope;
-  const broken = new Set(findings.ofRollout.filter((it) => it.code === "BundleError").map((it) => it.bundle));
+  const broken = bundlesWithError(findings);
   const candidates = [...findings.ofRollout, ...tally.reasons.filter((it) => controllerReasons.has(it.code))];
   const isLabelled = !candidates.some((it) => it.code === "BundleCommit" || it.code === "NoBundles");
   let found: Reason | null = null;

@@ -48,6 +48,11 @@ export function findReasons(scope: Scope, tally: Tally, now: number): Findings {
   };
 }
 
+/** The names of the bundles that show an error of rendering or targeting. */
+export function bundlesWithError({ ofRollout }: Findings): ReadonlySet<string> {
+  return new Set(ofRollout.filter((it) => it.code === "BundleError").map((it) => it.bundle));
+}
+
 /** Bundles keep the shard that their GitRepo had at its last Job. After a move, the next Job moves them to the new shard. */
 function whereBundlesAre({ view, memory }: Scope, now: number): ReasonCode {
   const isJobDue = memory.job.outcome === "unfinished" || now < memory.startedMs + limits.watchLagMs;

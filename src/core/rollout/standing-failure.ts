@@ -1,5 +1,5 @@
 import type { Alarm } from "./alarm.ts";
-import type { Findings } from "./find-reasons.ts";
+import { type Findings, bundlesWithError } from "./find-reasons.ts";
 import { isLabelled } from "./judge-deployment.ts";
 import type { Failure } from "./rollout.ts";
 import type { Scope } from "./scope.ts";
@@ -15,7 +15,7 @@ export function afterOwnChanges(
   alarm: Alarm,
 ): { readonly failure: Failure | null; readonly isConfirming: boolean } {
   const { memory, timing } = scope;
-  const broken = new Set(findings.ofRollout.filter((it) => it.code === "BundleError").map((it) => it.bundle));
+  const broken = bundlesWithError(findings);
   // A Bundle with an error passes no label on to its clusters.
   const own = tally.judged.filter((it) =>
     isLabelled(it) ? it.changedBy === memory.key?.commit : !broken.has(it.deployment.bundleName),
