@@ -151,7 +151,7 @@ function takeMember(state: CoreState, gitRepo: GitRepoRecord, judged: readonly J
 }
 
 /**
- * Judges with the branch's head from GitHub, which decides cases that Fleet's objects cannot (fleet-facts §1.3). The head is
+ * Judges with the branch's head from the host, which decides cases that Fleet's objects cannot (fleet-facts §1.3). The head is
  * requested once the commit is applied (is-applied.ts), or if polls cannot confirm a rollback.
  */
 function judgeWithHead(state: CoreState, division: Division, now: number): ReadonlyMap<string, Judgement> {

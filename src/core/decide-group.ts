@@ -84,7 +84,7 @@ function shownNow({ shownBy }: StreamState, judged: readonly JudgedMember[], com
 
 /**
  * Withdraws the waiting messages while the newest commit is unknown: they were made before a member showed another commit.
- * GitHub's answer about history has the group judged again.
+ * The host's answer about history has the group judged again.
  */
 function holdGroup(state: CoreState, member: JudgedMember & { group: RepositoryGroup }, now: number): CoreEffect[] {
   const stream = streamOf(state, member);

@@ -22,11 +22,11 @@ export const limits = {
   checkinLateMs: 60_000,
 
   // -- core/history
-  /** Fleet may poll before GitHub's API shows a commit; until then it is "unknown for now". */
+  /** Fleet may poll before the host's API shows a commit; until then it is "unknown for now". */
   commitUnknownForNowMs: 300_000,
-  /** A commit or repository that is not on GitHub is asked for again hourly. */
+  /** A commit or repository that is not on its host is asked for again hourly. */
   askAgainMs: 3_600_000,
-  /** While a commit is unknown for now, GitHub is asked this often. */
+  /** While a commit is unknown for now, the host is asked this often. */
   askUnknownCommitMs: 10_000,
   /** The range of the exponential backoff for a history request that failed. */
   askRetryMinMs: 1_000,
@@ -45,10 +45,10 @@ export const limits = {
   unknownOutcomeMs: 10_000,
   /** Requests in flight to one host, from all webhooks that go there. */
   hostInFlightMax: 64,
-  /** Messages in flight to one GitHub owner. Writes go one a second, and an outcome cannot overtake a message in flight. */
-  gitHubInFlightMax: 8,
-  /** History requests in flight for one GitHub owner. With the messages in flight, far below GitHub's limit of 100 at once. */
-  gitHubQuestionsMax: 8,
+  /** Messages in flight to one owner on a host. Writes go one a second, and an outcome cannot overtake a message in flight. */
+  ownerInFlightMax: 8,
+  /** History requests in flight for one owner on a host. With the messages in flight, far below GitHub's limit of 100 at once. */
+  ownerQuestionsMax: 8,
   /** Accounts that are asked about one repository's history, if its GitRepos have several: each costs a request. */
   accountsAskedMax: 3,
   /**
@@ -142,9 +142,9 @@ export const limits = {
   /** Group members whose rollout is stored. One failed member fails the group. */
   storedMembersMax: 10,
 
-  // -- github
-  /** The length of GitHub's error text as quoted in a log line or a condition. */
-  gitHubReasonMax: 300,
+  // -- git hosts
+  /** The length of a host's error text as quoted in a log line or a condition. */
+  hostReasonMax: 300,
   /** Repositories whose installation is cached: an entry costs some 150 bytes, and a miss costs one request. */
   installationsKnownMax: 10_000,
 } as const;

@@ -17,13 +17,13 @@ import type { HostFailure, HostComments, CommentWrite } from "../ports/git-host.
 
 /**
  * One comment on each pull request that a rollout adds or removes. It is created at an outcome or after a long wait, and then edited in place, which
- * sends no notification. It is found by author and marker over all pages. Its rows come from the streams, never from GitHub.
+ * sends no notification. It is found by author and marker over all pages. Its rows come from the streams, never from the host.
  */
 export const pullRequestComment: Destination<PullRequestCommentConfig> = {
   type: "pullRequestComment",
   async apply(attempt, io, signal): Promise<Outcome> {
     const { repository, message } = attempt;
-    // An outcome goes on even without pull requests. The list is also empty if we have no access to GitHub, and that must show as
+    // An outcome goes on even without pull requests. The list is also empty if we have no access to the host, and that must show as
     // an error.
     const { pullRequests: merged, arrivedPullRequests = [], departed } = message;
     const reverted = message.reverts?.flatMap((it) => it.pullRequest ?? []) ?? [];

@@ -4,7 +4,7 @@ import { KeyedQueue } from "../clock/keyed-queue.ts";
 /** Slots whose content is known to this process; one costs some 150 bytes. */
 const slotsKnownMax = 20_000;
 
-/** Allows one write at a time in each slot, and remembers the slot's content. A forgotten slot costs one request to GitHub. */
+/** Allows one write at a time in each slot, and remembers the slot's content. A forgotten slot costs one request to the host. */
 export class SlotMemories {
   readonly #queue = new KeyedQueue();
   readonly #known = new Map<string, string>();

@@ -21,7 +21,7 @@ export interface GuardedFetch {
 /** `fetch` with connections that are made by a connector of ours. An answer above `gitHubAnswerBytesMax` is an error. */
 export function guardedFetch(connector: MakeConnector): GuardedFetch {
   const pools = new ConnectionPools(connector, {
-    connections: limits.gitHubInFlightMax + limits.gitHubQuestionsMax,
+    connections: limits.ownerInFlightMax + limits.ownerQuestionsMax,
     maxResponseSize: gitHubAnswerBytesMax,
   });
   return {

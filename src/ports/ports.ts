@@ -3,7 +3,7 @@ import type { HostAccount } from "../core/destination/account.ts";
 import type { InquiryAnswer } from "../core/history/history.ts";
 import type { Repository } from "../core/history/relation.ts";
 
-/** The answer of GitHub (or of a recording's history) to one kind of question, or why there is none. */
+/** The answer of a git host (or of a recording's history) to one kind of question, or why there is none. */
 export type HostAnswer<Kind extends InquiryAnswer["kind"]> = Extract<
   InquiryAnswer,
   { kind: Kind | "commitNotKnown" | "noRepository" | "unavailable" }

@@ -144,7 +144,7 @@ describe("bounds are those of the code", () => {
     ["docs/guarantees.md", `after ${breakerFailures} failures in a row`],
     ["docs/guarantees.md", `${limits.hostInFlightMax} requests at a time`],
     ["docs/guarantees.md", `(a URL in a Secret ${unknownHostInFlightMax})`],
-    ["docs/guarantees.md", `${limits.gitHubInFlightMax} messages at a time`],
+    ["docs/guarantees.md", `${limits.ownerInFlightMax} messages at a time`],
     ["docs/guarantees.md", `no sooner than ${seconds(limits.unknownOutcomeMs)}`],
     ["docs/guarantees.md", `after ${limits.commitUnknownForNowMs / 60_000} min`],
     ["docs/reference/runtime.md", `at most ${deliveryBytesMax / 1_024} KiB`],

@@ -18,7 +18,7 @@ export function rulesText({ gitRepo, rules, problems, notSelecting, remarks }: E
   const { namespace, name, suspended } = gitRepo;
   const muted = suspended ? '\n  muted: its annotation signalman.dev/suspend is "true"' : "";
   const isHelmOp = sourceKindOf(name) === "HelmOp";
-  const alone = isHelmOp ? "\n  webhooks only: a chart has no commit on GitHub" : "";
+  const alone = isHelmOp ? "\n  webhooks only: a chart has no commit" : "";
   const opening = `${namespace}/${name}: ${rules.length === 0 ? "no Notification sends anything for it" : counted(rules.length, "rule")}${alone}${muted}\n`;
   return [
     opening,

@@ -26,5 +26,5 @@ export const markEvents = [
   "GitRepoRolledBack",
 ] as const satisfies readonly EventType[];
 
-/** The events that GitHub destinations can ask for. A mark needs no GitRepoWaiting: its pending text says the same. */
+/** The events that destinations on a git host can ask for. A mark needs no GitRepoWaiting: its pending text says the same. */
 export const hostEvents = [...markEvents, "GitRepoWaiting"] as const satisfies readonly EventType[];

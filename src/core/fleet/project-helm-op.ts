@@ -5,7 +5,7 @@ import { type RawObject, nameOf, objectOf } from "./raw-value.ts";
 import type { BundleDeploymentRecord, BundleRecord, ConditionRecord, GitRepoRecord } from "./record.ts";
 
 /**
- * A HelmOp of `fleet.cattle.io/v1alpha1` as a GitRepo record; null if it has no identity. It has no Job, branch, commit on GitHub
+ * A HelmOp of `fleet.cattle.io/v1alpha1` as a GitRepo record; null if it has no identity. It has no Job, branch, commit
  * or confirming poll. Only its Bundle's version and the clusters show the deployed version (fleet-facts §3).
  */
 export function projectHelmOp(object: RawObject): GitRepoRecord | null {

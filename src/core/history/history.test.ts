@@ -116,16 +116,16 @@ describe("History", () => {
   test("questions in flight are limited for each owner; an answer frees a place, and other owners do not wait", () => {
     const history = new History();
     const ask = (owner: string, head: string) => history.relation({ ...pair, repository: { ...repository, owner }, head }, 0);
-    for (let head = 0; head <= limits.gitHubQuestionsMax; head += 1) ask("acme", String(head));
+    for (let head = 0; head <= limits.ownerQuestionsMax; head += 1) ask("acme", String(head));
     const [first, ...others] = history.takeDue(0);
-    expect(others).toHaveLength(limits.gitHubQuestionsMax - 1);
+    expect(others).toHaveLength(limits.ownerQuestionsMax - 1);
     expect([history.takeDue(0), history.nextDueMs()]).toEqual([[], Infinity]);
     ask("other", "b");
     expect(history.takeDue(0)).toHaveLength(1);
     const answer = { kind: "unavailable", retryAtMs: 9_000, reason: "" } as const;
     if (first !== undefined) history.answer({ inquiry: first, answer, askedMs: 0 }, 0);
     expect(history.nextDueMs()).toBe(0);
-    expect(history.takeDue(0)).toMatchObject([{ head: String(limits.gitHubQuestionsMax) }]);
+    expect(history.takeDue(0)).toMatchObject([{ head: String(limits.ownerQuestionsMax) }]);
   });
 
   test("a branch's head is requested again if the answer is older than the fact to confirm", () => {

@@ -41,7 +41,7 @@ export interface OpenInquiry {
   failures: number;
   /** The time when the host first said that it does not know the commit; Infinity if it never did. */
   unknownSinceMs: number;
-  /** True if the repository is not on GitHub, or the commit was unknown for 5 min. Reads as "unknownEver"; asked again hourly. */
+  /** True if the repository is not on its host, or the commit was unknown for 5 min. Reads as "unknownEver"; asked again hourly. */
   hopeless: boolean;
 }
 

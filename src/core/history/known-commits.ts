@@ -7,7 +7,7 @@ export const knownCommitsMax = 10_000;
 /**
  * The known part of one repository's commit graph, from compare answers, push events and recordings.
  *
- * It keeps the parents of commits (at most `knownCommitsMax`, oldest forgotten first), and the relations that GitHub
+ * It keeps the parents of commits (at most `knownCommitsMax`, oldest forgotten first), and the relations that the host
  * returned. Both are immutable facts of git, so they never expire. Forgetting one only costs a question.
  */
 export class KnownCommits {

@@ -31,7 +31,7 @@ test("1,000 questions leave in order, and a step reads neither those that wait f
   }
   expect(asked).toEqual(all);
   expect(reads).toBeLessThan(3 * all.length);
-  expect(inquiries.takeDue(60_000)).toEqual(all.slice(0, limits.gitHubQuestionsMax));
+  expect(inquiries.takeDue(60_000)).toEqual(all.slice(0, limits.ownerQuestionsMax));
 });
 
 test("beyond the bound the oldest question is forgotten, and is not asked", () => {

@@ -5,7 +5,7 @@ import { ownerKey } from "./parse-repository.ts";
 interface OwnerQueue {
   /** Questions that wait only for room, oldest first. */
   readonly waiting: Set<OpenInquiry>;
-  /** At most `limits.gitHubQuestionsMax`. */
+  /** At most `limits.ownerQuestionsMax`. */
   inFlight: number;
 }
 
@@ -116,5 +116,5 @@ export class OpenInquiries {
 }
 
 function hasRoom({ inFlight }: OwnerQueue): boolean {
-  return inFlight < limits.gitHubQuestionsMax;
+  return inFlight < limits.ownerQuestionsMax;
 }

@@ -2,8 +2,8 @@ import type { Copy } from "./copies.ts";
 
 /**
  * The relation of a candidate to a base in git history (docs/guarantees.md#order).
- * `unknownYet`: the API is down, or GitHub does not know the commit yet. Wait and ask again.
- * `unknownEver`: the commit is not in the repository, or not on GitHub. Only the order observed in Fleet is known.
+ * `unknownYet`: the API is down, or the host does not know the commit yet. Wait and ask again.
+ * `unknownEver`: the commit is not in the repository, or its host cannot be asked. Only the order observed in Fleet is known.
  */
 export type Relation = "same" | "ahead" | "behind" | "diverged" | "unknownEver";
 export type RelationOrUnknown = Relation | "unknownYet";

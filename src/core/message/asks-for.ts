@@ -15,7 +15,7 @@ export function mayAskFor({ events, when }: Rule, known: Pick<SeenData, "type"> 
   return events.has(known.type) && when?.ask(known).kind !== "no";
 }
 
-/** False if the rule refuses the message whatever git history says. GitHub need not be asked then. */
+/** False if the rule refuses the message whatever git history says. The host need not be asked then. */
 export function mayAskWithHistory(rule: Rule, message: Message): boolean {
   if (rule.when === null) return rule.events.has(message.event);
   const { pullRequests: _pullRequests, commitAuthor: _author, commitMessage: _message, ...known } = eventDocument(message);

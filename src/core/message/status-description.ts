@@ -8,7 +8,7 @@ import { type Sentence, writeSentence } from "./sentence.ts";
 import { asSeenBy, standingOpening, withoutBlame } from "./standing-failure.ts";
 import { withoutEmoji } from "./without-emoji.ts";
 
-/** The content of a commit status: GitHub's state, and one line of at most `limits.statusDescriptionMax` code points. */
+/** The content of a commit status: its state, and one line of at most `limits.statusDescriptionMax` code points. */
 export interface CommitState {
   readonly state: "pending" | "success" | "failure" | "error";
   readonly description: string;

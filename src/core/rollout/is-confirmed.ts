@@ -9,7 +9,7 @@ export interface ConfirmedSubject {
   readonly commit: string;
   /** Since when it is known that the branch's head was still the commit after rule A first held; Infinity if it is not known. */
   readonly confirmedMs: number;
-  /** GitHub said after rule A first held that another commit is the branch's head, and Fleet may be about to follow. */
+  /** The host said after rule A first held that another commit is the branch's head, and Fleet may be about to follow. */
   readonly isHeadMoved: boolean;
 }
 

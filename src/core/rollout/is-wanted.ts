@@ -7,7 +7,7 @@ import type { RolloutMemory } from "./memory.ts";
 const branchHeadAgainMs = 300_000;
 
 /**
- * True if Fleet is known to want this commit, even if it is older than the previous one. That is: `spec.revision` pins it, GitHub
+ * True if Fleet is known to want this commit, even if it is older than the previous one. That is: `spec.revision` pins it, the host
  * says that it is the branch's head, or two later polls still show it and no late webhook can have set it (Fleet ≤ 0.14,
  * fleet-facts §1.3, §1.6).
  */
@@ -21,7 +21,7 @@ export function isWanted(memory: RolloutMemory, gitRepo: GitRepoRecord): boolean
 }
 
 /**
- * The earliest time of a useful request to GitHub for the branch's head; null if none is needed. Once A holds, the answer
+ * The earliest time of a useful request to the host for the branch's head; null if none is needed. Once A holds, the answer
  * confirms the commit sooner than the next poll. It also shows whether a commit is wanted if polls cannot.
  */
 export function wantsBranchHead(memory: RolloutMemory, gitRepo: GitRepoRecord, alarm: Alarm): number | null {

@@ -142,7 +142,7 @@ export interface Rollout {
   readonly isChangeInherited?: true;
   readonly startedMs: number;
   /**
-   * True if Fleet is known to want this commit: `spec.revision` pins it, GitHub says that it is the branch's head, or two later
+   * True if Fleet is known to want this commit: `spec.revision` pins it, the host says that it is the branch's head, or two later
    * polls still show it (fleet-facts §1.3). Matters if it is older than the reported commit. False: it may come from a late
    * webhook.
    */

@@ -5,7 +5,7 @@ import type { AppliedSubject } from "./is-applied.ts";
 import { type ConfirmedSubject, isPollTooLate } from "./is-confirmed.ts";
 import type { RolloutMemory } from "./memory.ts";
 
-/** The wait for Fleet to follow, after GitHub showed another branch head than the commit that was just deployed. */
+/** The wait for Fleet to follow, after the host showed another branch head than the commit that was just deployed. */
 const branchHeadMovedMs = 60_000;
 
 /** The input of rule A: the current GitRepo and the last seen state of the commit's Job. */

@@ -7,7 +7,7 @@ import type { GitRepoRecord, GitRepoReference } from "../fleet/record.ts";
  * The former shard (`leave`) sends nothing more about it. Requests in flight finish, then its streams are stored as **moved**.
  *
  * The new shard (`arrive`) decides nothing about it before reading the streams that other shards have stored. It waits while
- * another shard still owns one. Then it continues them as after a restart (`takeOver`), and reads the marks on GitHub again.
+ * another shard still owns one. Then it continues them as after a restart (`takeOver`), and reads the marks on the host again.
  *
  * The former shard keeps its copies while the GitRepo exists, because it may come back from a shard that never ran. Of two copies
  * of a stream, the later one counts.

@@ -25,7 +25,7 @@ interface ShardState {
 export type HandoverEffect =
   /** Reads the streams that other shards have stored for these GitRepos. Answered by exactly one `takenOver` input. */
   | { readonly kind: "takeOver"; readonly gitRepoUids: readonly string[] }
-  /** Clears this process's memory of what GitHub shows, because another shard has written there since. Has no answer. */
+  /** Clears this process's memory of what the hosts show, because another shard has written there since. Has no answer. */
   | { readonly kind: "forgetSlots" }
   | { readonly kind: "note"; readonly note: Note };
 
@@ -109,7 +109,7 @@ export function takeOver(
   }
   if (hasStreams) {
     effects.push({ kind: "forgetSlots" });
-    // GitHub may show part of a waiting message, or of one that it replaced. `forgetSlots` forgets that too, so verify first.
+    // The host may show part of a waiting message, or of one that it replaced. `forgetSlots` forgets that too, so verify first.
     for (const stream of delivery.streams.values()) if (stream.queue.length > 0) verifyFirst(stream);
   }
   for (const [name, uid] of taken) {

@@ -67,7 +67,7 @@ interface Waits {
   readonly historyErrors: Map<string, string>;
 }
 
-/** `repositoryPolicy` is checked for every GitRepo before anything is written for it on GitHub. */
+/** `repositoryPolicy` is checked for every GitRepo before anything is written for it on a git host. */
 export function newCoreState({
   shard,
   repositoryPolicy,

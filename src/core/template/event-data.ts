@@ -82,7 +82,7 @@ const pullRequest = z.strictObject({
   url: z.string().describe("The URL of the pull request's page"),
   headSha: sha,
   mergeCommit: z.string().describe("The commit that merged the pull request"),
-  author: z.string().describe('The GitHub login of the pull request\'s author; "" if unknown'),
+  author: z.string().describe('The login of the pull request\'s author; "" if unknown'),
 });
 
 /** The documented event. Templates and CEL read it, and `format: event` sends it as `data`. */
@@ -129,7 +129,9 @@ export const eventDataSchema = z.strictObject({
     ),
   commitAuthor: z
     .string()
-    .describe('The name of the commit\'s author in git; "" if GitHub was not asked (as for GitRepoDeploying) or did not give it'),
+    .describe(
+      'The name of the commit\'s author in git; "" if the git host was not asked (as for GitRepoDeploying) or did not give it',
+    ),
   commitMessage: z.string().describe('The first line of the commit message; "" in the same cases as commitAuthor'),
   previousCommit: z.string().describe('The commit that this stream reported last; "" the first time'),
   relation: z

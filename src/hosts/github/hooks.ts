@@ -69,7 +69,7 @@ export function listenToHooks(
 /** Only the errors' messages, because the errors contain the whole request body, which is untrusted. */
 function reasonsOf(error: Error): readonly string[] {
   const errors = error instanceof AggregateError ? (error.errors as readonly Error[]) : [error];
-  return errors.slice(0, 3).map((it) => cut(oneLine(it.message), limits.gitHubReasonMax));
+  return errors.slice(0, 3).map((it) => cut(oneLine(it.message), limits.hostReasonMax));
 }
 
 interface Push {

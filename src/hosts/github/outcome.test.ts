@@ -169,7 +169,7 @@ describe("a failure that a retry cannot fix is parked, with the remedy", () => {
   test("a long error message from GitHub is truncated to one line", async () => {
     answerWrite(422, { message: `Bad\n\u0007${"x".repeat(5_000)}` });
     const { reason } = (await write()) as { reason: string };
-    expect(reason.length).toBeLessThan(limits.gitHubReasonMax + 20);
+    expect(reason.length).toBeLessThan(limits.hostReasonMax + 20);
     expect(reason).toMatch(/^GitHub 422: Bad x+…$/);
   });
 });

@@ -73,5 +73,5 @@ export function causes(error: unknown): readonly Error[] {
 /** The error as one line. An HTML error page from a proxy in front of the host is not useful, so it is not quoted. */
 export function errorText(error: unknown): string {
   const text = oneLine(error instanceof Error ? error.message : String(error));
-  return text.startsWith("<") ? "an HTML page instead of an API response" : cut(text, limits.gitHubReasonMax);
+  return text.startsWith("<") ? "an HTML page instead of an API response" : cut(text, limits.hostReasonMax);
 }

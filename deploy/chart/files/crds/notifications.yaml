@@ -72,7 +72,7 @@ spec:
                         - rule: duration(self) >= duration('1s') && duration(self) <= duration('168h')
                           message: expected 1s to 168h
                     maxHold:
-                      description: How long a webhook message waits if GitHub cannot be asked which commit is newer. Default 10m.
+                      description: How long a webhook message waits if the git host cannot be asked which commit is newer. Default 10m.
                       type: string
                       pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                       minLength: 1
@@ -1326,7 +1326,7 @@ spec:
                               - rule: duration(self) >= duration('1s') && duration(self) <= duration('168h')
                                 message: expected 1s to 168h
                           maxHold:
-                            description: How long a webhook message waits if GitHub cannot be asked which commit is newer. Default 10m.
+                            description: How long a webhook message waits if the git host cannot be asked which commit is newer. Default 10m.
                             type: string
                             pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                             minLength: 1

@@ -39,7 +39,7 @@ export function attachStream(
   resume(state, stream, now);
   followRule(stream, rule, markNameOf(rule, gitRepo));
   if (isOfAnother) {
-    // GitHub refused a write to the former repository, but may accept one to the new repository.
+    // The host refused a write to the former repository, but may accept one to the new repository.
     if (isOnHost(rule.config) && stream.front.phase === "parked") dropQueue(stream);
     // Finish the former repository's queue first: commits of two repositories cannot be compared.
     if (rule.order === "every" && stream.queue.length > 0) return { kind: "postponed", untilMs: now + limits.retryMinMs };

@@ -28,7 +28,7 @@ export interface Draft extends Pass {
   readonly isRestated: boolean;
 }
 
-/** The message without the parts that GitHub must be asked for. */
+/** The message without the parts that the host must be asked for. */
 export function bareMessage(draft: Draft, now: number): Message {
   const { standing, rollout, admission, event, rolledBackFrom, journal, isRestated } = draft;
   const { epoch, relation, base: previousCommit } = admission;
@@ -95,7 +95,7 @@ export function withPullRequests(draft: Draft, bare: Message, knowledge: Knowled
   return message && withBlame({ ...message, ...(text && { commitText: reportedText(text) }) }, { rule, turns }, knowledge);
 }
 
-/** The commits that ran and were deployed before `commit`. A webhook continues from its last message, GitHub from the journal. */
+/** The commits that ran and were deployed before `commit`. A webhook continues from its last message, a git host from the journal. */
 function rangeBefore({ standing, rule, journal }: Draft, commit: string): { runs: string; pullRequestBase: string } {
   const { pullRequestBase } = standing;
   if (traitsOf(rule.config.type).repeatsMessage) return { runs: journal.runs === commit ? "" : journal.runs, pullRequestBase };

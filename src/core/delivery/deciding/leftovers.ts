@@ -36,7 +36,7 @@ export function leaveBehind(state: DeliveryState, stream: StreamState, now: numb
   dropQueue(stream);
 }
 
-/** Retries a refused leftover (its token may be replaced) with the destination's current account, if on the same GitHub. */
+/** Retries a refused leftover (its token may be replaced) with the destination's current account, if on the same server. */
 export function changeAccount(state: DeliveryState, left: StreamState, now: number): void {
   const heir = state.streams.get(writerOf(left.key));
   if (heir === undefined || isSame(heir.account, left.account) || !areOnOneHost([heir.account, left.account])) return;

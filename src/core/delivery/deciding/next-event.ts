@@ -10,7 +10,7 @@ import type { Pass } from "./pass.ts";
 import type { StepBack } from "./step-back.ts";
 
 /**
- * A commit that becomes unhealthy within this time after its success turns red on GitHub: a crash loop shows within minutes. A
+ * A commit that becomes unhealthy within this time after its success turns red: a crash loop shows within minutes. A
  * later failure is blamed on the cluster.
  */
 const unhealthyAfterSuccessMs = 3_600_000;
@@ -37,7 +37,7 @@ export function nextEvent(
     isLeftOutSuccess(stream.journal.turns.at(-1)) ||
     (acknowledged !== null && positions.every((it) => it.commit === key.commit && wasDeployed(it.event)));
   if (!isReadyKnown || attemptOf(key) !== stream.journal.attempt) return "GitRepoFailed";
-  // A mark on GitHub must not stay green if the commit was ready only for a moment (a crash loop).
+  // A mark must not stay green if the commit was ready only for a moment (a crash loop).
   const isMark = traitsOf(rule.config.type).followsText !== "never" && !rule.events.has("GitRepoDegraded");
   return isMark && now - stream.journal.readyMs <= unhealthyAfterSuccessMs ? "GitRepoFailed" : "GitRepoDegraded";
 }
@@ -54,7 +54,7 @@ export function waitingDueMs({ rule, rollout, journal }: Pick<Draft, "rule" | "r
   return Math.max(longMs, rollout.startedMs + limits.pendingUpdateMs);
 }
 
-/** The event to send again, so that GitHub shows the current text ("31/40 clusters ready") and the fates of other commits. */
+/** The event to send again, so that the host shows the current text ("31/40 clusters ready") and the fates of other commits. */
 export function restatedEvent(
   positions: readonly ReceiverPosition[],
   { rule, rollout, fates }: Pick<Draft, "rule" | "rollout" | "fates">,

@@ -27,7 +27,7 @@ import { finishByRule } from "../stream/attachment.ts";
 export const orphanKeptMs = 86_400_000;
 
 /**
- * Makes the stream an orphan, and closes its pending marks on GitHub ("No longer reported", "GitRepo deleted before this commit
+ * Makes the stream an orphan, and closes its pending marks ("No longer reported", "GitRepo deleted before this commit
  * was deployed"), so that no commit stays pending for ever. A moved stream closes nothing: another shard continues it. Calling
  * this again is harmless, and is needed while `closingWaits` is true.
  */
@@ -194,7 +194,7 @@ function isFullyReported(stream: StreamState): boolean {
   return queue.length === 0 && !hasClosed && !closingWaits(stream);
 }
 
-/** Prefers the destination's current account, if it is on the same GitHub: a replaced token would be refused. */
+/** Prefers the destination's current account, if it is on the same server: a replaced token would be refused. */
 function accountFor({ rule, account }: StreamState): HostAccount | null {
   const isReplaced = rule !== null && isOnHost(rule.config) && areOnOneHost([rule.account, account]);
   return isReplaced ? rule.account : account;

@@ -49,7 +49,7 @@ export function rowOf(message: Message): CommentRow {
 
 /**
  * The rows of one pull request's comment, sorted by GitRepo and target: this message's row, and the last row of each sibling
- * stream whose commit contains the pull request. Rows come from the streams, and are never read from GitHub.
+ * stream whose commit contains the pull request. Rows come from the streams, and are never read from the host.
  * null if a git relation is not known yet: an omitted row would vanish from the comment until the next edit.
  */
 export function commentRows(

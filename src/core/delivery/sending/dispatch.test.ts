@@ -53,8 +53,8 @@ test("at a busy endpoint, outcomes are sent before pending states, then the long
     consider(state, { rule: sampleRule("commitStatus"), rollout, memory: "", knowledge }, now);
     return feed(state, null, now).flatMap((it) => (it.kind === "send" ? [it.send] : []));
   };
-  const busy = Array.from({ length: limits.gitHubInFlightMax }, (_, index) => look(`busy${index}`, "failed", startMs)).flat();
-  expect(busy).toHaveLength(limits.gitHubInFlightMax);
+  const busy = Array.from({ length: limits.ownerInFlightMax }, (_, index) => look(`busy${index}`, "failed", startMs)).flat();
+  expect(busy).toHaveLength(limits.ownerInFlightMax);
   look("first", "deploying", startMs + 1);
   look("second", "deploying", startMs + 2);
   look("outcome", "failed", startMs + 3);

@@ -95,7 +95,7 @@ function isToBeJudged({ toJudge }: DeliveryState, { gitRepoUid, memberUids }: St
   return toJudge.has(gitRepoUid) || memberUids.some((it) => toJudge.has(it));
 }
 
-/** True if the stream is moved, muted or suspended. The last two still close their pending marks on GitHub (orphan.ts). */
+/** True if the stream is moved, muted or suspended. The last two still close their pending marks (orphan.ts). */
 function isSilenced(stream: StreamState): boolean {
   const { marksCommits, keepsRow } = traitsOf(stream.destinationType);
   const isClosing = keepsRow && stream.orphanedFor === "vacant" && stream.queue[0]?.event === "GitRepoRemoved";

@@ -12,7 +12,7 @@ const preparedMax = 2;
 /** Longer than Fleet's default polling interval, in which every GitRepo of a repository finds a commit. */
 const gatherMs = 20_000;
 
-/** How messages that say "No changes" wait for GitHub (see `addressOf`). One instance serves one pass over the streams. */
+/** How messages that say "No changes" wait for a git host (see `addressOf`). One instance serves one pass over the streams. */
 export class SideLanes {
   readonly #state: DeliveryState;
   readonly #now: number;

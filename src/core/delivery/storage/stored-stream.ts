@@ -160,7 +160,7 @@ function parseStored(text: string): z.infer<typeof storedStream> | null {
 
 /**
  * The messages to store: all under `every`, or if the rule is unknown (after a restart while it is suspended). Under `latest`,
- * GitHub's slots are derived again, so only `repeatsMessage` destinations store any: the front that may be in flight, to repeat
+ * a git host's slots are derived again, so only `repeatsMessage` destinations store any: the front that may be in flight, to repeat
  * its id and body, and GitRepoRemoved, which cannot be composed again.
  */
 function keptQueue(stream: StreamState): readonly Message[] {

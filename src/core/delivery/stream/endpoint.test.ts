@@ -162,7 +162,7 @@ describe("the limits of endpoints that share a host, whatever happens", () => {
   test.each([
     ["three webhooks", hooks, limits.hostInFlightMax],
     ["a webhook whose URL is in a Secret", [addressOfWebhook({ url: "", urlSecret: secret })], unknownHostInFlightMax],
-    ["a GitHub owner", [addressOf(sampleRule("commitStatus"), "https://github.com/acme/shop")], limits.gitHubInFlightMax],
+    ["a GitHub owner", [addressOf(sampleRule("commitStatus"), "https://github.com/acme/shop")], limits.ownerInFlightMax],
   ])("%s", (_, addresses, most) => {
     const property = fc.property(fc.array(happening, { maxLength: 300 }), (happenings) => {
       const endpoints = new Endpoints();

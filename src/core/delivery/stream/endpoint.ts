@@ -25,7 +25,7 @@ export const endpointsMax = 10_000;
 /**
  * The address of a message. Failures are counted per **endpoint**, concurrent requests per **host**.
  *
- * A webhook's endpoint is its URL as written, and many endpoints may share a host. On GitHub, each pair of owner and account is a
+ * A webhook's endpoint is its URL as written, and many endpoints may share a host. On a git host, each pair of owner and account is a
  * separate endpoint and host, because each installation and each token has its own rate limits.
  */
 export interface Address {
@@ -33,30 +33,30 @@ export interface Address {
   readonly host: string;
   /** Requests that the host gets at a time, from all of its endpoints together. */
   readonly hostInFlightMax: number;
-  /** The repository's key, because GitHub may fail for a single repository. "" for a webhook. */
+  /** The repository's key, because a host may fail for a single repository. "" for a webhook. */
   readonly repository: string;
   /** Set if the endpoint gets one message at a time, and pauses as a whole while its budget of writes is used up. */
   readonly isSideLane?: true;
 }
 
 /**
- * Pass `isUnchanged` for a message that says "No changes". On GitHub such messages have endpoints of their own, the **side lanes**:
+ * Pass `isUnchanged` for a message that says "No changes". On a git host such messages have endpoints of their own, the **side lanes**:
  * one for comments and one for the rest. Writes go one a second, so each message in flight delays the next outcome.
  */
 export function addressOf(rule: Rule, repo: string, { isUnchanged = false } = {}): Address {
   const { config } = rule;
   if (!isOnHost(config)) return addressOfWebhook(config);
-  const address = addressOnGitHub(rule, repo);
+  const address = addressOnHost(rule, repo);
   if (!isUnchanged) return address;
   const lane = traitsOf(config.type).keepsRow ? "rows" : "marks";
   return { ...address, endpoint: `${address.endpoint} unchanged ${lane}`, isSideLane: true };
 }
 
-function addressOnGitHub({ account }: Rule, repo: string): Address {
+function addressOnHost({ account }: Rule, repo: string): Address {
   const repository = parseRepository(repo);
   const owner = repository === null ? "" : ` ${ownerKey(repository)}`;
   const endpoint = `${hostNameOf(account)}${owner}${account === null ? "" : ` as ${accountKey(account)}`}`;
-  return { endpoint, host: endpoint, hostInFlightMax: limits.gitHubInFlightMax, repository: repositoryKeyOf(repo) };
+  return { endpoint, host: endpoint, hostInFlightMax: limits.ownerInFlightMax, repository: repositoryKeyOf(repo) };
 }
 
 /**

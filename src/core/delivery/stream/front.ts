@@ -15,7 +15,7 @@ const triedAgainMs = 3_600_000;
  * - queued: waits for its turn.
  * - storing: waits until its intent ("the receiver may see this position") is saved. Skipped if an earlier intent covers it.
  * - stored: waits until its pause is over and its endpoint has room.
- * - sending: is in flight. `delivered` ends it; `retry` and `unknown` return it to stored. After `unknown`, GitHub is read before
+ * - sending: is in flight. `delivered` ends it; `retry` and `unknown` return it to stored. After `unknown`, the host is read before
  *   the next write, and a webhook gets the identical message.
  * - parked: is queued again after a change, after a long pause, or when another commit must be reported.
  */

@@ -35,7 +35,7 @@ export const emptyJournal: Journal = { turns: [], runs: "", attempt: "", readyMs
 
 const outcomes = { deploying: "open", ready: "ran", failed: "failed" } as const;
 
-/** Adds the rollout's current state to the journal. Needs no git relations, so it works while GitHub is unavailable. */
+/** Adds the rollout's current state to the journal. Needs no git relations, so it works while the host is unavailable. */
 export function observe(
   journal: Journal,
   rollout: Rollout,

@@ -11,7 +11,7 @@ export function isLeftover({ subject }: StreamIdentity): boolean {
   return subject.startsWith(leftIn);
 }
 
-/** The stream key used on GitHub. A leftover uses the key of the stream whose marks it closes. */
+/** The stream key used on the host. A leftover uses the key of the stream whose marks it closes. */
 export function writerOf(key: string): string {
   return key.split(`:${leftIn}`, 1)[0] ?? key;
 }

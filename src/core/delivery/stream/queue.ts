@@ -52,7 +52,7 @@ export interface Enqueued {
 
 /**
  * Withdraws all messages that are not in flight, and returns their number. The next message inherits the retry time, the failure
- * count and `verify` (read GitHub before writing) of the queue's first message, its front.
+ * count and `verify` (read the host before writing) of the queue's first message, its front.
  */
 export function withdrawWaiting(stream: Queuing): number {
   if (stream.queue.length === 0) return 0;

@@ -4,7 +4,7 @@ import { statusDescription } from "../../message/status-description.ts";
 import type { DestinationConfig } from "../../notification/rule.ts";
 import { traitsOf } from "../../destination/traits.ts";
 
-/** The text shown beside the event. On GitHub, a change of this text alone is reported. "" if the receiver gets events only. */
+/** The text shown beside the event. On a git host, a change of this text alone is reported. "" if the receiver gets events only. */
 export function shownText(type: DestinationConfig["type"] | "", message: Message): string {
   if (traitsOf(type).followsText === "never") return "";
   const { state, description } = statusDescription(message);

@@ -20,7 +20,7 @@ export interface RuleProblem extends NotificationProblem {
  * Keeps one commit status or check run for each name. Two streams would overwrite each other, and a branch rule that requires one
  * would also wait for the other (github-facts §1.2). Names ignore case, as on GitHub.
  * The oldest Notification wins. Ties go by kind, namespace and name, then by the order of destinations. Suspended rules and rules
- * for another GitHub do not compete.
+ * for another server do not compete.
  */
 export function settleContexts(rules: readonly Rule[], gitRepo: SelectedGitRepo, isOwnHost: IsOwnHost): Settled {
   const rivals = rules.filter((it) => claimedNameOf(it, gitRepo, isOwnHost) !== "").sort(byAge);
@@ -44,7 +44,7 @@ export function markNameOf({ config, target }: Rule, gitRepo: CommitPlace["gitRe
   return placeName(config, { gitRepo, target });
 }
 
-/** Like `markNameOf`, but "" if the rule cannot write now: it is suspended, or its GitHub does not host the repository. */
+/** Like `markNameOf`, but "" if the rule cannot write now: it is suspended, or its server does not host the repository. */
 export function claimedNameOf(rule: Rule, gitRepo: SelectedGitRepo, isOwnHost: IsOwnHost): string {
   const repository = parseRepository(gitRepo.repo);
   if (rule.suspended || repository === null) return "";

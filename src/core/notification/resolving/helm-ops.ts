@@ -4,7 +4,7 @@ import type { Problem, Rule } from "../rule.ts";
 import type { WrittenSpec } from "../schema/written-target.ts";
 import { isOnHost } from "../../destination/kinds.ts";
 
-/** Only webhooks report HelmOps, because a chart has no commit on GitHub. */
+/** Only webhooks report HelmOps, because a chart has no commit. */
 export function canReport({ config }: Rule, gitRepo: { readonly name: string }): boolean {
   return !isOnHost(config) || helmOpNameOf(gitRepo.name) === null;
 }
@@ -16,6 +16,6 @@ export function unreportedHelmOps({ spec }: Notification, above: WrittenSpec | n
   const written = levels.flatMap((it) => [it, ...(it?.targets ?? [])]).flatMap((it) => it?.destinations ?? []);
   if (written.some((it) => it.webhook !== undefined)) return [];
   const message =
-    "HelmOps are reported only to webhooks, because a chart has no commit on GitHub. Add a destination with a webhook, or remove helmOps.";
+    "HelmOps are reported only to webhooks, because a chart has no commit. Add a destination with a webhook, or remove helmOps.";
   return [{ code: "UnusedField", path: ["spec", "helmOps"], message }];
 }

@@ -18,7 +18,7 @@ export interface RepositoryGrant {
 /** True if a GitRepo may be reported to the repository that it names. */
 export type RepositoryPolicy = (gitRepo: Pick<SelectedGitRepo, "namespace" | "repo">) => boolean;
 
-/** The policy for runs that write nothing to GitHub: replays, checks, simulations without tenants. */
+/** The policy for runs that write nothing to a git host: replays, checks, simulations without tenants. */
 export const anyRepository: RepositoryPolicy = () => true;
 
 /** True for the namespaces in which platform teams keep their own GitRepos, and tenants may not write. */

@@ -33,9 +33,9 @@ export interface RulesOfGitRepo {
 }
 
 /**
- * Limits the GitRepos that are reported on GitHub: by the policy, and by the hosts of Signalman's own GitHub. Default: no limit.
+ * Limits the GitRepos that are reported on a git host: by the policy, and by the hosts of Signalman's own account. Default: no limit.
  */
-interface GitHubAccess {
+interface HostAccess {
   readonly policy: RepositoryPolicy;
   readonly isOwnHost: IsOwnHost;
 }
@@ -65,8 +65,8 @@ interface Level {
  *     ClusterNotification has the destination but does not select this GitRepo: then there is nothing to override. A target
  *     without a `match` claims no cluster.
  * 11. `suspend` on a Notification, a target or a destination mutes its rules. The caller checks the GitRepo's own annotation.
- * 12. A GitHub destination makes no rule if the GitRepo's namespace may not report to its repository (`settlePolicy`). It makes
- *     none for a HelmOp either, because a chart has no commit on GitHub (`canReport`).
+ * 12. A host's destination makes no rule if the GitRepo's namespace may not report to its repository (`settlePolicy`). It makes
+ *     none for a HelmOp either, because a chart has no commit (`canReport`).
  * 13. If two commit statuses or check runs have the same name on the GitRepo's host, the younger makes no rule
  *     (`settleContexts`). core/context-owners.ts does the same between the GitRepos of one repository.
  * 14. Events of a cluster follow the rules of its namespace, whichever GitRepos a Notification selects there (`clusterRulesOf`).
@@ -78,7 +78,7 @@ interface Level {
  */
 export function resolveRules(
   notifications: readonly Notification[],
-  access: Partial<GitHubAccess> = {},
+  access: Partial<HostAccess> = {},
   invalid: readonly NotificationIdentity[] = [],
 ): Resolution {
   // Resolve on first use. At startup each arriving Notification changes the result, and only the last result is read.
@@ -96,7 +96,7 @@ export function resolveRules(
 
 function resolve(
   notifications: readonly Notification[],
-  { policy, isOwnHost }: GitHubAccess,
+  { policy, isOwnHost }: HostAccess,
   invalid: readonly NotificationIdentity[],
 ): Resolution {
   const upper = levelsOf(notifications, "ClusterNotification");

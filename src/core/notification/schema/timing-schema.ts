@@ -21,7 +21,7 @@ export const timingSchema = z
       "How long a bundle may stay not ready, or a rollout make no progress, before it counts as a failure. Default 10m.",
     ),
     maxHold: durationText({ minMs: 0, maxMs: deadlineMaxMs }).describe(
-      "How long a webhook message waits if GitHub cannot be asked which commit is newer. Default 10m.",
+      "How long a webhook message waits if the git host cannot be asked which commit is newer. Default 10m.",
     ),
   })
   .partial()
