@@ -70,8 +70,11 @@ test.each(readdirSync(folder))("every rollout that %s remembered is read, with i
   expect(texts.length).toBeGreaterThan(3);
   for (const text of texts) {
     const { key, startedMs, changed, held, troubles } = JSON.parse(text) as Record<string, unknown>;
+    const { objects } = JSON.parse(text) as { objects?: { rows: readonly string[]; everywhere?: true } };
     const memory = restoreMemory(text);
-    expect(memory).toMatchObject({ key, startedMs, isChangedEverywhere: changed, hasMetRule: held });
+    const isChangedEverywhere = objects === undefined ? changed : objects.everywhere === true;
+    expect(memory).toMatchObject({ key, startedMs, isChangedEverywhere, hasMetRule: held });
+    expect([...(memory?.recalled.keys() ?? [])].join("")).toBe((objects?.rows ?? []).map((it) => it.split(",")[0]).join(""));
     for (const [uid, [brokenMs, errorMs]] of Object.entries(troubles as Record<string, (number | null)[]>))
       expect(memory?.troubles.get(uid)).toMatchObject({ brokenMs, errorMs: errorMs ?? Infinity });
   }
