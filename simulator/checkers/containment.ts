@@ -50,6 +50,7 @@ const contains = ({ own, named }: Pair) => own.contains.has(named.sha);
 const words: readonly { readonly pattern: RegExp; readonly isSo: (pair: Pair) => boolean }[] = [
   { pattern: /^Deployed with (\w+) /, isSo: isContained },
   { pattern: /^(\w+), which contains this commit, failed/, isSo: isContained },
+  { pattern: /^Rollout failed; replaced by (\w+)/, isSo: isContained },
   { pattern: /^Rolled back to (\w+) /, isSo: (pair) => !isContained(pair) },
   { pattern: /^Not deployed: Fleet went back to (\w+),/, isSo: (pair) => contains(pair) && !isContained(pair) },
   { pattern: /^Not deployed: history was rewritten, now (\w+)/, isSo: (pair) => !contains(pair) && !isContained(pair) },

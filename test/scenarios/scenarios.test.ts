@@ -39,6 +39,7 @@ describe("some scenario shows", () => {
     ["clusters failed", /failure "2\/2 clusters failed: c1, c2: /],
     ["could not apply", /failure "Fleet could not apply this commit: /],
     ["which contains this commit", /failure "c, which contains this commit, failed"/],
+    ["Rollout failed", /failure "Rollout failed; replaced by c"/],
     ["Rolled back", /failure "Rolled back to a on 2\/2 clusters"/],
     ["history was rewritten", /error "Not deployed: history was rewritten, now c"/],
     ["GitRepo deleted", /error "GitRepo deleted before this commit was deployed"/],

@@ -54,6 +54,7 @@ test.each([
   [162_094_972, "a GitRepo with a deployment is deleted while its Notification is suspended"],
   [53_002_158, "an agent checks in a second after it got a fix, and its report is late"],
   [53_002_843, "a rollback's deployment is made, and the next commit comes before its status"],
+  [4_345, "two commits fail, the process dies after both are marked, and the second recovers"],
 ])("world %i keeps every promise: %s", async (seed) => {
   expect(check(await play({ seed }))).toEqual([]);
 });

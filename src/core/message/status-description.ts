@@ -53,7 +53,7 @@ export function statusDescription(message: Message): CommitState {
 }
 
 /** The status for a commit that was replaced before it settled, or is no longer reported. `message` decides its fate. */
-export function fateDescription({ commit, fate }: Fate, message: Message): CommitState {
+export function fateDescription({ commit, fate, hasFailed }: Fate, message: Message): CommitState {
   const now = shortSha(message.rolledBackTo || message.commit);
   switch (fate) {
     case "waiting":
@@ -64,7 +64,9 @@ export function fateDescription({ commit, fate }: Fate, message: Message): Commi
       return commitState("success", { opening: `Deployed before ${successorText(message)}` });
     case "failed":
       if (standingOpening(message) !== "") return statusDescription(asSeenBy(commit, message));
-      return commitState("failure", { opening: `${now}, which contains this commit, failed` });
+      return commitState("failure", {
+        opening: hasFailed === true ? `Rollout failed; replaced by ${now}` : `${now}, which contains this commit, failed`,
+      });
     case "rolledBack":
       return commitState("failure", { opening: rolledBack(message) });
     case "reverted":

@@ -42,7 +42,9 @@ export function fatesToReport(
     const isUnhealthy = fate === "failed" && journal.turns.at(-1)?.outcome === "ill";
     const mayShowOpposite = (isSuccess || isUnhealthy) && turn.outcome !== "failed";
     const isRevised = fate !== "rolledBack" && turn.shows !== "ended" && (mayShowOpposite || !isOpen(turn));
-    return [{ commit: turn.commit, fate, ...(isRevised && { isRevised }) }];
+    // After a crash this mark cannot be told from the commit's own failure, so it may stay for ever.
+    const hasFailed = fate === "failed" && turn.outcome === "failed";
+    return [{ commit: turn.commit, fate, ...(isRevised && { isRevised }), ...(hasFailed && { hasFailed }) }];
   });
   found.set(journal, { isReady, revision, fates });
   return fates;
