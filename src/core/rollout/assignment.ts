@@ -28,6 +28,8 @@ export interface Assignment {
   hasMoved: boolean;
   /** Identifies the object and its ids in storage (stored-assignments.ts). */
   key: string;
+  /** Identifies the object and the last error of its agent in storage; "" if it had none. Unlike `key`, it survives new ids. */
+  errorKey: string;
 }
 
 /** What an earlier process knew about an object. */
@@ -36,7 +38,16 @@ export interface Recalled extends Pick<Assignment, "changedBy" | "staged" | "has
 }
 
 export function newAssignment(ids: Pick<Assignment, "wantedId" | "givenId" | "key">): Assignment {
-  return { ...ids, health: newHealth(), changedBy: "", hasRun: false, labelledMs: Infinity, staged: "no", hasMoved: false };
+  return {
+    ...ids,
+    health: newHealth(),
+    changedBy: "",
+    hasRun: false,
+    labelledMs: Infinity,
+    staged: "no",
+    hasMoved: false,
+    errorKey: "",
+  };
 }
 
 /** Call before the health changes: the time for which it was sound is lost afterwards. */

@@ -73,7 +73,9 @@ export interface RolloutMemory {
   readonly unanswered: Map<string, number>;
   /** What an earlier process stored, by `assignmentKey`; empty after the first look at the objects. */
   recalled: ReadonlyMap<string, Recalled>;
-  /** The same in the format of 0.1.0, by `troubleKey`. */
+  /** The `errorKey`s that an earlier process stored; empty after the first look too. */
+  recalledErrors: ReadonlySet<string>;
+  /** `recalled` in the format of 0.1.0, by `troubleKey`. */
   troubles: ReadonlyMap<string, Trouble>;
   /** The version of the view's change log that was seen; -1: all objects must be read. */
   version: number;
@@ -133,6 +135,7 @@ export function newMemory(rule: ReadyRule = readyRule): RolloutMemory {
     unanswered: new Map(),
     bundlesByName: new Map(),
     recalled: new Map(),
+    recalledErrors: new Set(),
     troubles: new Map(),
     version: -1,
     trackedMs: 0,

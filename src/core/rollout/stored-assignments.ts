@@ -20,8 +20,13 @@ const stagings = ["no", "withLabel", "later"] as const;
 /**
  * Objects in the same state share a row: `KEYS,COMMIT,STAGED`, with indexes into `commits` and `stagings`. A trouble adds
  * `hasRun`, `unhealthyMs` and the times of `timesOf`, counted from the rollout's start. Numbers are in base 36; Infinity is empty.
+ * `errors` joins the `errorKey`s of the troubles, and is absent if there are none.
  */
-export const storedAssignments = z.object({ commits: z.array(z.string()), rows: z.array(z.string()) });
+export const storedAssignments = z.object({
+  commits: z.array(z.string()),
+  rows: z.array(z.string()),
+  errors: z.string().optional(),
+});
 type Stored = z.infer<typeof storedAssignments>;
 
 interface Row {
@@ -34,6 +39,7 @@ interface Row {
 export function storeAssignments(memory: RolloutMemory, alarm: Alarm): Stored {
   const commits: string[] = [];
   const rows = new Map<number | string, Row>();
+  const errorKeys: string[] = [];
   const add = (assignment: Assignment, uid: string) => {
     const { key, changedBy, hasRun, health } = assignment;
     if (!commits.includes(changedBy)) commits.push(changedBy);
@@ -45,6 +51,7 @@ export function storeAssignments(memory: RolloutMemory, alarm: Alarm): Stored {
       rows.get(group)?.keys.push(key);
       return;
     }
+    errorKeys.push(assignment.errorKey);
     const state = [commit, staged, Number(hasRun), health.hasRelapsed ? health.unhealthyMs : 0];
     const times = timesOf(assignment, memory.unanswered.get(uid)).map((it) => it - memory.startedMs);
     // Troubles of the same second share the times of the oldest, which is the one that fails the rollout.
@@ -65,7 +72,8 @@ export function storeAssignments(memory: RolloutMemory, alarm: Alarm): Stored {
       freeBytes -= fitting.length + state.length;
       return fitting === "" ? [] : [`${fitting},${state}`];
     });
-  return { commits, rows: texts };
+  const errors = errorKeys.join("").slice(0, Math.max(0, freeBytes - (freeBytes % keyLength)));
+  return { commits, rows: texts, errors: errors || undefined };
 }
 
 /** A short wait is not stored: every rollout has some, and each would cost a write. */
@@ -99,7 +107,11 @@ export function recallAssignments({ commits, rows }: Stored, startedMs: number):
           ? undefined
           : { unhealthyMs, brokenMs: at(0), codeMs: at(1), errorMs: at(2), permanentMs: at(3), givenMs: at(4) },
     };
-    for (let start = 0; start < keys.length; start += keyLength) recalled.set(keys.slice(start, start + keyLength), value);
+    for (const key of splitKeys(keys)) recalled.set(key, value);
   }
   return recalled;
+}
+
+export function splitKeys(keys: string): readonly string[] {
+  return Array.from({ length: keys.length / keyLength }, (_, index) => keys.slice(index * keyLength, (index + 1) * keyLength));
 }

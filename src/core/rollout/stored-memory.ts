@@ -3,7 +3,7 @@ import { limits } from "../limits.ts";
 import { Alarm } from "./alarm.ts";
 import { type RolloutMemory, newMemory } from "./memory.ts";
 import type { Trouble } from "./health.ts";
-import { recallAssignments, storeAssignments, storedAssignments } from "./stored-assignments.ts";
+import { recallAssignments, splitKeys, storeAssignments, storedAssignments } from "./stored-assignments.ts";
 
 /** The stored length of a failed Job's message. */
 const storedMessageMax = 300;
@@ -81,6 +81,7 @@ export function storeMemory(memory: RolloutMemory): { readonly text: string; rea
     objects: {
       commits: assignments.commits,
       rows: assignments.rows,
+      errors: assignments.errors,
       commitMs: memory.commitMs === memory.startedMs ? undefined : memory.commitMs,
       removed: everywhere || clusters.size === 0 ? undefined : [...clusters.values()],
       removedBundles: bundles.size === 0 ? undefined : [...bundles].sort().slice(0, limits.listedClustersMax),
@@ -121,6 +122,7 @@ export function restoreMemory(text: string): RolloutMemory | null {
   for (const it of objects?.removedBundles ?? []) memory.removed.bundles.add(it);
   if (objects === undefined) memory.troubles = formerTroubles(value);
   else memory.recalled = recallAssignments(objects, value.startedMs);
+  memory.recalledErrors = new Set(splitKeys(objects?.errors ?? ""));
   return memory;
 }
 

@@ -90,12 +90,15 @@ function followDeployment(pass: Pass, deployment: BundleDeploymentRecord): void 
   if (isFirst) health.reportedMs = deployment.reportedMs;
   if (trouble !== undefined && trouble.givenMs !== Infinity) memory.unanswered.set(uid, trouble.givenMs);
   health.isResourceError = deployment.resourceError;
-  const work = { isGiven: isNewWork, workSinceMs: (trouble ?? health).brokenMs };
-  const answer = followAnswer(memory, { health, deployment, cluster: view.clusterOf(deployment), ...work }, now);
-  if (answer.isBack) health.brokenMs = Infinity;
   const { cluster: clauses } = memory.rule;
   const subject = { deployment, commit: label, reach: reachOf(assignment, deployment, bundle?.withheld ?? null) };
   const broken = whyNotDeployed(subject, clauses);
+  if (broken?.code === "ErrApplied" || broken?.code === "NotInstalled") assignment.errorKey = assignmentKey(name, broken.message);
+  // New ids beside a stored error: the agent got new work while no process watched, and may not have answered.
+  const isGivenUnseen = isFirst && !memory.recalled.has(assignment.key) && memory.recalledErrors.has(assignment.errorKey);
+  const work = { isGiven: isNewWork || isGivenUnseen, workSinceMs: (trouble ?? health).brokenMs };
+  const answer = followAnswer(memory, { health, deployment, cluster: view.clusterOf(deployment), ...work }, now);
+  if (answer.isBack) health.brokenMs = Infinity;
   const found = answer.isOpen ? ofFormerWork(broken) : broken;
   const isReported = found !== null && reportedByAgent.has(found.code);
   const isSound = found === null || (found.code === "Modified" && isOnlyModified(subject, clauses));

@@ -97,6 +97,7 @@ function forgetRecalled(memory: RolloutMemory): void {
   const hasLostObjects = memory.recalled.size > memory.bundles.size + memory.deployments.size;
   memory.isChangedEverywhere ||= hasLostObjects && !memory.hasMetRule;
   memory.recalled = new Map();
+  memory.recalledErrors = new Set();
   memory.troubles = new Map();
 }
 
