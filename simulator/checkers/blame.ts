@@ -3,9 +3,6 @@ import { gitRepoOf, isOfGroup } from "./contexts.ts";
 import { repositoryWith } from "./repository-with.ts";
 import type { Checker, Violation } from "./violation.ts";
 
-/** A Job clones the branch's head. For this long after a commit is wanted, its Job may clone a later commit instead. */
-const clonedMs = 90_000;
-
 /** Matches reports of drift. They are true: a refused commit can leave resources that differ from the commit Fleet returns to. */
 const differs = / differs| is missing| is not in the commit/;
 
@@ -20,12 +17,12 @@ export const blame: Checker<SimulatedWorld> = (world) => {
     if (state !== "failure" || isOfGroup(context) || !/ clusters? failed|^Rollout failed/.test(description)) return [];
     if (differs.test(description)) return [];
     const repository = repositoryWith(world.find(gitRepoOf(context)), sha);
-    const { isGood, pushedMs } = repository.commit(sha);
-    const wanted = world.wanted.of(gitRepoOf(context)).findLast((it) => it.sha === sha && it.fromMs <= ms);
-    const clonedUntilMs = Math.max(pushedMs, wanted?.fromMs ?? 0) + clonedMs;
-    const next = [...repository.commits.values()].filter((it) => it.pushedMs >= pushedMs && it.pushedMs <= clonedUntilMs);
-    const isHead = next.some((it) => it.pullRequest?.headSha === sha);
-    if (!isGood || isHead || next.some((it) => !it.isGood)) return [];
+    // A status on a pull request's head is about the merge commit.
+    const isHead = [...repository.commits.values()].some((it) => it.pullRequest?.headSha === sha);
+    // If the commit's Job cloned another commit, that one fails under this commit's name (docs/guarantees.md).
+    const strays = world.fleet.strayClones.filter((it) => it.gitRepo === gitRepoOf(context) && it.commit === sha && it.ms <= ms);
+    const isRefused = (it: string) => repository.commits.get(it)?.isGood !== true;
+    if (isHead || isRefused(sha) || strays.some((it) => isRefused(it.sha))) return [];
     return [{ promise: "blame", ms, text: `${context}: "${description}" on ${sha}, which no cluster refuses` }];
   });
 };

@@ -88,6 +88,7 @@ function* steps({ context, gitRepo, writer, commit, report }: JobRun): Process {
     report.failed(cloned.problem);
     return;
   }
+  if (cloned.sha !== commit) context.strayClones.push({ gitRepo: gitRepo.name, commit, sha: cloned.sha, ms: agenda.nowMs });
   yield* apply({ context, gitRepo, commit, cloned });
   yield* succeed(context, writer);
   report.done();

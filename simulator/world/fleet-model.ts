@@ -180,6 +180,16 @@ export interface FleetContext {
   readonly bundles: Map<string, BundleState>;
   readonly clusters: Map<string, ClusterState>;
   readonly wake: Wake;
+  /** The Jobs that cloned another commit than they are named after. Fleet's objects do not show that. */
+  readonly strayClones: StrayClone[];
+}
+
+export interface StrayClone {
+  readonly gitRepo: string;
+  /** The commit that the Job is named after, and the commit that it cloned. */
+  readonly commit: string;
+  readonly sha: string;
+  readonly ms: number;
 }
 
 /** `2026-11-23T13:11:38Z`: Kubernetes' times have whole seconds. */

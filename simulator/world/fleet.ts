@@ -24,6 +24,7 @@ import {
   type FleetContext,
   type GitRepoSpec,
   type GitRepoState,
+  type StrayClone,
 } from "./fleet-model.ts";
 import type { FleetObjects } from "./fleet-objects.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
@@ -64,7 +65,7 @@ export class Fleet {
     const agenda = new Agenda(startMs, random);
     const maps = { gitRepos: new Map(), bundles: new Map(), clusters: new Map() };
     const wake = makeWake(() => this.#context);
-    this.#context = { agenda, objects, git, timings, wake, allowedRepo: null, ...maps };
+    this.#context = { agenda, objects, git, timings, wake, allowedRepo: null, strayClones: [], ...maps };
   }
 
   get nowMs(): number {
@@ -198,6 +199,10 @@ export class Fleet {
   }
 
   // -- ground truth
+
+  get strayClones(): readonly StrayClone[] {
+    return this.#context.strayClones;
+  }
 
   /** The GitRepo's bundles that really run on the cluster: bundle path → content. */
   runs(cluster: string, gitRepo: string): ReadonlyMap<string, LiveContent> {
