@@ -22,8 +22,11 @@ export interface Assignment {
   hasRun: boolean;
   /** Since when the object has the rollout's commit as its label; Infinity if it has not. Until then the wanted id is old. */
   labelledMs: number;
-  /** Whether the wanted id changed in this rollout: together with the label, or in a later update. */
-  staged: "no" | "withLabel" | "later";
+  /**
+   * Whether the wanted id changed in this rollout: together with the label, or in a later update. unconfirmed: it changed in an
+   * earlier attempt at this commit, whose Job may have cloned another commit.
+   */
+  staged: "no" | "withLabel" | "later" | "unconfirmed";
   /** True if the given id changed in this rollout. Only the first change is progress, so that progress cannot repeat for ever. */
   hasMoved: boolean;
   /** Identifies the object and its ids in storage (stored-assignments.ts). */
@@ -62,18 +65,22 @@ export interface Succession {
   readonly isConfirmed: boolean;
   /** True if the ending rollout was a further attempt at `from`. A new `revision` begins with such an attempt. */
   readonly isRepeat: boolean;
+  /** True if the object got its ids while no process watched. */
+  readonly isUnseen: boolean;
 }
 
 /** Takes an assignment into the next rollout. A change that has not run yet stays open, under the commit that made it. */
-export function carryOver(assignment: Assignment, { from, to, isConfirmed, isRepeat }: Succession): void {
+export function carryOver(assignment: Assignment, { from, to, isConfirmed, isRepeat, isUnseen }: Succession): void {
   const { changedBy, hasRun, health } = assignment;
   // The watch of BundleDeployments can be ahead of the watch of GitRepos.
   const isAhead = changedBy === to && to !== from;
   const ranBefore = isRepeat && hasRun && assignment.staged === "no";
-  if (changedBy === from && !isConfirmed && !ranBefore) assignment.changedBy = to;
+  const mayBeNext = changedBy === from ? !isConfirmed && !ranBefore : changedBy === "" && isUnseen;
+  if (mayBeNext) assignment.changedBy = to;
   else if (changedBy !== to && (hasRun || health.soundMs !== Infinity)) assignment.changedBy = "";
   assignment.labelledMs = Infinity;
-  assignment.staged = isAhead && !hasRun ? "withLabel" : "no";
+  if (mayBeNext && to === from) assignment.staged = "unconfirmed";
+  else assignment.staged = isAhead && !hasRun ? "withLabel" : "no";
   assignment.hasMoved = false;
   health.hasWorked = false;
 }

@@ -15,7 +15,7 @@ export function assignmentKey(...identity: readonly string[]): string {
   return hash("sha1", identity.join(" "), "base64url").slice(0, keyLength);
 }
 
-const stagings = ["no", "withLabel", "later"] as const;
+const stagings = ["no", "withLabel", "later", "unconfirmed"] as const;
 
 /**
  * Objects in the same state share a row: `KEYS,COMMIT,STAGED`, with indexes into `commits` and `stagings`. A trouble adds

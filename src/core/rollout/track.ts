@@ -3,7 +3,7 @@ import type { GitRepoRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
 import { formerOf } from "./former-commit.ts";
 import { whyNotApplied } from "./is-applied.ts";
-import { isPollTooLate, isSha, whyNotConfirmed } from "./is-confirmed.ts";
+import { isPollTooLate, whyNotConfirmed } from "./is-confirmed.ts";
 import { type BranchHead, type RolloutMemory, isSameKey } from "./memory.ts";
 import { carryOver } from "./assignment.ts";
 import { failedJobOf } from "./job-failure.ts";
@@ -24,12 +24,12 @@ export { type BranchHead, type RolloutMemory, newMemory } from "./memory.ts";
 export function track(memory: RolloutMemory, view: GitRepoView, now: number): void {
   const { gitRepo } = view;
   memory.polls.failingMs = gitRepo.gitPolling?.status === "False" ? Math.min(memory.polls.failingMs, now) : Infinity;
-  memory.followed = { branch: gitRepo.branch, revision: gitRepo.revision };
   followRefusal(memory, gitRepo, now);
   const key = keyOf(memory, gitRepo, now);
   const isNew = memory.key === null || !isSameKey(memory.key, key);
   if (memory.key !== null && memory.trackedMs === 0) resume(memory, view, now);
   if (isNew) begin(memory, { key, gitRepo }, now);
+  memory.followed = { branch: gitRepo.branch, revision: gitRepo.revision };
   forgetRecalled(memory);
   // The rollout was not stuck when the former process ended, so its deadline starts again now.
   if (memory.progressMs === Infinity) memory.progressMs = now;
@@ -103,12 +103,13 @@ function forgetRecalled(memory: RolloutMemory): void {
 
 function begin(memory: RolloutMemory, { key, gitRepo }: { key: RolloutKey; gitRepo: GitRepoRecord }, now: number): void {
   const from = memory.key?.commit ?? "";
-  const needsNoPoll = isPollTooLate(gitRepo) || isSha(gitRepo.revision);
+  const needsNoPoll = isPollTooLate(gitRepo) || memory.followed.revision === from;
   const isConfirmed = memory.hasMetRule || memory.confirmedMs !== Infinity || (needsNoPoll && memory.firstAppliedMs !== Infinity);
   memory.former = formerOf(memory);
   memory.failedJob = failedJobOf(memory);
+  const succession = { from, to: key.commit, isConfirmed, isRepeat: memory.commitMs < memory.startedMs };
   for (const it of [...memory.bundles.values(), ...memory.deployments.values()])
-    carryOver(it, { from, to: key.commit, isConfirmed, isRepeat: memory.commitMs < memory.startedMs });
+    carryOver(it, { ...succession, isUnseen: memory.recalled.size > 0 && !memory.recalled.has(it.key) });
   if (isConfirmed && from !== key.commit) {
     memory.removed.clusters.clear();
     memory.isChangedEverywhere = false;
