@@ -10,7 +10,7 @@ import { traitsOf } from "../../destination/traits.ts";
 import { fatesOfMerges } from "./fates.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { movedPullRequests, noneMoved } from "./moved-pull-requests.ts";
-import { hasHealedChanges, owedChanges, toldTheSame, turnsAfterQueue, withBlame } from "./own-change.ts";
+import { hasHealedChanges, haveMarkedRun, owedChanges, toldTheSame, turnsAfterQueue, withBlame } from "./own-change.ts";
 import { withReverts } from "./with-reverts.ts";
 import type { Pass } from "./pass.ts";
 
@@ -35,8 +35,9 @@ export function bareMessage(draft: Draft, now: number): Message {
   // The outcome of a change that was replaced too soon comes with this commit's outcome.
   const isOwed = owedChanges(turnsAfterQueue(draft, journal.turns), event).length > 0;
   const isStanding = rollout.failure?.standingSinceMs !== undefined;
-  const changed =
-    rollout.changed || (isOwed && event !== "GitRepoDeploying") || (event === "GitRepoReady" && hasHealedChanges(journal.turns));
+  const arrivesNow = rollout.changed || (event === "GitRepoReady" && hasHealedChanges(journal.turns));
+  const changed = arrivesNow || (isOwed && event !== "GitRepoDeploying");
+  const isChangeEarlier = changed && !arrivesNow && event === "GitRepoReady" && haveMarkedRun(journal.turns);
   const endsFailure = rollout.phase === "ready" && (standing.hasOpenFailure || journal.turns.at(-1)?.isRecovery === true);
   const isForwards = rolledBackFrom === "" && relation !== "diverged";
   const isAsBefore = { deploying: true, ready: !standing.hasOpenFailure, failed: isStanding && standing.hasOpenFailure }[
@@ -57,6 +58,7 @@ export function bareMessage(draft: Draft, now: number): Message {
   return {
     ...compose({ ...rollout, changed }, { ...content, ...noneMoved }, now),
     ...(isStanding && isOwed && { blamed: [] }),
+    ...(isChangeEarlier && { isChangeEarlier }),
     ...(endsFailure && { endsFailure }),
     ...(!changed && !isOwed && isForwards && isAsBefore && { isUnchanged: true }),
   };

@@ -1,6 +1,6 @@
 import type { Message } from "../../message/message.ts";
 import type { EventType, Rule } from "../../notification/rule.ts";
-import { type SeenCommit, sinceLastRun, isDealtWith, isLeftOutSuccess } from "../stream/journal.ts";
+import { type SeenCommit, hasRun, sinceLastRun, isDealtWith, isLeftOutSuccess } from "../stream/journal.ts";
 import { positionOf } from "../stream/receiver-position.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import type { Knowledge } from "./knowledge.ts";
@@ -26,6 +26,12 @@ export function hasHealedChanges(turns: readonly SeenCommit[]): boolean {
   const last = turns.at(-1);
   if (last?.isRecovery !== true || last.change !== "none") return false;
   return sinceLastRun(turns).some((it) => it.change === "some");
+}
+
+/** True if all replaced changes ran with a commit that has, or gets, a mark of its own. That mark says "Deployed" for them. */
+export function haveMarkedRun(turns: readonly SeenCommit[]): boolean {
+  const ran = turns.slice(0, -1).findLast(hasRun);
+  return ran !== undefined && ran.shows !== "" && sinceLastRun(turns).every((it) => it.change !== "some");
 }
 
 function hasHeard(turn: SeenCommit, event: EventType): boolean {

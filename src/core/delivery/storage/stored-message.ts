@@ -128,6 +128,7 @@ export const storedMessage = z.looseObject({
   endsFailure: z.literal(true).optional(),
   mayHaveOutcome: z.literal(true).optional(),
   isUnchanged: z.literal(true).optional(),
+  isChangeEarlier: z.literal(true).optional(),
   isRestated: z.literal(true).optional(),
 } satisfies Shape<Omit<Message, "runningUnreported" | "gate"> & { unheard: string }>);
 
