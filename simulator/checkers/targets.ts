@@ -17,6 +17,10 @@ export const targets: Checker<SimulatedWorld> = (world) => {
 /** A target that only waits for other clusters has no outcome to report. truth.ts checks that it gets no success. */
 function isHeldBack({ fleet, stages }: SimulatedWorld, { gitRepo: { name, repository }, target, commit }: FinalState): boolean {
   const { tree } = repository.commit(commit);
-  const behind = fleet.clusterNames.filter((it) => stages.get(it) === target && !fleet.holds(it, name, tree));
-  return behind.length > 0 && behind.every((it) => fleet.isHeldBack(it, name));
+  // A cluster can run the commit and still wait for a forced sync.
+  const { waiting = [], others = [] } = Object.groupBy(
+    fleet.clusterNames.filter((it) => stages.get(it) === target),
+    (it) => (fleet.isHeldBack(it, name) ? "waiting" : "others"),
+  );
+  return waiting.length > 0 && others.every((it) => fleet.holds(it, name, tree));
 }
