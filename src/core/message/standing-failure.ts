@@ -25,3 +25,8 @@ export function asSeenBy(commit: string, message: Message): Message {
   const { standingSinceMs: _sinceMs, ...failure } = rollout.failure;
   return { ...message, rollout: { ...rollout, failure } };
 }
+
+/** True if `commit` only shares the standing failure: it came in with the commit that caused it. */
+export function isBeforeCause(commit: string, { rollout, blamed = [] }: Message): boolean {
+  return blamed.includes(commit) && commit !== rollout.failure?.causeCommit;
+}

@@ -5,7 +5,7 @@ import type { Fate, Message } from "./message.ts";
 import { shortSha } from "./names.ts";
 import { countReady, leftOut, progress } from "./progress.ts";
 import { type Sentence, writeSentence } from "./sentence.ts";
-import { asSeenBy, standingOpening, withoutBlame } from "./standing-failure.ts";
+import { asSeenBy, isBeforeCause, standingOpening, withoutBlame } from "./standing-failure.ts";
 import { withoutEmoji } from "./without-emoji.ts";
 
 /** The content of a commit status: its state, and one line of at most `limits.statusDescriptionMax` code points. */
@@ -63,7 +63,8 @@ export function fateDescription({ commit, fate, hasFailed }: Fate, message: Mess
     case "ran":
       return commitState("success", { opening: `Deployed before ${successorText(message)}` });
     case "failed":
-      if (standingOpening(message) !== "") return statusDescription(asSeenBy(commit, message));
+      if (standingOpening(message) !== "" && (hasFailed === true || !isBeforeCause(commit, message)))
+        return statusDescription(asSeenBy(commit, message));
       return commitState("failure", {
         opening: hasFailed === true ? `Rollout failed; replaced by ${now}` : `${now}, which contains this commit, failed`,
       });
