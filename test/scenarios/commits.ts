@@ -24,7 +24,10 @@ export class Commits {
     this.#world = world;
   }
 
-  /** `push NAME [onto NAME,…] [on BRANCH] [in REPOSITORY] [unknown DURATION|ever] [picks NAME] [names SOURCE=NAME] [OUTCOME]`. */
+  /**
+   * `push NAME [onto NAME,…] [on BRANCH] [in REPOSITORY] [unknown DURATION|ever] [picks NAME] [names SOURCE=NAME] [for STAGE]
+   * [atOnce N] [OUTCOME]`.
+   */
   push(name: string, options: Options): void {
     this.add(name, options);
     this.#moveBranch(name, options);

@@ -9,14 +9,28 @@ interface NewCommit {
   readonly labels: Readonly<Record<string, string>>;
 }
 
-/** The first parent's tree, with new content in the folders that `at` names. A revert returns to the tree before its commit. */
+/**
+ * The first parent's tree, with new content in the folders that `at` names. A revert returns to the tree before its commit.
+ * `for STAGE` changes only the values of that stage. With `atOnce N`, Fleet lets N clusters be unavailable from now on.
+ */
 export function treeOf(repository: RepositoryTruth, { sha, parents: [parent], options, reverted, labels }: NewCommit): FleetTree {
   if (reverted !== null) return repository.commit(reverted.parents[0] ?? "").tree;
   const outcome = options.get("outcome") ?? "ok";
   const tree = new Map(parent === undefined ? [] : repository.commit(parent).tree);
   if (outcome === "same" && parent !== undefined) return tree;
   const kind = (outcome === "same" ? "ok" : outcome) as BundleOutcome["kind"];
-  for (const path of (options.get("at") ?? "web").split(","))
-    tree.set(path, { labels, manifest: `${path} ${sha} ${kind}`, outcome: { kind, message: `it is ${kind}` } });
+  const result = { kind, message: `it is ${kind}` };
+  const stage = options.get("for");
+  for (const path of (options.get("at") ?? "web").split(",")) {
+    const before = tree.get(path);
+    const rollout = options.has("atOnce") ? { maxUnavailable: Number(options.get("atOnce")) } : before?.rollout;
+    if (stage === undefined || before === undefined)
+      tree.set(path, { labels, manifest: `${path} ${sha} ${kind}`, outcome: result, ...(rollout && { rollout }) });
+    else
+      tree.set(path, {
+        ...before,
+        options: [{ matchLabels: { stage }, values: sha, outcome: result }, ...(before.options ?? [])],
+      });
+  }
   return tree;
 }

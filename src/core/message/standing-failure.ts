@@ -9,6 +9,7 @@ export function standingOpening({ rollout: { failure, changed, applied }, blamed
   const since = `since ${time.slice(17, 22)} UTC on ${time.slice(5, 11)}, before this commit`;
   // While Fleet cannot apply the repository, nothing is known of the commit's own changes.
   if (!applied || failure.kind === "bundle" || blamed !== undefined) return `Failing ${since}`;
+  if (failure.holdsChangeBack === true) return `Held back; failing ${since}`;
   return changed ? `Change deployed; other parts failing ${since}` : `No changes; failing ${since}`;
 }
 

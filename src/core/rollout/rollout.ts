@@ -81,6 +81,8 @@ export interface Failure {
   readonly standingSinceMs?: number;
   /** With `standingSinceMs`: the earlier commit whose change never ran, if there is one. */
   readonly causeCommit?: string;
+  /** With `standingSinceMs`: set if Fleet keeps the commit's own change from some clusters because of this failure. */
+  readonly holdsChangeBack?: true;
   /** The first few bundles that a failed Job had already deleted. */
   readonly uninstalled?: readonly string[];
 }

@@ -1,13 +1,15 @@
 import type { Alarm } from "./alarm.ts";
+import { waitsForOthers } from "./blockers.ts";
 import { type Findings, bundlesWithError } from "./find-reasons.ts";
-import { isLabelled } from "./judge-deployment.ts";
+import { type Judged, isLabelled } from "./judge-deployment.ts";
 import type { Failure } from "./rollout.ts";
 import type { Scope } from "./scope.ts";
 import { type Tally, okMsOf } from "./tally-clusters.ts";
 
 /**
  * Decides when a failure from before the commit is the rollout's outcome: once the commit's own changes have run for `settle`, so
- * that one report says what they did. `isConfirming`: they run, and only that time or a poll is missing.
+ * that one report says what they did. A change that this failure holds back is not waited for: it cannot run before a fix.
+ * `isConfirming`: they run, and only that time or a poll is missing.
  */
 export function afterOwnChanges(
   { scope, tally, findings }: { scope: Scope; tally: Tally; findings: Findings },
@@ -20,12 +22,15 @@ export function afterOwnChanges(
   const own = tally.judged.filter((it) =>
     isLabelled(it) ? it.changedBy === memory.key?.commit : !broken.has(it.deployment.bundleName),
   );
+  const failed = new Set(tally.failing.map((it) => it.deployment.bundleName));
+  const mayRun = own.filter((it) => !isHeldBack(it, failed));
   // Behind a failed partition, clusters may never get a BundleDeployment.
   const isMissing = (code: string) => code === "ClusterMissing" && tally.change !== "own";
   const isHandedOver = findings.ofRollout.every(({ code }) => code === "BundleError" || isMissing(code));
-  const ownOkMs = Math.max(okMsOf(own), findings.ownBundlesOkMs);
+  const ownOkMs = Math.max(okMsOf(mayRun), findings.ownBundlesOkMs);
   const settledMs = Math.max(ownOkMs, findings.confirmedMs) + timing.settleMs;
-  if (isHandedOver && alarm.passed(settledMs)) return { failure: standing, isConfirming: false };
+  if (isHandedOver && alarm.passed(settledMs))
+    return { failure: mayRun.length < own.length ? { ...standing, holdsChangeBack: true } : standing, isConfirming: false };
   // The commit's own changes can wait for days (a pause, an offline cluster). A failure that nobody has heard of must not.
   const isUnheard = tally.failing.length > 0 && tally.failing.every((it) => it.verdict.failedMs > memory.commitMs);
   if (isUnheard && alarm.passed(memory.commitMs + timing.notReadyDeadlineMs)) {
@@ -33,4 +38,8 @@ export function afterOwnChanges(
     return { failure: { kind, message, clusters }, isConfirming: false };
   }
   return { failure: null, isConfirming: isHandedOver && settledMs !== Infinity };
+}
+
+function isHeldBack({ reason }: Judged, failedBundles: ReadonlySet<string>): boolean {
+  return reason !== null && waitsForOthers.has(reason.code) && failedBundles.has(reason.bundle);
 }

@@ -73,6 +73,7 @@ const rollout = z.looseObject({
       clusters: z.array(z.looseObject({ cluster: text, bundle: text, message: text })),
       standingSinceMs: number.optional(),
       causeCommit: text.optional(),
+      holdsChangeBack: z.literal(true).optional(),
       uninstalled: texts.optional(),
     } satisfies Shape<Failure>)
     .nullable(),
