@@ -92,13 +92,18 @@ function isOwed(world: ObservedWorld, { stream, save }: Missing): boolean {
 }
 
 /**
- * True if the message arrived under another id. There are two causes:
+ * True if the message arrived under another id. There are three causes:
  * - Its template or URL changed while it was queued. The sequence stays the same.
  * - Its GitRepo moved, and the former shard's last write came after the new shard began. The new shard sent its own message.
+ * - A dead process's late write created its Delivery, so no write of the successor was refused. That sent its own message too.
  */
-function cameOtherwise({ ledger, shards }: ObservedWorld, { stream, message: { sequence, event, commit } }: Missing): boolean {
+function cameOtherwise({ ledger, shards }: ObservedWorld, { save, stream, message }: Missing): boolean {
+  const { sequence, event, commit } = message;
+  const before = ledger.of("save").findLast((it) => it.name === save.name && it.ms < save.ms);
+  const isCreatedLate = save.isLate && (before?.streams.length ?? 0) === 0;
   return ledger.of("hook").some((hook) => {
-    if (!hook.isTaken || hook.stream !== stream || (hook.sequence !== sequence && shards.length === 1)) return false;
+    const mayStandFor = hook.sequence === sequence || shards.length > 1 || (isCreatedLate && hook.sequence > sequence);
+    if (!hook.isTaken || hook.stream !== stream || !mayStandFor) return false;
     const told = toldEvent(hook);
     return told.type === event && told.commit === commit;
   });

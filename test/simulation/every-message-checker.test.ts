@@ -13,12 +13,15 @@ function findings({
   dropped = 0,
   others = [],
   given = null,
+  isLate = false,
 }: {
   destination?: "log" | "chat";
   dropped?: number;
   others?: readonly Parameters<typeof addHook>[1][];
   /** The shard that has the GitRepo since a second before. */
   given?: string | null;
+  /** The write that creates the Delivery arrives after its process has ended. */
+  isLate?: boolean;
 }): readonly string[] {
   const world = doctoredWorld();
   const notification = { kind: "Notification", namespace, name: notificationName } as const;
@@ -37,7 +40,7 @@ function findings({
       kind: "save",
       ms: startMs,
       sinceMs: startMs,
-      isLate: false,
+      isLate: isLate && waiting === queue,
       shard: "",
       name: "delivery",
       bytes: 0,
@@ -66,4 +69,11 @@ test("a message that the stream counts as dropped is not missing", () => {
 test("a message first stored after its GitRepo left the shard need not arrive", () => {
   expect(findings({ given: "b" })).toEqual([]);
   expect(findings({ given: "" })).toHaveLength(1);
+});
+
+test("a successor's own message replaces one in a Delivery that was created late, and no other", () => {
+  const others = [{ commit: "b", sequence: 9 }];
+  expect(findings({ others, isLate: true })).toEqual([]);
+  expect(findings({ others })).toHaveLength(1);
+  expect(findings({ isLate: true })).toHaveLength(1);
 });
