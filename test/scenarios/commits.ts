@@ -26,7 +26,7 @@ export class Commits {
 
   /**
    * `push NAME [onto NAME,…] [on BRANCH] [in REPOSITORY] [unknown DURATION|ever] [picks NAME] [names SOURCE=NAME] [for STAGE]
-   * [atOnce N] [OUTCOME]`.
+   * [atOnce N] [partitions STAGE,…] [OUTCOME]`.
    */
   push(name: string, options: Options): void {
     this.add(name, options);

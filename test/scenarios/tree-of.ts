@@ -1,5 +1,5 @@
 import type { RepositoryTruth, TrueCommit } from "../../simulator/simulation/repository-truth.ts";
-import type { BundleOutcome, FleetTree } from "../../simulator/world/fleet-content.ts";
+import type { BundleOutcome, FleetTree, RolloutStrategy } from "../../simulator/world/fleet-content.ts";
 
 interface NewCommit {
   readonly sha: string;
@@ -11,7 +11,7 @@ interface NewCommit {
 
 /**
  * The first parent's tree, with new content in the folders that `at` names. A revert returns to the tree before its commit.
- * `for STAGE` changes only the values of that stage. With `atOnce N`, Fleet lets N clusters be unavailable from now on.
+ * `for STAGE` changes only the values of that stage.
  */
 export function treeOf(repository: RepositoryTruth, { sha, parents: [parent], options, reverted, labels }: NewCommit): FleetTree {
   if (reverted !== null) return repository.commit(reverted.parents[0] ?? "").tree;
@@ -23,7 +23,7 @@ export function treeOf(repository: RepositoryTruth, { sha, parents: [parent], op
   const stage = options.get("for");
   for (const path of (options.get("at") ?? "web").split(",")) {
     const before = tree.get(path);
-    const rollout = options.has("atOnce") ? { maxUnavailable: Number(options.get("atOnce")) } : before?.rollout;
+    const rollout = rolloutOf(options) ?? before?.rollout;
     if (stage === undefined || before === undefined)
       tree.set(path, { labels, manifest: `${path} ${sha} ${kind}`, outcome: result, ...(rollout && { rollout }) });
     else
@@ -33,4 +33,14 @@ export function treeOf(repository: RepositoryTruth, { sha, parents: [parent], op
       });
   }
   return tree;
+}
+
+/** `atOnce N`: Fleet lets N clusters be unavailable. `partitions a,b`: one for each stage, in this order. */
+function rolloutOf(options: NewCommit["options"]): RolloutStrategy | undefined {
+  if (options.has("atOnce")) return { maxUnavailable: Number(options.get("atOnce")) };
+  const partitions = options
+    .get("partitions")
+    ?.split(",")
+    .map((name) => ({ name, maxUnavailable: 1, selector: { key: "stage", operator: "In", values: [name] } }) as const);
+  return partitions && { partitions };
 }

@@ -37,6 +37,8 @@ export interface GitRepoView {
   readonly changes: Pick<ChangeLog, "version" | "since">;
   /** The cluster of a BundleDeployment; null if it is not known (yet). */
   clusterOf(deployment: BundleDeploymentRecord): ClusterRecord | null;
+  /** All known clusters, also those that the GitRepo does not target. */
+  clusters(): Iterable<ClusterRecord>;
 }
 
 /** The objects under a GitRepo's name: Fleet ties Bundles and BundleDeployments to it by namespace and name, not by uid. */
@@ -103,6 +105,7 @@ export class Inventory {
       bundleDeployments: scope.bundleDeployments,
       changes: scope.changes,
       clusterOf: (deployment) => this.cluster(deployment.clusterNamespace, deployment.clusterName),
+      clusters: () => this.clusters(),
     };
   }
 

@@ -35,10 +35,10 @@ export function progress(rollout: MessageRollout): Sentence {
   if (has("NoBundles")) return { opening: "No bundles in the paths of this GitRepo" };
   if (has("BundleError")) return { opening: "Fleet cannot update a bundle", ...why };
   if (clusters.total === 0) return { opening: "No clusters match this GitRepo" };
-  if (isAllReady) return { opening: `${countReady(rollout)}, waiting for Fleet` };
+  if (isAllReady) return { opening: `${countReady(rollout)}, waiting for Fleet`, ...why };
   if (clusters.paused > 0 && clusters.ready + clusters.paused === clusters.total) return { opening: paused(clusters.paused) };
   // The names of offline or paused clusters would seem to belong to another cluster's error.
-  const isMixed = cause !== undefined && clusters.offline + clusters.paused > 0;
+  const isMixed = cause !== undefined && cause.cluster !== "" && clusters.offline + clusters.paused > 0;
   return { ...clusterGroups(rollout), ...why, ...(isMixed && { reason: `on ${oneLine(cause.cluster)}, ${causeOf(cause)}` }) };
 }
 
@@ -101,6 +101,8 @@ function causeOf(reason: Reason): string {
     case "OutOfSync":
     case "ContentNotCurrent":
       return errorLine(message) || "held back by the rolloutStrategy";
+    case "ClusterMissing":
+      return errorLine(message);
     case "BundlePartitions":
       return `may be ${errorLine(message)}`;
     default:

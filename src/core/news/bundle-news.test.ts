@@ -39,6 +39,7 @@ function failedEverywhere(clusters: number) {
     bundles: new Map(),
     bundleDeployments,
     clusterOf: () => null,
+    clusters: () => [],
   } as unknown as GitRepoView;
   const targets = [{ target: "", timing: rule.timing, modified: rule.modified }];
   return { view, memory, targets, claimOn: () => wholeClaim };

@@ -9,23 +9,41 @@ export const waitsForOthers: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
   "BundlePartitions",
 ]);
 
+interface Blocker {
+  readonly target: string;
+  readonly cluster: string;
+}
+
 /** By the name of a bundle: one place where it failed. */
-export type Blockers = ReadonlyMap<string, { readonly target: string; readonly cluster: string }>;
+export type Blockers = ReadonlyMap<string, Blocker>;
 
 /** Adds to a cluster's reason what Fleet's rollout strategy waits for. Fleet has no message about that. */
 export function withBlocker(reason: Reason, { memory, target }: Scope, blockers: Blockers): Reason {
   if (!waitsForOthers.has(reason.code)) return reason;
   const failed = blockers.get(reason.bundle);
-  if (failed !== undefined) {
-    const isElsewhere = failed.target !== target && failed.target !== "";
-    return { ...reason, message: `held back because ${isElsewhere ? failed.target : failed.cluster} failed` };
-  }
+  if (failed !== undefined) return { ...reason, message: heldBackBy(failed, target) };
   const partition = memory.bundlesByName.get(reason.bundle)?.withheld?.partition;
   if (partition === undefined || reason.code === "OutOfSync") return reason;
   return {
     ...reason,
     message: partition === "" ? "in no partition of the rolloutStrategy" : `held back behind partition ${partition}`,
   };
+}
+
+/** Why a cluster has no BundleDeployment, if a failure explains it; otherwise "". */
+export function whyMissing({ view, target }: Scope, blockers: Blockers): string {
+  if (blockers.size === 0) return "";
+  const made = Map.groupBy(view.bundleDeployments.values(), (it) => it.bundleName);
+  for (const { name, desiredReady } of view.bundles.values()) {
+    const failed = blockers.get(name);
+    if (failed !== undefined && (made.get(name)?.length ?? 0) < desiredReady) return `a cluster is ${heldBackBy(failed, target)}`;
+  }
+  return "";
+}
+
+function heldBackBy(failed: Blocker, ownTarget: string): string {
+  const isElsewhere = failed.target !== ownTarget && failed.target !== "";
+  return `held back because ${isElsewhere ? failed.target : failed.cluster} failed`;
 }
 
 export function blockersOf(scopes: readonly { readonly scope: Scope; readonly judged: readonly Judged[] }[]): Blockers {

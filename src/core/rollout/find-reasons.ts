@@ -1,4 +1,5 @@
 import { limits } from "../limits.ts";
+import { whyMissing } from "./blockers.ts";
 import type { Broken } from "./clause.ts";
 import { whyNotApplied } from "./is-applied.ts";
 import { whyNotConfirmed, isSha } from "./is-confirmed.ts";
@@ -31,14 +32,15 @@ export function findReasons(scope: Scope, tally: Tally, now: number): Findings {
   const ofRollout = [...applied, ...confirmed].map((it) => ofGitRepo(scope, it));
   const bundles = bundlesOf(scope);
   ofRollout.push(...bundles.reasons);
-  if (memory.countsMs === Infinity && view.bundles.size > 0) ofRollout.push(reason("ClusterMissing", memory.countsBrokenMs));
+  if (tally.countsMs === Infinity && view.bundles.size > 0)
+    ofRollout.push({ ...reason("ClusterMissing", memory.countsBrokenMs), message: whyMissing(scope, tally.blockers) });
   if (view.bundles.size === 0) ofRollout.push(reason(whereBundlesAre(scope, now), memory.startedMs));
-  else if (tally.counts.total === 0 && memory.countsMs !== Infinity) ofRollout.push(reason("NoTargets", memory.startedMs));
+  else if (tally.counts.total === 0 && tally.countsMs !== Infinity) ofRollout.push(reason("NoTargets", memory.startedMs));
   const reasons = [...ofRollout, ...tally.reasons].sort((one, other) => rankOf(one.code) - rankOf(other.code));
   // A commit that is cloned by its SHA needs no poll, so a poll does not restart the settle time.
   const isConfirmedByPoll = memory.confirmedMs !== Infinity && !isSha(view.gitRepo.revision);
   const confirmedMs = Math.max(memory.appliedMs, isConfirmedByPoll ? memory.confirmedMs : memory.firstAppliedMs);
-  const settlingSinceMs = Math.max(confirmedMs, memory.countsMs, bundles.okMs, tally.okMs);
+  const settlingSinceMs = Math.max(confirmedMs, tally.countsMs, bundles.okMs, tally.okMs);
   return {
     reasons: reasons.slice(0, limits.reasonsMax),
     ofRollout,

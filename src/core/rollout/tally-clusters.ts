@@ -2,6 +2,7 @@ import { limits } from "../limits.ts";
 import type { Alarm } from "./alarm.ts";
 import { countClusters } from "./count-clusters.ts";
 import { type Blockers, blockersOf, withBlocker } from "./blockers.ts";
+import { isMissingElsewhere } from "./is-missing-elsewhere.ts";
 import { type Judged, isLabelled, judgeDeployment } from "./judge-deployment.ts";
 import { leaveOutOffline } from "./leave-out-offline.ts";
 import type { Division, Scope } from "./scope.ts";
@@ -18,6 +19,8 @@ export interface Tally {
   readonly reasons: readonly Reason[];
   /** Since when rule C holds for all of the scope; Infinity if it does not. */
   readonly okMs: number;
+  /** Since when no BundleDeployment of the scope is missing; Infinity if one may be. */
+  readonly countsMs: number;
   /** Whose change the scope's clusters got with this rollout, or have to get: the commit's own, or an earlier commit's. */
   readonly change: "own" | "inherited" | "none";
   /** True if some cluster, in any scope, has an excused wait: other clusters may have to wait for it. */
@@ -69,14 +72,17 @@ export function tallyClusters(
     const { scope, alarm } = share;
     const tally = tallyOf(share, { unknown, blockers });
     const change = memory.isChangedEverywhere || emptied.has(scope.target) ? "own" : tally.change;
-    return { scope, alarm, tally: { ...tally, change, isExcused } };
+    const isOnlyWaiting = memory.countsMs === Infinity && Number.isFinite(tally.okMs) && share.judged.length > 0;
+    const countsMs =
+      isOnlyWaiting && isMissingElsewhere({ view, claimOn }, scope.target) ? memory.countsBrokenMs : memory.countsMs;
+    return { scope, alarm, tally: { ...tally, countsMs, change, isExcused } };
   });
 }
 
 function tallyOf(
   share: Share,
   { unknown, blockers }: { unknown: readonly Reason[]; blockers: Blockers },
-): Omit<Tally, "isExcused"> {
+): Omit<Tally, "isExcused" | "countsMs"> {
   const { scope } = share;
   const failing = failingOf(share);
   const counts = countClusters(share.judged, new Set(failing));

@@ -49,7 +49,8 @@ function forget(memory: RolloutMemory, uid: string): void {
     removed.clusters.set(`${place.clusterNamespace}/${place.clusterName}`, place);
     removed.bundles.add(place.bundleName);
   }
-  deployments.delete(uid);
+  // A removal restarts the settle time, also while other BundleDeployments are missing (is-missing-elsewhere.ts).
+  if (deployments.delete(uid)) memory.countsBrokenMs = Infinity;
   memory.unanswered.delete(uid);
   if (bundles.delete(uid)) for (const [name, it] of bundlesByName) if (it.uid === uid) bundlesByName.delete(name);
 }
