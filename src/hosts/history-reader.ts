@@ -84,7 +84,7 @@ export class HistoryReader implements RepositoryHost {
     ask: (history: HostHistory, host: GitHost) => Promise<Answer>,
   ): Promise<Answer | Failed> {
     let failed: Failed | null = null;
-    for (const account of [...accounts.slice(0, limits.accountsAskedMax), null]) {
+    for (const account of [...accounts, null]) {
       const host = this.#hostOf(account);
       try {
         return await ask((await host.open(repository, signal)).history, host);
