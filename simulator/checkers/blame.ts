@@ -14,7 +14,7 @@ const differs = / differs| is missing| is not in the commit/;
 export const blame: Checker<SimulatedWorld> = (world) => {
   if (world.hurtMs !== -Infinity || world.begun.length > world.shards.length) return [];
   return world.ledger.of("status").flatMap(({ ms, sha, context, state, description }): Violation[] => {
-    if (state !== "failure" || isOfGroup(context) || !/ clusters? failed|^Rollout failed/.test(description)) return [];
+    if (state !== "failure" || isOfGroup(context) || !/ clusters? failed/.test(description)) return [];
     if (differs.test(description)) return [];
     const repository = repositoryWith(world.find(gitRepoOf(context)), sha);
     // A status on a pull request's head is about the merge commit.
