@@ -30,7 +30,9 @@ export function fatesToReport(
   const crowded = new Set(others.filter(isOpen).slice(0, -limits.replacedMax));
   const fates = others.flatMap((turn): readonly Fate[] => {
     if (turn.shows === "" && (!hasRun(turn) || (turn.isLeftOut === true && turn.change === "none"))) return [];
-    const ownFate = fateOf(turn, journal, relation);
+    const dueFate = fateOf(turn, journal, relation);
+    // A further attempt at the running commit can wait for days. A pending commit then says what it waits for.
+    const ownFate = !isReady && dueFate === "deployed" && isOpen(turn) ? "waiting" : dueFate;
     const fate = ownFate === "waiting" && crowded.has(turn) ? "crowdedOut" : ownFate;
     // An unknown fate is reported later, and does not delay the fates of other commits.
     if (fate === null || fate === "unknownYet" || fate === turn.shows) return [];
