@@ -25,7 +25,7 @@ export class Commits {
   }
 
   /**
-   * `push NAME [onto NAME,…] [on BRANCH] [in REPOSITORY] [unknown DURATION|ever] [picks NAME] [names SOURCE=NAME] [for STAGE]
+   * `push NAME [onto NAME,…] [on BRANCH] [in REPOSITORY] [unknown DURATION|ever] [picks NAME] [names SOURCE=NAME] [for STAGE,…]
    * [atOnce N] [partitions STAGE,…] [OUTCOME]`.
    */
   push(name: string, options: Options): void {

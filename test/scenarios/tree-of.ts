@@ -11,7 +11,7 @@ interface NewCommit {
 
 /**
  * The first parent's tree, with new content in the folders that `at` names. A revert returns to the tree before its commit.
- * `for STAGE` changes only the values of that stage.
+ * `for STAGE,…` changes only the values of those stages.
  */
 export function treeOf(repository: RepositoryTruth, { sha, parents: [parent], options, reverted, labels }: NewCommit): FleetTree {
   if (reverted !== null) return repository.commit(reverted.parents[0] ?? "").tree;
@@ -20,27 +20,26 @@ export function treeOf(repository: RepositoryTruth, { sha, parents: [parent], op
   if (outcome === "same" && parent !== undefined) return tree;
   const kind = (outcome === "same" ? "ok" : outcome) as BundleOutcome["kind"];
   const result = { kind, message: `it is ${kind}` };
-  const stage = options.get("for");
+  const values = (options.get("for")?.split(",") ?? []).map((stage) => ({
+    matchLabels: { stage },
+    values: sha,
+    outcome: result,
+  }));
   for (const path of (options.get("at") ?? "web").split(",")) {
     const before = tree.get(path);
     const rollout = rolloutOf(options) ?? before?.rollout;
-    if (stage === undefined || before === undefined)
-      tree.set(path, { labels, manifest: `${path} ${sha} ${kind}`, outcome: result, ...(rollout && { rollout }) });
-    else
-      tree.set(path, {
-        ...before,
-        options: [{ matchLabels: { stage }, values: sha, outcome: result }, ...(before.options ?? [])],
-      });
+    const content = { labels, manifest: `${path} ${sha} ${kind}`, outcome: result, ...(rollout && { rollout }) };
+    tree.set(path, before && values.length > 0 ? { ...before, options: [...values, ...(before.options ?? [])] } : content);
   }
   return tree;
 }
 
 /** `atOnce N`: Fleet lets N clusters be unavailable. `partitions a,b`: one for each stage, in this order. */
 function rolloutOf(options: NewCommit["options"]): RolloutStrategy | undefined {
-  if (options.has("atOnce")) return { maxUnavailable: Number(options.get("atOnce")) };
   const partitions = options
     .get("partitions")
     ?.split(",")
     .map((name) => ({ name, maxUnavailable: 1, selector: { key: "stage", operator: "In", values: [name] } }) as const);
-  return partitions && { partitions };
+  if (!options.has("atOnce")) return partitions && { partitions };
+  return { maxUnavailable: Number(options.get("atOnce")), ...(partitions && { partitions }) };
 }

@@ -27,7 +27,9 @@ export function afterOwnChanges(
   // Behind a failed partition, clusters may never get a BundleDeployment.
   const isMissing = (code: string) => code === "ClusterMissing" && tally.change !== "own";
   const isHandedOver = findings.ofRollout.every(({ code }) => code === "BundleError" || isMissing(code));
-  const ownOkMs = Math.max(okMsOf(mayRun), findings.ownBundlesOkMs);
+  const isStaged = mayRun.length < own.length || [...failed].some((it) => memory.bundlesByName.get(it)?.withheld);
+  const ahead = isStaged ? workAhead(scope, { tally, failed }) : [];
+  const ownOkMs = Math.max(okMsOf(mayRun), okMsOf(ahead), findings.ownBundlesOkMs);
   const settledMs = Math.max(ownOkMs, findings.confirmedMs) + timing.settleMs;
   if (isHandedOver && alarm.passed(settledMs))
     return { failure: mayRun.length < own.length ? { ...standing, holdsChangeBack: true } : standing, isConfirming: false };
@@ -38,6 +40,14 @@ export function afterOwnChanges(
     return { failure: { kind, message, clusters }, isConfirming: false };
   }
   return { failure: null, isConfirming: isHandedOver && settledMs !== Infinity };
+}
+
+/** The commit's work on the failed bundles, in any target. Until it ends, the commit may be a fix that is still on its way. */
+function workAhead({ memory }: Scope, { tally, failed }: { tally: Tally; failed: ReadonlySet<string> }): readonly Judged[] {
+  return tally.ofAllScopes
+    .flat()
+    .filter((it) => failed.has(it.deployment.bundleName) && it.changedBy === memory.key?.commit)
+    .filter((it) => it.verdict.status !== "failed" && it.verdict.status !== "offline" && !isHeldBack(it, failed));
 }
 
 function isHeldBack({ reason }: Judged, failedBundles: ReadonlySet<string>): boolean {

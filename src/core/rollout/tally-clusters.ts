@@ -26,6 +26,8 @@ export interface Tally {
   /** True if some cluster, in any scope, has an excused wait: other clusters may have to wait for it. */
   readonly isExcused: boolean;
   readonly blockers: Blockers;
+  /** The BundleDeployments of every scope. */
+  readonly ofAllScopes: readonly (readonly Judged[])[];
 }
 
 /** A scope that is being tallied, with its deadlines. */
@@ -68,6 +70,7 @@ export function tallyClusters(
   const emptied = new Set([...memory.removed.clusters.values()].map((it) => claimOn(it)?.target));
   const isExcused = shares.some(({ judged }) => judged.some((it) => it.verdict.isExcused));
   const blockers = blockersOf(shares);
+  const ofAllScopes = shares.map((it) => it.judged);
   return shares.map((share) => {
     const { scope, alarm } = share;
     const tally = tallyOf(share, { unknown, blockers });
@@ -75,14 +78,14 @@ export function tallyClusters(
     const isOnlyWaiting = memory.countsMs === Infinity && Number.isFinite(tally.okMs) && share.judged.length > 0;
     const countsMs =
       isOnlyWaiting && isMissingElsewhere({ view, claimOn }, scope.target) ? memory.countsBrokenMs : memory.countsMs;
-    return { scope, alarm, tally: { ...tally, countsMs, change, isExcused } };
+    return { scope, alarm, tally: { ...tally, countsMs, change, isExcused, ofAllScopes } };
   });
 }
 
 function tallyOf(
   share: Share,
   { unknown, blockers }: { unknown: readonly Reason[]; blockers: Blockers },
-): Omit<Tally, "isExcused" | "countsMs"> {
+): Omit<Tally, "isExcused" | "countsMs" | "ofAllScopes"> {
   const { scope } = share;
   const failing = failingOf(share);
   const counts = countClusters(share.judged, new Set(failing));
