@@ -55,6 +55,11 @@ test.each([
   [53_002_158, "an agent checks in a second after it got a fix, and its report is late"],
   [53_002_843, "a rollback's deployment is made, and the next commit comes before its status"],
   [4_345, "two commits fail, the process dies after both are marked, and the second recovers"],
+  [710_009_061, "a forced sync is held back behind a failed stage"],
+  [710_021_526, "a dead process's late write creates a Delivery"],
+  [742_070_108, "a commit runs unreported, and its forced sync is held back"],
+  [742_025_584, "a message with fates is made while the one that settles them is in flight"],
+  [742_078_566, "git history answers for a replaced commit while the success is queued"],
 ])("world %i keeps every promise: %s", async (seed) => {
   expect(check(await play({ seed }))).toEqual([]);
 });

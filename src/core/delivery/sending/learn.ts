@@ -91,6 +91,8 @@ function deliver(state: DeliveryState, { stream, message }: { stream: StreamStat
     noteTextOutdated(stream, false);
     state.toJudge.add(stream.gitRepoUid);
   }
+  // The next message was made before this one arrived, so it may repeat fates that are settled now.
+  if (stream.queue.some((it) => it.fates.length > 0)) state.toJudge.add(stream.gitRepoUid);
   markUnsaved(state, stream, { isUrgent: false, now });
 }
 

@@ -205,14 +205,15 @@ export function dropFront(stream: Queuing): void {
 }
 
 /**
- * New cluster counts make a new message only if the destination follows text closely, as a status does. They never do under
- * `every`, because such updates would push outcomes out of the queue.
+ * New fates make a new message. New cluster counts do so only if the destination follows text closely, as a status does. Neither
+ * does under `every`, because such updates would push outcomes out of the queue.
  */
 function reportsTheSame(a: Message, b: Message, rule: Rule): boolean {
   if (!isSameEvent(a, b)) return false;
-  if (traitsOf(rule.config.type).followsText !== "closely" || rule.order === "every") return true;
-  const isSameText = a.rollout.confirming === b.rollout.confirming && isSameValue(a.rollout.clusters, b.rollout.clusters);
-  return isSameText && isSameValue(a.fates, b.fates);
+  if (rule.order === "every") return true;
+  if (!isSameValue(a.fates, b.fates)) return false;
+  if (traitsOf(rule.config.type).followsText !== "closely") return true;
+  return a.rollout.confirming === b.rollout.confirming && isSameValue(a.rollout.clusters, b.rollout.clusters);
 }
 
 /** Ignores the attempt: the same event after a forceSync or a changed spec is not news. */
