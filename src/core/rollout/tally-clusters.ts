@@ -1,7 +1,7 @@
 import { limits } from "../limits.ts";
 import type { Alarm } from "./alarm.ts";
 import { countClusters } from "./count-clusters.ts";
-import { type Blockers, blockersOf, withBlocker } from "./blockers.ts";
+import { type Blockers, blockersOf, waitsForOthers, withBlocker } from "./blockers.ts";
 import { isMissingElsewhere } from "./is-missing-elsewhere.ts";
 import { type Judged, isLabelled, judgeDeployment } from "./judge-deployment.ts";
 import { leaveOutOffline } from "./leave-out-offline.ts";
@@ -68,7 +68,10 @@ export function tallyClusters(
     for (const it of [share, byTarget.get(claim.from)]) if (it !== undefined) it.movedMs = Math.max(it.movedMs, claim.movedMs);
   }
   const emptied = new Set([...memory.removed.clusters.values()].map((it) => claimOn(it)?.target));
-  const isExcused = shares.some(({ judged }) => judged.some((it) => it.verdict.isExcused));
+  // A cluster that Fleet holds back can still owe an answer to earlier work, and so keep the others waiting.
+  const isSilent = ({ reason, deployment }: Judged) =>
+    reason !== null && waitsForOthers.has(reason.code) && memory.unanswered.has(deployment.uid);
+  const isExcused = shares.some(({ judged }) => judged.some((it) => it.verdict.isExcused || isSilent(it)));
   const blockers = blockersOf(shares);
   const ofAllScopes = shares.map((it) => it.judged);
   return shares.map((share) => {

@@ -16,10 +16,11 @@ export const agentWorkMs = 60_000;
  * `RolloutMemory.unanswered`.
  */
 export function followAnswer(
-  { unanswered }: RolloutMemory,
+  memory: RolloutMemory,
   { health, deployment, cluster, isGiven, workSinceMs }: Followed,
   now: number,
 ): Answer {
+  const { unanswered } = memory;
   const { uid, reportedMs } = deployment;
   const hasReported = reportedMs !== health.reportedMs;
   health.reportedMs = reportedMs;
@@ -30,9 +31,14 @@ export function followAnswer(
   const isBack = hasCheckedIn && cluster.lastSeenMs - givenMs > cluster.checkinIntervalMs + limits.checkinLateMs;
   const mayBeBusy = isBack || (workSinceMs <= now && now < workSinceMs + agentWorkMs);
   const isOpen = !hasReported && (!hasCheckedIn || mayBeBusy);
-  if (!isOpen) unanswered.delete(uid);
-  // The entry moves to just before the check-in: that still counts as a check-in, and no longer as a return.
-  else if (hasCheckedIn) unanswered.set(uid, cluster.lastSeenMs - 1);
+  if (!isOpen) {
+    unanswered.delete(uid);
+    // An answer is progress: the clusters that waited for this one get their full deadline.
+    memory.progressMs = now;
+  } else if (hasCheckedIn) {
+    // The entry moves to just before the check-in: that still counts as a check-in, and no longer as a return.
+    unanswered.set(uid, cluster.lastSeenMs - 1);
+  }
   return { isOpen, isBack };
 }
 
