@@ -1,9 +1,11 @@
 import { accountKey, type HostAccount, secretOfAccount, siteOf } from "./destination/account.ts";
 import { repositoryKey } from "./history/parse-repository.ts";
 import type { Repository } from "./history/relation.ts";
-import { limits } from "./limits.ts";
 import { isPlatformNamespace } from "./notification/resolving/repository-policy.ts";
 import type { CoreState } from "./state/core-state.ts";
+
+/** Accounts that are asked about one repository's history, if its GitRepos have several: each costs a request. */
+const accountsAskedMax = 3;
 
 /** A rule that reads a repository's history, with the namespace of its GitRepo. */
 interface Reader {
@@ -12,7 +14,7 @@ interface Reader {
 }
 
 /**
- * The accounts that may be asked about a repository before Signalman's own; at most `limits.accountsAskedMax`.
+ * The accounts that may be asked about a repository before Signalman's own; at most `accountsAskedMax`.
  *
  * Their answers serve every namespace, and with `sshHost` any server can claim to have the repository. So a tenant's claim counts
  * only if each namespace that may report to the repository names the same server.
@@ -26,7 +28,7 @@ export function accountsFor(state: CoreState, repository: Repository): readonly 
     if (isClaimOfTenant({ namespace, account }, repository) && !agreed.has(serverOf(account))) continue;
     accounts.set(accountKey(account), account);
   }
-  return [...accounts.values()].slice(0, limits.accountsAskedMax);
+  return [...accounts.values()].slice(0, accountsAskedMax);
 }
 
 /** The servers that every namespace names. */

@@ -49,8 +49,6 @@ export const limits = {
   ownerInFlightMax: 8,
   /** History requests in flight for one owner on a host. With the messages in flight, far below GitHub's limit of 100 at once. */
   ownerQuestionsMax: 8,
-  /** Accounts that are asked about one repository's history, if its GitRepos have several: each costs a request. */
-  accountsAskedMax: 3,
   /**
    * A pending description is updated at most this often: most rollouts are over by then. A destination that does not announce
    * commits at once shows its first pending mark after this time.
