@@ -30,6 +30,18 @@ export function withBlocker(reason: Reason, { memory, target }: Scope, blockers:
   };
 }
 
+/** The failures that explain a scope's waits. While its own clusters work on a bundle, the rest of it wait for those. */
+export function blockersFor({ scope, judged }: { scope: Scope; judged: readonly Judged[] }, blockers: Blockers): Blockers {
+  if (blockers.size === 0) return blockers;
+  const isWorking = ({ verdict, changedBy, reason }: Judged) =>
+    verdict.status === "updating" &&
+    changedBy === scope.memory.key?.commit &&
+    reason !== null &&
+    !waitsForOthers.has(reason.code);
+  const working = new Set(judged.filter(isWorking).map((it) => it.deployment.bundleName));
+  return new Map([...blockers].filter(([bundle]) => !working.has(bundle)));
+}
+
 /** Why a cluster has no BundleDeployment, if a failure explains it; otherwise "". */
 export function whyMissing({ view, target }: Scope, blockers: Blockers): string {
   if (blockers.size === 0) return "";

@@ -1,7 +1,7 @@
 import { limits } from "../limits.ts";
 import type { Alarm } from "./alarm.ts";
 import { countClusters } from "./count-clusters.ts";
-import { type Blockers, blockersOf, waitsForOthers, withBlocker } from "./blockers.ts";
+import { type Blockers, blockersFor, blockersOf, waitsForOthers, withBlocker } from "./blockers.ts";
 import { isMissingElsewhere } from "./is-missing-elsewhere.ts";
 import { type Judged, isLabelled, judgeDeployment } from "./judge-deployment.ts";
 import { leaveOutOffline } from "./leave-out-offline.ts";
@@ -94,13 +94,14 @@ function tallyOf(
   const counts = countClusters(share.judged, new Set(failing));
   const judged = leaveOutOffline(share.judged, counts, scope);
   const reasons = [...unknown, ...judged.flatMap((it) => it.reason ?? [])];
+  const explaining = blockersFor(share, blockers);
   return {
     counts,
     judged,
     failing,
     reasons: [...Map.groupBy(reasons, (it) => it.code).values()]
       .flatMap((it) => it.slice(0, limits.reasonsMax))
-      .map((it) => withBlocker(it, scope, blockers)),
+      .map((it) => withBlocker(it, scope, explaining)),
     okMs: unknown.length > 0 ? Infinity : Math.max(share.movedMs, okMsOf(judged)),
     change: changeOf(judged, scope),
     blockers,
