@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { limits } from "../limits.ts";
 import type { Rule } from "../notification/rule.ts";
 import type { Rollout } from "../rollout/rollout.ts";
 import { type Restart, countOn, fullAtMs, healthyTimeSchema, lookEveryMs, startTime, whyRestart } from "./healthy-time.ts";
@@ -42,7 +43,7 @@ export function gateAfter(before: Gate | undefined, { rule, rollout, sight }: Ga
   const restart = whyRestart(known.time, sight, rule);
   const gate = restart === null ? known : { ...known, ...fresh, passed: passedAfter(known, restart) };
   const time = countOn(gate.time, sight, now);
-  const wasDeployed = rollout.phase === "deploying" && gate.deployedCommit === commit;
+  const wasDeployed = rollout.phase === "deploying" && gate.deployedCommit === commit && !lacksCluster(rollout, now);
   const isDeployed = commit !== "" && (rollout.phase === "ready" || wasDeployed) && sight.healthySinceMs !== Infinity;
   const isCounting = isDeployed && !time.isStopped;
   const { [commit]: _, ...others } = gate.passed;
@@ -52,6 +53,13 @@ export function gateAfter(before: Gate | undefined, { rule, rollout, sight }: Ga
   const fullMs = fullAtMs(time, sight, healthyForMs);
   const isAnnounced = gate.announcedMs <= fullMs && fullMs <= gate.announcedMs + announcedSlackMs;
   return { ...next, announcedMs: isAnnounced ? gate.announcedMs : fullMs };
+}
+
+/** True if a cluster stays without its BundleDeployment. A short gap, as when a cluster joins another target, does not count. */
+function lacksCluster(rollout: Rollout, now: number): boolean {
+  const missing = rollout.waitingFor.find((it) => it.code === "ClusterMissing");
+  // The reason has a message if a failure holds the cluster back.
+  return missing !== undefined && (missing.message !== "" || now - missing.sinceMs >= limits.steadyMinMs);
 }
 
 function passedAfter({ passed }: Gate, restart: Restart): Gate["passed"] {
