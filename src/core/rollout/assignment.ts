@@ -31,7 +31,7 @@ export interface Assignment {
   hasMoved: boolean;
   /** Identifies the object and its ids in storage (stored-assignments.ts). */
   key: string;
-  /** Identifies the object and the last error of its agent in storage; "" if it had none. Unlike `key`, it survives new ids. */
+  /** Identifies the object and its last report of an error in storage; "" if it had none. Unlike `key`, it survives new ids. */
   errorKey: string;
 }
 

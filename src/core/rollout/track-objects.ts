@@ -94,8 +94,9 @@ function followDeployment(pass: Pass, deployment: BundleDeploymentRecord): void 
   const { cluster: clauses } = memory.rule;
   const subject = { deployment, commit: label, reach: reachOf(assignment, deployment, bundle?.withheld ?? null) };
   const broken = whyNotDeployed(subject, clauses);
-  if (broken?.code === "ErrApplied" || broken?.code === "NotInstalled") assignment.errorKey = assignmentKey(name, broken.message);
-  // New ids beside a stored error: the agent got new work while no process watched, and may not have answered.
+  if (broken?.code === "ErrApplied" || broken?.code === "NotInstalled")
+    assignment.errorKey = assignmentKey(name, String(deployment.reportedMs));
+  // New ids beside a stored report: the agent got new work while no process watched, and has not answered.
   const isGivenUnseen = isFirst && !memory.recalled.has(assignment.key) && memory.recalledErrors.has(assignment.errorKey);
   const work = { isGiven: isNewWork || isGivenUnseen, workSinceMs: (trouble ?? health).brokenMs };
   const answer = followAnswer(memory, { health, deployment, cluster: view.clusterOf(deployment), ...work }, now);
