@@ -91,7 +91,8 @@ export function fateOf(
   }
   if (isRunning && toRuns === "behind") return "rolledBack";
   if (!isOpen(turn)) return null;
-  if (hasRun(turn)) return "ran";
+  // A commit that was rolled back may show that already, and must not turn green before it runs again.
+  if (hasRun(turn) && toRuns !== "behind") return "ran";
   if (toNow === "diverged") return "rewritten";
   if (now.outcome === "open") return "waiting";
   if (toNow === "unknownEver") return "unrelated";

@@ -1,6 +1,6 @@
-import type { Message } from "../../message/message.ts";
+import type { Fate, Message } from "../../message/message.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import { deployedBefore, intended } from "../stream/journal.ts";
+import { deployedBefore, intended, openCommits } from "../stream/journal.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { isSamePosition, positionOf } from "../stream/receiver-position.ts";
 import { recordJournal } from "../stream/observed.ts";
@@ -29,8 +29,14 @@ export function intend(stream: StreamState, message: Message): void {
   const isNoChanges =
     message.isUnchanged === true && message.event === "GitRepoReady" && stream.journal.turns.at(-1)?.shows === "";
   if (mayLeavePending || !isNoChanges)
-    recordJournal(stream, intended(stream.journal, position.commit, { fates: message.fates, mayLeavePending }));
+    recordJournal(stream, intended(stream.journal, position.commit, { fates: fatesOf(stream, message), mayLeavePending }));
   makePossible(stream, { ...position, event }, message);
+}
+
+/** The marks that the message writes on other commits than the running one. */
+function fatesOf({ destinationType }: StreamState, { event, commit, fates }: Message): readonly Fate[] {
+  const isMarked = event === "GitRepoRolledBack" && traitsOf(destinationType).marksCommits;
+  return isMarked ? [...fates, { commit, fate: "rolledBack" }] : fates;
 }
 
 /** If a commit fails after it ran, its pull requests change from "deployed" to "failed". The next success names them again. */
@@ -46,6 +52,9 @@ export function isCovered(stream: StreamState, message: Message): boolean {
   if (traitsOf(stream.destinationType).repeatsMessage) return stream.stored.messageId === message.id;
   // Store a new mark name before using it, so that its marks can be closed after a crash.
   if (stream.stored.markName !== stream.markName) return false;
+  // After a crash, a mark is written again only if the stored journal does not take it for settled.
+  const unstored = openCommits(stream.journal).filter((it) => !stream.stored.openCommits.includes(it));
+  if (fatesOf(stream, message).some((it) => unstored.includes(it.commit))) return false;
   const position = positionOf(message);
   return stream.stored.possible.some((it) => isSamePosition(it, position) && (it.event === "any" || it.event === position.event));
 }

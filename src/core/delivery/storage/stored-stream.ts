@@ -9,6 +9,7 @@ import { possiblePositions } from "../stream/receiver-position.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { type FormerFields, formerFieldsOf, journalOf, storedJournal } from "./stored-journal.ts";
 import { restoreMessage, storedCopy, storedMessage, storedRevert, storedRow, storeMessage } from "./stored-message.ts";
+import { openCommits } from "../stream/journal.ts";
 import { type StreamState, newStream } from "../stream/stream.ts";
 
 const storedPosition = z.object({
@@ -111,8 +112,14 @@ export function storeStream(stream: StreamState): string {
 }
 
 /** The value that `stream.stored` gets if a write of the current state succeeds. */
-export function storedNow({ possible, markName, queue, sequence }: StreamState): StreamState["stored"] {
-  return { possible: possible.map((it) => ({ ...it })), markName, messageId: queue[0]?.id ?? "", sequence };
+export function storedNow({ possible, journal, markName, queue, sequence }: StreamState): StreamState["stored"] {
+  return {
+    possible: possible.map((it) => ({ ...it })),
+    openCommits: openCommits(journal),
+    markName,
+    messageId: queue[0]?.id ?? "",
+    sequence,
+  };
 }
 
 /**

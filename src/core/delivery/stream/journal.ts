@@ -138,22 +138,27 @@ function newest(
   return turns.filter((it) => !forgotten.has(it));
 }
 
+/** The fates that replace an outcome with another one. */
+const turningFates: ReadonlySet<Fate["fate"]> = new Set<Fate["fate"]>(["deployed", "ran", "failed", "rolledBack"]);
+
 /**
  * Sets `shows` to "unknown" before a message is sent, since only a part of it may arrive: for its commit, and for each commit
- * that loses a shared success by it. "ended" is reset only if the message may leave the commit pending.
+ * that gets another outcome by it. The commit's own "ended" is reset only if the message may leave it pending.
  */
 export function intended(
   journal: Journal,
   commit: string,
   { fates, mayLeavePending }: Pick<Message, "fates"> & { readonly mayLeavePending: boolean },
 ): Journal {
-  const failing = new Set(fates.filter(({ fate }) => fate === "failed" || fate === "rolledBack").map((it) => it.commit));
-  const changing = journal.turns.filter((it) =>
-    it.commit === commit
-      ? !isOpen(it) && (mayLeavePending || it.shows !== "ended")
-      : (it.shows === "deployed" || it.shows === "ran") && failing.has(it.commit),
-  );
-  return changing.length === 0 ? journal : shown(journal, new Map(changing.map((it) => [it.commit, "unknown"])));
+  const turning = new Set(fates.filter(({ fate }) => turningFates.has(fate)).map((it) => it.commit));
+  const turns = journal.turns.map((it): SeenCommit => {
+    if (isOpen(it)) return it;
+    if (it.commit === commit) return mayLeavePending || it.shows !== "ended" ? { ...it, shows: "unknown" } : it;
+    if (!turning.has(it.commit)) return it;
+    // Its own failure is being replaced, so a red mark on it must no longer be taken for that failure.
+    return { ...it, shows: "unknown", outcome: it.outcome === "failed" ? "open" : it.outcome };
+  });
+  return turns.some((it, index) => it !== journal.turns[index]) ? { ...journal, turns } : journal;
 }
 
 /** Records the state that the receiver now shows for each commit in `states`. */
@@ -174,6 +179,10 @@ export function runningNothing({ turns }: Journal): Journal {
 
 export function mayBePending({ turns }: Journal): readonly SeenCommit[] {
   return turns.filter(isOpen);
+}
+
+export function openCommits(journal: Journal): readonly string[] {
+  return mayBePending(journal).map((it) => it.commit);
 }
 
 export function isOpen({ shows }: SeenCommit): boolean {

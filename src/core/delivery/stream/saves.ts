@@ -5,7 +5,14 @@ import { isSameValue } from "../../fleet/same-record.ts";
 /** What a stream's Delivery is known to contain. An intent is added only by `confirmWrite`. */
 export interface Saves {
   /** The last successful save, which must cover a message before it is sent. Numbers above `sequence` are in memory only. */
-  readonly stored: Readonly<{ possible: readonly ReceiverPosition[]; markName: string; messageId: string; sequence: number }>;
+  readonly stored: {
+    readonly possible: readonly ReceiverPosition[];
+    /** The commits whose marks the stored journal does not take for settled. */
+    readonly openCommits: readonly string[];
+    readonly markName: string;
+    readonly messageId: string;
+    readonly sequence: number;
+  };
   /** Grows with every save. */
   readonly revision: number;
 }
@@ -18,7 +25,8 @@ export function beginWrite(stream: Saves, after: Saves["stored"]): void {
   const isKept = (it: ReceiverPosition) =>
     after.markName === before.markName && after.possible.some((other) => isSameValue(it, other));
   const messageId = after.messageId === before.messageId ? before.messageId : "";
-  change(stream, { stored: { ...before, possible: before.possible.filter(isKept), messageId } });
+  const openCommits = before.openCommits.filter((it) => after.openCommits.includes(it));
+  change(stream, { stored: { ...before, possible: before.possible.filter(isKept), openCommits, messageId } });
 }
 
 export function confirmWrite(stream: Saves, stored: Saves["stored"]): void {

@@ -65,7 +65,7 @@ export function newStream(identity: StreamIdentity): StreamState {
     origin: "",
     acknowledged: null,
     possible: [],
-    stored: { possible: [], markName: "", messageId: "", sequence: 0 },
+    stored: { possible: [], openCommits: [], markName: "", messageId: "", sequence: 0 },
     pullRequestBase: "",
     runningUnreported: "",
     hasOpenFailure: false,
