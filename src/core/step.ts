@@ -119,7 +119,7 @@ export function rowsFor(
 function take(state: CoreState, input: CoreInput, now: number): CoreEffect[] {
   switch (input.kind) {
     case "fleet":
-      takeFleetChange(state, input.change);
+      takeFleetChange(state, input.change, now);
       return [];
     case "notification":
       changeNotification(state, input.change, now);
@@ -174,32 +174,32 @@ function takeConflict(state: CoreState, input: Extract<CoreInput, { kind: "saveC
   return effects;
 }
 
-function takeFleetChange(state: CoreState, change: FleetChange): void {
+function takeFleetChange(state: CoreState, change: FleetChange, now: number): void {
   if (change.kind === "elsewhere") {
     leave(state, change.gitRepo);
-    return takeRecordChange(state, { kind: "remove", recordKind: "GitRepo", uid: change.gitRepo.uid });
+    return takeRecordChange(state, { kind: "remove", recordKind: "GitRepo", uid: change.gitRepo.uid }, now);
   }
   if (change.kind === "remove" && change.recordKind === "GitRepo") forgetGitRepo(state, change.uid);
-  return takeRecordChange(state, change);
+  return takeRecordChange(state, change, now);
 }
 
-function takeRecordChange(state: CoreState, change: RecordChange): void {
+function takeRecordChange(state: CoreState, change: RecordChange, now: number): void {
   const kind = change.kind === "put" ? change.record.kind : change.recordKind;
   const checkedIn = routineCheckinOf(change, state.inventory);
   for (const uid of state.inventory.apply(change)) {
-    if (kind === "GitRepo") takeGitRepo(state, uid);
+    if (kind === "GitRepo") takeGitRepo(state, uid, now);
     else if (checkedIn === null || awaitsCheckin(state.memories.get(uid), checkedIn)) state.toJudge.add(uid);
   }
   if (kind === "Cluster" || kind === "ClusterGroup") touchClusters(state);
 }
 
 /** Follows a GitRepo that was created, changed or deleted. */
-function takeGitRepo(state: CoreState, uid: string): void {
+function takeGitRepo(state: CoreState, uid: string, now: number): void {
   const after = state.inventory.view(uid)?.gitRepo ?? null;
   const before = state.gitRepos.replace(uid, after);
   if (isIdlePoll(state, before, after)) return;
   state.toJudge.add(uid);
-  if (before === null && after !== null) arrive(state, after);
+  if (before === null && after !== null) arrive(state, after, now);
   if (!state.isSynced || hasSameRules(before, after)) return;
   for (const gitRepo of [before, after].filter((it) => it !== null)) {
     recheckRules(state, gitRepo);

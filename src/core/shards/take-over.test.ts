@@ -58,7 +58,7 @@ describe("a GitRepo that moves to another shard", () => {
     world.deploy("first");
     world.move("b");
     world.pass(3_600_000);
-    expect(shard.told).toEqual(["1 GitRepoDeploying first"]);
+    expect(shard.told).toEqual(["3 GitRepoDeploying first"]);
   });
 
   test("is waited for while the other shard has something in flight", () => {
@@ -157,11 +157,10 @@ describe("a GitRepo that moves to another shard", () => {
         "one": [
           "1 GitRepoDeploying first",
           "2 GitRepoReady same",
-          "5 GitRepoReady unknownEver",
+          "4 GitRepoReady unknownEver",
         ],
         "two": [
-          "3 GitRepoDeploying unknownEver",
-          "4 GitRepoReady same",
+          "3 GitRepoReady unknownEver",
         ],
       }
     `);

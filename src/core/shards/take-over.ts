@@ -37,9 +37,11 @@ export function leave({ handover, delivery }: ShardState, { uid, namespace, name
 }
 
 /** Records that a GitRepo arrived in this shard: it was created, moved, or listed at the start. */
-export function arrive({ handover, delivery }: ShardState, gitRepo: GitRepoRecord): void {
-  handover.elsewhere.delete(nameOf(gitRepo));
-  handover.arrivals.set(gitRepo.uid, { gitRepo, sinceMs: Infinity, askAtMs: 0, outcome: "" });
+export function arrive({ handover, delivery }: ShardState, gitRepo: GitRepoRecord, now: number): void {
+  const isMoved = handover.elsewhere.delete(nameOf(gitRepo));
+  // The former shard may see the move later, and store its first message meanwhile. An early read would find nothing to wait for.
+  const askAtMs = isMoved ? now + handoverRetryMs : 0;
+  handover.arrivals.set(gitRepo.uid, { gitRepo, sinceMs: Infinity, askAtMs, outcome: "" });
   recheckMoved(delivery, nameOf(gitRepo));
 }
 
