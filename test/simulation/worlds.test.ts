@@ -61,6 +61,7 @@ test.each([
   [742_025_584, "a message with fates is made while the one that settles them is in flight"],
   [742_078_566, "git history answers for a replaced commit while the success is queued"],
   [813_381_635, "a GitRepo moves back while the other shard takes it over"],
+  [760_101_386, "Fleet is pinned to the values that a held-back cluster has, and fails with"],
 ])("world %i keeps every promise: %s", async (seed) => {
   expect(check(await play({ seed }))).toEqual([]);
 });

@@ -1,4 +1,4 @@
-import type { FleetRecord } from "./record.ts";
+import type { FleetRecord, Place } from "./record.ts";
 
 /** The record's key in the inventory's indexes. While it stays the same, an update just replaces the old record. */
 export function placeOf(record: FleetRecord): string {
@@ -12,10 +12,14 @@ export function placeOf(record: FleetRecord): string {
     case "Bundle":
       return keyOf(record.namespace, record.gitRepoName);
     case "BundleDeployment":
-      return `${keyOf(record.bundleNamespace, record.gitRepoName)} ${keyOf(record.clusterNamespace, record.clusterName)}`;
+      return `${keyOf(record.bundleNamespace, record.gitRepoName)} ${clusterKeyOf(record)}`;
   }
 }
 
 export function keyOf(namespace: string, name: string): string {
   return `${namespace}/${name}`;
+}
+
+export function clusterKeyOf({ clusterNamespace, clusterName }: Omit<Place, "bundleName">): string {
+  return keyOf(clusterNamespace, clusterName);
 }

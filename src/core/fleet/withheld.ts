@@ -9,11 +9,13 @@ export interface Withheld {
   readonly partition: string;
   /** `namespace/name` of the clusters that are known to wait. */
   readonly clusters: readonly string[];
+  /** Those that are known to have applied what Fleet wants, and are not ready or have another id staged. That id is outdated. */
+  readonly current: readonly string[];
   /** False if more clusters may wait: Fleet names at most ten of a partition, and before 0.16 it counts them as ready. */
   readonly isComplete: boolean;
 }
 
-/** null if Fleet has staged the Bundle for every cluster on which it changes something. */
+/** null if the staged id of every cluster is the one that Fleet wants there. */
 export function withheldOf({ spec, status }: { spec: RawObject; status: RawObject }): Withheld | null {
   const partitions = listOf(status["partitions"]).map(objectOf);
   const stop = stopOf(status, partitions);
@@ -23,9 +25,10 @@ export function withheldOf({ spec, status }: { spec: RawObject; status: RawObjec
   // No object shows Fleet's version. This field has a default from 0.16 on, the first version that counts by the wanted id.
   const countsByWantedId = spec["targetCustomizationMode"] !== undefined;
   const isComplete = countsByWantedId && unreached.every((it) => it.names.length >= it.count);
-  if (isComplete && clusters.length === 0) return null;
+  const current = countsByWantedId ? unreached.flatMap((it) => it.current) : [];
+  if (isComplete && clusters.length + current.length === 0) return null;
   const stopped = partitions[stop];
-  return { partition: stopped === undefined ? "" : nameOf(stopped["name"]) || String(stop + 1), clusters, isComplete };
+  return { partition: stopped === undefined ? "" : nameOf(stopped["name"]) || String(stop + 1), clusters, current, isComplete };
 }
 
 /** The index of the last partition that Fleet is known to have staged; Infinity if it did not stop. */
@@ -48,27 +51,31 @@ interface Waiting {
   readonly total: number;
   readonly count: number;
   readonly names: readonly string[];
+  /** As in `Withheld`. */
+  readonly current: readonly string[];
 }
 
 function waitingIn(counted: RawObject): Waiting {
   const summary = objectOf(counted["summary"]);
+  const listed = listOf(summary["nonReadyResources"]).map(objectOf);
+  const namesIn = (...states: unknown[]) =>
+    listed.filter((it) => states.includes(it["bundleState"])).map((it) => nameOf(it["name"]));
   return {
     total: numberOf(counted["count"] ?? summary["desiredReady"]),
     count: numberOf(summary["waitApplied"]) + numberOf(summary["errApplied"]),
-    names: listOf(summary["nonReadyResources"])
-      .map(objectOf)
-      .filter((it) => it["bundleState"] === "WaitApplied" || it["bundleState"] === "ErrApplied")
-      .map((it) => nameOf(it["name"])),
+    names: namesIn("WaitApplied", "ErrApplied"),
+    current: namesIn("OutOfSync", "NotReady"),
   };
 }
 
 /** The clusters that match no named partition. Fleet never stages anything for them. */
 function outsideOf(status: RawObject, partitions: readonly RawObject[]): Waiting {
   return partitions.map(waitingIn).reduce(
-    (rest, { total, count, names }) => ({
+    (rest, { total, count, names, current }) => ({
       total: rest.total - total,
       count: rest.count - count,
       names: rest.names.filter((it) => !names.includes(it)),
+      current: rest.current.filter((it) => !current.includes(it)),
     }),
     waitingIn(status),
   );

@@ -1,4 +1,5 @@
 import type { BundleDeploymentRecord } from "../fleet/record.ts";
+import { clusterKeyOf } from "../fleet/record-key.ts";
 import type { Withheld } from "../fleet/withheld.ts";
 import { limits } from "../limits.ts";
 import { type Health, type Trouble, newHealth } from "./health.ts";
@@ -85,6 +86,14 @@ export function carryOver(assignment: Assignment, { from, to, isConfirmed, isRep
   health.hasWorked = false;
 }
 
+/** Behind the stop of a rollout, an earlier commit's id can stay staged on a cluster that has what Fleet wants (fleet-facts §1.4). */
+export function withoutOutdatedId(deployment: BundleDeploymentRecord, withheld: Withheld | null): BundleDeploymentRecord {
+  const { stagedDeploymentId, deploymentId, appliedDeploymentId } = deployment;
+  const mayBeOutdated = stagedDeploymentId !== deploymentId && deploymentId === appliedDeploymentId;
+  const isOutdated = mayBeOutdated && withheld?.current.includes(clusterKeyOf(deployment)) === true;
+  return isOutdated ? { ...deployment, stagedDeploymentId: deploymentId } : deployment;
+}
+
 /** Whether Fleet's rollout has come to a cluster, or has nothing for it. Otherwise its ids say nothing about the commit. */
 export type Reach = "reached" | "withheld" | "unknown";
 
@@ -92,6 +101,6 @@ export type Reach = "reached" | "withheld" | "unknown";
 export function reachOf({ staged }: Assignment, deployment: BundleDeploymentRecord, withheld: Withheld | null): Reach {
   if (withheld === null || staged === "later") return "reached";
   // An id that came with the label may be the former commit's, if two updates were seen as one.
-  if (withheld.clusters.includes(`${deployment.clusterNamespace}/${deployment.clusterName}`)) return "withheld";
+  if (withheld.clusters.includes(clusterKeyOf(deployment))) return "withheld";
   return withheld.isComplete || staged === "withLabel" ? "reached" : "unknown";
 }

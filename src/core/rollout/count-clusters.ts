@@ -1,3 +1,4 @@
+import { clusterKeyOf } from "../fleet/record-key.ts";
 import { limits } from "../limits.ts";
 import { type Judged, isLabelled } from "./judge-deployment.ts";
 import type { ClusterCounts } from "./rollout.ts";
@@ -9,7 +10,7 @@ const severity = { ready: 0, updating: 1, paused: 2, offline: 3, failed: 4 } as 
 export function countClusters(judged: readonly Judged[], failing: ReadonlySet<Judged>): ClusterCounts {
   const clusters = new Map<string, { readonly name: string; readonly status: Status }>();
   for (const it of judged) {
-    const key = `${it.deployment.clusterNamespace}/${it.deployment.clusterName}`;
+    const key = clusterKeyOf(it.deployment);
     const status = isLabelled(it) ? (failing.has(it) ? "failed" : it.verdict.status) : "updating";
     const known = clusters.get(key);
     if (known === undefined || severity[status] > severity[known.status]) clusters.set(key, { name: it.cluster, status });

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { clusterKeyOf } from "../fleet/record-key.ts";
 import { limits } from "../limits.ts";
 import { Alarm } from "./alarm.ts";
 import { type RolloutMemory, newMemory } from "./memory.ts";
@@ -118,7 +119,7 @@ export function restoreMemory(text: string): RolloutMemory | null {
   memory.commitMs = objects?.commitMs ?? value.startedMs;
   memory.isChangedEverywhere = objects?.everywhere ?? value.changed;
   memory.failedJob = objects?.failedJob ?? null;
-  for (const it of objects?.removed ?? []) memory.removed.clusters.set(`${it.clusterNamespace}/${it.clusterName}`, it);
+  for (const it of objects?.removed ?? []) memory.removed.clusters.set(clusterKeyOf(it), it);
   for (const it of objects?.removedBundles ?? []) memory.removed.bundles.add(it);
   if (objects === undefined) memory.troubles = formerTroubles(value);
   else memory.recalled = recallAssignments(objects, value.startedMs);

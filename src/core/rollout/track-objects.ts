@@ -1,7 +1,8 @@
 import type { GitRepoView } from "../fleet/inventory.ts";
 import type { BundleDeploymentRecord, BundleRecord } from "../fleet/record.ts";
+import { clusterKeyOf } from "../fleet/record-key.ts";
 import { isSameValue } from "../fleet/same-record.ts";
-import { type Assignment, newAssignment, noteRun, reachOf } from "./assignment.ts";
+import { type Assignment, newAssignment, noteRun, reachOf, withoutOutdatedId } from "./assignment.ts";
 import { whyBundleNotCurrent } from "./is-bundle-current.ts";
 import { whyNotDeployed, isOnlyModified } from "./is-deployed-on-cluster.ts";
 import { isPermanent } from "./is-permanent.ts";
@@ -35,7 +36,8 @@ export function followObjects(memory: RolloutMemory, view: GitRepoView, now: num
   }
   for (const uid of uids) {
     const deployment = view.bundleDeployments.get(uid);
-    if (deployment !== undefined) followDeployment(pass, deployment);
+    if (deployment === undefined) continue;
+    followDeployment(pass, withoutOutdatedId(deployment, memory.bundlesByName.get(deployment.bundleName)?.withheld ?? null));
   }
   memory.version = view.changes.version;
   if (changed === null || changed.size > 0) followCounts(memory, view, now);
@@ -46,7 +48,7 @@ function forget(memory: RolloutMemory, uid: string): void {
   const { bundles, bundlesByName, deployments, removed } = memory;
   const place = deployments.get(uid)?.place;
   if (place !== undefined && !memory.hasMetRule) {
-    removed.clusters.set(`${place.clusterNamespace}/${place.clusterName}`, place);
+    removed.clusters.set(clusterKeyOf(place), place);
     removed.bundles.add(place.bundleName);
   }
   // A removal restarts the settle time, also while other BundleDeployments are missing (is-missing-elsewhere.ts).
@@ -82,7 +84,7 @@ function followDeployment(pass: Pass, deployment: BundleDeploymentRecord): void 
   const bundle = memory.bundlesByName.get(bundleName);
   const known = memory.deployments.get(uid);
   const label = deployment.commit ?? bundle?.commit ?? commit;
-  const name = `${clusterNamespace}/${clusterName}/${bundleName}`;
+  const name = `${clusterKeyOf(deployment)}/${bundleName}`;
   const { assignment, isNewWork, trouble } = assign(pass, known, { uid, name, wantedId, givenId, label });
   const { health } = assignment;
   if (known === undefined)
