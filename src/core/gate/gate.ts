@@ -43,23 +43,22 @@ export function gateAfter(before: Gate | undefined, { rule, rollout, sight }: Ga
   const restart = whyRestart(known.time, sight, rule);
   const gate = restart === null ? known : { ...known, ...fresh, passed: passedAfter(known, restart) };
   const time = countOn(gate.time, sight, now);
-  const wasDeployed = rollout.phase === "deploying" && gate.deployedCommit === commit && !lacksCluster(rollout, now);
+  const wasDeployed = rollout.phase === "deploying" && gate.deployedCommit === commit && now < lacksClusterFromMs(sight);
   const isDeployed = commit !== "" && (rollout.phase === "ready" || wasDeployed) && sight.healthySinceMs !== Infinity;
   const isCounting = isDeployed && !time.isStopped;
   const { [commit]: _, ...others } = gate.passed;
   const next = { ...gate, time, deployedCommit: isDeployed ? commit : "", passed: others, announcedMs: 0 };
   if (!isCounting) return next;
-  if (time.provenMs >= healthyForMs) return { ...next, passed: { ...others, [commit]: "running" } };
+  const mayPass = sight.missingSinceMs === Infinity || gate.passed[commit] === "running";
+  if (time.provenMs >= healthyForMs && mayPass) return { ...next, passed: { ...others, [commit]: "running" } };
   const fullMs = fullAtMs(time, sight, healthyForMs);
   const isAnnounced = gate.announcedMs <= fullMs && fullMs <= gate.announcedMs + announcedSlackMs;
   return { ...next, announcedMs: isAnnounced ? gate.announcedMs : fullMs };
 }
 
-/** True if a cluster stays without its BundleDeployment. A short gap, as when a cluster joins another target, does not count. */
-function lacksCluster(rollout: Rollout, now: number): boolean {
-  const missing = rollout.waitingFor.find((it) => it.code === "ClusterMissing");
-  // The reason has a message if a failure holds the cluster back.
-  return missing !== undefined && (missing.message !== "" || now - missing.sinceMs >= limits.steadyMinMs);
+/** When a missing BundleDeployment takes a success back. A short gap, as when a cluster joins another target, does not. */
+export function lacksClusterFromMs({ missingSinceMs }: Sight): number {
+  return missingSinceMs + limits.steadyMinMs;
 }
 
 function passedAfter({ passed }: Gate, restart: Restart): Gate["passed"] {

@@ -7,6 +7,7 @@ const sight: Sight = {
   reports: "1",
   areResourcesReady: true,
   healthySinceMs: 0,
+  missingSinceMs: Infinity,
   checkedInMs: 100_000,
   silentFromMs: Infinity,
   silentNames: [],

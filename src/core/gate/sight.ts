@@ -17,6 +17,8 @@ export interface Sight {
   readonly areResourcesReady: boolean;
   /** Since when this process sees every bundle run well; Infinity if one does not. */
   readonly healthySinceMs: number;
+  /** Since when one of the clusters may lack a BundleDeployment; Infinity if none does. */
+  readonly missingSinceMs: number;
   /** The oldest of the clusters' last check-ins. An agent that has died since still looks healthy. */
   readonly checkedInMs: number;
   /** When the first cluster will have missed its next check-in. */
@@ -48,6 +50,7 @@ export function sightOf({ judged, rollout }: Judgement, view: GitRepoView, watch
     reports: digestOf(judged.map(({ deployment }) => `${deployment.uid} ${deployment.reportedMs}`)),
     areResourcesReady: judged.every(({ deployment }) => deployment.isReady),
     healthySinceMs,
+    missingSinceMs: rollout.waitingFor.find((it) => it.code === "ClusterMissing")?.sinceMs ?? Infinity,
     checkedInMs,
     silentFromMs,
     silentNames: [...silent].sort(),

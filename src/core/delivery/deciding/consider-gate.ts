@@ -1,5 +1,13 @@
 import { currentStatus, replacedStatus } from "../../gate/gate-status.ts";
-import { type Gate, type GateLook, checkinPollMs, gateAfter, nextLookMs, storedKeyOf } from "../../gate/gate.ts";
+import {
+  type Gate,
+  type GateLook,
+  checkinPollMs,
+  gateAfter,
+  lacksClusterFromMs,
+  nextLookMs,
+  storedKeyOf,
+} from "../../gate/gate.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 import { compose } from "../../message/compose.ts";
 import type { Message } from "../../message/message.ts";
@@ -67,7 +75,8 @@ export function considerGate(state: DeliveryState, considered: Considered, now: 
   recordMemory(stream, memory);
   const result = isSure ? report(state, { ...considered, stream, gate }, now) : hold(state, { stream, rule }, now);
   if (stream.queue.length > 0) state.active.add(stream);
-  const wakeAtMs = Math.min(result.wakeAtMs, now + checkinPollMs(gate, rule));
+  const lacksClusterMs = lacksClusterFromMs(considered.sight);
+  const wakeAtMs = Math.min(result.wakeAtMs, now + checkinPollMs(gate, rule), lacksClusterMs > now ? lacksClusterMs : Infinity);
   return { ...result, wakeAtMs, lookAtMs: Math.min(result.lookAtMs, nextLookMs(gate, considered)) };
 }
 
