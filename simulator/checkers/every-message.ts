@@ -99,7 +99,8 @@ function isOwed(world: ObservedWorld, { stream, save }: Missing): boolean {
  */
 function cameOtherwise({ ledger, shards }: ObservedWorld, { save, stream, message }: Missing): boolean {
   const { sequence, event, commit } = message;
-  const before = ledger.of("save").findLast((it) => it.name === save.name && it.ms < save.ms);
+  const saves = ledger.of("save");
+  const before = saves.slice(0, saves.indexOf(save)).findLast((it) => it.name === save.name);
   const isCreatedLate = save.isLate && (before?.streams.length ?? 0) === 0;
   return ledger.of("hook").some((hook) => {
     const mayStandFor = hook.sequence === sequence || shards.length > 1 || (isCreatedLate && hook.sequence > sequence);

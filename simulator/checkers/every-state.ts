@@ -177,7 +177,9 @@ function beginning(world: SimulatedWorld, { gitRepo, by }: Listener, wanted: Wan
   const isDrifted = world.truth
     .standings({ gitRepo: gitRepo.name, tree })
     .some((it) => it.kind === "drifted" && it.fromMs < toMs && it.toMs > fromMs);
-  const endedMs = isGood && !isDrifted ? timeOf(by, "settle") : failedMs;
+  // If an earlier commit's Job cloned this one, its error has had its grace already.
+  const isCloned = world.fleet.strayClones.some((it) => it.gitRepo === gitRepo.name && it.sha === commit);
+  const endedMs = isGood && !isDrifted ? timeOf(by, "settle") : isCloned ? 0 : failedMs;
   const waitedMs = world.questions.waitedMs(commit, [fromMs, fromMs + seenMs + endedMs]);
   const graceMs = isForward(world, gitRepo, wanted) && waitedMs <= endedMs ? seenMs + waitedMs : Infinity;
   return { fromMs, toMs, commit, what: "begins", saidBy: begun, graceMs };

@@ -62,6 +62,7 @@ test.each([
   [742_078_566, "git history answers for a replaced commit while the success is queued"],
   [813_381_635, "a GitRepo moves back while the other shard takes it over"],
   [760_101_386, "Fleet is pinned to the values that a held-back cluster has, and fails with"],
+  [900_010_029, "a commit fails as soon as it is seen, because the Job before it had cloned it"],
 ])("world %i keeps every promise: %s", async (seed) => {
   expect(check(await play({ seed }))).toEqual([]);
 });
