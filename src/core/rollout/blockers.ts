@@ -1,13 +1,14 @@
 import type { Judged } from "./judge-deployment.ts";
+import type { IncompleteBundle } from "./missing-deployments.ts";
 import type { Reason, ReasonCode } from "./rollout.ts";
 import type { Scope } from "./scope.ts";
 
-/** Reasons that end when other clusters make room. */
-export const waitsForOthers: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
-  "OutOfSync",
-  "ContentNotCurrent",
-  "BundlePartitions",
-]);
+const ofRolloutStrategy: ReadonlySet<ReasonCode> = new Set<ReasonCode>(["OutOfSync", "ContentNotCurrent", "BundlePartitions"]);
+
+/** True for a reason that ends when other clusters make room. */
+export function waitsForOthers(reason: Reason | null): boolean {
+  return reason !== null && ofRolloutStrategy.has(reason.code);
+}
 
 interface Blocker {
   readonly target: string;
@@ -19,7 +20,7 @@ export type Blockers = ReadonlyMap<string, Blocker>;
 
 /** Adds to a cluster's reason what Fleet's rollout strategy waits for. Fleet has no message about that. */
 export function withBlocker(reason: Reason, { memory, target }: Scope, blockers: Blockers): Reason {
-  if (!waitsForOthers.has(reason.code)) return reason;
+  if (!waitsForOthers(reason)) return reason;
   const failed = blockers.get(reason.bundle);
   if (failed !== undefined) return { ...reason, message: heldBackBy(failed, target) };
   const partition = memory.bundlesByName.get(reason.bundle)?.withheld?.partition;
@@ -34,23 +35,15 @@ export function withBlocker(reason: Reason, { memory, target }: Scope, blockers:
 export function blockersFor({ scope, judged }: { scope: Scope; judged: readonly Judged[] }, blockers: Blockers): Blockers {
   if (blockers.size === 0) return blockers;
   const isWorking = ({ verdict, changedBy, reason }: Judged) =>
-    verdict.status === "updating" &&
-    changedBy === scope.memory.key?.commit &&
-    reason !== null &&
-    !waitsForOthers.has(reason.code);
+    verdict.status === "updating" && changedBy === scope.memory.key?.commit && !waitsForOthers(reason);
   const working = new Set(judged.filter(isWorking).map((it) => it.deployment.bundleName));
   return new Map([...blockers].filter(([bundle]) => !working.has(bundle)));
 }
 
 /** Why a cluster has no BundleDeployment, if a failure explains it; otherwise "". */
-export function whyMissing({ view, target }: Scope, blockers: Blockers): string {
-  if (blockers.size === 0) return "";
-  const made = Map.groupBy(view.bundleDeployments.values(), (it) => it.bundleName);
-  for (const { name, desiredReady } of view.bundles.values()) {
-    const failed = blockers.get(name);
-    if (failed !== undefined && (made.get(name)?.length ?? 0) < desiredReady) return `a cluster is ${heldBackBy(failed, target)}`;
-  }
-  return "";
+export function whyMissing(incomplete: readonly IncompleteBundle[], target: string, blockers: Blockers): string {
+  const [failed] = incomplete.flatMap((it) => (it.missing > 0 ? (blockers.get(it.name) ?? []) : []));
+  return failed === undefined ? "" : `a cluster is ${heldBackBy(failed, target)}`;
 }
 
 function heldBackBy(failed: Blocker, ownTarget: string): string {

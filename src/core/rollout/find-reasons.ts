@@ -1,5 +1,4 @@
 import { limits } from "../limits.ts";
-import { whyMissing } from "./blockers.ts";
 import type { Broken } from "./clause.ts";
 import { whyNotApplied } from "./is-applied.ts";
 import { whyNotConfirmed, isSha } from "./is-confirmed.ts";
@@ -33,7 +32,7 @@ export function findReasons(scope: Scope, tally: Tally, now: number): Findings {
   const bundles = bundlesOf(scope);
   ofRollout.push(...bundles.reasons);
   if (tally.countsMs === Infinity && view.bundles.size > 0)
-    ofRollout.push({ ...reason("ClusterMissing", memory.countsBrokenMs), message: whyMissing(scope, tally.blockers) });
+    ofRollout.push({ ...reason("ClusterMissing", memory.countsBrokenMs), message: tally.missingMessage });
   if (view.bundles.size === 0) ofRollout.push(reason(whereBundlesAre(scope, now), memory.startedMs));
   else if (tally.counts.total === 0 && tally.countsMs !== Infinity) ofRollout.push(reason("NoTargets", memory.startedMs));
   const reasons = [...ofRollout, ...tally.reasons].sort((one, other) => rankOf(one.code) - rankOf(other.code));

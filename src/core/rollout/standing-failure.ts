@@ -50,6 +50,6 @@ function workAhead({ memory }: Scope, { tally, failed }: { tally: Tally; failed:
     .filter((it) => it.verdict.status !== "failed" && it.verdict.status !== "offline" && !isHeldBack(it, failed));
 }
 
-function isHeldBack({ reason }: Judged, failedBundles: ReadonlySet<string>): boolean {
-  return reason !== null && waitsForOthers.has(reason.code) && failedBundles.has(reason.bundle);
+function isHeldBack({ reason, deployment }: Judged, failedBundles: ReadonlySet<string>): boolean {
+  return waitsForOthers(reason) && failedBundles.has(deployment.bundleName);
 }

@@ -1,10 +1,10 @@
 import { limits } from "../limits.ts";
 import type { Alarm } from "./alarm.ts";
 import { countClusters } from "./count-clusters.ts";
-import { type Blockers, blockersFor, blockersOf, waitsForOthers, withBlocker } from "./blockers.ts";
-import { isMissingElsewhere } from "./is-missing-elsewhere.ts";
+import { type Blockers, blockersFor, blockersOf, waitsForOthers, whyMissing, withBlocker } from "./blockers.ts";
 import { type Judged, isLabelled, judgeDeployment } from "./judge-deployment.ts";
 import { leaveOutOffline } from "./leave-out-offline.ts";
+import { incompleteBundles, isMissingElsewhere } from "./missing-deployments.ts";
 import type { Division, Scope } from "./scope.ts";
 import type { ClusterCounts, Reason } from "./rollout.ts";
 
@@ -21,6 +21,8 @@ export interface Tally {
   readonly okMs: number;
   /** Since when no BundleDeployment of the scope is missing; Infinity if one may be. */
   readonly countsMs: number;
+  /** The failure that keeps a BundleDeployment missing, in words; "" if there is none. */
+  readonly missingMessage: string;
   /** Whose change the scope's clusters got with this rollout, or have to get: the commit's own, or an earlier commit's. */
   readonly change: "own" | "inherited" | "none";
   /** True if some cluster, in any scope, has an excused wait: other clusters may have to wait for it. */
@@ -69,26 +71,33 @@ export function tallyClusters(
   }
   const emptied = new Set([...memory.removed.clusters.values()].map((it) => claimOn(it)?.target));
   // A cluster that Fleet holds back can still owe an answer to earlier work, and so keep the others waiting.
-  const isSilent = ({ reason, deployment }: Judged) =>
-    reason !== null && waitsForOthers.has(reason.code) && memory.unanswered.has(deployment.uid);
+  const isSilent = ({ reason, deployment }: Judged) => waitsForOthers(reason) && memory.unanswered.has(deployment.uid);
   const isExcused = shares.some(({ judged }) => judged.some((it) => it.verdict.isExcused || isSilent(it)));
   const blockers = blockersOf(shares);
   const ofAllScopes = shares.map((it) => it.judged);
-  return shares.map((share) => {
-    const { scope, alarm } = share;
-    const tally = tallyOf(share, { unknown, blockers });
+  const tallied = shares.map((share) => ({ ...share, tally: tallyOf(share, { unknown, blockers }) }));
+  // The first rollout to a large fleet is incomplete in every pass, and mostly has no use for the list.
+  const isAsked = memory.countsMs === Infinity && (blockers.size > 0 || tallied.some(isOnlyWaiting));
+  const incomplete = isAsked ? incompleteBundles(view) : [];
+  return tallied.map((share) => {
+    const { scope, alarm, tally } = share;
     const change = memory.isChangedEverywhere || emptied.has(scope.target) ? "own" : tally.change;
-    const isOnlyWaiting = memory.countsMs === Infinity && Number.isFinite(tally.okMs) && share.judged.length > 0;
-    const countsMs =
-      isOnlyWaiting && isMissingElsewhere({ view, claimOn }, scope.target) ? memory.countsBrokenMs : memory.countsMs;
-    return { scope, alarm, tally: { ...tally, countsMs, change, isExcused, ofAllScopes } };
+    const isElsewhere = isAsked && isOnlyWaiting(share) && isMissingElsewhere(incomplete, scope.target, claimOn);
+    const countsMs = isElsewhere ? memory.countsBrokenMs : memory.countsMs;
+    const missingMessage = whyMissing(incomplete, scope.target, blockers);
+    return { scope, alarm, tally: { ...tally, countsMs, missingMessage, change, isExcused, ofAllScopes } };
   });
+}
+
+/** True if every BundleDeployment that the scope has runs the commit. */
+function isOnlyWaiting({ judged, tally }: Pick<Share, "judged"> & { tally: Pick<Tally, "okMs"> }): boolean {
+  return Number.isFinite(tally.okMs) && judged.length > 0;
 }
 
 function tallyOf(
   share: Share,
   { unknown, blockers }: { unknown: readonly Reason[]; blockers: Blockers },
-): Omit<Tally, "isExcused" | "countsMs" | "ofAllScopes"> {
+): Omit<Tally, "isExcused" | "countsMs" | "missingMessage" | "ofAllScopes"> {
   const { scope } = share;
   const failing = failingOf(share);
   const counts = countClusters(share.judged, new Set(failing));

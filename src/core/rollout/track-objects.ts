@@ -51,7 +51,7 @@ function forget(memory: RolloutMemory, uid: string): void {
     removed.clusters.set(clusterKeyOf(place), place);
     removed.bundles.add(place.bundleName);
   }
-  // A removal restarts the settle time, also while other BundleDeployments are missing (is-missing-elsewhere.ts).
+  // A removal restarts the settle time, also while other BundleDeployments are missing (missing-deployments.ts).
   if (deployments.delete(uid)) memory.countsBrokenMs = Infinity;
   memory.unanswered.delete(uid);
   if (bundles.delete(uid)) for (const [name, it] of bundlesByName) if (it.uid === uid) bundlesByName.delete(name);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { GitRepoView } from "../fleet/inventory.ts";
-import { isMissingElsewhere } from "./is-missing-elsewhere.ts";
+import { incompleteBundles, isMissingElsewhere } from "./missing-deployments.ts";
 import { wholeClaim } from "./scope.ts";
 
 /** `made`: by bundle, the clusters that have its BundleDeployment. A cluster's name begins with its target. */
@@ -13,7 +13,10 @@ function isElsewhere(made: Record<string, readonly string[]>, { desiredReady = 3
     bundleDeployments: new Map(deployments.entries()),
     clusters: () => known.map((name) => ({ namespace: "n", name })),
   } as unknown as GitRepoView;
-  return isMissingElsewhere({ view, claimOn: (it) => ({ ...wholeClaim, target: it.clusterName.split("-")[0] ?? "" }) }, "dev");
+  return isMissingElsewhere(incompleteBundles(view), "dev", (it) => ({
+    ...wholeClaim,
+    target: it.clusterName.split("-")[0] ?? "",
+  }));
 }
 
 const web = ["dev-1", "dev-2"];
