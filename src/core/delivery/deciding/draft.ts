@@ -10,7 +10,15 @@ import { traitsOf } from "../../destination/traits.ts";
 import { fatesOfMerges } from "./fates.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { movedPullRequests, noneMoved } from "./moved-pull-requests.ts";
-import { hasHealedChanges, haveMarkedRun, owedChanges, toldTheSame, turnsAfterQueue, withBlame } from "./own-change.ts";
+import {
+  hasHealedChanges,
+  hasUnheardChange,
+  haveMarkedRun,
+  owedChanges,
+  toldTheSame,
+  turnsAfterQueue,
+  withBlame,
+} from "./own-change.ts";
 import { withReverts } from "./with-reverts.ts";
 import type { Pass } from "./pass.ts";
 
@@ -33,9 +41,11 @@ export function bareMessage(draft: Draft, now: number): Message {
   const { standing, rollout, admission, event, rolledBackFrom, journal, isRestated } = draft;
   const { epoch, relation, base: previousCommit } = admission;
   // The outcome of a change that was replaced too soon comes with this commit's outcome.
-  const isOwed = owedChanges(turnsAfterQueue(draft, journal.turns), event).length > 0;
+  const turns = turnsAfterQueue(draft, journal.turns);
+  const isOwed = owedChanges(turns, event).length > 0;
   const isStanding = rollout.failure?.standingSinceMs !== undefined;
-  const arrivesNow = rollout.changed || (event === "GitRepoReady" && hasHealedChanges(journal.turns));
+  const arrivesNow =
+    rollout.changed || (event === "GitRepoReady" && (hasHealedChanges(journal.turns) || hasUnheardChange(turns)));
   const changed = arrivesNow || (isOwed && event !== "GitRepoDeploying");
   const isChangeEarlier = changed && !arrivesNow && event === "GitRepoReady" && haveMarkedRun(journal.turns);
   const endsFailure = rollout.phase === "ready" && (standing.hasOpenFailure || journal.turns.at(-1)?.isRecovery === true);

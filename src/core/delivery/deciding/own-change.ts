@@ -28,6 +28,12 @@ export function hasHealedChanges(turns: readonly SeenCommit[]): boolean {
   return sinceLastRun(turns).some((it) => it.change === "some");
 }
 
+/** True if the current commit was seen to change something, and its outcome is still to be reported. */
+export function hasUnheardChange(turns: readonly SeenCommit[]): boolean {
+  const last = turns.at(-1);
+  return last?.change === "some" && last.isRecovery !== true && !isDealtWith(last);
+}
+
 /** True if all replaced changes ran with a commit that has, or gets, a mark of its own. That mark says "Deployed" for them. */
 export function haveMarkedRun(turns: readonly SeenCommit[]): boolean {
   const ran = turns.slice(0, -1).findLast(hasRun);

@@ -46,7 +46,7 @@ export function observe(
   const { commit } = key;
   const before = turns.find((it) => it.commit === commit);
   const isSame = before !== undefined && before === turns.at(-1);
-  const turn = turnAfter(isSame ? before : { commit, outcome: "open", shows: before?.shows ?? "" }, rollout, turns);
+  const turn = turnAfter(isSame ? before : begunTurn(commit, turns), rollout, turns);
   const isAnother = phase === "ready" && attemptOf(key) !== journal.attempt;
   if (turn === before && !isAnother && turns === journal.turns) return journal;
   const runs = isAnother ? { runs: commit, attempt: attemptOf(key), readyMs: now } : running;
@@ -56,6 +56,14 @@ export function observe(
     openSinceMs,
     turns: newest([...turns.filter((it) => it !== before), turn], { runs: runs.runs, seenCommitsMax }),
   };
+}
+
+/** A commit that returns keeps its mark, and its change if no outcome has been reported since. */
+function begunTurn(commit: string, turns: readonly SeenCommit[]): SeenCommit {
+  const index = turns.findIndex((it) => it.commit === commit);
+  const { shows = "", change } = turns[index] ?? {};
+  const isUnheard = change === "some" && !turns.slice(index).some((it) => it.outcome !== "open" && isDealtWith(it));
+  return { commit, outcome: "open", shows, ...(isUnheard && { change }) };
 }
 
 /** Returns `turn` itself if the rollout shows nothing new about it. */
