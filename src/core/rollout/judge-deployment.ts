@@ -30,8 +30,7 @@ export function judgeDeployment(
   const cluster = record?.displayName ?? deployment.clusterName;
   const verdict = verdictOf({ health, cluster: record, scope }, alarm);
   const commit = memory.key?.commit ?? "";
-  const isWithheld = health.code === "ContentNotCurrent" || health.code === "BundlePartitions";
-  const changedBy = isWithheld ? withheldCommit(scope, deployment) : assignment.changedBy;
+  const changedBy = changingCommit(scope, assignment, deployment);
   const sinceMs = health.errorMs === Infinity ? Math.max(health.brokenMs, record?.backMs ?? 0) : health.errorMs;
   const isStanding = verdict.status !== "ready" && changedBy !== commit && sinceMs < memory.commitMs;
   const about = { bundle: deployment.bundleName, cluster, message: "" };
@@ -49,9 +48,14 @@ export function judgeDeployment(
   return { deployment, assignment, cluster, verdict, changedBy, standingSinceMs: isStanding ? sinceMs : Infinity, reason };
 }
 
-/** A withheld change does not show in the cluster's ids. It came with the last change of the Bundle. */
-function withheldCommit({ memory }: Scope, { bundleName }: BundleDeploymentRecord): string {
-  return memory.bundles.get(memory.bundlesByName.get(bundleName)?.uid ?? "")?.changedBy ?? "";
+function changingCommit({ memory }: Scope, assignment: Assignment, { bundleName }: BundleDeploymentRecord): string {
+  const { health, changedBy, staged } = assignment;
+  const ofBundle = memory.bundles.get(memory.bundlesByName.get(bundleName)?.uid ?? "");
+  // A withheld change does not show in the cluster's ids. It came with the last change of the Bundle.
+  if (health.code === "ContentNotCurrent" || health.code === "BundlePartitions") return ofBundle?.changedBy ?? "";
+  // An older error counts for this commit if the Job before it may have cloned it (`carryOver`). A changed Bundle rules that out.
+  const isInDoubt = changedBy === memory.key?.commit && staged === "no" && health.errorMs < memory.commitMs;
+  return isInDoubt && ofBundle !== undefined && ofBundle.staged !== "no" ? "" : changedBy;
 }
 
 export function isLabelled({ assignment }: Judged): boolean {
