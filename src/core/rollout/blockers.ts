@@ -10,7 +10,7 @@ export function waitsForOthers(reason: Reason | null): boolean {
   return reason !== null && ofRolloutStrategy.has(reason.code);
 }
 
-interface Blocker {
+export interface Blocker {
   readonly target: string;
   readonly cluster: string;
 }
@@ -40,13 +40,12 @@ export function blockersFor({ scope, judged }: { scope: Scope; judged: readonly 
   return new Map([...blockers].filter(([bundle]) => !working.has(bundle)));
 }
 
-/** Why a cluster has no BundleDeployment, if a failure explains it; otherwise "". */
-export function whyMissing(incomplete: readonly IncompleteBundle[], target: string, blockers: Blockers): string {
-  const [failed] = incomplete.flatMap((it) => (it.missing > 0 ? (blockers.get(it.name) ?? []) : []));
-  return failed === undefined ? "" : `a cluster is ${heldBackBy(failed, target)}`;
+/** A failure that keeps Fleet from making a BundleDeployment; undefined if there is none. */
+export function blockerOfMissing(incomplete: readonly IncompleteBundle[], blockers: Blockers): Blocker | undefined {
+  return incomplete.flatMap((it) => (it.missing > 0 ? (blockers.get(it.name) ?? []) : []))[0];
 }
 
-function heldBackBy(failed: Blocker, ownTarget: string): string {
+export function heldBackBy(failed: Blocker, ownTarget: string): string {
   const isElsewhere = failed.target !== ownTarget && failed.target !== "";
   return `held back because ${isElsewhere ? failed.target : failed.cluster} failed`;
 }

@@ -1,7 +1,15 @@
 import { limits } from "../limits.ts";
 import type { Alarm } from "./alarm.ts";
 import { countClusters } from "./count-clusters.ts";
-import { type Blockers, blockersFor, blockersOf, waitsForOthers, whyMissing, withBlocker } from "./blockers.ts";
+import {
+  type Blocker,
+  type Blockers,
+  blockerOfMissing,
+  blockersFor,
+  blockersOf,
+  waitsForOthers,
+  withBlocker,
+} from "./blockers.ts";
 import { type Judged, isLabelled, judgeDeployment } from "./judge-deployment.ts";
 import { leaveOutOffline } from "./leave-out-offline.ts";
 import { incompleteBundles, isMissingElsewhere } from "./missing-deployments.ts";
@@ -21,8 +29,8 @@ export interface Tally {
   readonly okMs: number;
   /** Since when no BundleDeployment of the scope is missing; Infinity if one may be. */
   readonly countsMs: number;
-  /** The failure that keeps a BundleDeployment missing, in words; "" if there is none. */
-  readonly missingMessage: string;
+  /** The failure behind which a BundleDeployment is missing, in any scope. */
+  readonly missingBehind: Blocker | undefined;
   /** Whose change the scope's clusters got with this rollout, or have to get: the commit's own, or an earlier commit's. */
   readonly change: "own" | "inherited" | "none";
   /** True if some cluster, in any scope, has an excused wait: other clusters may have to wait for it. */
@@ -79,13 +87,13 @@ export function tallyClusters(
   // The first rollout to a large fleet is incomplete in every pass, and mostly has no use for the list.
   const isAsked = memory.countsMs === Infinity && (blockers.size > 0 || tallied.some(isOnlyWaiting));
   const incomplete = isAsked ? incompleteBundles(view) : [];
+  const missingBehind = blockerOfMissing(incomplete, blockers);
   return tallied.map((share) => {
     const { scope, alarm, tally } = share;
     const change = memory.isChangedEverywhere || emptied.has(scope.target) ? "own" : tally.change;
     const isElsewhere = isAsked && isOnlyWaiting(share) && isMissingElsewhere(incomplete, scope.target, claimOn);
     const countsMs = isElsewhere ? memory.countsBrokenMs : memory.countsMs;
-    const missingMessage = whyMissing(incomplete, scope.target, blockers);
-    return { scope, alarm, tally: { ...tally, countsMs, missingMessage, change, isExcused, ofAllScopes } };
+    return { scope, alarm, tally: { ...tally, countsMs, missingBehind, change, isExcused, ofAllScopes } };
   });
 }
 
@@ -97,7 +105,7 @@ function isOnlyWaiting({ judged, tally }: Pick<Share, "judged"> & { tally: Pick<
 function tallyOf(
   share: Share,
   { unknown, blockers }: { unknown: readonly Reason[]; blockers: Blockers },
-): Omit<Tally, "isExcused" | "countsMs" | "missingMessage" | "ofAllScopes"> {
+): Omit<Tally, "isExcused" | "countsMs" | "missingBehind" | "ofAllScopes"> {
   const { scope } = share;
   const failing = failingOf(share);
   const counts = countClusters(share.judged, new Set(failing));
