@@ -37,8 +37,9 @@ export function progress(rollout: MessageRollout): Sentence {
   if (clusters.total === 0) return { opening: "No clusters match this GitRepo" };
   if (isAllReady) return { opening: `${countReady(rollout)}, waiting for Fleet`, ...why };
   if (clusters.paused > 0 && clusters.ready + clusters.paused === clusters.total) return { opening: paused(clusters.paused) };
-  // The names of offline or paused clusters would seem to belong to another cluster's error.
-  const isMixed = cause !== undefined && cause.cluster !== "" && clusters.offline + clusters.paused > 0;
+  // The names of offline, paused or failing clusters would seem to belong to another cluster's error.
+  const namesOthers = clusters.offline + clusters.paused > 0 || clusters.failedNames.some((it) => it !== cause?.cluster);
+  const isMixed = cause !== undefined && cause.cluster !== "" && namesOthers;
   return { ...clusterGroups(rollout), ...why, ...(isMixed && { reason: `on ${oneLine(cause.cluster)}, ${causeOf(cause)}` }) };
 }
 

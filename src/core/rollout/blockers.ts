@@ -1,3 +1,4 @@
+import { clusterKeyOf } from "../fleet/record-key.ts";
 import type { Judged } from "./judge-deployment.ts";
 import type { IncompleteBundle } from "./missing-deployments.ts";
 import type { Reason, ReasonCode } from "./rollout.ts";
@@ -13,6 +14,8 @@ export function waitsForOthers(reason: Reason | null): boolean {
 export interface Blocker {
   readonly target: string;
   readonly cluster: string;
+  /** True if it lies behind the partition at which Fleet stopped, and so is not what stopped it. */
+  readonly isBehindStop: boolean;
 }
 
 /** By the name of a bundle: one place where it failed. */
@@ -22,7 +25,8 @@ export type Blockers = ReadonlyMap<string, Blocker>;
 export function withBlocker(reason: Reason, { memory, target }: Scope, blockers: Blockers): Reason {
   if (!waitsForOthers(reason)) return reason;
   const failed = blockers.get(reason.bundle);
-  if (failed !== undefined) return { ...reason, message: heldBackBy(failed, target) };
+  const isCause = failed !== undefined && (!failed.isBehindStop || reason.code === "OutOfSync");
+  if (isCause) return { ...reason, message: heldBackBy(failed, target) };
   const partition = memory.bundlesByName.get(reason.bundle)?.withheld?.partition;
   if (partition === undefined || reason.code === "OutOfSync") return reason;
   return {
@@ -51,11 +55,14 @@ export function heldBackBy(failed: Blocker, ownTarget: string): string {
 }
 
 export function blockersOf(scopes: readonly { readonly scope: Scope; readonly judged: readonly Judged[] }[]): Blockers {
-  return new Map(
-    scopes.flatMap(({ scope: { target }, judged }) =>
-      judged
-        .filter((it) => it.verdict.status === "failed")
-        .map(({ deployment, cluster }) => [deployment.bundleName, { target, cluster }] as const),
-    ),
-  );
+  const blockers = new Map<string, Blocker>();
+  for (const { scope, judged } of scopes) {
+    for (const { deployment, cluster } of judged.filter((it) => it.verdict.status === "failed")) {
+      const { bundleName } = deployment;
+      const { clusters = [], current = [] } = scope.memory.bundlesByName.get(bundleName)?.withheld ?? {};
+      const isBehindStop = [clusters, current].some((it) => it.includes(clusterKeyOf(deployment)));
+      if (!isBehindStop || !blockers.has(bundleName)) blockers.set(bundleName, { target: scope.target, cluster, isBehindStop });
+    }
+  }
+  return blockers;
 }

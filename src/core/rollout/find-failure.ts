@@ -113,7 +113,8 @@ const controllerReasons: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
 function overdue(scope: Scope, { tally, findings }: { tally: Tally; findings: Findings }, alarm: Alarm): Reason | null {
   const { memory, timing } = scope;
   const broken = bundlesWithError(findings);
-  const candidates = [...findings.ofRollout, ...tally.reasons.filter((it) => controllerReasons.has(it.code))];
+  const ofClusters = [...tally.reasons, ...tally.standingReasons].filter((it) => controllerReasons.has(it.code));
+  const candidates = [...findings.ofRollout, ...ofClusters];
   const isLabelled = !candidates.some((it) => it.code === "BundleCommit" || it.code === "NoBundles");
   let found: Reason | null = null;
   for (const candidate of candidates) {

@@ -35,7 +35,10 @@ export function findReasons(scope: Scope, tally: Tally, now: number): Findings {
   if (tally.countsMs === Infinity && view.bundles.size > 0) ofRollout.push(clusterMissing(scope, tally));
   if (view.bundles.size === 0) ofRollout.push(reason(whereBundlesAre(scope, now), memory.startedMs));
   else if (tally.counts.total === 0 && tally.countsMs !== Infinity) ofRollout.push(reason("NoTargets", memory.startedMs));
-  const reasons = [...ofRollout, ...tally.reasons].sort((one, other) => rankOf(one.code) - rankOf(other.code));
+  // An app that stays broken must not hide what the commit itself waits for.
+  const reasons = [[...ofRollout, ...tally.reasons], tally.standingReasons].flatMap((some) =>
+    some.toSorted((one, other) => rankOf(one.code) - rankOf(other.code)),
+  );
   // A commit that is cloned by its SHA needs no poll, so a poll does not restart the settle time.
   const isConfirmedByPoll = memory.confirmedMs !== Infinity && !isSha(view.gitRepo.revision);
   const confirmedMs = Math.max(memory.appliedMs, isConfirmedByPoll ? memory.confirmedMs : memory.firstAppliedMs);

@@ -25,6 +25,8 @@ export interface Tally {
   readonly failing: readonly Judged[];
   /** One for each BundleDeployment that breaks rule C; at most `limits.reasonsMax` for each code. */
   readonly reasons: readonly Reason[];
+  /** The same for the problems that the commit found and did not touch. They are not in `reasons`. */
+  readonly standingReasons: readonly Reason[];
   /** Since when rule C holds for all of the scope; Infinity if it does not. */
   readonly okMs: number;
   /** Since when no BundleDeployment of the scope is missing; Infinity if one may be. */
@@ -110,19 +112,24 @@ function tallyOf(
   const failing = failingOf(share);
   const counts = countClusters(share.judged, new Set(failing));
   const judged = leaveOutOffline(share.judged, counts, scope);
-  const reasons = [...unknown, ...judged.flatMap((it) => it.reason ?? [])];
   const explaining = blockersFor(share, blockers);
+  const { own = [], standing = [] } = Object.groupBy(judged, (it) => (it.standingSinceMs === Infinity ? "own" : "standing"));
+  const reasonsOf = (some: readonly Judged[]) =>
+    someOfEachCode(some.flatMap((it) => it.reason ?? [])).map((it) => withBlocker(it, scope, explaining));
   return {
     counts,
     judged,
     failing,
-    reasons: [...Map.groupBy(reasons, (it) => it.code).values()]
-      .flatMap((it) => it.slice(0, limits.reasonsMax))
-      .map((it) => withBlocker(it, scope, explaining)),
+    reasons: [...someOfEachCode(unknown), ...reasonsOf(own)],
+    standingReasons: reasonsOf(standing),
     okMs: unknown.length > 0 ? Infinity : Math.max(share.movedMs, okMsOf(judged)),
     change: changeOf(judged, scope),
     blockers,
   };
+}
+
+function someOfEachCode(reasons: readonly Reason[]): readonly Reason[] {
+  return [...Map.groupBy(reasons, (it) => it.code).values()].flatMap((it) => it.slice(0, limits.reasonsMax));
 }
 
 /** Since when all of them run the commit; Infinity if one does not. */
