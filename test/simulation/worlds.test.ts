@@ -64,6 +64,7 @@ test.each([
   [760_101_386, "Fleet is pinned to the values that a held-back cluster has, and fails with"],
   [900_010_029, "a commit fails as soon as it is seen, because the Job before it had cloned it"],
   [741_069_256, "the fix of an unconfirmed commit has its label on a failed cluster before its ids"],
+  [940_125_200, "a stored message is about a target whose clusters all wait for a BundleDeployment"],
 ])("world %i keeps every promise: %s", async (seed) => {
   expect(check(await play({ seed }))).toEqual([]);
 });

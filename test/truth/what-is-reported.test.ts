@@ -51,8 +51,8 @@ test("a commit is deployed if every cluster says so, regardless of Fleet's parti
     return story.told;
   };
   const counts: Partial<BundleRecord>[] = [
-    { withheld: { partition: "", clusters: [], current: [], isComplete: false } },
-    { withheld: { partition: "dev", clusters: [], current: [], isComplete: false } },
+    { withheld: { partition: "", clusters: [], current: [], missing: [], isComplete: false } },
+    { withheld: { partition: "dev", clusters: [], current: [], missing: [], isComplete: false } },
   ];
   expect(counts.map(told)).toEqual(counts.map(() => ["GitRepoReady second"]));
 });
@@ -144,7 +144,9 @@ test("a failure in another target does not fail this target, however the content
     story.deployment("c0", prod);
     story.pass(minuteMs);
     story.push("second");
-    story.bundle({ withheld: "deployed" in dev ? { partition: "dev", clusters: [], current: [], isComplete: false } : null });
+    story.bundle({
+      withheld: "deployed" in dev ? { partition: "dev", clusters: [], current: [], missing: [], isComplete: false } : null,
+    });
     story.deployment("c0", prod);
     story.deployment("c1", dev);
     story.pass(hourMs);

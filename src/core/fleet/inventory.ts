@@ -4,6 +4,7 @@ import { matchesLabels } from "./label-selector.ts";
 import type {
   BundleDeploymentRecord,
   BundleRecord,
+  Place,
   ClusterGroupRecord,
   ClusterRecord,
   FleetRecord,
@@ -36,7 +37,7 @@ export interface GitRepoView {
   /** Notes the uid of each Bundle and BundleDeployment that was added, changed or deleted. */
   readonly changes: Pick<ChangeLog, "version" | "since">;
   /** The cluster of a BundleDeployment; null if it is not known (yet). */
-  clusterOf(deployment: BundleDeploymentRecord): ClusterRecord | null;
+  clusterOf(deployment: Place): ClusterRecord | null;
   /** All known clusters, also those that the GitRepo does not target. */
   clusters(): Iterable<ClusterRecord>;
 }

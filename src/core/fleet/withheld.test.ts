@@ -11,9 +11,24 @@ const summary = (count: number, waiting: readonly string[]) => ({
 const partition = (name: string, ...waiting: string[]) => ({ name, count: 2, summary: summary(2, waiting) });
 
 test.each([
-  ["stopped at the first", [["a"], ["b"], ["c"]], 0, { partition: "p0", clusters: ["b", "c"], current: [], isComplete: true }],
-  ["stopped at the second", [[], ["b"], ["c"]], 0, { partition: "p1", clusters: ["c"], current: [], isComplete: true }],
-  ["one may be unavailable", [["a"], ["b"], ["c"]], 1, { partition: "p1", clusters: ["c"], current: [], isComplete: true }],
+  [
+    "stopped at the first",
+    [["a"], ["b"], ["c"]],
+    0,
+    { partition: "p0", clusters: ["b", "c"], current: [], missing: [], isComplete: true },
+  ],
+  [
+    "stopped at the second",
+    [[], ["b"], ["c"]],
+    0,
+    { partition: "p1", clusters: ["c"], current: [], missing: [], isComplete: true },
+  ],
+  [
+    "one may be unavailable",
+    [["a"], ["b"], ["c"]],
+    1,
+    { partition: "p1", clusters: ["c"], current: [], missing: [], isComplete: true },
+  ],
   ["stopped at the last", [[], [], ["c"]], 0, null],
   ["nothing is new behind the stop", [["a"], [], []], 0, null],
 ])("partitions: %s", (...[, waiting, maxUnavailablePartitions, withheld]) => {
@@ -24,17 +39,29 @@ test.each([
 
 test("before 0.16, clusters behind the stop may wait although they are counted as ready", () => {
   const status = { partitions: [partition("staging"), partition("prod")], unavailablePartitions: 1 };
-  expect(withheldOf({ spec: {}, status })).toEqual({ partition: "staging", clusters: [], current: [], isComplete: false });
+  expect(withheldOf({ spec: {}, status })).toEqual({
+    partition: "staging",
+    clusters: [],
+    current: [],
+    missing: [],
+    isComplete: false,
+  });
 });
 
 test("a cluster in no partition waits although Fleet has not stopped", () => {
   const status = { partitions: [partition("staging", "a")], summary: summary(3, ["a", "z"]) };
-  expect(withheldOf({ spec, status })).toEqual({ partition: "", clusters: ["z"], current: [], isComplete: true });
+  expect(withheldOf({ spec, status })).toEqual({ partition: "", clusters: ["z"], current: [], missing: [], isComplete: true });
 });
 
 test("behind the stop, a cluster that has applied what Fleet wants is known only from 0.16 on", () => {
   const prod = { count: 1, summary: { outOfSync: 1, nonReadyResources: [{ name: "z", bundleState: "OutOfSync" }] } };
   const status = { partitions: [partition("staging", "a"), prod], unavailablePartitions: 1 };
-  expect(withheldOf({ spec, status })).toEqual({ partition: "staging", clusters: [], current: ["z"], isComplete: true });
+  expect(withheldOf({ spec, status })).toEqual({
+    partition: "staging",
+    clusters: [],
+    current: ["z"],
+    missing: [],
+    isComplete: true,
+  });
   expect(withheldOf({ spec: {}, status })?.current).toEqual([]);
 });

@@ -11,6 +11,8 @@ export interface Withheld {
   readonly clusters: readonly string[];
   /** Those that are known to have applied what Fleet wants, and are not ready or have another id staged. That id is outdated. */
   readonly current: readonly string[];
+  /** Those that are known to have no BundleDeployment yet. */
+  readonly missing: readonly string[];
   /** False if more clusters may wait: Fleet names at most ten of a partition, and before 0.16 it counts them as ready. */
   readonly isComplete: boolean;
 }
@@ -26,9 +28,16 @@ export function withheldOf({ spec, status }: { spec: RawObject; status: RawObjec
   const countsByWantedId = spec["targetCustomizationMode"] !== undefined;
   const isComplete = countsByWantedId && unreached.every((it) => it.names.length >= it.count);
   const current = countsByWantedId ? unreached.flatMap((it) => it.current) : [];
-  if (isComplete && clusters.length + current.length === 0) return null;
+  const missing = unreached.flatMap((it) => it.missing);
+  if (isComplete && clusters.length + current.length + missing.length === 0) return null;
   const stopped = partitions[stop];
-  return { partition: stopped === undefined ? "" : nameOf(stopped["name"]) || String(stop + 1), clusters, current, isComplete };
+  return {
+    partition: stopped === undefined ? "" : nameOf(stopped["name"]) || String(stop + 1),
+    clusters,
+    current,
+    missing,
+    isComplete,
+  };
 }
 
 /** The index of the last partition that Fleet is known to have staged; Infinity if it did not stop. */
@@ -51,8 +60,9 @@ interface Waiting {
   readonly total: number;
   readonly count: number;
   readonly names: readonly string[];
-  /** As in `Withheld`. */
+  /** Both as in `Withheld`. */
   readonly current: readonly string[];
+  readonly missing: readonly string[];
 }
 
 function waitingIn(counted: RawObject): Waiting {
@@ -65,17 +75,19 @@ function waitingIn(counted: RawObject): Waiting {
     count: numberOf(summary["waitApplied"]) + numberOf(summary["errApplied"]),
     names: namesIn("WaitApplied", "ErrApplied"),
     current: namesIn("OutOfSync", "NotReady"),
+    missing: namesIn("Pending"),
   };
 }
 
 /** The clusters that match no named partition. Fleet never stages anything for them. */
 function outsideOf(status: RawObject, partitions: readonly RawObject[]): Waiting {
   return partitions.map(waitingIn).reduce(
-    (rest, { total, count, names, current }) => ({
+    (rest, { total, count, names, current, missing }) => ({
       total: rest.total - total,
       count: rest.count - count,
       names: rest.names.filter((it) => !names.includes(it)),
       current: rest.current.filter((it) => !current.includes(it)),
+      missing: rest.missing.filter((it) => !missing.includes(it)),
     }),
     waitingIn(status),
   );

@@ -1,5 +1,6 @@
 import { hash } from "node:crypto";
 import type { GitRepoView } from "../fleet/inventory.ts";
+import { clusterKeyOf } from "../fleet/record-key.ts";
 import type { Judgement } from "../rollout/judge.ts";
 
 /** The time span in which the watches have delivered every change, without a break. */
@@ -33,7 +34,8 @@ const checkinSlackMs = 120_000;
 
 export function sightOf({ judged, rollout }: Judgement, view: GitRepoView, watched: WatchedSpan): Sight {
   // `maxOffline` does not apply: a gate speaks for every cluster.
-  let healthySinceMs = judged.length === 0 || rollout.clusters.offline > 0 ? Infinity : 0;
+  const lacksCluster = new Set(judged.map((it) => clusterKeyOf(it.deployment))).size < rollout.clusters.total;
+  let healthySinceMs = judged.length === 0 || rollout.clusters.offline > 0 || lacksCluster ? Infinity : 0;
   let checkedInMs = Infinity;
   let silentFromMs = Infinity;
   const silent = new Set(rollout.clusters.offlineNames);

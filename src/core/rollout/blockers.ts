@@ -11,7 +11,7 @@ export function waitsForOthers(reason: Reason | null): boolean {
   return reason !== null && ofRolloutStrategy.has(reason.code);
 }
 
-export interface Blocker {
+interface Blocker {
   readonly target: string;
   readonly cluster: string;
   /** True if it lies behind the partition at which Fleet stopped, and so is not what stopped it. */
@@ -29,10 +29,7 @@ export function withBlocker(reason: Reason, { memory, target }: Scope, blockers:
   if (isCause) return { ...reason, message: heldBackBy(failed, target) };
   const partition = memory.bundlesByName.get(reason.bundle)?.withheld?.partition;
   if (partition === undefined || reason.code === "OutOfSync") return reason;
-  return {
-    ...reason,
-    message: partition === "" ? "in no partition of the rolloutStrategy" : `held back behind partition ${partition}`,
-  };
+  return { ...reason, message: heldBackBehind(partition) };
 }
 
 /** The failures that explain a scope's waits. While its own clusters work on a bundle, the rest of it wait for those. */
@@ -44,12 +41,30 @@ export function blockersFor({ scope, judged }: { scope: Scope; judged: readonly 
   return new Map([...blockers].filter(([bundle]) => !working.has(bundle)));
 }
 
-/** A failure that keeps Fleet from making a BundleDeployment; undefined if there is none. */
-export function blockerOfMissing(incomplete: readonly IncompleteBundle[], blockers: Blockers): Blocker | undefined {
-  return incomplete.flatMap((it) => (it.missing > 0 ? (blockers.get(it.name) ?? []) : []))[0];
+/** What keeps Fleet from making a BundleDeployment. */
+export interface MissingCause {
+  readonly kind: "failure" | "partition";
+  readonly message: string;
 }
 
-export function heldBackBy(failed: Blocker, ownTarget: string): string {
+/** undefined if nothing is known to keep it. `isCounted`: the target's counts have such a cluster, so the text need not mention it. */
+export function whyMissing(
+  incomplete: readonly IncompleteBundle[],
+  { target, isCounted }: { target: string; isCounted: boolean },
+  blockers: Blockers,
+): MissingCause | undefined {
+  const subject = isCounted ? "" : "a cluster is ";
+  const [failed] = incomplete.flatMap((it) => (it.missing > 0 ? (blockers.get(it.name) ?? []) : []));
+  if (failed !== undefined) return { kind: "failure", message: subject + heldBackBy(failed, target) };
+  const [partition] = incomplete.flatMap((it) => it.partition ?? []);
+  return partition === undefined ? undefined : { kind: "partition", message: subject + heldBackBehind(partition) };
+}
+
+function heldBackBehind(partition: string): string {
+  return partition === "" ? "in no partition of the rolloutStrategy" : `held back behind partition ${partition}`;
+}
+
+function heldBackBy(failed: Blocker, ownTarget: string): string {
   const isElsewhere = failed.target !== ownTarget && failed.target !== "";
   return `held back because ${isElsewhere ? failed.target : failed.cluster} failed`;
 }

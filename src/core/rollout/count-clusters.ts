@@ -7,8 +7,14 @@ type Status = keyof typeof severity;
 /** A cluster has the status of its worst bundle. */
 const severity = { ready: 0, updating: 1, paused: 2, offline: 3, failed: 4 } as const;
 
-export function countClusters(judged: readonly Judged[], failing: ReadonlySet<Judged>): ClusterCounts {
+/** `heldBack`: by `clusterKeyOf`, the names of the clusters that still wait for a BundleDeployment. */
+export function countClusters(
+  judged: readonly Judged[],
+  failing: ReadonlySet<Judged>,
+  heldBack: ReadonlyMap<string, string>,
+): ClusterCounts {
   const clusters = new Map<string, { readonly name: string; readonly status: Status }>();
+  for (const [key, name] of heldBack) clusters.set(key, { name, status: "updating" });
   for (const it of judged) {
     const key = clusterKeyOf(it.deployment);
     const status = isLabelled(it) ? (failing.has(it) ? "failed" : it.verdict.status) : "updating";

@@ -122,7 +122,7 @@ function overdue(scope: Scope, { tally, findings }: { tally: Tally; findings: Fi
     if (mayLast.has(code) || hasGrace.has(code) || broken.has(bundle)) continue;
     // Fleet is right to wait for a cluster that has failed or is excused.
     if (waitsForOthers(candidate) && (tally.isExcused || tally.blockers.has(bundle))) continue;
-    if (code === "ClusterMissing" && tally.blockers.size > 0) continue;
+    if (code === "ClusterMissing" && (tally.blockers.size > 0 || (tally.isExcused && tally.missingCause !== undefined))) continue;
     if (code === "GenerationNotObserved" && isUnreadable(scope)) continue;
     // Not failures: a missed Job with all bundles labelled (a poll will confirm it), and a commit with nothing to deploy.
     if (code === "JobNotSeen" && isLabelled) continue;

@@ -1,5 +1,4 @@
 import { limits } from "../limits.ts";
-import { heldBackBy } from "./blockers.ts";
 import type { Broken } from "./clause.ts";
 import { whyNotApplied } from "./is-applied.ts";
 import { whyNotConfirmed, isSha } from "./is-confirmed.ts";
@@ -32,7 +31,8 @@ export function findReasons(scope: Scope, tally: Tally, now: number): Findings {
   const ofRollout = [...applied, ...confirmed].map((it) => ofGitRepo(scope, it));
   const bundles = bundlesOf(scope);
   ofRollout.push(...bundles.reasons);
-  if (tally.countsMs === Infinity && view.bundles.size > 0) ofRollout.push(clusterMissing(scope, tally));
+  if (tally.countsMs === Infinity && view.bundles.size > 0)
+    ofRollout.push({ ...reason("ClusterMissing", memory.countsBrokenMs), message: tally.missingCause?.message ?? "" });
   if (view.bundles.size === 0) ofRollout.push(reason(whereBundlesAre(scope, now), memory.startedMs));
   else if (tally.counts.total === 0 && tally.countsMs !== Infinity) ofRollout.push(reason("NoTargets", memory.startedMs));
   // An app that stays broken must not hide what the commit itself waits for.
@@ -65,11 +65,6 @@ function whereBundlesAre({ view, memory }: Scope, now: number): ReasonCode {
 
 function reason(code: Reason["code"], sinceMs: number): Reason {
   return { code, bundle: "", cluster: "", message: "", sinceMs };
-}
-
-function clusterMissing({ memory, target }: Scope, { missingBehind }: Tally): Reason {
-  const message = missingBehind === undefined ? "" : `a cluster is ${heldBackBy(missingBehind, target)}`;
-  return { ...reason("ClusterMissing", memory.countsBrokenMs), message };
 }
 
 function ofGitRepo({ memory }: Scope, { code, message }: Broken): Reason {

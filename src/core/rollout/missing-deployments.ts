@@ -10,19 +10,26 @@ export interface IncompleteBundle {
   readonly missing: number;
   /** The known clusters without a BundleDeployment, whether or not the bundle targets them. */
   readonly lacking: readonly Place[];
+  /** Those of them that the Bundle names as waiting behind `partition` (`Withheld`). */
+  readonly heldBack: readonly Place[];
+  readonly partition: string | undefined;
 }
 
 /** Costs O(BundleDeployments), and O(clusters) for each incomplete bundle. */
 export function incompleteBundles(view: GitRepoView): readonly IncompleteBundle[] {
   const made = Map.groupBy(view.bundleDeployments.values(), (it) => it.bundleName);
-  const desired = new Map([...view.bundles.values()].map((it) => [it.name, it.desiredReady]));
-  return [...new Set([...desired.keys(), ...made.keys()])].flatMap((name) => {
+  const bundles = new Map([...view.bundles.values()].map((it) => [it.name, it]));
+  return [...new Set([...bundles.keys(), ...made.keys()])].flatMap((name) => {
     const own = made.get(name) ?? [];
-    const missing = (desired.get(name) ?? 0) - own.length;
+    const { desiredReady = 0, withheld } = bundles.get(name) ?? {};
+    const missing = desiredReady - own.length;
     if (missing === 0) return [];
     const having = new Set(own.map(clusterKeyOf));
     const places = [...view.clusters()].map((it) => ({ clusterNamespace: it.namespace, clusterName: it.name, bundleName: name }));
-    return [{ name, missing, lacking: places.filter((it) => !having.has(clusterKeyOf(it))) }];
+    const lacking = places.filter((it) => !having.has(clusterKeyOf(it)));
+    const named = new Set(withheld?.missing);
+    const heldBack = lacking.filter((it) => named.has(clusterKeyOf(it)));
+    return [{ name, missing, lacking, heldBack, partition: heldBack.length > 0 ? withheld?.partition : undefined }];
   });
 }
 

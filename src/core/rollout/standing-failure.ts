@@ -25,7 +25,8 @@ export function afterOwnChanges(
   const failed = new Set(tally.failing.map((it) => it.deployment.bundleName));
   const mayRun = own.filter((it) => !isHeldBack(it, failed));
   // Behind a failed partition, clusters may never get a BundleDeployment.
-  const isMissing = (code: string) => code === "ClusterMissing" && (tally.change !== "own" || tally.missingBehind !== undefined);
+  const isMissing = (code: string) =>
+    code === "ClusterMissing" && (tally.change !== "own" || tally.missingCause?.kind === "failure");
   const isHandedOver = findings.ofRollout.every(({ code }) => code === "BundleError" || isMissing(code));
   const isStaged = mayRun.length < own.length || [...failed].some((it) => memory.bundlesByName.get(it)?.withheld);
   const ahead = isStaged ? workAhead(scope, { tally, failed }) : [];

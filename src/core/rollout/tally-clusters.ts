@@ -1,13 +1,14 @@
+import { clusterKeyOf } from "../fleet/record-key.ts";
 import { limits } from "../limits.ts";
 import type { Alarm } from "./alarm.ts";
 import { countClusters } from "./count-clusters.ts";
 import {
-  type Blocker,
   type Blockers,
-  blockerOfMissing,
+  type MissingCause,
   blockersFor,
   blockersOf,
   waitsForOthers,
+  whyMissing,
   withBlocker,
 } from "./blockers.ts";
 import { type Judged, isLabelled, judgeDeployment } from "./judge-deployment.ts";
@@ -31,8 +32,8 @@ export interface Tally {
   readonly okMs: number;
   /** Since when no BundleDeployment of the scope is missing; Infinity if one may be. */
   readonly countsMs: number;
-  /** The failure behind which a BundleDeployment is missing, in any scope. */
-  readonly missingBehind: Blocker | undefined;
+  /** Why a BundleDeployment is missing, in any scope. */
+  readonly missingCause: MissingCause | undefined;
   /** Whose change the scope's clusters got with this rollout, or have to get: the commit's own, or an earlier commit's. */
   readonly change: "own" | "inherited" | "none";
   /** True if some cluster, in any scope, has an excused wait: other clusters may have to wait for it. */
@@ -51,6 +52,8 @@ interface Counted {
 /** The part of a GitRepo that belongs to one scope. */
 interface Share extends Counted {
   readonly judged: Judged[];
+  /** As in `countClusters`. */
+  readonly heldBack: Map<string, string>;
   /** When a cluster last came from another target, or went to one. */
   movedMs: number;
 }
@@ -63,7 +66,7 @@ export function tallyClusters(
   scopes: readonly Counted[],
   { view, memory, claimOn }: Omit<Division, "targets">,
 ): readonly (Counted & { readonly tally: Tally })[] {
-  const shares = scopes.map((it): Share => ({ ...it, judged: [], movedMs: -Infinity }));
+  const shares = scopes.map((it): Share => ({ ...it, judged: [], heldBack: new Map(), movedMs: -Infinity }));
   const byTarget = new Map(shares.map((it) => [it.scope.target, it]));
   const unknown: Reason[] = [];
   for (const deployment of view.bundleDeployments.values()) {
@@ -85,32 +88,34 @@ export function tallyClusters(
   const isExcused = shares.some(({ judged }) => judged.some((it) => it.verdict.isExcused || isSilent(it)));
   const blockers = blockersOf(shares);
   const ofAllScopes = shares.map((it) => it.judged);
-  const tallied = shares.map((share) => ({ ...share, tally: tallyOf(share, { unknown, blockers }) }));
   // The first rollout to a large fleet is incomplete in every pass, and mostly has no use for the list.
-  const isAsked = memory.countsMs === Infinity && (blockers.size > 0 || tallied.some(isOnlyWaiting));
-  const incomplete = isAsked ? incompleteBundles(view) : [];
-  const missingBehind = blockerOfMissing(incomplete, blockers);
-  return tallied.map((share) => {
-    const { scope, alarm, tally } = share;
+  const isStopped = blockers.size > 0 || [...view.bundles.values()].some((it) => it.withheld !== null);
+  const stopped = memory.countsMs === Infinity && isStopped ? incompleteBundles(view) : undefined;
+  for (const place of stopped?.flatMap((it) => it.heldBack) ?? []) {
+    const claim = claimOn(place);
+    const name = view.clusterOf(place)?.displayName ?? place.clusterName;
+    if (claim !== null) byTarget.get(claim.target)?.heldBack.set(clusterKeyOf(place), name);
+  }
+  return shares.map((share) => {
+    const { scope, alarm, judged, heldBack } = share;
+    const tally = tallyOf(share, { unknown, blockers });
     const change = memory.isChangedEverywhere || emptied.has(scope.target) ? "own" : tally.change;
-    const isElsewhere = isAsked && isOnlyWaiting(share) && isMissingElsewhere(incomplete, scope.target, claimOn);
+    const isOnlyWaiting = memory.countsMs === Infinity && Number.isFinite(tally.okMs) && judged.length > 0;
+    const incomplete = stopped ?? (isOnlyWaiting ? incompleteBundles(view) : undefined);
+    const isElsewhere = incomplete !== undefined && judged.length > 0 && isMissingElsewhere(incomplete, scope.target, claimOn);
     const countsMs = isElsewhere ? memory.countsBrokenMs : memory.countsMs;
-    return { scope, alarm, tally: { ...tally, countsMs, missingBehind, change, isExcused, ofAllScopes } };
+    const missingCause = whyMissing(stopped ?? [], { target: scope.target, isCounted: heldBack.size > 0 }, blockers);
+    return { scope, alarm, tally: { ...tally, countsMs, missingCause, change, isExcused, ofAllScopes } };
   });
-}
-
-/** True if every BundleDeployment that the scope has runs the commit. */
-function isOnlyWaiting({ judged, tally }: Pick<Share, "judged"> & { tally: Pick<Tally, "okMs"> }): boolean {
-  return Number.isFinite(tally.okMs) && judged.length > 0;
 }
 
 function tallyOf(
   share: Share,
   { unknown, blockers }: { unknown: readonly Reason[]; blockers: Blockers },
-): Omit<Tally, "isExcused" | "countsMs" | "missingBehind" | "ofAllScopes"> {
+): Omit<Tally, "isExcused" | "countsMs" | "missingCause" | "ofAllScopes"> {
   const { scope } = share;
   const failing = failingOf(share);
-  const counts = countClusters(share.judged, new Set(failing));
+  const counts = countClusters(share.judged, new Set(failing), share.heldBack);
   const judged = leaveOutOffline(share.judged, counts, scope);
   const explaining = blockersFor(share, blockers);
   const { own = [], standing = [] } = Object.groupBy(judged, (it) => (it.standingSinceMs === Infinity ? "own" : "standing"));
