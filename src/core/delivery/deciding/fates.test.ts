@@ -29,6 +29,7 @@ describe("the fate of a replaced commit", () => {
     ["the running commit contains it, and a newer one is deploying", turn("b", "open", "waiting"), opensD, "c", "ran"],
     ["it is newer than the running commit", turn("d", "ran", "ended"), runsC, "c", "rolledBack"],
     ["a rollback from it is still in progress", turn("d", "ran", "ended"), turn("c", "open", "pending"), "d", "ran"],
+    ["it may show its rollback, and a descendant is deploying", turn("b", "ran", "unknown"), opensD, "a", "waiting"],
     ["it waits for a descendant that is deploying", turn("c", "open", "pending"), opensD, "a", "waiting"],
     ["a descendant failed", turn("c", "open", "waiting"), failed, "a", "failed"],
     ["Fleet went back to an ancestor, which failed", turn("e", "open", "waiting"), failed, "a", "leftBehind"],

@@ -61,9 +61,10 @@ export function fatesToReport(
  * | shows its own failure, and is in the running commit           | unchanged                          |
  * | is in the running commit, which is also the current one       | deployed with it                   |
  * | came in with the running commit, which has failed since       | failed with it                     |
- * | is in the running commit, or ran itself and shows no outcome  | deployed before the current commit |
+ * | is in the running commit                                      | deployed before the current commit |
  * | is newer than the running commit, which was deployed after it | rolled back                        |
  * | shows an outcome                                              | unchanged                          |
+ * | is pending, ran itself, and was not rolled back               | deployed before the current commit |
  * | is pending, and a force-push removed it                       | rewritten (error)                  |
  * | is pending, and the current commit is still deploying         | waiting (pending)                  |
  * | is pending, and cannot be compared with the current commit    | unrelated (error)                  |
