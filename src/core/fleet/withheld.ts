@@ -9,9 +9,9 @@ export interface Withheld {
   readonly partition: string;
   /** `namespace/name` of the clusters that are known to wait. */
   readonly clusters: readonly string[];
-  /** Those that are known to have applied what Fleet wants, and are not ready or have another id staged. That id is outdated. */
+  /** The unreached clusters that are known to have applied what Fleet wants. Another id that is staged there is outdated. */
   readonly current: readonly string[];
-  /** Those that are known to have no BundleDeployment yet. */
+  /** The unreached clusters that are known to have no BundleDeployment yet. */
   readonly missing: readonly string[];
   /** False if more clusters may wait: Fleet names at most ten of a partition, and before 0.16 it counts them as ready. */
   readonly isComplete: boolean;

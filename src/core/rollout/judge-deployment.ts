@@ -50,12 +50,12 @@ export function judgeDeployment(
 
 function changingCommit({ memory }: Scope, assignment: Assignment, { bundleName }: BundleDeploymentRecord): string {
   const { health, changedBy, staged } = assignment;
-  const ofBundle = memory.bundles.get(memory.bundlesByName.get(bundleName)?.uid ?? "");
+  const ofBundle = () => memory.bundles.get(memory.bundlesByName.get(bundleName)?.uid ?? "");
   // A withheld change does not show in the cluster's ids. It came with the last change of the Bundle.
-  if (health.code === "ContentNotCurrent" || health.code === "BundlePartitions") return ofBundle?.changedBy ?? "";
+  if (health.code === "ContentNotCurrent" || health.code === "BundlePartitions") return ofBundle()?.changedBy ?? "";
   // An older error counts for this commit if the Job before it may have cloned it (`carryOver`). A changed Bundle rules that out.
   const isInDoubt = changedBy === memory.key?.commit && staged === "no" && health.errorMs < memory.commitMs;
-  return isInDoubt && ofBundle !== undefined && ofBundle.staged !== "no" ? "" : changedBy;
+  return isInDoubt && (ofBundle()?.staged ?? "no") !== "no" ? "" : changedBy;
 }
 
 export function isLabelled({ assignment }: Judged): boolean {

@@ -96,13 +96,14 @@ export function tallyClusters(
     const name = view.clusterOf(place)?.displayName ?? place.clusterName;
     if (claim !== null) byTarget.get(claim.target)?.heldBack.set(clusterKeyOf(place), name);
   }
+  let incomplete = stopped;
   return shares.map((share) => {
     const { scope, alarm, judged, heldBack } = share;
     const tally = tallyOf(share, { unknown, blockers });
     const change = memory.isChangedEverywhere || emptied.has(scope.target) ? "own" : tally.change;
     const isOnlyWaiting = memory.countsMs === Infinity && Number.isFinite(tally.okMs) && judged.length > 0;
-    const incomplete = stopped ?? (isOnlyWaiting ? incompleteBundles(view) : undefined);
-    const isElsewhere = incomplete !== undefined && judged.length > 0 && isMissingElsewhere(incomplete, scope.target, claimOn);
+    const isAsked = isOnlyWaiting || (stopped !== undefined && judged.length > 0);
+    const isElsewhere = isAsked && isMissingElsewhere((incomplete ??= incompleteBundles(view)), scope.target, claimOn);
     const countsMs = isElsewhere ? memory.countsBrokenMs : memory.countsMs;
     const missingCause = whyMissing(stopped ?? [], { target: scope.target, isCounted: heldBack.size > 0 }, blockers);
     return { scope, alarm, tally: { ...tally, countsMs, missingCause, change, isExcused, ofAllScopes } };

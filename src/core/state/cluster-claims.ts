@@ -1,3 +1,4 @@
+import { clusterKeyOf, keyOf } from "../fleet/record-key.ts";
 import type { Inventory } from "../fleet/inventory.ts";
 import type { Place, ClusterRecord } from "../fleet/record.ts";
 import { matchesCluster } from "../notification/resolving/matches-cluster.ts";
@@ -29,7 +30,7 @@ export class ClusterClaims {
     if (set.targets.length === 1) return wholeClaim;
     const { clusterNamespace, clusterName } = deployment;
     const cluster = inventory.cluster(clusterNamespace, clusterName);
-    if (cluster === null) return this.#claimsOf(set).get(`${clusterNamespace}/${clusterName}`) ?? null;
+    if (cluster === null) return this.#claimsOf(set).get(clusterKeyOf(deployment)) ?? null;
     return this.#claim(set, { cluster, inventory }, now);
   }
 
@@ -40,7 +41,7 @@ export class ClusterClaims {
 
   #claim(set: TargetSet, { cluster, inventory }: { cluster: ClusterRecord; inventory: Inventory }, now: number): Claim {
     const claims = this.#claimsOf(set);
-    const key = `${cluster.namespace}/${cluster.name}`;
+    const key = keyOf(cluster.namespace, cluster.name);
     const known = claims.get(key);
     const groupsVersion = inventory.clusterGroupsVersion;
     if (known?.cluster === cluster && known.groupsVersion === groupsVersion) return known;

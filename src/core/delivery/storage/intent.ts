@@ -53,8 +53,8 @@ export function isCovered(stream: StreamState, message: Message): boolean {
   // Store a new mark name before using it, so that its marks can be closed after a crash.
   if (stream.stored.markName !== stream.markName) return false;
   // After a crash, a mark is written again only if the stored journal does not take it for settled.
-  const unstored = new Set(openCommits(stream.journal).filter((it) => !stream.stored.openCommits.includes(it)));
-  if (fatesOf(stream, message).some((it) => unstored.has(it.commit))) return false;
+  const unstored = fatesOf(stream, message).filter((it) => !stream.stored.openCommits.includes(it.commit));
+  if (unstored.some((it) => openCommits(stream.journal).includes(it.commit))) return false;
   const position = positionOf(message);
   return stream.stored.possible.some((it) => isSamePosition(it, position) && (it.event === "any" || it.event === position.event));
 }
