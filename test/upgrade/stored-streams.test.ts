@@ -9,13 +9,14 @@ import { restoreMemory } from "../../src/core/rollout/stored-memory.ts";
 const folder = join(import.meta.dirname, "stored");
 
 /** The fields that must survive an update. Otherwise a message is lost, repeated under another id, or sent again as news. */
-const survives = ({ identity, sequence, queue, possible, acknowledged, pullRequestBase }: StreamState) => ({
+const survives = ({ identity, sequence, queue, possible, acknowledged, pullRequestBase, gate }: StreamState) => ({
   identity,
   sequence,
   queue: queue.map(({ id, sequence: place, event, commit }) => [id, place, event, commit]),
   possible,
   acknowledged,
   pullRequestBase,
+  gate,
 });
 
 const textsOf = (file: string) => readFileSync(join(folder, file), "utf8").trimEnd().split("\n");

@@ -1,5 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { hasGateWorld, playWithGate } from "../../simulator/simulation/gate-world.ts";
 import { play } from "../../simulator/simulation/play.ts";
 import type { StreamState } from "../../src/core/delivery/stream/stream.ts";
 
@@ -13,8 +14,8 @@ if (!/^\d+\.\d+\.\d+(-[0-9a-f]{7})?$/.test(version)) throw new Error("usage: nod
 const worlds = 400;
 const kept = new Map<string, string>();
 for (let seed = 1; seed <= worlds; seed += 1) {
-  const { ledger } = await play({ seed });
-  for (const text of ledger.of("save").flatMap(({ streams }) => streams)) {
+  const played = [await play({ seed }), ...(hasGateWorld(seed) ? [await playWithGate({ seed })] : [])];
+  for (const text of played.flatMap(({ ledger }) => ledger.of("save")).flatMap(({ streams }) => streams)) {
     const state = stateOf(JSON.parse(text) as StreamState);
     const known = kept.get(state);
     // Prefer the most detailed stream that is still short.
@@ -24,6 +25,7 @@ for (let seed = 1; seed <= worlds; seed += 1) {
 const texts = [...kept].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, text]) => text);
 writeFileSync(join(import.meta.dirname, "stored", `${version}.jsonl`), `${texts.join("\n")}\n`);
 
-function stateOf({ destinationType, queue, orphanedFor, identity: { subject } }: StreamState): string {
-  return [destinationType, subject === "" ? "" : "news", queue[0]?.event, orphanedFor].join(" ");
+function stateOf({ destinationType, queue, orphanedFor, identity: { subject }, gate, reverts }: StreamState): string {
+  const extras = [gate !== undefined, reverts !== undefined];
+  return [destinationType, subject === "" ? "" : "news", queue[0]?.event, orphanedFor, ...extras].join(" ");
 }
