@@ -65,9 +65,8 @@ function folds(body: string): string {
   return [...body.matchAll(/<summary>(.*)<\/summary>/g)].map(([, summary]) => ` (${summary})`).join("");
 }
 
-/** Since the world began, `m:ss.mmm`. */
+/** Since the world began, `m:ss`. Milliseconds would change with every added request, and hide the lines that matter. */
 function elapsed(ms: number): string {
-  const sinceMs = ms - startMs;
-  const seconds = ((sinceMs % 60_000) / 1_000).toFixed(3).padStart(6, "0");
-  return `${Math.floor(sinceMs / 60_000)}:${seconds}`.padStart(10);
+  const seconds = Math.floor((ms - startMs) / 1_000);
+  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`.padStart(6);
 }
