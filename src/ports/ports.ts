@@ -25,7 +25,7 @@ export interface RepositoryHost {
    * The pull requests that came in with base..head; base "" = with head alone. At most `limits.pullRequestsMax`, oldest first.
    */
   pullRequests(
-    question: Question & { base: string; head: string; branch: string; withOriginals?: boolean },
+    question: Question & { base: string; head: string; branch: string; withOriginals?: boolean; withFolders?: boolean },
     signal: AbortSignal,
   ): Promise<HostAnswer<"pullRequests">>;
   /** The open pull requests from a branch. A recording cannot answer this question and the next. */

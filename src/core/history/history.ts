@@ -45,6 +45,7 @@ interface Pair {
 interface Range extends Pair {
   readonly branch: string;
   readonly withOriginals?: boolean;
+  readonly withFolders?: boolean;
 }
 
 interface OpenPullRequests {

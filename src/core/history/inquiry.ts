@@ -16,6 +16,8 @@ export type Inquiry =
       readonly branch: string;
       /** True if the originals of cherry-picked commits are wanted too. */
       readonly withOriginals?: boolean;
+      /** True if `PullRequest.folders` are wanted. */
+      readonly withFolders?: boolean;
     };
 
 /** Equal for two questions that have the same answer. */
@@ -24,8 +26,9 @@ export function inquiryKey(inquiry: Inquiry): string {
   if (inquiry.kind === "branchHead" || inquiry.kind === "openPullRequests")
     return `${inquiry.kind} ${repository} ${inquiry.branch}`;
   if (inquiry.kind === "commit") return `${inquiry.kind} ${repository} ${inquiry.commit}`;
-  const kind = inquiry.kind === "pullRequests" && inquiry.withOriginals === true ? "originals" : inquiry.kind;
-  return `${kind} ${repository} ${inquiry.base} ${inquiry.head}`;
+  const key = `${inquiry.kind} ${repository} ${inquiry.base} ${inquiry.head}`;
+  if (inquiry.kind === "relation") return key;
+  return `${key} ${inquiry.withOriginals === true} ${inquiry.withFolders === true}`;
 }
 
 /**

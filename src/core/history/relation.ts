@@ -40,6 +40,11 @@ export interface PullRequest {
   readonly url: string;
   /** The login that opened it. Absent if that account is gone, and in data stored by an earlier version. */
   readonly author?: string | undefined;
+  /**
+   * The folders of the files that it added, changed, moved or removed, each once; "" is the repository's root. Set only in an answer
+   * to `withFolders` with several pull requests, and only if the host listed every file. A message never has them.
+   */
+  readonly folders?: readonly string[] | undefined;
   /** Set if the range has only a copy of the pull request. `mergeCommit` is then the copy's commit. */
   readonly copy?: Copy | undefined;
   /** Set if the pull request is not merged, and its branch is deployed. */

@@ -32,7 +32,7 @@ const pullRequest = z.looseObject({
   author: text.optional(),
   copy: storedCopy.optional(),
   isPreview: z.literal(true).optional(),
-} satisfies Shape<PullRequest>);
+} satisfies Shape<Omit<PullRequest, "folders">>);
 
 export const storedRevert = z.object({
   commit: text,
