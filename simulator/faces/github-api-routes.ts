@@ -32,6 +32,7 @@ import {
   getPullRequest,
   getRepository,
   listComments,
+  listPullRequestFiles,
   updateComment,
 } from "./github-api-conversations.ts";
 import type { Operation } from "./github-api-operation.ts";
@@ -64,6 +65,7 @@ const operations: Readonly<Record<GitHubOperationKey, Operation>> = {
   "POST /repos/{owner}/{repo}/deployments/{deployment_id}/statuses": createDeploymentStatus,
   "POST /repos/{owner}/{repo}/dispatches": createDispatch,
   "GET /repos/{owner}/{repo}/pulls/{pull_number}": getPullRequest,
+  "GET /repos/{owner}/{repo}/pulls/{pull_number}/files": listPullRequestFiles,
   "GET /repos/{owner}/{repo}/issues/comments/{comment_id}": getComment,
   "PATCH /repos/{owner}/{repo}/issues/comments/{comment_id}": updateComment,
   "GET /repos/{owner}/{repo}/issues/{issue_number}/comments": listComments,

@@ -1,5 +1,6 @@
 import type { IncomingMessage } from "node:http";
 import { setTimeout as delay } from "node:timers/promises";
+import { changedFiles } from "../world/git-changed-files.ts";
 import {
   type GitLabDeployment,
   GitLabError,
@@ -53,6 +54,8 @@ async function answer(request: IncomingMessage, { project, locks }: Pick<Call, "
   if (api === undefined) throw new GitLabError(404, "404 Not Found");
   const user = users.get(request.headers.authorization?.replace("Bearer ", "") ?? "");
   if (user === undefined) throw new GitLabError(401, "401 Unauthorized");
+  const waitSeconds = project.admit(`${request.method} ${pathname}${search}`, Date.now());
+  if (waitSeconds > 0) return { status: 429, headers: { "retry-after": String(waitSeconds) }, body: { message: "Retry later" } };
   if (name === "") return { body: user };
   const isRead = request.method === "GET";
   const age = name === String(project.id) ? 0 : project.paths.indexOf(decodeURIComponent(name));
@@ -60,6 +63,8 @@ async function answer(request: IncomingMessage, { project, locks }: Pick<Call, "
   if (age > 0)
     return { status: isRead ? 301 : 405, headers: { location: `${api}/projects/${project.id}${rest}${search}` }, body: {} };
   if (!isRead && user.username === "reader") throw new GitLabError(403, "403 Forbidden");
+  if (project.disabled.has("mergeRequests") && rest.includes("/merge_requests")) throw new GitLabError(403, "403 Forbidden");
+  if (project.disabled.has("builds") && rest.startsWith("/deployments")) throw new GitLabError(403, "403 Forbidden");
   for (const [route, handle] of Object.entries(routes)) {
     const match = new RegExp(`^${route.replaceAll("*", "([^/]+)")}$`).exec(`${request.method} ${rest}`);
     if (match === null) continue;
@@ -89,7 +94,7 @@ const routes: Readonly<Record<string, (call: Call, first: string, second: string
   "GET /repository/commits/*": ({ project }, sha) => commitOf(project, sha),
   "GET /repository/commits/*/merge_requests": ({ project }, sha) =>
     project.mergeRequests
-      .filter((it) => [...it.commits, it.merge_commit_sha, it.squash_commit_sha].includes(sha))
+      .filter((it) => [...it.commits, it.merge_commit_sha, it.squash_commit_sha, it.merged_commit_sha].includes(sha))
       .map((it) => shown(project, it)),
   "GET /repository/commits/*/statuses": ({ project, query }, sha) => {
     const { id } = commitOf(project, sha);
@@ -105,6 +110,13 @@ const routes: Readonly<Record<string, (call: Call, first: string, second: string
   "GET /merge_requests": ({ project, query }) =>
     project.mergeRequests.filter((it) => isAsked(it, query)).map((it) => shown(project, it)),
   "GET /merge_requests/*": ({ project }, iid) => shown(project, project.mergeRequest(Number(iid))),
+  "GET /merge_requests/*/changes": async ({ project }, iid) => {
+    const request = project.mergeRequest(Number(iid));
+    const files = await changedFiles(project.git, request.base, request.sha);
+    const changes = files.slice(0, project.diffFilesMax).map((it) => ({ old_path: it.formerPath, new_path: it.path }));
+    const overflow = changes.length < files.length;
+    return { ...shown(project, request), changes, changes_count: `${changes.length}${overflow ? "+" : ""}`, overflow };
+  },
   "GET /merge_requests/*/notes": ({ project, query }, iid) => {
     const { notes } = project.mergeRequest(Number(iid));
     return query.get("sort") === "asc" ? notes : notes.toReversed();
@@ -135,7 +147,10 @@ function commitOf({ git }: GitLabProject, reference: string) {
   return { id: sha, parent_ids: parents, message, author_name: authorName };
 }
 
-function shown({ id, paths }: GitLabProject, { notes: _notes, commits: _commits, ...request }: MergeRequest) {
+function shown(
+  { id, paths }: GitLabProject,
+  { notes: _notes, commits: _commits, base: _base, merged_commit_sha: _merged, ...request }: MergeRequest,
+) {
   const web_url = `https://gitlab.example.com/${paths[0]}/-/merge_requests/${request.iid}`;
   return {
     ...request,

@@ -39,11 +39,16 @@ interface Job extends Omit<StatusDraft, "state"> {
 export interface MergeRequest {
   readonly iid: number;
   readonly title: string;
+  readonly description: string;
   readonly source_branch: string;
   readonly target_branch: string;
   state: "opened" | "merged";
   sha: string;
+  /** The target's head when the diff was made. */
+  base: string;
   commits: readonly string[];
+  /** The target's head after the merge. GitLab finds a merge request by it, but the API does not show it. */
+  merged_commit_sha: string | null;
   merge_commit_sha: string | null;
   squash_commit_sha: string | null;
   merged_at: string | null;
@@ -72,6 +77,15 @@ export class GitLabProject {
   readonly deployments: GitLabDeployment[] = [];
   /** The lines of notes that were run as quick actions. */
   readonly commands: string[] = [];
+  /** The features that the project's settings have switched off. */
+  readonly disabled = new Set<"mergeRequests" | "builds">();
+  /** The files of a merge request that GitLab stores. */
+  diffFilesMax = 1_000;
+  /** Every request with a known token: "GET /api/v4/user". */
+  readonly requests: string[] = [];
+  /** null: no rate limit. */
+  limit: { readonly requestsMax: number; readonly periodMs: number } | null = null;
+  #period = { untilMs: 0, used: 0 };
   #lastId = 100;
 
   constructor(path: string, git: GitRepository) {
@@ -81,6 +95,20 @@ export class GitLabProject {
 
   nextId(): number {
     return (this.#lastId += 1);
+  }
+
+  /** Counts a request. Returns the seconds for which it must wait, or 0 if the rate limit lets it through. */
+  admit(request: string, now: number): number {
+    this.requests.push(request);
+    if (this.limit === null) return 0;
+    if (now >= this.#period.untilMs) this.startPeriod(now);
+    this.#period.used += 1;
+    return this.#period.used > this.limit.requestsMax ? Math.ceil((this.#period.untilMs - now) / 1000) : 0;
+  }
+
+  /** Begins a new period of the rate limit, so that a test need not wait for it. */
+  startPeriod(now: number): void {
+    this.#period = { untilMs: now + (this.limit?.periodMs ?? 0), used: 0 };
   }
 
   addPipeline(sha: string, ref: string): number {
@@ -113,18 +141,24 @@ export class GitLabProject {
     return job;
   }
 
-  async openMergeRequest(source_branch: string, title: string): Promise<number> {
+  async openMergeRequest(
+    source_branch: string,
+    title: string,
+    { base = this.git.defaultBranch, body = "" } = {},
+  ): Promise<number> {
     const { git } = this;
     const sha = git.head(source_branch) ?? "";
-    const commits = await git.range(git.defaultBranch, sha);
-    const unmerged = { state: "opened", merge_commit_sha: null, squash_commit_sha: null, merged_at: null } as const;
-    const iid = this.mergeRequests.length + 1;
+    const commits = await git.range(base, sha);
+    const unmerged = { merge_commit_sha: null, squash_commit_sha: null, merged_commit_sha: null, merged_at: null };
     return this.mergeRequests.push({
-      iid,
+      iid: this.mergeRequests.length + 1,
       title,
+      description: body,
+      state: "opened",
       source_branch,
-      target_branch: git.defaultBranch,
+      target_branch: base,
       sha,
+      base: git.head(base) ?? "",
       commits,
       notes: [],
       ...unmerged,
@@ -137,17 +171,23 @@ export class GitLabProject {
     return found;
   }
 
-  /** A squash and a rebase end in a fast-forward. Returns the branch's new head. */
-  async merge(iid: number, method: MergeMethod): Promise<string> {
+  /**
+   * All methods but "merge" end in a fast-forward. "rebase" is the button that rebases the source branch first. With
+   * "automatic-rebase" the source branch stays as it was. Returns the target's new head.
+   */
+  async merge(iid: number, method: MergeMethod | "fast-forward" | "automatic-rebase"): Promise<string> {
+    const { git } = this;
     const request = this.mergeRequest(iid);
-    const before = this.git.head(request.target_branch) ?? "";
-    const sha = await this.git[method](request.sha);
-    const landed = {
-      merge: { merge_commit_sha: sha },
-      squash: { squash_commit_sha: sha },
-      rebase: { sha, commits: await this.git.range(before, sha) },
-    };
-    Object.assign(request, landed[method], { state: "merged", merged_at: new Date().toISOString() });
+    const into = request.target_branch;
+    const before = git.head(into) ?? "";
+    let sha = request.sha;
+    if (method === "fast-forward") await git.createBranch(into, sha);
+    else if (method === "squash") sha = await git.squash(sha, { into, message: request.title });
+    else sha = await git[method === "merge" ? method : "rebase"](sha, { into });
+    if (method === "merge") request.merge_commit_sha = sha;
+    if (method === "squash") request.squash_commit_sha = sha;
+    if (method === "rebase") Object.assign(request, { sha, base: before, commits: await git.range(before, sha) });
+    Object.assign(request, { state: "merged", merged_commit_sha: sha, merged_at: new Date().toISOString() });
     return sha;
   }
 

@@ -56,6 +56,8 @@ export const limits = {
   pendingUpdateMs: 60_000,
   /** Commits of one range whose pull requests are looked for: ten pages of compare. */
   rangeCommitsMax: 1_000,
+  /** The files of a longer pull request are not listed: each page costs a request. */
+  changedFilesMax: 300,
   /** GitHub documents no limit; we assume that its column holds 255 (github-facts §1.1). */
   statusContextMax: 255,
   /** Pages of 100 statuses of one commit that are searched for ours. */

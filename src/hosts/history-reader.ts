@@ -7,6 +7,7 @@ import { limits } from "../core/limits.ts";
 import type { GitHost, HostFailure, HostHistory } from "../ports/git-host.ts";
 import type { HostAnswer, Question, RepositoryHost } from "../ports/ports.ts";
 import type { Log } from "../telemetry/log.ts";
+import { ChangedFolders } from "./changed-folders.ts";
 import { CherryPicks } from "./cherry-picks.ts";
 import type { HostOf } from "./connect-hosts.ts";
 import { pullRequestsOf } from "./pull-requests.ts";
@@ -27,6 +28,7 @@ export class HistoryReader implements RepositoryHost {
   readonly #log: Log | null;
   /** When each warning was logged, so that it repeats at most hourly. Bounded by `limits.installationsKnownMax`. */
   readonly #warned = new Map<string, number>();
+  readonly #folders = new ChangedFolders();
 
   constructor({ hostOf, clock, log }: { hostOf: HostOf; clock: Clock; log?: Log }) {
     this.#hostOf = hostOf;
@@ -47,16 +49,26 @@ export class HistoryReader implements RepositoryHost {
   }
 
   async pullRequests(
-    { base, head, branch, withOriginals = false, ...question }: Parameters<RepositoryHost["pullRequests"]>[0],
+    {
+      base,
+      head,
+      branch,
+      withOriginals = false,
+      withFolders = false,
+      ...question
+    }: Parameters<RepositoryHost["pullRequests"]>[0],
     signal: AbortSignal,
   ): Promise<HostAnswer<"pullRequests">> {
-    return await this.#ask(question, signal, async (history, host) => {
-      const isUnknownCommit = (error: unknown) => mayBeUnknownCommit(host.failureOf(error, this.#clock.now()));
+    return await this.#ask(question, signal, async (history, host, key) => {
+      const failureOf = (error: unknown) => host.failureOf(error, this.#clock.now());
+      const isUnknownCommit = (error: unknown) => mayBeUnknownCommit(failureOf(error));
       const picks = withOriginals ? new CherryPicks(history, isUnknownCommit) : null;
       const commits = base === "" ? [{ sha: head, parents: [] }] : await history.range(base, head);
       const found = await pullRequestsOf(history, commits, { branch, picks, isHeadAlone: base === "" });
       const nodes = commits.flatMap(({ sha, parents }) => (parents.length > 0 ? [{ sha, parents }] : []));
-      return { kind: "pullRequests", ...found, commits: nodes };
+      const source = { history, key, signal, failureOf };
+      const pullRequests = withFolders ? await this.#folders.addTo(found.pullRequests, source) : found.pullRequests;
+      return { kind: "pullRequests", ...found, pullRequests, commits: nodes };
     });
   }
 
@@ -81,13 +93,14 @@ export class HistoryReader implements RepositoryHost {
   async #ask<const Answer>(
     { repository, accounts = [] }: Question,
     signal: AbortSignal,
-    ask: (history: HostHistory, host: GitHost) => Promise<Answer>,
+    ask: (history: HostHistory, host: GitHost, key: string) => Promise<Answer>,
   ): Promise<Answer | Failed> {
     let failed: Failed | null = null;
     for (const account of [...accounts, null]) {
       const host = this.#hostOf(account);
       try {
-        return await ask((await host.open(repository, signal)).history, host);
+        const key = `${repositoryKey(repository)} ${JSON.stringify(account)}`;
+        return await ask((await host.open(repository, signal)).history, host, key);
       } catch (error) {
         const next = await this.#failed({ repository, host, signal }, host.failureOf(error, this.#clock.now()));
         if (next.kind === "commitNotKnown") return next;

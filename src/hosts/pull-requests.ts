@@ -1,7 +1,7 @@
 import type { UnknownOriginal } from "../core/history/copies.ts";
 import { withOriginals } from "../core/history/originals.ts";
 import type { CommitNode, CommitText, PullRequest } from "../core/history/relation.ts";
-import { type Revert, revertedIn, revertedShas } from "../core/history/reverts.ts";
+import { type Revert, revertedIn, revertedNumbers, revertedShas } from "../core/history/reverts.ts";
 import { limits } from "../core/limits.ts";
 import type { FoundCommit, HostHistory } from "../ports/git-host.ts";
 import type { CherryPicks } from "./cherry-picks.ts";
@@ -25,7 +25,7 @@ export async function pullRequestsOf(
   readonly headText: CommitText | null;
   readonly unknownOriginals?: readonly UnknownOriginal[];
 }> {
-  const range = await history.describe(commits, branch);
+  const range = await withRevertedMerges(history, await history.describe(commits, branch));
   const earlier = await revertedBefore(history, range, branch);
   const { reverts, restored } = revertedIn(range, earlier, history.pullRequestSign);
   const oldestFirst = range.toSorted((one, other) => one.mergedMs - other.mergedMs);
@@ -53,8 +53,23 @@ async function revertedBefore(
     const named = new Set(found.flatMap((it) => [...revertedShas(it.message), ...(it.revertedMerges ?? [])]));
     const unknown = [...named].filter((sha) => ![...range, ...earlier].some((it) => it.sha.startsWith(sha)));
     const nodes = unknown.slice(-revertedInStepMax).map((sha) => ({ sha, parents: [] }));
-    found = await history.describe(nodes, branch);
+    found = await withRevertedMerges(history, await history.describe(nodes, branch));
     earlier.unshift(...found);
   }
   return earlier;
+}
+
+async function withRevertedMerges(history: HostHistory, commits: readonly FoundCommit[]): Promise<readonly FoundCommit[]> {
+  const found: FoundCommit[] = [];
+  for (const commit of commits) {
+    const { sha, message, description = "", pullRequest } = commit;
+    const text = pullRequest?.mergeCommit === sha ? `${message}\n${description}` : message;
+    const revertedMerges: string[] = [];
+    for (const number of new Set(revertedNumbers(text, pullRequest?.url ?? "").slice(0, revertedInStepMax))) {
+      const named = await history.mergedPullRequest(number);
+      if (named !== null) revertedMerges.push(named.mergeCommit);
+    }
+    found.push({ ...commit, revertedMerges });
+  }
+  return found;
 }

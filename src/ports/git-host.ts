@@ -40,6 +40,13 @@ export interface HostHistory {
   describe(commits: readonly CommitNode[], branch: string): Promise<readonly FoundCommit[]>;
   /** The open pull requests from this branch, not from a fork's branch of that name. Their `mergeCommit` is their head. */
   openPullRequests(branch: string): Promise<readonly PullRequest[]>;
+  /** The pull request with this number; null if there is none, or if it is not merged. */
+  mergedPullRequest(number: number): Promise<PullRequest | null>;
+  /**
+   * The paths of the files that a pull request changed, with both paths of a moved file. null if the host has cut the list, or
+   * if it has more than `limits.changedFilesMax` files.
+   */
+  changedFiles(number: number): Promise<readonly string[] | null>;
 }
 
 export interface Comparison {
@@ -55,6 +62,8 @@ export interface FoundCommit extends DescribedCommit {
   readonly author: string;
   /** When its pull request was merged, in milliseconds since the epoch; 0 without one. */
   readonly mergedMs: number;
+  /** The description of its pull request. Untrusted. */
+  readonly description?: string;
 }
 
 export interface HostStatuses {

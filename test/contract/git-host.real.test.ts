@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe } from "vitest";
 import { GiteaRepository } from "../gitea/gitea-repository.ts";
 import { RealGitea } from "../gitea/real-gitea.ts";
 import { cherryPicksContract } from "./cherry-picks.ts";
+import { foldersContract } from "./folders.ts";
 import { gitHostContract } from "./git-host.ts";
 import { type HostUnderTest, onLoopback } from "./host-under-test.ts";
 
@@ -13,6 +14,7 @@ afterAll(async () => gitea?.stop());
 
 describe("a real Gitea", () => gitHostContract(() => realGitea("shop")));
 describe("cherry-picks on a real Gitea", () => cherryPicksContract(() => realGitea("picks")));
+describe("folders on a real Gitea", () => foldersContract(() => realGitea("folders")));
 
 async function realGitea(name: string): Promise<HostUnderTest> {
   const shop = await GiteaRepository.create(gitea, name, { "fleet.yaml": "one" });

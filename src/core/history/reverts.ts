@@ -27,6 +27,17 @@ export function revertedShas(message: string): readonly string[] {
 }
 
 /**
+ * The pull requests that a Revert button named in a text. GitLab writes "This reverts merge request !1". GitHub writes "Reverts
+ * acme/shop#1", which counts only if it names the repository of the pull request at `url`.
+ */
+export function revertedNumbers(text: string, url: string): readonly number[] {
+  const lines = /^[ \t]*(?:This reverts merge request !(\d{1,9})\b|Reverts ([\w./-]+)#(\d{1,9})[ \t]*$)/gm;
+  return [...text.matchAll(lines)].flatMap(([, onGitLab, repository, number = onGitLab]) =>
+    repository === undefined || url.toLowerCase().includes(`/${repository.toLowerCase()}/pull`) ? [Number(number)] : [],
+  );
+}
+
+/**
  * Finds what is undone after the commits of `range`, and the earlier pull requests that a revert of their revert has restored.
  * `earlier` has the commits before the range that reverts name. Both lists are oldest first.
  */

@@ -30,13 +30,23 @@ const side = z.object({ ref: z.string(), sha: z.string(), repo_id: z.number() } 
 export const pullRequest = z.object({
   number: z.number(),
   title: z.string(),
+  body: z.string().nullish(),
   html_url: z.string(),
+  merge_commit_sha: z.string().nullish(),
   user: user.nullable(),
   merged_at: z.string().nullable(),
   head: side,
   base: side,
 } satisfies FieldsOf<Gitea.PullRequest>);
 export const pullRequests = z.array(pullRequest);
+
+export const changedFiles = z.array(
+  z.object({
+    filename: z.string(),
+    previous_filename: z.string().nullish(),
+    status: z.string(),
+  } satisfies FieldsOf<Gitea.ChangedFile>),
+);
 
 const status = z.object({
   context: z.string(),

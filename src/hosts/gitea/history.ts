@@ -1,5 +1,6 @@
 import type { z } from "zod";
 import type { PullRequest } from "../../core/history/relation.ts";
+import { limits } from "../../core/limits.ts";
 import type { FoundCommit, HostHistory } from "../../ports/git-host.ts";
 import { nullIfMissing } from "../shared/answer-error.ts";
 import { commitByCommit } from "../shared/commit-by-commit.ts";
@@ -20,7 +21,11 @@ export function giteaHistory(place: Place, defaultBranch: string): HostHistory {
     get: (sha) => getCommit(place, sha),
     async mergeOf({ sha }) {
       const found = await api.get(root + path`/commits/${sha}/pull`, answers.pullRequest).catch(nullIfMissing);
-      return { pullRequest: found && toPullRequest(found, sha), mergedMs: Date.parse(found?.merged_at ?? "") || 0 };
+      return {
+        pullRequest: found && toPullRequest(found, sha),
+        mergedMs: Date.parse(found?.merged_at ?? "") || 0,
+        description: found?.body ?? "",
+      };
     },
   });
   return {
@@ -41,7 +46,22 @@ export function giteaHistory(place: Place, defaultBranch: string): HostHistory {
         if (it.head.ref === branch && it.head.repo_id === it.base.repo_id) open.push(toPullRequest(it, it.head.sha));
       return open;
     },
+    async mergedPullRequest(number) {
+      const found = await api.get(`${root}/pulls/${number}`, answers.pullRequest).catch(nullIfMissing);
+      return found?.merged_at && found.merge_commit_sha ? toPullRequest(found, found.merge_commit_sha) : null;
+    },
+    changedFiles: (number) => changedFiles(place, number),
   };
+}
+
+async function changedFiles({ api, root }: Place, number: number): Promise<readonly string[] | null> {
+  const files: (readonly string[])[] = [];
+  for await (const { filename, previous_filename, status } of api.list(`${root}/pulls/${number}/files`, answers.changedFiles)) {
+    // Some releases leave out the former path of a moved file.
+    if (files.length === limits.changedFilesMax || (status === "renamed" && !previous_filename)) return null;
+    files.push(previous_filename ? [filename, previous_filename] : [filename]);
+  }
+  return files.flat();
 }
 
 /** True if `sha` contains a commit that `other` lacks. */

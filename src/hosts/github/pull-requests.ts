@@ -68,32 +68,21 @@ export async function describe(
         author: commit.author?.name ?? "",
         pullRequest: node && toPullRequest(node, sha),
         mergedMs: Date.parse(node?.mergedAt ?? "") || 0,
-        revertedMerges: node?.mergeCommit?.oid === sha ? await revertedMerges(place, node, signal) : [],
+        description: node?.body ?? "",
       });
     }
   }
   return found;
 }
 
-/** GitHub's Revert button writes "Reverts acme/shop#1" into the new pull request. A squashed commit may say nothing of it. */
-async function revertedMerges(
-  place: Place,
-  { body = "", baseRepository }: Node,
-  signal: AbortSignal,
-): Promise<readonly string[]> {
-  const [, repository, number] = /^Reverts ([\w./-]+)#(\d{1,9})[ \t]*$/m.exec(body) ?? [];
-  if (number === undefined || repository?.toLowerCase() !== baseRepository?.nameWithOwner.toLowerCase()) return [];
+export async function mergedPullRequest(place: Place, number: number, signal: AbortSignal): Promise<PullRequest | null> {
   try {
-    const answer = await query<{ pullRequest: Pick<Node, "mergeCommit"> | null }>(
-      place,
-      `pullRequest(number:${Number(number)}){mergeCommit{oid}}`,
-      signal,
-    );
-    const sha = answer?.pullRequest?.mergeCommit?.oid;
-    return sha === undefined ? [] : [sha];
+    const answer = await query<{ pullRequest: Node | null }>(place, `pullRequest(number:${number}){${fields}}`, signal);
+    const node = answer?.pullRequest;
+    return node?.merged && node.mergeCommit ? toPullRequest(node, node.mergeCommit.oid) : null;
   } catch (error) {
-    // The author can edit the text, and name an issue or nothing at all.
-    if ((error as { errors?: readonly { type?: string }[] }).errors?.[0]?.type === "NOT_FOUND") return [];
+    // The number can be that of an issue, or of nothing at all.
+    if ((error as { errors?: readonly { type?: string }[] }).errors?.[0]?.type === "NOT_FOUND") return null;
     throw error;
   }
 }

@@ -28,6 +28,7 @@ export const commits = z.array(commit);
 export const mergeRequest = z.object({
   iid: z.number(),
   title: z.string(),
+  description: z.string().nullish(),
   web_url: z.string(),
   state: z.string(),
   author: user.nullable(),
@@ -40,6 +41,15 @@ export const mergeRequest = z.object({
   merged_at: z.string().nullable(),
 } satisfies FieldsOf<GitLab.MergeRequestSchema>);
 export const mergeRequests = z.array(mergeRequest);
+
+const change = z.object({ old_path: z.string(), new_path: z.string() } satisfies FieldsOf<GitLab.MergeRequestDiffSchema>);
+
+/** `changes_count` ends with "+" if GitLab has stored only a part of the diff. */
+export const changes = z.object({
+  changes: z.array(change),
+  changes_count: z.string().nullish(),
+  overflow: z.boolean().nullish(),
+} satisfies FieldsOf<GitLab.MergeRequestChangesSchema & Pick<GitLab.ExpandedMergeRequestSchema, "changes_count">>);
 
 /** GitLab sends `pipeline_id`, which the client's type lacks. */
 type Job = GitLab.CommitStatusSchema & { readonly pipeline_id: number };

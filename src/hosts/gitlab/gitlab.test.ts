@@ -103,14 +103,6 @@ test("the newest successful deployment is the commit that runs, and a repeated m
   ]);
 });
 
-test("the text of GitLab's Revert button names the merge that it undoes", async () => {
-  await server.git.commit({ a: "" }, { branch: "change", parents: [first] });
-  const merge = await server.merge(await server.openPullRequest("change", "Change"), "merge");
-  const sha = await server.git.revert(merge, { message: 'Revert "Change"\n\nThis reverts merge request !1' });
-  const { history } = await hosts.as(server).open(server.repository, neverAborted);
-  expect(await history.describe([{ sha, parents: [] }], "main")).toMatchObject([{ revertedMerges: [merge] }]);
-});
-
 test("a company's certificate needs its CA, and the address must pass the guard", async () => {
   const authority = createAuthority("the company");
   await server.close();

@@ -1,5 +1,6 @@
 import type { z } from "zod";
 import type { PullRequest } from "../../core/history/relation.ts";
+import { limits } from "../../core/limits.ts";
 import type { Comparison, HostHistory } from "../../ports/git-host.ts";
 import { isAnswer, nullIfMissing } from "../shared/answer-error.ts";
 import { commitByCommit } from "../shared/commit-by-commit.ts";
@@ -19,12 +20,12 @@ export function gitLabHistory(project: Project): HostHistory {
         yield* api.list(`${root}/repository/commits`, answers.commits, { ref_name: `${base}..${head}`, order: "topo" });
       },
       get: (sha) => api.get(root + path`/repository/commits/${sha}`, answers.commit, { stats: "false" }),
-      async mergeOf({ sha, message }, branch) {
+      async mergeOf({ sha }, branch) {
         const found = await introducing(project, sha, branch);
         return {
           pullRequest: found && toPullRequest(found, landedCommit(found) ?? sha),
           mergedMs: found === null ? 0 : mergedMs(found),
-          revertedMerges: await revertedMerges(project, message),
+          description: found?.description ?? "",
         };
       },
     }),
@@ -40,6 +41,17 @@ export function gitLabHistory(project: Project): HostHistory {
       }))
         if (it.source_project_id === id && it.sha !== null) open.push(toPullRequest(it, it.sha));
       return open;
+    },
+    async mergedPullRequest(number) {
+      const found = await api.get(`${root}/merge_requests/${number}`, answers.mergeRequest).catch(nullIfMissing);
+      const sha = found?.state === "merged" ? landedCommit(found) : null;
+      return found === null || sha === null ? null : toPullRequest(found, sha);
+    },
+    // The newer list, `diffs`, does not say whether it is complete.
+    async changedFiles(number) {
+      const { changes, changes_count, overflow } = await api.get(`${root}/merge_requests/${number}/changes`, answers.changes);
+      const isWhole = overflow !== true && changes_count === String(changes.length) && changes.length <= limits.changedFilesMax;
+      return isWhole ? [...new Set(changes.flatMap((it) => [it.new_path, it.old_path]))] : null;
     },
   };
 }
@@ -68,15 +80,6 @@ async function introducing({ api, root, id }: Project, sha: string, branch: stri
     if (counts && (first === null || mergedMs(it) < mergedMs(first))) first = it;
   }
   return first;
-}
-
-/** GitLab's Revert button names the merge request, and no commit. */
-async function revertedMerges({ api, root }: Project, message: string): Promise<readonly string[]> {
-  const [, number] = /^This reverts merge request !(\d{1,9})\b/m.exec(message) ?? [];
-  if (number === undefined) return [];
-  const found = await api.get(`${root}/merge_requests/${number}`, answers.mergeRequest).catch(nullIfMissing);
-  const sha = found?.state === "merged" ? landedCommit(found) : null;
-  return sha === null ? [] : [sha];
 }
 
 /** A fast-forward makes no merge commit. */
