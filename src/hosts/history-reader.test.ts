@@ -9,7 +9,7 @@ import { VirtualClock } from "../clock/virtual-clock.ts";
 import type { GitHubClients } from "./github/clients.ts";
 import { NotInstalledError } from "./shared/not-installed-error.ts";
 import { HistoryReader } from "./history-reader.ts";
-import { silent } from "./github/token-clients.ts";
+import { silent } from "./github/new-octokit.ts";
 import { onlyGitHub } from "../../test/github/host-of.ts";
 
 let github: GitHubUnderTest;

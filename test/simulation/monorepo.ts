@@ -8,7 +8,7 @@ import type { Clock } from "../../src/clock/clock.ts";
 import type { CoreState } from "../../src/core/state/core-state.ts";
 import type { Fetch } from "../../src/hosts/github/clients.ts";
 import { pacedFetch, paceOf } from "../../src/hosts/github/paced-fetch.ts";
-import { silent } from "../../src/hosts/github/token-clients.ts";
+import { silent } from "../../src/hosts/github/new-octokit.ts";
 import { settingOf } from "../scenarios/scenario-setting.ts";
 import { ScriptedFaults } from "../scenarios/scripted-faults.ts";
 import { hostThrough } from "../github/host-of.ts";

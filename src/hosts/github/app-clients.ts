@@ -5,9 +5,15 @@ import type { Repository } from "../../core/history/relation.ts";
 import { limits } from "../../core/limits.ts";
 import type { GitHubClients } from "./clients.ts";
 import { NotInstalledError } from "../shared/not-installed-error.ts";
+import { installationClient, type InstallationClientOptions } from "./installation-client.ts";
+
+export interface AppClientsOptions extends Omit<InstallationClientOptions, "createToken"> {
+  /** Called if the App is not installed on a requested repository. */
+  readonly onMissing?: (repository: Repository) => void;
+}
 
 /**
- * Clients for a GitHub App's installations. Probot signs, requests tokens and caches them. A repository's installation is looked
+ * Clients for a GitHub App's installations. Probot signs the App's own requests. A repository's installation is looked
  * up once, and again after GitHub refuses a request. Without webhooks, that is the only sign that an installation was removed.
  */
 export class AppClients implements GitHubClients {
@@ -16,16 +22,13 @@ export class AppClients implements GitHubClients {
   readonly #installations = new Map<string, Promise<number>>();
   /** Installation → its client. */
   readonly #octokits = new Map<number, Promise<Octokit>>();
-  readonly #onMissing: (repository: Repository) => void;
+  readonly #options: AppClientsOptions;
   #login: Promise<string> | null = null;
 
-  /**
-   * `probot` must be ready, or its log is null (github-facts §2.1). `onMissing` is called if the App is not installed on a
-   * requested repository.
-   */
-  constructor(probot: Probot, onMissing: (repository: Repository) => void = () => {}) {
+  /** `probot` must be ready, or its log is null (github-facts §2.1). */
+  constructor(probot: Probot, options: AppClientsOptions) {
     this.#probot = probot;
-    this.#onMissing = onMissing;
+    this.#options = options;
   }
 
   async forRepository(repository: Repository, signal: AbortSignal): Promise<Octokit> {
@@ -36,7 +39,7 @@ export class AppClients implements GitHubClients {
       this.#installations.set(key, asked);
       asked.catch((error: unknown) => {
         this.#installations.delete(key);
-        if (error instanceof NotInstalledError) this.#onMissing(repository);
+        if (error instanceof NotInstalledError) this.#options.onMissing?.(repository);
       });
       const [oldest] = this.#installations.keys();
       if (this.#installations.size > limits.installationsKnownMax && oldest !== undefined) this.#installations.delete(oldest);
@@ -77,7 +80,6 @@ export class AppClients implements GitHubClients {
     const app = await this.#probot.auth();
     try {
       const { data } = await app.rest.apps.getRepoInstallation({ owner, repo: name, request: { signal } });
-      // `auth(0)` and `auth(undefined)` would silently be the App itself (github-facts §2.1).
       if (!Number.isSafeInteger(data.id) || data.id <= 0)
         throw new Error(`GitHub returned no installation id for ${owner}/${name}`);
       return data.id;
@@ -89,7 +91,7 @@ export class AppClients implements GitHubClients {
   }
 
   async #connect(id: number): Promise<Octokit> {
-    const octokit = (await this.#probot.auth(id)) as unknown as Octokit;
+    const octokit = await installationClient({ ...this.#options, createToken: () => this.#createToken(id) });
     octokit.hook.wrap("request", async (request, options) => {
       try {
         return await request(options);
@@ -97,15 +99,25 @@ export class AppClients implements GitHubClients {
         const status = statusOf(error);
         // A 404 usually means an unknown commit, but the App may also have been removed from the repository.
         if (status === 404) this.#forgetRepository(options as { owner?: unknown; repo?: unknown });
-        if (status === 403 && isAboutAccess(error)) this.#forgetInstallation(id);
-        if (status !== 401) throw error;
-        // GitHub rejected the token before its hour was over. The request had no effect, so retry with a new token.
-        this.#forgetInstallation(id);
-        await octokit.auth({ type: "installation", installationId: id, refresh: true });
-        return await request(options);
+        if (status === 401 || (status === 403 && isAboutAccess(error))) this.#forgetInstallation(id);
+        throw error;
       }
     });
     return octokit;
+  }
+
+  async #createToken(id: number): Promise<string> {
+    const app = await this.#probot.auth();
+    try {
+      const { data } = await app.rest.apps.createInstallationAccessToken({ installation_id: id });
+      if (typeof data.token !== "string") throw new Error("GitHub's answer to the request for a token has no token");
+      return data.token;
+    } catch (error) {
+      if (statusOf(error) !== 404) throw error;
+      // The App may have been installed again under another number. The next try looks that up.
+      this.#forgetInstallation(id);
+      throw new Error(`GitHub 404: the App has no installation ${id} any more`, { cause: error });
+    }
   }
 
   #forgetRepository({ owner, repo }: { owner?: unknown; repo?: unknown }): void {

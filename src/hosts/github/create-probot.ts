@@ -26,9 +26,8 @@ export async function createProbot(options: CreateProbotOptions): Promise<Probot
     ...(webhookSecret === "" ? {} : { secret: webhookSecret }),
     baseUrl,
     // core/delivery owns retries and limits; the retry plugin would repeat a POST whose answer was lost.
-    Octokit: ProbotOctokit.defaults((defaults: { readonly auth?: unknown }) => ({
+    Octokit: ProbotOctokit.defaults((defaults: object) => ({
       ...defaults,
-      ...authFrom(defaults.auth, baseUrl),
       retry: { enabled: false },
       throttle: { enabled: false },
       request,
@@ -39,10 +38,4 @@ export async function createProbot(options: CreateProbotOptions): Promise<Probot
   });
   await probot.ready();
   return probot;
-}
-
-/** Probot's token request ignores the base URL. Without this, renewing a token would send the App's JWT to github.com. */
-function authFrom(auth: unknown, baseUrl: string): { auth?: unknown } {
-  const { request } = (auth ?? {}) as { request?: { defaults(options: object): unknown } };
-  return request === undefined ? {} : { auth: { ...(auth as object), request: request.defaults({ baseUrl }) } };
 }

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { gitHubUnderTest, shopParameters, type GitHubUnderTest } from "../../../simulator/faces/github-api-under-test.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
 import { followedFetch, renameKnownMs } from "./followed-fetch.ts";
-import { silent } from "./token-clients.ts";
+import { silent } from "./new-octokit.ts";
 
 let github: GitHubUnderTest;
 let clock: VirtualClock;

@@ -20,7 +20,12 @@ test("a new installation is found without a webhook by polling one repository a 
   let found = 0;
   const { app, privateKey } = github.world.installations;
   const own = { appId: app.id, privateKey, webhookSecret: "", baseUrl: github.url };
-  const clients = new AppClients(await createProbot({ ...own, fetch, log: pino({ enabled: false }) }), (it) => missing.miss(it));
+  const clients = new AppClients(await createProbot({ ...own, fetch, log: pino({ enabled: false }) }), {
+    ...own,
+    clock,
+    fetch,
+    onMissing: (it) => missing.miss(it),
+  });
   const missing = new MissingInstallations({
     clock,
     find: async (repository, until) => await clients.findInstallation(repository, until),

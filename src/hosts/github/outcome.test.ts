@@ -7,7 +7,7 @@ import { limits } from "../../core/limits.ts";
 import { secondaryLimitMs } from "./rest-until.ts";
 import { NotInstalledError } from "../shared/not-installed-error.ts";
 import { hostOutcome } from "../../destinations/host-outcome.ts";
-import { silent } from "./token-clients.ts";
+import { silent } from "./new-octokit.ts";
 import { gitHubFailure } from "./failure.ts";
 
 const now = Date.UTC(2026, 10, 23, 12, 0, 0);

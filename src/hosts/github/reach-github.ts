@@ -2,7 +2,7 @@ import { Octokit } from "@octokit/rest";
 import { limits } from "../../core/limits.ts";
 import type { Fetch } from "./clients.ts";
 import { gitHubFailure } from "./failure.ts";
-import { silent } from "./token-clients.ts";
+import { silent } from "./new-octokit.ts";
 import { versionedFetch } from "./versioned-fetch.ts";
 
 /** The way to GitHub's API for requests that need no credentials. */

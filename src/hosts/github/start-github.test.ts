@@ -1,6 +1,6 @@
 import { createHmac } from "node:crypto";
 import { pino } from "pino";
-import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { gitHubUnderTest, type GitHubUnderTest } from "../../../simulator/faces/github-api-under-test.ts";
 import { acmeShop as repository, neverAborted as signal } from "../../../test/github/destination-under-test.ts";
 import { sampleSettings } from "../../../test/samples/settings.ts";
@@ -25,7 +25,6 @@ beforeEach(async () => {
   [lines, urls, pushed, installed] = [[], [], [], 0];
 });
 afterEach(async () => {
-  vi.useRealTimers();
   await server?.close();
   server = null;
   await github.close();
@@ -107,13 +106,12 @@ describe("the App", () => {
 
   test("replaces an expired token without losing the write", async () => {
     github.world.install("acme/shop");
-    const { clients } = await start();
+    const { clients, clock } = await start();
     const octokit = await clients.forRepository(repository, signal);
     await octokit.rest.repos.createCommitStatus(status());
     github.world.installations.expireTokens();
     github.advance(60_000);
-    // Octokit waits and retries if a token is only seconds old, because GitHub's servers may not know it yet.
-    vi.useFakeTimers({ toFake: ["Date"], now: Date.now() + 60_000 });
+    clock.moveTo(60_000);
     await octokit.rest.repos.createCommitStatus(status());
     expect(github.world.statuses("acme/shop", github.first)).toHaveLength(2);
   });

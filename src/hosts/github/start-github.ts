@@ -82,7 +82,7 @@ async function connectAs({ credentials, ...connection }: Connection, options: St
   if (credentials.kind === "token") return onHosts(new TokenClients({ token: credentials.token, baseUrl, fetch }), hosts);
   const { appId, privateKey } = credentials;
   const probot = await createProbot({ appId, privateKey, webhookSecret: "", baseUrl, fetch, log: options.log });
-  return onHosts(new AppClients(probot), hosts);
+  return onHosts(new AppClients(probot, { clock: options.clock, baseUrl, fetch }), hosts);
 }
 
 function countResponse(metrics: Metrics, { response, name }: { response: Response; name: string }): void {
@@ -103,7 +103,7 @@ async function startApp(options: StartGitHubOptions): Promise<Pick<GitHub, "clie
   if (app && webhookSecret === "") throw new Error("WEBHOOK_SECRET is empty. Set it, or start with --no-app");
   const { baseUrl, hosts, fetch } = wayTo({ apiUrl: "", ca: null, name: "", limited: "owner" }, options);
   const probot = await createProbot({ appId, privateKey: ownPrivateKey(settings), webhookSecret, baseUrl, fetch, log });
-  const own = new AppClients(probot, (repository) => missing.miss(repository));
+  const own = new AppClients(probot, { clock: options.clock, baseUrl, fetch, onMissing: (it) => missing.miss(it) });
   const clients = onHosts(own, hosts);
   const onInstalled = () => {
     clients.forget();

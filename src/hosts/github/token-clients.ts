@@ -2,7 +2,7 @@ import type { Octokit } from "@octokit/rest";
 import type { Repository } from "../../core/history/relation.ts";
 import type { Fetch, GitHubClients } from "./clients.ts";
 import { countedFor } from "./paced-fetch.ts";
-import { versionedFetch } from "./versioned-fetch.ts";
+import { newOctokit } from "./new-octokit.ts";
 
 export interface TokenClientsOptions {
   readonly token: string;
@@ -22,9 +22,7 @@ export class TokenClients implements GitHubClients {
   }
 
   async forRepository(): Promise<Octokit> {
-    const { token, baseUrl, fetch } = this.#options;
-    const { Octokit } = await import("@octokit/rest");
-    this.#client ??= new Octokit({ auth: token, baseUrl, request: { fetch: versionedFetch(fetch) }, log: silent });
+    this.#client ??= await newOctokit(this.#options);
     return this.#client;
   }
 
@@ -44,7 +42,3 @@ export class TokenClients implements GitHubClients {
     this.#login = "";
   }
 }
-
-/** Octokit logs requests and deprecations to the console; ours are logged with their outcome. */
-const nothing = () => {};
-export const silent = { debug: nothing, info: nothing, warn: nothing, error: nothing };

@@ -1,0 +1,103 @@
+import { generateKeyPairSync } from "node:crypto";
+import { pino } from "pino";
+import { describe, expect, test, vi } from "vitest";
+import { acmeShop, neverAborted as signal } from "../../../test/github/destination-under-test.ts";
+import { VirtualClock } from "../../clock/virtual-clock.ts";
+import { AppClients } from "./app-clients.ts";
+import type { Fetch } from "./clients.ts";
+import { createProbot } from "./create-probot.ts";
+
+const privateKey = generateKeyPairSync("rsa", { modulusLength: 2048 }).privateKey.export({ type: "pkcs1", format: "pem" });
+const refusal = (status: number, message = "Resource not accessible by integration") => Response.json({ message }, { status });
+
+/** An App with the installation 7. Answers that are put into `next` replace the usual ones, once each. */
+async function appOn(server = "first") {
+  const clock = new VirtualClock(0);
+  const next = { token: [] as (Response | Promise<Response>)[], read: [] as Response[] };
+  const seen = { tokens: 0, reads: [] as string[] };
+  const fetch: Fetch = async (url, init) => {
+    if ((url as string).endsWith("/installation")) return Response.json({ id: 7 });
+    if ((url as string).endsWith("/access_tokens")) {
+      seen.tokens += 1;
+      return await (next.token.shift() ?? Response.json({ token: `${server}-${seen.tokens}` }));
+    }
+    seen.reads.push(`${clock.now()} ${new Headers(init?.headers).get("authorization")}`);
+    return next.read.shift() ?? Response.json({ data: {} });
+  };
+  const way = { baseUrl: `https://${server}.invalid`, fetch };
+  const log = pino({ enabled: false });
+  const probot = await createProbot({ ...way, appId: 1, privateKey: privateKey.toString(), webhookSecret: "", log });
+  const clients = new AppClients(probot, { ...way, clock });
+  const octokit = () => clients.forRepository(acmeShop, signal);
+  const read = async () => await (await octokit()).rest.repos.get({ owner: "acme", repo: "shop" });
+  /** Lets this many pauses pass. */
+  const pass = async (count: number) => {
+    for (let index = 0; index < count; index += 1) {
+      await vi.waitFor(() => expect(clock.nextMs()).toBeLessThan(Infinity), { interval: 1, timeout: 10_000 });
+      clock.moveTo(clock.nextMs());
+    }
+  };
+  return { clock, next, seen, octokit, read, pass };
+}
+
+describe("an installation's token", () => {
+  test.each([
+    ["401", () => refusal(401, "A JSON web token could not be decoded"), "could not be decoded"],
+    ["404", () => refusal(404, "Not Found"), "no installation 7"],
+    ["500", () => refusal(500, "Server Error"), "Server Error"],
+    ["half an answer", () => new Response('{"tok', { headers: { "content-type": "application/json" } }), "has no token"],
+  ])("is asked for again after %s", async (_, answer, reason) => {
+    const { next, seen, read } = await appOn();
+    next.token.push(answer());
+    await expect(read()).rejects.toThrow(reason);
+    await read();
+    expect(seen.reads).toEqual(["0 token first-2"]);
+  });
+
+  test("is replaced before its hour is over", async () => {
+    const { clock, seen, read } = await appOn();
+    for (const minutes of [0, 54, 55]) {
+      clock.moveTo(minutes * 60_000);
+      await read();
+    }
+    expect(seen.reads).toEqual(["0 token first-1", "3240000 token first-1", "3300000 token first-2"]);
+  });
+
+  test.each([401, 403])("is tried again after a %i in its first seconds, and no longer", async (status) => {
+    const { next, seen, read, pass } = await appOn();
+    next.read.push(...Array.from({ length: 10 }, () => refusal(status)));
+    const reading = read().catch((error: unknown) => error);
+    await pass(4);
+    expect(await reading).toMatchObject({ status });
+    expect(seen.reads).toEqual([0, 1_000, 3_000, 6_000, 10_000].map((ms) => `${ms} token first-1`));
+  });
+
+  test("is tried again after GraphQL refused it in its first seconds", async () => {
+    const { next, octokit, pass } = await appOn();
+    next.read.push(Response.json({ errors: [{ type: "FORBIDDEN", message: "Resource not accessible by integration" }] }));
+    const asking = (await octokit()).graphql("query{viewer{login}}");
+    await pass(1);
+    expect(await asking).toEqual({});
+  });
+
+  test.each(["You have exceeded a secondary rate limit", "Unable to create comment because issue is locked"])(
+    "is not tried again after: %s",
+    async (message) => {
+      const { next, read } = await appOn();
+      next.read.push(refusal(403, message));
+      await expect(read()).rejects.toThrow(message);
+    },
+  );
+
+  test("is not shared with another server's installation of the same number", async () => {
+    const [first, second] = [await appOn("first"), await appOn("second")];
+    const slow = Promise.withResolvers<Response>();
+    first.next.token.push(slow.promise);
+    const reading = first.read();
+    await vi.waitFor(() => expect(first.seen.tokens).toBe(1), { timeout: 10_000 });
+    await second.read();
+    slow.resolve(Response.json({ token: "first-1" }));
+    await reading;
+    expect([first.seen.reads, second.seen.reads]).toEqual([["0 token first-1"], ["0 token second-1"]]);
+  });
+});

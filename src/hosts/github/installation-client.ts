@@ -1,0 +1,99 @@
+import type { Octokit } from "@octokit/rest";
+import type { Clock } from "../../clock/clock.ts";
+import { pause } from "../../clock/pause.ts";
+import type { Fetch } from "./clients.ts";
+import type { GraphqlError } from "./complaint.ts";
+import { gitHubFailure } from "./failure.ts";
+import { newOctokit } from "./new-octokit.ts";
+
+/** A token lasts an hour. It is replaced earlier, because a write may wait for its turn after it got the token. */
+const tokenUsedMs = 3_300_000;
+/** Some of GitHub's servers learn of a token seconds after it was made, and refuse it until then (github-facts §2.1). */
+const tokenNewMs = 10_000;
+
+export interface InstallationClientOptions {
+  readonly clock: Clock;
+  /** The base URL of the REST API. */
+  readonly baseUrl: string;
+  readonly fetch: Fetch;
+  /** Asks GitHub for a new token. It must not use the client that it serves. */
+  readonly createToken: () => Promise<string>;
+}
+
+interface Token {
+  readonly value: string;
+  readonly createdMs: number;
+}
+
+/**
+ * A client that acts as one installation of an App. It keeps the token itself: Octokit shares a token request among all Apps of
+ * the process whose installations have the same number, also if they are on different servers.
+ */
+export async function installationClient(options: InstallationClientOptions): Promise<Octokit> {
+  const { clock } = options;
+  const tokens = new Tokens(options);
+  const octokit = await newOctokit(options);
+  octokit.hook.wrap("request", async (request, endpoint) => {
+    const signal = endpoint.request?.signal ?? new AbortController().signal;
+    for (let tries = 1; ; tries += 1) {
+      const token = await tokens.get();
+      const isNew = clock.now() - token.createdMs < tokenNewMs;
+      endpoint.headers.authorization = `token ${token.value}`;
+      // A refused request had no effect, so it can be sent again.
+      try {
+        const response = await request(endpoint);
+        if (!isNew || !isForbiddenQuery(response.data)) return response;
+      } catch (error) {
+        const status = refusalOf(error, clock.now());
+        if (status === 401 && !isNew && tries === 1) {
+          // The token was revoked before its hour was over.
+          tokens.discard(token);
+          continue;
+        }
+        if (!isNew || (status !== 401 && status !== 403)) throw error;
+      }
+      await pause({ clock, ms: tries * 1_000, signal });
+      signal.throwIfAborted();
+    }
+  });
+  return octokit;
+}
+
+/** The token of one installation. Requests that need one at the same time share one request for it. */
+class Tokens {
+  readonly #options: InstallationClientOptions;
+  #token: Token | null = null;
+  #creating: Promise<Token> | null = null;
+
+  constructor(options: InstallationClientOptions) {
+    this.#options = options;
+  }
+
+  async get(): Promise<Token> {
+    if (this.#token !== null && this.#options.clock.now() - this.#token.createdMs < tokenUsedMs) return this.#token;
+    this.#creating ??= this.#create().finally(() => (this.#creating = null));
+    return await this.#creating;
+  }
+
+  discard(token: Token): void {
+    if (this.#token === token) this.#token = null;
+  }
+
+  async #create(): Promise<Token> {
+    const value = await this.#options.createToken();
+    this.#token = { value, createdMs: this.#options.clock.now() };
+    return this.#token;
+  }
+}
+
+/** The status of a refusal that may concern the token; 0 for any other error, such as a rate limit or a locked conversation. */
+function refusalOf(error: unknown, now: number): number {
+  const failure = gitHubFailure(error, now);
+  return failure.kind === "refused" && failure.only === undefined ? failure.status : 0;
+}
+
+/** GraphQL refuses with the status 200. */
+function isForbiddenQuery(data: unknown): boolean {
+  const { errors } = (data ?? {}) as { errors?: unknown };
+  return Array.isArray(errors) && errors.some((it: GraphqlError | null) => it?.type === "FORBIDDEN");
+}
