@@ -2,6 +2,7 @@ import { project } from "../../core/fleet/project.ts";
 import { followedBranch } from "../../core/fleet/followed-branch.ts";
 import { repositoryKey, repositoryKeyOf } from "../../core/history/parse-repository.ts";
 import type { Repository } from "../../core/history/relation.ts";
+import type { RecordedCommits } from "./recorded-commits.ts";
 import type { Recording } from "./recording.ts";
 
 export interface Branch {
@@ -10,17 +11,27 @@ export interface Branch {
 }
 
 /**
- * The head of a branch at `now`: the commit that Fleet's next poll found, or else its last poll. Returns null if no GitRepo in
- * the recording follows the branch.
+ * The head of a branch at `now`: the commit that Fleet's next poll found, or else its last poll. If Fleet never polled the branch,
+ * it is the newest commit that webhooks had announced. Returns null if no GitRepo in the recording follows the branch.
  */
-export function polledHead({ changes }: Recording, { repository, branch }: Branch, now: number): string | null {
+export function polledHead(
+  { recording, commits }: { recording: Recording; commits: RecordedCommits },
+  { repository, branch }: Branch,
+  now: number,
+): string | null {
   let head: string | null = null;
-  for (const { object } of changes) {
+  let isPolled = false;
+  const announced = new Set<string>();
+  for (const { ms, object } of recording.changes) {
     const gitRepo = project(object);
     if (gitRepo?.kind !== "GitRepo" || repositoryKeyOf(gitRepo.repo) !== repositoryKey(repository)) continue;
     if (followedBranch(gitRepo) !== followedBranch({ branch, revision: "" })) continue;
     head = gitRepo.pollingCommit || gitRepo.commit || head;
     if (gitRepo.lastPollingMs >= now) return head;
+    isPolled ||= gitRepo.lastPollingMs > 0;
+    if (gitRepo.commit !== "" && recording.startedMs + ms <= now) announced.add(gitRepo.commit);
   }
-  return head;
+  if (isPolled || announced.size === 0) return head;
+  // Webhooks can arrive out of order, so an ancestor does not replace its descendant.
+  return [...announced].reduce((newest, sha) => (commits.reachedFrom(newest).shas.has(sha) ? newest : sha));
 }

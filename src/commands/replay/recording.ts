@@ -3,21 +3,14 @@ import { promisify } from "node:util";
 import { gunzip } from "node:zlib";
 import { z } from "zod";
 import { withHelmOpCharts } from "./helm-op-charts.ts";
-
-const commit = z.looseObject({
-  sha: z.string(),
-  parents: z.array(z.string()),
-  message: z.string().default(""),
-  pullRequest: z.union([z.number(), z.looseObject({ number: z.number() })]).optional(),
-});
-export type RecordedCommit = z.infer<typeof commit>;
+import { type RecordedCommit, recordedCommit } from "./recorded-commits.ts";
 
 const meta = z.looseObject({
   fleet: z.string().default(""),
   namespace: z.string().default(""),
   gitrepo: z.string().default(""),
   started: z.string().optional(),
-  git: z.array(commit).default([]),
+  git: z.array(recordedCommit).default([]),
 });
 
 /** One change of an object, as the API server's watch sent it. `ms` counts from the recording's start. */
@@ -57,13 +50,14 @@ export async function readRecording(file: string): Promise<Recording> {
   return { meta: first.data, startedMs: Number.isNaN(startedMs) ? 0 : startedMs, changes: withHelmOpCharts(changes) };
 }
 
-/** Reads `--commits FILE`: JSON lines `{sha, parents, message, pullRequest?}`. */
+/** Reads `--commits FILE`: one commit in each line of JSON. */
 export async function readCommits(file: string): Promise<readonly RecordedCommit[]> {
   return parseLines(file, await readFile(file, "utf8")).map(({ number, value }) => {
-    const parsed = commit.safeParse(value);
+    const parsed = recordedCommit.safeParse(value);
     if (parsed.success) return parsed.data;
+    const field = parsed.error.issues[0]?.path.findLast((it) => typeof it === "string") ?? "sha";
     throw new Error(
-      `${file}:${number}: not a commit: expected {"sha": "…", "parents": ["…"], "message": "…", "pullRequest": 12}`,
+      `${file}:${number}: not a commit: "${field}" is missing or wrong. Expected {"sha": "…", "parents": ["…"], "message": "…", "pullRequest": 12}, or with "pullRequest": {"number": 12, "description": "…", "files": ["…"]}`,
     );
   });
 }

@@ -12,10 +12,11 @@ import { SlotMemories } from "../../engine/slot-memories.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
 import { assumedIo, type ShownRequest } from "../assumed-io.ts";
 import { assumedSite, type GitHubSettings } from "../assumed-site.ts";
-import { polledHead } from "./polled-head.ts";
+import { type Branch, polledHead } from "./polled-head.ts";
 import { MemoryDeliveryStore } from "./memory-delivery-store.ts";
-import { RecordedHost } from "./recorded-host.ts";
-import type { RecordedChange, RecordedCommit, Recording } from "./recording.ts";
+import { type RecordedCommit, RecordedCommits } from "./recorded-commits.ts";
+import { recordedReader } from "./recorded-hosts.ts";
+import type { RecordedChange, Recording } from "./recording.ts";
 import { withheldBy } from "./withheld.ts";
 import { AssumedHosts } from "../../hosts/assumed-hosts.ts";
 
@@ -62,10 +63,12 @@ export async function replayRecording(
   const slots = new SlotMemories();
   const hosts = new AssumedHosts();
   const defects: string[] = [];
+  const recorded = { recording, commits: new RecordedCommits(commits) };
+  const headOf = (branch: Branch) => (gitHubConfirms ? polledHead(recorded, branch, clock.now()) : null);
   const actor = new Actor({
     clock,
     store: new MemoryDeliveryStore(),
-    host: new RecordedHost(commits, gitHubConfirms ? (branch) => polledHead(recording, branch, clock.now()) : undefined),
+    host: recordedReader({ commits: recorded.commits, settings, clock, headOf }),
     io: (send) => replayIo({ send, slots, hosts, settings, clock, startedMs: recording.startedMs, onRequest }),
     slots,
     instance,

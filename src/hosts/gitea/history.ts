@@ -76,7 +76,7 @@ async function hasMore(place: Place, sha: string, other: string): Promise<boolea
 }
 
 /** Gitea names a pull request only for its merge commit. The commits that this merged belong to it too. */
-function withMergedSides(commits: readonly FoundCommit[]): readonly FoundCommit[] {
+export function withMergedSides(commits: readonly FoundCommit[]): readonly FoundCommit[] {
   const bySha = new Map(commits.map((it) => [it.sha, it]));
   const reachedFrom = (shas: readonly string[]) => {
     const reached = new Set(shas);

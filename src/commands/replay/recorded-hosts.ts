@@ -1,0 +1,60 @@
+import type { Clock } from "../../clock/clock.ts";
+import { hostNameOf } from "../../core/destination/account.ts";
+import type { HostName } from "../../core/destination/hosts.ts";
+import { AssumedHosts } from "../../hosts/assumed-hosts.ts";
+import type { HostOf } from "../../hosts/connect-hosts.ts";
+import { HistoryReader } from "../../hosts/history-reader.ts";
+import type { RepositoryHost } from "../../ports/ports.ts";
+import { assumedSite, type GitHubSettings } from "../assumed-site.ts";
+import type { Branch } from "./polled-head.ts";
+import type { RecordedCommits } from "./recorded-commits.ts";
+import { NotRecordedError, RecordedHistory } from "./recorded-history.ts";
+
+interface Recorded {
+  readonly commits: RecordedCommits;
+  readonly settings: GitHubSettings;
+  readonly clock: Clock;
+  /** The head of a branch; null if it is unknown, so that later polls confirm a commit. */
+  readonly headOf: (branch: Branch) => string | null;
+}
+
+const pullRequestPaths: Readonly<Record<HostName, string>> = { github: "pull", gitea: "pulls", gitlab: "-/merge_requests" };
+
+/** The reader of `run`, on a recorded history. As in `run`, a repository has a history only if an account could ask its host. */
+export function recordedReader({ clock, ...recorded }: Recorded): RepositoryHost {
+  const reader = new HistoryReader({ hostOf: recordedHosts(recorded), clock });
+  return {
+    relation: (question, signal) => reader.relation(question, signal),
+    branchHead: (question, signal) => reader.branchHead(question, signal),
+    pullRequests: (question, signal) => reader.pullRequests(question, signal),
+    // A commit of a source repository may exist although the recording lacks it.
+    async commit(question, signal) {
+      const answer = await reader.commit(question, signal);
+      return answer.kind === "commitNotKnown" ? { kind: "noRepository", reason: "the commit is not in the recording" } : answer;
+    },
+  };
+}
+
+function recordedHosts({ commits, settings, headOf }: Omit<Recorded, "clock">): HostOf {
+  const assumed = new AssumedHosts();
+  return (account) => {
+    const host = assumed.of(account, { ownSiteOf: (name) => assumedSite(settings, name), onWrite: () => {} });
+    return {
+      ...host,
+      async open(repository, signal) {
+        const hosted = await host.open(repository, signal);
+        const history = new RecordedHistory({
+          commits,
+          pullRequestSign: hosted.history.pullRequestSign,
+          pullRequestsUrl: `https://${repository.host}/${repository.owner}/${repository.name}/${pullRequestPaths[hostNameOf(account)]}/`,
+          headOf: (branch) => headOf({ repository, branch }),
+        });
+        return { ...hosted, history };
+      },
+      failureOf: (error, now) =>
+        error instanceof NotRecordedError
+          ? { kind: "noAccess", code: "NotInstalled", reason: error.message }
+          : host.failureOf(error, now),
+    };
+  };
+}
