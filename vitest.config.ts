@@ -16,7 +16,7 @@ const histories = [
   "test/{notifications/smuggling,tidy/lint}.test.ts",
   "test/scenarios/many-commits.test.ts",
   "test/contract/{git-host,recordings}.simulated.test.ts",
-  "test/{properties,replay,simulation,truth}/**/*.test.ts",
+  "test/{properties,pull-requests,replay,simulation,truth}/**/*.test.ts",
 ];
 
 /** Suites that need more than Node. */

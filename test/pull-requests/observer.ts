@@ -1,0 +1,109 @@
+import { Readable, Writable } from "node:stream";
+import { wait } from "../../src/commands/wait.ts";
+import { type Markers, type Merged, type Rest, rowsIn, type Said, type Webhook } from "./record.ts";
+import { clusters, namespace, type Stage } from "./stage.ts";
+import { changeIn } from "./standing.ts";
+import type { Place } from "./story.ts";
+import type { Team } from "./team.ts";
+import type { Status } from "./team-host.ts";
+
+interface Event {
+  readonly type: string;
+  readonly data: { gitRepo: { name: string }; commit: string; pullRequests: readonly { number: number }[] };
+}
+
+export interface Moment {
+  readonly stage: Stage;
+  readonly team: Team;
+  /** The tag that pinned GitRepos name. */
+  readonly pin: string;
+  /** So many webhooks belong to earlier rounds. */
+  readonly webhooksBefore: number;
+  /** Whether `wait` is run too, which takes many requests. */
+  readonly withWait: boolean;
+}
+
+/** Reads the files that run, and all that Signalman has said. One instance serves one moment. */
+export class Observer {
+  readonly #moment: Moment;
+  readonly #comments = new Map<number, readonly string[]>();
+  readonly #statuses = new Map<string, ReadonlyMap<string, Status>>();
+
+  constructor(moment: Moment) {
+    this.#moment = moment;
+  }
+
+  async restOf(place: Place, before: Rest | undefined): Promise<Rest> {
+    const { stage, team, pin } = this.#moment;
+    const { git } = team.host;
+    const commit = (place.branch === "" ? team.tags.get(pin) : team.heads.get(place.branch)) ?? "";
+    const ancestors = new Set([commit]);
+    for (const sha of ancestors) for (const parent of git.lookup(sha)?.parents ?? []) ancestors.add(parent);
+    const said = new Map<string, Said>();
+    for (const it of team.merged) if (it.number !== 0) said.set(it.name, await this.#said(place, it));
+    const live = stage.fleet.runs(clusters[0], place.name).get(place.app);
+    const hasLeft = before !== undefined && !ancestors.has(before.commit);
+    return {
+      commit,
+      wanted: await this.#markers(place, commit),
+      running: live === undefined ? new Set() : await this.#markers(place, live.sha),
+      ran: await Promise.all(stage.fleet.ran(place.name).map((sha) => this.#markers(place, sha))),
+      arrived: new Set(team.merged.filter((it) => ancestors.has(it.commit)).map((it) => it.name)),
+      left: hasLeft ? { status: await this.#status(place, before.commit) } : undefined,
+      said,
+      webhooks: await this.#webhooks(place),
+    };
+  }
+
+  async #said(place: Place, merged: Merged): Promise<Said> {
+    const { team, withWait } = this.#moment;
+    const comments = this.#comments.get(merged.number) ?? (await team.host.comments(merged.number));
+    this.#comments.set(merged.number, comments);
+    const isAsked = withWait && Object.values(changeIn(place.app, merged)).flat().length > 0;
+    return {
+      rows: rowsIn(comments, place.name),
+      onHead: await this.#status(place, merged.head),
+      onCommit: await this.#status(place, merged.commit),
+      exitCode: isAsked ? await this.#wait(place, merged.commit) : undefined,
+    };
+  }
+
+  async #status({ name }: Place, sha: string): Promise<Status | undefined> {
+    const statuses = this.#statuses.get(sha) ?? (await this.#moment.team.host.statuses(sha));
+    this.#statuses.set(sha, statuses);
+    return statuses.get(`fleet/${namespace}/${name}`);
+  }
+
+  /** Runs the verb, and stops it at its first words: everything is at rest, so it would find nothing else later. */
+  async #wait({ name, branch }: Place, commit: string): Promise<number> {
+    const { team, pin } = this.#moment;
+    const { name: host, fullName, apiUrl, token } = team.host;
+    const abort = new AbortController();
+    const output = new Writable({ write: (_text, _encoding, done) => (abort.abort(), done()) });
+    const where = ["--repository", fullName, "--commit", commit, "--context", `fleet/${namespace}/${name}`];
+    const followed = ["--branch", branch || `release-${Number.parseInt(pin.slice(1), 10)}`];
+    return await wait({
+      args: [...where, ...followed, ...(host === "github" ? [] : ["--git-host", host, "--api-url", apiUrl])],
+      env: host === "github" ? { GITHUB_API_URL: apiUrl, GITHUB_TOKEN: token } : { GIT_HOST_TOKEN: token },
+      stdin: Readable.from([]),
+      stdout: output,
+      stderr: output,
+      signal: abort.signal,
+    });
+  }
+
+  async #webhooks(place: Place): Promise<readonly Webhook[]> {
+    const { stage, webhooksBefore } = this.#moment;
+    const events = stage.webhooks.slice(webhooksBefore).map((it) => JSON.parse(it) as Event);
+    const found: Webhook[] = [];
+    for (const { type, data } of events.filter((it) => it.data.gitRepo.name === place.name)) {
+      const pullRequests = data.pullRequests.map((it) => it.number);
+      found.push({ type, commit: data.commit, markers: await this.#markers(place, data.commit), pullRequests });
+    }
+    return found;
+  }
+
+  async #markers({ app }: Place, sha: string): Promise<Markers> {
+    return new Set([...(await this.#moment.team.markers(sha))].filter((it) => it.startsWith(`${app}/`)));
+  }
+}

@@ -1,0 +1,140 @@
+import { type Finding, judge } from "./judge.ts";
+import { Observer } from "./observer.ts";
+import { areSame, type GitRepoRecord, isBroken } from "./record.ts";
+import { neverMs, type Stage } from "./stage.ts";
+import { type Act, firstRelease, type Place, placesOf, type Story, storyLines } from "./story.ts";
+import { Team } from "./team.ts";
+import type { TeamHost } from "./team-host.ts";
+
+export interface Played {
+  /** The story up to the first round with a finding. */
+  readonly story: Story;
+  readonly records: readonly GitRepoRecord[];
+  readonly findings: readonly Finding[];
+}
+
+/** Plays a story on a stage, and judges it after each round. Ends with the first round that has a finding. */
+export async function play(story: Story, setting: Setting): Promise<Played> {
+  const performance = new Performance(story, setting);
+  let records = await performance.begin();
+  for (const [index, acts] of story.rounds.entries()) {
+    records = await performance.round(acts, records);
+    const findings = records.flatMap(judge);
+    if (findings.length > 0) return { story: { ...story, rounds: story.rounds.slice(0, index + 1) }, records, findings };
+  }
+  return { story, records, findings: [] };
+}
+
+/** The story, the commits and the findings; nothing if there is no finding. */
+export function complaintLines({ story, records, findings }: Played): readonly string[] {
+  if (findings.length === 0) return [];
+  const commits = (records[0]?.merged ?? []).map(
+    (it) => `${it.name}${it.number === 0 ? "" : ` #${it.number}`} ${it.commit.slice(0, 7)}`,
+  );
+  return [...storyLines(story), `merged: ${commits.join(", ")}`, ...findings.map((it) => `✗ ${it.rule}: ${it.text}`)];
+}
+
+interface Setting {
+  readonly stage: Stage;
+  readonly host: TeamHost;
+  /** Begins the names of the story's objects. */
+  readonly prefix: string;
+}
+
+class Performance {
+  readonly #story: Story;
+  readonly #stage: Stage;
+  readonly #team: Team;
+  readonly #places: readonly Place[];
+  readonly #name: string;
+  #pin: string = firstRelease.tag;
+  #webhooksBefore = 0;
+
+  constructor(story: Story, { stage, host, prefix }: Setting) {
+    this.#story = story;
+    this.#stage = stage;
+    this.#team = new Team(host);
+    this.#places = placesOf(story, prefix);
+    this.#name = `${prefix}team`;
+  }
+
+  async begin(): Promise<readonly GitRepoRecord[]> {
+    const [story, stage, team] = [this.#story, this.#stage, this.#team];
+    await team.begin(story);
+    stage.fleet.serve(team);
+    // The Notification comes first, so the first commit is reported, and the story begins when it is.
+    await stage.notify(this.#name, this.#spec(), team.host.token);
+    const pollingIntervalMs = story.trigger === "polling" ? stage.pollingIntervalMs : neverMs;
+    for (const { name, app, branch } of this.#places) {
+      const source = branch === "" ? { revision: this.#pin } : { branch };
+      stage.fleet.addGitRepo({ name, repo: team.host.url, paths: [app], pollingIntervalMs, ...source });
+    }
+    await stage.rest(async () => (await this.#observe([], false)).every((it) => it.rests[0]?.webhooks.length === 1));
+    return await this.#observe([], false);
+  }
+
+  async round(acts: readonly Act[], before: readonly GitRepoRecord[]): Promise<readonly GitRepoRecord[]> {
+    this.#webhooksBefore = this.#stage.webhooks.length;
+    await this.#team.prepare(acts);
+    for (const act of acts) await this.#perform(act);
+    await this.#stage.rest(async () => {
+      const isRight = (records: readonly GitRepoRecord[]) => records.every((it) => hasCaughtUp(it) && judge(it).length === 0);
+      return isRight(await this.#observe(before, false)) && isRight(await this.#observe(before, true));
+    });
+    const records = await this.#observe(before, true);
+    const behind = records.find((it) => !hasCaughtUp(it));
+    if (behind !== undefined) throw new Error(`The simulated Fleet has not deployed ${behind.name}.`);
+    return records;
+  }
+
+  async #perform(act: Act): Promise<void> {
+    const { fleet } = this.#stage;
+    if (act.kind === "pause") return await this.#stage.pass(act.ms);
+    if (act.kind === "pin") {
+      if (!this.#team.tags.has(act.tag)) throw new Error(`The story names the tag ${act.tag}, which was not made before.`);
+      this.#pin = act.tag;
+      for (const { name, branch } of this.#places) if (branch === "") fleet.setRevision(name, act.tag);
+      return;
+    }
+    const moved = await this.#team.perform(act);
+    if (this.#story.trigger === "polling") return;
+    for (const { name, branch } of this.#places) if (branch === moved) fleet.webhook(name, this.#team.heads.get(moved) ?? "");
+  }
+
+  async #observe(before: readonly GitRepoRecord[], withWait: boolean): Promise<readonly GitRepoRecord[]> {
+    const team = this.#team;
+    const observer = new Observer({ stage: this.#stage, team, pin: this.#pin, webhooksBefore: this.#webhooksBefore, withWait });
+    const common = { unchanged: this.#story.unchanged, hasHeadStatuses: team.host.name !== "gitlab", merged: [...team.merged] };
+    const records: GitRepoRecord[] = [];
+    for (const [index, place] of this.#places.entries()) {
+      const rests = before[index]?.rests ?? [];
+      records.push({
+        ...common,
+        ...place,
+        rests: [...rests, await observer.restOf(place, rests.at(-1))],
+      });
+    }
+    return records;
+  }
+
+  #spec(): object {
+    const { unchanged } = this.#story;
+    const { name: host, apiUrl } = this.#team.host;
+    const account = host === "github" ? {} : { apiUrl, auth: { tokenSecretRef: { name: this.#name, key: "token" } } };
+    const cherryPicks = this.#story.flow === "cherry-pick" || this.#story.flow === "release";
+    return {
+      gitRepos: { names: this.#places.map((it) => it.name) },
+      destinations: [
+        { name: "status", unchanged, [host]: { ...account, commitStatus: {} } },
+        { name: "comment", unchanged, [host]: { ...account, pullRequestComment: { cherryPicks } } },
+        { name: "chat", unchanged, webhook: { url: this.#stage.receiverUrl } },
+      ],
+    };
+  }
+}
+
+/** Whether the clusters run what Fleet wants, or cannot. */
+function hasCaughtUp({ rests }: GitRepoRecord): boolean {
+  const { wanted, running } = rests.at(-1)!;
+  return isBroken(wanted) || areSame(wanted, running);
+}

@@ -1,0 +1,55 @@
+import { type GitRepoRecord, isBroken, type Markers, type Merged, type Rest } from "./record.ts";
+
+/** What the files say of one pull request in one GitRepo. */
+export interface Standing {
+  /** It added or removed a marker below the GitRepo's folder. */
+  readonly touches: boolean;
+  readonly hasArrived: boolean;
+  /** Its change is in the tree that runs, has been in one that ran, and is in the tree that Fleet wants. */
+  readonly runs: boolean;
+  readonly hasRun: boolean;
+  readonly isWanted: boolean;
+  /** The index of the rest since which it has been wanted, if its arrival changed the files here. Then it must be told. */
+  readonly owedSince: number | null;
+  /** A cherry-pick brought its change. Only the comment says so. */
+  readonly isOwedAsCopy: boolean;
+  /** It adds a marker that no cluster can apply. */
+  readonly breaks: boolean;
+  readonly holdsIn: (markers: Markers) => boolean;
+}
+
+export function standingOf({ app, merged, rests }: GitRepoRecord, request: Merged): Standing {
+  const { adds, removes } = changeIn(app, request);
+  const touches = adds.length + removes.length > 0;
+  const holdsIn = (markers: Markers) => adds.every((it) => markers.has(it)) && removes.every((it) => !markers.has(it));
+  const now = rests.at(-1)!;
+  const hasArrived = now.arrived.has(request.name);
+  const copies = merged.filter((it) => it.original === request.name).map((it) => it.name);
+  const hasEverArrived = rests.some((rest) => [request.name, ...copies].some((it) => rest.arrived.has(it)));
+  // Only a change has a marker of its own. For the others, the same files can be there without them.
+  const isOwn = touches && request.kind === "change";
+  const hasRun = (isOwn || hasEverArrived) && now.ran.some(holdsIn);
+  const isPromoted = request.kind === "promote" && hasArrived && hasRun;
+  const since = (names: readonly string[]) => {
+    const isHere = (rest: Rest) => holdsIn(rest.wanted) && names.some((it) => rest.arrived.has(it));
+    const before = rests.findLastIndex((it) => !isHere(it));
+    return touches && isHere(now) && !holdsIn(rests[before]!.wanted) ? before + 1 : null;
+  };
+  return {
+    touches,
+    hasArrived,
+    // A promotion stays deployed when one of the changes that it carried is reverted.
+    runs: isPromoted || (hasRun && holdsIn(now.running)),
+    hasRun,
+    isWanted: holdsIn(now.wanted),
+    owedSince: since([request.name]),
+    isOwedAsCopy: since(copies) !== null,
+    breaks: isBroken(adds),
+    holdsIn,
+  };
+}
+
+export function changeIn(app: string, { adds, removes }: Merged): Pick<Merged, "adds" | "removes"> {
+  const isBelow = (path: string) => path.startsWith(`${app}/`);
+  return { adds: adds.filter(isBelow), removes: removes.filter(isBelow) };
+}

@@ -1,0 +1,107 @@
+import { Dice } from "../../simulator/simulation/dice.ts";
+import { SimulatedWatch } from "../../simulator/simulation/simulated-watch.ts";
+import { WatchedObjects } from "../../simulator/simulation/watched-objects.ts";
+import type { VirtualClock } from "../../src/clock/virtual-clock.ts";
+import { MemoryDeliveryStore } from "../../src/commands/replay/memory-delivery-store.ts";
+import { anyRepository } from "../../src/core/notification/resolving/repository-policy.ts";
+import { newCoreState } from "../../src/core/state/core-state.ts";
+import type { DestinationIo } from "../../src/destinations/destination.ts";
+import { Actor } from "../../src/engine/actor.ts";
+import { Engine } from "../../src/engine/engine.ts";
+import { SlotMemories } from "../../src/engine/slot-memories.ts";
+import { connectHosts } from "../../src/hosts/connect-hosts.ts";
+import { TokenClients } from "../../src/hosts/github/token-clients.ts";
+import { HistoryReader } from "../../src/hosts/history-reader.ts";
+import { namespace, type Stage, StagedFleet } from "./stage.ts";
+import type { TeamHost } from "./team-host.ts";
+
+/** Longer than a poll, the grace period of an error and the settle time together. */
+const restMs = 300_000;
+
+/**
+ * Signalman's engine with its default timings, and its real clients for git hosts, which speak HTTP to the host on loopback. The
+ * clock stands still while a request or git runs.
+ */
+export class VirtualStage implements Stage {
+  readonly fleet: StagedFleet;
+  readonly pollingIntervalMs = 15_000;
+  readonly receiverUrl = "https://receiver.example.com";
+  readonly webhooks: string[] = [];
+  readonly #clock: VirtualClock;
+  readonly #engine: Engine;
+  readonly #abort = new AbortController();
+  readonly #defects: string[] = [];
+
+  constructor({ clock, host, seed }: { clock: VirtualClock; host: TeamHost; seed: number }) {
+    const dice = new Dice(seed);
+    const nowMs = () => clock.now();
+    const objects = new WatchedObjects(nowMs);
+    const watch = new SimulatedWatch({ clock, dice: dice.fork("watch"), cuts: { rate: 0, mostMs: 0 }, nowMs, shard: "" });
+    const isOwnHost = (name: string) => name === "github.com";
+    const state = newCoreState({ shard: "", repositoryPolicy: anyRepository, isOwnHost, hasHistoryOf: isOwnHost });
+    this.#clock = clock;
+    this.#engine = new Engine({ state, clock, actor: this.#actor(host) });
+    watch.deliver = (changes) => changes.forEach((change) => this.#engine.feed({ kind: "fleet", change }));
+    objects.join(watch);
+    this.fleet = new StagedFleet({ startMs: clock.now(), objects, random: dice.fork("fleet").random });
+    this.#engine.feed({ kind: "loaded", documents: [] });
+    this.#engine.feed({ kind: "synced" });
+    this.#engine.feed({ kind: "watched", span: { fromMs: clock.now(), untilMs: Infinity } });
+  }
+
+  async notify(name: string, spec: object): Promise<void> {
+    const metadata = { name, namespace, uid: name, generation: 1, creationTimestamp: new Date(this.#clock.now()).toISOString() };
+    const object = { apiVersion: "signalman.dev/v1alpha1", kind: "Notification", metadata, spec };
+    this.#engine.feed({ kind: "notification", change: { kind: "put", object } });
+    await this.pass(restMs);
+  }
+
+  async pass(ms: number): Promise<void> {
+    const clock = this.#clock;
+    const endMs = clock.now() + ms;
+    do {
+      clock.moveTo(Math.min(clock.nextMs(), this.fleet.nextMs, endMs));
+      this.fleet.advance(clock.now());
+      await this.#engine.idle();
+    } while (clock.now() < endMs);
+    if (this.#defects.length > 0) throw new Error(this.#defects.join("\n"));
+  }
+
+  async rest(): Promise<void> {
+    await this.pass(restMs);
+  }
+
+  stop(): void {
+    this.#engine.stop();
+    this.#abort.abort();
+  }
+
+  #actor({ token, apiUrl }: TeamHost): Actor {
+    const clock = this.#clock;
+    const clients = new TokenClients({ token, baseUrl: apiUrl, fetch });
+    const secret = async () => token;
+    const hostOf = connectHosts({
+      gitHubClients: async () => clients,
+      fetchTrusting: () => fetch,
+      secret,
+      now: () => clock.now(),
+    });
+    const slots = new SlotMemories();
+    const http: DestinationIo["http"] = async ({ body }) => {
+      this.webhooks.push(body);
+      return { status: 204, headers: {}, body: "" };
+    };
+    return new Actor({
+      clock,
+      store: new MemoryDeliveryStore(),
+      host: new HistoryReader({ hostOf, clock }),
+      io: ({ rule }) => ({ host: hostOf(rule.account), http, secret, inSlot: (slot, work) => slots.inSlot(slot, work) }),
+      slots,
+      instance: { name: "", cluster: "judged", shard: "" },
+      note: (effect) => {
+        if (effect.kind === "note" && effect.note.kind === "defect") this.#defects.push(effect.note.reason);
+      },
+      signal: this.#abort.signal,
+    });
+  }
+}
