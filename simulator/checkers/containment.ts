@@ -1,10 +1,12 @@
 import type { Status } from "../simulation/ledger.ts";
 import type { RepositoryTruth, TrueCommit } from "../simulation/repository-truth.ts";
 import type { GitRepoOfWorld } from "../simulation/world-setting.ts";
+import { isDeployedRow } from "./is-deployed-row.ts";
 import { type FinalState, finalStates } from "./final-state.ts";
 import { hidesCommits } from "./hides-commits.ts";
 import { type Marks, marksOf } from "./marks.ts";
 import type { ObservedWorld } from "./observed-world.ts";
+import { isReturn } from "./returns.ts";
 import type { Checker, Violation } from "./violation.ts";
 
 /**
@@ -41,10 +43,15 @@ function running(states: readonly FinalState[]): readonly FinalState[] {
 interface Pair {
   readonly own: TrueCommit;
   readonly named: TrueCommit;
+  /** True if a GitRepo of the repository went from `own` back to `named`, which had run before. */
+  readonly hasReturned: () => boolean;
+  /** True if one branch or tag brought both to a GitRepo. */
+  readonly haveSameRef: () => boolean;
 }
 
 const isContained = ({ own, named }: Pair) => named.contains.has(own.sha);
 const contains = ({ own, named }: Pair) => own.contains.has(named.sha);
+const isDiverged = (pair: Pair) => !contains(pair) && !isContained(pair);
 
 /** Descriptions that name another commit, each with the relation that it claims between the two commits. */
 const words: readonly { readonly pattern: RegExp; readonly isSo: (pair: Pair) => boolean }[] = [
@@ -52,8 +59,12 @@ const words: readonly { readonly pattern: RegExp; readonly isSo: (pair: Pair) =>
   { pattern: /^(\w+), which contains this commit, failed/, isSo: isContained },
   { pattern: /^Rollout failed; replaced by (\w+)/, isSo: isContained },
   { pattern: /^Rolled back to (\w+) /, isSo: (pair) => !isContained(pair) },
-  { pattern: /^Not deployed: Fleet went back to (\w+),/, isSo: (pair) => contains(pair) && !isContained(pair) },
-  { pattern: /^Not deployed: history was rewritten, now (\w+)/, isSo: (pair) => !contains(pair) && !isContained(pair) },
+  {
+    pattern: /^Not deployed: Fleet went back to (\w+),/,
+    isSo: (pair) => (contains(pair) && !isContained(pair)) || pair.hasReturned(),
+  },
+  { pattern: /^Not deployed: history was rewritten, now (\w+)/, isSo: (pair) => isDiverged(pair) && pair.haveSameRef() },
+  { pattern: /^Not deployed: Fleet switched to (\w+),/, isSo: isDiverged },
 ];
 
 function unrelated(world: ObservedWorld, { repository: name, sha, context, description, ms }: Status): Violation[] {
@@ -65,7 +76,14 @@ function unrelated(world: ObservedWorld, { repository: name, sha, context, descr
   const named = all.find((it) => it.sha.startsWith(short));
   // A status on a pull request's head is about the merge commit.
   const meant = all.filter((it) => it.sha === sha || it.pullRequest?.headSha === sha);
-  if (named !== undefined && meant.some((own) => word.isSo({ own, named }))) return [];
+  const gitRepos = world.gitRepos.filter((it) => it.repository === repository).map((it) => it.name);
+  const pairOf = (own: TrueCommit, other: TrueCommit): Pair => ({
+    own,
+    named: other,
+    hasReturned: () => gitRepos.some((gitRepo) => isReturn(world, { gitRepo, from: own.sha, to: other.sha }, ms)),
+    haveSameRef: () => gitRepos.some((gitRepo) => world.wanted.haveSameRef(gitRepo, own.sha, other.sha)),
+  });
+  if (named !== undefined && meant.some((own) => word.isSo(pairOf(own, named)))) return [];
   return [{ promise: "containment", ms, text: `${context} of ${sha} says "${description}": git denies it` }];
 }
 
@@ -122,7 +140,7 @@ function wrongRows(world: ObservedWorld): string[] {
       const rows = (comments.get(`${repository.name} ${number}`) ?? "").split("\n").map((it) => rowPattern.exec(it));
       const state = rows.find((it) => it?.[1] === name)?.[2];
       if (state === undefined) return [];
-      const says = state.includes("Deployed") ? "deployed" : state.includes("Rolled back to ") ? "rolledBack" : "other";
+      const says = isDeployedRow(state) ? "deployed" : state.includes("Rolled back to ") ? "rolledBack" : "other";
       if (isRight({ relation: repository.relation(sha, commit), says })) return [];
       return [`#${number} says "${state}" of ${name} while ${commit} runs`];
     }),

@@ -2,6 +2,7 @@ import { contexts, inPlace, placeOf } from "./contexts.ts";
 import { finalStates } from "./final-state.ts";
 import { storedFromMs } from "./first-sight.ts";
 import { hidesCommits } from "./hides-commits.ts";
+import { isDeployedRow } from "./is-deployed-row.ts";
 import type { Checker, Violation } from "./violation.ts";
 
 /**
@@ -44,7 +45,7 @@ const unsaid: Checker = (world) => {
         ?.split("\n")
         .find((it) => it.includes(`/${name} |`));
       const isNewer = pushedMs > first.ms && !repository.commit(first.sha).contains.has(sha);
-      if (!isNewer || row?.includes("Deployed") === true || pushedMs < knownMs) return [];
+      if (!isNewer || isDeployedRow(row ?? "") || pushedMs < knownMs) return [];
       const said = row ?? "nothing";
       return [
         {

@@ -2,6 +2,7 @@ import type { Status } from "../simulation/ledger.ts";
 import type { SimulatedWorld } from "../simulation/simulated-world.ts";
 import { checkinMs } from "../simulation/world-timings.ts";
 import { repositoryWith } from "./repository-with.ts";
+import { plainReturns } from "./returns.ts";
 import type { Violation } from "./violation.ts";
 
 /** An agent that is away for less misses no check-in by enough to be noticed. */
@@ -9,7 +10,8 @@ const unnoticedSilenceMs = checkinMs + 120_000;
 
 /**
  * Checks that no gate is green early: the clusters have run the commit's own content, healthy and without a break, while a
- * process watched for `healthyForMs`. Also checks that at the quiet end no gate is still counting.
+ * process watched for `healthyForMs`. Also checks that at the quiet end no gate is still counting, and that a
+ * release which was taken back is not green.
  */
 export function gate(world: SimulatedWorld, healthyForMs: number): readonly Violation[] {
   const statuses = world.ledger.of("status");
@@ -20,7 +22,21 @@ export function gate(world: SimulatedWorld, healthyForMs: number): readonly Viol
   });
   const last = new Map(statuses.map((it) => [`${it.context} ${it.sha}`, it]));
   const shut = [...last.values()].filter((it) => it.state === "pending" && it.description.startsWith("Healthy"));
-  return [...early, ...shut.map((it) => broken(it, `is left at "${it.description}"`))];
+  const kept = [...last.values()].filter((it) => it.state === "success" && wasTakenBack(world, it, statuses));
+  return [...early, ...[...shut, ...kept].map((it) => broken(it, `is left at "${it.description}"`))];
+}
+
+/** True if the GitRepo ends at a diverged commit that had passed this gate before the status's commit came. */
+function wasTakenBack(world: SimulatedWorld, { context, sha }: Status, statuses: readonly Status[]): boolean {
+  const [, gitRepo = ""] = context.split("/");
+  const passed = statuses.filter((it) => it.context === context && it.state === "success");
+  return plainReturns(world, gitRepo).some(
+    ({ from, to, before, again }) =>
+      from === sha &&
+      again.toMs === Infinity &&
+      passed.some((it) => it.sha === to && before.fromMs <= it.ms && it.ms < before.toMs) &&
+      passed.some((it) => it.sha === to && again.fromMs <= it.ms),
+  );
 }
 
 function broken({ ms, context, sha }: Status, text: string): Violation {

@@ -21,7 +21,7 @@ export interface ObservedWorld {
   readonly ledger: Pick<Ledger, "of">;
   readonly gitHub: Pick<SimulatedGitHub, "latestStatuses" | "made" | "comments" | "trespasses">;
   readonly truth: Pick<TruthTimeline, "wasTrue" | "targetSinceMs">;
-  readonly wanted: Pick<WantedTimeline, "ever" | "wasWanted">;
+  readonly wanted: Pick<WantedTimeline, "ever" | "of" | "wasWanted" | "haveSameRef">;
   readonly questions: Pick<QuestionTimeline, "wasUnknowable">;
   readonly gitRepos: readonly GitRepoOfWorld[];
   find(name: string): GitRepoOfWorld;

@@ -10,6 +10,8 @@ export interface Wanted {
 /** The commit that each GitRepo was meant to run over time: its branch's head, its tag, or its pinned commit. */
 export class WantedTimeline {
   readonly #wanted = new Map<string, { readonly sha: string; readonly fromMs: number }[]>();
+  /** The branches and pins under which a GitRepo was meant to run a commit, by "GITREPO SHA". */
+  readonly #refs = new Map<string, Set<string>>();
 
   /** Records the wanted commits; true if any has changed. */
   look(gitRepos: readonly GitRepoOfWorld[], nowMs: number): boolean {
@@ -19,12 +21,20 @@ export class WantedTimeline {
       if (gitRepo.repository.head === "") continue;
       const wanted = this.#wanted.get(gitRepo.name) ?? [];
       const sha = gitRepo.repository.wanted(gitRepo);
+      const key = `${gitRepo.name} ${sha}`;
+      this.#refs.set(key, (this.#refs.get(key) ?? new Set<string>()).add(gitRepo.revision || gitRepo.branch));
       if (wanted.at(-1)?.sha === sha) continue;
       wanted.push({ sha, fromMs: nowMs });
       this.#wanted.set(gitRepo.name, wanted);
       hasChanged = true;
     }
     return hasChanged;
+  }
+
+  /** True if the GitRepo was meant to run both commits because of the same branch or tag. */
+  haveSameRef(gitRepo: string, one: string, other: string): boolean {
+    const refs = this.#refs.get(`${gitRepo} ${one}`) ?? [];
+    return [...refs].some((it) => this.#refs.get(`${gitRepo} ${other}`)?.has(it) === true);
   }
 
   /** All commits that the GitRepo was ever meant to run. */

@@ -49,7 +49,7 @@ function allowed(git: GitGraph, { commit, outcome }: SeenCommit, runs: string): 
   if (contains(runs, commit)) return [...own, "deployed", "ran", ""];
   if (contains(commit, runs)) return ["rolledBack", ""];
   // The commits have diverged, so any earlier final status may stay.
-  return ["ended", "ran", "deployed", "rolledBack", "rewritten", "failed", "leftBehind", ""];
+  return ["ended", "ran", "deployed", "rolledBack", "switched", "failed", "leftBehind", ""];
 }
 
 describe("once a commit runs, the statuses of the other commits are correct, on random histories", () => {
@@ -66,6 +66,6 @@ describe("once a commit runs, the statuses of the other commits are correct, on 
   test("the histories cover every possible status", () => {
     const samples = fc.sample(fc.tuple(randomHistories, walks), { numRuns: 100, seed: 1 });
     const found = new Set(samples.flatMap(([history, walk]) => [...shownAtLast(history, walk).values()].map((it) => it.shows)));
-    expect([...found]).toEqual(expect.arrayContaining(["ended", "deployed", "rolledBack", "rewritten"]));
+    expect([...found]).toEqual(expect.arrayContaining(["ended", "deployed", "rolledBack", "switched"]));
   });
 });

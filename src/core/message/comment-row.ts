@@ -18,6 +18,8 @@ export interface CommentRow {
   readonly rolledBackTo: string;
   /** The commit that was deployed before. Set only if `commit` belongs to another history. */
   readonly replaced?: string;
+  /** See `Departed.isSwitched`. It chooses the words for the state "rewritten". */
+  readonly isSwitched?: true;
   /** Set if the pull request came as a copy, or as a part of an application. `name` needs no escaping. */
   readonly deployedAs?: Pick<Copy, "name" | "isPartial">;
   /** The pull request of a preview's row. The host no longer lists it when the preview ends. */

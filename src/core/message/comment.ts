@@ -139,6 +139,7 @@ function stateWords(row: CommentRow): string {
     case "rolledBack":
       return `↩️ Rolled back to ${commit(row.rolledBackTo)}`;
     case "rewritten":
+      if (row.isSwitched === true) return `⚠️ No longer deployed: Fleet switched to ${commit(row.rolledBackTo)}`;
       return `⚠️ History was rewritten: now ${commit(row.rolledBackTo)}`;
     case "removed":
       return "🗑️ Removed";

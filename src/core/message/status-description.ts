@@ -78,6 +78,8 @@ export function fateDescription({ commit, fate, hasFailed }: Fate, message: Mess
       return commitState("failure", { opening: `Not deployed: Fleet went back to ${now}, which failed` });
     case "rewritten":
       return commitState("error", { opening: `Not deployed: history was rewritten, now ${now}` });
+    case "switched":
+      return commitState("error", { opening: `Not deployed: Fleet switched to ${now}, which does not contain this commit` });
     case "unrelated":
       return commitState("error", {
         opening: `Replaced by ${now}; the git host does not tell whether that contains this commit`,

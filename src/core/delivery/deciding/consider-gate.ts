@@ -9,6 +9,7 @@ import {
   storedKeyOf,
 } from "../../gate/gate.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
+import { withReturns } from "../../history/visits.ts";
 import { compose } from "../../message/compose.ts";
 import type { Message } from "../../message/message.ts";
 import type { DeliveryEffect } from "../stream/effect.ts";
@@ -21,6 +22,7 @@ import type { StreamState } from "../stream/stream.ts";
 import { attachStream } from "./attach-stream.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { noneMoved } from "./moved-pull-requests.ts";
+import { withVisits } from "./with-visits.ts";
 import { withdraw } from "./withdraw.ts";
 import { recordJournal, recordGate, recordMemory } from "../stream/observed.ts";
 import { doubtShownText } from "../stream/standing.ts";
@@ -88,18 +90,19 @@ function isCommitSure({ journal }: StreamState, { rollout: { key, wanted, phase 
 }
 
 /** Makes the rollout's commit the last of the stream's journal, and finds the passed commits that Fleet has gone back from. */
-function followCommit({ stream, gate, rollout: { key, wanted }, knowledge }: GatePass): Gate {
-  const { commit } = key;
+function followCommit({ stream, gate, rollout, knowledge }: GatePass): Gate {
+  const { commit } = rollout.key;
   const before = stream.journal.turns;
   const others = before.filter((it, index) => it.commit !== commit && (isOpen(it) || index >= before.length - rememberedMax));
   // With another outcome than "open", orphan.ts would close a pending commit with a success.
   const turns = [...others, before.find((it) => it.commit === commit) ?? ({ commit, shows: "" } as const)].map(
     (it): SeenCommit => ({ commit: it.commit, shows: it.shows, outcome: "open" }),
   );
-  recordJournal(stream, { ...emptyJournal, turns });
+  recordJournal(stream, withVisits({ ...emptyJournal, turns }, { stream, rollout }));
+  const relation = withReturns((base, head) => knowledge.relation(base, head), stream.journal.visits);
   const passed = Object.entries(gate.passed)
     .filter(([sha]) => turns.some((it) => it.commit === sha))
-    .map(([sha, it]) => [sha, wanted && knowledge.relation(sha, commit) === "behind" ? "rolledBack" : it] as const);
+    .map(([sha, it]) => [sha, rollout.wanted && relation(sha, commit) === "behind" ? "rolledBack" : it] as const);
   return { ...gate, passed: Object.fromEntries(passed), messages: before.at(-1)?.commit === commit ? gate.messages : 0 };
 }
 

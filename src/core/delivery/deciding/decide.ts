@@ -1,5 +1,6 @@
 import { isFollowed } from "../stream/followed.ts";
 import { admit } from "../../history/admit.ts";
+import { withReturns } from "../../history/visits.ts";
 import { limits } from "../../limits.ts";
 import { asksFor, mayAskFor, mayAskWithHistory } from "../../message/asks-for.ts";
 import type { Message } from "../../message/message.ts";
@@ -78,14 +79,13 @@ export function decide(
   }
   // Only a webhook continues without an answer. Other streams are decided again when the answer comes.
   const historyDeadlineMs = isOnHost(rule.config) ? Infinity : Math.min(stream.awaitsHistorySinceMs, now) + rule.timing.maxHoldMs;
-  const admission = admit({ seen: positions, candidate: { commit, wanted: rollout.wanted } }, (base) =>
-    knowledge.relation(base, commit),
-  );
+  const relation = withReturns((base, head) => knowledge.relation(base, head), journal.visits);
+  const admission = admit({ seen: positions, candidate: { commit, wanted: rollout.wanted } }, (base) => relation(base, commit));
   // Unplaced messages were decided earlier, so they must be queued first.
   if (admission.kind === "awaitHistory" || stream.unplaced.length > 0)
     return { kind: "awaitHistory", reason: "relation", wakeAtMs: historyDeadlineMs };
   if (admission.kind === "unconfirmed") return admission;
-  const back = stepBack(standing, { ...admission, commit }, knowledge);
+  const back = stepBack(standing, { ...admission, commit }, { relation });
   if (back === null) return { kind: "awaitHistory", reason: "relation", wakeAtMs: historyDeadlineMs };
   const news = nextEvent({ stream, standing, rule, rollout, journal }, back, now);
   const isReady = rollout.phase === "ready";

@@ -93,7 +93,7 @@ export function withPullRequests(draft: Draft, bare: Message, knowledge: Knowled
   const { commit } = rollout.key;
   const turns = turnsAfterQueue(draft, journal.turns);
   const range = { ...rangeBefore(draft, commit), origin: stream.origin, turns, told: toldTheSame(bare, { rule, turns }) };
-  const moved = movedPullRequests({ ...range, rule, event, commit, rolledBackFrom }, knowledge);
+  const moved = movedPullRequests({ ...range, rule, event, commit, rolledBackFrom, visits: journal.visits }, knowledge);
   if (moved === null) return null;
   const { marksCommits } = traitsOf(rule.config.type);
   const ofMerges = marksCommits && !draft.isRestated ? fatesOfMerges(moved, { event, journal: stream.journal }) : [];

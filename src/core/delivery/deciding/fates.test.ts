@@ -33,12 +33,24 @@ describe("the fate of a replaced commit", () => {
     ["it waits for a descendant that is deploying", turn("c", "open", "pending"), opensD, "a", "waiting"],
     ["a descendant failed", turn("c", "open", "waiting"), failed, "a", "failed"],
     ["Fleet went back to an ancestor, which failed", turn("e", "open", "waiting"), failed, "a", "leftBehind"],
-    ["the commit that it waited for has diverged", turn("A", "open", "waiting"), opensD, "", "rewritten"],
+    ["the commit that it waited for has diverged", turn("A", "open", "waiting"), opensD, "", "switched"],
     ["its relation to the failed commit is unknown", turn("?", "open", "waiting"), failed, "", "unrelated"],
     ["it has its outcome, and a diverged commit runs", turn("A", "ran", "ended"), runsC, "c", null],
   ] as const)("%s", (_, before, now, runs, fate) => {
     expect(fateOf(before, { turns: [before, now], runs, attempt: "", readyMs: 0 }, alphabetic)).toBe(fate);
   });
+});
+
+test.each([
+  ["the same branch brought both", { ref: "main", state: "seen" }, "rewritten"],
+  ["another pin brought the current one", { ref: "v1", state: "seen" }, "switched"],
+] as const)("a pending commit has diverged, and %s", (_, visit, fate) => {
+  const visits = [
+    { commit: "A", ref: "main", state: "seen" },
+    { commit: "d", ...visit },
+  ] as const;
+  const before = turn("A", "open", "pending");
+  expect(fateOf(before, { turns: [before, opensD], runs: "", attempt: "", readyMs: 0, visits }, alphabetic)).toBe(fate);
 });
 
 test("fates are cached until the rollout history or the known git history changes", () => {

@@ -1,4 +1,5 @@
 import type { PullRequest, RelationOrUnknown } from "../../history/relation.ts";
+import { isOfSameRef, withReturns } from "../../history/visits.ts";
 import { limits } from "../../limits.ts";
 import type { Fate } from "../../message/message.ts";
 import type { EventType } from "../../notification/rule.ts";
@@ -54,6 +55,7 @@ export function fatesToReport(
 
 /**
  * The fate of a replaced commit. It depends on the running commit and on Fleet's current commit. null: the mark stays as it is.
+ * Of two diverged commits, the one that ran before the other came is the older one.
  *
  * | the commit                                                    | its fate                           |
  * |---------------------------------------------------------------|------------------------------------|
@@ -66,6 +68,7 @@ export function fatesToReport(
  * | shows an outcome                                              | unchanged                          |
  * | is pending, ran itself, and was not rolled back               | deployed before the current commit |
  * | is pending, and a force-push removed it                       | rewritten (error)                  |
+ * | is pending, and another branch or pin does not contain it     | switched (error)                   |
  * | is pending, and the current commit is still deploying         | waiting (pending)                  |
  * | is pending, and cannot be compared with the current commit    | unrelated (error)                  |
  * | is pending, and Fleet went back to a commit that failed       | left behind (failure)              |
@@ -73,11 +76,12 @@ export function fatesToReport(
  */
 export function fateOf(
   turn: SeenCommit,
-  { turns, runs }: Journal,
-  relation: (base: string, head: string) => RelationOrUnknown,
+  { turns, runs, visits }: Journal,
+  inGit: (base: string, head: string) => RelationOrUnknown,
 ): Fate["fate"] | null | "unknownYet" {
   const now = turns.at(-1);
   if (now === undefined || turn.shows === "reverted") return null;
+  const relation = withReturns(inGit, visits);
   // Ask for both relations at once, because an answer may take minutes.
   const toNow = relation(turn.commit, now.commit);
   const toRuns = runs === "" ? "diverged" : relation(turn.commit, runs);
@@ -94,7 +98,7 @@ export function fateOf(
   if (!isOpen(turn)) return null;
   // A commit that was rolled back may show that already, and must not turn green before it runs again.
   if (hasRun(turn) && toRuns !== "behind") return "ran";
-  if (toNow === "diverged") return "rewritten";
+  if (toNow === "diverged") return isOfSameRef(visits, turn.commit, now.commit) ? "rewritten" : "switched";
   if (now.outcome === "open") return "waiting";
   if (toNow === "unknownEver") return "unrelated";
   return toNow === "behind" ? "leftBehind" : "failed";

@@ -1,4 +1,5 @@
 import type { PullRequest } from "../../history/relation.ts";
+import { type Visit, isOfSameRef, isReturn } from "../../history/visits.ts";
 import type { Departed } from "../../message/message.ts";
 import type { EventType, Rule } from "../../notification/rule.ts";
 import type { Knowledge } from "./knowledge.ts";
@@ -19,6 +20,7 @@ interface RolloutRange {
   readonly pullRequestBase: string;
   readonly origin: string;
   readonly turns: readonly SeenCommit[];
+  readonly visits?: readonly Visit[] | undefined;
   /** Pull requests up to this commit have been told the same, and are left alone (`toldTheSame`). */
   readonly told?: string | undefined;
   readonly rule: Rule;
@@ -35,10 +37,16 @@ export function movedPullRequests(outcome: RolloutRange, knowledge: Knowledge): 
   if (!traitsOf(rule.config.type).namesPullRequests || !namingEvents.has(event)) return noneMoved;
   const pullRequests = isBack ? knowledge.pullRequests(commit, rolledBackFrom) : arrivals(outcome, knowledge);
   const arrivedPullRequests = isBack && !traitsOf(rule.config.type).repeatsMessage ? arrivedWith(outcome, knowledge) : [];
-  const departed =
-    event === "GitRepoReady" && traitsOf(rule.config.type).keepsRow ? departedWith(outcome, knowledge) : noneDeparted;
+  const { keepsRow } = traitsOf(rule.config.type);
+  const departed = isBack || (event === "GitRepoReady" && keepsRow) ? departedWith(outcome, knowledge) : noneDeparted;
   if (pullRequests === null || arrivedPullRequests === null || departed === null) return null;
-  return { pullRequests, arrivedPullRequests, departed };
+  if (!isBack) return { pullRequests, arrivedPullRequests, departed };
+  const others = departed.pullRequests.filter(({ number }) => pullRequests.every((it) => it.number !== number));
+  return {
+    pullRequests: [...pullRequests, ...others],
+    arrivedPullRequests,
+    departed: keepsRow ? { ...departed, pullRequests: others } : noneDeparted,
+  };
 }
 
 const namingEvents: ReadonlySet<EventType> = new Set<EventType>([
@@ -95,11 +103,19 @@ function arrivedWith(outcome: RolloutRange, knowledge: Knowledge): readonly Pull
   return relation === "same" || relation === "behind" ? [] : arrivals(outcome, knowledge);
 }
 
-/** The pull requests lost when a diverged commit replaces the deployed one. Their comments must stop saying "deployed". */
-function departedWith({ pullRequestBase, commit }: RolloutRange, knowledge: Knowledge): Departed | null {
-  if (pullRequestBase === "") return noneDeparted;
-  const relation = knowledge.relation(pullRequestBase, commit);
+/**
+ * The pull requests lost when a diverged commit replaces the deployed one. Their comments must stop saying "deployed". A rollback
+ * loses some too if it comes from a commit that never ran, on another branch than the deployed one.
+ */
+function departedWith(range: RolloutRange, knowledge: Knowledge): Departed | null {
+  const { event, runs, pullRequestBase, commit, rolledBackFrom, visits } = range;
+  const isBack = event === "GitRepoRolledBack";
+  // A rollback may have moved the base back already (`rewindPullRequestBase`).
+  const left = isBack && isReturn(visits, runs, commit) ? runs : pullRequestBase;
+  if (left === "" || left === commit) return noneDeparted;
+  const relation = knowledge.relation(left, isBack ? rolledBackFrom : commit);
   if (relation === "unknownYet") return null;
-  const pullRequests = relation === "diverged" ? knowledge.pullRequests(commit, pullRequestBase) : [];
-  return pullRequests === null ? null : { commit: pullRequestBase, pullRequests };
+  const pullRequests = relation === "diverged" ? knowledge.pullRequests(commit, left) : [];
+  const isSwitched = !isOfSameRef(visits, left, commit);
+  return pullRequests === null ? null : { commit: left, pullRequests, ...(isSwitched && { isSwitched }) };
 }

@@ -1,4 +1,5 @@
 import { admit } from "../../history/admit.ts";
+import { withReturns } from "../../history/visits.ts";
 import { reportedMoves } from "../../message/compose.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { Knowledge } from "./knowledge.ts";
@@ -14,18 +15,20 @@ import { possiblePositions, positionOf } from "../stream/receiver-position.ts";
  * at the first message whose git history is not known yet. Returns the number of messages that fell off the queue.
  */
 export function requeueUnplaced({ stream, rule }: { stream: StreamState; rule: Rule }, knowledge: Knowledge): number {
+  const { turns, visits } = stream.journal;
+  const order = withReturns((base, head) => knowledge.relation(base, head), visits);
   let overflowed = 0;
   for (let [message] = stream.unplaced; message !== undefined; [message] = stream.unplaced) {
     const { commit, rolledBackFrom } = positionOf(message);
     const standing = standingOf(stream, rule);
     const admission = admit({ seen: possiblePositions(standing), candidate: { commit, wanted: true } }, (base) =>
-      knowledge.relation(base, commit),
+      order(base, commit),
     );
     if (admission.kind !== "admit") break;
     const { event } = message;
     const { pullRequestBase } = standing;
     const moved = movedPullRequests(
-      { runs: "", pullRequestBase, origin: stream.origin, turns: stream.journal.turns, rule, event, commit, rolledBackFrom },
+      { runs: "", pullRequestBase, origin: stream.origin, turns, visits, rule, event, commit, rolledBackFrom },
       knowledge,
     );
     if (moved === null) break;

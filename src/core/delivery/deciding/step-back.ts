@@ -15,17 +15,23 @@ export interface StepBack {
 
 /**
  * Finds the newer commit that the receiver saw before a step back. The step back may have begun with an earlier rollout: it
- * applies until a commit is reported that is not behind the newer one (docs/guarantees.md#order). null: not known yet.
+ * applies until a commit is reported that is not behind the newer one (docs/guarantees.md#order). `relation` counts a return as
+ * "behind" (`withReturns`). null: not known yet.
  */
-export function stepBack(standing: Standing, admission: Admitted & { commit: string }, knowledge: Knowledge): StepBack | null {
+export function stepBack(
+  standing: Standing,
+  admission: Admitted & { commit: string },
+  knowledge: Pick<Knowledge, "relation">,
+): StepBack | null {
   const positions = possiblePositions(standing);
   const { acknowledged } = standing;
   const hasEnded = (from: string) => acknowledged?.rolledBackFrom === from && wasDeployed(acknowledged.event);
   if (admission.relation === "behind") {
     // If an unfinished step back goes further back, report it from its first start, so that it covers all removed commits.
     const began = positions.findLast((it) => it.commit === admission.base)?.rolledBackFrom ?? "";
-    const isNew = began === "" || hasEnded(began);
-    return { from: isNew ? admission.base : began, isOpen: true };
+    const toBegan = began === "" || hasEnded(began) ? null : knowledge.relation(began, admission.commit);
+    if (toBegan === "unknownYet") return null;
+    return { from: toBegan === "behind" ? began : admission.base, isOpen: true };
   }
   const from = positions.at(-1)?.rolledBackFrom ?? "";
   if (from === "") return { from: "", isOpen: false };
@@ -39,10 +45,13 @@ export function stepBack(standing: Standing, admission: Admitted & { commit: str
  * Moves `pullRequestBase` back if the end of a rollback may have been reported, so that the next commit names the removed pull
  * requests again. Must run before the next intent, which may overwrite the rollback's position.
  */
-export function rewindPullRequestBase(stream: Standing, knowledge: Knowledge): void {
+export function rewindPullRequestBase(stream: Standing, commit: string, knowledge: Knowledge): void {
   if (!traitsOf(stream.destinationType).namesPullRequests) return;
   const last = stream.possible.at(-1);
   if (last === undefined || last.rolledBackFrom === "" || (last.event !== "any" && !meansDeployed(last.event))) return;
   if (stream.pullRequestBase === "" || last.commit === stream.pullRequestBase) return;
-  if (knowledge.relation(stream.pullRequestBase, last.commit) === "behind") countPullRequestsFrom(stream, last.commit);
+  const relation = knowledge.relation(stream.pullRequestBase, last.commit);
+  // A return to another branch also brings pull requests, which count from the base. So the base stays until it is wanted again.
+  const toCommit = relation === "diverged" ? knowledge.relation(stream.pullRequestBase, commit) : null;
+  if (relation === "behind" || toCommit === "same" || toCommit === "ahead") countPullRequestsFrom(stream, last.commit);
 }

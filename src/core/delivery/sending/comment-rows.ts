@@ -44,6 +44,7 @@ export function rowOf(message: Message): CommentRow {
     ...headlineOf(message),
     ...(message.pullRequests[0]?.isPreview && { previewOf: message.pullRequests[0] }),
     ...(message.departed !== undefined && { replaced: message.departed.commit }),
+    ...(message.departed?.isSwitched && { isSwitched: true }),
   };
 }
 
@@ -107,7 +108,8 @@ function sharesComment(other: StreamState, stream: StreamState): boolean {
 /** A deployed pull request stays deployed while a later commit is in progress or fails. */
 function siblingRow(other: StreamState, arrival: Arrival): CommentRow | null {
   const { isIn } = arrival;
-  const isAbout = ({ commit, replaced }: CommentRow) => isIn(commit) || (replaced !== undefined && isIn(replaced));
+  const isAbout = ({ commit, replaced = "", rolledBackTo }: CommentRow) =>
+    [commit, replaced, rolledBackTo].some((it) => it !== "" && isIn(it));
   const relevantRow = (row: CommentRow | null) => (row === null || !isAbout(row) ? null : adaptRow(row, arrival));
   const latest = relevantRow(shownRow(other));
   if (latest?.state === "rolledBack" || latest?.state === "rewritten" || latest?.state === "removed") return latest;
@@ -125,12 +127,13 @@ function isAwaited({ pullRequestBase, origin }: StreamState, { mergeCommit, isIn
   return since === "" || !isIn(since) || (pullRequestBase === "" && since === mergeCommit);
 }
 
-/** Adapts a row to this pull request: "deployed" if a rollback kept it, "rewritten" if a rewritten history lost it. */
+/** Adapts a row to this pull request: "deployed" if a rollback kept or brought it, "rewritten" if another history lost it. */
 function adaptRow(row: CommentRow, { isIn }: Arrival): CommentRow {
   const { rolledBackTo, replaced } = row;
-  if (replaced !== undefined && !isIn(row.commit))
-    return { ...row, state: "rewritten", commit: replaced, rolledBackTo: row.commit };
-  return rolledBackTo !== "" && isIn(rolledBackTo) ? runningRow(row) : row;
+  if (rolledBackTo !== "" && isIn(rolledBackTo)) return runningRow(row);
+  if (replaced === undefined || isIn(row.commit)) return row;
+  if (rolledBackTo !== "") return { ...row, commit: replaced };
+  return { ...row, state: "rewritten", commit: replaced, rolledBackTo: row.commit };
 }
 
 /** After a rollback, the row of the commit that runs now. */

@@ -17,6 +17,7 @@ export const storedJournal = z.object({
   attempt: z.string(),
   readyMs: z.number(),
   openSinceMs: z.number().optional(),
+  visits: z.array(z.object({ commit: z.string(), ref: z.string(), state: z.string() })).optional(),
 });
 
 /**

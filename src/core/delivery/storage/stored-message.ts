@@ -119,7 +119,13 @@ export const storedMessage = z.looseObject({
   rollout,
   pullRequests: z.array(pullRequest),
   arrivedPullRequests: z.array(pullRequest).optional(),
-  departed: z.looseObject({ commit: text, pullRequests: z.array(pullRequest) } satisfies Shape<Departed>).optional(),
+  departed: z
+    .looseObject({
+      commit: text,
+      pullRequests: z.array(pullRequest),
+      isSwitched: z.literal(true).optional(),
+    } satisfies Shape<Departed>)
+    .optional(),
   reverts: z.array(storedRevert).optional(),
   blamed: texts.optional(),
   fates: z.array(z.looseObject({ commit: text, fate: text })),
@@ -152,6 +158,7 @@ export const storedRow = z.looseObject({
   headline: text.optional(),
   causeCommit: text.optional(),
   replaced: text.optional(),
+  isSwitched: z.literal(true).optional(),
   previewOf: pullRequest.optional(),
   ready: number,
   total: number,

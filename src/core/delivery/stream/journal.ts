@@ -1,3 +1,4 @@
+import type { Visit } from "../../history/visits.ts";
 import type { Fate, Message } from "../../message/message.ts";
 import type { Rollout } from "../../rollout/rollout.ts";
 import { looksSettled } from "./event-meaning.ts";
@@ -15,6 +16,8 @@ export interface Journal {
   readonly readyMs: number;
   /** The start of the first rollout since the last outcome. A newer commit does not end a wait. Absent after an outcome. */
   readonly openSinceMs?: number | undefined;
+  /** The order of commits that git does not order (deciding/with-visits.ts). Absent in an earlier version's data. */
+  readonly visits?: readonly Visit[] | undefined;
 }
 
 export interface SeenCommit {
@@ -180,9 +183,13 @@ export function shownNothing(journal: Journal): Journal {
 }
 
 /** For a recreated GitRepo: no commit runs, and the last commit must be deployed again. */
-export function runningNothing({ turns }: Journal): Journal {
+export function runningNothing({ turns, visits }: Journal): Journal {
   const last = turns.slice(-1).map((it) => ({ ...it, outcome: "open" }) as const);
-  return { ...emptyJournal, turns: [...turns.slice(0, -1), ...last] };
+  return { ...emptyJournal, turns: [...turns.slice(0, -1), ...last], visits: visits?.map(stopped) };
+}
+
+function stopped(visit: Visit): Visit {
+  return visit.state === "runs" ? { ...visit, state: "ran" } : visit;
 }
 
 export function mayBePending({ turns }: Journal): readonly SeenCommit[] {
