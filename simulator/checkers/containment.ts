@@ -55,7 +55,7 @@ const isDiverged = (pair: Pair) => !contains(pair) && !isContained(pair);
 
 /** Descriptions that name another commit, each with the relation that it claims between the two commits. */
 const words: readonly { readonly pattern: RegExp; readonly isSo: (pair: Pair) => boolean }[] = [
-  { pattern: /^Deployed with (\w+) /, isSo: isContained },
+  { pattern: /^Deployed with (\w+)[ ,]/, isSo: isContained },
   { pattern: /^(\w+), which contains this commit, failed/, isSo: isContained },
   { pattern: /^Rollout failed; replaced by (\w+)/, isSo: isContained },
   { pattern: /^Rolled back to (\w+) /, isSo: (pair) => !isContained(pair) },
@@ -115,7 +115,8 @@ function wrongMarks(
 }
 
 /** Descriptions which say that a commit does not run or is no longer reported. */
-const notDeployed = /^Rolled back to |, which contains this commit, failed|^Not deployed: |^No longer reported/;
+const notDeployed =
+  /^Rolled back to |, which contains this commit, failed|, then changed on |^Not deployed: |^No longer reported/;
 
 /** True if another commit's status contradicts the running commit now, even if it was true when written. */
 function isDenied(

@@ -30,15 +30,20 @@ export const truth: Checker = (world) => [
 ];
 
 function statusLie(world: ObservedWorld, status: Status): Violation[] {
-  if (status.state !== "success" || isOfGroup(status.context)) return [];
+  if ((status.state !== "success" && !saysDrift(status)) || isOfGroup(status.context)) return [];
   const gitRepo = gitRepoOf(status.context);
   const target = targetOf(status.context);
   const repository = repositoryWith(world.find(gitRepo), status.sha);
   const { commits, span } = claimOf(world, repository, status);
-  const leftOut = leftOutBy(status.description);
+  const leftOut = saysDrift(status) ? Infinity : leftOutBy(status.description);
   if (commits.some(({ sha }) => held(world, { gitRepo, target, sha, span, leftOut }))) return [];
   const text = `${gitRepo}: success on ${status.sha} ("${status.description}"): the clusters deny it`;
   return [{ promise: "truth", ms: status.ms, text }];
+}
+
+/** Drift is no success, but it claims that the commit once ran unchanged. */
+function saysDrift({ description }: Status): boolean {
+  return description.includes(", then changed on ");
 }
 
 /** How many clusters a success leaves out by its own count: 1 for "9/10 clusters". Infinity if it has no count. */
@@ -58,7 +63,7 @@ export function claimOf(world: ObservedWorld, repository: RepositoryTruth, statu
   const { sha, description, sinceMs, ms } = status;
   if (description.startsWith("Deployed before "))
     return { commits: [...repository.commits.values()].filter((it) => it.contains.has(sha)), span: [-Infinity, ms] };
-  return { commits: commitsMeant(repository, status), span: [sinceMs - world.unseenMs, ms] };
+  return { commits: commitsMeant(repository, status), span: [saysDrift(status) ? -Infinity : sinceMs - world.unseenMs, ms] };
 }
 
 /** The later commit that the status names; or, on a pull request's head, all that contain it; or else the commit itself. */

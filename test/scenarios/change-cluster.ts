@@ -13,10 +13,14 @@ export function changeCluster(world: SimulatedWorld, [name = "", state = "", sta
     fleet.setClusterOnline(name, state === "online");
     return;
   }
-  if (state !== "ill" && state !== "ready")
-    throw new Error(`no state "${state}". Allowed: joins, to, leaves, offline, online, ill, ready`);
+  if (!["ill", "ready", "modified", "unmodified"].includes(state))
+    throw new Error(`no state "${state}". Allowed: joins, to, leaves, offline, online, ill, ready, modified, unmodified`);
   for (const gitRepo of gitRepos) {
     const paths = fleet.runs(name, gitRepo.name).keys();
-    for (const path of paths) fleet.setHealthy({ gitRepo: gitRepo.name, path, cluster: name }, state === "ready");
+    for (const path of paths) {
+      const target = { gitRepo: gitRepo.name, path, cluster: name };
+      if (state.endsWith("modified")) fleet.setWhole(target, state === "unmodified");
+      else fleet.setHealthy(target, state === "ready");
+    }
   }
 }

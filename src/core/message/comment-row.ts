@@ -10,6 +10,8 @@ export interface CommentRow {
   readonly state: "deployed" | "inProgress" | "failed" | "rolledBack" | "rewritten" | "removed" | "reverted";
   /** Plain text that replaces the words for `state`, such as what the rollout waits for. Untrusted. */
   readonly headline?: string | undefined;
+  /** See `Failure.isDrift`. It chooses the words for the state "failed". */
+  readonly isDrift?: true;
   /** See `Failure.causeCommit`. */
   readonly causeCommit?: string | undefined;
   /** The commit that Fleet deployed, or tries to deploy. It contains this pull request. */

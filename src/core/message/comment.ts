@@ -135,6 +135,7 @@ function stateWords(row: CommentRow): string {
     case "inProgress":
       return `⏳ ${headline || "In progress"}`;
     case "failed":
+      if (row.isDrift === true) return `⚠️ Deployed, then changed on ${countClusters(row.failed)}`;
       return headline === "" ? "❌ Failed" : `⚠️ ${headline}`;
     case "rolledBack":
       return `↩️ Rolled back to ${commit(row.rolledBackTo)}`;
@@ -172,11 +173,15 @@ function errorDetails(row: CommentRow, isOneOfMany: boolean): string {
   return `<details><summary>${summary}</summary>\n\n${block}\n\n</details>\n`;
 }
 
-function failedWhat({ failed, failedNames }: CommentRow): string {
+function failedWhat({ failed, failedNames, isDrift }: CommentRow): string {
   if (failed === 0) return "Fleet could not apply this commit";
   const names = listNames(failedNames, failed);
-  const clusterCount = failed === 1 ? "1 cluster failed" : `${failed} clusters failed`;
-  return names === "" ? clusterCount : `${clusterCount}: ${names}`;
+  const what = isDrift === true ? `Changed on ${countClusters(failed)}` : `${countClusters(failed)} failed`;
+  return names === "" ? what : `${what}: ${names}`;
+}
+
+function countClusters(count: number): string {
+  return count === 1 ? "1 cluster" : `${count} clusters`;
 }
 
 function foldedDetails(rows: readonly CommentRow[], shown: readonly string[]): string[] {

@@ -15,7 +15,8 @@ export function failureSentence(rollout: MessageRollout): Sentence {
       const names = [...new Set(named.length > 0 ? named : clusters.failedNames)];
       const own = failure.clusters.map(bundleErrorLine).find((it) => it !== "");
       return {
-        opening: `${clusters.failed}/${clusters.total} clusters failed`,
+        opening:
+          failure.isDrift === true ? `Deployed, ${thenChanged(rollout)}` : `${clusters.failed}/${clusters.total} clusters failed`,
         names,
         count: clusters.failed,
         reason: own ?? reason,
@@ -33,6 +34,11 @@ export function failureSentence(rollout: MessageRollout): Sentence {
     case "repository":
       return { opening: "Fleet could not apply this commit", reason };
   }
+}
+
+/** `then changed on 1/40 clusters`. */
+export function thenChanged({ clusters }: MessageRollout): string {
+  return `then changed on ${clusters.failed}/${clusters.total} clusters`;
 }
 
 /** Describes the problem of a commit that was deployed before: the failure, or the clusters that are no longer ready. */

@@ -1,5 +1,5 @@
 import { limits } from "../limits.ts";
-import { degradedSentence, failureSentence } from "./failure-sentence.ts";
+import { degradedSentence, failureSentence, thenChanged } from "./failure-sentence.ts";
 import { groupFailure, groupProgress } from "./group-sentence.ts";
 import type { Fate, Message } from "./message.ts";
 import { shortSha } from "./names.ts";
@@ -63,6 +63,8 @@ export function fateDescription({ commit, fate, hasFailed }: Fate, message: Mess
     case "ran":
       return commitState("success", { opening: `Deployed before ${successorText(message)}` });
     case "failed":
+      if (message.rollout.failure?.isDrift === true && hasFailed !== true)
+        return commitState("failure", { opening: `Deployed with ${now}, ${thenChanged(message.rollout)}` });
       if (standingOpening(message) !== "" && (hasFailed === true || !isBeforeCause(commit, message)))
         return statusDescription(asSeenBy(commit, message));
       return commitState("failure", {

@@ -78,6 +78,7 @@ function happened(message: Message): Sentence {
 function failed(message: Message): Sentence {
   const { rollout, commit, blamed = [] } = message;
   const sentence = failureSentence(rollout);
+  if (rollout.failure?.isDrift === true) return { opening: `${shortSha(commit)} drifted`, ...reason(message, sentence) };
   const own = standingOpening(message) === "" ? commit : blamed.find((it) => it === rollout.failure?.causeCommit);
   if (own === undefined) return { opening: shortSha(commit), ...reason(message, withoutBlame(message, sentence)) };
   return { opening: `${shortSha(own)} failed`, ...reason(message, sentence) };

@@ -54,7 +54,9 @@ function clusterFailure(scope: Scope, { failing }: Tally): Failure | null {
       bundle: deployment.bundleName,
       message: healthMessage(assignment.health),
     }));
-  return { kind: "cluster", message: clusters.find((it) => it.message !== "")?.message ?? "", clusters, ...standing };
+  const message = clusters.find((it) => it.message !== "")?.message ?? "";
+  const isOnlyModified = failing.every(({ assignment: { health } }) => health.code === "Modified" && health.soundMs !== Infinity);
+  return { kind: "cluster", message, clusters, ...standing, ...(isOnlyModified && { isOnlyModified }) };
 }
 
 /** The oldest problem gives the time. The newest gives the cause, because the older ones have been reported. */

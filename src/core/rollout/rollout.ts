@@ -83,6 +83,10 @@ export interface Failure {
   readonly causeCommit?: string;
   /** With `standingSinceMs`: set if Fleet keeps the commit's own change from some clusters because of this failure. */
   readonly holdsChangeBack?: true;
+  /** Set if nothing is wrong with the failed clusters but live resources that differ from the commit. */
+  readonly isOnlyModified?: true;
+  /** With `isOnlyModified`: set if the commit ran unmodified before. Only a stream knows that (`withDrift`). */
+  readonly isDrift?: true;
   /** The first few bundles that a failed Job had already deleted. */
   readonly uninstalled?: readonly string[];
 }

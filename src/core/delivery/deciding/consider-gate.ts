@@ -22,7 +22,7 @@ import type { StreamState } from "../stream/stream.ts";
 import { attachStream } from "./attach-stream.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { noneMoved } from "./moved-pull-requests.ts";
-import { withVisits } from "./with-visits.ts";
+import { withDrift, withVisits } from "./with-visits.ts";
 import { withdraw } from "./withdraw.ts";
 import { recordJournal, recordGate, recordMemory } from "../stream/observed.ts";
 import { doubtShownText } from "../stream/standing.ts";
@@ -146,8 +146,9 @@ const events = {
 } as const;
 
 function messageOf(pass: GatePass, now: number): Message {
-  const { stream, gate, rollout } = pass;
-  const current = currentStatus(gate, pass);
+  const { stream, gate } = pass;
+  const rollout = withDrift(pass.rollout, stream.journal);
+  const current = currentStatus(gate, { ...pass, rollout });
   const replaced = stream.journal.turns.slice(0, -1).flatMap((turn) => {
     const status = replacedStatus(turn.commit, gate, pass);
     const isClosed = status.over === "pending" ? !isOpen(turn) : turn.shows === "" || turn.shows === status.fate;

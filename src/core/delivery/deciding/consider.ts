@@ -12,7 +12,7 @@ import { shownText } from "../stream/shown-text.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { attemptOf } from "../stream/receiver-position.ts";
 import { waitingDueMs } from "./next-event.ts";
-import { withVisits } from "./with-visits.ts";
+import { withDrift, withVisits } from "./with-visits.ts";
 import { withdraw } from "./withdraw.ts";
 import { noteReady } from "./running-unreported.ts";
 import type { Pass } from "./pass.ts";
@@ -59,7 +59,7 @@ export function consider(
   rewindPullRequestBase(stream, rollout.key.commit, known);
   const commitsMax = traitsOf(rule.config.type).marksCommits ? seenCommitsMax : unmarkedSeenCommitsMax;
   const journal = withVisits(observe(stream.journal, rollout, { seenCommitsMax: commitsMax, now }), { stream, rollout });
-  const decision = decide({ stream, rule, rollout, journal }, known, now);
+  const decision = decide({ stream, rule, rollout: withDrift(rollout, journal), journal }, known, now);
   const { conditionError } = stream;
   remember(state, { stream, rule, rollout, memory, decision }, now);
   // An unconfirmed commit may come from a late git webhook, so it is not added to the stream's journal.

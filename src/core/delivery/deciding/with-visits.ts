@@ -1,4 +1,5 @@
-import { type Visit, visitOf, visitsAfter, visitsMax, withRunning } from "../../history/visits.ts";
+import { type Visit, isRunning, visitOf, visitsAfter, visitsMax, withRunning } from "../../history/visits.ts";
+import type { Rollout } from "../../rollout/rollout.ts";
 import { sourceNameIn } from "../stream/followed.ts";
 import { type Journal, hasRun } from "../stream/journal.ts";
 import type { Pass } from "./pass.ts";
@@ -15,6 +16,14 @@ export function withVisits(journal: Journal, { stream, rollout }: Omit<Pass, "ru
     isReady: rollout.phase === "ready",
   });
   return visits === journal.visits ? journal : { ...journal, visits };
+}
+
+/** Marks a failure as drift if the commit was deployed, and only changed on the clusters since. */
+export function withDrift(rollout: Rollout, { visits }: Journal): Rollout {
+  const { failure, key, gitRepos } = rollout;
+  // A group shows the failure of one GitRepo, and others may fail for other reasons.
+  const isDrift = failure?.isOnlyModified === true && gitRepos === undefined && isRunning(visits, key.commit);
+  return isDrift ? { ...rollout, failure: { ...failure, isDrift } } : rollout;
 }
 
 /** An earlier version stored no visits. Its journal has the order, but no branches and pins. */

@@ -41,6 +41,7 @@ export function rowOf(message: Message): CommentRow {
     changed,
     updatedMs: message.createdMs,
     ...(message.event === "GitRepoReady" && clusters.offline > 0 && { headline: `Deployed${leftOut(message.rollout)}` }),
+    ...(failure?.isDrift && { isDrift: true }),
     ...headlineOf(message),
     ...(message.pullRequests[0]?.isPreview && { previewOf: message.pullRequests[0] }),
     ...(message.departed !== undefined && { replaced: message.departed.commit }),

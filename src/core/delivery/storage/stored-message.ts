@@ -74,6 +74,8 @@ const rollout = z.looseObject({
       standingSinceMs: number.optional(),
       causeCommit: text.optional(),
       holdsChangeBack: z.literal(true).optional(),
+      isOnlyModified: z.literal(true).optional(),
+      isDrift: z.literal(true).optional(),
       uninstalled: texts.optional(),
     } satisfies Shape<Failure>)
     .nullable(),
@@ -157,6 +159,7 @@ export const storedRow = z.looseObject({
   rolledBackTo: text,
   headline: text.optional(),
   causeCommit: text.optional(),
+  isDrift: z.literal(true).optional(),
   replaced: text.optional(),
   isSwitched: z.literal(true).optional(),
   previewOf: pullRequest.optional(),

@@ -1,0 +1,23 @@
+import { expect, test } from "vitest";
+import { besideGitea } from "./beside-gitea.ts";
+
+test("after `kubectl scale`, the last pull request is told that it was deployed and changed since, until a sync undoes that", async () => {
+  const { requests, versions } = await besideGitea("drift");
+  expect(versions[1]).toEqual([
+    ["drift | ✅ Deployed | a49f427 | 1/1"],
+    ["drift | ⚠️ Deployed, then changed on 1 cluster | a49f427 | 0/1"],
+    ["drift | ✅ Deployed | a49f427 | 1/1"],
+  ]);
+  const outcomes = (sha: string) =>
+    requests
+      .filter(({ event, request }) => event !== "GitRepoDeploying" && request.url.includes(`/statuses/${sha}`))
+      .map(({ request }) => request.body as { state: string; description: string })
+      .map(({ state, description }) => `${state}: ${description}`);
+  const expected = [
+    "success: Deployed to 1/1 clusters",
+    "failure: Deployed, then changed on 1/1 clusters: stg: drift-app: Deployment drift-stg/web differs in spec.replicas",
+    "success: Deployed to 1/1 clusters",
+  ];
+  expect({ merge: outcomes("a49f427"), head: outcomes("e5b4c93") }).toEqual({ merge: expected, head: expected });
+  expect(JSON.stringify(requests.filter((it) => it.destination === "pr").map((it) => it.request.body))).not.toMatch(/failed/i);
+});
