@@ -13,8 +13,10 @@ import { parseRepository } from "../core/history/parse-repository.ts";
 import type { DestinationIo, Instance } from "../destinations/destination.ts";
 import { applyTo } from "../hosts/index.ts";
 import type { Clock } from "../clock/clock.ts";
+import type { Deadline } from "../clock/deadline.ts";
 import type { DeliveryStore, RepositoryHost, SaveAnswer } from "../ports/ports.ts";
 import type { SlotMemories } from "./slot-memories.ts";
+import { abandonedSettleMs, effectMs, OverdueError, questionMs, slotsUntil, withinDeadline } from "./within-deadline.ts";
 
 /** The edges that an actor needs. `io` has the I/O for destinations, except the rows, which come from the core. */
 export interface ActorPorts {
@@ -33,7 +35,10 @@ export interface ActorPorts {
 
 const notRecorded: InquiryAnswer = { kind: "noRepository", reason: "a recording does not show this" };
 
-/** Performs effects, and returns each result as an input for the core. Only reads the core's state. Never rejects. */
+/**
+ * Performs effects, and returns each result as an input for the core. Only reads the core's state. Never rejects, and ends every
+ * effect at its deadline.
+ */
 export class Actor {
   readonly #ports: ActorPorts;
 
@@ -45,13 +50,10 @@ export class Actor {
     switch (effect.kind) {
       case "save": {
         const { namespace, name } = effect.document;
-        return saveInput(
-          { namespace, name },
-          await this.#stored(() => this.#ports.store.save(effect.document, this.#ports.signal)),
-        );
+        return saveInput({ namespace, name }, await this.#stored((signal) => this.#ports.store.save(effect.document, signal)));
       }
       case "remove":
-        return saveInput(effect, await this.#stored(() => this.#ports.store.remove(effect, this.#ports.signal)));
+        return saveInput(effect, await this.#stored((signal) => this.#ports.store.remove(effect, signal)));
       case "ask":
         return await this.#ask(effect.inquiry, state);
       case "takeOver":
@@ -69,9 +71,15 @@ export class Actor {
     }
   }
 
-  async #stored(write: () => Promise<SaveAnswer>): Promise<SaveAnswer> {
+  #within<Result>(afterMs: number, work: (deadline: Deadline) => Promise<Result>): Promise<Result> {
+    const { clock, signal } = this.#ports;
+    return withinDeadline({ clock, signal, afterMs }, work);
+  }
+
+  /** An abandoned write that still arrives does no harm: it names the version that it replaces. */
+  async #stored(write: (signal: AbortSignal) => Promise<SaveAnswer>): Promise<SaveAnswer> {
     try {
-      return await write();
+      return await this.#within(effectMs, ({ signal }) => write(signal));
     } catch (error) {
       return { kind: "failed", reason: textOf(error) };
     }
@@ -79,7 +87,7 @@ export class Actor {
 
   async #othersDocuments(): Promise<OthersDocuments> {
     try {
-      return { kind: "read", documents: await this.#ports.store.loadOthers(this.#ports.signal) };
+      return { kind: "read", documents: await this.#within(effectMs, ({ signal }) => this.#ports.store.loadOthers(signal)) };
     } catch (error) {
       return { kind: "unread", reason: textOf(error) };
     }
@@ -88,26 +96,25 @@ export class Actor {
   async #ask(inquiry: Inquiry, state: CoreState): Promise<CoreInput> {
     const askedMs = this.#ports.clock.now();
     const accounts = accountsFor(state, inquiry.repository);
-    return { kind: "answered", inquiry, askedMs, answer: await this.#answer(inquiry, accounts) };
+    const answer = await this.#within(questionMs, ({ signal }) => this.#answer(inquiry, accounts, signal)).catch(
+      (error: unknown): InquiryAnswer => ({ kind: "unavailable", retryAtMs: 0, reason: textOf(error) }),
+    );
+    return { kind: "answered", inquiry, askedMs, answer };
   }
 
-  async #answer(inquiry: Inquiry, accounts: readonly HostAccount[]): Promise<InquiryAnswer> {
-    const { host, signal } = this.#ports;
-    try {
-      switch (inquiry.kind) {
-        case "relation":
-          return await host.relation({ ...inquiry, accounts }, signal);
-        case "branchHead":
-          return await host.branchHead({ ...inquiry, accounts }, signal);
-        case "openPullRequests":
-          return (await host.openPullRequests?.({ ...inquiry, accounts }, signal)) ?? notRecorded;
-        case "commit":
-          return (await host.commit?.({ ...inquiry, accounts }, signal)) ?? notRecorded;
-        case "pullRequests":
-          return await host.pullRequests({ ...inquiry, accounts }, signal);
-      }
-    } catch (error) {
-      return { kind: "unavailable", retryAtMs: 0, reason: textOf(error) };
+  async #answer(inquiry: Inquiry, accounts: readonly HostAccount[], signal: AbortSignal): Promise<InquiryAnswer> {
+    const { host } = this.#ports;
+    switch (inquiry.kind) {
+      case "relation":
+        return await host.relation({ ...inquiry, accounts }, signal);
+      case "branchHead":
+        return await host.branchHead({ ...inquiry, accounts }, signal);
+      case "openPullRequests":
+        return (await host.openPullRequests?.({ ...inquiry, accounts }, signal)) ?? notRecorded;
+      case "commit":
+        return (await host.commit?.({ ...inquiry, accounts }, signal)) ?? notRecorded;
+      case "pullRequests":
+        return await host.pullRequests({ ...inquiry, accounts }, signal);
     }
   }
 
@@ -124,7 +131,7 @@ export class Actor {
 
   async #apply(send: Send, rows: DestinationIo["rows"]): Promise<Outcome> {
     const { stream, rule, message, verify } = send;
-    const { clock, io, instance, signal } = this.#ports;
+    const { clock, io, instance } = this.#ports;
     const attempt = {
       rule,
       message,
@@ -134,8 +141,11 @@ export class Actor {
       repository: parseRepository(message.gitRepo.repo),
     };
     try {
-      return await applyTo(attempt, { ...io(send), rows, now: () => clock.now() }, signal);
+      const whole = { ...io(send), rows, now: () => clock.now() };
+      return await this.#within(effectMs, (it) => applyTo(attempt, { ...whole, inSlot: slotsUntil(it, whole) }, it.signal));
     } catch (error) {
+      if (error instanceof OverdueError)
+        return { kind: "unknown", reason: `the try was ${error.message}`, settledMs: clock.now() + abandonedSettleMs };
       // An exception is a bug in the destination, which may already have written something.
       return { kind: "unknown", reason: `unexpected: ${textOf(error)}` };
     }

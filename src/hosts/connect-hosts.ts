@@ -1,3 +1,4 @@
+import type { Clock } from "../clock/clock.ts";
 import { type HostAccount, hostNameOf, siteOf } from "../core/destination/account.ts";
 import type { GuardedFetch } from "../http/guarded-fetch.ts";
 import type { GitHost } from "../ports/git-host.ts";
@@ -17,6 +18,8 @@ export interface HostConnections extends SecretSource {
   readonly gitHubClients: (account: HostAccount | null, signal: AbortSignal) => Promise<GitHubAccess>;
   readonly fetchTrusting: GuardedFetch["fetchTrusting"];
   readonly now: () => number;
+  /** Ends requests that take too long. Real time by default. */
+  readonly clock?: Clock;
 }
 
 export function connectHosts(connections: HostConnections): HostOf {
@@ -35,6 +38,6 @@ export function connectHosts(connections: HostConnections): HostOf {
       const fetch = fetchTrusting(ca === undefined ? null : await secrets.read(ca, certificates));
       return { fetch, token: await secrets.read(credentials.token, usableToken) };
     };
-    return restHost(dialects[name], { site, memory, connect });
+    return restHost(dialects[name], { site, memory, connect, clock: connections.clock });
   };
 }

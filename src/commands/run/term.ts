@@ -10,6 +10,7 @@ import { Actor } from "../../engine/actor.ts";
 import { Engine } from "../../engine/engine.ts";
 import { createNotes } from "../../engine/notes.ts";
 import { SlotMemories } from "../../engine/slot-memories.ts";
+import { effectMs, slotsUntil, withinDeadline } from "../../engine/within-deadline.ts";
 import type { SecretReference } from "../../core/notification/rule.ts";
 import type { Clock } from "../../clock/clock.ts";
 import { AccountClients } from "../../hosts/github/account-clients.ts";
@@ -96,8 +97,11 @@ export class Term {
   /** Handles a click on "Re-run" of a check. Rejects if the checks were not written. */
   async rerunChecks(repository: Repository, sha: string): Promise<void> {
     const host = gitHubHost(async () => this.#options.github.clients);
-    const io = { ...this.#ownIo, host, now: () => this.#options.clock.now(), rows: () => null };
-    await rerunChecks({ repository, sha }, io, this.#held);
+    const { clock } = this.#options;
+    const io = { ...this.#ownIo, host, now: () => clock.now(), rows: () => null };
+    await withinDeadline({ clock, signal: this.#held, afterMs: effectMs }, (deadline) =>
+      rerunChecks({ repository, sha }, { ...io, inSlot: slotsUntil(deadline, io) }, deadline.signal),
+    );
   }
 
   #end(): void {

@@ -1,4 +1,4 @@
-import { describe, expect, test, vi } from "vitest";
+import { describe, expect, test } from "vitest";
 import { limits } from "../../core/limits.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
 import { countedFor, paceOf, pacedFetch, type Pace, worth } from "./paced-fetch.ts";
@@ -151,18 +151,15 @@ describe("pacing of GitHub requests (github-facts §1.7)", () => {
   test.each([undefined, new AbortController().signal])(
     "every request times out after 10 s, with or without a caller's signal",
     async (signal) => {
-      const timeout = new AbortController();
-      const timeouts = vi.spyOn(AbortSignal, "timeout").mockReturnValue(timeout.signal);
+      const clock = new VirtualClock(0);
       const fetch = pacedFetch({
-        clock: new VirtualClock(0),
+        clock,
         pace: noPace,
         fetch: async (_, init) => await new Promise((_resolve, reject) => init?.signal?.addEventListener("abort", reject)),
       });
       const hanging = fetch(url("acme"), signal === undefined ? {} : { signal });
-      timeout.abort();
-      await expect(hanging).rejects.toBeDefined();
-      expect(timeouts).toHaveBeenCalledWith(limits.gitHubRequestMs);
-      timeouts.mockRestore();
+      clock.moveTo(limits.gitHubRequestMs);
+      await expect(hanging).rejects.toThrow("no answer within 10 s");
     },
   );
 

@@ -1,5 +1,6 @@
 import { limits } from "../../core/limits.ts";
 import type { Clock } from "../../clock/clock.ts";
+import { timedFetch } from "../shared/timed-fetch.ts";
 import type { Fetch } from "./clients.ts";
 import { complaintOf } from "./complaint.ts";
 import { type Account, RateLimits } from "./rate-limits.ts";
@@ -57,11 +58,10 @@ export function pacedFetch({ clock, fetch, pace, limited = "owner", onDeparture,
   const budget = new WriteBudget(pace.writesHourly ?? Infinity);
   const writing = new SpacedQueue({ clock, gapMs: pace.writeGapMs });
   const asking = new SpacedQueue({ clock, gapMs: pace.questionGapMs });
-  const timed: Fetch = async (input, init = {}) => {
+  const ending = timedFetch(fetch, { clock, afterMs: limits.gitHubRequestMs });
+  const timed: Fetch = async (input, init) => {
     onDeparture?.();
-    const timeout = AbortSignal.timeout(limits.gitHubRequestMs);
-    const signal = init.signal ? AbortSignal.any([init.signal, timeout]) : timeout;
-    const response = await fetch(input, { ...init, signal });
+    const response = await ending(input, init);
     onResponse?.(response);
     return response;
   };

@@ -23,8 +23,6 @@ interface Connection {
   readonly paging: Paging;
 }
 
-/** GitLab can keep a write waiting for 10 s before it begins. */
-const requestMs = 20_000;
 const pagesMax = 100;
 
 /** A JSON API with a token. Answers are checked, so that another kind of server is noticed. Rejects with `AnswerError`. */
@@ -101,7 +99,7 @@ export class RestApi {
         ...(write && { "content-type": "application/json" }),
       },
       redirect: "manual",
-      signal: AbortSignal.any([signal, AbortSignal.timeout(requestMs)]),
+      signal,
     });
   }
 

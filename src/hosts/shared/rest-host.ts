@@ -1,3 +1,5 @@
+import type { Clock } from "../../clock/clock.ts";
+import { steadyClock } from "../../clock/steady-clock.ts";
 import type { Site } from "../../core/destination/host.ts";
 import { type HostName, hosts } from "../../core/destination/hosts.ts";
 import type { Repository } from "../../core/history/relation.ts";
@@ -8,6 +10,7 @@ import { AnswerError } from "./answer-error.ts";
 import { NotInstalledError } from "./not-installed-error.ts";
 import { type Paging, RestApi } from "./rest-api.ts";
 import type { RestMemory } from "./rest-memory.ts";
+import { timedFetch } from "./timed-fetch.ts";
 import { causes, errorText, isNeverSent, unsentFailure } from "./unanswered.ts";
 
 /** All that is particular to a host with a JSON API and a token. */
@@ -28,9 +31,14 @@ interface Server {
   readonly site: Site;
   readonly memory: RestMemory;
   readonly connect: (signal: AbortSignal) => Promise<{ readonly token: string; readonly fetch: Fetch }>;
+  /** Ends requests that take too long. Real time by default. */
+  readonly clock?: Clock | undefined;
 }
 
-export function restHost(dialect: Dialect, { site, memory, connect }: Server): GitHost {
+/** GitLab can keep a write waiting for 10 s before it begins. */
+const requestMs = 20_000;
+
+export function restHost(dialect: Dialect, { site, memory, connect, clock = steadyClock }: Server): GitHost {
   const { name, paging } = dialect;
   const { title } = hosts[name];
   return {
@@ -42,7 +50,15 @@ export function restHost(dialect: Dialect, { site, memory, connect }: Server): G
           `The repository is on ${repository.host}, but ${name}.apiUrl names ${site.webUrl}. If that is one server, set ${name}.sshHost: ${repository.host}. Otherwise leave the GitRepo out with spec.gitRepos`,
         );
       }
-      const api = new RestApi({ ...(await connect(signal)), apiUrl: site.apiUrl, signal, memory, paging });
+      const { token, fetch } = await connect(signal);
+      const api = new RestApi({
+        token,
+        fetch: timedFetch(fetch, { clock, afterMs: requestMs }),
+        apiUrl: site.apiUrl,
+        signal,
+        memory,
+        paging,
+      });
       return await dialect.open(api, pathOf(repository, site));
     },
     failureOf(error, now) {

@@ -1,0 +1,35 @@
+import { expect, test, vi } from "vitest";
+import { VirtualClock } from "../../clock/virtual-clock.ts";
+import type { Fetch } from "../../http/guarded-fetch.ts";
+import { timedFetch } from "./timed-fetch.ts";
+
+const url = "https://git.invalid/";
+
+test.each<[string, Fetch]>([
+  ["an answer", () => new Promise(() => {})],
+  ["a body", async () => new Response(new ReadableStream())],
+])("%s that never comes ends in time, though the signal is ignored", async (_, deaf) => {
+  const clock = new VirtualClock(0);
+  const fetch = vi.fn(deaf);
+  const asking = timedFetch(fetch, { clock, afterMs: 10_000 })(url);
+  clock.moveTo(9_999);
+  expect(fetch.mock.calls[0]?.[1]?.signal?.aborted).toBe(false);
+  clock.moveTo(10_000);
+  await expect(asking).rejects.toThrow("no answer within 10 s");
+  expect(fetch.mock.calls[0]?.[1]?.signal?.aborted).toBe(true);
+});
+
+test("nothing is sent for a caller that has given up", async () => {
+  const fetch = vi.fn<Fetch>();
+  const timed = timedFetch(fetch, { clock: new VirtualClock(0), afterMs: 10_000 });
+  await expect(timed(url, { signal: AbortSignal.abort() })).rejects.toThrow("aborted");
+  expect(fetch).not.toHaveBeenCalled();
+});
+
+test("an answer whose body breaks off keeps its status, and leaves no timer", async () => {
+  const clock = new VirtualClock(0);
+  const broken = new ReadableStream({ start: (it) => it.error(new Error("terminated")) });
+  const response = await timedFetch(async () => new Response(broken, { status: 201 }), { clock, afterMs: 10_000 })(url);
+  expect([response.status, clock.nextMs()]).toEqual([201, Infinity]);
+  await expect(response.text()).rejects.toThrow("terminated");
+});
