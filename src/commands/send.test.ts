@@ -61,6 +61,12 @@ function addSecret(): void {
   objects.create(kinds.secret, object, { nowMs: 0, namespace: "fleet-default" });
 }
 
+test("a sign-in page with 203 is a refusal", async () => {
+  receiver.behave({ kind: "status", status: 203, body: "<html><title>Sign in</title></html>" });
+  const { exitCode, stderr } = await sent("--destination=plain");
+  expect([exitCode, stderr]).toEqual([1, expect.stringContaining("the token is wrong or has expired")]);
+});
+
 describe("what send shows is what the receiver got", () => {
   test("byte for byte, with secrets sent but masked in the output", async () => {
     addSecret();

@@ -8,8 +8,17 @@ function answered(status: number, headers: Record<string, string> = {}) {
 }
 
 describe("what an answer means", () => {
-  test.each([200, 201, 202, 204, 299])("%i is delivered", (status) => {
+  test.each([200, 201, 202, 203, 204, 299])("%i is delivered", (status) => {
     expect(answered(status)).toEqual({ kind: "delivered" });
+  });
+
+  test("a web page is a refusal with 203, and only with 203", () => {
+    const page = { "content-type": "text/html; charset=utf-8" };
+    const reason = expect.stringMatching(
+      /^hooks.example.com answered 203 .* sign-in: the token is wrong or has expired/,
+    ) as string;
+    expect(answered(203, page)).toEqual({ kind: "park", code: "Unauthorized", reason });
+    expect(answered(200, page)).toEqual({ kind: "delivered" });
   });
 
   test.each([408, 425, 500, 501, 502, 503, 504, 599])("%i is tried again", (status) => {

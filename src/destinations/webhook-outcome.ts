@@ -23,9 +23,14 @@ const remedies: Readonly<Record<ParkCode, string>> = {
  * Maps the HTTP status to an outcome (Standard Webhooks 1.0). Only 2xx is delivered. Temporary errors (408, 409, 425, 429, 5xx) are
  * retried, not before Retry-After. Any other status parks the message. The answer's body is untrusted and is never shown.
  */
-export function webhookOutcome({ status, headers }: HttpResponse, { receiver, now }: { receiver: string; now: number }): Outcome {
-  if (status >= 200 && status < 300) return { kind: "delivered" };
+export function webhookOutcome(response: HttpResponse, { receiver, now }: { receiver: string; now: number }): Outcome {
+  const { status, headers } = response;
   const answered = `${receiver} answered ${status}`;
+  if (isSignInPage(response)) {
+    const reason = `${answered} with a web page, which asks for a sign-in: the token is wrong or has expired. ${remedies.Unauthorized}`;
+    return { kind: "park", code: "Unauthorized", reason };
+  }
+  if (status >= 200 && status < 300) return { kind: "delivered" };
   // A conflict concerns only this message: GitLab answers so while another status of the same commit is written.
   if (status === 409) {
     const notBeforeMs = retryAfterUntil(headers["retry-after"], now);
@@ -50,4 +55,9 @@ export function webhookOutcome({ status, headers }: HttpResponse, { receiver, no
   }
   const code = parkCodes[status] ?? "Refused";
   return { kind: "park", code, reason: `${answered}. ${remedies[code]}` };
+}
+
+/** Azure DevOps answers so, and not with 401. Any other 203 is a success whose body a proxy has changed (RFC 9110). */
+function isSignInPage({ status, headers, body }: HttpResponse): boolean {
+  return status === 203 && (/^text\/html\b/i.test(headers["content-type"] ?? "") || /^\s*<(!doctype )?html\b/i.test(body));
 }

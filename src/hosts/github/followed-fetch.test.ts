@@ -20,6 +20,14 @@ function client(fetch: typeof globalThis.fetch = globalThis.fetch): Octokit {
 const status = () => ({ ...shopParameters, sha: github.first, state: "success" }) as const;
 const paths = () => github.world.requests.map(({ method, path }) => `${method} ${path.replace(/(?<=repositories\/)\d+/, "ID")}`);
 
+test.each([200, 203])("a web page with the status %i is not a written status", async (code) => {
+  const page = async () => new Response("<html>Sign in</html>", { status: code, headers: { "content-type": "text/html" } });
+  await expect(client(page).rest.repos.createCommitStatus(status())).rejects.toMatchObject({
+    status: 421,
+    message: expect.stringContaining("no login page") as string,
+  });
+});
+
 describe("a renamed repository", () => {
   test("is resolved once, and then addressed by its id", async () => {
     github.world.renameRepository("acme/shop", "acme/store");

@@ -68,8 +68,13 @@ function renamedPath(answer: Response, { origin, prefix }: Address): string | nu
   return id === null ? null : `${prefix}${id[0]}`;
 }
 
-/** Turns a redirect into an error, because Octokit would treat it as a success. */
+/** Turns a redirect or a sign-in page into an error, because Octokit would treat it as a success. */
 async function notFollowed(answer: Response): Promise<Response> {
+  if (answer.ok && /^text\/html\b/i.test(answer.headers.get("content-type") ?? "")) {
+    await answer.body?.cancel();
+    const message = `The server answered ${answer.status} with a web page. Check that no login page or proxy stands before GitHub's API`;
+    return Response.json({ message }, { status: 421 });
+  }
   if (!isRedirect(answer)) return answer;
   await answer.body?.cancel();
   const host = URL.parse(answer.headers.get("location") ?? "")?.host ?? "another address";
