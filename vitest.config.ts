@@ -1,7 +1,8 @@
 import { defineConfig } from "vitest/config";
 
-/** Tests that put nock between Node's HTTP and the network, which every other file of the same process would feel. */
+/** Tests that put nock or a stub between the product and the network, which every other file of the same process would feel. */
 const withNock = [
+  "src/commands/enterprise-host.test.ts",
   "src/destinations/{commit-status,commit-status-refused,pull-request-comment}.test.ts",
   "src/hosts/history-reader.test.ts",
   "src/hosts/github/{outcome,start-github,token-clients}.test.ts",
@@ -16,7 +17,7 @@ const histories = [
   "test/{notifications/smuggling,tidy/lint}.test.ts",
   "test/scenarios/many-commits.test.ts",
   "test/contract/{git-host,recordings}.simulated.test.ts",
-  "test/{properties,pull-requests,replay,simulation,truth}/**/*.test.ts",
+  "test/{faults,properties,pull-requests,replay,simulation,truth}/**/*.test.ts",
 ];
 
 /** Suites that need more than Node. */

@@ -1,3 +1,4 @@
+import { siteAtHost, siteOfApi } from "../core/destination/hosts/github-site.ts";
 import { generatesCode } from "./generates-code.ts";
 import { ownPrivateKey } from "../secrets/private-key.ts";
 import type { Verb } from "./setting.ts";
@@ -48,9 +49,12 @@ function keyRefusals(settings: Settings): readonly SettingProblem[] {
   }
 }
 
-function hostRefusals({ gheHost, gitHubApiUrl }: Settings): readonly SettingProblem[] {
+function hostRefusals({ gheHost, gitHubApiUrl, gitHost }: Settings): readonly SettingProblem[] {
+  if (gitHost !== "github") return [];
   const problems: SettingProblem[] = [];
-  if (gheHost !== "" && gitHubApiUrl !== "") problems.push(conflict("GHE_HOST and GITHUB_API_URL are both set. Keep one."));
+  // GitHub Actions always sets GITHUB_API_URL, so both may be set if they agree.
+  if (gheHost !== "" && gitHubApiUrl !== "" && siteAtHost(gheHost).apiUrl !== siteOfApi(gitHubApiUrl).apiUrl)
+    problems.push(conflict("GHE_HOST and GITHUB_API_URL name different APIs. Keep one."));
   if (gheHost !== "" && !/^[A-Za-z0-9]([-A-Za-z0-9.]*[A-Za-z0-9])?(:\d+)?$/.test(gheHost)) {
     problems.push({ code: "InvalidSetting", message: "GHE_HOST is not a host. Write it without https:// and without a path." });
   }

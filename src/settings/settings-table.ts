@@ -157,7 +157,7 @@ export const settingsTable = {
     placeholder: "HOST",
     parse: parseText,
     fallback: "",
-    usedBy: gitHubHosts,
+    usedBy: [...gitHubHosts, "wait"],
     description: "Host of your GitHub, as in github.example.com or acme.ghe.com. Default: github.com.",
   },
   gheSshHost: {

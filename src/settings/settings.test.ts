@@ -144,7 +144,7 @@ describe("refusal to start", () => {
       # a token beside the App
       SettingConflict: GITHUB_TOKEN is set and the GitHub App is on. Remove GITHUB_TOKEN, or unset APP_ID and start with --no-app.
       # two addresses of GitHub
-      SettingConflict: GHE_HOST and GITHUB_API_URL are both set. Keep one.
+      SettingConflict: GHE_HOST and GITHUB_API_URL name different APIs. Keep one.
       # GHE_HOST with a scheme
       InvalidSetting: GHE_HOST is not a host. Write it without https:// and without a path.
       # a key that is none
