@@ -11,21 +11,31 @@ questions:
     label: Pull Secrets
     type: array[string]
   - variable: github.enabled
-    group: GitHub
+    group: Git host
     label: Report to GitHub
     description: After the install, `signalman setup` creates the GitHub App.
     type: boolean
+  - variable: gitea.apiUrl
+    group: Git host
+    label: Report to this Gitea instead
+    description: Such as https://gitea.example.com. Put its token into the Secret signalman-gitea, with the key `token`.
+    type: string
+  - variable: gitlab.apiUrl
+    group: Git host
+    label: Report to this GitLab instead
+    description: Such as https://gitlab.example.com. Put its token into the Secret signalman-gitlab, with the key `token`.
+    type: string
   - variable: clusterNotification.enabled
-    group: GitHub
+    group: Git host
     label: Write commit statuses and pull-request comments
     type: boolean
   - variable: repositoryPolicy
-    group: GitHub
+    group: Git host
     label: Repositories that a workspace may report to
     description: Such as team-a=acme/shop. fleet-default and fleet-local need no entry.
     type: array[string]
   - variable: publicUrl
-    group: GitHub
+    group: Git host
     label: Public URL
     description: Creates an Ingress for GitHub's webhooks. Signalman also works without them.
     type: string

@@ -17,6 +17,19 @@ github:
   # A Secret in the release's namespace, with APP_ID, PRIVATE_KEY and WEBHOOK_SECRET (from `signalman setup`) or GITHUB_TOKEN.
   secretName: signalman-github-app
 
+# Gitea or GitLab in place of GitHub: set the apiUrl of one. clusterNotification then writes there, and `github` is not used.
+gitea:
+  # The server, such as https://gitea.example.com.
+  apiUrl: ""
+  # A Secret in the release's namespace, with the key `token`. Signalman may read it, whatever secrets.namespaces says.
+  secretName: signalman-gitea
+  # The host in the GitRepos' SSH addresses, if it is another.
+  sshHost: ""
+gitlab:
+  apiUrl: ""
+  secretName: signalman-gitlab
+  sshHost: ""
+
 # The URL at which GitHub reaches Signalman, such as https://signalman.example.com.
 # Empty: no Ingress is created, and no inbound traffic is needed.
 publicUrl: ""
@@ -31,7 +44,7 @@ ingress:
   # OpenShift needs Prefix: it makes no Route for an Exact path.
   pathType: Exact
 
-# Which namespaces may report to which GitHub repositories, such as team-a=acme/shop or team-*=acme/*.
+# Which namespaces may report to which repositories, such as team-a=acme/shop or team-*=acme/*.
 # fleet-default and fleet-local may report to all repositories, unless an entry matches them.
 repositoryPolicy: []
 
@@ -128,6 +141,7 @@ clusterNotification:
   name: deployments
   # `unchanged` for each destination that does not set it. skip: a GitRepo that a commit does not change is left out.
   unchanged: ""
+  # With gitea.apiUrl or gitlab.apiUrl, each git host destination without `apiUrl` and `auth` gets that server and its token.
   spec:
     destinations:
       - name: status

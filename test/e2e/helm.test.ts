@@ -67,3 +67,17 @@ test("after an install it says what is missing, and what is wrong with the App's
   expect(await shell(install)).not.toContain("GitHub App");
   expect(await shell(`${install} --set publicUrl=https://signalman.example.com`)).toContain("has no WEBHOOK_SECRET");
 });
+
+test("for Gitea it asks for the token and not for an App, and may read that Secret alone", async () => {
+  const forGitea = `${install} --set gitea.apiUrl=https://gitea.example.com,clusterNotification.enabled=true --set 'secrets.namespaces={default}'`;
+  await shell("kubectl delete secret/signalman-github-app clusternotification/deployments --namespace=signalman");
+  const notes = await shell(forGitea);
+  expect(notes).not.toMatch(/GitHub|signalman setup/);
+  await shell(`TOKEN=x; ${/kubectl create secret .*/.exec(notes)?.[0] ?? "false"}`);
+  expect(await shell(forGitea)).not.toMatch(/token/);
+  const servers = "kubectl get clusternotification deployments --output='jsonpath={.spec.destinations[*].*.apiUrl}'";
+  expect(await shell(servers)).toBe("https://gitea.example.com https://gitea.example.com");
+  const mayRead = (name: string) =>
+    shell(`kubectl auth can-i get secret/${name} --namespace=signalman --as=system:serviceaccount:signalman:signalman || true`);
+  expect([await mayRead("signalman-gitea"), await mayRead("other")]).toEqual(["yes", "no"]);
+});

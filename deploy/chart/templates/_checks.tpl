@@ -4,7 +4,14 @@ Checks that values.schema.json cannot express, such as values that contradict ea
 {{- define "signalman.checks" -}}
 {{- $values := .Values -}}
 {{- $url := urlParse $values.publicUrl -}}
+{{- $other := include "signalman.otherHost" . | fromJson -}}
+{{- if and ($values.gitea).apiUrl ($values.gitlab).apiUrl -}}
+  {{- fail "gitea.apiUrl and gitlab.apiUrl are both set. Keep one, and write a Notification for the other host (docs/guide/other-hosts.md)." -}}
+{{- end -}}
 {{- if $values.publicUrl -}}
+  {{- if $other -}}
+    {{- fail (printf "publicUrl is set, but so is %s.apiUrl: only GitHub's webhooks are received. Leave publicUrl out." $other.name) -}}
+  {{- end -}}
   {{- if not $values.github.enabled -}}
     {{- fail "publicUrl is set, but github.enabled is false: GitHub's webhooks need an App. Leave one of them out." -}}
   {{- end -}}
@@ -22,10 +29,10 @@ Checks that values.schema.json cannot express, such as values that contradict ea
     {{- fail (printf "env.%s cannot be changed: the chart manages this variable. Remove it (to configure shards, use the value shards)." .) -}}
   {{- end -}}
 {{- end -}}
-{{- if and $values.clusterNotification.enabled (not $values.github.enabled) -}}
+{{- if and $values.clusterNotification.enabled (not $values.github.enabled) (not $other) -}}
   {{- range $values.clusterNotification.spec.destinations -}}
     {{- if and .github (not .github.auth) -}}
-      {{- fail (printf "clusterNotification has the destination %s on GitHub, but github.enabled is false. Replace it with a webhook in clusterNotification.spec.destinations, or give it github.auth." .name) -}}
+      {{- fail (printf "clusterNotification has the destination %s on GitHub, but github.enabled is false. Set gitea.apiUrl or gitlab.apiUrl, replace it with a webhook in clusterNotification.spec.destinations, or give it github.auth." .name) -}}
     {{- end -}}
   {{- end -}}
 {{- end -}}

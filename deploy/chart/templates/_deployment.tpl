@@ -1,5 +1,6 @@
 {{/* One Deployment; `shard` is "" for the GitRepos without a label. */}}
 {{- define "signalman.deployment" -}}
+{{- $hasGitHub := include "signalman.hasGitHub" .root -}}
 {{- $values := .root.Values -}}
 apiVersion: apps/v1
 kind: Deployment
@@ -89,7 +90,7 @@ spec:
             - name: {{ $name }}
               value: {{ $value | quote }}
             {{- end }}
-          {{- if $values.github.enabled }}
+          {{- if $hasGitHub }}
           envFrom:
             - secretRef:
                 name: {{ $values.github.secretName }}
@@ -130,9 +131,9 @@ spec:
             readOnlyRootFilesystem: true
             capabilities:
               drop: [ALL]
-          {{- if or $values.github.enabled $values.certificateAuthorities.configMapName }}
+          {{- if or $hasGitHub $values.certificateAuthorities.configMapName }}
           volumeMounts:
-            {{- if $values.github.enabled }}
+            {{- if $hasGitHub }}
             # If this Secret changes, `run` exits and is restarted, because a container gets its variables only at startup.
             - name: github
               mountPath: /etc/signalman/github
@@ -144,9 +145,9 @@ spec:
               readOnly: true
             {{- end }}
           {{- end }}
-      {{- if or $values.github.enabled $values.certificateAuthorities.configMapName }}
+      {{- if or $hasGitHub $values.certificateAuthorities.configMapName }}
       volumes:
-        {{- if $values.github.enabled }}
+        {{- if $hasGitHub }}
         - name: github
           secret:
             secretName: {{ $values.github.secretName }}

@@ -27,6 +27,22 @@ matchExpressions:
 {{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
 {{- end }}
 
+{{/* The values of the host that stands in place of GitHub, with its `name`, as JSON. Empty if there is none. */}}
+{{- define "signalman.otherHost" -}}
+{{- $host := dict -}}
+{{- range $name := list "gitea" "gitlab" -}}
+{{- /* An upgrade with --reuse-values has no defaults for values that the earlier chart lacked. */ -}}
+{{- $values := get $.Values $name | default dict -}}
+{{- if $values.apiUrl }}{{ $host = merge (dict "name" $name) $values (dict "secretName" (printf "signalman-%s" $name)) }}{{ end -}}
+{{- end -}}
+{{- toJson $host -}}
+{{- end }}
+
+{{/* "true" if Signalman gets GitHub credentials of its own, or else "". */}}
+{{- define "signalman.hasGitHub" -}}
+{{- if and .Values.github.enabled (not (include "signalman.otherHost" . | fromJson)) }}true{{ end -}}
+{{- end }}
+
 {{/* Variables of `run`, by name. */}}
 {{- define "signalman.variables" -}}
 {{- $values := .root.Values -}}
@@ -37,7 +53,7 @@ matchExpressions:
 {{- with $values.proxy.https }}{{ $_ := set $variables "HTTPS_PROXY" . }}{{ end -}}
 {{- with $values.proxy.http }}{{ $_ := set $variables "HTTP_PROXY" . }}{{ end -}}
 {{- with $values.proxy.exclude }}{{ $_ := set $variables "NO_PROXY" (join "," .) }}{{ end -}}
-{{- if $values.github.enabled }}{{ $_ := set $variables "RESTART_ON" "/etc/signalman/github" }}{{ end -}}
+{{- if include "signalman.hasGitHub" .root }}{{ $_ := set $variables "RESTART_ON" "/etc/signalman/github" }}{{ end -}}
 {{- if $values.certificateAuthorities.configMapName -}}
 {{- $_ := set $variables "NODE_EXTRA_CA_CERTS" (printf "/etc/signalman/authorities/%s" $values.certificateAuthorities.key) -}}
 {{- end -}}

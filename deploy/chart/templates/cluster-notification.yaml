@@ -21,6 +21,20 @@ metadata:
 {{- with $unchanged := .Values.clusterNotification.unchanged }}
 {{- range $spec.destinations }}{{ $_ := merge . (dict "unchanged" $unchanged) }}{{ end }}
 {{- end }}
+{{- with $host := include "signalman.otherHost" . | fromJson }}
+{{- $token := dict "namespace" $.Release.Namespace "name" $host.secretName "key" "token" }}
+{{- $account := dict "apiUrl" $host.apiUrl "auth" (dict "tokenSecretRef" $token) }}
+{{- with $host.sshHost }}{{ $_ := set $account "sshHost" . }}{{ end }}
+{{- range $destination := $spec.destinations }}
+{{- range $name := list "github" $host.name }}
+{{- $written := get $destination $name }}
+{{- /* The token goes to no server but its own. */}}
+{{- if and $written (not $written.auth) (not $written.apiUrl) }}
+{{- $_ := set (unset $destination $name) $host.name (merge $written (deepCopy $account)) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
 spec:
   {{- toYaml $spec | nindent 2 }}
 {{- end }}

@@ -15,7 +15,7 @@ resourceSelectors:
   - apiVersion: v1
     kinds: [secrets]
     namespaces: [{{ .Release.Namespace | quote }}]
-    resourceNames: [{{ .Values.github.secretName | quote }}]
+    resourceNames: [{{ (include "signalman.otherHost" . | fromJson).secretName | default .Values.github.secretName | quote }}]
   # Rancher's own label for Secrets is not used: its restore fails on a Secret in a namespace that its backup lacks.
   - apiVersion: v1
     kinds: [secrets]

@@ -15,7 +15,8 @@ test.each<[string, Partial<Settings>, boolean, RegExp]>([
   ],
   ["an App that wants none", { ...app, webhookSecret: "", app: false }, false, /^$/],
   ["a token", { gitHubToken: "t" }, false, /^$/],
-  ["neither, yet", {}, false, /^Nothing is written to GitHub: .* "signalman setup"/],
+  ["an install for another host", {}, false, /^$/],
+  ["neither, yet", { restartOn: "/etc/signalman/github" }, false, /^Nothing is written to GitHub: .* "signalman setup"/],
 ])("%s", (_, fields, isListening, remark) => {
   const access = gitHubAccess(sampleSettings(fields));
   expect(access.settings.app).toBe(isListening);

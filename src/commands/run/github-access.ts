@@ -9,9 +9,10 @@ interface GitHubAccess {
 
 /** The GitHub access that the settings allow. Signalman starts without an App or its webhook secret: both may be added later. */
 export function gitHubAccess(settings: Settings): GitHubAccess {
-  const { app, appId, gitHubToken, webhookSecret } = settings;
+  const { app, appId, gitHubToken, webhookSecret, restartOn } = settings;
   const access = { ...settings, app: app && webhookSecret !== "" };
-  if (appId === 0 && gitHubToken === "") return { settings: access, remark: noAccount };
+  // The manifests watch the App's Secret only if they expect one. Otherwise a destination's condition says what it lacks.
+  if (appId === 0 && gitHubToken === "") return { settings: access, remark: restartOn === "" ? "" : noAccount };
   return { settings: access, remark: app && appId !== 0 && webhookSecret === "" ? noHooks : "" };
 }
 

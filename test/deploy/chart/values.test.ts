@@ -177,6 +177,9 @@ describe("invalid values are refused with a remedy", () => {
     ["an Ingress without publicUrl", ["ingress.className=nginx"], /Set publicUrl to where GitHub reaches Signalman/],
     ["a path that an Ingress keeps", ["publicUrl=https://a.example.com/hooks"], /or set ingress.enabled=false/],
     ["all namespaces and some", ["secrets.namespaces={*,team-a}"], /Write "\*" alone/],
+    ["two other hosts", ["gitea.apiUrl=https://a.example.com", "gitlab.apiUrl=https://b.example.com"], /Keep one, and write/],
+    ["webhooks from Gitea", ["gitea.apiUrl=https://a.example.com", "publicUrl=https://b.example.com"], /Leave publicUrl out/],
+    ["a server without a scheme", ["gitlab.apiUrl=gitlab.com"], /gitlab.apiUrl.*does not match/i],
     ["a status with GitHub off", ["clusterNotification.enabled=true", "github.enabled=false"], /or give it github\.auth/],
   ];
 
