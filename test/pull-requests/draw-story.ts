@@ -22,7 +22,7 @@ export function drawStory(seed: number): Story {
   const author = new Author(dice, flow);
   return {
     flow,
-    trigger: dice.pick(["polling", "webhook"] as const),
+    webhookMs: dice.pick([null, null, null, 100, 1_500, 3_000]),
     unchanged: dice.weighted({ skip: 2, report: 1 }),
     rounds: Array.from({ length: dice.between(3, 5) }, () => author.round()),
   };

@@ -1,7 +1,6 @@
 import { startGitLabApi } from "../../simulator/faces/gitlab-api.ts";
 import { createGitRepository, type Files } from "../../simulator/world/git-repository.ts";
 import { GitLabProject } from "../../simulator/world/gitlab-project.ts";
-import type { Method } from "./story.ts";
 import { revertEach, type Status, type TeamHost } from "./team-host.ts";
 
 const states: Readonly<Record<string, Status["state"]>> = { success: "success", failed: "failure", canceled: "failure" };
@@ -21,15 +20,10 @@ export async function gitLabTeamHost(now: () => number, name: string, files: Fil
     apiUrl: face.url,
     token: "signalman-token",
     push: async () => {},
-    async open({ from, into, title, body }) {
-      const number = await project.openMergeRequest(from, title);
-      const commits = await git.range(git.head(into) ?? "", git.head(from) ?? "");
-      Object.assign(project.mergeRequest(number), { description: body, target_branch: into, commits });
-      return number;
-    },
+    open: ({ from, into, title, body }) => project.openMergeRequest(from, title, { base: into, body }),
     async merge(number, method) {
-      const landed = await land(project, number, method);
-      Object.assign(project.mergeRequest(number), landed, { state: "merged", merged_at: new Date(now()).toISOString() });
+      const isAutomatic = method === "rebase" && number % 2 === 1;
+      await project.merge(number, isAutomatic ? "automatic-rebase" : method);
     },
     async revert({ number, commits }, branch) {
       // The button names the merge request only for a merge commit. The new merge request takes its texts from the commit.
@@ -47,26 +41,4 @@ export async function gitLabTeamHost(now: () => number, name: string, files: Fil
       ),
     close: async () => void (await Promise.all([face.close(), git.close()])),
   };
-}
-
-/** Merges with GitLab's default messages, and returns the fields of the merge request that change. */
-async function land(project: GitLabProject, number: number, method: Method): Promise<object> {
-  const { git, paths } = project;
-  const { sha, title, source_branch, target_branch: into } = project.mergeRequest(number);
-  const before = git.head(into) ?? "";
-  switch (method) {
-    case "merge": {
-      const message = `Merge branch '${source_branch}' into '${into}'\n\n${title}\n\nSee merge request ${paths[0]}!${number}`;
-      return { merge_commit_sha: await git.merge(sha, { into, message }) };
-    }
-    case "squash":
-      return { squash_commit_sha: await git.squash(sha, { into, message: title }) };
-    case "rebase": {
-      const rebased = await git.rebase(sha, { into });
-      return { sha: rebased, commits: await git.range(before, rebased) };
-    }
-    case "fast-forward":
-      await git.forcePush(into, sha);
-      return {};
-  }
 }

@@ -16,7 +16,7 @@ import { namespace, type Stage, StagedFleet } from "./stage.ts";
 
 /** `fastTimings` are so many times shorter than the recorded ones. */
 const speed = 10;
-const lookMs = 1_000;
+const lookMs = 2_000;
 const restMaxMs = 90_000;
 
 /** `signalman run` as a process, with a simulated API server and Fleet. Several stories can share it at the same time. */
@@ -54,6 +54,7 @@ export async function startLiveStage(gitHubUrl: string): Promise<Stage & { stop(
       await until(`${name} has a status`, () => objects.read(kinds.notification, { namespace, name }).status !== undefined);
     },
     pass: (ms) => delay(ms / speed),
+    after: (ms, act) => void setTimeout(act, ms / speed),
     async rest(isDone) {
       // Much of the truth is that something is not said. So it must hold twice, with time for a poll and a success in between.
       const endMs = now() + restMaxMs;

@@ -64,7 +64,7 @@ class Performance {
     stage.fleet.serve(team);
     // The Notification comes first, so the first commit is reported, and the story begins when it is.
     await stage.notify(this.#name, this.#spec(), team.host.token);
-    const pollingIntervalMs = story.trigger === "polling" ? stage.pollingIntervalMs : neverMs;
+    const pollingIntervalMs = story.webhookMs === null ? stage.pollingIntervalMs : neverMs;
     for (const { name, app, branch } of this.#places) {
       const source = branch === "" ? { revision: this.#pin } : { branch };
       stage.fleet.addGitRepo({ name, repo: team.host.url, paths: [app], pollingIntervalMs, ...source });
@@ -97,8 +97,11 @@ class Performance {
       return;
     }
     const moved = await this.#team.perform(act);
-    if (this.#story.trigger === "polling") return;
-    for (const { name, branch } of this.#places) if (branch === moved) fleet.webhook(name, this.#team.heads.get(moved) ?? "");
+    const { webhookMs } = this.#story;
+    if (webhookMs === null) return;
+    const sha = this.#team.heads.get(moved) ?? "";
+    for (const { name, branch } of this.#places)
+      if (branch !== "" && branch === moved) this.#stage.after(webhookMs, () => fleet.webhook(name, sha));
   }
 
   async #observe(before: readonly GitRepoRecord[], withWait: boolean): Promise<readonly GitRepoRecord[]> {

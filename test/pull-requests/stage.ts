@@ -19,6 +19,7 @@ export interface Stage {
   notify(name: string, spec: object, token: string): Promise<void>;
   /** Lets time pass. `ms` is meant for a Fleet with the recorded timings. */
   pass(ms: number): Promise<void>;
+  after(ms: number, act: () => void): void;
   /** Lets everything come to rest. The real clock stops waiting once `isDone`, or after a long time. */
   rest(isDone: () => Promise<boolean>): Promise<void>;
 }

@@ -2,7 +2,7 @@
 
 export type HostName = "github" | "gitlab" | "gitea";
 
-/** On GitLab, "rebase" is the fast-forward with an automatic rebase. */
+/** On GitLab, "rebase" is the automatic rebase for a merge request with an odd number, and otherwise the Rebase button. */
 export type Method = "merge" | "squash" | "rebase" | "fast-forward";
 
 /**
@@ -41,8 +41,8 @@ export type Act =
 
 export interface Story {
   readonly flow: Flow;
-  /** With "webhook", Fleet's polling is off. */
-  readonly trigger: "polling" | "webhook";
+  /** How long the host's webhook takes to reach Fleet, whose polling is then off. null: Fleet polls. */
+  readonly webhookMs: number | null;
   readonly unchanged: "skip" | "report";
   /** After each round everything comes to rest, and is judged. */
   readonly rounds: readonly (readonly Act[])[];
@@ -69,7 +69,8 @@ export function placesOf({ flow }: Story, prefix: string): readonly Place[] {
   return [...onMain, ...apps.map((app) => ({ name: `${prefix}${app}-production`, app, branch }))];
 }
 
-export function storyLines({ flow, trigger, unchanged, rounds }: Story): readonly string[] {
+export function storyLines({ flow, webhookMs, unchanged, rounds }: Story): readonly string[] {
+  const trigger = webhookMs === null ? "polling" : `webhook after ${webhookMs / 1_000} s`;
   return [
     `${flow}, ${trigger}, unchanged: ${unchanged}`,
     ...rounds.map((acts, index) => `round ${index + 1}: ${acts.map(actText).join("; ")}`),

@@ -67,6 +67,13 @@ export class VirtualStage implements Stage {
     if (this.#defects.length > 0) throw new Error(this.#defects.join("\n"));
   }
 
+  after(ms: number, act: () => void): void {
+    this.#clock.wakeAt(this.#clock.now() + ms, () => {
+      this.fleet.advance(this.#clock.now());
+      act();
+    });
+  }
+
   async rest(): Promise<void> {
     await this.pass(restMs);
   }

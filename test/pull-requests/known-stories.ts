@@ -1,0 +1,77 @@
+import type { Act, Method, Story } from "./story.ts";
+
+function change(name: string, app: string, method: Method, commits: 1 | 2 = 1): Act {
+  return { kind: "change", name, app, isBroken: name.startsWith("broken-"), commits, method };
+}
+
+function revert(of: string, by: "git" | "button", method: Method | "push"): Act {
+  return { kind: "revert", name: `undo-${of}`, of, by, method };
+}
+
+function release(tag: string, branch: string): readonly Act[] {
+  return [
+    { kind: "tag", name: tag, branch },
+    { kind: "pin", tag },
+  ];
+}
+
+const second: Act = { kind: "pause", ms: 1_000 };
+const trunk = { flow: "trunk", webhookMs: null, unchanged: "skip" } as const;
+
+/** Short stories that are played on every host. Each has shown a fault. */
+export const knownStories: Readonly<Record<string, Story>> = {
+  // The first Job clones the second merge, whose own rollout then changes nothing.
+  "close-merges": {
+    ...trunk,
+    webhookMs: 3_000,
+    rounds: [[change("one", "cart", "squash"), { kind: "pause", ms: 4_000 }, change("two", "cart", "squash")]],
+  },
+  "other-app": {
+    ...trunk,
+    rounds: [
+      [change("sound", "cart", "merge"), second, change("broken-pay", "pay", "squash")],
+      [revert("broken-pay", "button", "push")],
+    ],
+  },
+  "squashed-revert": {
+    ...trunk,
+    unchanged: "report",
+    rounds: [[change("broken-cart", "cart", "squash")], [revert("broken-cart", "git", "squash")]],
+  },
+  chain: {
+    ...trunk,
+    rounds: [[change("one", "cart", "merge")], [revert("one", "git", "merge")], [revert("undo-one", "git", "merge")]],
+  },
+  rebases: {
+    ...trunk,
+    rounds: [[change("one", "pay", "rebase", 2)], [revert("one", "button", "squash")]],
+  },
+  // Main moves on before production runs what was promoted.
+  "living-branch": {
+    ...trunk,
+    flow: "promotion",
+    rounds: [
+      [change("one", "cart", "squash")],
+      [{ kind: "promote", name: "promotion", method: "merge" }, change("two", "cart", "squash")],
+    ],
+  },
+  "fast-forward": {
+    ...trunk,
+    flow: "promotion",
+    rounds: [[change("one", "cart", "squash")], [{ kind: "promote", name: "promotion", method: "fast-forward" }]],
+  },
+  "taken-back": {
+    ...trunk,
+    flow: "release",
+    rounds: [
+      [
+        change("feature", "cart", "squash"),
+        change("fix", "cart", "squash"),
+        { kind: "pick", name: "backport", of: "fix", into: "release-1", method: "merge" },
+        ...release("v1.0.1", "release-1"),
+      ],
+      [{ kind: "branch", name: "release-2" }, ...release("v2.0.0", "release-2")],
+      [{ kind: "pin", tag: "v1.0.1" }],
+    ],
+  },
+};
