@@ -7,6 +7,8 @@ export interface TrueCommit {
   readonly tree: FleetTree;
   /** Absent if no test reads it. */
   readonly message?: string;
+  /** Set if its files lie in other folders than the bundles that they change, as a shared values file does. */
+  readonly folders?: readonly string[] | undefined;
   readonly pushedMs: number;
   /** When the host's API begins to show the commit; Infinity if never. */
   readonly knownMs: number;
@@ -99,6 +101,18 @@ export class RepositoryTruth {
   between(base: string, head: string): readonly CommitNode[] {
     const [before, after] = [this.commit(base).contains, this.commit(head).contains];
     return [...this.commits.values()].filter(({ sha }) => after.has(sha) && !before.has(sha)).map(nodeOf);
+  }
+
+  /** The bundles' folders in which a commit differs from its first parent. If there is none, it changed a file in the root. */
+  foldersOf(sha: string): readonly string[] {
+    const {
+      tree,
+      parents: [parent],
+      folders,
+    } = this.commit(sha);
+    const before: FleetTree = parent === undefined ? new Map() : this.commit(parent).tree;
+    const changed = [...new Set([...before.keys(), ...tree.keys()])].filter((it) => before.get(it) !== tree.get(it));
+    return folders ?? (changed.length > 0 ? changed : [""]);
   }
 
   /** The pull requests that came in with base..head, oldest first. */

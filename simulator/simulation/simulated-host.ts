@@ -29,6 +29,7 @@ interface Range {
   readonly base: string;
   readonly head: string;
   readonly withOriginals?: boolean;
+  readonly withFolders?: boolean;
 }
 
 type Unavailable = Extract<Awaited<ReturnType<RepositoryHost["relation"]>>, { kind: "unavailable" }>;
@@ -95,7 +96,10 @@ export class SimulatedHost implements RepositoryHost {
     const range = commits.map(({ sha }) => ({ message: "", ...repository.commit(sha) }));
     const earlier = namedBefore(repository, range);
     const { reverts, restored } = revertedIn(range, earlier);
-    const merged = { pullRequests: [...restored, ...repository.pullRequests(base, head)], reverts };
+    const listed = [...restored, ...repository.pullRequests(base, head)];
+    const hasFolders = question.withFolders === true && listed.length > 1;
+    const pullRequests = hasFolders ? listed.map((it) => ({ ...it, folders: repository.foldersOf(it.mergeCommit) })) : listed;
+    const merged = { pullRequests, reverts };
     const found = question.withOriginals === true ? withPicked(repository, merged, [...earlier, ...range]) : merged;
     return { kind: "pullRequests", ...found, commits };
   }

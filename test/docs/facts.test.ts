@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { secretName } from "../../src/commands/setup/app-secret.ts";
 import { limits } from "../../src/core/limits.ts";
-import { seenCommitsMax } from "../../src/core/delivery/deciding/consider.ts";
+import { seenCommitsMax } from "../../src/core/delivery/stream/journal.ts";
 import { queuedMessagesMax, queuedBytesMax } from "../../src/core/delivery/stream/queue.ts";
 import { deliveryBytesMax } from "../../src/core/delivery/stream/part.ts";
 import { retryMaxMs } from "../../src/core/delivery/stream/front.ts";

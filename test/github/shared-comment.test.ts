@@ -52,7 +52,7 @@ function gitRepo(name: string, event: Message["event"] = "GitRepoReady"): Report
 async function sendReport({ stream, message }: Report): Promise<void> {
   const io = under.io({
     rows: ({ mergeCommit }) =>
-      commentRows(state, { stream, message, mergeCommit }, (base, head) => (base === head ? "same" : "behind")),
+      commentRows(state, { stream, message, number: 7, mergeCommit }, (base, head) => (base === head ? "same" : "behind")),
   });
   expect(await pullRequestComment.apply(attemptOf({ type: "pullRequestComment", body: "" }, message), io, neverAborted)).toEqual({
     kind: "delivered",

@@ -53,7 +53,7 @@ function shownRows(history: readonly CommitNode[], others: readonly LastReport[]
   commits.add(history);
   const rows = commentRows(
     state,
-    { stream, message, mergeCommit },
+    { stream, message, number: 1, mergeCommit },
     (base, head) => commits.relation({ base, head }) ?? "unknownYet",
   );
   return (rows ?? []).filter((it) => it.gitRepo !== "fleet-default/shop").map((it) => `${it.gitRepo} ${it.state} ${it.commit}`);

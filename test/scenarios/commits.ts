@@ -107,6 +107,7 @@ export class Commits {
       parents,
       tree: treeOf(repository, { sha, parents, options, reverted, labels }),
       message: picks === undefined ? message : `${message}\n\n(cherry picked from commit ${this.#shas.get(picks) ?? picks})`,
+      folders: options.get("files")?.split(","),
       pushedMs: nowMs,
       knownMs: Math.max(ownMs, ...parents.map((parent) => repository.commit(parent).knownMs)),
       pullRequest: merged === undefined ? null : pullRequestIn(repository, { ...merged, mergeCommit: sha }),

@@ -7,6 +7,8 @@ import type { HostKind } from "./kind.ts";
 export interface Host {
   /** The name in messages: "GitLab". */
   readonly title: string;
+  /** The character before a pull request's number in a text. */
+  readonly pullRequestSign: "#" | "!";
   /** What can be written to it, by the field's name in a Notification. */
   readonly kinds: Readonly<Record<string, OfferedKind>>;
   /** True if Signalman's settings can hold an account, so that a destination needs neither `apiUrl` nor `auth`. */

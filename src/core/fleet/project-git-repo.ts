@@ -1,6 +1,7 @@
 import { annotationsOf } from "./annotations.ts";
 import { conditionMs, conditionOf } from "./condition.ts";
 import { labelsOf, readMetadata } from "./metadata.ts";
+import { pathsOf } from "./project-paths.ts";
 import { type RawObject, durationMsOf, flagOf, nameOf, numberOf, objectOf, timeMsOf, urlOf } from "./raw-value.ts";
 import type { GitRepoRecord } from "./record.ts";
 
@@ -14,6 +15,7 @@ export function projectGitRepo(object: RawObject): GitRepoRecord | null {
   const spec = objectOf(object["spec"]);
   const status = objectOf(object["status"]);
   const pollingMs = durationMsOf(spec["pollingInterval"]);
+  const paths = pathsOf(spec);
   return {
     kind: "GitRepo",
     uid: metadata.uid,
@@ -28,6 +30,7 @@ export function projectGitRepo(object: RawObject): GitRepoRecord | null {
     repo: urlOf(spec["repo"]),
     branch: nameOf(spec["branch"]),
     revision: nameOf(spec["revision"]),
+    ...(paths.length > 0 && { paths }),
     paused: flagOf(spec["paused"]),
     pollingDisabled: flagOf(spec["disablePolling"]),
     pollingIntervalMs: pollingMs > 0 ? pollingMs : pollingIntervalDefaultMs,

@@ -32,6 +32,8 @@ export interface GitRepoRecord {
   /** "" if unset (Fleet then uses "master"). */
   readonly branch: string;
   readonly revision: string;
+  /** The folders that it reads (`pathsOf`). Absent if it reads the whole repository. */
+  readonly paths?: readonly string[];
   readonly paused: boolean;
   readonly pollingDisabled: boolean;
   /** `spec.pollingInterval`, Fleet's default 15 s if unset. */

@@ -29,9 +29,9 @@ import { sourceConcerns } from "./sources.ts";
  */
 export function considerConcerned(state: CoreState, judged: JudgedRule & { readonly memory: string }, now: number): Considered {
   const { rule, rollout, memory } = judged;
-  const { repo, branch } = rollout.gitRepo;
+  const { repo, branch, namespace, paths } = rollout.gitRepo;
   if (asksForOriginals(rule)) noteUnknownOriginals(state, judged);
-  const knowledge = knowledgeOf(state, { repo, branch, rule }, now);
+  const knowledge = knowledgeOf(state, { repo, branch, namespace, paths, rule }, now);
   const own = consider(state.delivery, { rule, rollout, memory, knowledge }, now);
   if (!asksForPreviews(rule) && sourcesOf(rule).length === 0) return own;
   const followed = considerFollowed(state, judged, now);

@@ -1,5 +1,6 @@
 import type { Copy } from "../history/copies.ts";
 import type { PullRequest } from "../history/relation.ts";
+import type { NamedPullRequest } from "./message.ts";
 
 /** One row of a pull request's comment: the state of that pull request in one stream (GitRepo × target). */
 export interface CommentRow {
@@ -24,6 +25,10 @@ export interface CommentRow {
   readonly isSwitched?: true;
   /** Set if the pull request came as a copy, or as a part of an application. `name` needs no escaping. */
   readonly deployedAs?: Pick<Copy, "name" | "isPartial">;
+  /** The pull requests that were told of this row's failure, or that share its success with others. */
+  readonly named?: readonly Pick<NamedPullRequest, "number" | "sharedWith">[] | undefined;
+  /** Set in the row of one pull request, from `named`. Never stored. */
+  readonly sharedWith?: string | undefined;
   /** The pull request of a preview's row. The host no longer lists it when the preview ends. */
   readonly previewOf?: PullRequest | undefined;
   readonly ready: number;

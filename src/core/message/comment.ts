@@ -4,6 +4,7 @@ import { escapeHtmlInMarkdown, escapeMarkdown, fencedBlock } from "../template/e
 import type { CommentRow } from "./comment-row.ts";
 import { errorBlock } from "./error-text.ts";
 import { listNames, moreNotShown } from "./names.ts";
+import { sharing } from "./pull-request-view.ts";
 
 export interface Comment {
   /** From `commentMarker`; the first line of the body. */
@@ -119,7 +120,7 @@ function tableRow(row: CommentRow): string {
 /** `✅ Deployed`, in Markdown. */
 export function stateLabel(row: CommentRow): string {
   const { deployedAs } = row;
-  if (deployedAs === undefined) return stateWords(row);
+  if (deployedAs === undefined) return stateWords(row) + sharing(row.sharedWith);
   if (deployedAs.isPartial !== true) return `${stateWords(row)} (as ${deployedAs.name})`;
   return `${stateWords(row).replace("✅", "⚠️")} (only some commits, as ${deployedAs.name})`;
 }

@@ -101,7 +101,9 @@ export function reportedMoves({
 }
 
 function reportedPullRequests(pullRequests: readonly PullRequest[]): readonly PullRequest[] {
-  return pullRequests.slice(0, limits.pullRequestsMax).map((it) => ({ ...it, title: cut(it.title, titleMax) }));
+  return pullRequests
+    .slice(0, limits.pullRequestsMax)
+    .map((it) => ({ ...it, title: cut(it.title, titleMax), folders: undefined }));
 }
 
 function reportedRollout(rollout: Rollout): MessageRollout {

@@ -4,6 +4,7 @@ import { groupFailure, groupProgress } from "./group-sentence.ts";
 import type { Fate, Message } from "./message.ts";
 import { shortSha } from "./names.ts";
 import { countReady, leftOut, progress } from "./progress.ts";
+import { sharing } from "./pull-request-view.ts";
 import { type Sentence, writeSentence } from "./sentence.ts";
 import { asSeenBy, isBeforeCause, standingOpening, withoutBlame } from "./standing-failure.ts";
 import { withoutEmoji } from "./without-emoji.ts";
@@ -27,12 +28,17 @@ export function statusDescription(message: Message): CommitState {
     case "GitRepoReady":
       return commitState(
         "success",
-        gitRepos === undefined ? deployed(message) : { opening: `${groupProgress(gitRepos).opening}${leftOut(rollout)}` },
+        gitRepos === undefined
+          ? shared(deployed(message), message)
+          : { opening: `${groupProgress(gitRepos).opening}${leftOut(rollout)}` },
       );
     case "GitRepoFailed":
       return commitState(
         "failure",
-        withoutBlame(message, gitRepos === undefined ? failureSentence(rollout) : groupFailure(gitRepos, rollout)),
+        shared(
+          withoutBlame(message, gitRepos === undefined ? failureSentence(rollout) : groupFailure(gitRepos, rollout)),
+          message,
+        ),
       );
     case "GitRepoDegraded":
       return commitState("failure", degradedSentence(rollout));
@@ -114,6 +120,10 @@ function deployed(message: Message): Sentence {
   return {
     opening: rollout.changed ? `Deployed ${onClusters(message, "to")}` : `No changes; ${countReady(rollout)}${leftOut(rollout)}`,
   };
+}
+
+function shared(sentence: Sentence, { sharedWith }: Message): Sentence {
+  return { ...sentence, opening: sentence.opening + sharing(sharedWith) };
 }
 
 function onClusters({ rollout: { clusters, gitRepos } }: Message, preposition: "to" | "on"): string {

@@ -6,10 +6,11 @@ import { withOwnVersion } from "./helm-op-version.ts";
 import { afterOwnChanges } from "./standing-failure.ts";
 import { stillRunning } from "./former-commit.ts";
 import { type Findings, findReasons } from "./find-reasons.ts";
-import type { Failure, Reason, ReasonCode, Rollout, RolloutPhase } from "./rollout.ts";
+import type { Reason, ReasonCode, Rollout, RolloutPhase } from "./rollout.ts";
 import { type Tally, tallyClusters } from "./tally-clusters.ts";
 import { isWanted, wantsBranchHead } from "./is-wanted.ts";
 import { type Division, type Scope, type Standards, type Subject, type TargetStandards, wholeClaim } from "./scope.ts";
+import { withUnappliedChange } from "./whose-change.ts";
 
 export interface Judgement {
   readonly rollout: Rollout;
@@ -59,7 +60,7 @@ function judgeScope(scope: Scope, tally: Tally, alarm: Alarm): Judgement {
     isStanding && found.kind !== "job"
       ? afterOwnChanges({ scope, tally, findings }, found, alarm)
       : { failure: found, isConfirming: false };
-  const change = changeOf(scope, tally, found);
+  const change = withUnappliedChange(tally.change, found, scope);
   const phase = phaseOf({ failure: failure !== null, findings, settleMs: timing.settleMs }, alarm);
   if (memory.refused !== null) alarm.passed(memory.refused.sinceMs + limits.refusedMs);
   if (memory.job.outcome === "notSeen") alarm.passed(memory.startedMs + limits.watchLagMs);
@@ -80,6 +81,7 @@ function judgeScope(scope: Scope, tally: Tally, alarm: Alarm): Judgement {
       bundles: view.bundles.size,
       changed: change !== "none",
       ...(change === "inherited" && { isChangeInherited: true }),
+      ...(memory.mayHaveComeEarlier && { mayHaveComeEarlier: true }),
       startedMs: memory.startedMs,
       wanted: isWanted(memory, view.gitRepo),
       ...(former !== undefined && { former }),
@@ -88,13 +90,6 @@ function judgeScope(scope: Scope, tally: Tally, alarm: Alarm): Judgement {
     wakeAtMs: alarm.nextMs,
     wantsBranchHeadAfterMs,
   };
-}
-
-/** The ids do not show what a commit changes if Fleet cannot apply it. It then counts as a change if the failure is new. */
-function changeOf({ memory }: Scope, { change }: Tally, failure: Failure | null): Tally["change"] {
-  if (failure === null || failure.kind === "cluster" || memory.hasMetRule) return change;
-  if (failure.standingSinceMs === undefined) return "own";
-  return failure.kind === "job" ? "none" : change;
 }
 
 /** The only function that decides the phase. */

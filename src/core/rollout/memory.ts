@@ -38,6 +38,8 @@ export interface RolloutMemory {
   readonly removed: { readonly clusters: Map<string, Place>; readonly bundles: Set<string> };
   /** True if something changed, but a restart has lost on which clusters. */
   isChangedEverywhere: boolean;
+  /** See `Rollout.mayHaveComeEarlier`. The streams' journals store it. */
+  mayHaveComeEarlier: boolean;
   /** The first of the Jobs that failed alike before this rollout; null if the last Job succeeded. */
   failedJob: { readonly commit: string; readonly cause: string; readonly sinceMs: number } | null;
   /** True once the whole rule held. Later changes do not belong to the rollout. */
@@ -116,6 +118,7 @@ export function newMemory(rule: ReadyRule = readyRule): RolloutMemory {
     commitMs: Infinity,
     removed: { clusters: new Map(), bundles: new Set() },
     isChangedEverywhere: false,
+    mayHaveComeEarlier: false,
     failedJob: null,
     hasMetRule: false,
     progressMs: 0,

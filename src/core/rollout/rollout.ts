@@ -146,6 +146,8 @@ export interface Rollout {
   readonly changed: boolean;
   /** Set if `changed` is true only because of an earlier change. */
   readonly isChangeInherited?: true;
+  /** Set if the Job of the commit before may have cloned this one. The ids then do not tell their changes apart. */
+  readonly mayHaveComeEarlier?: true;
   readonly startedMs: number;
   /**
    * True if Fleet is known to want this commit: `spec.revision` pins it, the host says that it is the branch's head, or two later

@@ -16,6 +16,7 @@ import { leaveOutOffline } from "./leave-out-offline.ts";
 import { incompleteBundles, isMissingElsewhere } from "./missing-deployments.ts";
 import type { Division, Scope } from "./scope.ts";
 import type { ClusterCounts, Reason } from "./rollout.ts";
+import { type WhoseChange, changeByIds } from "./whose-change.ts";
 
 /** The summary of a scope's BundleDeployments. */
 export interface Tally {
@@ -34,8 +35,7 @@ export interface Tally {
   readonly countsMs: number;
   /** Why a BundleDeployment is missing, in any scope. */
   readonly missingCause: MissingCause | undefined;
-  /** Whose change the scope's clusters got with this rollout, or have to get: the commit's own, or an earlier commit's. */
-  readonly change: "own" | "inherited" | "none";
+  readonly change: WhoseChange;
   /** True if some cluster, in any scope, has an excused wait: other clusters may have to wait for it. */
   readonly isExcused: boolean;
   readonly blockers: Blockers;
@@ -129,7 +129,7 @@ function tallyOf(
     reasons: [...someOfEachCode(unknown), ...reasonsOf(own)],
     standingReasons: reasonsOf(standing),
     okMs: unknown.length > 0 ? Infinity : Math.max(share.movedMs, okMsOf(judged)),
-    change: changeOf(judged, scope),
+    change: changeByIds(judged, scope),
     blockers,
   };
 }
@@ -165,20 +165,6 @@ function failingOf({ judged, scope, alarm }: Share): readonly Judged[] {
     (one, other) =>
       compareText(one.cluster, other.cluster) || compareText(one.deployment.bundleName, other.deployment.bundleName),
   );
-}
-
-/**
- * An earlier commit's change that has not run yet arrives with this rollout, and so counts for it. It does not if it has had its
- * own outcome: it failed, or `maxOffline` left its cluster out.
- */
-function changeOf(judged: readonly Judged[], { memory, view, maxOffline = 0 }: Scope): Tally["change"] {
-  // For a target whose clusters have all just joined, everything is new.
-  if (judged.some((it) => it.changedBy === memory.key?.commit) || judged.every((it) => it.assignment.staged !== "no"))
-    return "own";
-  if (judged.some((it) => it.verdict.status === "failed" && it.standingSinceMs !== Infinity)) return "none";
-  const wasAway = ({ verdict, deployment }: Judged) =>
-    verdict.status === "offline" || (view.clusterOf(deployment)?.backMs ?? 0) >= memory.commitMs;
-  return judged.some((it) => it.changedBy !== "" && (maxOffline === 0 || !wasAway(it))) ? "inherited" : "none";
 }
 
 function compareText(one: string, other: string): number {

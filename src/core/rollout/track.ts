@@ -103,8 +103,7 @@ function forgetRecalled(memory: RolloutMemory): void {
 
 function begin(memory: RolloutMemory, { key, gitRepo }: { key: RolloutKey; gitRepo: GitRepoRecord }, now: number): void {
   const from = memory.key?.commit ?? "";
-  const needsNoPoll = isPollTooLate(gitRepo) || memory.followed.revision === from;
-  const isConfirmed = memory.hasMetRule || memory.confirmedMs !== Infinity || (needsNoPoll && memory.firstAppliedMs !== Infinity);
+  const isConfirmed = hasClonedItsCommit(memory, gitRepo, now);
   memory.former = formerOf(memory);
   memory.failedJob = failedJobOf(memory);
   const succession = { from, to: key.commit, isConfirmed, isRepeat: memory.commitMs < memory.startedMs };
@@ -117,6 +116,7 @@ function begin(memory: RolloutMemory, { key, gitRepo }: { key: RolloutKey; gitRe
   if (from !== key.commit) {
     memory.removed.bundles.clear();
     memory.commitMs = now;
+    memory.mayHaveComeEarlier = !isConfirmed && from !== "";
   }
   memory.key = key;
   memory.startedMs = now;
@@ -131,6 +131,22 @@ function begin(memory: RolloutMemory, { key, gitRepo }: { key: RolloutKey; gitRe
   memory.appliedMs = Infinity;
   forgetApplied(memory);
   memory.version = -1;
+}
+
+/** The time that a git host's webhook may take to bring Fleet a commit. */
+const webhookDelayMs = 15_000;
+
+/** True if the Job of the ending rollout is known to have cloned the commit that it is named after, and no later one. */
+function hasClonedItsCommit(memory: RolloutMemory, gitRepo: GitRepoRecord, now: number): boolean {
+  const { key, confirmedMs, firstAppliedMs, hasMetRule, followed } = memory;
+  if (confirmedMs !== Infinity) return true;
+  const isApplied = hasMetRule || firstAppliedMs !== Infinity;
+  if (followed.revision === key?.commit) return isApplied;
+  if (!isPollTooLate(gitRepo)) return hasMetRule;
+  // No poll confirms a commit here. One that follows within moments may have been pushed before the Job cloned.
+  const isSoon = firstAppliedMs !== Infinity && now - firstAppliedMs < webhookDelayMs;
+  const hasHeadMoved = memory.branchHead !== null && memory.branchHead.sha !== key?.commit;
+  return isApplied && !isSoon && !hasHeadMoved;
 }
 
 /** A new Job for the same commit clones again, so the earlier confirmation no longer counts. */

@@ -1,21 +1,30 @@
 import type { Knowledge } from "../delivery/deciding/knowledge.ts";
 import { asksForOriginals } from "../delivery/stream/followed.ts";
 import type { Rule } from "../notification/rule.ts";
-import { parseRepository } from "../history/parse-repository.ts";
+import type { GitRepoRecord } from "../fleet/record.ts";
+import { parseRepository, repositoryKeyOf } from "../history/parse-repository.ts";
 import type { CoreState } from "./core-state.ts";
+
+interface Reader extends Pick<GitRepoRecord, "repo" | "branch">, Partial<Pick<GitRepoRecord, "namespace">> {
+  readonly paths?: readonly string[] | undefined;
+  readonly rule?: Rule | null;
+}
 
 /** The history of one repository, as a stream reads it. `branch` is where pull requests were merged; "" for any branch. */
 export function knowledgeOf(
-  { history }: CoreState,
-  { repo, branch, rule = null }: { repo: string; branch: string; rule?: Rule | null },
+  { history, gitRepos }: CoreState,
+  { repo, branch, namespace, paths, rule = null }: Reader,
   now: number,
 ): Knowledge {
   const repository = parseRepository(repo);
-  const withOriginals = rule !== null && asksForOriginals(rule);
+  const wanted = { repository, branch, withOriginals: rule !== null && asksForOriginals(rule), withFolders: paths !== undefined };
+  // Another namespace's GitRepo must not be able to silence a report here.
+  const otherPaths = () => gitRepos.of(repositoryKeyOf(repo)).flatMap((it) => (it.namespace === namespace && it.paths) || []);
   return {
     relation: (base, head) => history.relation({ repository, base, head }, now),
-    pullRequests: (base, head) => history.pullRequests({ repository, base, head, branch, withOriginals }, now),
-    reverts: (base, head) => history.reverts({ repository, base, head, branch, withOriginals }),
+    pullRequests: (base, head) => history.pullRequests({ ...wanted, base, head }, now),
+    reverts: (base, head) => history.reverts({ ...wanted, base, head }),
+    layout: paths && { paths, otherPaths },
     commitText: (commit) => history.commitText({ repository, commit }),
     revision: history.revision,
   };

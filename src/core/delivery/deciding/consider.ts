@@ -6,7 +6,15 @@ import { attachStream } from "./attach-stream.ts";
 import { type Knowledge, withHistoryDeadline } from "./knowledge.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { enqueue, noteTextOutdated } from "../stream/queue.ts";
-import { type Journal, isLeftOutSuccess, leftOut, observe, shown } from "../stream/journal.ts";
+import {
+  type Journal,
+  isLeftOutSuccess,
+  leftOut,
+  observe,
+  seenCommitsMax,
+  shown,
+  unmarkedSeenCommitsMax,
+} from "../stream/journal.ts";
 import { type DeliveryState, openStream, markUnsaved } from "../stream/state.ts";
 import { shownText } from "../stream/shown-text.ts";
 import type { StreamState } from "../stream/stream.ts";
@@ -16,15 +24,10 @@ import { withDrift, withVisits } from "./with-visits.ts";
 import { withdraw } from "./withdraw.ts";
 import { noteReady } from "./running-unreported.ts";
 import type { Pass } from "./pass.ts";
-import { rememberCopies, rememberReverts } from "../stream/rows.ts";
+import { rememberCopies, rememberReverts, rememberUntouched } from "../stream/rows.ts";
 import { stopAwaitingHistory, awaitHistory, noteConditionError, noteStaleCommit } from "../stream/obstacles.ts";
 import { countPullRequestsFrom, assumeDeployed } from "../stream/standing.ts";
 import { recordJournal, beginAt, recordMemory } from "../stream/observed.ts";
-
-/** Commits remembered by a stream that marks commits, waiting ones included. At 90 bytes each, a seventh of a Delivery. */
-export const seenCommitsMax = 100;
-/** The same for a stream that marks no commits: a webhook's queue may fill all but 8 KiB of a Delivery. */
-const unmarkedSeenCommitsMax = 8;
 
 interface Considered extends Omit<Pass, "stream"> {
   readonly memory: string;
@@ -103,6 +106,7 @@ function follow(state: DeliveryState, { stream, rule, rollout, decision }: Decid
       if (kind === "enqueued") markUnsaved(state, stream, { isUrgent: false, now });
       rememberReverts(stream, decision.message);
       rememberCopies(stream, decision.message);
+      rememberUntouched(stream, decision.message);
       noteTextOutdated(
         stream,
         kind === "alreadyQueued" && lastQueuedTextDiffers(stream, shownText(rule.config.type, decision.message)),

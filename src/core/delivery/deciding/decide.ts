@@ -7,7 +7,8 @@ import type { Message } from "../../message/message.ts";
 import { pendingFromMs } from "../../message/pending-from.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { Rollout } from "../../rollout/rollout.ts";
-import { type Draft, bareMessage, isSkipped, withPullRequests } from "./draft.ts";
+import { isSkipped } from "./change/commit-change.ts";
+import { bareMessage, withPullRequests } from "./draft.ts";
 import { fatesToReport } from "./fates.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { nextEvent, restatedEvent } from "./next-event.ts";
@@ -19,7 +20,7 @@ import { standingOf } from "../stream/standing.ts";
 import { stepBack } from "./step-back.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 import { withRunningUnreported } from "./running-unreported.ts";
-import type { Pass } from "./pass.ts";
+import type { Draft, Pass } from "./pass.ts";
 import { isOnHost } from "../../destination/kinds.ts";
 
 /** The pause is also at least this share of the rollout's age: a year is some 600 statuses, leaving room for the outcome. */

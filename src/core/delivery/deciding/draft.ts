@@ -1,58 +1,24 @@
-import type { Admitted } from "../../history/admit.ts";
 import { compose, reportedMoves, reportedText } from "../../message/compose.ts";
-import type { Fate, Message } from "../../message/message.ts";
-import type { EventType } from "../../notification/rule.ts";
-import { meansDeployed, meansFailed } from "../stream/event-meaning.ts";
+import type { Message } from "../../message/message.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
-import { type Journal, deployedBefore, ranBefore } from "../stream/journal.ts";
-import type { Standing } from "../stream/standing.ts";
+import { deployedBefore, ranBefore } from "../stream/journal.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { fatesOfMerges } from "./fates.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { movedPullRequests, noneMoved } from "./moved-pull-requests.ts";
-import {
-  hasHealedChanges,
-  hasUnheardChange,
-  haveMarkedRun,
-  owedChanges,
-  toldTheSame,
-  turnsAfterQueue,
-  withBlame,
-} from "./own-change.ts";
-import { withReverts } from "./with-reverts.ts";
-import type { Pass } from "./pass.ts";
-
-/** An event that was chosen for a stream, with all that its message is made from. */
-export interface Draft extends Pass {
-  readonly standing: Standing;
-  readonly admission: Admitted;
-  readonly event: EventType;
-  readonly rolledBackFrom: string;
-  /** The stream's journal, including this rollout. */
-  readonly journal: Journal;
-  /** The new states of other commits. */
-  readonly fates: readonly Fate[];
-  /** True if the event was already reported, and only its text or another commit's fate may have changed. */
-  readonly isRestated: boolean;
-}
+import { commitChangeOf, toldTheSame, turnsAfterQueue, withBlame } from "./change/commit-change.ts";
+import { missedAfter, missedSince } from "./change/missed-changes.ts";
+import { withReverts } from "./change/with-reverts.ts";
+import type { Draft } from "./pass.ts";
 
 /** The message without the parts that the host must be asked for. */
 export function bareMessage(draft: Draft, now: number): Message {
   const { standing, rollout, admission, event, rolledBackFrom, journal, isRestated } = draft;
   const { epoch, relation, base: previousCommit } = admission;
-  // The outcome of a change that was replaced too soon comes with this commit's outcome.
-  const turns = turnsAfterQueue(draft, journal.turns);
-  const isOwed = owedChanges(turns, event).length > 0;
+  const { changed, isOwed, isUnchanged } = commitChangeOf(draft);
   const isStanding = rollout.failure?.standingSinceMs !== undefined;
-  const arrivesNow =
-    rollout.changed || (event === "GitRepoReady" && (hasHealedChanges(journal.turns) || hasUnheardChange(turns)));
-  const changed = arrivesNow || (isOwed && event !== "GitRepoDeploying");
-  const isChangeEarlier = changed && !arrivesNow && event === "GitRepoReady" && haveMarkedRun(journal.turns);
   const endsFailure = rollout.phase === "ready" && (standing.hasOpenFailure || journal.turns.at(-1)?.isRecovery === true);
-  const isForwards = rolledBackFrom === "" && relation !== "diverged";
-  const isAsBefore = { deploying: true, ready: !standing.hasOpenFailure, failed: isStanding && standing.hasOpenFailure }[
-    rollout.phase
-  ];
+  const missed = event === "GitRepoReady" ? missedAfter(standing, rollout) : [];
   // GitRepoRolledBack itself reports the fate of the commit that was rolled back.
   const fates = draft.fates.filter((it) => event !== "GitRepoRolledBack" || it.commit !== rolledBackFrom);
   const content = {
@@ -68,23 +34,10 @@ export function bareMessage(draft: Draft, now: number): Message {
   return {
     ...compose({ ...rollout, changed }, { ...content, ...noneMoved }, now),
     ...(isStanding && isOwed && { blamed: [] }),
-    ...(isChangeEarlier && { isChangeEarlier }),
+    ...(missed.length > 0 && { missed }),
     ...(endsFailure && { endsFailure }),
-    ...(!changed && !isOwed && isForwards && isAsBefore && { isUnchanged: true }),
+    ...(isUnchanged && { isUnchanged }),
   };
-}
-
-/** True if `unchanged: skip` leaves the message out. An outcome is still sent if the receiver waits for one. */
-export function isSkipped(
-  { rule, standing, journal, event, isRestated }: Draft,
-  { rollout, fates, isUnchanged }: Message,
-): boolean {
-  if (rule.unchanged !== "skip" || isRestated) return false;
-  const isOwn = journal.turns.at(-1)?.change === "some";
-  if (event === "GitRepoDeploying") return !isOwn;
-  if (event === "GitRepoWaiting") return !isOwn && owedChanges(journal.turns, event).length === 0;
-  const isShown = rollout.phase === "ready" ? meansDeployed : meansFailed;
-  return isUnchanged === true && fates.length === 0 && possiblePositions(standing).every((it) => isShown(it.event));
 }
 
 /** Completes the bare message from git history. null: an answer is missing. */
@@ -93,14 +46,19 @@ export function withPullRequests(draft: Draft, bare: Message, knowledge: Knowled
   const { commit } = rollout.key;
   const turns = turnsAfterQueue(draft, journal.turns);
   const range = { ...rangeBefore(draft, commit), origin: stream.origin, turns, told: toldTheSame(bare, { rule, turns }) };
-  const moved = movedPullRequests({ ...range, rule, event, commit, rolledBackFrom, visits: journal.visits }, knowledge);
+  const isStandingFailure = rollout.failure?.standingSinceMs !== undefined;
+  const moved = movedPullRequests(
+    { ...range, rule, event, commit, rolledBackFrom, isStandingFailure, visits: journal.visits },
+    knowledge,
+  );
   if (moved === null) return null;
-  const { marksCommits } = traitsOf(rule.config.type);
+  const { marksCommits, keepsRow } = traitsOf(rule.config.type);
   const ofMerges = marksCommits && !draft.isRestated ? fatesOfMerges(moved, { event, journal: stream.journal }) : [];
   const base = range.pullRequestBase || (stream.origin === commit ? "" : stream.origin);
+  const untouched = keepsRow ? moved.untouched.map((it) => it.number) : [];
   const message = withReverts(
-    { ...bare, ...reportedMoves(moved), fates: [...bare.fates, ...ofMerges] },
-    { rule, base, runs: journal.runs },
+    { ...bare, ...reportedMoves(moved), fates: [...bare.fates, ...ofMerges], ...(untouched.length > 0 && { untouched }) },
+    { rule, base, journal, untouched: moved.untouched },
     knowledge,
   );
   const text = knowledge.commitText?.(bare.commit);
@@ -108,8 +66,13 @@ export function withPullRequests(draft: Draft, bare: Message, knowledge: Knowled
 }
 
 /** The commits that ran and were deployed before `commit`. A webhook continues from its last message, a git host from the journal. */
-function rangeBefore({ standing, rule, journal }: Draft, commit: string): { runs: string; pullRequestBase: string } {
+function rangeBefore(
+  { standing, rule, rollout, journal }: Draft,
+  commit: string,
+): { runs: string; pullRequestBase: string; isReportedAgain?: true } {
   const { pullRequestBase } = standing;
+  const since = missedSince(standing, rollout);
+  if (since !== undefined) return { runs: since, pullRequestBase: since, isReportedAgain: true };
   if (traitsOf(rule.config.type).repeatsMessage) return { runs: journal.runs === commit ? "" : journal.runs, pullRequestBase };
   // A repeated outcome names the same pull requests as the first outcome.
   const isAgain = pullRequestBase === commit && journal.readyMs > 0;

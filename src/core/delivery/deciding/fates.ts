@@ -59,7 +59,7 @@ export function fatesToReport(
  *
  * | the commit                                                    | its fate                           |
  * |---------------------------------------------------------------|------------------------------------|
- * | shows that it was reverted (with-reverts.ts)                  | unchanged                          |
+ * | shows that it was reverted (change/with-reverts.ts)           | unchanged                          |
  * | shows its own failure, and is in the running commit           | unchanged                          |
  * | is in the running commit, which is also the current one       | deployed with it                   |
  * | came in with the running commit, which has failed since       | failed with it                     |

@@ -1,6 +1,7 @@
 import type { CommitText, PullRequest, RelationOrUnknown } from "../../history/relation.ts";
 import type { Revert } from "../../history/reverts.ts";
 import type { Rule } from "../../notification/rule.ts";
+import type { Layout } from "./change/folders.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { isOnHost } from "../../destination/kinds.ts";
 
@@ -14,6 +15,8 @@ export interface Knowledge {
   readonly reverts?: (base: string, head: string) => readonly Revert[];
   /** null if the text is not known. Records no question. */
   readonly commitText?: (commit: string) => CommitText | null;
+  /** Absent if the stream is about the whole repository. Its pull requests then have no `folders`. */
+  readonly layout?: Layout | undefined;
   /** Set for the stream of a preview: the one pull request that all its messages are for. */
   readonly preview?: PullRequest;
   /** Grows with each answer about relations. While it is unchanged, so are the results of `relation`. Absent if not tracked. */

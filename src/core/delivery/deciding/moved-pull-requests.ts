@@ -1,10 +1,10 @@
 import type { PullRequest } from "../../history/relation.ts";
 import { type Visit, isOfSameRef, isReturn } from "../../history/visits.ts";
 import type { Departed } from "../../message/message.ts";
-import type { EventType, Rule } from "../../notification/rule.ts";
+import type { EventType } from "../../notification/rule.ts";
 import type { Knowledge } from "./knowledge.ts";
-import { type Span, reportedSpans } from "./own-change.ts";
-import type { SeenCommit } from "../stream/journal.ts";
+import { type Parts, partsIn } from "./change/parts.ts";
+import type { Range, Seen } from "./change/spans.ts";
 import { traitsOf } from "../../destination/traits.ts";
 
 /** See the same fields of `Message`. */
@@ -12,18 +12,19 @@ export interface MovedPullRequests {
   readonly pullRequests: readonly PullRequest[];
   readonly arrivedPullRequests: readonly PullRequest[];
   readonly departed: Departed;
+  /** See `Parts`. */
+  readonly untouched: readonly PullRequest[];
 }
 
 /** The ends of a range of pull requests. See `Journal.runs`, `Standing.pullRequestBase` and `StreamState.origin`. */
-interface RolloutRange {
+interface RolloutRange extends Seen {
   readonly runs: string;
   readonly pullRequestBase: string;
   readonly origin: string;
-  readonly turns: readonly SeenCommit[];
   readonly visits?: readonly Visit[] | undefined;
   /** Pull requests up to this commit have been told the same, and are left alone (`toldTheSame`). */
   readonly told?: string | undefined;
-  readonly rule: Rule;
+  readonly isStandingFailure?: boolean;
   readonly event: EventType;
   readonly commit: string;
   /** For GitRepoRolledBack: the newer commit that was rolled back. */
@@ -34,21 +35,29 @@ interface RolloutRange {
 export function movedPullRequests(outcome: RolloutRange, knowledge: Knowledge): MovedPullRequests | null {
   const { rule, event, commit, rolledBackFrom } = outcome;
   const isBack = event === "GitRepoRolledBack";
-  if (!traitsOf(rule.config.type).namesPullRequests || !namingEvents.has(event)) return noneMoved;
-  const pullRequests = isBack ? knowledge.pullRequests(commit, rolledBackFrom) : arrivals(outcome, knowledge);
-  const arrivedPullRequests = isBack && !traitsOf(rule.config.type).repeatsMessage ? arrivedWith(outcome, knowledge) : [];
-  const { keepsRow } = traitsOf(rule.config.type);
+  const { namesPullRequests, repeatsMessage, keepsRow } = traitsOf(rule.config.type);
+  // Other streams show this stream's row while it is in progress, so they must know early whom it does not concern.
+  if (event === "GitRepoDeploying" && keepsRow && knowledge.layout !== undefined) {
+    const coming = arrivals(outcome, knowledge);
+    return coming && { ...noneMoved, untouched: coming.untouched };
+  }
+  if (!namesPullRequests || !namingEvents.has(event)) return noneMoved;
+  const moved = isBack ? departures({ base: commit, head: rolledBackFrom }, outcome, knowledge) : arrivals(outcome, knowledge);
+  const arrived = isBack && !repeatsMessage ? arrivedWith(outcome, knowledge) : nobody;
   const departed = isBack || (event === "GitRepoReady" && keepsRow) ? departedWith(outcome, knowledge) : noneDeparted;
-  if (pullRequests === null || arrivedPullRequests === null || departed === null) return null;
-  if (!isBack) return { pullRequests, arrivedPullRequests, departed };
-  const others = departed.pullRequests.filter(({ number }) => pullRequests.every((it) => it.number !== number));
+  if (moved === null || arrived === null || departed === null) return null;
+  const untouched = [...moved.untouched, ...arrived.untouched];
+  const parts = { pullRequests: moved.named, arrivedPullRequests: arrived.named, departed, untouched };
+  if (!isBack) return parts;
+  const others = departed.pullRequests.filter(({ number }) => moved.named.every((it) => it.number !== number));
   return {
-    pullRequests: [...pullRequests, ...others],
-    arrivedPullRequests,
+    ...parts,
+    pullRequests: [...moved.named, ...others],
     departed: keepsRow ? { ...departed, pullRequests: others } : noneDeparted,
   };
 }
 
+const nobody: Parts = { named: [], untouched: [] };
 const namingEvents: ReadonlySet<EventType> = new Set<EventType>([
   "GitRepoWaiting",
   "GitRepoReady",
@@ -56,13 +65,13 @@ const namingEvents: ReadonlySet<EventType> = new Set<EventType>([
   "GitRepoRolledBack",
 ]);
 const noneDeparted: Departed = { commit: "", pullRequests: [] };
-export const noneMoved: MovedPullRequests = { pullRequests: [], arrivedPullRequests: [], departed: noneDeparted };
+export const noneMoved: MovedPullRequests = { pullRequests: [], arrivedPullRequests: [], departed: noneDeparted, untouched: [] };
 
 /**
  * The pull requests that came in with `commit`. A failure counts from the running commit, even if that is not reported yet.
  * Otherwise the range starts after the last commit reported as deployed or, if there is none, with `origin` itself.
  */
-export function arrivals(range: Omit<RolloutRange, "rolledBackFrom">, knowledge: Knowledge): readonly PullRequest[] | null {
+export function arrivals(range: Omit<RolloutRange, "rolledBackFrom">, knowledge: Knowledge): Parts | null {
   const { event, runs, pullRequestBase, origin, commit } = range;
   const whole = {
     base: (event === "GitRepoFailed" || event === "GitRepoWaiting") && runs !== "" ? runs : pullRequestBase,
@@ -72,17 +81,17 @@ export function arrivals(range: Omit<RolloutRange, "rolledBackFrom">, knowledge:
   const { told = whole.base } = range;
   const toTold = told === whole.base ? "same" : knowledge.relation(whole.base || origin || told, told);
   if (toTold === "unknownYet") return null;
-  const spans = reportedSpans({ ...whole, base: toTold === "behind" ? whole.base : told }, range);
-  const ends = spans.flatMap(({ base, head }) => [base, head]).filter((it) => it !== whole.base && it !== commit);
-  const relations = ends.map((it) => knowledge.relation(it, commit));
-  if (relations.includes("unknownYet")) return null;
-  // After a rollback or a force-push, the commits that Fleet showed do not divide the range.
-  const parts = relations.every((it) => it === "ahead") ? spans : [whole];
-  const found = parts.map((span) => pullRequestsIn(span, origin, knowledge));
-  return found.every((it) => it !== null) ? found.flat() : null;
+  const untold = { ...whole, base: toTold === "behind" ? whole.base : told };
+  return partsIn({ ...range, range: untold, pullRequestsIn: (span) => pullRequestsIn(span, origin, knowledge) }, knowledge);
 }
 
-function pullRequestsIn({ base, head: commit }: Span, origin: string, knowledge: Knowledge): readonly PullRequest[] | null {
+/** The pull requests of a range that no longer runs. Those that had changed nothing here lose nothing. */
+function departures(range: Range, outcome: RolloutRange, knowledge: Knowledge): Parts | null {
+  const lister = ({ base, head }: Range) => knowledge.pullRequests(base, head);
+  return partsIn({ ...outcome, range, isReportedAgain: true, pullRequestsIn: lister }, knowledge);
+}
+
+function pullRequestsIn({ base, head: commit }: Range, origin: string, knowledge: Knowledge): readonly PullRequest[] | null {
   if (base !== "") return knowledge.pullRequests(base, commit);
   const first = knowledge.pullRequests("", origin || commit);
   if (origin === "" || origin === commit) return first;
@@ -94,13 +103,13 @@ function pullRequestsIn({ base, head: commit }: Span, origin: string, knowledge:
 }
 
 /** A rollback from a commit that never ran may end at a commit newer than the deployed one, and so add pull requests. */
-function arrivedWith(outcome: RolloutRange, knowledge: Knowledge): readonly PullRequest[] | null {
+function arrivedWith(outcome: RolloutRange, knowledge: Knowledge): Parts | null {
   const { pullRequestBase, origin, commit } = outcome;
   const since = pullRequestBase || origin;
   const isFirst = since === "" || (pullRequestBase === "" && since === commit);
   const relation = isFirst ? "ahead" : knowledge.relation(since, commit);
   if (relation === "unknownYet") return null;
-  return relation === "same" || relation === "behind" ? [] : arrivals(outcome, knowledge);
+  return relation === "same" || relation === "behind" ? nobody : arrivals(outcome, knowledge);
 }
 
 /**
@@ -115,7 +124,7 @@ function departedWith(range: RolloutRange, knowledge: Knowledge): Departed | nul
   if (left === "" || left === commit) return noneDeparted;
   const relation = knowledge.relation(left, isBack ? rolledBackFrom : commit);
   if (relation === "unknownYet") return null;
-  const pullRequests = relation === "diverged" ? knowledge.pullRequests(commit, left) : [];
+  const lost = relation === "diverged" ? departures({ base: commit, head: left }, range, knowledge) : nobody;
   const isSwitched = !isOfSameRef(visits, left, commit);
-  return pullRequests === null ? null : { commit: left, pullRequests, ...(isSwitched && { isSwitched }) };
+  return lost && { commit: left, pullRequests: lost.named, ...(isSwitched && { isSwitched }) };
 }

@@ -5,8 +5,8 @@ import { isNews, looksSettled, meansUnsettled, wasDeployed } from "../stream/eve
 import { type ReceiverPosition, attemptOf, possiblePositions } from "../stream/receiver-position.ts";
 import { isLeftOutSuccess } from "../stream/journal.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import type { Draft } from "./draft.ts";
-import type { Pass } from "./pass.ts";
+import { missedSince } from "./change/missed-changes.ts";
+import type { Draft, Pass } from "./pass.ts";
 import type { StepBack } from "./step-back.ts";
 
 /**
@@ -28,7 +28,8 @@ export function nextEvent(
   const isKnown = acknowledged !== null && !positions.some((it) => isNews(rollout, it));
   if ((!isKnown || acknowledged.event === "GitRepoDeploying") && waitingDueMs({ rule, rollout, journal }) <= now)
     return "GitRepoWaiting";
-  if (isKnown) return null;
+  const hasClusterReturned = missedSince(standing, rollout) !== undefined;
+  if (isKnown) return hasClusterReturned && phase === "ready" ? "GitRepoReady" : null;
   if (phase === "deploying") return "GitRepoDeploying";
   if (phase === "ready") return back.isOpen ? "GitRepoRolledBack" : "GitRepoReady";
   // A receiver that does not ask for GitRepoReady can get GitRepoDegraded without an earlier success.
@@ -39,7 +40,8 @@ export function nextEvent(
   if (!isReadyKnown || attemptOf(key) !== stream.journal.attempt) return "GitRepoFailed";
   // A mark must not stay green if the commit was ready only for a moment (a crash loop).
   const isMark = traitsOf(rule.config.type).followsText !== "never" && !rule.events.has("GitRepoDegraded");
-  return isMark && now - stream.journal.readyMs <= unhealthyAfterSuccessMs ? "GitRepoFailed" : "GitRepoDegraded";
+  const isOwnFailure = hasClusterReturned || now - stream.journal.readyMs <= unhealthyAfterSuccessMs;
+  return isMark && isOwnFailure ? "GitRepoFailed" : "GitRepoDegraded";
 }
 
 /** By this time after `notReadyDeadline`, a rollout that was only slow or broken has its outcome. */

@@ -94,7 +94,10 @@ function leftPullRequests({ stream, reason, knowledge }: Required<Left>): readon
   if (!isGone(reason) || acknowledged === null || row === null || row.state === "removed" || rule === null) return [];
   if (row.previewOf !== undefined) return [row.previewOf];
   const since = { runs: "", pullRequestBase: deployedBefore(journal, pullRequestBase), origin };
-  return arrivals({ ...since, rule, turns: journal.turns, event: "GitRepoReady", commit: acknowledged.commit }, knowledge);
+  return (
+    arrivals({ ...since, rule, turns: journal.turns, event: "GitRepoReady", commit: acknowledged.commit }, knowledge)?.named ??
+    null
+  );
 }
 
 /** True while an orphan needs an answer about git history before it can close its marks or comment rows. */

@@ -1,5 +1,9 @@
-import type { Rule } from "../../notification/rule.ts";
+import type { Admitted } from "../../history/admit.ts";
+import type { Fate } from "../../message/message.ts";
+import type { EventType, Rule } from "../../notification/rule.ts";
 import type { Rollout } from "../../rollout/rollout.ts";
+import type { Journal } from "../stream/journal.ts";
+import type { Standing } from "../stream/standing.ts";
 import type { StreamState } from "../stream/stream.ts";
 
 /** The subject of one call of `consider`: a stream, the rule that it follows now, and its current rollout. */
@@ -7,4 +11,18 @@ export interface Pass {
   readonly stream: StreamState;
   readonly rule: Rule;
   readonly rollout: Rollout;
+}
+
+/** An event that was chosen for a stream, with all that its message is made from. */
+export interface Draft extends Pass {
+  readonly standing: Standing;
+  readonly admission: Admitted;
+  readonly event: EventType;
+  readonly rolledBackFrom: string;
+  /** The stream's journal, including this rollout. */
+  readonly journal: Journal;
+  /** The new states of other commits. */
+  readonly fates: readonly Fate[];
+  /** True if the event was already reported, and only its text or another commit's fate may have changed. */
+  readonly isRestated: boolean;
 }

@@ -24,7 +24,7 @@ function rows(prepare: (other: StreamState) => void): readonly CommentRow[] {
   const [stream, other] = [open("one"), open("other")];
   prepare(other);
   const relation = (base: string, head: string) => (base === head ? "same" : base < head ? "ahead" : "behind");
-  return (commentRows(state, { stream, message, mergeCommit: "c3" }, relation) ?? []).filter((it) => it !== undefined);
+  return (commentRows(state, { stream, message, number: 3, mergeCommit: "c3" }, relation) ?? []).filter((it) => it !== undefined);
 }
 
 const row = (fields: Partial<CommentRow>): CommentRow => ({ ...rowOf(message), gitRepo: "fleet-default/z-other", ...fields });

@@ -2,12 +2,14 @@ import { isPreview, sourceNameIn } from "../stream/followed.ts";
 import type { Copy } from "../../history/copies.ts";
 import { byName } from "../../message/comment.ts";
 import { repositoryKeyOf } from "../../history/parse-repository.ts";
-import type { PullRequest, RelationOrUnknown } from "../../history/relation.ts";
+import type { RelationOrUnknown } from "../../history/relation.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
-import type { Message } from "../../message/message.ts";
-import { type Arrival, headlineOf, isLeftOutOf, rowOnPullRequest } from "./own-row.ts";
+import type { Message, NamedPullRequest } from "../../message/message.ts";
+import { type Arrival, headlineOf, namedIn, rowOnPullRequest } from "./own-row.ts";
+import { knownPart } from "../deciding/change/parts.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { listNames } from "../../message/names.ts";
+import { asSeenByPullRequest } from "../../message/pull-request-view.ts";
 import { leftOut } from "../../message/progress.ts";
 import type { Failure } from "../../rollout/rollout.ts";
 import type { DeliveryState } from "../stream/state.ts";
@@ -43,6 +45,7 @@ export function rowOf(message: Message): CommentRow {
     ...(message.event === "GitRepoReady" && clusters.offline > 0 && { headline: `Deployed${leftOut(message.rollout)}` }),
     ...(failure?.isDrift && { isDrift: true }),
     ...headlineOf(message),
+    ...namedIn(message),
     ...(message.pullRequests[0]?.isPreview && { previewOf: message.pullRequests[0] }),
     ...(message.departed !== undefined && { replaced: message.departed.commit }),
     ...(message.departed?.isSwitched && { isSwitched: true }),
@@ -56,9 +59,14 @@ export function rowOf(message: Message): CommentRow {
  */
 export function commentRows(
   state: DeliveryState,
-  { stream, message, mergeCommit, copy }: { stream: StreamState; message: Message } & Pick<PullRequest, "mergeCommit" | "copy">,
+  {
+    stream,
+    message,
+    ...pullRequest
+  }: { stream: StreamState; message: Message } & Omit<NamedPullRequest, "headSha" | "title" | "url">,
   relation: (base: string, head: string) => RelationOrUnknown,
 ): readonly CommentRow[] | null {
+  const { number, mergeCommit, copy } = pullRequest;
   const siblings = [...state.streamsIn.of(repositoryKeyOf(stream.repo))].filter((it) => sharesComment(it, stream));
   // Each push changes an open pull request, so only the newest commit of its branch counts.
   if (isPreview(stream.identity.subject))
@@ -77,17 +85,20 @@ export function commentRows(
   const finished = (row: CommentRow, of: StreamState, arrival: Arrival): CommentRow => {
     const name = sourceNameIn(of.identity.subject);
     const deployedAs = arrival.copy ?? (name === undefined ? undefined : { name });
-    return { ...rowOnPullRequest(row, of, { ...arrival, message }), ...(deployedAs && { deployedAs }) };
+    const sharedWith = row.named?.find((it) => it.number === number)?.sharedWith;
+    const own = rowOnPullRequest(row, of, { ...arrival, message });
+    return { ...own, ...(deployedAs && { deployedAs }), ...(sharedWith && own.state === row.state && { sharedWith }) };
   };
   const others = siblings.flatMap((other) => {
     const has = (part: string) => [shownRow(other), other.deployedRow].some((row) => row !== null && contains(row.commit, part));
     const copies = [...(copy ? [copy] : []), ...other.copies].filter((it) => it.of === original);
     const arrival = arrivalAs(copies.findLast((it) => has(it.commit) && !(it.isPartial === true && has(original))));
-    const row = siblingRow(other, arrival);
-    return row === null || isLeftOutOf(other, arrival.isIn) ? [] : [finished(row, other, arrival)];
+    const row = siblingRow(other, arrival, number);
+    return row === null ? [] : [finished(row, other, arrival)];
   });
   const arrival = arrivalAs(copy);
-  const own = finished(adaptRow(rowOf(message), arrival), stream, arrival);
+  const { changed } = asSeenByPullRequest(pullRequest, message).rollout;
+  const own = finished(adaptRow({ ...rowOf(message), changed }, arrival), stream, arrival);
   return isKnown ? [own, ...others].sort(byName) : null;
 }
 
@@ -106,8 +117,20 @@ function sharesComment(other: StreamState, stream: StreamState): boolean {
   );
 }
 
+/** Another stream's row, as that stream would write it for this pull request; null if it would write none. */
+function siblingRow(other: StreamState, arrival: Arrival, number: number): CommentRow | null {
+  const shown = shownRow(other);
+  const isToldOfFailure = shown?.state === "failed" && shown.named?.some((it) => it.number === number) === true;
+  const row = isToldOfFailure ? shown : lastRowAbout(other, arrival);
+  const part = row === null ? undefined : knownPart(other, { number, isIn: arrival.isIn });
+  if (row === null || part === undefined) return row;
+  // The plain words "Failed" and "In progress" would be taken for the state of this pull request's change.
+  const isOfOthers = part === "none" && isOpen(row) && row.headline === undefined && !isToldOfFailure;
+  return part === "passedOver" || isOfOthers ? null : { ...row, changed: part === "own" };
+}
+
 /** A deployed pull request stays deployed while a later commit is in progress or fails. */
-function siblingRow(other: StreamState, arrival: Arrival): CommentRow | null {
+function lastRowAbout(other: StreamState, arrival: Arrival): CommentRow | null {
   const { isIn } = arrival;
   const isAbout = ({ commit, replaced = "", rolledBackTo }: CommentRow) =>
     [commit, replaced, rolledBackTo].some((it) => it !== "" && isIn(it));
@@ -116,10 +139,13 @@ function siblingRow(other: StreamState, arrival: Arrival): CommentRow | null {
   if (latest?.state === "rolledBack" || latest?.state === "rewritten" || latest?.state === "removed") return latest;
   const deployed = latest?.state === "deployed" ? latest : relevantRow(other.deployedRow);
   const row = deployed?.state === "deployed" ? deployed : latest;
-  const isOpen = row?.state === "inProgress" || row?.state === "failed";
   const hasRun =
     row?.state === "failed" && other.journal.runs !== "" && other.journal.runs !== row.commit && isIn(other.journal.runs);
-  return hasRun || (isOpen && !isAwaited(other, arrival)) ? null : row;
+  return hasRun || (row !== null && isOpen(row) && !isAwaited(other, arrival)) ? null : row;
+}
+
+function isOpen({ state }: CommentRow): boolean {
+  return state === "inProgress" || state === "failed";
 }
 
 /** True if the stream's next outcome names this pull request. If not, its row would stay "in progress" or "failed" for ever. */

@@ -7,7 +7,6 @@ import { shortSha } from "../../message/names.ts";
 import { progress } from "../../message/progress.ts";
 import { writeSentence } from "../../message/sentence.ts";
 import { standingOpening } from "../../message/standing-failure.ts";
-import { isPassedOver } from "../deciding/own-change.ts";
 import { sinceLastRun } from "../stream/journal.ts";
 import type { StreamState } from "../stream/stream.ts";
 
@@ -24,12 +23,12 @@ export function headlineOf(message: Message): Pick<CommentRow, "headline" | "cau
   return headline === "" ? {} : { headline, causeCommit: rollout.failure?.causeCommit };
 }
 
-/** True if the stream's rule left out the commit that brought the pull request. Its later rows are about other changes. */
-export function isLeftOutOf({ rule, journal: { turns } }: StreamState, isIn: IsIn): boolean {
-  if (rule === null || !turns.some((it) => isPassedOver(it, rule))) return false;
-  const first = turns.find((it) => it.change !== undefined && isIn(it.commit));
-  // The oldest remembered commit also contains all pull requests before it.
-  return first !== undefined && first !== turns[0] && isPassedOver(first, rule);
+/** The value of `CommentRow.named`. */
+export function namedIn({ event, pullRequests }: Message): Pick<CommentRow, "named"> {
+  const kept = event === "GitRepoFailed" ? pullRequests : pullRequests.filter((it) => event === "GitRepoReady" && it.sharedWith);
+  return kept.length === 0
+    ? {}
+    : { named: kept.map(({ number, sharedWith }) => ({ number, ...(sharedWith && { sharedWith }) })) };
 }
 
 /** A pull request as one stream has it: merged, or as a copy. */

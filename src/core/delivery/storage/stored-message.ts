@@ -1,9 +1,9 @@
 import { z } from "zod";
 import type { Copy } from "../../history/copies.ts";
-import type { CommitText, PullRequest } from "../../history/relation.ts";
+import type { CommitText } from "../../history/relation.ts";
 import type { Revert } from "../../history/reverts.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
-import type { Departed, Message, MessageGitRepo, MessageRollout } from "../../message/message.ts";
+import type { Departed, Message, MessageGitRepo, MessageRollout, Missed, NamedPullRequest } from "../../message/message.ts";
 import { eventTypes } from "../../destination/event-types.ts";
 import type { ClusterCounts, Failure, GitRepoCounts, Reason, RolloutKey } from "../../rollout/rollout.ts";
 
@@ -32,7 +32,9 @@ const pullRequest = z.looseObject({
   author: text.optional(),
   copy: storedCopy.optional(),
   isPreview: z.literal(true).optional(),
-} satisfies Shape<Omit<PullRequest, "folders">>);
+  part: z.enum(["own", "none"]).optional(),
+  sharedWith: text.optional(),
+} satisfies Shape<Omit<NamedPullRequest, "folders">>);
 
 export const storedRevert = z.object({
   commit: text,
@@ -40,6 +42,8 @@ export const storedRevert = z.object({
   byName: text,
   pullRequest: pullRequest.optional(),
 } satisfies Shape<Revert>);
+
+export const storedMissed = z.object({ cluster: text, after: text } satisfies Shape<Missed>);
 
 const rollout = z.looseObject({
   key: z.looseObject({
@@ -129,6 +133,8 @@ export const storedMessage = z.looseObject({
     } satisfies Shape<Departed>)
     .optional(),
   reverts: z.array(storedRevert).optional(),
+  untouched: z.array(number).optional(),
+  missed: z.array(storedMissed).optional(),
   blamed: texts.optional(),
   fates: z.array(z.looseObject({ commit: text, fate: text })),
   commitText: z.looseObject({ author: text, firstLine: text } satisfies Shape<CommitText>).optional(),
@@ -137,9 +143,8 @@ export const storedMessage = z.looseObject({
   endsFailure: z.literal(true).optional(),
   mayHaveOutcome: z.literal(true).optional(),
   isUnchanged: z.literal(true).optional(),
-  isChangeEarlier: z.literal(true).optional(),
   isRestated: z.literal(true).optional(),
-} satisfies Shape<Omit<Message, "runningUnreported" | "gate"> & { unheard: string }>);
+} satisfies Shape<Omit<Message, "runningUnreported" | "gate" | "sharedWith"> & { unheard: string }>);
 
 /** `storeMessage` and `restoreMessage` translate the two fields that the stored format, v1alpha1, names differently. */
 export function storeMessage({ runningUnreported, rollout: { confirming, ...rollout }, ...message }: Message): unknown {
@@ -162,6 +167,7 @@ export const storedRow = z.looseObject({
   isDrift: z.literal(true).optional(),
   replaced: text.optional(),
   isSwitched: z.literal(true).optional(),
+  named: z.array(z.object({ number, sharedWith: text.optional() })).optional(),
   previewOf: pullRequest.optional(),
   ready: number,
   total: number,
@@ -171,4 +177,4 @@ export const storedRow = z.looseObject({
   failureMessage: text,
   changed: z.boolean(),
   updatedMs: number,
-} satisfies Shape<Omit<CommentRow, "deployedAs">>);
+} satisfies Shape<Omit<CommentRow, "deployedAs" | "sharedWith">>);

@@ -8,7 +8,15 @@ import { meansFailed } from "../stream/event-meaning.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { type FormerFields, formerFieldsOf, journalOf, storedJournal } from "./stored-journal.ts";
-import { restoreMessage, storedCopy, storedMessage, storedRevert, storedRow, storeMessage } from "./stored-message.ts";
+import {
+  restoreMessage,
+  storedCopy,
+  storedMessage,
+  storedMissed,
+  storedRevert,
+  storedRow,
+  storeMessage,
+} from "./stored-message.ts";
 import { openCommits } from "../stream/journal.ts";
 import { type StreamState, newStream } from "../stream/stream.ts";
 
@@ -55,6 +63,8 @@ const storedStream = z.object({
   row: storedRow.nullable(),
   copies: z.array(storedCopy).default([]),
   reverts: z.array(storedRevert).default([]),
+  untouched: z.array(z.number()).default([]),
+  missed: z.array(storedMissed).default([]),
   deployedRow: storedRow.nullable().default(null),
   heldBack: z.object({ cause: z.string(), reason: z.string(), sinceMs: z.number() }).optional(),
   dropped: z.number(),
@@ -99,6 +109,8 @@ export function storeStream(stream: StreamState): string {
     row: stream.row?.state === "removed" ? null : stream.row,
     copies: stream.copies.length === 0 ? undefined : stream.copies,
     reverts: stream.reverts.length === 0 ? undefined : stream.reverts,
+    untouched: stream.untouched.length === 0 ? undefined : stream.untouched,
+    missed: stream.missed.length === 0 ? undefined : stream.missed,
     deployedRow: stream.deployedRow,
     heldBack: stream.heldBack,
     dropped: stream.dropped,

@@ -28,11 +28,18 @@ export interface SeenCommit {
   readonly shows: "" | "unknown" | "pending" | "ended" | Fate["fate"];
   /** Whether the commit changed the GitRepo. Absent if that was never seen: its changes then show with the next commit. */
   readonly change?: "some" | "none" | undefined;
+  /** See `Rollout.mayHaveComeEarlier`. */
+  readonly mayHaveComeEarlier?: true | undefined;
   /** Set if the commit's success ended a failure: its own, or that of an earlier commit. */
   readonly isRecovery?: true | undefined;
   /** Set if the rule did not ask for the commit's outcome. The stream goes on as if it had been sent. */
   readonly isLeftOut?: true | undefined;
 }
+
+/** Commits remembered by a stream that marks commits, waiting ones included. At 90 bytes each, a seventh of a Delivery. */
+export const seenCommitsMax = 100;
+/** The same for a stream that marks no commits: a webhook's queue may fill all but 8 KiB of a Delivery. */
+export const unmarkedSeenCommitsMax = 8;
 
 export const emptyJournal: Journal = { turns: [], runs: "", attempt: "", readyMs: 0 };
 
@@ -42,14 +49,14 @@ const outcomes = { deploying: "open", ready: "ran", failed: "failed" } as const;
 export function observe(
   journal: Journal,
   rollout: Rollout,
-  { seenCommitsMax, now }: { readonly seenCommitsMax: number; readonly now: number },
+  { seenCommitsMax: commitsMax, now }: { readonly seenCommitsMax: number; readonly now: number },
 ): Journal {
   const { phase, key, former } = rollout;
   const { turns, ...running } = former?.hasSettled === true ? stillRunning(journal, former.commit, now) : journal;
   const { commit } = key;
   const before = turns.find((it) => it.commit === commit);
   const isSame = before !== undefined && before === turns.at(-1);
-  const turn = turnAfter(isSame ? before : begunTurn(commit, turns), rollout, turns);
+  const turn = turnAfter(isSame ? before : begunTurn(rollout, turns), rollout, turns);
   const isAnother = phase === "ready" && attemptOf(key) !== journal.attempt;
   if (turn === before && !isAnother && turns === journal.turns) return journal;
   const runs = isAnother ? { runs: commit, attempt: attemptOf(key), readyMs: now } : running;
@@ -57,32 +64,32 @@ export function observe(
   return {
     ...runs,
     openSinceMs,
-    turns: newest([...turns.filter((it) => it !== before), turn], { runs: runs.runs, seenCommitsMax }),
+    turns: newest([...turns.filter((it) => it !== before), turn], { runs: runs.runs, commitsMax }),
   };
 }
 
 /** A commit that returns keeps its mark, and its change if no outcome has been reported since. */
-function begunTurn(commit: string, turns: readonly SeenCommit[]): SeenCommit {
+function begunTurn({ key: { commit }, mayHaveComeEarlier }: Rollout, turns: readonly SeenCommit[]): SeenCommit {
   const index = turns.findIndex((it) => it.commit === commit);
   const { shows = "", change } = turns[index] ?? {};
   const isUnheard = change === "some" && !turns.slice(index).some((it) => it.outcome !== "open" && isDealtWith(it));
-  return { commit, outcome: "open", shows, ...(isUnheard && { change }) };
+  return { commit, outcome: "open", shows, ...(isUnheard && { change }), ...(mayHaveComeEarlier && { mayHaveComeEarlier }) };
 }
 
 /** Returns `turn` itself if the rollout shows nothing new about it. */
 function turnAfter(turn: SeenCommit, rollout: Rollout, turns: readonly SeenCommit[]): SeenCommit {
   const outcome = outcomeAfter(turn.outcome, outcomes[rollout.phase]);
-  const change = turn.change === "some" ? "some" : (changeOf(rollout, turns) ?? turn.change);
+  const change = turn.change === "some" ? "some" : (changeShownBy(rollout, turns) ?? turn.change);
   if (outcome === turn.outcome) return change === turn.change ? turn : { ...turn, change };
   if (outcome !== "ran") return { ...turn, outcome, change };
-  const { commit, shows } = turn;
-  if (!isFailing(turns)) return { commit, shows, outcome, change };
+  const { isRecovery: _isRecovery, isLeftOut: _isLeftOut, ...kept } = turn;
+  if (!isFailing(turns)) return { ...kept, outcome, change };
   // A commit that mends a broken fleet.yaml may change no cluster, but its author waits for the outcome.
-  return { commit, shows, outcome, change: turn.outcome === "open" ? "some" : change, isRecovery: true };
+  return { ...kept, outcome, change: turn.outcome === "open" ? "some" : change, isRecovery: true };
 }
 
 /** `Rollout.changed` is also false while Fleet has not yet handed the commit to the clusters. */
-function changeOf(rollout: Rollout, turns: readonly SeenCommit[]): SeenCommit["change"] {
+function changeShownBy(rollout: Rollout, turns: readonly SeenCommit[]): SeenCommit["change"] {
   // An inherited change belongs to an earlier commit, unless the stream has not seen that commit.
   if (rollout.isChangeInherited === true && turns.some((it) => it.change === "some"))
     return rollout.applied && rollout.waitingFor.every(({ code }) => code !== "BundleCommit" && code !== "BundleNotObserved")
@@ -129,14 +136,11 @@ function outcomeAfter(before: SeenCommit["outcome"], seen: "open" | "ran" | "fai
 }
 
 /**
- * Trims to `seenCommitsMax`, oldest first: unchanged commits that the next one stands for, then closed commits, then open ones.
+ * Trims to `commitsMax`, oldest first: unchanged commits that the next one stands for, then closed commits, then open ones.
  * The running and the current commit stay.
  */
-function newest(
-  turns: readonly SeenCommit[],
-  { runs, seenCommitsMax }: { runs: string; seenCommitsMax: number },
-): readonly SeenCommit[] {
-  if (turns.length <= seenCommitsMax) return turns;
+function newest(turns: readonly SeenCommit[], { runs, commitsMax }: { runs: string; commitsMax: number }): readonly SeenCommit[] {
+  if (turns.length <= commitsMax) return turns;
   const others = turns.slice(0, -1).filter((it) => it.commit !== runs);
   const isAlike = (it: SeenCommit, next?: SeenCommit) => it.change === next?.change && it.outcome === next?.outcome;
   const alike = new Set(turns.filter((it, index) => it.shows === "" && it.change !== "some" && isAlike(it, turns[index + 1])));
@@ -145,7 +149,7 @@ function newest(
     ended = [],
     open = [],
   } = Object.groupBy(others, (it) => (alike.has(it) ? "spare" : isOpen(it) ? "open" : "ended"));
-  const forgotten = new Set([...spare, ...ended, ...open].slice(0, turns.length - seenCommitsMax));
+  const forgotten = new Set([...spare, ...ended, ...open].slice(0, turns.length - commitsMax));
   return turns.filter((it) => !forgotten.has(it));
 }
 

@@ -16,23 +16,26 @@ export interface Rows {
   readonly reverts: readonly Revert[];
   /** The last cherry-picks, so that the row stays when another stream edits the original pull request's comment. */
   readonly copies: readonly Copy[];
+  /** The last pull requests that changed nothing here, so that another stream's edit does not give them this stream's row. */
+  readonly untouched: readonly number[];
 }
 
 const change: Change<Rows> = changeStream;
 
 const rememberedCopiesMax = 50;
 const rememberedRevertsMax = 10;
+const rememberedUntouchedMax = 200;
 
 export function acknowledgeRow(stream: Rows, row: CommentRow, { isDeployed }: { isDeployed: boolean }): void {
   change(stream, { row, deployedRow: isDeployed ? row : stream.deployedRow });
 }
 
 export function forgetRows(stream: Rows): void {
-  change(stream, { row: null, deployedRow: null, copies: [] });
+  change(stream, { row: null, deployedRow: null, copies: [], untouched: [] });
 }
 
-export function adoptRows(stream: Rows, { row, deployedRow, copies }: Rows): void {
-  change(stream, { row, deployedRow, copies });
+export function adoptRows(stream: Rows, { row, deployedRow, copies, untouched }: Rows): void {
+  change(stream, { row, deployedRow, copies, untouched });
 }
 
 /** Updates `reverts`. A pull request that a success names again is restored. */
@@ -48,4 +51,11 @@ export function rememberCopies(stream: Rows, { pullRequests, arrivedPullRequests
   if (added.length === 0) return;
   const kept = stream.copies.filter(({ of, commit }) => !added.some((it) => it.of === of && it.commit === commit));
   change(stream, { copies: [...kept, ...added].slice(-rememberedCopiesMax) });
+}
+
+export function rememberUntouched(stream: Rows, { pullRequests, untouched = [] }: Message): void {
+  const judged = new Set([...pullRequests.map((it) => it.number), ...untouched]);
+  const kept = stream.untouched.filter((it) => !judged.has(it));
+  if (untouched.length > 0 || kept.length < stream.untouched.length)
+    change(stream, { untouched: [...kept, ...untouched].slice(-rememberedUntouchedMax) });
 }

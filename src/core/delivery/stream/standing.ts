@@ -1,4 +1,4 @@
-import type { Message } from "../../message/message.ts";
+import type { Message, Missed } from "../../message/message.ts";
 import type { Rule } from "../../notification/rule.ts";
 import { meansDeployed } from "./event-meaning.ts";
 import { isUnderWayShown, shownText } from "./shown-text.ts";
@@ -24,6 +24,8 @@ interface Received {
   readonly runningUnreported: string;
   /** True if the receiver may have got a failure, and nothing has ended it since. */
   readonly hasOpenFailure: boolean;
+  /** The clusters that the reported successes left out, longest absence first. */
+  readonly missed: readonly Missed[];
   /** The last text sent beside the event, such as a status description. If it changes, the event is sent again. */
   readonly shownText: string;
 }
@@ -33,7 +35,7 @@ export type Standing = Received & Pick<Attachment, "destinationType">;
 const change: Change<Received> = changeStream;
 
 export function standingAfter(
-  { destinationType, possible, pullRequestBase, hasOpenFailure }: Standing,
+  { destinationType, possible, pullRequestBase, hasOpenFailure, missed }: Standing,
   message: Message,
 ): Standing {
   const position = positionOf(message);
@@ -49,6 +51,7 @@ export function standingAfter(
     pullRequestBase: isDeployed ? position.commit : pullRequestBase,
     runningUnreported: message.runningUnreported ?? "",
     hasOpenFailure: !hasRecovered && (hasOpenFailure || message.rollout.failure !== null),
+    missed: isDeployed ? (message.missed ?? []) : missed,
     shownText: isOpen && !isUnderWayShown(destinationType, message) ? "" : shownText(destinationType, message),
   };
 }
@@ -117,7 +120,7 @@ export function forgetPositions(stream: Standing): void {
 /** Forgets every commit of a former repository. */
 export function forgetCommits(stream: Standing): void {
   forgetPositions(stream);
-  change(stream, { pullRequestBase: "", runningUnreported: "" });
+  change(stream, { pullRequestBase: "", runningUnreported: "", missed: [] });
 }
 
 /** Moves all positions to unused epochs, so that Fleet's current state is trusted. Possible ones stay unacknowledged. */
@@ -130,8 +133,8 @@ export function renewEpochs(stream: Standing): void {
 
 /** Takes the standing from a process that has sent more than this one. */
 export function adoptStanding(stream: Standing, other: Standing): void {
-  const { acknowledged, possible, pullRequestBase, runningUnreported, hasOpenFailure, shownText } = other;
-  change(stream, { acknowledged, possible, pullRequestBase, runningUnreported, hasOpenFailure, shownText });
+  const { acknowledged, possible, pullRequestBase, runningUnreported, hasOpenFailure, missed, shownText } = other;
+  change(stream, { acknowledged, possible, pullRequestBase, runningUnreported, hasOpenFailure, missed, shownText });
 }
 
 /** Adds what another process may have sent before this one. */

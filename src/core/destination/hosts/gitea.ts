@@ -4,6 +4,7 @@ import { tokenHost } from "./token-host.ts";
 
 export const gitea = tokenHost({
   title: "Gitea",
+  pullRequestSign: "#",
   kinds: { commitStatus, pullRequestComment },
   apiPath: "/api/v1",
   exampleUrl: "https://gitea.example.com",

@@ -10,6 +10,7 @@ import { siteOfApi } from "./github-site.ts";
 
 export const github: Host = {
   title: "GitHub",
+  pullRequestSign: "#",
   kinds: { commitStatus, checkRun, pullRequestComment, deployment, repositoryDispatch },
   hasOwnAccount: true,
   apiUrlSchema: apiUrlSchema(

@@ -11,6 +11,7 @@ const statusSchema = commitStatus.schema
 
 export const gitlab = tokenHost({
   title: "GitLab",
+  pullRequestSign: "!",
   kinds: {
     commitStatus: {
       ...commitStatus,

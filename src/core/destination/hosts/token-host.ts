@@ -2,7 +2,7 @@ import { z } from "zod";
 import { apiUrlSchema } from "../../fields/url-schema.ts";
 import type { Host } from "../host.ts";
 
-interface TokenHost extends Pick<Host, "title" | "kinds"> {
+interface TokenHost extends Pick<Host, "title" | "pullRequestSign" | "kinds"> {
   /** The path of the API below the address of the web pages: "/api/v1". */
   readonly apiPath: string;
   readonly exampleUrl: string;
@@ -11,9 +11,10 @@ interface TokenHost extends Pick<Host, "title" | "kinds"> {
 }
 
 /** A host that is reached by an address and a token. */
-export function tokenHost({ title, kinds, apiPath, exampleUrl, token }: TokenHost): Host {
+export function tokenHost({ title, pullRequestSign, kinds, apiPath, exampleUrl, token }: TokenHost): Host {
   return {
     title,
+    pullRequestSign,
     kinds,
     hasOwnAccount: false,
     apiUrlSchema: apiUrlSchema(title, exampleUrl).describe(

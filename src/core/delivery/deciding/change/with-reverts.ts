@@ -1,13 +1,20 @@
-import type { PullRequest } from "../../history/relation.ts";
-import type { Fate, Message } from "../../message/message.ts";
-import type { Rule } from "../../notification/rule.ts";
-import { traitsOf } from "../../destination/traits.ts";
-import type { Knowledge } from "./knowledge.ts";
+import type { PullRequest } from "../../../history/relation.ts";
+import type { Revert } from "../../../history/reverts.ts";
+import type { Fate, Message } from "../../../message/message.ts";
+import type { Rule } from "../../../notification/rule.ts";
+import { traitsOf } from "../../../destination/traits.ts";
+import type { Journal } from "../../stream/journal.ts";
+import type { Knowledge } from "../knowledge.ts";
 
 /** Takes the success from the commits and pull requests that `base`..`runs` has undone. null: not known yet. */
 export function withReverts(
   message: Message,
-  { rule, base, runs }: { rule: Rule; base: string; runs: string },
+  {
+    rule,
+    base,
+    journal: { runs, turns },
+    untouched,
+  }: { rule: Rule; base: string; journal: Journal; untouched: readonly PullRequest[] },
   knowledge: Knowledge,
 ): Message | null {
   const { namesPullRequests, repeatsMessage } = traitsOf(rule.config.type);
@@ -18,7 +25,12 @@ export function withReverts(
   if (knowledge.pullRequests(base, runs) === null) return null;
   const named = new Set([...pullRequests.map((it) => it.mergeCommit), ...fates.map((it) => it.commit)]);
   // A pull request that was deployed earlier hears of its revert only from the GitRepos that the revert changes.
-  const reverts = (knowledge.reverts?.(base, runs) ?? []).filter((it) => message.isUnchanged !== true || named.has(it.commit));
+  const idle = new Set([
+    ...untouched.map((it) => it.mergeCommit),
+    ...turns.filter((it) => it.change === "none").map((it) => it.commit),
+  ]);
+  const isTold = ({ commit, by }: Revert) => named.has(commit) || (message.isUnchanged !== true && !idle.has(by));
+  const reverts = (knowledge.reverts?.(base, runs) ?? []).filter(isTold);
   if (reverts.length === 0) return message;
   const undone = new Set(reverts.map((it) => it.commit));
   const isLeft = (it: PullRequest) => !undone.has(it.mergeCommit);

@@ -1,0 +1,120 @@
+import type { Message } from "../../../message/message.ts";
+import type { EventType, Rule } from "../../../notification/rule.ts";
+import { meansDeployed, meansFailed } from "../../stream/event-meaning.ts";
+import { type SeenCommit, hasRun, sinceLastRun, isDealtWith } from "../../stream/journal.ts";
+import { positionOf, possiblePositions } from "../../stream/receiver-position.ts";
+import { traitsOf } from "../../../destination/traits.ts";
+import type { Knowledge } from "../knowledge.ts";
+import type { Draft, Pass } from "../pass.ts";
+import { missedSince } from "./missed-changes.ts";
+
+// Fleet gives every GitRepo of a repository every commit. These functions find whether a message brings a change, and whose.
+
+export interface CommitChange {
+  /** The value of `rollout.changed` in the message. */
+  readonly changed: boolean;
+  /** True if the message also is the report of replaced changes. */
+  readonly isOwed: boolean;
+  /** See `Message.isUnchanged`. */
+  readonly isUnchanged: boolean;
+}
+
+export function commitChangeOf(draft: Draft): CommitChange {
+  const { standing, rule, rollout, admission, event, rolledBackFrom, journal } = draft;
+  const turns = turnsAfterQueue(draft, journal.turns);
+  const isOwed = owedChanges(turns, event).length > 0;
+  const isSuccess = event === "GitRepoReady";
+  const arrivesNow =
+    rollout.changed ||
+    missedSince(standing, rollout) !== undefined ||
+    (isSuccess && (hasHealedChanges(journal.turns) || hasUnheardChange(turns)));
+  // The outcome of a change that was replaced too soon comes with this commit's outcome, unless an earlier mark shows it.
+  const isMarkedEarlier = isSuccess && traitsOf(rule.config.type).marksCommits && haveMarkedRun(journal.turns);
+  const changed = arrivesNow || (isOwed && event !== "GitRepoDeploying" && !isMarkedEarlier);
+  const isForwards = rolledBackFrom === "" && admission.relation !== "diverged";
+  const wasFailing = standing.hasOpenFailure && rollout.failure?.standingSinceMs !== undefined;
+  const isAsBefore = { deploying: true, ready: !standing.hasOpenFailure, failed: wasFailing }[rollout.phase];
+  return { changed, isOwed, isUnchanged: !changed && !isOwed && isForwards && isAsBefore };
+}
+
+/** True if `unchanged: skip` leaves the message out. An outcome is still sent if the receiver waits for one. */
+export function isSkipped(
+  { rule, standing, journal, event, isRestated }: Draft,
+  { rollout, fates, isUnchanged }: Message,
+): boolean {
+  if (rule.unchanged !== "skip" || isRestated) return false;
+  const isOwn = journal.turns.at(-1)?.change === "some";
+  if (event === "GitRepoDeploying") return !isOwn;
+  if (event === "GitRepoWaiting") return !isOwn && owedChanges(journal.turns, event).length === 0;
+  const isShown = rollout.phase === "ready" ? meansDeployed : meansFailed;
+  return isUnchanged === true && fates.length === 0 && possiblePositions(standing).every((it) => isShown(it.event));
+}
+
+/** The commits of the journal, as if the messages that wait under `order: every` had arrived. */
+export function turnsAfterQueue({ stream, rule }: Omit<Pass, "rollout">, turns: readonly SeenCommit[]): readonly SeenCommit[] {
+  const queued = rule.order === "every" ? stream.queue.filter((it) => it.rollout.phase !== "deploying") : [];
+  const ended = new Set(queued.map((it) => positionOf(it).commit));
+  return ended.size === 0 ? turns : turns.map((it) => (ended.has(it.commit) ? { ...it, shows: "ended" } : it));
+}
+
+/** The replaced changes whose authors hear only with this message: of an outcome, or else that they wait. */
+function owedChanges(turns: readonly SeenCommit[], event: EventType): readonly SeenCommit[] {
+  const replaced = turns.slice(0, -1);
+  return replaced.slice(replaced.findLastIndex((it) => hasHeard(it, event)) + 1).filter((it) => it.change === "some");
+}
+
+/** True if an unchanged commit has recovered, and so the changes that failed before it run now. */
+function hasHealedChanges(turns: readonly SeenCommit[]): boolean {
+  const last = turns.at(-1);
+  if (last?.isRecovery !== true || last.change !== "none") return false;
+  return sinceLastRun(turns).some((it) => it.change === "some");
+}
+
+/** True if the current commit was seen to change something, and its outcome is still to be reported. */
+function hasUnheardChange(turns: readonly SeenCommit[]): boolean {
+  const last = turns.at(-1);
+  return last?.change === "some" && last.isRecovery !== true && !isDealtWith(last);
+}
+
+/**
+ * True if the replaced changes all ran under an earlier commit that has a mark, or is about to get one. That mark says
+ * "Deployed" for them, so the current commit, which changed nothing, says "No changes".
+ */
+function haveMarkedRun(turns: readonly SeenCommit[]): boolean {
+  const ran = turns.slice(0, -1).findLast(hasRun);
+  return ran !== undefined && ran.shows !== "" && sinceLastRun(turns).every((it) => it.change !== "some");
+}
+
+function hasHeard(turn: SeenCommit, event: EventType): boolean {
+  return isDealtWith(turn) || (event === "GitRepoWaiting" && turn.shows === "waiting");
+}
+
+/** The last replaced commit whose pull requests were told what this message would tell them again; undefined if none was. */
+export function toldTheSame(
+  { event, rollout }: Message,
+  { rule, turns }: { rule: Rule; turns: readonly SeenCommit[] },
+): string | undefined {
+  if (event !== "GitRepoWaiting" && event !== "GitRepoFailed") return undefined;
+  if (turns.at(-1)?.outcome === "ill") return undefined;
+  const heard = sinceLastRun(turns).filter((it) => hasHeard(it, event));
+  // A webhook pays nothing for a pull request. If one change fails after another, it lists them all.
+  const listsAll =
+    event === "GitRepoFailed" && rollout.failure?.standingSinceMs === undefined && traitsOf(rule.config.type).repeatsMessage;
+  return heard.findLast((it) => !listsAll || it.change !== "some")?.commit;
+}
+
+/** Fills `Message.blamed`. A webhook then names only these pull requests. null: not known yet. */
+export function withBlame(
+  message: Message,
+  { rule, turns }: { rule: Rule; turns: readonly SeenCommit[] },
+  knowledge: Knowledge,
+): Message | null {
+  const { event, rollout, pullRequests, fates } = message;
+  const cause = owedChanges(turns, event).find((it) => it.commit === rollout.failure?.causeCommit)?.commit;
+  if (cause === undefined) return message;
+  const commits = [...new Set([cause, ...pullRequests.map((it) => it.mergeCommit), ...fates.map((it) => it.commit)])];
+  if (commits.map((it) => knowledge.relation(it, cause)).includes("unknownYet")) return null;
+  const blamed = commits.filter((it) => knowledge.relation(it, cause) !== "behind");
+  if (!traitsOf(rule.config.type).repeatsMessage) return { ...message, blamed };
+  return { ...message, blamed, pullRequests: pullRequests.filter((it) => blamed.includes(it.mergeCommit)) };
+}

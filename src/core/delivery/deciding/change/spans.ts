@@ -1,0 +1,78 @@
+import type { Rule } from "../../../notification/rule.ts";
+import { type SeenCommit, isLeftOutSuccess, unmarkedSeenCommitsMax } from "../../stream/journal.ts";
+import type { Knowledge } from "../knowledge.ts";
+
+/** The commits in `base`..`head`. */
+export interface Range {
+  readonly base: string;
+  readonly head: string;
+}
+
+/** A part of a range in which Fleet's ids showed the same. `change` is undefined if they showed nothing. */
+export interface Span extends Range {
+  readonly change: SeenCommit["change"];
+}
+
+export interface Seen {
+  readonly rule: Rule;
+  readonly turns: readonly SeenCommit[];
+  /** True if the range was reported before. A success that was left out then does not end it. */
+  readonly isReportedAgain?: boolean;
+}
+
+/**
+ * Divides a range at the commits that Fleet showed, oldest first. Spans whose pull requests the rule does not name are left out.
+ * null: git history is missing.
+ */
+export function spansOf(range: Range, seen: Seen, knowledge: Knowledge): readonly Span[] | null {
+  const turns = turnsIn(range, seen.turns, knowledge);
+  if (turns === null) return null;
+  const spans = divide(range, { ...seen, turns });
+  const ends = spans.flatMap(({ base, head }) => [base, head]).filter((it) => it !== range.base && it !== range.head);
+  const relations = ends.map((it) => knowledge.relation(it, range.head));
+  if (relations.includes("unknownYet")) return null;
+  // After a rollback or a force-push, the commits that Fleet showed do not divide the range.
+  return relations.every((it) => it === "ahead") ? spans : [{ ...range, change: undefined }];
+}
+
+/** True if no message of the rule names the pull requests that came in with this commit. */
+export function isPassedOver(turn: SeenCommit, rule: Rule): boolean {
+  return isLeftOutSuccess(turn) || (turn.change === "none" && (turn.isLeftOut === true || rule.unchanged === "skip"));
+}
+
+/** The commits that Fleet showed on the way from `base` to `head`. */
+function turnsIn({ base, head }: Range, turns: readonly SeenCommit[], knowledge: Knowledge): readonly SeenCommit[] | null {
+  const upToHead = turns.slice(0, turns.findIndex((it) => it.commit === head) + 1);
+  const baseIndex = turns.findIndex((it) => it.commit === base);
+  let start = baseIndex + 1;
+  // A commit to which Fleet has gone back stands last in the journal, so only git knows its former place.
+  if (base !== head && baseIndex >= upToHead.length) {
+    const relations = upToHead.map((it) => knowledge.relation(it.commit, base));
+    if (relations.includes("unknownYet")) return null;
+    start = relations.lastIndexOf("ahead") + 1;
+  }
+  const [first, ...later] = upToHead.slice(start);
+  if (first === undefined) return [];
+  // The oldest commit of a full journal also stands for the forgotten ones, and those may have changed something.
+  const mayHideChange = start === 0 && first.change === "none" && turns.length >= unmarkedSeenCommitsMax;
+  return [mayHideChange ? { commit: first.commit, outcome: first.outcome, shows: first.shows } : first, ...later];
+}
+
+function divide(range: Range, { rule, turns, isReportedAgain = false }: Seen): readonly Span[] {
+  const spans: Span[] = [];
+  let { base } = range;
+  for (const turn of turns) {
+    const { commit: head, change } = turn;
+    // The filter is asked again about the last commit, and must see the same pull requests each time.
+    const seen = head === range.head ? { ...turn, isLeftOut: undefined } : turn;
+    // A commit that was replaced before Fleet showed its changes counts with the next one.
+    if (change === undefined && head !== range.head && (turn.shows === "" || rule.unchanged !== "skip")) continue;
+    const last = spans.at(-1);
+    if (!isPassedOver(seen, rule)) {
+      if (last?.head === base && last.change === change) spans[spans.length - 1] = { ...last, head };
+      else spans.push({ base, head, change });
+    } else if (isLeftOutSuccess(seen) && !isReportedAgain) spans.length = 0;
+    base = head;
+  }
+  return turns.length === 0 ? [{ ...range, change: undefined }] : spans;
+}

@@ -1,0 +1,29 @@
+import type { Judged } from "./judge-deployment.ts";
+import type { Failure } from "./rollout.ts";
+import type { Scope } from "./scope.ts";
+
+// What Fleet's ids show of a change. core/delivery/deciding/change says what that means for a commit and its pull requests.
+
+/** Whose change a target's clusters get with a rollout: the commit's own, an earlier commit's, or none. */
+export type WhoseChange = "own" | "inherited" | "none";
+
+/**
+ * An earlier commit's change that has not run yet arrives with this rollout, and so counts for it. It does not if it has had its
+ * own outcome: it failed, or `maxOffline` left its cluster out.
+ */
+export function changeByIds(judged: readonly Judged[], { memory, view, maxOffline = 0 }: Scope): WhoseChange {
+  // For a target whose clusters have all just joined, everything is new.
+  if (judged.some((it) => it.changedBy === memory.key?.commit) || judged.every((it) => it.assignment.staged !== "no"))
+    return "own";
+  if (judged.some((it) => it.verdict.status === "failed" && it.standingSinceMs !== Infinity)) return "none";
+  const wasAway = ({ verdict, deployment }: Judged) =>
+    verdict.status === "offline" || (view.clusterOf(deployment)?.backMs ?? 0) >= memory.commitMs;
+  return judged.some((it) => it.changedBy !== "" && (maxOffline === 0 || !wasAway(it))) ? "inherited" : "none";
+}
+
+/** The ids do not show what a commit changes if Fleet cannot apply it. It then counts as a change if the failure is new. */
+export function withUnappliedChange(byIds: WhoseChange, failure: Failure | null, { memory }: Scope): WhoseChange {
+  if (failure === null || failure.kind === "cluster" || memory.hasMetRule) return byIds;
+  if (failure.standingSinceMs === undefined) return "own";
+  return failure.kind === "job" ? "none" : byIds;
+}
