@@ -42,6 +42,27 @@ test("finds a rollback to a commit that Fleet no longer wants", () => {
   ]);
 });
 
+describe("Fleet wants c, then the diverged d, and at 240 s c again", () => {
+  function returned(fields: Omit<Parameters<typeof addHook>[1], "sequence">): readonly string[] {
+    const world = doctoredWorld();
+    world.find("shop0").repository.moveHead("c", startMs + 240_000);
+    world.wanted.look(world.gitRepos, startMs + 240_000);
+    addHook(world, { commit: "c", sequence: 1, at: 150 });
+    addHook(world, { commit: "d", relation: "diverged", sequence: 2, at: 210 });
+    addHook(world, { sequence: 3, at: 300, previousCommit: "d", ...fields });
+    return order(world).map(({ text }) => text.replace(/.* was told /, ""));
+  }
+
+  test("finds a return that is not reported as a rollback", () => {
+    expect(returned({ commit: "c", relation: "diverged" })).toEqual(["GitRepoReady of c as diverged: it is a return from d"]);
+  });
+
+  test("finds a rollback, because no cluster of this world ever ran c", () => {
+    const back = { type: "GitRepoRolledBack", commit: "d", relation: "rolledBack", rolledBackTo: "c" };
+    expect(returned(back)).toEqual(["GitRepoRolledBack of c as rolledBack: git denies it"]);
+  });
+});
+
 describe("an unknown relation between two commits", () => {
   const life = new Life(new VirtualClock(startMs), () => {});
   const question = { life, repository: "repo0", text: "relation c a" };

@@ -54,6 +54,7 @@ export function combineRollouts(
     startedMs: Math.min(...there.map((it) => it.startedMs)),
     wanted: there.every((it) => it.wanted),
     gitRepos,
+    ...(there.some((it) => it.gitRepo.revision !== "") && { isPinned: true }),
   };
 }
 

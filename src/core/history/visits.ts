@@ -14,7 +14,7 @@ export interface Visit {
   readonly state: "seen" | "ran" | "runs";
 }
 
-/** A GitRepo's current commit, and what it follows. `ref` is null if the commit is from another repository than the GitRepo's. */
+/** A GitRepo's current commit, and what it follows. `ref` is null if something else may have brought the commit. */
 export interface Visitor {
   readonly commit: string;
   readonly ref: { readonly branch: string; readonly revision: string } | null;

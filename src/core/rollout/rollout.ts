@@ -159,6 +159,8 @@ export interface Rollout {
   readonly former?: FormerCommit;
   /** Set only for a group of GitRepos. */
   readonly gitRepos?: GitRepoCounts;
+  /** Set for a group if a member is pinned to the commit, so that it may not come from the group's branch. */
+  readonly isPinned?: true;
 }
 
 export interface FormerCommit {

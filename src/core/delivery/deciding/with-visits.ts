@@ -8,10 +8,11 @@ import type { Pass } from "./pass.ts";
 export function withVisits(journal: Journal, { stream, rollout }: Omit<Pass, "rule">): Journal {
   const { commit } = rollout.key;
   const before = stream.journal.visits ?? visitsFromTurns(stream);
+  // An application's commit comes from an image's tag, whatever branch the GitRepo follows.
+  const isOfRef = sourceNameIn(stream.identity.subject) === undefined && rollout.isPinned !== true;
   const visits = visitsAfter(withRunning(before, journal.runs === commit ? "" : journal.runs), {
     commit,
-    // An application's commit comes from an image's tag, whatever branch the GitRepo follows.
-    ref: sourceNameIn(stream.identity.subject) === undefined ? rollout.gitRepo : null,
+    ref: isOfRef ? rollout.gitRepo : null,
     isNew: stream.journal.turns.at(-1)?.commit !== commit,
     isReady: rollout.phase === "ready",
   });
