@@ -15,6 +15,7 @@ const histories = [
   "src/core/delivery/storage/packing.test.ts",
   "src/{main,commands/render/render-trial,hosts/github/authorities}.test.ts",
   "test/{notifications/smuggling,tidy/lint}.test.ts",
+  "src/hosts/gitlab/history.test.ts",
   "test/scenarios/many-commits.test.ts",
   "test/contract/{git-host,recordings}.simulated.test.ts",
   "test/{faults,properties,pull-requests,replay,simulation,truth}/**/*.test.ts",

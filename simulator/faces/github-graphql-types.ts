@@ -7,6 +7,9 @@ export const simulatedSchema = buildSchema(`
   scalar URI
   enum ComparisonStatus { AHEAD BEHIND DIVERGED IDENTICAL }
   enum PullRequestState { CLOSED MERGED OPEN }
+  enum IssueOrderField { UPDATED_AT }
+  enum OrderDirection { DESC }
+  input IssueOrder { field: IssueOrderField!, direction: OrderDirection! }
 
   type Query { repository(owner: String!, name: String!): Repository, rateLimit: RateLimit, viewer: User! }
   type RateLimit { limit: Int!, remaining: Int!, used: Int!, cost: Int!, resetAt: DateTime! }
@@ -24,7 +27,9 @@ export const simulatedSchema = buildSchema(`
     ref(qualifiedName: String!): Ref
     object(oid: GitObjectID, expression: String): GitObject
     pullRequest(number: Int!): PullRequest
-    pullRequests(headRefName: String, states: [PullRequestState!], first: Int, last: Int): PullRequestConnection!
+    pullRequests(
+      headRefName: String, baseRefName: String, states: [PullRequestState!], orderBy: IssueOrder, first: Int, last: Int
+    ): PullRequestConnection!
   }
   type Ref { name: String!, prefix: String!, target: GitObject, compare(headRef: String!): Comparison }
   type Comparison { status: ComparisonStatus!, aheadBy: Int!, behindBy: Int! }
@@ -44,6 +49,9 @@ export const simulatedSchema = buildSchema(`
     state: PullRequestState!, locked: Boolean!, merged: Boolean!, mergedAt: DateTime, mergeCommit: Commit
     baseRefName: String!, baseRefOid: GitObjectID!, baseRepository: Repository
     headRefName: String!, headRefOid: GitObjectID!, headRepository: Repository, isCrossRepository: Boolean!
+    commits(first: Int, last: Int): PullRequestCommitConnection!
   }
+  type PullRequestCommit { commit: Commit! }
+  type PullRequestCommitConnection { nodes: [PullRequestCommit], totalCount: Int!, pageInfo: PageInfo! }
   type PullRequestConnection { nodes: [PullRequest], totalCount: Int!, pageInfo: PageInfo! }
 `);

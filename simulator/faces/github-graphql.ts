@@ -115,11 +115,14 @@ function repositoryObject(request: GraphqlRequest, repository: GitHubRepository)
     },
     pullRequests: (given) => {
       requirePermission(request, repository, { permission: "pull_requests", level: "read" });
-      const { headRefName, states } = given as { headRefName?: string; states?: readonly unknown[] };
-      const all = repository.pullRequests().map((it) => pullRequestObject(request, repository, it));
-      const asked = all.filter(
-        (it) => (headRefName === undefined || it["headRefName"] === headRefName) && states?.includes(it["state"]) !== false,
-      );
+      const { states } = given as { states?: readonly unknown[] };
+      const ordered = repository
+        .pullRequests()
+        .toSorted((one, other) => (given["orderBy"] ? other.updatedMs - one.updatedMs : 0));
+      const asked = ordered
+        .map((it) => pullRequestObject(request, repository, it))
+        .filter((it) => ["headRefName", "baseRefName"].every((name) => it[name] === (given[name] ?? it[name])))
+        .filter((it) => states?.includes(it["state"]) !== false);
       return connection(asked, given);
     },
     pullRequest: (given) => {
@@ -175,6 +178,13 @@ function pullRequestObject(request: GraphqlRequest, repository: GitHubRepository
     merged,
     mergedAt: pullRequest.mergedMs === null ? null : isoDate(pullRequest.mergedMs),
     mergeCommit: () => commit(pullRequest.mergeCommitSha),
+    commits: async (given) => {
+      const shas = await repository.history.range(pullRequest.baseSha, pullRequest.headSha);
+      return connection(
+        shas.map((sha) => ({ commit: commit(sha) })),
+        given,
+      );
+    },
     locked: pullRequest.conversation === "locked",
     isCrossRepository: false,
     baseRefName: pullRequest.baseBranch,

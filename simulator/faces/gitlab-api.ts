@@ -76,7 +76,12 @@ async function answer(request: IncomingMessage, { project, locks }: Pick<Call, "
 }
 
 const routes: Readonly<Record<string, (call: Call, first: string, second: string) => unknown>> = {
-  "GET ": ({ project }) => ({ id: project.id, path_with_namespace: project.paths[0], default_branch: project.git.defaultBranch }),
+  "GET ": ({ project }) => ({
+    id: project.id,
+    path_with_namespace: project.paths[0],
+    default_branch: project.git.defaultBranch,
+    builds_access_level: project.disabled.has("builds") ? "disabled" : "enabled",
+  }),
   "GET /repository/branches/*": ({ project }, name) => ({
     name,
     commit: commitOf(project, project.git.head(name) ?? missing("Branch")),
@@ -107,8 +112,16 @@ const routes: Readonly<Record<string, (call: Call, first: string, second: string
     locks.delete(sha);
     return project.postStatus(commitOf(project, sha).id, body, user);
   },
-  "GET /merge_requests": ({ project, query }) =>
-    project.mergeRequests.filter((it) => isAsked(it, query)).map((it) => shown(project, it)),
+  "GET /merge_requests": ({ project, query }) => {
+    const found = project.mergeRequests.filter((it) => isAsked(it, query)).map((it) => shown(project, it));
+    if (query.get("order_by") === "updated_at") found.sort((one, other) => one.updated_at.localeCompare(other.updated_at));
+    return found.reverse();
+  },
+  "GET /merge_requests/*/commits": ({ project }, iid) =>
+    project
+      .mergeRequest(Number(iid))
+      .commits.map((it) => ({ ...commitOf(project, it), parent_ids: [] }))
+      .reverse(),
   "GET /merge_requests/*": ({ project }, iid) => shown(project, project.mergeRequest(Number(iid))),
   "GET /merge_requests/*/changes": async ({ project }, iid) => {
     const request = project.mergeRequest(Number(iid));
@@ -143,8 +156,8 @@ function missing(what: string): never {
 }
 
 function commitOf({ git }: GitLabProject, reference: string) {
-  const { sha, parents, message, authorName } = git.lookup(git.resolve(reference) ?? "") ?? missing("Commit");
-  return { id: sha, parent_ids: parents, message, author_name: authorName };
+  const { sha, parents, message, authorName, committedMs } = git.lookup(git.resolve(reference) ?? "") ?? missing("Commit");
+  return { id: sha, parent_ids: parents, message, author_name: authorName, committed_date: new Date(committedMs).toISOString() };
 }
 
 function shown(
@@ -156,6 +169,7 @@ function shown(
     ...request,
     id: 9_000 + request.iid,
     web_url,
+    updated_at: request.merged_at ?? new Date().toISOString(),
     author: users.get("developer-token"),
     source_project_id: id,
     target_project_id: id,

@@ -194,7 +194,7 @@ export class GitHubRepository {
   }
 
   /** Merges an open pull request and sets its `mergeCommitSha`. */
-  async mergePullRequest(number: number, method: MergeMethod = "merge"): Promise<PullRequest> {
+  async mergePullRequest(number: number, method: MergeMethod | "fast-forward" = "merge"): Promise<PullRequest> {
     const { state, title, headBranch, headSha, baseBranch } = this.pullRequest(number);
     if (state !== "open") throw new Error(`Cannot merge pull request ${number} of ${this.fullName}: it is ${state}.`);
     const before = this.#headOf(baseBranch);
@@ -202,10 +202,11 @@ export class GitHubRepository {
       merge: `Merge pull request #${number} from ${this.owner.login}/${headBranch}\n\n${title}`,
       squash: `${title} (#${number})`,
     };
-    const mergeCommitSha =
-      method === "rebase"
-        ? await this.git.rebase(headSha, { into: baseBranch })
-        : await this.git[method](headSha, { into: baseBranch, message: messages[method] });
+    let mergeCommitSha = headSha;
+    // GitHub has no button for a fast-forward. It calls a pull request merged once its head is pushed to its base.
+    if (method === "fast-forward") await this.git.createBranch(baseBranch, headSha);
+    else if (method === "rebase") mergeCommitSha = await this.git.rebase(headSha, { into: baseBranch });
+    else mergeCommitSha = await this.git[method](headSha, { into: baseBranch, message: messages[method] });
     const broughtIn = new Set(await this.history.range(before, mergeCommitSha));
     return this.#change(number, { state: "closed", mergeCommitSha, broughtIn, mergedMs: this.#surroundings.now() });
   }

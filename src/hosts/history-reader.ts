@@ -1,16 +1,18 @@
+import { hash } from "node:crypto";
 import type { Clock } from "../clock/clock.ts";
 import { followedBranch } from "../core/fleet/followed-branch.ts";
 import { forgetOldest } from "../core/history/forget-oldest.ts";
 import { repositoryKey } from "../core/history/parse-repository.ts";
 import type { Repository } from "../core/history/relation.ts";
 import { limits } from "../core/limits.ts";
-import type { GitHost, HostFailure, HostHistory } from "../ports/git-host.ts";
+import type { GitHost, HostFailure, HostHistory, Recall } from "../ports/git-host.ts";
 import type { HostAnswer, Question, RepositoryHost } from "../ports/ports.ts";
 import type { Log } from "../telemetry/log.ts";
-import { ChangedFolders } from "./changed-folders.ts";
+import { addFolders } from "./changed-folders.ts";
 import { CherryPicks } from "./cherry-picks.ts";
 import type { HostOf } from "./connect-hosts.ts";
 import { pullRequestsOf } from "./pull-requests.ts";
+import { RememberedAnswers } from "./remembered-answers.ts";
 
 /** The failures that all kinds of answer share. */
 type Failed = HostAnswer<never>;
@@ -28,7 +30,7 @@ export class HistoryReader implements RepositoryHost {
   readonly #log: Log | null;
   /** When each warning was logged, so that it repeats at most hourly. Bounded by `limits.installationsKnownMax`. */
   readonly #warned = new Map<string, number>();
-  readonly #folders = new ChangedFolders();
+  readonly #answers = new RememberedAnswers(() => this.#clock.now());
 
   constructor({ hostOf, clock, log }: { hostOf: HostOf; clock: Clock; log?: Log }) {
     this.#hostOf = hostOf;
@@ -59,15 +61,15 @@ export class HistoryReader implements RepositoryHost {
     }: Parameters<RepositoryHost["pullRequests"]>[0],
     signal: AbortSignal,
   ): Promise<HostAnswer<"pullRequests">> {
-    return await this.#ask(question, signal, async (history, host, key) => {
+    return await this.#ask(question, signal, async (history, host, recall) => {
       const failureOf = (error: unknown) => host.failureOf(error, this.#clock.now());
       const isUnknownCommit = (error: unknown) => mayBeUnknownCommit(failureOf(error));
       const picks = withOriginals ? new CherryPicks(history, isUnknownCommit) : null;
       const commits = base === "" ? [{ sha: head, parents: [] }] : await history.range(base, head);
-      const found = await pullRequestsOf(history, commits, { branch, picks, isHeadAlone: base === "" });
+      const found = await pullRequestsOf(history, commits, { branch, picks, isUnknownCommit, isHeadAlone: base === "" });
       const nodes = commits.flatMap(({ sha, parents }) => (parents.length > 0 ? [{ sha, parents }] : []));
-      const source = { history, key, signal, failureOf };
-      const pullRequests = withFolders ? await this.#folders.addTo(found.pullRequests, source) : found.pullRequests;
+      const source = { history, recall, signal, failureOf };
+      const pullRequests = withFolders ? await addFolders(found.pullRequests, source) : found.pullRequests;
       return { kind: "pullRequests", ...found, pullRequests, commits: nodes };
     });
   }
@@ -93,14 +95,15 @@ export class HistoryReader implements RepositoryHost {
   async #ask<const Answer>(
     { repository, accounts = [] }: Question,
     signal: AbortSignal,
-    ask: (history: HostHistory, host: GitHost, key: string) => Promise<Answer>,
+    ask: (history: HostHistory, host: GitHost, recall: Recall) => Promise<Answer>,
   ): Promise<Answer | Failed> {
     let failed: Failed | null = null;
     for (const account of [...accounts, null]) {
       const host = this.#hostOf(account);
       try {
-        const key = `${repositoryKey(repository)} ${JSON.stringify(account)}`;
-        return await ask((await host.open(repository, signal)).history, host, key);
+        const recall = this.#answers.of(`${repositoryKey(repository)} ${hash("sha256", JSON.stringify(account))}`);
+        const { history } = await host.open(repository, signal);
+        return await ask(history.remembering?.(recall) ?? history, host, recall);
       } catch (error) {
         const next = await this.#failed({ repository, host, signal }, host.failureOf(error, this.#clock.now()));
         if (next.kind === "commitNotKnown") return next;

@@ -47,7 +47,12 @@ export interface HostHistory {
    * if it has more than `limits.changedFilesMax` files.
    */
   changedFiles(number: number): Promise<readonly string[] | null>;
+  /** The same history, which keeps its answers in `recall`. For a host on which one question can exceed the rate limit. */
+  remembering?(recall: Recall): HostHistory;
 }
+
+/** Returns the answer that was kept under `key` for this account and repository, or asks and keeps it. Keeps no failure. */
+export type Recall = <Answer>(key: string, ask: () => Promise<Answer>) => Promise<Answer>;
 
 export interface Comparison {
   readonly relation: "same" | "ahead" | "behind" | "diverged";
@@ -62,8 +67,8 @@ export interface FoundCommit extends DescribedCommit {
   readonly author: string;
   /** When its pull request was merged, in milliseconds since the epoch; 0 without one. */
   readonly mergedMs: number;
-  /** The description of its pull request. Untrusted. */
-  readonly description?: string;
+  /** Later pull requests that ended with this very commit, because they brought it to another branch by a fast-forward. */
+  readonly promotions?: readonly { readonly pullRequest: PullRequest; readonly mergedMs: number }[];
 }
 
 export interface HostStatuses {

@@ -5,6 +5,7 @@ import { cherryPicksContract } from "./cherry-picks.ts";
 import { foldersContract } from "./folders.ts";
 import { gitHostContract } from "./git-host.ts";
 import { type HostUnderTest, onLoopback } from "./host-under-test.ts";
+import { mergesContract } from "./merges.ts";
 
 let gitea: RealGitea;
 beforeAll(async () => {
@@ -15,9 +16,11 @@ afterAll(async () => gitea?.stop());
 describe("a real Gitea", () => gitHostContract(() => realGitea("shop")));
 describe("cherry-picks on a real Gitea", () => cherryPicksContract(() => realGitea("picks")));
 describe("folders on a real Gitea", () => foldersContract(() => realGitea("folders")));
+describe("merges and reverts on a real Gitea", () => mergesContract(() => realGitea("merges")));
 
 async function realGitea(name: string): Promise<HostUnderTest> {
   const shop = await GiteaRepository.create(gitea, name, { "fleet.yaml": "one" });
+  await shop.call("PATCH", "", { has_pull_requests: true, allow_fast_forward_only_merge: true });
   return {
     name: "gitea",
     apiUrl: gitea.url,
@@ -25,8 +28,8 @@ async function realGitea(name: string): Promise<HostUnderTest> {
     tokens: gitea.tokens,
     git: shop.git,
     push: () => shop.push(),
-    openPullRequest: (branch, title) => shop.openPullRequest(branch, title),
-    merge: (number, method) => shop.merge(number, method),
+    openPullRequest: (branch, title, more) => shop.openPullRequest(branch, title, more?.base, more?.body),
+    merge: (number, method) => shop.merge(number, method === "fast-forward" ? "fast-forward-only" : method),
     rename: () => shop.call("PATCH", "", { name: "store" }),
     close: () => shop.git.close(),
   };

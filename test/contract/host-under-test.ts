@@ -26,8 +26,8 @@ export interface HostUnderTest {
   readonly git: GitRepository;
   /** Makes the server see the changes of `git`. */
   push(): Promise<void>;
-  openPullRequest(branch: string, title: string): Promise<number>;
-  merge(number: number, method: MergeMethod): Promise<string>;
+  openPullRequest(branch: string, title: string, more?: { base?: string; body?: string }): Promise<number>;
+  merge(number: number, method: MergeMethod | "fast-forward"): Promise<string>;
   rename(): Promise<unknown>;
   close(): Promise<unknown>;
 }
@@ -78,7 +78,8 @@ export async function simulatedGitHub(): Promise<HostUnderTest> {
     tokens: { ...tokens, reader: world.installations.createToken(reading.id).token },
     git: shop.git,
     push: async () => {},
-    openPullRequest: async (branch, title) => (await shop.openPullRequest({ branch, title, author: "developer" })).number,
+    openPullRequest: async (branch, title, more) =>
+      (await shop.openPullRequest({ branch, title, ...more, author: "developer" })).number,
     merge: async (number, method) => (await shop.mergePullRequest(number, method)).mergeCommitSha ?? "",
     rename: async () => world.renameRepository("acme/shop", "acme/store"),
     close,
@@ -99,7 +100,7 @@ export async function simulatedGitLab(options?: HttpFaceOptions): Promise<HostUn
     git,
     project,
     push: async () => {},
-    openPullRequest: (branch, title) => project.openMergeRequest(branch, title),
+    openPullRequest: (branch, title, more) => project.openMergeRequest(branch, title, more),
     merge: (number, method) => project.merge(number, method),
     rename: async () => project.paths.unshift("acme/store"),
     close: () => Promise.all([face.close(), git.close()]),

@@ -49,13 +49,13 @@ export class GiteaRepository {
   }
 
   /** Pushes, and returns the number of a new pull request. */
-  async openPullRequest(head: string, title: string, base = "main"): Promise<number> {
+  async openPullRequest(head: string, title: string, base = "main", body = ""): Promise<number> {
     await this.push();
-    return (await this.call<{ number: number }>("POST", "/pulls", { head, base, title })).number;
+    return (await this.call<{ number: number }>("POST", "/pulls", { head, base, title, body })).number;
   }
 
   /** Returns the commit that the merge made. Rejects if Gitea refuses, as for a required status that is not green. */
-  async merge(number: number, method: MergeMethod = "merge"): Promise<string> {
+  async merge(number: number, method: MergeMethod | "fast-forward-only" = "merge"): Promise<string> {
     let refusal: unknown = null;
     await until("Gitea has looked for conflicts", async () => {
       refusal = await this.call("POST", `/pulls/${number}/merge`, { Do: method }).catch((error: unknown) => error);

@@ -1,6 +1,6 @@
 import type { CommitNode, PullRequest } from "../../core/history/relation.ts";
 import { limits } from "../../core/limits.ts";
-import { withMergedSides } from "../../hosts/gitea/history.ts";
+import { withPullRequests } from "../../hosts/shared/merged-request.ts";
 import type { Comparison, FoundCommit, HostHistory, ListedCommit } from "../../ports/git-host.ts";
 import type { RecordedCommits, RecordedPullRequest } from "./recorded-commits.ts";
 
@@ -57,15 +57,18 @@ export class RecordedHistory implements HostHistory {
 
   async describe(nodes: readonly CommitNode[], branch: string): Promise<readonly FoundCommit[]> {
     const found = nodes.flatMap(({ sha }) => this.#commits.find(sha) ?? []);
-    return withMergedSides(
-      found.map((commit) => {
-        const { sha, parents, message, author } = commit;
-        const named = this.#commits.pullRequestsOf(commit);
-        const merged = named.find((it) => it.base === branch) ?? named[0];
-        const { description = "", place: mergedMs = 0 } = merged ?? {};
-        return { sha, parents, message, author, pullRequest: merged ? this.#shown(merged) : null, description, mergedMs };
-      }),
-    );
+    const commits = found.map((commit) => {
+      const { sha, parents, message, author } = commit;
+      const requests = this.#commits.pullRequestsOf(commit).map((it) => ({
+        pullRequest: this.#shown(it),
+        description: it.description,
+        mergedMs: it.place,
+        source: "",
+        target: it.base || branch,
+      }));
+      return { sha, parents, message, author, requests };
+    });
+    return withPullRequests(commits, branch);
   }
 
   async openPullRequests(): Promise<never> {

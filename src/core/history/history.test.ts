@@ -28,6 +28,14 @@ describe("History", () => {
     expect(history.takeDue(1e12)).toEqual([]);
   });
 
+  test("each branch asks for a range's pull requests, but a pinned GitRepo takes what is known", () => {
+    const history = new History();
+    history.pullRequests({ ...pair, branch: "staging" }, 0);
+    const answer = { kind: "pullRequests", pullRequests: [], commits: [] } as const;
+    for (const inquiry of history.takeDue(0)) history.answer({ inquiry, answer, askedMs: 0 }, 0);
+    expect(["staging", "", "production"].map((branch) => history.pullRequests({ ...pair, branch }, 0))).toEqual([[], [], null]);
+  });
+
   test("push events fill the same graph: no question at all", () => {
     const history = new History();
     history.learn(repository, [{ sha: "b", parents: ["a"] }]);

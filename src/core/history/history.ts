@@ -213,10 +213,7 @@ export class History {
           this.#texts.set(`${repositoryKey(inquiry.repository)} ${inquiry.head}`, answer.headText);
         if (inquiry.kind === "pullRequests" && answer.unknownOriginals?.length)
           this.#unknownOriginals.set(`${repositoryKey(inquiry.repository)} ${inquiry.head}`, answer.unknownOriginals);
-        this.#ranges.set(key, {
-          pullRequests: answer.pullRequests.slice(0, limits.pullRequestsMax),
-          reverts: (answer.reverts ?? []).slice(-limits.pullRequestsMax),
-        });
+        if (inquiry.kind === "pullRequests") this.#keepRange(inquiry, answer);
         this.#open.close(open);
         return true;
       case "head":
@@ -250,6 +247,20 @@ export class History {
     });
     open.calledMs = now;
     return true;
+  }
+
+  /** A promotion belongs to one branch, so each branch has its own answer. A pinned GitRepo has no branch, and takes any. */
+  #keepRange(
+    inquiry: Extract<Inquiry, { kind: "pullRequests" }>,
+    answer: Extract<InquiryAnswer, { kind: "pullRequests" }>,
+  ): void {
+    const range = {
+      pullRequests: answer.pullRequests.slice(0, limits.pullRequestsMax),
+      reverts: (answer.reverts ?? []).slice(-limits.pullRequestsMax),
+    };
+    const anyBranch = inquiryKey({ ...inquiry, branch: "" });
+    if (!this.#ranges.has(anyBranch)) this.#ranges.set(anyBranch, range);
+    this.#ranges.set(inquiryKey(inquiry), range);
   }
 
   #commitsOf(repository: Repository): KnownCommits {

@@ -28,7 +28,7 @@ export function inquiryKey(inquiry: Inquiry): string {
   if (inquiry.kind === "commit") return `${inquiry.kind} ${repository} ${inquiry.commit}`;
   const key = `${inquiry.kind} ${repository} ${inquiry.base} ${inquiry.head}`;
   if (inquiry.kind === "relation") return key;
-  return `${key} ${inquiry.withOriginals === true} ${inquiry.withFolders === true}`;
+  return `${key} ${inquiry.withOriginals === true} ${inquiry.withFolders === true} ${inquiry.branch}`;
 }
 
 /**

@@ -28,7 +28,15 @@ export function withOriginals(range: MergedRange, picked: Picked): MergedRange {
   const { commits, originals, sign } = picked;
   const indexOf = (sha: string) => commits.findIndex((it) => it.sha === sha);
   // A revert that was itself picked names the original's commit, not the copy.
-  const reverts = range.reverts.map((it) => {
+  // The branch may have only that commit of the original, so its revert counts for the whole.
+  const isElsewhere = ({ sha, pullRequest }: DescribedCommit) =>
+    originals.has(sha) &&
+    ![...range.pullRequests, ...range.reverts.map((it) => it.pullRequest)].some((it) => it?.number === pullRequest?.number);
+  const alone = commits.map((it) => (it.pullRequest && isElsewhere(it) ? { ...it, pullRequest: null } : it));
+  const ofParts = revertedIn(alone, [], sign).reverts.filter(
+    ({ commit }) => originals.has(commit) && range.reverts.every((it) => it.commit !== commit),
+  );
+  const reverts = [...range.reverts, ...ofParts].map((it) => {
     const pullRequest = it.pullRequest ?? originals.get(it.commit)?.pullRequest;
     return pullRequest === undefined ? it : { ...it, commit: pullRequest.mergeCommit, pullRequest };
   });

@@ -13,7 +13,8 @@ export const branch = z.object({
 
 const parent = z.object({ sha: z.string() } satisfies FieldsOf<Gitea.CommitMeta>);
 const author = z.object({ name: z.string() } satisfies FieldsOf<Gitea.CommitUser>);
-const content = z.object({ message: z.string(), author } satisfies FieldsOf<Gitea.RepoCommit>);
+const committer = z.object({ date: z.string() } satisfies FieldsOf<Gitea.CommitUser>);
+const content = z.object({ message: z.string(), author, committer: committer.nullish() } satisfies FieldsOf<Gitea.RepoCommit>);
 
 export const commit = z
   .object({ sha: z.string(), parents: z.array(parent), commit: content } satisfies FieldsOf<Gitea.Commit>)
@@ -22,6 +23,7 @@ export const commit = z
     parents: parents.map((it) => it.sha),
     message: commit.message,
     author: commit.author.name,
+    committedMs: Date.parse(commit.committer?.date ?? "") || 0,
   }));
 export const commits = z.array(commit);
 
@@ -35,10 +37,17 @@ export const pullRequest = z.object({
   merge_commit_sha: z.string().nullish(),
   user: user.nullable(),
   merged_at: z.string().nullable(),
+  updated_at: z.string().nullish(),
   head: side,
   base: side,
 } satisfies FieldsOf<Gitea.PullRequest>);
 export const pullRequests = z.array(pullRequest);
+
+const target = z.object({ sha: z.string() } satisfies FieldsOf<Gitea.GitObject>);
+const reference = z.object({ object: target } satisfies FieldsOf<Gitea.Reference>);
+
+/** Gitea lists the references that begin with a name. It can give a single match without the list. */
+export const references = z.union([z.array(reference), reference.transform((it) => [it])]);
 
 export const changedFiles = z.array(
   z.object({

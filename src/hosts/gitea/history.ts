@@ -1,35 +1,21 @@
 import type { z } from "zod";
 import type { PullRequest } from "../../core/history/relation.ts";
 import { limits } from "../../core/limits.ts";
-import type { FoundCommit, HostHistory } from "../../ports/git-host.ts";
-import { nullIfMissing } from "../shared/answer-error.ts";
-import { commitByCommit } from "../shared/commit-by-commit.ts";
+import type { HostHistory, Recall } from "../../ports/git-host.ts";
+import { isAnswer, nullIfMissing } from "../shared/answer-error.ts";
+import { type Commits, commitByCommit, forgetful } from "../shared/commit-by-commit.ts";
+import type { MergedRequest } from "../shared/merged-request.ts";
 import { path } from "../shared/path.ts";
 import * as answers from "./answers.ts";
 import { explained, getCommit, type Place, plainCommits } from "./place.ts";
 
-export function giteaHistory(place: Place, defaultBranch: string): HostHistory {
+type Answer = z.output<typeof answers.pullRequest>;
+
+export function giteaHistory(place: Place, defaultBranch: string, recall = forgetful): HostHistory {
   const { api, root } = place;
-  const commits = commitByCommit({
-    async *list(base, head) {
-      try {
-        yield* api.list(`${root}/commits`, answers.commits, { sha: head, not: base, ...plainCommits });
-      } catch (error) {
-        throw await explained(error, place, base, head);
-      }
-    },
-    get: (sha) => getCommit(place, sha),
-    async mergeOf({ sha }) {
-      const found = await api.get(root + path`/commits/${sha}/pull`, answers.pullRequest).catch(nullIfMissing);
-      return {
-        pullRequest: found && toPullRequest(found, sha),
-        mergedMs: Date.parse(found?.merged_at ?? "") || 0,
-        description: found?.body ?? "",
-      };
-    },
-  });
   return {
-    ...commits,
+    ...commitByCommit(giteaCommits(place, recall), recall),
+    remembering: (next) => giteaHistory(place, defaultBranch, next),
     pullRequestSign: "#",
     // Gitea's own comparison gives the same answer for equal and for unrelated commits.
     async relation(base, head) {
@@ -39,7 +25,6 @@ export function giteaHistory(place: Place, defaultBranch: string): HostHistory {
     },
     branchHead: async (branch) => (await api.get(root + path`/branches/${branch}`, answers.branch)).commit.id,
     defaultBranch: async () => defaultBranch,
-    describe: async (nodes, branch) => withMergedSides(await commits.describe(nodes, branch)),
     async openPullRequests(branch) {
       const open: PullRequest[] = [];
       for await (const it of api.list(`${root}/pulls`, answers.pullRequests, { state: "open" }))
@@ -48,7 +33,9 @@ export function giteaHistory(place: Place, defaultBranch: string): HostHistory {
     },
     async mergedPullRequest(number) {
       const found = await api.get(`${root}/pulls/${number}`, answers.pullRequest).catch(nullIfMissing);
-      return found?.merged_at && found.merge_commit_sha ? toPullRequest(found, found.merge_commit_sha) : null;
+      if (!found?.merged_at || !found.merge_commit_sha) return null;
+      const headSha = (await recall(`head ${number}`, () => mergedHead(place, number))) ?? found.merge_commit_sha;
+      return { ...toPullRequest(found, found.merge_commit_sha), headSha };
     },
     changedFiles: (number) => changedFiles(place, number),
   };
@@ -75,28 +62,70 @@ async function hasMore(place: Place, sha: string, other: string): Promise<boolea
   }
 }
 
-/** Gitea names a pull request only for its merge commit. The commits that this merged belong to it too. */
-export function withMergedSides(commits: readonly FoundCommit[]): readonly FoundCommit[] {
-  const bySha = new Map(commits.map((it) => [it.sha, it]));
-  const reachedFrom = (shas: readonly string[]) => {
-    const reached = new Set(shas);
-    for (const sha of reached) for (const parent of bySha.get(sha)?.parents ?? []) reached.add(parent);
-    return reached;
+function giteaCommits(place: Place, recall: Recall): Commits {
+  const { api, root } = place;
+  return {
+    async *list(base, head) {
+      try {
+        yield* api.list(`${root}/commits`, answers.commits, { sha: head, not: base, ...plainCommits });
+      } catch (error) {
+        throw await explained(error, place, base, head);
+      }
+    },
+    get: (sha) => getCommit(place, sha),
+    async *ownCommits(number) {
+      try {
+        yield* api.list(`${root}/pulls/${number}/commits`, answers.commits, plainCommits);
+      } catch (error) {
+        // An imported pull request can lack its commits for ever.
+        if (!isAnswer(error, 500) || (await mergedHead(place, number)) !== null) throw error;
+      }
+    },
+    async requestsOf({ sha }) {
+      const found = await api.get(root + path`/commits/${sha}/pull`, answers.pullRequest).catch(nullIfMissing);
+      return found === null ? [] : [toMerged(found, sha)];
+    },
+    hidesPromotions: true,
+    pageSize: 50,
+    async *recent() {
+      try {
+        for await (const it of api.list(`${root}/pulls`, answers.pullRequests, { state: "closed", sort: "recentupdate" })) {
+          const request = it.merged_at && it.merge_commit_sha ? toMerged(it, it.merge_commit_sha) : null;
+          yield { request, updatedMs: Date.parse(it.updated_at ?? "") || Number.MAX_SAFE_INTEGER, isUncertain: false };
+        }
+      } catch (error) {
+        // A repository with pull requests switched off, such as a mirror, has no such list.
+        nullIfMissing(error);
+      }
+    },
+    // `head.sha` is the present tip of the branch, which may have commits that were never merged.
+    async settle(request, { sha, parents }, own) {
+      const { number, headSha: tip } = request.pullRequest;
+      if (tip === sha || tip === parents[1]) return request;
+      const last = parents.length > 1 ? undefined : (await own(request)).at(-1)?.sha;
+      const headSha = last ?? (await recall(`head ${number}`, () => mergedHead(place, number))) ?? sha;
+      return { ...request, pullRequest: { ...request.pullRequest, headSha } };
+    },
   };
-  for (const { parents, pullRequest, mergedMs } of commits) {
-    if (!pullRequest || parents.length < 2) continue;
-    const before = reachedFrom(parents.slice(0, 1));
-    for (const sha of reachedFrom(parents.slice(1))) {
-      const commit = bySha.get(sha);
-      if (commit?.pullRequest === null && !before.has(sha)) bySha.set(sha, { ...commit, pullRequest, mergedMs });
-    }
-  }
-  return [...bySha.values()];
 }
 
-function toPullRequest(
-  { number, head, title, html_url, user }: z.output<typeof answers.pullRequest>,
-  mergeCommit: string,
-): PullRequest {
+/** The head that was merged: Gitea stops moving this reference with the merge. */
+async function mergedHead({ api, root }: Place, number: number): Promise<string | null> {
+  const found = await api.get(`${root}/git/refs/pull/${number}/head`, answers.references).catch(nullIfMissing);
+  return found?.[0]?.object.sha ?? null;
+}
+
+function toMerged(answer: Answer, mergeCommit: string): MergedRequest {
+  const { body, merged_at, head, base } = answer;
+  return {
+    pullRequest: toPullRequest(answer, mergeCommit),
+    description: body ?? "",
+    mergedMs: Date.parse(merged_at ?? "") || 0,
+    source: head.ref,
+    target: base.ref,
+  };
+}
+
+function toPullRequest({ number, head, title, html_url, user }: Answer, mergeCommit: string): PullRequest {
   return { number, mergeCommit, headSha: head.sha, title, url: html_url, ...(user && { author: user.login }) };
 }

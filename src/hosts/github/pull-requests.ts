@@ -1,7 +1,9 @@
 import type { Octokit } from "@octokit/rest";
+import { isFullSha } from "../../core/history/copies.ts";
 import type { CommitNode, PullRequest, Repository } from "../../core/history/relation.ts";
 import { countedFor } from "./paced-fetch.ts";
 import type { FoundCommit } from "../../ports/git-host.ts";
+import { type MergedRequest, withPullRequests } from "../shared/merged-request.ts";
 
 /** One node of `associatedPullRequests`. */
 interface Node {
@@ -13,6 +15,7 @@ interface Node {
   readonly mergedAt: string | null;
   readonly mergeCommit: { readonly oid: string } | null;
   readonly baseRefName: string;
+  readonly headRefName: string;
   readonly baseRepository: { readonly nameWithOwner: string } | null;
   readonly headRefOid: string;
   /** null if the account is gone. */
@@ -21,7 +24,9 @@ interface Node {
 
 interface Answer {
   readonly nameWithOwner: string;
+  readonly recent?: { readonly nodes: readonly (Node | null)[] };
   readonly [commit: `c${number}`]: {
+    readonly oid?: string;
     readonly associatedPullRequests?: { readonly nodes: readonly (Node | null)[] };
     readonly message?: string;
     readonly parents?: { readonly nodes: readonly { readonly oid: string }[] };
@@ -32,7 +37,7 @@ interface Answer {
 /** 50 commits with five pull requests each cost one point of GitHub's limit (github-facts §1.5). */
 const commitsInQuery = 50;
 const fields =
-  "number title body url merged mergedAt mergeCommit{oid} baseRefName baseRepository{nameWithOwner} headRefOid author{login}";
+  "number title body url merged mergedAt mergeCommit{oid} baseRefName headRefName baseRepository{nameWithOwner} headRefOid author{login}";
 
 interface Place {
   readonly octokit: Octokit;
@@ -46,33 +51,77 @@ export async function describe(
   commits: readonly CommitNode[],
   signal: AbortSignal,
 ): Promise<readonly FoundCommit[]> {
-  const found: FoundCommit[] = [];
-  const valid = commits.filter(({ sha }) => /^[0-9a-f]{40,64}$/.test(sha));
+  const found = [];
+  const valid = commits.filter(({ sha }) => /^[0-9a-f]{7,64}$/.test(sha));
+  // For a commit of the default branch, GitHub promises only the pull request that introduced it, and no promotion.
+  const promotions = `recent:pullRequests(baseRefName:${JSON.stringify(place.branch)},states:[MERGED],orderBy:{field:UPDATED_AT,direction:DESC},first:20){nodes{${fields}}}`;
+  let recent: readonly (Node | null)[] = [];
   for (let start = 0; start < valid.length; start += commitsInQuery) {
     const batch = valid.slice(start, start + commitsInQuery);
     const objects = batch.map(
       ({ sha }, index) =>
-        `c${index}:object(oid:"${sha}"){... on Commit{message author{name} parents(first:8){nodes{oid}} associatedPullRequests(first:5){nodes{${fields}}}}}`,
+        `c${index}:object(${isFullSha(sha) ? "oid" : "expression"}:"${sha}"){... on Commit{oid message author{name} parents(first:8){nodes{oid}} associatedPullRequests(first:5){nodes{${fields}}}}}`,
     );
+    if (start === 0 && place.branch !== "") objects.push(promotions);
     const answer = await query<Answer>(place, `nameWithOwner ${objects.join(" ")}`, signal);
-    for (const [index, { sha, parents }] of batch.entries()) {
+    recent = answer?.recent?.nodes ?? recent;
+    for (const [index, node] of batch.entries()) {
       const commit = answer?.[`c${index}`];
       if (!commit) continue;
-      const nodes = commit.associatedPullRequests?.nodes ?? [];
-      const here = nodes.filter((it) => it?.baseRepository?.nameWithOwner === answer.nameWithOwner);
-      const node = introducing(here, { sha, branch: place.branch });
-      found.push({
-        sha,
-        parents: commit.parents?.nodes.map((it) => it.oid) ?? parents,
-        message: commit.message ?? "",
-        author: commit.author?.name ?? "",
-        pullRequest: node && toPullRequest(node, sha),
-        mergedMs: Date.parse(node?.mergedAt ?? "") || 0,
-        description: node?.body ?? "",
-      });
+      const sha = commit.oid ?? node.sha;
+      const ending = recent.filter((it) => (it?.mergeCommit?.oid ?? it?.headRefOid) === sha);
+      // GitHub also "associates" a commit with open pull requests, and with those of forks.
+      const requests = [...(commit.associatedPullRequests?.nodes ?? []), ...ending].flatMap((it) =>
+        it?.merged && it.baseRepository?.nameWithOwner === answer.nameWithOwner ? [toMerged(it, sha)] : [],
+      );
+      const parents = commit.parents?.nodes.map((it) => it.oid) ?? node.parents;
+      found.push({ sha, parents, message: commit.message ?? "", author: commit.author?.name ?? "", requests });
     }
   }
-  return found;
+  return await withOwnCommits(place, withPullRequests(found, place.branch), signal);
+}
+
+interface OwnCommits {
+  readonly commits: {
+    readonly nodes: readonly ({
+      readonly commit: {
+        readonly oid: string;
+        readonly message: string;
+        readonly parents: { readonly nodes: readonly { readonly oid: string }[] };
+      };
+    } | null)[];
+  };
+}
+
+/** Each listed commit counts towards the query's cost, for its parents. */
+const pullRequestsInQuery = 20;
+
+/** Adds the commits of the branch to each commit with which a squash or a rebase ended. */
+async function withOwnCommits(
+  place: Place,
+  commits: readonly FoundCommit[],
+  signal: AbortSignal,
+): Promise<readonly FoundCommit[]> {
+  const numberOf = ({ sha, parents, pullRequest }: FoundCommit) =>
+    parents.length === 1 && pullRequest?.mergeCommit === sha && pullRequest.headSha !== sha ? [pullRequest.number] : [];
+  const numbers = commits.flatMap(numberOf);
+  const answers: Record<string, OwnCommits | null> = {};
+  for (let start = 0; start < numbers.length; start += pullRequestsInQuery) {
+    const selections = numbers
+      .slice(start, start + pullRequestsInQuery)
+      .map(
+        (it) => `p${it}:pullRequest(number:${it}){commits(last:100){nodes{commit{oid message parents(first:2){nodes{oid}}}}}}`,
+      );
+    Object.assign(answers, await query(place, selections.join(" "), signal));
+  }
+  return commits.map((it) => {
+    const ownCommits = answers[`p${numberOf(it).join("")}`]?.commits.nodes.flatMap((node) =>
+      node
+        ? [{ sha: node.commit.oid, message: node.commit.message, parents: node.commit.parents.nodes.map(({ oid }) => oid) }]
+        : [],
+    );
+    return ownCommits === undefined ? it : { ...it, ownCommits };
+  });
 }
 
 export async function mergedPullRequest(place: Place, number: number, signal: AbortSignal): Promise<PullRequest | null> {
@@ -108,15 +157,14 @@ async function query<Found>(
   return answer.repository;
 }
 
-/**
- * GitHub also "associates" a commit with pull requests that only contain it (stacks, release branches, forks). A pull request
- * counts if it was merged in this repository, and either the commit is its merge commit or its base is the branch that Fleet
- * follows. If several count, the first one merged wins.
- */
-function introducing(nodes: readonly (Node | null)[], { sha, branch }: { sha: string; branch: string }): Node | null {
-  const merged = nodes.filter((it): it is Node => it !== null && it.merged);
-  const candidates = merged.filter((it) => it.mergeCommit?.oid === sha || branch === "" || it.baseRefName === branch);
-  return candidates.toSorted((a, b) => ((a.mergedAt ?? "") < (b.mergedAt ?? "") ? -1 : 1))[0] ?? null;
+function toMerged(node: Node, sha: string): MergedRequest {
+  return {
+    pullRequest: toPullRequest(node, sha),
+    description: node.body ?? "",
+    mergedMs: Date.parse(node.mergedAt ?? "") || 0,
+    source: node.headRefName,
+    target: node.baseRefName,
+  };
 }
 
 function toPullRequest(node: Node, sha: string): PullRequest {

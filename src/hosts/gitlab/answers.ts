@@ -21,8 +21,15 @@ export const commit = z
     parent_ids: z.array(z.string()).nullish(),
     message: z.string(),
     author_name: z.string(),
+    committed_date: z.string().nullish(),
   } satisfies FieldsOf<GitLab.CommitSchema>)
-  .transform((it) => ({ sha: it.id, parents: it.parent_ids ?? [], message: it.message, author: it.author_name }));
+  .transform((it) => ({
+    sha: it.id,
+    parents: it.parent_ids ?? [],
+    message: it.message,
+    author: it.author_name,
+    committedMs: Date.parse(it.committed_date ?? "") || 0,
+  }));
 export const commits = z.array(commit);
 
 export const mergeRequest = z.object({
@@ -32,6 +39,7 @@ export const mergeRequest = z.object({
   web_url: z.string(),
   state: z.string(),
   author: user.nullable(),
+  source_branch: z.string(),
   target_branch: z.string(),
   source_project_id: z.number().nullable(),
   target_project_id: z.number(),
@@ -39,6 +47,7 @@ export const mergeRequest = z.object({
   merge_commit_sha: z.string().nullable(),
   squash_commit_sha: z.string().nullish(),
   merged_at: z.string().nullable(),
+  updated_at: z.string().nullish(),
 } satisfies FieldsOf<GitLab.MergeRequestSchema>);
 export const mergeRequests = z.array(mergeRequest);
 
@@ -68,6 +77,12 @@ export const jobs = z.array(job);
 export const notes = z.array(
   z.object({ id: z.number(), body: z.string(), author: user.nullable() } satisfies FieldsOf<GitLab.MergeRequestNoteSchema>),
 );
+
+/** "disabled" if the project's settings have switched the feature off. The client's type lacks these fields. */
+export const features = z.object({
+  builds_access_level: z.string().nullish(),
+  environments_access_level: z.string().nullish(),
+});
 
 export const deployments = z.array(
   z.object({ id: z.number(), sha: z.string(), status: z.string() } satisfies FieldsOf<GitLab.DeploymentSchema>),

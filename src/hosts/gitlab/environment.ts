@@ -6,6 +6,7 @@ import { type StatusWrite, statusWrites } from "../../destinations/commit-status
 import type { Destination } from "../../destinations/destination.ts";
 import { templateFailed } from "../../destinations/rendered.ts";
 import type { HostedRepository } from "../../ports/git-host.ts";
+import { isAnswer } from "../shared/answer-error.ts";
 import * as answers from "./answers.ts";
 import { type Project, refOf, stateOf, words } from "./project.ts";
 
@@ -36,9 +37,10 @@ function deploymentMark(environment: string, message: Message): CommitMark<Hoste
     isAbout: () => false,
     writesOnce: true,
     contentOf: (write) => ({ state: wanted(write), text: "" }),
-    async ask({ api, root }, write) {
+    async ask(project, write) {
+      const { api, root } = project;
       const query = { environment, order_by: "id", sort: "desc", per_page: isRunning(write) ? "1" : "100" };
-      const newest = await api.get(`${root}/deployments`, answers.deployments, query);
+      const newest = (await unlessSwitchedOff(project, api.get(`${root}/deployments`, answers.deployments, query))) ?? [];
       const found = newest.find(({ sha }, index) => sha === write.sha && (index === 0 || !isRunning(write)));
       return found === undefined ? nothingShown : { id: found.id, state: stateOf(found.status), text: "" };
     },
@@ -47,13 +49,20 @@ function deploymentMark(environment: string, message: Message): CommitMark<Hoste
       const status = words[wanted(write)];
       if (!isRunning(write) && state !== "pending") return id;
       // A finished deployment cannot run again.
-      if (id !== 0 && status !== "running") return await api.write("PUT", `${root}/deployments/${id}`, { status });
-      return await api.write("POST", `${root}/deployments`, {
-        environment,
-        sha: write.sha,
-        ...refOf(project, message.gitRepo),
-        status,
-      });
+      if (id !== 0 && status !== "running")
+        return (await unlessSwitchedOff(project, api.write("PUT", `${root}/deployments/${id}`, { status }))) ?? 0;
+      const body = { environment, sha: write.sha, ...refOf(project, message.gitRepo), status };
+      return (await unlessSwitchedOff(project, api.write("POST", `${root}/deployments`, body))) ?? 0;
     },
   };
+}
+
+/** null if the project has CI/CD or environments switched off, and so has no deployments. Any other 403 is about the token. */
+async function unlessSwitchedOff<Answer>({ api, root }: Project, request: Promise<Answer>): Promise<Answer | null> {
+  try {
+    return await request;
+  } catch (error) {
+    if (isAnswer(error, 403) && Object.values(await api.get(root, answers.features)).includes("disabled")) return null;
+    throw error;
+  }
 }

@@ -103,6 +103,14 @@ test("the newest successful deployment is the commit that runs, and a repeated m
   ]);
 });
 
+test("a project with CI/CD switched off gets no deployment, but a token without the right is refused", async () => {
+  const reader = hosts.as(server, { token: server.tokens.reader });
+  expect(await send({ deployment: {} }, "GitRepoReady", {}, reader)).not.toEqual({ kind: "delivered" });
+  server.project.disabled.add("builds");
+  await deliver({ deployment: {} }, "GitRepoReady");
+  expect(server.project.deployments).toEqual([]);
+});
+
 test("a company's certificate needs its CA, and the address must pass the guard", async () => {
   const authority = createAuthority("the company");
   await server.close();

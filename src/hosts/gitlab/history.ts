@@ -3,47 +3,35 @@ import type { PullRequest } from "../../core/history/relation.ts";
 import { limits } from "../../core/limits.ts";
 import type { Comparison, HostHistory } from "../../ports/git-host.ts";
 import { isAnswer, nullIfMissing } from "../shared/answer-error.ts";
-import { commitByCommit } from "../shared/commit-by-commit.ts";
+import { type Commits, commitByCommit, forgetful, ownCommitsMax } from "../shared/commit-by-commit.ts";
+import type { MergedRequest } from "../shared/merged-request.ts";
 import { path } from "../shared/path.ts";
+import type { Query } from "../shared/rest-api.ts";
 import * as answers from "./answers.ts";
 import type { Project } from "./project.ts";
 
 type MergeRequest = z.output<typeof answers.mergeRequest>;
 
-export function gitLabHistory(project: Project): HostHistory {
+export function gitLabHistory(project: Project, recall = forgetful): HostHistory {
   const { api, root, id, defaultBranch } = project;
   return {
-    ...commitByCommit({
-      async *list(base, head) {
-        // A range with an unknown commit must fail, and not pass for an empty one.
-        await relation(project, base, head);
-        yield* api.list(`${root}/repository/commits`, answers.commits, { ref_name: `${base}..${head}`, order: "topo" });
-      },
-      get: (sha) => api.get(root + path`/repository/commits/${sha}`, answers.commit, { stats: "false" }),
-      async mergeOf({ sha }, branch) {
-        const found = await introducing(project, sha, branch);
-        return {
-          pullRequest: found && toPullRequest(found, landedCommit(found) ?? sha),
-          mergedMs: found === null ? 0 : mergedMs(found),
-          description: found?.description ?? "",
-        };
-      },
-    }),
+    ...commitByCommit(gitLabCommits(project), recall),
+    remembering: (next) => gitLabHistory(project, next),
     pullRequestSign: "!",
     relation: async (base, head) => ({ relation: await relation(project, base, head), commits: [] }),
     branchHead: async (branch) => (await api.get(root + path`/repository/branches/${branch}`, answers.branch)).commit.id,
     defaultBranch: async () => defaultBranch,
     async openPullRequests(branch) {
       const open: PullRequest[] = [];
-      for await (const it of api.list(`${root}/merge_requests`, answers.mergeRequests, {
-        state: "opened",
-        source_branch: branch,
-      }))
+      for await (const it of mergeRequests(project, "/merge_requests", { state: "opened", source_branch: branch }))
         if (it.source_project_id === id && it.sha !== null) open.push(toPullRequest(it, it.sha));
       return open;
     },
     async mergedPullRequest(number) {
-      const found = await api.get(`${root}/merge_requests/${number}`, answers.mergeRequest).catch(nullIfMissing);
+      const found = await api
+        .get(`${root}/merge_requests/${number}`, answers.mergeRequest)
+        .catch(nullIfMissing)
+        .catch(nullIfSwitchedOff);
       const sha = found?.state === "merged" ? landedCommit(found) : null;
       return found === null || sha === null ? null : toPullRequest(found, sha);
     },
@@ -68,18 +56,61 @@ async function relation({ api, root }: Project, base: string, head: string): Pro
   }
 }
 
-/**
- * GitLab lists every merge request that has the commit. One counts if it was merged in this project, and either it landed as this
- * commit or its target is the branch that Fleet follows. If several count, the first one merged wins.
- */
-async function introducing({ api, root, id }: Project, sha: string, branch: string): Promise<MergeRequest | null> {
-  let first: MergeRequest | null = null;
-  for await (const it of api.list(root + path`/repository/commits/${sha}/merge_requests`, answers.mergeRequests)) {
-    if (it.state !== "merged" || it.target_project_id !== id) continue;
-    const counts = landedCommit(it) === sha || branch === "" || it.target_branch === branch;
-    if (counts && (first === null || mergedMs(it) < mergedMs(first))) first = it;
+function gitLabCommits(project: Project): Commits {
+  const { api, root, id } = project;
+  return {
+    async *list(base, head) {
+      // A range with an unknown commit must fail, and not pass for an empty one.
+      await relation(project, base, head);
+      yield* api.list(`${root}/repository/commits`, answers.commits, { ref_name: `${base}..${head}`, order: "topo" });
+    },
+    get: (sha) => api.get(root + path`/repository/commits/${sha}`, answers.commit, { stats: "false" }),
+    async *ownCommits(number) {
+      // Some releases list these commits without their parents. Then only git's subject shows a merge.
+      for await (const it of api.list(`${root}/merge_requests/${number}/commits`, answers.commits))
+        yield it.parents.length === 0 && /^Merge (?:remote-tracking )?branch /.test(it.message)
+          ? { ...it, parents: ["", ""] }
+          : it;
+    },
+    async requestsOf({ sha }, own) {
+      const found: MergedRequest[] = [];
+      for await (const it of mergeRequests(project, path`/repository/commits/${sha}/merge_requests`)) {
+        if (it.state !== "merged" || it.target_project_id !== id) continue;
+        const request = toMerged(it, landedCommit(it) ?? sha);
+        // After an automatic rebase no field names the commit that landed. It is the one that has the merge request, but is not in it.
+        const commits = it.merge_commit_sha === null && request.pullRequest.mergeCommit !== sha ? await own(request) : [];
+        const hasLanded = commits.length > 0 && commits.length < ownCommitsMax && commits.every((commit) => commit.sha !== sha);
+        found.push(hasLanded ? toMerged(it, sha) : request);
+      }
+      return found;
+    },
+    hidesPromotions: false,
+    pageSize: 100,
+    async *recent() {
+      for await (const it of mergeRequests(project, "/merge_requests", {
+        state: "merged",
+        order_by: "updated_at",
+        sort: "desc",
+      })) {
+        const updatedMs = Date.parse(it.updated_at ?? "") || Number.MAX_SAFE_INTEGER;
+        yield { request: toMerged(it, landedCommit(it) ?? ""), updatedMs, isUncertain: it.merge_commit_sha === null };
+      }
+    },
+  };
+}
+
+async function* mergeRequests({ api, root }: Project, list: string, query: Query = {}): AsyncIterable<MergeRequest> {
+  try {
+    yield* api.list(root + list, answers.mergeRequests, query);
+  } catch (error) {
+    nullIfSwitchedOff(error);
   }
-  return first;
+}
+
+/** For `catch`. A project can switch merge requests off. A token that lacks a scope is refused in other words. */
+function nullIfSwitchedOff(error: unknown): null {
+  if (isAnswer(error, 403, /^403 Forbidden$/)) return null;
+  throw error;
 }
 
 /** A fast-forward makes no merge commit. */
@@ -87,8 +118,14 @@ function landedCommit({ merge_commit_sha, squash_commit_sha, sha }: MergeRequest
   return merge_commit_sha ?? squash_commit_sha ?? sha;
 }
 
-function mergedMs({ merged_at }: MergeRequest): number {
-  return Date.parse(merged_at ?? "") || 0;
+function toMerged(answer: MergeRequest, mergeCommit: string): MergedRequest {
+  return {
+    pullRequest: toPullRequest(answer, mergeCommit),
+    description: answer.description ?? "",
+    mergedMs: Date.parse(answer.merged_at ?? "") || 0,
+    source: answer.source_branch,
+    target: answer.target_branch,
+  };
 }
 
 function toPullRequest({ iid, sha, title, web_url, author }: MergeRequest, mergeCommit: string): PullRequest {

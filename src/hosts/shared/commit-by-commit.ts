@@ -1,36 +1,172 @@
 import type { CommitNode } from "../../core/history/relation.ts";
+import { type OwnCommit, subjectOf } from "../../core/history/reverts.ts";
 import { limits } from "../../core/limits.ts";
-import type { FoundCommit, HostHistory } from "../../ports/git-host.ts";
+import type { FoundCommit, HostHistory, Recall } from "../../ports/git-host.ts";
 import { nullIfMissing } from "./answer-error.ts";
+import { type MergedRequest, withPullRequests } from "./merged-request.ts";
 
-export type Commit = CommitNode & Pick<FoundCommit, "message" | "author">;
+export type Commit = CommitNode & Pick<FoundCommit, "message" | "author"> & { readonly committedMs: number };
 
-interface Commits {
+/** A host that names the pull requests of one commit at a time, and can list those that were changed last. */
+export interface Commits {
   /** The commits of base..head, newest first. */
   list(base: string, head: string): AsyncIterable<Commit>;
   get(sha: string): Promise<Commit>;
-  mergeOf(commit: Commit, branch: string): Promise<Omit<FoundCommit, keyof Commit>>;
+  /** The commits of a merged pull request's branch, newest first. */
+  ownCommits(number: number): AsyncIterable<Commit>;
+  requestsOf(commit: Commit, own: OwnCommits): Promise<readonly MergedRequest[]>;
+  /** True if `requestsOf` gives only one of the pull requests that ended with a commit. */
+  readonly hidesPromotions: boolean;
+  /** The closed pull requests, the one that was changed last first. `request` is null if it was not merged. */
+  recent(): AsyncIterable<Recent>;
+  /** The items of one page of `recent`. */
+  readonly pageSize: number;
+  /** Corrects a pull request that ended with `commit`. */
+  settle?(request: MergedRequest, commit: Commit, own: OwnCommits): Promise<MergedRequest>;
 }
 
-/** `range` and `describe` for a host that names the pull request of one commit at a time. */
-export function commitByCommit(commits: Commits): Pick<HostHistory, "range" | "describe"> {
+export interface Recent {
+  readonly request: MergedRequest | null;
+  readonly updatedMs: number;
+  /** True if it may have ended with another commit than it says. */
+  readonly isUncertain: boolean;
+}
+
+/** Oldest first; only the newest `ownCommitsMax`. */
+export type OwnCommits = (request: MergedRequest) => Promise<readonly OwnCommit[]>;
+
+export const ownCommitsMax = 200;
+/** Up to this many commits are asked for one by one. A page of pull requests is worth as many requests. */
+const fewCommits = 10;
+/** A commit is made before it is merged, but the clock of its author can be wrong. */
+const clockErrorMs = 86_400_000;
+
+export const forgetful: Recall = (_key, ask) => ask();
+
+/** `range` and `describe` for a host with a REST API. One instance serves one question. */
+export function commitByCommit(host: Commits, recall: Recall): Pick<HostHistory, "range" | "describe"> {
   const listed = new Map<string, Commit>();
+  const own: OwnCommits = ({ pullRequest: { number } }) =>
+    recall(`own ${number}`, async () => {
+      const commits = await firstOf(host.ownCommits(number), ownCommitsMax).catch(nullIfMissing);
+      return (commits ?? []).map(({ sha, parents, message }) => ({ sha, parents, message })).reverse();
+    });
+  let firstPage: Promise<readonly Recent[]> | undefined;
+  const newest = () => (firstPage ??= firstOf(host.recent(), host.pageSize));
   return {
     async range(base, head) {
-      const range: Commit[] = [];
-      for await (const commit of commits.list(base, head)) {
-        listed.set(commit.sha, commit);
-        if (range.push(commit) === limits.rangeCommitsMax) break;
-      }
-      return range.reverse();
+      const range = await recall(`range ${base} ${head}`, () => firstOf(host.list(base, head), limits.rangeCommitsMax));
+      for (const commit of range) listed.set(commit.sha, commit);
+      return range.toReversed();
     },
     async describe(nodes, branch) {
-      const found: FoundCommit[] = [];
+      const commits = new Map<string, Commit>();
       for (const { sha } of nodes) {
-        const commit = listed.get(sha) ?? (await commits.get(sha).catch(nullIfMissing));
-        if (commit !== null) found.push({ ...commit, ...(await commits.mergeOf(commit, branch)) });
+        const commit = listed.get(sha) ?? (await recall(`commit ${sha}`, () => host.get(sha)).catch(nullIfMissing));
+        if (commit !== null) commits.set(commit.sha, commit);
       }
-      return found;
+      if (commits.size === 0) return [];
+      const requests = await requestsByCommit([...commits.values()], { host, recall, own, newest, branch });
+      const owns = await addParts(requests, commits, own);
+      const candidates = [...commits.values()].map((it) => ({ ...it, requests: requests.get(it.sha) ?? [] }));
+      return withPullRequests(candidates, branch).map((it) => {
+        const ownCommits = it.pullRequest?.mergeCommit === it.sha ? owns.get(it.pullRequest.number) : undefined;
+        return ownCommits === undefined ? it : { ...it, ownCommits };
+      });
     },
   };
+}
+
+interface Asking {
+  readonly host: Commits;
+  readonly recall: Recall;
+  readonly own: OwnCommits;
+  readonly newest: () => Promise<readonly Recent[]>;
+  readonly branch: string;
+}
+
+/** A long range is matched with the list of pull requests. Its commits are asked for only if that list leaves a doubt. */
+async function requestsByCommit(commits: readonly Commit[], asking: Asking): Promise<Map<string, MergedRequest[]>> {
+  const { host, own, newest, branch } = asking;
+  const isLong = commits.length > fewCommits;
+  // A promotion can still add to a commit's pull requests, but not once the commit is on the branch that is asked about.
+  const recall = isLong ? asking.recall : forgetful;
+  const { recent, isComplete } = isLong
+    ? await recall(`recent ${branch} ${commits[0]?.sha} ${commits.at(-1)?.sha}`, () => recentFor(commits, host))
+    : { recent: host.hidesPromotions ? await newest() : [], isComplete: false };
+  const shas = new Set(commits.map((it) => it.sha));
+  const ending = Map.groupBy(
+    recent.flatMap((it) => it.request ?? []),
+    (it) => it.pullRequest.mergeCommit,
+  );
+  const isInDoubt = recent.some((it) => it.isUncertain && !shas.has(it.request?.pullRequest.mergeCommit ?? ""));
+  const requests = new Map<string, MergedRequest[]>();
+  for (const commit of commits) {
+    const found = ending.get(commit.sha) ?? [];
+    if (!isComplete || (isInDoubt && found.length === 0))
+      found.push(...(await recall(`requests ${branch} ${commit.sha}`, () => host.requestsOf(commit, own))));
+    const settled: MergedRequest[] = [];
+    for (const it of new Map(found.map((it) => [it.pullRequest.number, it])).values())
+      settled.push((await host.settle?.(it, commit, own)) ?? it);
+    requests.set(commit.sha, settled);
+  }
+  return requests;
+}
+
+/** `isComplete`: the list has every pull request that was merged since the oldest of the commits was made. */
+async function recentFor(commits: readonly Commit[], host: Commits): Promise<{ recent: readonly Recent[]; isComplete: boolean }> {
+  const sinceMs = Math.min(...commits.map((it) => it.committedMs)) - clockErrorMs;
+  const itemsMax = Math.min(Math.ceil(commits.length / fewCommits), 30) * host.pageSize;
+  const recent: Recent[] = [];
+  for await (const it of host.recent()) {
+    if (it.updatedMs < sinceMs) break;
+    if (recent.push(it) === itemsMax) return { recent, isComplete: false };
+  }
+  // A pull request that gets a comment meanwhile moves from an unread page to the first.
+  if (recent.length >= host.pageSize) recent.push(...(await firstOf(host.recent(), host.pageSize)));
+  return { recent, isComplete: true };
+}
+
+/**
+ * Adds each pull request to the other commits of its rebase or fast-forward, because a host may name it only for the last. Returns the commits of
+ * the pull requests' branches, by number, as far as they were needed.
+ */
+async function addParts(
+  requests: Map<string, MergedRequest[]>,
+  commits: ReadonlyMap<string, Commit>,
+  own: OwnCommits,
+): Promise<ReadonlyMap<number, readonly OwnCommit[]>> {
+  const owns = new Map<number, readonly OwnCommit[]>();
+  const endingWith = (sha = "") => (requests.get(sha) ?? []).filter((it) => it.pullRequest.mergeCommit === sha);
+  for (const last of commits.values()) {
+    for (const request of endingWith(last.sha)) {
+      const { number, headSha } = request.pullRequest;
+      const isOneCommit = headSha === last.sha && endingWith(last.parents[0]).some((it) => it.target === request.target);
+      // A fast-forward can end with a merge commit too.
+      if (isOneCommit || (last.parents.length > 1 && headSha !== last.sha)) continue;
+      const ownCommits = await own(request);
+      owns.set(number, ownCommits);
+      for (const sha of copiesOf(ownCommits, last, commits)) requests.get(sha)?.unshift(request);
+    }
+  }
+  return owns;
+}
+
+/** The commits before `last` that a rebase or a fast-forward made of `own`. None after a squash. */
+function copiesOf(own: readonly OwnCommit[], last: Commit, commits: ReadonlyMap<string, Commit>): readonly string[] {
+  if (own.at(-1)?.sha === last.sha) return own.slice(0, -1).map((it) => it.sha);
+  const copies: string[] = [];
+  let commit: Commit | undefined = last;
+  for (const original of own.filter((it) => it.parents.length < 2).reverse()) {
+    if (commit === undefined || subjectOf(commit) !== subjectOf(original)) break;
+    copies.push(commit.sha);
+    commit = commits.get(commit.parents[0] ?? "");
+  }
+  return copies.slice(1);
+}
+
+async function firstOf<Item>(items: AsyncIterable<Item>, countMax: number): Promise<Item[]> {
+  const first: Item[] = [];
+  for await (const item of items) if (first.push(item) === countMax) break;
+  return first;
 }

@@ -1,0 +1,56 @@
+import type { PullRequest } from "../../core/history/relation.ts";
+import { sideOf } from "../../core/history/reverts.ts";
+import type { FoundCommit } from "../../ports/git-host.ts";
+
+/** A pull request that was merged in this repository. */
+export interface MergedRequest {
+  readonly pullRequest: PullRequest;
+  readonly description: string;
+  readonly mergedMs: number;
+  /** The branches from which and into which it was merged. */
+  readonly source: string;
+  readonly target: string;
+}
+
+type Candidate = Omit<FoundCommit, "pullRequest" | "mergedMs"> & { readonly requests: readonly MergedRequest[] };
+
+/**
+ * Chooses each commit's pull request from `requests`, which are all that contain it (stacks, release branches, promotions). One
+ * counts if it ended with one of the commits, or if its target is the branch that Fleet follows. The first one merged wins. A later
+ * one that ended with the very commit is a promotion, if it was on the way to that branch.
+ */
+export function withPullRequests(given: readonly Candidate[], branch: string): readonly FoundCommit[] {
+  const commits = withMergedSides(given);
+  const shas = new Set(commits.map((it) => it.sha));
+  const all = commits.flatMap((it) => it.requests);
+  const onTheWay = new Set([branch]);
+  for (const target of onTheWay) for (const it of all) if (it.target === target) onTheWay.add(it.source);
+  return commits.map(({ requests, ...commit }) => {
+    const [first, ...later] = [...new Map(requests.map((it) => [it.pullRequest.number, it])).values()]
+      .filter((it) => shas.has(it.pullRequest.mergeCommit) || branch === "" || it.target === branch)
+      .filter((it) => !hasLeft(it, branch))
+      .sort((one, other) => one.mergedMs - other.mergedMs || one.pullRequest.number - other.pullRequest.number);
+    if (first === undefined) return { ...commit, pullRequest: null, mergedMs: 0 };
+    const promotions = later
+      .filter((it) => it.pullRequest.mergeCommit === commit.sha && (branch === "" || onTheWay.has(it.target)))
+      .map(({ pullRequest, mergedMs }) => ({ pullRequest, mergedMs }));
+    const { pullRequest, description, mergedMs } = first;
+    return { ...commit, pullRequest, description, mergedMs, promotions };
+  });
+}
+
+/** True for a fast-forward from `branch` to another. `branch` has its last commit, but not because of it. */
+function hasLeft({ source, target, pullRequest }: MergedRequest, branch: string): boolean {
+  return branch !== "" && source === branch && target !== branch && pullRequest.headSha === pullRequest.mergeCommit;
+}
+
+/** A host may name a pull request only for its merge commit. The commits that this merged belong to it too. */
+function withMergedSides(given: readonly Candidate[]): readonly Candidate[] {
+  const commits = new Map(given.map((it) => [it.sha, { ...it, requests: [...it.requests] }]));
+  for (const merge of given) {
+    const ending = merge.requests.filter((it) => it.pullRequest.mergeCommit === merge.sha);
+    if (merge.parents.length < 2 || ending.length === 0) continue;
+    for (const sha of sideOf(merge, commits)) commits.get(sha)?.requests.unshift(...ending);
+  }
+  return [...commits.values()];
+}
