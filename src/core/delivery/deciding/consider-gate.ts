@@ -21,7 +21,7 @@ import { type DeliveryState, markUnsaved, openStream } from "../stream/state.ts"
 import type { StreamState } from "../stream/stream.ts";
 import { attachStream } from "./attach-stream.ts";
 import type { Knowledge } from "./knowledge.ts";
-import { noneMoved } from "./moved-pull-requests.ts";
+import { noneMoved } from "./change/moved-pull-requests.ts";
 import { withDrift, withVisits } from "./with-visits.ts";
 import { withdraw } from "./withdraw.ts";
 import { recordJournal, recordGate, recordMemory } from "../stream/observed.ts";

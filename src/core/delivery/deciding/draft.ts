@@ -5,7 +5,7 @@ import { deployedBefore, ranBefore } from "../stream/journal.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { fatesOfMerges } from "./fates.ts";
 import type { Knowledge } from "./knowledge.ts";
-import { movedPullRequests, noneMoved } from "./moved-pull-requests.ts";
+import { movedPullRequests, noneMoved } from "./change/moved-pull-requests.ts";
 import { commitChangeOf, toldTheSame, turnsAfterQueue, withBlame } from "./change/commit-change.ts";
 import { missedAfter, missedSince } from "./change/missed-changes.ts";
 import { withReverts } from "./change/with-reverts.ts";

@@ -4,7 +4,7 @@ import { limits } from "../../limits.ts";
 import type { Fate } from "../../message/message.ts";
 import type { EventType } from "../../notification/rule.ts";
 import type { Knowledge } from "./knowledge.ts";
-import type { MovedPullRequests } from "./moved-pull-requests.ts";
+import type { MovedPullRequests } from "./change/moved-pull-requests.ts";
 import { type Journal, type SeenCommit, hasRun, isOpen, showsSuccess } from "../stream/journal.ts";
 
 interface Found {

@@ -11,7 +11,7 @@ import type { DeliveryEffect } from "../stream/effect.ts";
 import { fateOf } from "./fates.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import { arrivals } from "./moved-pull-requests.ts";
+import { arrivals } from "./change/moved-pull-requests.ts";
 import { withdrawWaiting, appendUnnumbered } from "../stream/queue.ts";
 import { deployedBefore, mayBePending, showsSuccess } from "../stream/journal.ts";
 import { type DeliveryState, closeStream, markUnsaved } from "../stream/state.ts";

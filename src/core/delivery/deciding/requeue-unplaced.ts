@@ -3,7 +3,7 @@ import { withReturns } from "../../history/visits.ts";
 import { reportedMoves } from "../../message/compose.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { Knowledge } from "./knowledge.ts";
-import { movedPullRequests } from "./moved-pull-requests.ts";
+import { movedPullRequests } from "./change/moved-pull-requests.ts";
 import { enqueue, dropUnplaced } from "../stream/queue.ts";
 import { standingOf } from "../stream/standing.ts";
 import type { StreamState } from "../stream/stream.ts";

@@ -1,11 +1,11 @@
-import type { PullRequest } from "../../history/relation.ts";
-import { type Visit, isOfSameRef, isReturn } from "../../history/visits.ts";
-import type { Departed } from "../../message/message.ts";
-import type { EventType } from "../../notification/rule.ts";
-import type { Knowledge } from "./knowledge.ts";
-import { type Parts, partsIn } from "./change/parts.ts";
-import type { Range, Seen } from "./change/spans.ts";
-import { traitsOf } from "../../destination/traits.ts";
+import type { PullRequest } from "../../../history/relation.ts";
+import { type Visit, isOfSameRef, isReturn } from "../../../history/visits.ts";
+import type { Departed } from "../../../message/message.ts";
+import type { EventType } from "../../../notification/rule.ts";
+import type { Knowledge } from "../knowledge.ts";
+import { type Parts, partsIn } from "./parts.ts";
+import type { Range, Seen } from "./spans.ts";
+import { traitsOf } from "../../../destination/traits.ts";
 
 /** See the same fields of `Message`. */
 export interface MovedPullRequests {
