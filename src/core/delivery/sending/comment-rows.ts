@@ -5,7 +5,7 @@ import { repositoryKeyOf } from "../../history/parse-repository.ts";
 import type { RelationOrUnknown } from "../../history/relation.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
 import type { Message, NamedPullRequest } from "../../message/message.ts";
-import { type Arrival, headlineOf, namedIn, rowOnPullRequest } from "./own-row.ts";
+import { type Arrival, headlineOf, isOpen, namedIn, rowOnPullRequest } from "./own-row.ts";
 import { knownPart } from "../deciding/change/parts.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { listNames } from "../../message/names.ts";
@@ -121,12 +121,23 @@ function sharesComment(other: StreamState, stream: StreamState): boolean {
 function siblingRow(other: StreamState, arrival: Arrival, number: number): CommentRow | null {
   const shown = shownRow(other);
   const isToldOfFailure = shown?.state === "failed" && shown.named?.some((it) => it.number === number) === true;
-  const row = isToldOfFailure ? shown : lastRowAbout(other, arrival);
+  const row = isToldOfFailure || isBeingReverted(other, shown, arrival) ? shown : lastRowAbout(other, arrival);
   const part = row === null ? undefined : knownPart(other, { number, isIn: arrival.isIn });
   if (row === null || part === undefined) return row;
   // The plain words "Failed" and "In progress" would be taken for the state of this pull request's change.
   const isOfOthers = part === "none" && isOpen(row) && row.headline === undefined && !isToldOfFailure;
   return part === "passedOver" || isOfOthers ? null : { ...row, changed: part === "own" };
+}
+
+/** True if the stream has told of the pull request's revert, and that has had no success yet. */
+function isBeingReverted(
+  { reverts, deployedRow }: StreamState,
+  shown: CommentRow | null,
+  { mergeCommit, isIn }: Arrival,
+): boolean {
+  const by = reverts.find((it) => it.commit === mergeCommit)?.by;
+  if (by === undefined || shown === null || !isOpen(shown)) return false;
+  return isIn(shown.commit, by) && (deployedRow === null || !isIn(deployedRow.commit, by));
 }
 
 /** A deployed pull request stays deployed while a later commit is in progress or fails. */
@@ -142,10 +153,6 @@ function lastRowAbout(other: StreamState, arrival: Arrival): CommentRow | null {
   const hasRun =
     row?.state === "failed" && other.journal.runs !== "" && other.journal.runs !== row.commit && isIn(other.journal.runs);
   return hasRun || (row !== null && isOpen(row) && !isAwaited(other, arrival)) ? null : row;
-}
-
-function isOpen({ state }: CommentRow): boolean {
-  return state === "inProgress" || state === "failed";
 }
 
 /** True if the stream's next outcome names this pull request. If not, its row would stay "in progress" or "failed" for ever. */

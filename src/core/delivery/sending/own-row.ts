@@ -45,17 +45,23 @@ export function rowOnPullRequest(
   { reverts, journal }: StreamState,
   { mergeCommit, copy, message, isIn }: Arrival & { message: Message },
 ): CommentRow {
-  if (row.state === "deployed") {
-    // A cherry-picked revert names the original.
-    const undoes = ({ commit, by }: Revert) => commit === mergeCommit || (commit === copy?.of && isIn(by));
-    const revert = [...reverts, ...(message.reverts ?? [])].find((it) => undoes(it) && isIn(row.commit, it.by));
+  // A cherry-picked revert names the original.
+  const undoes = ({ commit, by }: Revert) => commit === mergeCommit || (commit === copy?.of && isIn(by));
+  const known = row.state === "deployed" ? [...reverts, ...(message.reverts ?? [])] : isOpen(row) ? reverts : [];
+  const revert = known.find((it) => undoes(it) && isIn(row.commit, it.by));
+  if (revert !== undefined) {
     // A change and its revert together may change nothing. The row that said "failed" or "waiting" must not be folded then.
     const changed = row.changed || journal.turns.some((it) => it.commit === mergeCommit && it.change !== "none");
-    return revert === undefined ? row : { ...row, state: "reverted", headline: `Reverted by ${revert.byName}`, changed };
+    const headline = `Reverted by ${revert.byName}${isOpen(row) ? ", which does not run everywhere yet" : ""}`;
+    return { ...row, state: "reverted", headline, changed };
   }
   if (row.causeCommit !== undefined && isIn(row.causeCommit)) return { ...row, headline: undefined };
   if (row.state !== "inProgress" || row.headline !== undefined) return row;
   // If the newer commit fails too, this pull request is left alone. Its row must stay true then.
   const failed = sinceLastRun(journal.turns).findLast((it) => it.shows === "ended" && isIn(it.commit));
   return failed === undefined ? row : { ...row, headline: `${shortSha(failed.commit)} failed; Fleet went on to a newer commit` };
+}
+
+export function isOpen({ state }: CommentRow): boolean {
+  return state === "inProgress" || state === "failed";
 }

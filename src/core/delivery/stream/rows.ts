@@ -40,8 +40,10 @@ export function adoptRows(stream: Rows, { row, deployedRow, copies, untouched }:
 
 /** Updates `reverts`. A pull request that a success names again is restored. */
 export function rememberReverts(stream: Rows & Attachment, { event, reverts = [], pullRequests }: Message): void {
-  if (!traitsOf(stream.destinationType).keepsRow || event !== "GitRepoReady") return;
-  const named = new Set([...reverts.map((it) => it.commit), ...pullRequests.map((it) => it.mergeCommit)]);
+  if (!traitsOf(stream.destinationType).keepsRow) return;
+  const restored = event === "GitRepoReady" ? pullRequests : [];
+  if (reverts.length + restored.length === 0) return;
+  const named = new Set([...reverts.map((it) => it.commit), ...restored.map((it) => it.mergeCommit)]);
   const added = reverts.map(({ commit, by, byName }) => ({ commit, by, byName }));
   change(stream, { reverts: [...stream.reverts.filter((it) => !named.has(it.commit)), ...added].slice(-rememberedRevertsMax) });
 }

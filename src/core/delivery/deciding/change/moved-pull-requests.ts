@@ -47,14 +47,19 @@ export function movedPullRequests(outcome: RolloutRange, knowledge: Knowledge): 
   const departed = isBack || (event === "GitRepoReady" && keepsRow) ? departedWith(outcome, knowledge) : noneDeparted;
   if (moved === null || arrived === null || departed === null) return null;
   const untouched = [...moved.untouched, ...arrived.untouched];
-  const parts = { pullRequests: moved.named, arrivedPullRequests: arrived.named, departed, untouched };
-  if (!isBack) return parts;
-  const others = departed.pullRequests.filter(({ number }) => moved.named.every((it) => it.number !== number));
+  // A pull request can leave as a copy and arrive as itself, or the other way round.
+  const coming = isBack ? arrived.named : moved.named;
+  const lost = without(departed.pullRequests, [...moved.named, ...coming]);
   return {
-    ...parts,
-    pullRequests: [...moved.named, ...others],
-    departed: keepsRow ? { ...departed, pullRequests: others } : noneDeparted,
+    pullRequests: isBack ? [...without(moved.named, coming), ...lost] : moved.named,
+    arrivedPullRequests: arrived.named,
+    departed: keepsRow ? { ...departed, pullRequests: lost } : noneDeparted,
+    untouched,
   };
+}
+
+function without(pullRequests: readonly PullRequest[], others: readonly PullRequest[]): readonly PullRequest[] {
+  return pullRequests.filter(({ number }) => others.every((it) => it.number !== number));
 }
 
 const nobody: Parts = { named: [], untouched: [] };

@@ -45,13 +45,13 @@ interface Batch {
 
 /** The part that each pull request of a range has in the rollout. null: git history is missing. */
 export function partsIn(question: Question, knowledge: Knowledge): Parts | null {
-  const { range, rule, turns, event, isStandingFailure = false, pullRequestsIn } = question;
+  const { range, rule, event, isStandingFailure = false, pullRequestsIn } = question;
   const spans = spansOf(range, question, knowledge);
   const found = spans?.map((span) => ({ span, pullRequests: pullRequestsIn(span) }));
   if (found === undefined || found.some((it) => it.pullRequests === null)) return null;
   const sign = hosts[rule.account?.host ?? "github"].pullRequestSign;
   const batches = found.flatMap(({ span, pullRequests }) =>
-    batchesOf(pullRequests ?? [], { span, turns }).map((batch) => judged(batch, { change: span.change, sign }, knowledge)),
+    batchesOf(pullRequests ?? [], span, question).map((batch) => judged(batch, { change: span.change, sign }, knowledge)),
   );
   const all = lastOfEach(batches.flatMap((it) => it.pullRequests));
   const { untouched = [], touched = [] } = Object.groupBy(all, (it) => (it.part === "none" ? "untouched" : "touched"));
@@ -86,10 +86,13 @@ function partBy(change: Span["change"]): NamedPullRequest["part"] {
  * Cuts the pull requests of a span after each commit whose change Fleet's ids showed apart from the next. A commit that has had
  * its report always ends a batch: a pull request that was told once must be told again.
  */
-function batchesOf(pullRequests: readonly PullRequest[], { span, turns }: { span: Span; turns: readonly SeenCommit[] }): Batch[] {
-  const isTold = ({ outcome, shows }: SeenCommit) => outcome !== "open" || shows === "waiting";
+function batchesOf(pullRequests: readonly PullRequest[], span: Span, { rule, turns }: Seen): Batch[] {
+  // On a commit's mark, "waiting" only says that the commit was replaced.
+  const { marksCommits } = traitsOf(rule.config.type);
+  const isTold = ({ outcome, shows }: SeenCommit) => outcome !== "open" || (shows === "waiting" && !marksCommits);
   const isApart = (turn: SeenCommit, next?: SeenCommit) => turn.change !== undefined && next?.mayHaveComeEarlier !== true;
-  const ends = new Set(turns.filter((it, index) => isTold(it) || isApart(it, turns[index + 1])).map((it) => it.commit));
+  const isEnd = (it: SeenCommit, index: number) => it.change !== "none" && (isTold(it) || isApart(it, turns[index + 1]));
+  const ends = new Set(turns.filter(isEnd).map((it) => it.commit));
   const batches: Batch[] = [];
   let open: PullRequest[] = [];
   for (const [index, it] of pullRequests.entries()) {

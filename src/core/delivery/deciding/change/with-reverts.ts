@@ -1,36 +1,45 @@
 import type { PullRequest } from "../../../history/relation.ts";
 import type { Revert } from "../../../history/reverts.ts";
 import type { Fate, Message } from "../../../message/message.ts";
+import { shortSha } from "../../../message/names.ts";
 import type { Rule } from "../../../notification/rule.ts";
 import { traitsOf } from "../../../destination/traits.ts";
 import type { Journal } from "../../stream/journal.ts";
 import type { Knowledge } from "../knowledge.ts";
 
-/** Takes the success from the commits and pull requests that `base`..`runs` has undone. null: not known yet. */
-export function withReverts(
-  message: Message,
-  {
-    rule,
-    base,
-    journal: { runs, turns },
-    untouched,
-  }: { rule: Rule; base: string; journal: Journal; untouched: readonly PullRequest[] },
-  knowledge: Knowledge,
-): Message | null {
-  const { namesPullRequests, repeatsMessage } = traitsOf(rule.config.type);
+// Does a pull request's change still run? Git says that every later commit contains it, so only its reverts tell.
+
+interface Reading {
+  readonly rule: Rule;
+  /** The commit after which the message's range begins. */
+  readonly base: string;
+  readonly journal: Journal;
+  /** See `Parts`. */
+  readonly untouched: readonly PullRequest[];
+}
+
+/** Takes the success from the commits and pull requests that are undone, and gives it back after a rollback. null: not known yet. */
+export function withReverts(message: Message, reading: Reading, knowledge: Knowledge): Message | null {
+  if (!traitsOf(reading.rule.config.type).namesPullRequests) return message;
+  const undone = withUndone(message, reading, knowledge);
+  return undone?.event === "GitRepoRolledBack" ? withRevertsRolledBack(undone, reading, knowledge) : undone;
+}
+
+function withUndone(message: Message, reading: Reading, knowledge: Knowledge): Message | null {
+  const { rule, base, journal } = reading;
   const { event, pullRequests, arrivedPullRequests, fates } = message;
+  const { repeatsMessage, keepsRow } = traitsOf(rule.config.type);
+  // A revert may run although its rollout fails or waits. The reverted pull request's row must not stay green meanwhile.
+  const head = keepsRow && (event === "GitRepoFailed" || event === "GitRepoWaiting") ? message.commit : journal.runs;
   const hasSuccess =
-    event === "GitRepoReady" || arrivedPullRequests !== undefined || fates.some((it) => isSuccess(it) && it.commit !== runs);
-  if (!namesPullRequests || !hasSuccess || runs === "") return message;
-  if (knowledge.pullRequests(base, runs) === null) return null;
+    event === "GitRepoReady" || arrivedPullRequests !== undefined || fates.some((it) => isSuccess(it) && it.commit !== head);
+  if (head === "" || (head === journal.runs && !hasSuccess)) return message;
+  if (knowledge.pullRequests(base, head) === null) return null;
   const named = new Set([...pullRequests.map((it) => it.mergeCommit), ...fates.map((it) => it.commit)]);
+  const isHere = changesHere(reading);
   // A pull request that was deployed earlier hears of its revert only from the GitRepos that the revert changes.
-  const idle = new Set([
-    ...untouched.map((it) => it.mergeCommit),
-    ...turns.filter((it) => it.change === "none").map((it) => it.commit),
-  ]);
-  const isTold = ({ commit, by }: Revert) => named.has(commit) || (message.isUnchanged !== true && !idle.has(by));
-  const reverts = (knowledge.reverts?.(base, runs) ?? []).filter(isTold);
+  const isTold = (it: Revert) => named.has(it.commit) || (message.isUnchanged !== true && isHere(it));
+  const reverts = (knowledge.reverts?.(base, head) ?? []).filter(isTold);
   if (reverts.length === 0) return message;
   const undone = new Set(reverts.map((it) => it.commit));
   const isLeft = (it: PullRequest) => !undone.has(it.mergeCommit);
@@ -41,6 +50,36 @@ export function withReverts(
     fates: fates.map((it): Fate => (isSuccess(it) && undone.has(it.commit) ? { ...it, fate: "reverted" } : it)),
     ...(!repeatsMessage && { reverts }),
   };
+}
+
+/** A rollback to before a revert brings back what that had undone, and takes away what it had restored. */
+function withRevertsRolledBack(message: Message, reading: Reading, knowledge: Knowledge): Message | null {
+  const { commit, rolledBackTo, pullRequests, arrivedPullRequests = [], reverts = [] } = message;
+  if (traitsOf(reading.rule.config.type).repeatsMessage) return message;
+  if (knowledge.pullRequests(rolledBackTo, commit) === null) return null;
+  const gone = (knowledge.reverts?.(rolledBackTo, commit) ?? []).filter(changesHere(reading));
+  if (gone.length === 0) return message;
+  const all = [...gone.flatMap((it) => it.pullRequest ?? []), ...pullRequests];
+  const relations = new Map(all.map((it) => [it, knowledge.relation(it.mergeCommit, rolledBackTo)]));
+  if ([...relations.values()].includes("unknownYet")) return null;
+  const isOlder = (it: PullRequest) => relations.get(it) === "same" || relations.get(it) === "ahead";
+  const byName = `the rollback to ${shortSha(rolledBackTo)}`;
+  const undoneAgain = pullRequests
+    .filter(isOlder)
+    .map((it) => ({ commit: it.mergeCommit, by: rolledBackTo, byName, pullRequest: it }));
+  return {
+    ...message,
+    pullRequests: pullRequests.filter((it) => !isOlder(it)),
+    arrivedPullRequests: [...arrivedPullRequests, ...gone.flatMap((it) => it.pullRequest ?? []).filter(isOlder)],
+    reverts: [...reverts, ...undoneAgain],
+  };
+}
+
+/** Returns a test that is false for a revert that is known to have changed nothing here. */
+function changesHere({ journal, untouched }: Reading): (revert: Revert) => boolean {
+  const unchanged = journal.turns.filter((it) => it.change === "none").map((it) => it.commit);
+  const idle = new Set([...untouched.map((it) => it.mergeCommit), ...unchanged]);
+  return ({ by }) => !idle.has(by);
 }
 
 function isSuccess({ fate }: Fate): boolean {
