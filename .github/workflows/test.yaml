@@ -18,7 +18,7 @@ jobs:
       - run: npm ci
       - run: npm test
       - run: npx vitest run --project histories --project chart
-      - run: npm run simulate -- --runs 1000 --jobs 2
+      - run: npm run simulate -- --runs 1000 --jobs 2 --seed 1000
   release:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
