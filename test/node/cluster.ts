@@ -84,7 +84,7 @@ export async function clear(client: ApiClient): Promise<void> {
   await shell(`kubectl delete namespace ${namespace} --ignore-not-found
     kubectl get crds --output=name | { grep -E 'fleet.cattle.io|signalman.dev' || true; } | xargs --no-run-if-empty kubectl delete
     kubectl delete clusterroles,clusterrolebindings ${label}
-    kubectl delete jobs,secrets,rolebindings --all --namespace=${workspace}`);
+    kubectl delete jobs,secrets,roles,rolebindings --all --namespace=${workspace}`);
 }
 
 /** Gives kube-system a new uid. The API server never deletes that namespace, so it is removed from the node's own etcd. */
