@@ -28,7 +28,7 @@ export interface RepositoryHost {
     question: Question & { base: string; head: string; branch: string; withOriginals?: boolean; withFolders?: boolean },
     signal: AbortSignal,
   ): Promise<HostAnswer<"pullRequests">>;
-  /** The open pull requests from a branch. A recording cannot answer this question and the next. */
+  /** The open pull requests from a branch. A recording cannot answer this question. */
   openPullRequests?(question: Question & { branch: string }, signal: AbortSignal): Promise<HostAnswer<"openPullRequests">>;
   /** Whether the repository has the commit. */
   commit?(question: Question & { commit: string }, signal: AbortSignal): Promise<HostAnswer<"commit">>;

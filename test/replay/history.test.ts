@@ -146,6 +146,17 @@ test("a description names what a squashed revert undoes", async () => {
   expect(await ask(commits, { base: shaOf(1), head: shaOf(2) })).toMatchObject({ reverts: ["#1 by #2"] });
 });
 
+test("a branch has the fast-forwards that led to it, and not one that left it", async () => {
+  const merge = (number: number, head: string, base: string) => ({ number, head, base, headSha: shaOf(1) });
+  const pullRequest = [
+    merge(1, "fix", "test"),
+    merge(2, "test", "staging"),
+    merge(3, "staging", "main"),
+    merge(4, "main", "demo"),
+  ];
+  expect(await ask(straight({ pullRequest }), { base: shaOf(0), head: shaOf(1) })).toMatchObject({ numbers: [1, 2, 3] });
+});
+
 test("the last commit that names a pull request merged it", async () => {
   const { pullRequests } = await ask(straight({ pullRequest: 1 }, { pullRequest: 1 }), { base: shaOf(0), head: shaOf(2) });
   expect(pullRequests).toMatchObject([{ number: 1, mergeCommit: shaOf(2) }]);

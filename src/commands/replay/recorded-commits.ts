@@ -5,8 +5,9 @@ const pullRequest = z.looseObject({
   title: z.string().catch(""),
   headSha: z.string().catch(""),
   description: z.string().default(""),
-  /** The branch that it was merged into; "" if the file does not say. */
-  base: z.string().default(""),
+  /** The branches from which and into which it was merged; "" if the file does not say. */
+  head: z.string().catch(""),
+  base: z.string().catch(""),
   files: z.array(z.string()).optional(),
 });
 const numberOrMore = z.preprocess((it) => (typeof it === "number" ? { number: it } : it), pullRequest);

@@ -63,7 +63,7 @@ export class RecordedHistory implements HostHistory {
         pullRequest: this.#shown(it),
         description: it.description,
         mergedMs: it.place,
-        source: "",
+        source: it.head,
         target: it.base || branch,
       }));
       return { sha, parents, message, author, requests };
