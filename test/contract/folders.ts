@@ -3,7 +3,7 @@ import type { Files } from "../../simulator/world/git-repository.ts";
 import type { MergeMethod } from "../../simulator/world/github-pull-request.ts";
 import { systemClock } from "../../src/clock/system-clock.ts";
 import { HistoryReader } from "../../src/hosts/history-reader.ts";
-import type { GitHost } from "../../src/ports/git-host.ts";
+import type { GitHost, HostHistory } from "../../src/ports/git-host.ts";
 import { connectedHosts, type HostUnderTest } from "./host-under-test.ts";
 
 const { signal } = new AbortController();
@@ -15,13 +15,17 @@ export function foldersContract(start: () => Promise<HostUnderTest>): void {
   let reader: HistoryReader;
   const listed: number[] = [];
   const heads: string[] = [];
+  const counting = (history: HostHistory): HostHistory => ({
+    ...history,
+    remembering: (recall) => counting(history.remembering?.(recall) ?? history),
+    changedFiles: (number) => (listed.push(number), history.changedFiles(number)),
+  });
   beforeAll(async () => {
     [server, hosts] = [await start(), await connectedHosts()];
     const host = hosts.as(server);
     const open: GitHost["open"] = async (...given) => {
       const hosted = await host.open(...given);
-      const changedFiles = (number: number) => (listed.push(number), hosted.history.changedFiles(number));
-      return { ...hosted, history: { ...hosted.history, changedFiles } };
+      return { ...hosted, history: counting(hosted.history) };
     };
     reader = new HistoryReader({ hostOf: () => ({ ...host, open }), clock: systemClock });
     heads.push(await server.git.commit({ "old/moved.yaml": "A text that moves.\n", "gone/a.yaml": "gone" }));
