@@ -85,7 +85,9 @@ function turnAfter(turn: SeenCommit, rollout: Rollout, turns: readonly SeenCommi
   const { isRecovery: _isRecovery, isLeftOut: _isLeftOut, ...kept } = turn;
   if (!isFailing(turns)) return { ...kept, outcome, change };
   // A commit that mends a broken fleet.yaml may change no cluster, but its author waits for the outcome.
-  return { ...kept, outcome, change: turn.outcome === "open" ? "some" : change, isRecovery: true };
+  const sinceFailure = turns.slice(turns.findLastIndex((it) => it.outcome !== "open") + 1);
+  const isTheFix = turn.outcome === "open" && sinceFailure.every((it) => it.change !== "some");
+  return { ...kept, outcome, change: isTheFix ? "some" : change, isRecovery: true };
 }
 
 /** `Rollout.changed` is also false while Fleet has not yet handed the commit to the clusters. */

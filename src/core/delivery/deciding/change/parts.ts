@@ -4,7 +4,7 @@ import type { NamedPullRequest } from "../../../message/message.ts";
 import { listNames, shortSha } from "../../../message/names.ts";
 import type { EventType } from "../../../notification/rule.ts";
 import { traitsOf } from "../../../destination/traits.ts";
-import type { SeenCommit } from "../../stream/journal.ts";
+import { type SeenCommit, unmarkedSeenCommitsMax } from "../../stream/journal.ts";
 import type { StreamState } from "../../stream/stream.ts";
 import type { Knowledge } from "../knowledge.ts";
 import { placing } from "./folders.ts";
@@ -73,8 +73,9 @@ export function knownPart(
   if (untouched.includes(number)) return rule.unchanged === "skip" ? "passedOver" : "none";
   if (!turns.some((it) => it.change === "none" || isPassedOver(it, rule))) return undefined;
   const first = turns.find((it) => it.change !== undefined && isIn(it.commit));
-  // The oldest remembered commit also contains all pull requests before it.
-  if (first === undefined || first === turns[0]) return undefined;
+  if (first === undefined) return undefined;
+  // The oldest remembered commit also contains all pull requests before it, unless Fleet has gone back to one that lacks them.
+  if (first === turns[0] && (turns.length >= unmarkedSeenCommitsMax || isIn(turns.at(-1)?.commit ?? ""))) return undefined;
   return isPassedOver(first, rule) ? "passedOver" : partBy(first.change);
 }
 

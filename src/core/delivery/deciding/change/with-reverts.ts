@@ -36,7 +36,8 @@ function withUndone(message: Message, reading: Reading, knowledge: Knowledge): M
   if (head === "" || (head === journal.runs && !hasSuccess)) return message;
   if (knowledge.pullRequests(base, head) === null) return null;
   const named = new Set([...pullRequests.map((it) => it.mergeCommit), ...fates.map((it) => it.commit)]);
-  const isHere = changesHere(reading);
+  const inRange = journal.turns.slice(journal.turns.findIndex((it) => it.commit === base) + 1);
+  const isHere = changesHere(inRange, reading.untouched);
   // A pull request that was deployed earlier hears of its revert only from the GitRepos that the revert changes.
   const isTold = (it: Revert) => named.has(it.commit) || (message.isUnchanged !== true && isHere(it));
   const reverts = (knowledge.reverts?.(base, head) ?? []).filter(isTold);
@@ -57,7 +58,7 @@ function withRevertsRolledBack(message: Message, reading: Reading, knowledge: Kn
   const { commit, rolledBackTo, pullRequests, arrivedPullRequests = [], reverts = [] } = message;
   if (traitsOf(reading.rule.config.type).repeatsMessage) return message;
   if (knowledge.pullRequests(rolledBackTo, commit) === null) return null;
-  const gone = (knowledge.reverts?.(rolledBackTo, commit) ?? []).filter(changesHere(reading));
+  const gone = (knowledge.reverts?.(rolledBackTo, commit) ?? []).filter(changesHere(reading.journal.turns, reading.untouched));
   if (gone.length === 0) return message;
   const all = [...gone.flatMap((it) => it.pullRequest ?? []), ...pullRequests];
   const relations = new Map(all.map((it) => [it, knowledge.relation(it.mergeCommit, rolledBackTo)]));
@@ -76,8 +77,8 @@ function withRevertsRolledBack(message: Message, reading: Reading, knowledge: Kn
 }
 
 /** Returns a test that is false for a revert that is known to have changed nothing here. */
-function changesHere({ journal, untouched }: Reading): (revert: Revert) => boolean {
-  const unchanged = journal.turns.filter((it) => it.change === "none").map((it) => it.commit);
+function changesHere(turns: Journal["turns"], untouched: Reading["untouched"]): (revert: Revert) => boolean {
+  const unchanged = turns.filter((it) => it.change === "none").map((it) => it.commit);
   const idle = new Set([...untouched.map((it) => it.mergeCommit), ...unchanged]);
   return ({ by }) => !idle.has(by);
 }
