@@ -1,7 +1,7 @@
 import { isPassedText } from "../../core/gate/passed-text.ts";
 import { oneLine } from "../../core/template/one-line.ts";
 import { shortSha } from "../../core/message/names.ts";
-import { type Successors, successorsOf } from "./successors.ts";
+import { type Successors, readSuccessors } from "./successors.ts";
 import type { HostFailure, HostedRepository } from "../../ports/git-host.ts";
 import type { WaitingHost } from "./waiting-host.ts";
 
@@ -95,15 +95,16 @@ export class StatusReader {
 
   async #successors({ history }: HostedRepository, now: number): Promise<Successors> {
     const { commit } = this.#place;
+    const isRefusal = (error: unknown) => this.#waiting.host.failureOf(error, now).kind === "refused";
     const usual = await history.defaultBranch();
     for (const branch of new Set([this.#place.branch, usual])) {
       if (this.#unknownBranches.has(branch)) continue;
       try {
         const head = await history.branchHead(branch);
-        if (head === commit) return successorsOf(commit, []);
+        if (head === commit) return { kind: "found", commits: [] };
         if (!this.#upTo.has(head)) {
           const { relation } = await history.relation(commit, head);
-          this.#upTo.set(head, relation === "ahead" ? successorsOf(commit, await history.range(commit, head)) : null);
+          this.#upTo.set(head, relation === "ahead" ? await readSuccessors(history, { sha: commit, head, isRefusal }) : null);
         }
         const successors = this.#upTo.get(head);
         if (successors) return successors;

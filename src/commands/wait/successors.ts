@@ -1,5 +1,5 @@
-import { type DescribedCommit, revertedIn } from "../../core/history/reverts.ts";
-import type { ListedCommit } from "../../ports/git-host.ts";
+import { type DescribedCommit, mergeOf, revertedIn } from "../../core/history/reverts.ts";
+import type { HostHistory } from "../../ports/git-host.ts";
 import { limits } from "../../core/limits.ts";
 
 /** The newer commits of a branch that deploy a commit's change, oldest first; or why there are none. */
@@ -8,14 +8,30 @@ export type Successors =
   | { readonly kind: "reverted"; readonly by: string }
   | { readonly kind: "unknown"; readonly reason: string };
 
-/** `commits`: the range from the commit to the head of a branch that contains it. */
-export function successorsOf(sha: string, commits: readonly ListedCommit[]): Successors {
+/** Reads the range from the commit to the head of a branch that contains it. */
+export async function readSuccessors(
+  history: HostHistory,
+  { sha, head, isRefusal }: { sha: string; head: string; isRefusal: (error: unknown) => boolean },
+): Promise<Successors> {
+  const range = await history.range(sha, head);
   // A long range is cut by whole pages, and a commit that is not listed may be a revert.
-  if (commits.length > limits.rangeCommitsMax / 2)
-    return { kind: "unknown", reason: `the branch is at least ${commits.length} commits ahead` };
-  const seen: DescribedCommit[] = [{ sha, parents: [], message: "" }];
+  if (range.length > limits.rangeCommitsMax / 2)
+    return { kind: "unknown", reason: `the branch is at least ${range.length} commits ahead` };
+  const own = { sha, parents: [], message: "" };
+  // Only its pull request shows that a squashed commit is a revert. A token that may not read those still gets the messages.
+  const found = await history.describe([own, ...range], "").catch((error: unknown) => {
+    if (isRefusal(error)) return [];
+    throw error;
+  });
+  const described = (commit: DescribedCommit) => found.find((it) => it.sha === commit.sha) ?? commit;
+  return successorsOf(described(own), range.map(described));
+}
+
+function successorsOf(own: DescribedCommit, commits: readonly DescribedCommit[]): Successors {
+  const { sha } = own;
+  const seen = [own];
   /** The commit, and the merges that brought it. A revert may name any of them. */
-  const bringing = new Set([sha]);
+  const bringing = new Set([sha, mergeOf(own)]);
   /** The range also has the commits of side branches, which do not contain the commit. */
   let containing = new Set([sha]);
   let revertedBy: string | undefined;
