@@ -26,10 +26,13 @@ test("nothing is sent for a caller that has given up", async () => {
   expect(fetch).not.toHaveBeenCalled();
 });
 
-test("an answer whose body breaks off keeps its status, and leaves no timer", async () => {
+test("a body that breaks off fails a read, while a write keeps its status", async () => {
   const clock = new VirtualClock(0);
-  const broken = new ReadableStream({ start: (it) => it.error(new Error("terminated")) });
-  const response = await timedFetch(async () => new Response(broken, { status: 201 }), { clock, afterMs: 10_000 })(url);
-  expect([response.status, clock.nextMs()]).toEqual([201, Infinity]);
+  const broken = async () => new Response(new ReadableStream({ start: (it) => it.error(new Error("terminated")) }));
+  const timed = timedFetch(broken, { clock, afterMs: 10_000 });
+  await expect(timed(url)).rejects.toThrow("cut off");
+  await expect(timed(`${url}graphql`, { method: "POST" })).rejects.toThrow("cut off");
+  const response = await timed(url, { method: "POST" });
+  expect([response.status, clock.nextMs()]).toEqual([200, Infinity]);
   await expect(response.text()).rejects.toThrow("terminated");
 });

@@ -10,8 +10,9 @@ export function timedFetch(fetch: Fetch, { clock, afterMs }: { clock: Clock; aft
   return async (input, init = {}) => {
     init.signal?.throwIfAborted();
     const deadline = new Deadline({ clock, parent: init.signal ?? new AbortController().signal, afterMs });
+    const isRead = (init.method ?? "GET") === "GET" || new Request(input).url.endsWith("/graphql");
     try {
-      return await deadline.race(fetch(input, { ...init, signal: deadline.signal }).then(withBodyRead));
+      return await deadline.race(fetch(input, { ...init, signal: deadline.signal }).then((it) => withBodyRead(it, { isRead })));
     } catch (error) {
       if (deadline.isOver) throw new DOMException(`no answer within ${afterMs / 1_000} s`, "TimeoutError");
       init.signal?.throwIfAborted();
@@ -22,9 +23,15 @@ export function timedFetch(fetch: Fetch, { clock, afterMs }: { clock: Clock; aft
   };
 }
 
-/** The status of a write counts even if its body breaks off. So only a caller that reads such a body gets the error. */
-async function withBodyRead(response: Response): Promise<Response> {
+/**
+ * Rejects if the result of a read breaks off, which Octokit would take for an empty result. Of a write or a refusal the status
+ * counts, so only a caller that reads such a body gets the error.
+ */
+async function withBodyRead(response: Response, { isRead }: { isRead: boolean }): Promise<Response> {
   if (response.body === null) return response;
-  const body = await response.arrayBuffer().catch((error: unknown) => new ReadableStream({ start: (it) => it.error(error) }));
+  const body = await response.arrayBuffer().catch((error: unknown) => {
+    if (isRead && response.ok) throw new Error("the answer was cut off", { cause: error });
+    return new ReadableStream({ start: (it) => it.error(error) });
+  });
   return Object.defineProperty(new Response(body, response), "url", { value: response.url });
 }
