@@ -35,7 +35,14 @@ export const pullRequestComment: Destination<PullRequestCommentConfig> = {
     try {
       const hosted = await io.host.open(repository, signal);
       for (const pullRequest of pullRequests) {
-        const { isClosed = false, ...outcome } = await put({ comments: hosted.comments, repository, pullRequest, attempt }, io);
+        const place = { comments: hosted.comments, repository, pullRequest, attempt };
+        let tried = await put(place, io);
+        if (tried.kind === "park" && tried.code === "NotFound") {
+          // The repository may be gone. If it is there, only a second 404 shows that the conversation is gone for good.
+          await hosted.check();
+          tried = await put(place, io);
+        }
+        const { isClosed = false, ...outcome } = tried;
         if (outcome.kind === "delivered") continue;
         if (isWaiting(outcome)) {
           // Continue with the other pull requests, so that their questions about history are asked at the same time.
@@ -44,7 +51,6 @@ export const pullRequestComment: Destination<PullRequestCommentConfig> = {
         }
         // A locked or deleted conversation will not recover, so skip it. Any other error ends the try.
         if (!isClosed) return outcome;
-        if (outcome.kind === "park" && outcome.code === "NotFound") await hosted.check();
         remarks.push(`no comment on ${hosted.history.pullRequestSign}${pullRequest.number}: ${outcome.reason}`);
       }
       return waiting ?? { kind: "delivered", ...remarkOf(remarks) };
