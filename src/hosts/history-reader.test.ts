@@ -29,8 +29,8 @@ const clientsOf = (octokit: Octokit): GitHubClients => ({
   botLogin: async () => "ada",
   forget() {},
 });
-const hostWith = (octokit: Octokit) =>
-  new HistoryReader({ hostOf: onlyGitHub(async () => clientsOf(octokit)), clock: new VirtualClock(github.world.now()), log });
+const hostWith = (octokit: Octokit, clock = new VirtualClock(github.world.now())) =>
+  new HistoryReader({ hostOf: onlyGitHub(async () => clientsOf(octokit)), clock, log });
 const host = () => hostWith(github.octokit());
 const commit = async (name: string) => await github.shop.git.commit({ [name]: name }, { message: name });
 const queries = () => github.world.requests.map(({ path, query }) => `${path}${query}`);
@@ -98,13 +98,19 @@ describe("the relation between two commits", () => {
     nock.cleanAll();
   });
 
-  test("a missing permission gives noRepository, and is logged once", async () => {
+  test("a missing permission gives noRepository once it lasts, and is logged once", async () => {
     const { id } = github.world.install("acme/shop", { metadata: "read" });
     const octokit = github.octokit(github.world.installations.createToken(id).token);
-    const asked = hostWith(octokit);
+    const clock = new VirtualClock(0);
+    const asked = hostWith(octokit, clock);
     const question = { repository, base: github.first, head: "a".repeat(40) };
-    expect(await asked.relation(question, signal)).toMatchObject({ kind: "noRepository" });
-    await asked.relation(question, signal);
+    const kinds: string[] = [];
+    // The last refusal comes so much later that it may be a passing one again.
+    for (const ms of [0, 4_999, 5_000, 1_000_000]) {
+      clock.moveTo(ms);
+      kinds.push((await asked.relation(question, signal)).kind);
+    }
+    expect(kinds).toEqual(["unavailable", "unavailable", "noRepository", "unavailable"]);
     expect(warnings).toHaveLength(1);
     expect(warnings[0]).toContain("Grant the App the permissions of app.yml");
   });
@@ -235,10 +241,12 @@ describe("the pull requests that came in with a range of commits", () => {
     const { id } = github.world.install("acme/shop", { metadata: "read", contents: "read" });
     const octokit = github.octokit(github.world.installations.createToken(id).token);
     const { mergeCommitSha } = await merged("squash");
-    const answer = await hostWith(octokit).pullRequests(
-      { repository, base: "", head: mergeCommitSha ?? "", branch: "main" },
-      signal,
-    );
+    const clock = new VirtualClock(0);
+    const asked = hostWith(octokit, clock);
+    const question = { repository, base: "", head: mergeCommitSha ?? "", branch: "main" };
+    await asked.pullRequests(question, signal);
+    clock.moveTo(5_000);
+    const answer = await asked.pullRequests(question, signal);
     expect(answer).toMatchObject({ kind: "noRepository", reason: expect.stringContaining("not accessible") as string });
   });
 
@@ -251,10 +259,12 @@ describe("the pull requests that came in with a range of commits", () => {
   test("are found on a GHES too, whose GraphQL is at /api/graphql", async () => {
     const { mergeCommitSha } = await merged("squash");
     const octokit = new Octokit({ auth: "ada-token", baseUrl: `${github.url}/api/v3`, log: silent });
-    const answer = await hostWith(octokit).pullRequests(
-      { repository, base: "", head: mergeCommitSha ?? "", branch: "main" },
-      signal,
-    );
+    const clock = new VirtualClock(0);
+    const asked = hostWith(octokit, clock);
+    const question = { repository, base: "", head: mergeCommitSha ?? "", branch: "main" };
+    await asked.pullRequests(question, signal);
+    clock.moveTo(5_000);
+    const answer = await asked.pullRequests(question, signal);
     expect(answer).toMatchObject({ pullRequests: [{ mergeCommit: mergeCommitSha }] });
   });
 

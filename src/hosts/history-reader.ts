@@ -13,6 +13,7 @@ import { CherryPicks } from "./cherry-picks.ts";
 import type { HostOf } from "./connect-hosts.ts";
 import { pullRequestsOf } from "./pull-requests.ts";
 import { RememberedAnswers } from "./remembered-answers.ts";
+import { Refusals } from "./refusals.ts";
 
 /** The failures that all kinds of answer share. */
 type Failed = HostAnswer<never>;
@@ -28,6 +29,7 @@ export class HistoryReader implements RepositoryHost {
   readonly #hostOf: HostOf;
   readonly #clock: Clock;
   readonly #log: Log | null;
+  readonly #refusals: Refusals;
   /** When each warning was logged, so that it repeats at most hourly. Bounded by `limits.installationsKnownMax`. */
   readonly #warned = new Map<string, number>();
   readonly #answers = new RememberedAnswers(() => this.#clock.now());
@@ -36,6 +38,7 @@ export class HistoryReader implements RepositoryHost {
     this.#hostOf = hostOf;
     this.#clock = clock;
     this.#log = log ?? null;
+    this.#refusals = new Refusals(clock);
   }
 
   async relation(
@@ -134,7 +137,9 @@ export class HistoryReader implements RepositoryHost {
       return { kind: "commitNotKnown" };
     this.#warn(asker, reason);
     // After a 401, wait for new credentials.
-    return failure.status === 401 ? later() : denied;
+    if (failure.status === 401) return later();
+    // A second request has confirmed the 404.
+    return failure.status === 404 || this.#refusals.isLasting(`${repositoryKey(asker.repository)} ${reason}`) ? denied : later();
   }
 
   /** True if the host says that there is no such repository; false if it is there, or the host does not say. */
