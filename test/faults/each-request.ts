@@ -1,0 +1,156 @@
+import { expect, onTestFinished, test } from "vitest";
+import { bundle, bundleDeployment, cluster, gitRepo, job, notification } from "../../bench/rollout-objects.ts";
+import type { JobRecord } from "../../src/core/fleet/record.ts";
+import type { CoreInput } from "../../src/core/step.ts";
+import type { Fetch } from "../../src/http/guarded-fetch.ts";
+import type { Settings } from "../../src/settings/settings.ts";
+import { put } from "../samples/rollout-inputs.ts";
+import { type Failure, faults, FaultyNetwork, type KnownAnswers } from "./faulty-network.ts";
+import { Reporting } from "./reporting.ts";
+
+/** A repository whose branch main has moved from `before` to `merged` by a pull request, and the way to report there. */
+export interface MergedRepository {
+  readonly url: string;
+  readonly before: string;
+  readonly merged: string;
+  readonly settings: Partial<Settings>;
+  /** The way to the host; the global fetch by default. */
+  readonly fetch?: Fetch;
+  /** What a destination of each kind has below `name`. */
+  readonly destinations: Readonly<Record<string, object>>;
+  /**
+   * What the host has about the GitRepo of this name, by the kinds of `destinations`: the states of its marks on `merged`, oldest
+   * first, and the texts of its comments. It is read without the product's code.
+   */
+  shown(name: string): Promise<Readonly<Record<string, readonly string[]>>>;
+  close(): Promise<unknown>;
+}
+
+interface Play {
+  /** Of the GitRepo and the Notification. */
+  readonly name: string;
+  readonly failure: Failure | null;
+  readonly known: KnownAnswers;
+}
+
+const minuteMs = 60_000;
+
+/**
+ * For each fault, one test: it plays a rollout without faults to learn the requests, and then once for each of them, which fails.
+ * Each play has its own process and GitRepo.
+ */
+export function failEachRequest(start: () => Promise<MergedRepository>, expected: readonly RegExp[]): void {
+  test.each(faults)("%s to any one request delays the report, or the condition names it", { timeout: 300_000 }, async (fault) => {
+    const repository = await start();
+    onTestFinished(async () => void (await repository.close()));
+    const known: KnownAnswers = new Map();
+    const clean = await play(repository, { name: "clean-shop", failure: null, known });
+    expect(clean.problems, clean.problems.join("\n")).toEqual([]);
+    for (const request of expected)
+      expect(clean.requests, clean.requests.join("\n")).toContainEqual(expect.stringMatching(request));
+    const problems: string[] = [];
+    for (const [index, request] of clean.requests.entries()) {
+      const played = await play(repository, { name: `n${index}-shop`, failure: { request, fault }, known });
+      if (!played.requests.includes(request)) problems.push(`${request}: was not made`);
+      problems.push(...played.problems.map((it) => `${request}: ${it}`));
+    }
+    expect(problems, problems.join("\n")).toEqual([]);
+  });
+}
+
+/** Fleet's Job for the merged commit runs and fails. A second Job succeeds, and the commit is deployed. */
+async function play(repository: MergedRepository, { name, failure, known }: Play) {
+  const network = new FaultyNetwork(failure, { known, host: repository.fetch ?? fetch });
+  const reporting = new Reporting(network);
+  await reporting.start(repository.settings);
+  const fleet = fleetOf(repository, { name, reporting });
+  const problems: string[] = [];
+  const look = async (wanted: "failure" | "success", { isLast = false } = {}) => {
+    const shown = await repository.shown(name);
+    const wrong = Object.keys(repository.destinations).filter((kind) => !shows(shown[kind] ?? [], { kind, wanted }));
+    const { failing, tries } = reporting;
+    const isExplained = !isLast && failure !== null && namesCause(failing?.message ?? "", failure);
+    if (isExplained || (wrong.length === 0 && failing === null)) return isExplained;
+    const found = Object.fromEntries(wrong.map((it) => [it, shown[it]]));
+    problems.push(`${isLast ? "after two hours " : ""}no ${wanted}: ${JSON.stringify({ found, failing, tries })}`);
+    return false;
+  };
+  try {
+    const destinations = Object.entries(repository.destinations).map(([kind, it]) => ({ name: kind.toLowerCase(), ...it }));
+    const object = { ...notification([]), metadata: { name, namespace: "fleet-default", uid: name }, spec: { destinations } };
+    reporting.feed({ kind: "notification", change: { kind: "put", object } });
+    fleet.job(repository.before, "complete");
+    fleet.apply();
+    reporting.feed({ kind: "synced" });
+    await fleet.pass(1);
+    fleet.job(repository.merged, "unfinished");
+    await fleet.pass(2);
+    fleet.job(repository.merged, "failed");
+    await fleet.pass(4);
+    await look("failure");
+    fleet.job(repository.merged, "complete");
+    fleet.apply();
+    await fleet.pass(4);
+    if (await look("success")) {
+      await fleet.pass(120, { pollMinutes: 10 });
+      await look("success", { isLast: true });
+    }
+  } finally {
+    reporting.stop();
+  }
+  problems.push(...reporting.tries.filter((it) => /undefined|unexpected/.test(it)).map((it) => `names no cause: ${it}`));
+  return { requests: network.requests, problems };
+}
+
+/** True if the newest state is the wanted one, and nothing is shown twice. */
+function shows(shown: readonly string[], { kind, wanted }: { kind: string; wanted: "failure" | "success" }): boolean {
+  if (kind === "pullRequestComment")
+    return shown.length === 1 && shown.every((it) => it.includes(wanted === "success" ? "✅ Deployed" : "❌ Failed"));
+  return shown.at(-1) === wanted && shown.filter((it) => it === wanted).length === 1;
+}
+
+/** Only a refusal may hold a report back. Every other fault passes by itself, and so must its effect. */
+function namesCause(condition: string, { request, fault }: Failure): boolean {
+  // That is what GitHub means by this answer.
+  if (fault === 404 && request.includes("/installation #") && condition.includes("App is not installed")) return true;
+  return (fault === 401 || fault === 403 || fault === 404) && condition.includes(`${fault}: said by the test`);
+}
+
+function fleetOf({ url, before }: MergedRepository, { name, reporting }: { name: string; reporting: Reporting }) {
+  const { clock } = reporting;
+  let rollout = { gitRepo: name, commit: "", repo: url, clusters: ["c0"] };
+  let jobs = 0;
+  const poll = () => {
+    // The first commit is pinned, because the branch has left it already.
+    const revision = rollout.commit === before ? before : "";
+    reporting.feed(...put(gitRepo(rollout), name, { branch: "main", revision, lastPollingMs: clock.now() }));
+    reporting.feed(...put(cluster("c0"), "c0", { lastSeenMs: clock.now() }));
+  };
+  const removeJob = (): CoreInput => ({ kind: "fleet", change: { kind: "remove", recordKind: "Job", uid: `job-${jobs}` } });
+  return {
+    job(commit: string, outcome: JobRecord["outcome"]) {
+      rollout = { ...rollout, commit };
+      poll();
+      if (outcome === "complete") {
+        reporting.feed(removeJob());
+        jobs += 1;
+      }
+      const completedMs = outcome === "complete" ? clock.now() : 0;
+      reporting.feed(...put(job(rollout, { uid: name, generation: 1 }), `job-${jobs}`, { outcome, completedMs }));
+      if (outcome !== "complete") return;
+      reporting.feed(removeJob());
+      jobs += 1;
+    },
+    apply() {
+      reporting.feed(...put(bundle(rollout), "bundle"));
+      reporting.feed(...put(bundleDeployment(rollout, "c0", "ready"), "deployment", { reportedMs: clock.now() }));
+    },
+    /** The agent checks in as often as Fleet polls. */
+    async pass(minutes: number, { pollMinutes = 1 } = {}) {
+      for (let minute = 0; minute < minutes; minute += pollMinutes) {
+        await reporting.pass(pollMinutes * minuteMs);
+        poll();
+      }
+    },
+  };
+}

@@ -1,0 +1,30 @@
+import { simulatedGitLab } from "../contract/host-under-test.ts";
+import { failEachRequest, type MergedRepository } from "./each-request.ts";
+
+failEachRequest(mergedOnGitLab, [/\/user /, /merge_base/, /PUT .*notes/]);
+
+async function mergedOnGitLab(): Promise<MergedRepository> {
+  const host = await simulatedGitLab();
+  const { git, project, apiUrl } = host;
+  const before = git.branches().get("main") ?? "";
+  await git.createBranch("two", before);
+  await git.commit({ "fleet.yaml": "two" }, { branch: "two" });
+  const number = await host.openPullRequest("two", "Two");
+  const merged = await host.merge(number, "squash");
+  const account = { apiUrl, auth: { tokenSecretRef: { name: "git", key: host.tokens.signalman } } };
+  const kinds = ["commitStatus", "pullRequestComment", "deployment"];
+  const stateOf = ({ status }: { status: string }) => (status === "failed" ? "failure" : status);
+  return {
+    url: `${apiUrl}/acme/team/shop.git`,
+    before,
+    merged,
+    settings: {},
+    destinations: Object.fromEntries(kinds.map((kind) => [kind, { gitlab: { ...account, [kind]: {} } }])),
+    shown: async (name) => ({
+      commitStatus: project.jobs.filter((it) => it.sha === merged && it.name.endsWith(`/${name}`)).map(stateOf),
+      pullRequestComment: project.mergeRequest(number).notes.flatMap((it) => (it.body.includes(`/${name}`) ? it.body : [])),
+      deployment: project.deployments.filter((it) => it.sha === merged && it.environment.endsWith(`.${name}`)).map(stateOf),
+    }),
+    close: () => host.close(),
+  };
+}
