@@ -48,9 +48,15 @@ export class HistoryReader implements RepositoryHost {
     return await this.#ask(question, signal, async (history) => ({ kind: "relation", ...(await history.relation(base, head)) }));
   }
 
-  async branchHead({ branch, ...question }: Question & { branch: string }, signal: AbortSignal): Promise<HostAnswer<"head">> {
+  async branchHead(
+    { branch, isRoutine = false, ...question }: Parameters<RepositoryHost["branchHead"]>[0],
+    signal: AbortSignal,
+  ): Promise<HostAnswer<"head">> {
     const followed = followedBranch({ branch, revision: "" });
-    return await this.#ask(question, signal, async (history) => ({ kind: "head", sha: await history.branchHead(followed) }));
+    return await this.#ask(question, signal, async (history) => ({
+      kind: "head",
+      sha: await history.branchHead(followed, { isRoutine }),
+    }));
   }
 
   async pullRequests(

@@ -32,7 +32,8 @@ export interface HostHistory {
   readonly pullRequestSign: string;
   /** The relation of `head` to `base`. Unrelated histories are diverged. `commits` are those that the answer happens to name. */
   relation(base: string, head: string): Promise<Comparison>;
-  branchHead(branch: string): Promise<string>;
+  /** No report waits for a routine question. A host with a budget of requests may delay or refuse it. */
+  branchHead(branch: string, options?: { readonly isRoutine: boolean }): Promise<string>;
   defaultBranch(): Promise<string>;
   /** The commits of base..head, oldest first. Beyond `limits.rangeCommitsMax`, the oldest pages are left out. */
   range(base: string, head: string): Promise<readonly ListedCommit[]>;

@@ -20,7 +20,7 @@ export interface RepositoryHost {
   /** The relation of `head` to `base` in git history. */
   relation(question: Question & { base: string; head: string }, signal: AbortSignal): Promise<HostAnswer<"relation">>;
   /** The head of a branch ("" = the default branch that Fleet uses, "master"). */
-  branchHead(question: Question & { branch: string }, signal: AbortSignal): Promise<HostAnswer<"head">>;
+  branchHead(question: Question & { branch: string; isRoutine?: boolean }, signal: AbortSignal): Promise<HostAnswer<"head">>;
   /**
    * The pull requests that came in with base..head; base "" = with head alone. At most `limits.pullRequestsMax`, oldest first.
    */

@@ -4,6 +4,7 @@ import { limits } from "../../core/limits.ts";
 import type { Comparison, HostHistory } from "../../ports/git-host.ts";
 import { type Access, parametersOf } from "./access.ts";
 import { commitRange, hasNoCommonAncestor, nodesOf } from "./commit-range.ts";
+import { routine } from "./paced-fetch.ts";
 import { describe, mergedPullRequest, openPullRequests } from "./pull-requests.ts";
 import { wholeList } from "./whole-list.ts";
 
@@ -15,7 +16,7 @@ export function gitHubHistory(access: Access, heads: KnownHeads): HostHistory {
   return {
     pullRequestSign: "#",
     relation: (base, head) => compare(access, `${base}...${head}`),
-    branchHead: (branch) => branchHead(access, branch, heads),
+    branchHead: (branch, options) => branchHead(access, { branch, ...options }, heads),
     defaultBranch: async () => (await octokit.rest.repos.get(parametersOf(access))).data.default_branch,
     range: (base, head) => commitRange({ ...access, base, head }, signal),
     describe: (commits, branch) => describe({ ...access, branch }, commits, signal),
@@ -62,14 +63,18 @@ async function compare(access: Access, basehead: string): Promise<Comparison> {
   }
 }
 
-async function branchHead(access: Access, branch: string, heads: KnownHeads): Promise<string> {
+async function branchHead(
+  access: Access,
+  { branch, isRoutine = false }: { branch: string; isRoutine?: boolean },
+  heads: KnownHeads,
+): Promise<string> {
   const key = `${repositoryKey(access.repository)} ${branch}`;
   const known = heads.get(key);
   try {
     const { data, headers } = await access.octokit.request("GET /repos/{owner}/{repo}/commits/{ref}", {
       ...parametersOf(access),
       ref: `heads/${branch}`,
-      headers: { accept: "application/vnd.github.sha", ...(known && { "if-none-match": known.etag }) },
+      headers: { accept: "application/vnd.github.sha", ...(known && { "if-none-match": known.etag }), ...(isRoutine && routine) },
     });
     const sha = shaOf(data);
     heads.delete(key);

@@ -15,6 +15,8 @@ const gitHubWriteGapMs = 1_000;
  * history requests.
  */
 export const gitHubQuestionGapMs = 125;
+/** Routine questions are spaced this many times as far as other questions: one a second. */
+const routineGapFactor = 8;
 /** Writes per owner and hour. GitHub allows 500, including those of people and other programs (github-facts §1.7). */
 export const gitHubWritesHourly = 480;
 /** A write that exceeds the budget is checked again after this: a more important message may have replaced it. */
@@ -50,6 +52,7 @@ const questionPath = /\/repos\/[^/]+\/[^/]+\/(compare\/|commits\/[^/?]+(\?|$))/;
  * - Every request ends within `limits.gitHubRequestMs`.
  * - Writes for one owner run one at a time, with a pause between them, within GitHub's hourly limit. They never wait for reads.
  * - History queries are spaced out, and leave enough of the hourly limit for writes.
+ * - Routine questions use only turns that history queries leave unused, and only the first part of the hourly limit.
  * - While a rate limit applies, requests are not sent. They get a local 429 like GitHub's.
  * - GraphQL is used only for queries. The caller names the owner with `countedFor`.
  */
@@ -58,6 +61,7 @@ export function pacedFetch({ clock, fetch, pace, limited = "owner", onDeparture,
   const budget = new WriteBudget(pace.writesHourly ?? Infinity);
   const writing = new SpacedQueue({ clock, gapMs: pace.writeGapMs });
   const asking = new SpacedQueue({ clock, gapMs: pace.questionGapMs });
+  const routines = new SpacedQueue({ clock, gapMs: routineGapFactor * pace.questionGapMs });
   const ending = timedFetch(fetch, { clock, afterMs: limits.gitHubRequestMs });
   const timed: Fetch = async (input, init) => {
     onDeparture?.();
@@ -74,6 +78,7 @@ export function pacedFetch({ clock, fetch, pace, limited = "owner", onDeparture,
     const { owner, resource } = account;
     const isGraphql = resource === "graphql";
     const worth = (headers.get(worthHeader) ?? "outcome") as Worth;
+    const isRoutine = headers.has(routineHeader);
     for (const it of internalHeaders) headers.delete(it);
     const request = init.headers === undefined ? init : { ...init, headers: Object.fromEntries(headers) };
     const isWrite = !isGraphql && writes.has(init.method ?? "GET");
@@ -81,7 +86,7 @@ export function pacedFetch({ clock, fetch, pace, limited = "owner", onDeparture,
     const isQuestion = isGraphql || questionPath.test(url);
     const signal = init.signal ?? new AbortController().signal;
     const send = async () => {
-      const refusal = rates.refusal({ ...account, isQuestion }, clock.now()) ?? noRoom();
+      const refusal = rates.refusal({ ...account, isQuestion, isRoutine }, clock.now()) ?? noRoom();
       if (refusal !== null) return refusal;
       if (isWrite) budget.spend(owner, clock.now());
       const response = await timed(input, request);
@@ -90,7 +95,9 @@ export function pacedFetch({ clock, fetch, pace, limited = "owner", onDeparture,
       return response;
     };
     // GitHub counts requests per minute separately for REST and GraphQL.
-    if (isQuestion) await asking.run({ owner: `${owner} ${resource}`, signal }, async () => {});
+    const turn = { owner: `${owner} ${resource}`, signal };
+    if (isRoutine) await routines.run(turn, () => asking.unusedTurn(turn));
+    else if (isQuestion) await asking.run(turn, async () => {});
     // A write that is over the budget fails before it is queued, so it does not delay other writes.
     else if (isWrite) return noRoom() ?? (await writing.run({ owner, signal }, send));
     return await send();
@@ -110,8 +117,12 @@ export function paceOf(baseUrl: string): Pace {
 
 const ownerHeader = "x-signalman-owner";
 const worthHeader = "x-signalman-worth";
+const routineHeader = "x-signalman-routine";
 /** Headers for `pacedFetch` only. They are not sent to GitHub. */
-export const internalHeaders = [ownerHeader, worthHeader];
+export const internalHeaders = [ownerHeader, worthHeader, routineHeader];
+
+/** The header of a question that no report waits for. */
+export const routine: Readonly<Record<string, string>> = { [routineHeader]: "1" };
 
 /** The header that sets the priority of a write. */
 export function worth(of: Worth): Readonly<Record<string, string>> {

@@ -4,6 +4,9 @@ import { restUntil } from "./rest-until.ts";
 /** Requests that writes may need in an hour: GitHub allows 500 writes (github-facts §1.7), each after up to two reads. */
 export const gitHubWritesNeedHourly = 1_500;
 
+/** Routine questions are sent only while more than this share of the hourly limit is left. The rest belongs to outcomes. */
+const keptFromRoutineShare = 0.8;
+
 /** GitHub's names for the hourly limits of REST and GraphQL. Secondary limits apply to both together. */
 export type Resource = "core" | "graphql";
 
@@ -31,7 +34,7 @@ const hourMs = 3_600_000;
 /**
  * Tracks each owner's rate limits from GitHub's responses (github-facts §1.7); an App has limits for each installation. All
  * requests share this state, so GitHub refuses one request and not a hundred. History queries leave enough of the limit for
- * writes until it resets.
+ * writes until it resets, and routine questions leave most of it for both.
  */
 export class RateLimits {
   /** At most `limits.installationsKnownMax`. The least recently updated owner is evicted. */
@@ -60,11 +63,17 @@ export class RateLimits {
   }
 
   /** A local 429 like GitHub's if the request must not be sent now; otherwise null. */
-  refusal({ owner, resource, isQuestion }: Account & { isQuestion: boolean }, now: number): Response | null {
+  refusal(
+    { owner, resource, isQuestion, isRoutine = false }: Account & { isQuestion: boolean; isRoutine?: boolean },
+    now: number,
+  ): Response | null {
     const known = this.#owners.get(owner);
     if (known === undefined) return null;
     const restMs = Math.max(known.restUntilMs, known.usedUpUntilMs[resource]) - now;
     if (restMs > 0) return refused(`GitHub asked for a pause: a rate limit of ${owner} is used up`, restMs);
+    const { hourly } = known;
+    if (isRoutine && hourly !== null && now < hourly.resetMs && hourly.remaining <= hourly.limit * keptFromRoutineShare)
+      return refused(`the rest of GitHub's rate limit of ${owner} is reserved for outcomes`, hourly.resetMs - now);
     // Nothing is written by GraphQL.
     const keptMs = isQuestion && resource === "core" ? keptUntilMs(known) - now : 0;
     return keptMs > 0

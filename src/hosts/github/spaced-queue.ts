@@ -29,6 +29,15 @@ export class SpacedQueue {
     });
   }
 
+  /** Waits until a turn of the owner has passed unused. It takes no place in the queue, so it delays no task. */
+  async unusedTurn({ owner, signal }: { owner: string; signal: AbortSignal }): Promise<void> {
+    while (!signal.aborted) {
+      const ms = (this.#endedMs.get(owner) ?? -Infinity) + 2 * this.#gapMs - this.#clock.now();
+      if (ms <= 0) return;
+      await pause({ clock: this.#clock, ms, signal });
+    }
+  }
+
   #ended(owner: string): void {
     this.#endedMs.delete(owner);
     this.#endedMs.set(owner, this.#clock.now());
