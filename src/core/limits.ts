@@ -31,6 +31,8 @@ export const limits = {
   /** The range of the exponential backoff for a history request that failed. */
   askRetryMinMs: 1_000,
   askRetryMaxMs: 300_000,
+  /** A routine question is asked this often, and no sooner after a failure. */
+  askRoutineMs: 300_000,
   /** Answered and open questions that are remembered; an answered one costs some 200 bytes. */
   inquiriesMax: 20_000,
   // -- core/delivery

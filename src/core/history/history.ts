@@ -1,7 +1,7 @@
 import type { UnknownOriginal } from "./copies.ts";
 import { limits } from "../limits.ts";
 import type { BranchHead } from "../rollout/memory.ts";
-import { type Inquiry, callsForLook, failed, inquiryKey, noRepository, notKnown } from "./inquiry.ts";
+import { type Inquiry, callsForLook, failed, inquiryKey, isRoutine, noRepository, notKnown } from "./inquiry.ts";
 import { forgetOldest } from "./forget-oldest.ts";
 import { KnownCommits } from "./known-commits.ts";
 import { OpenInquiries } from "./open-inquiries.ts";
@@ -160,12 +160,17 @@ export class History {
 
   /** The branch's head. If there is no answer from `notBeforeMs` or later, asks again and returns null. */
   branchHead(
-    branch: { repository: Repository | null; branch: string },
+    branch: { repository: Repository | null; branch: string; isRoutine?: true },
     { now, notBeforeMs }: { now: number; notBeforeMs: number },
   ): BranchHead | null {
     const { repository } = branch;
     if (repository === null || !this.#canAsk(repository.host)) return null;
-    const inquiry: Inquiry = { kind: "branchHead", repository, branch: branch.branch };
+    const inquiry: Inquiry = {
+      kind: "branchHead",
+      repository,
+      branch: branch.branch,
+      ...(branch.isRoutine && { isRoutine: true }),
+    };
     const known = this.#heads.get(inquiryKey(inquiry));
     if (known !== undefined && known.askedMs >= notBeforeMs) return known;
     const open = this.#open.want(inquiry, now);
@@ -238,6 +243,7 @@ export class History {
         failed(open, now, answer.retryAtMs);
         break;
     }
+    if (isRoutine(inquiry)) open.notBeforeMs = Math.max(open.notBeforeMs, now + limits.askRoutineMs);
     this.#open.pause(open);
     if (inquiry.kind !== "commit" || (answer.kind === "unavailable" && open.failures <= passingFailuresMax))
       return callsForLook(open, now);

@@ -5,7 +5,7 @@ import type { Repository } from "./relation.ts";
 /** A question to the host of a repository. */
 export type Inquiry =
   | { readonly kind: "relation"; readonly repository: Repository; readonly base: string; readonly head: string }
-  | { readonly kind: "branchHead"; readonly repository: Repository; readonly branch: string }
+  | { readonly kind: "branchHead"; readonly repository: Repository; readonly branch: string; readonly isRoutine?: true }
   | { readonly kind: "openPullRequests"; readonly repository: Repository; readonly branch: string }
   | { readonly kind: "commit"; readonly repository: Repository; readonly commit: string }
   | {
@@ -20,11 +20,16 @@ export type Inquiry =
       readonly withFolders?: boolean;
     };
 
+/** True if no report waits for the answer. Such a question shares neither its place nor its pauses with one that is awaited. */
+export function isRoutine(inquiry: Inquiry): boolean {
+  return inquiry.kind === "branchHead" && inquiry.isRoutine === true;
+}
+
 /** Equal for two questions that have the same answer. */
 export function inquiryKey(inquiry: Inquiry): string {
   const repository = repositoryKey(inquiry.repository);
   if (inquiry.kind === "branchHead" || inquiry.kind === "openPullRequests")
-    return `${inquiry.kind} ${repository} ${inquiry.branch}`;
+    return `${inquiry.kind} ${repository} ${inquiry.branch}${isRoutine(inquiry) ? " routine" : ""}`;
   if (inquiry.kind === "commit") return `${inquiry.kind} ${repository} ${inquiry.commit}`;
   const key = `${inquiry.kind} ${repository} ${inquiry.base} ${inquiry.head}`;
   if (inquiry.kind === "relation") return key;

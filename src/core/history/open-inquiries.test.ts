@@ -39,3 +39,16 @@ test("beyond the bound the oldest question is forgotten, and is not asked", () =
   for (let index = 0; index <= limits.inquiriesMax; index += 1) inquiries.want(question(index), 0);
   expect(inquiries.takeDue(0)[0]).toEqual(question(1));
 });
+
+test("an owner's routine questions go one at a time, and take no place from its other questions", () => {
+  const inquiries = new OpenInquiries();
+  const awaited = Array.from({ length: limits.ownerQuestionsMax }, (_, index) => question(index));
+  const routine = awaited.map((it) => ({ ...it, isRoutine: true }) as Inquiry);
+  for (const inquiry of routine) inquiries.want(inquiry, 0);
+  expect(inquiries.takeDue(0)).toEqual([routine[0]]);
+  // These ask for the same branches, and still wait for no routine question.
+  for (const inquiry of awaited) inquiries.want(inquiry, 0);
+  expect(inquiries.takeDue(0)).toEqual(awaited);
+  inquiries.close(inquiries.settle(routine[0]!)!);
+  expect(inquiries.takeDue(0)).toEqual([routine[1]]);
+});

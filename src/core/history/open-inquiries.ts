@@ -1,11 +1,11 @@
 import { limits } from "../limits.ts";
-import { type Inquiry, type OpenInquiry, inquiryKey, isForgotten } from "./inquiry.ts";
+import { type Inquiry, type OpenInquiry, inquiryKey, isForgotten, isRoutine } from "./inquiry.ts";
 import { ownerKey } from "./parse-repository.ts";
 
 interface OwnerQueue {
   /** Questions that wait only for room, oldest first. */
   readonly waiting: Set<OpenInquiry>;
-  /** At most `limits.ownerQuestionsMax`. */
+  readonly inFlightMax: number;
   inFlight: number;
 }
 
@@ -107,14 +107,16 @@ export class OpenInquiries {
     if (oldest !== undefined) this.close(oldest);
   }
 
-  #queueOf({ repository }: Inquiry): OwnerQueue {
-    const owner = ownerKey(repository);
-    const queue = this.#queues.get(owner) ?? { waiting: new Set(), inFlight: 0 };
+  /** An owner's routine questions have a queue of their own, and go one at a time. */
+  #queueOf(inquiry: Inquiry): OwnerQueue {
+    const owner = `${ownerKey(inquiry.repository)}${isRoutine(inquiry) ? " routine" : ""}`;
+    const inFlightMax = isRoutine(inquiry) ? 1 : limits.ownerQuestionsMax;
+    const queue = this.#queues.get(owner) ?? { waiting: new Set(), inFlightMax, inFlight: 0 };
     this.#queues.set(owner, queue);
     return queue;
   }
 }
 
-function hasRoom({ inFlight }: OwnerQueue): boolean {
-  return inFlight < limits.ownerQuestionsMax;
+function hasRoom({ inFlight, inFlightMax }: OwnerQueue): boolean {
+  return inFlight < inFlightMax;
 }

@@ -43,8 +43,8 @@ describe("routine questions and the hourly limit", () => {
     const octokit = await clients.forRepository();
     for (let written = 0; written < 10; written += 1)
       await octokit.rest.repos.createCommitStatus({ ...shopParameters, sha: github.first, state: "success" });
-    github.advance(3_660_000);
-    clock.moveTo(clock.now() + 3_660_000);
+    github.advance(4_200_000);
+    clock.moveTo(clock.now() + 4_200_000);
     expect((await ask(true)).kind).toBe("head");
   });
 
