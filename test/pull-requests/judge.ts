@@ -82,7 +82,9 @@ function* untold(it: Case): Complaints {
     yield ["silence", "its change has arrived, but it has no row"];
   if (owedSince === null) return;
   if (!it.isHealthy) {
-    const isFirstFailure = it.breaks && !isBroken(it.before.wanted) && !it.before.arrived.has(request.name);
+    // An error that a later change repeats is a failure only after the agent's next check-in, which a round does not wait for.
+    const isLast = newcomers(record).findLast((other) => isTouching(record, other)) === request;
+    const isFirstFailure = it.breaks && !isBroken(it.before.wanted) && isLast;
     if (isFirstFailure && rows.length > 0 && !rows.some(isRed)) yield ["silence", `it broke the GitRepo, but ${shown(rows)}`];
     return;
   }
@@ -118,7 +120,9 @@ function* reverted({ request, record, rows, hasArrived, isWanted, isHealthy, run
   if (request.kind === "promote") return;
   const [, number] = /Reverted by [#!](\d+)/.exec(rows.map((it) => it.words).join()) ?? [];
   const by = record.merged.find((it) => it.number === Number(number));
-  if (number !== undefined && (by === undefined || !isAbout(by, request)))
+  // A pushed revert has no number, so the promotion that brought it may stand for it.
+  const isPromotedPush = by?.kind === "promote" && record.merged.some((it) => it.number === 0 && isAbout(it, request));
+  if (number !== undefined && !isPromotedPush && (by === undefined || !isAbout(by, request)))
     yield ["revert", `${shown(rows)}, which did not revert it`];
   // Other rules speak of a green row.
   if (hasArrived && !isWanted && isHealthy && rows.some((it) => !isGreen(it) && !it.words.startsWith("↩️")))
@@ -129,10 +133,9 @@ function* reverted({ request, record, rows, hasArrived, isWanted, isHealthy, run
 
 /** A pull request for another app. */
 function* uninvolved({ record, request, rows, onOwnHead, now }: Case): Complaints {
-  const touching = (it: Merged) => Object.values(changeIn(record.app, it)).flat().length > 0;
   // Only another pull request's files can clear it. If a push changed the GitRepo in the same round, nobody can tell.
   const arrival = record.rests.findIndex((it) => it.arrived.has(request.name));
-  const isInDoubt = (index: number) => newcomers(record, index).some((it) => it.number === 0 && touching(it));
+  const isInDoubt = (index: number) => newcomers(record, index).some((it) => it.number === 0 && isTouching(record, it));
   if (request.adds.length + request.removes.length === 0 || (arrival > 0 && isInDoubt(arrival))) return;
   const complaint = (text: string) => ["bystander", `it did not touch the GitRepo, but ${text}`] as const;
   if (record.unchanged === "report") {
@@ -161,6 +164,10 @@ function* rolledBack({ rests }: GitRepoRecord): Complaints {
 /** What arrived in the round before a rest. */
 function newcomers({ merged, rests }: GitRepoRecord, index = rests.length - 1): readonly Merged[] {
   return merged.filter(({ name }) => rests[index]!.arrived.has(name) && !rests[index - 1]!.arrived.has(name));
+}
+
+function isTouching({ app }: GitRepoRecord, merged: Merged): boolean {
+  return Object.values(changeIn(app, merged)).flat().length > 0;
 }
 
 /** Whether the two add or remove a marker in common. */
