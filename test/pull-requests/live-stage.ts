@@ -16,7 +16,7 @@ import { namespace, type Stage, StagedFleet } from "./stage.ts";
 
 /** `fastTimings` are so many times shorter than the recorded ones. */
 const speed = 10;
-const lookMs = 2_000;
+const lookMs = 3_000;
 const restMaxMs = 90_000;
 
 /** `signalman run` as a process, with a simulated API server and Fleet. Several stories can share it at the same time. */
