@@ -82,9 +82,7 @@ function* untold(it: Case): Complaints {
     yield ["silence", "its change has arrived, but it has no row"];
   if (owedSince === null) return;
   if (!it.isHealthy) {
-    // An error that a later change repeats is a failure only after the agent's next check-in, which a round does not wait for.
-    const isLast = newcomers(record).findLast((other) => isTouching(record, other)) === request;
-    const isFirstFailure = it.breaks && !isBroken(it.before.wanted) && isLast;
+    const isFirstFailure = it.breaks && !isBroken(it.before.wanted) && !it.before.arrived.has(request.name);
     if (isFirstFailure && rows.length > 0 && !rows.some(isRed)) yield ["silence", `it broke the GitRepo, but ${shown(rows)}`];
     return;
   }

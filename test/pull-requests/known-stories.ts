@@ -75,3 +75,38 @@ export const knownStories: Readonly<Record<string, Story>> = {
     ],
   },
 };
+
+/** These depend on when Fleet acts, so they are played only under the virtual clock. */
+export const timedStories: Readonly<Record<string, Story>> = {
+  "replaced-by-other-app": {
+    ...trunk,
+    webhookMs: 3_000,
+    rounds: [
+      [change("one", "pay", "squash")],
+      [revert("one", "button", "rebase"), { kind: "pause", ms: 16_000 }, change("broken-cart", "cart", "rebase")],
+    ],
+  },
+  "reverted-beside-other-app": {
+    ...trunk,
+    rounds: [
+      [change("broken-cart", "cart", "merge")],
+      [revert("broken-cart", "button", "merge"), second, change("two", "pay", "squash")],
+    ],
+  },
+  "restored-beside-other-app": {
+    ...trunk,
+    rounds: [
+      [change("one", "cart", "squash")],
+      [revert("one", "git", "merge")],
+      [revert("undo-one", "git", "merge"), change("broken-pay", "pay", "squash")],
+    ],
+  },
+  "revert-runs-before-failure": {
+    ...trunk,
+    webhookMs: 100,
+    rounds: [
+      [change("one", "cart", "squash")],
+      [revert("one", "git", "merge"), { kind: "pause", ms: 8_000 }, change("broken-cart", "cart", "squash")],
+    ],
+  },
+};

@@ -59,6 +59,8 @@ export async function startLiveStage(gitHubUrl: string): Promise<Stage & { stop(
     },
     pass: (ms) => delay(ms / speed),
     after: (ms, act) => void setTimeout(act, ms / speed),
+    // With `fastTimings`, agents check in every few seconds, which `rest` waits for.
+    checkIn: async () => {},
     async rest(isDone) {
       // Much of the truth is that something is not said. So it must hold twice, with time for a poll and a success in between.
       const endMs = now() + restMaxMs;

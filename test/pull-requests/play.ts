@@ -77,6 +77,7 @@ class Performance {
     this.#webhooksBefore = this.#stage.webhooks.length;
     await this.#team.prepare(acts);
     for (const act of acts) await this.#perform(act);
+    if (this.#team.merged.some((it) => isBroken(it.adds))) await this.#stage.checkIn();
     await this.#stage.rest(async () => {
       const isRight = (records: readonly GitRepoRecord[]) => records.every((it) => hasCaughtUp(it) && judge(it).length === 0);
       return isRight(await this.#observe(before, false)) && isRight(await this.#observe(before, true));

@@ -20,6 +20,8 @@ export interface Stage {
   /** Lets time pass. `ms` is meant for a Fleet with the recorded timings. */
   pass(ms: number): Promise<void>;
   after(ms: number, act: () => void): void;
+  /** Makes sure that every agent checks in. Only then does Signalman know that an error has come again. */
+  checkIn(): Promise<void>;
   /** Lets everything come to rest. The real clock stops waiting once `isDone`, or after a long time. */
   rest(isDone: () => Promise<boolean>): Promise<void>;
 }

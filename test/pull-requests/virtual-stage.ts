@@ -74,6 +74,10 @@ export class VirtualStage implements Stage {
     });
   }
 
+  async checkIn(): Promise<void> {
+    await this.pass(900_000);
+  }
+
   async rest(): Promise<void> {
     await this.pass(restMs);
   }
