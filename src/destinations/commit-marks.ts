@@ -1,4 +1,5 @@
 import { isWaiting, type Outcome } from "../core/delivery/stream/outcome.ts";
+import { siteOf } from "../core/destination/account.ts";
 import { repositoryKey } from "../core/history/parse-repository.ts";
 import type { Repository } from "../core/history/relation.ts";
 import { limits } from "../core/limits.ts";
@@ -129,7 +130,9 @@ async function put(place: Place, write: StatusWrite): Promise<Put> {
   const { mark, hosted, repository, marking } = place;
   const { io, attempt } = marking;
   const wanted = mark.contentOf(write);
-  const slot = slotOn({ repository, sha: write.sha }, mark.slotOf(write));
+  // Two servers can claim the same repository, and a write to one says nothing about the other.
+  const server = siteOf(attempt.rule.account)?.apiUrl ?? "";
+  const slot = server + slotOn({ repository, sha: write.sha }, mark.slotOf(write));
   return await inSettledSlot(io, slot, async (memory): Promise<Put> => {
     const remembered = memory.get();
     let shown = parseShown(remembered);

@@ -1,6 +1,7 @@
 import nock from "nock";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { sampleCommitStatus as config } from "../../test/samples/commit-status.ts";
+import { sampleRule } from "../../test/samples/rollout.ts";
 import { attemptOf, destinationUnderTest, neverAborted } from "../../test/github/destination-under-test.ts";
 import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import { limits } from "../core/limits.ts";
@@ -46,6 +47,16 @@ describe("a status on the deployed commit", () => {
       "pending 31/40 clusters ready, 7 updating, 2 offline: c7, c9",
       "success Deployed to 40/40 clusters",
     ]);
+  });
+
+  test("what was written to another server under the host's name is not taken for written here", async () => {
+    const token = { namespace: "team-a", name: "git", key: "token" };
+    const account = { apiUrl: "https://git.example.com:8443/api/v3", credentials: { kind: "token", token } } as const;
+    const elsewhere = attemptOf(config, message("GitRepoReady"), { rule: sampleRule("commitStatus", { account }) });
+    await commitStatus.apply(elsewhere, under.io(), neverAborted);
+    const before = gets();
+    await apply(message("GitRepoReady", { relation: "same" }));
+    expect(gets()).toBe(before + 1);
   });
 
   test("an unchanged status is never posted again, by this process or after a restart", async () => {

@@ -1,5 +1,6 @@
 import type { Clock } from "../clock/clock.ts";
 import { type HostAccount, hostNameOf, siteOf } from "../core/destination/account.ts";
+import { forgetOldest } from "../core/history/forget-oldest.ts";
 import type { GuardedFetch } from "../http/guarded-fetch.ts";
 import type { GitHost } from "../ports/git-host.ts";
 import { certificates } from "../secrets/tls-identity.ts";
@@ -22,13 +23,22 @@ export interface HostConnections extends SecretSource {
   readonly clock?: Clock;
 }
 
+/** GitHub servers whose branch heads are remembered. A forgotten head costs one request of the rate limit. */
+const serversKnownMax = 100;
+
 export function connectHosts(connections: HostConnections): HostOf {
   const { gitHubClients, fetchTrusting, now } = connections;
-  const heads: KnownHeads = new Map();
+  // Each server has its own heads: another one could give a false head with the true ETag.
+  const headsByServer = new Map<string, KnownHeads>();
+  const headsAt = (apiUrl = "") => {
+    const heads: KnownHeads = headsByServer.get(apiUrl) ?? new Map();
+    forgetOldest(headsByServer.set(apiUrl, heads), serversKnownMax);
+    return heads;
+  };
   const memory = new RestMemory(now);
   return (account) => {
     const name = hostNameOf(account);
-    if (name === "github") return gitHubHost((signal) => gitHubClients(account, signal), heads);
+    if (name === "github") return gitHubHost((signal) => gitHubClients(account, signal), headsAt(account?.apiUrl));
     const site = siteOf(account);
     if (site === null || account?.credentials.kind !== "token")
       throw new Error(`${name} came through the schema without a token`);

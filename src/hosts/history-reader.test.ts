@@ -146,6 +146,19 @@ describe("the head of a branch", () => {
     expect(await asked.branchHead(question, signal)).toEqual({ kind: "head", sha: second });
   });
 
+  test("is not taken from another server that has given the same ETag", async () => {
+    const route = "GET /repos/{owner}/{repo}/commits/{ref}";
+    const asking = { owner: "acme", repo: "shop", ref: "heads/main", headers: { accept: "application/vnd.github.sha" } };
+    const { etag = "" } = (await github.octokit().request(route, asking)).headers;
+    const other = new Octokit({ request: { fetch: async () => new Response("f".repeat(40), { headers: { etag } }) } });
+    const hostOf = onlyGitHub(async (account) => clientsOf(account === null ? github.octokit() : other));
+    const asked = new HistoryReader({ hostOf, clock: new VirtualClock(0) });
+    const token = { namespace: "team-a", name: "git", key: "token" };
+    const accounts = [{ apiUrl: "https://tenant.example.com/api/v3", credentials: { kind: "token", token } }] as const;
+    expect(await asked.branchHead({ repository, branch: "main", accounts }, signal)).toMatchObject({ sha: "f".repeat(40) });
+    expect(await asked.branchHead({ repository, branch: "main" }, signal)).toMatchObject({ sha: github.first });
+  });
+
   test("is found for a name with a slash; an empty name means master, as in Fleet", async () => {
     await github.shop.git.createBranch("release/1.0", github.first);
     expect(await host().branchHead({ repository, branch: "release/1.0" }, signal)).toMatchObject({ sha: github.first });

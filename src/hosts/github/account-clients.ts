@@ -51,7 +51,8 @@ export class AccountClients {
     const secrets = new UsableSecrets(this.#source, signal);
     const ca = account.ca === undefined ? null : await secrets.read(account.ca, certificates);
     const read = { ca, credentials: await readCredentials(account.credentials, secrets) };
-    const key = accountKey(account);
+    // A tenant's override can give the platform's account another CA. Its clients must not replace those of the platform.
+    const key = JSON.stringify([accountKey(account), account.ca]);
     const content = hash("sha256", JSON.stringify(read), "hex");
     const known = this.#known.get(key);
     const clients = known?.content === content ? known.clients : this.#make(account, read);

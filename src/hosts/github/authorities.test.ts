@@ -70,6 +70,12 @@ test("a write to a GHES succeeds if the account names its CA; otherwise the reas
   expect(await statusAs("other.crt")).toMatchObject({ kind: "park", code: "SecretMissing" });
 });
 
+test("an account keeps its clients while the same token is used with another CA", async () => {
+  const clients = await accounts.of(account("ca.crt"), signal);
+  await accounts.of(account(""), signal);
+  expect(await accounts.of(account("ca.crt"), signal)).toBe(clients);
+});
+
 test("an untrusted certificate causes no wait for history, so that a write can report the problem", async () => {
   const host = new HistoryReader({ hostOf: onlyGitHub((it, abort) => accounts.of(it, abort)), clock: systemClock });
   const headAs = (ca: string) => host.branchHead({ repository: onGhes, branch: "main", accounts: [account(ca)] }, signal);
