@@ -4,6 +4,7 @@ import { type CoreState, recheckRules } from "./state/core-state.ts";
 import { considerConcerned } from "./follow/concerned.ts";
 import { decideGate } from "./decide-gate.ts";
 import { healthyForMsOf } from "./gate/gate.ts";
+import { historyOf } from "./state/history-of.ts";
 import { knowledgeOf } from "./state/knowledge-of.ts";
 import type { GitRepoRecord } from "./fleet/record.ts";
 import type { GitRepoView } from "./fleet/inventory.ts";
@@ -63,7 +64,6 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
   // Only one stream stores the memory. Otherwise each step of the rollout would write every Delivery.
   const stored = storeMemory(memory);
   let kept = stored.text;
-  const knowledge = knowledgeOf(state, gitRepo, now);
   const judged = new Map<string, ReadonlyMap<string, Judgement>>();
   const effects: CoreEffect[] = [];
   const grouped: Omit<JudgedMember, "memory">[] = [];
@@ -85,6 +85,8 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
       grouped.push({ rule, rollout });
       continue;
     }
+    const { repo, branch, namespace, paths } = gitRepo;
+    const knowledge = knowledgeOf(state, { repo, branch, namespace, paths, rule }, now);
     const pass = { rule, rollout, memory: kept, knowledge, judgement, view };
     const considered =
       healthyForMsOf(rule) > 0 ? decideGate(state, pass, now) : considerConcerned(state, { ...pass, rules, division }, now);
@@ -161,9 +163,9 @@ function judgeWithHead(state: CoreState, division: Division, now: number): Reado
   // The question is the same for all targets of the GitRepo.
   const wantsBranchHeadAfterMs = first?.wantsBranchHeadAfterMs ?? null;
   if (wantsBranchHeadAfterMs === null) return judgements;
-  const { repo, branch } = view.gitRepo;
+  const { repo, branch, namespace } = view.gitRepo;
   const repository = parseRepository(repo);
-  const head = state.history.branchHead({ repository, branch }, { now, notBeforeMs: wantsBranchHeadAfterMs });
+  const head = historyOf(state, { namespace }).branchHead({ repository, branch }, { now, notBeforeMs: wantsBranchHeadAfterMs });
   if (head === null) return judgements;
   answerBranchHead(memory, head);
   return judgeTargets(division, now);

@@ -45,7 +45,8 @@ function considerGroup(
   const [first] = judged.toSorted((one, other) => (one.rollout.gitRepo.name < other.rollout.gitRepo.name ? -1 : 1));
   if (first === undefined) return { wakeAtMs: Infinity, effects: [] };
   const { rule } = first;
-  const knowledge = knowledgeOf(state, { repo: first.rollout.gitRepo.repo, branch: group.branch }, now);
+  const { repo, namespace } = first.rollout.gitRepo;
+  const knowledge = knowledgeOf(state, { repo, branch: group.branch, namespace, rule }, now);
   const rollout = combineRollouts({ group, members: judged.map((it) => it.rollout) }, (base, head) =>
     knowledge.relation(base, head),
   );

@@ -11,6 +11,7 @@ import { limits } from "./limits.ts";
 import { shortSha } from "./message/names.ts";
 import type { Rule } from "./notification/rule.ts";
 import type { CoreState } from "./state/core-state.ts";
+import { tenantOf } from "./state/history-of.ts";
 import { isOnHost } from "./destination/kinds.ts";
 import { hostTitleOf } from "./destination/account.ts";
 import { noteHeldBack } from "./delivery/stream/obstacles.ts";
@@ -45,7 +46,7 @@ export function findHeldBack(state: CoreState, now: number): void {
       const earlierMs = before.get(stream.key) ?? stream.heldBack?.sinceMs ?? Infinity;
       const sinceMs = Math.min(wait.sinceMs, earlierMs > stream.lastSentMs ? earlierMs : Infinity);
       waits.sinceMs.set(stream.key, sinceMs);
-      const hasError = wait.cause === "history" && waits.historyErrors.has(repositoryKeyOf(stream.repo));
+      const hasError = wait.cause === "history" && historyErrorOf(state, stream) !== undefined;
       const dueMs = sinceMs + (hasError ? overdueAfterErrorMs : overdueMs);
       if (now >= dueMs) heldBack = { ...wait, sinceMs };
       else waits.dueMs = Math.min(waits.dueMs, dueMs);
@@ -65,8 +66,13 @@ export function owesReport(stream: StreamState): boolean {
 export function noteAnswer({ waits }: CoreState, { inquiry, answer }: { inquiry: Inquiry; answer: InquiryAnswer }): void {
   if (answer.kind !== "unavailable" && answer.kind !== "commitNotKnown") return;
   const reason = answer.kind === "unavailable" ? answer.reason : "the host does not know the commit";
-  waits.historyErrors.set(repositoryKey(inquiry.repository), reason);
+  waits.historyErrors.set(`${inquiry.tenant ?? ""} ${repositoryKey(inquiry.repository)}`, reason);
   forgetOldest(waits.historyErrors, limits.inquiriesMax);
+}
+
+function historyErrorOf(state: CoreState, { identity, rule, repo }: StreamState): string | undefined {
+  const tenant = tenantOf(state, { namespace: identity.gitRepoNamespace, rule });
+  return state.waits.historyErrors.get(`${tenant} ${repositoryKeyOf(repo)}`);
 }
 
 /** null if the stream has nothing to report, or is meant to be silent. */
@@ -77,7 +83,7 @@ function waitOf(state: CoreState, stream: StreamState, now: number): Wait | null
   if (message !== undefined) return waitToSend(state, { stream, rule }, message.createdMs);
   const patienceMs = isOnHost(rule.config) ? Infinity : rule.timing.maxHoldMs;
   if (awaitsHistorySinceMs <= now && now < awaitsHistorySinceMs + patienceMs) {
-    const error = state.waits.historyErrors.get(repositoryKeyOf(stream.repo));
+    const error = historyErrorOf(state, stream);
     const reason = `waiting for ${isOnHost(rule.config) ? hostTitleOf(rule.account) : "the git host"}'s commit history${error === undefined ? "" : `; the last error: ${error}`}`;
     return { cause: "history", reason, sinceMs: awaitsHistorySinceMs };
   }

@@ -1,9 +1,12 @@
 import { expect, test } from "vitest";
 import { gitRepo, shaOf } from "../../bench/rollout-objects.ts";
 import { put } from "../../test/samples/rollout-inputs.ts";
+import type { InquiryAnswer } from "./history/history.ts";
 import { accountsFor } from "./history-accounts.ts";
+import { limits } from "./limits.ts";
 import { repositoryPolicy } from "./notification/resolving/repository-policy.ts";
-import { newCoreState } from "./state/core-state.ts";
+import { type CoreState, newCoreState } from "./state/core-state.ts";
+import { historyOf } from "./state/history-of.ts";
 import { type CoreInput, step } from "./step.ts";
 
 const repository = { host: "ssh.example.com", owner: "acme", name: "shop" };
@@ -12,12 +15,12 @@ const webhook = { webhook: { url: "https://hooks.example.com" } };
 
 function gitea(server: string, secret: object = {}): object {
   const auth = { tokenSecretRef: { name: "git", key: "token", ...secret } };
-  return { gitea: { apiUrl: `https://${server}`, sshHost: repository.host, auth, commitStatus: {} } };
+  return { gitea: { apiUrl: `https://${server}`, sshHost: repository.host, auth, commitStatus: { context: server } } };
 }
 
-function notified(namespace: string, destination: object): CoreInput {
+function notified(namespace: string, destination: object, name = "git"): CoreInput {
   const kind = namespace === "" ? "ClusterNotification" : "Notification";
-  const metadata = { name: "git", generation: 1, ...(namespace !== "" && { namespace }) };
+  const metadata = { name, generation: 1, ...(namespace !== "" && { namespace }) };
   const spec = { destinations: [{ name: "a", ...destination }] };
   return {
     kind: "notification",
@@ -25,8 +28,11 @@ function notified(namespace: string, destination: object): CoreInput {
   };
 }
 
-/** The servers that are asked, if each namespace has a GitRepo of the repository and a Notification with this destination. */
-function asked(destinations: Readonly<Record<string, object | null>>, ...more: readonly CoreInput[]): readonly string[] {
+const pair = { repository, base: "a", head: "b" };
+const forAll = notified("", gitea("git.example.com", { namespace: "signalman" }), "all");
+
+/** Each namespace has a GitRepo of the repository, and a Notification with this destination. */
+function stateWith(destinations: Readonly<Record<string, object | null>>, ...more: readonly CoreInput[]): CoreState {
   const state = newCoreState({ shard: "", repositoryPolicy: policy });
   const object = gitRepo({ gitRepo: "shop", commit: shaOf("a"), repo: "git@ssh.example.com:acme/shop.git", clusters: [] });
   const inputs = Object.entries(destinations).flatMap(([namespace, destination]) => [
@@ -34,44 +40,127 @@ function asked(destinations: Readonly<Record<string, object | null>>, ...more: r
     ...(destination === null ? [] : [notified(namespace, destination)]),
   ]);
   step(state, [...inputs, ...more], 0);
-  return [...new Set(accountsFor(state, repository).map((it) => new URL(it.apiUrl).host))];
+  return state;
 }
 
-test("a tenant's server answers while the repository is only that tenant's", () => {
-  expect(asked({ "team-a": gitea("a.example.com") })).toEqual(["a.example.com"]);
-  expect(asked({ "team-a": gitea("a.example.com"), "no-grant": webhook, "team-b": null })).toEqual(["a.example.com"]);
+function relationIn(state: CoreState, namespace: string): string {
+  return historyOf(state, { namespace }).relation(pair, 0);
+}
+
+/** The servers of each question that goes out when these namespaces want the same relation. */
+function asked(state: CoreState, ...namespaces: readonly string[]): readonly string[] {
+  for (const namespace of namespaces) relationIn(state, namespace);
+  return state.histories.takeDue(0).map((inquiry) =>
+    accountsFor(state, inquiry)
+      .map((it) => new URL(it.apiUrl).host)
+      .join(" "),
+  );
+}
+
+/** Lets the namespace ask, and returns the answer as an input. */
+function answered(state: CoreState, namespace: string, answer: InquiryAnswer): CoreInput[] {
+  relationIn(state, namespace);
+  return state.histories.takeDue(0).map((inquiry) => ({ kind: "answered", inquiry, answer, askedMs: 0 }));
+}
+
+const behind = { kind: "relation", relation: "behind", commits: [{ sha: "a", parents: ["b"] }] } as const;
+const removed: CoreInput = {
+  kind: "notification",
+  change: { kind: "remove", notification: { kind: "Notification", namespace: "team-a", name: "git" } },
+};
+
+test.each(["a.example.com", "ssh.example.com", "ssh.example.com:8443"])(
+  "a tenant's server %s is asked for that tenant alone",
+  (server) => {
+    const state = stateWith({ "team-a": gitea(server), "team-b": gitea("b.example.com"), "fleet-default": webhook });
+    expect(["team-a", "team-b", "fleet-default"].map((it) => asked(state, it))).toEqual([[server], ["b.example.com"], [""]]);
+  },
+);
+
+test("namespaces without an account of their own share one question, which goes to the platform's accounts", () => {
+  const state = stateWith({ "team-a": webhook, "team-b": null, "fleet-default": gitea("own.example.com") }, forAll);
+  expect(asked(state, "team-a", "team-b", "fleet-default")).toEqual(["git.example.com own.example.com"]);
 });
 
-test("a tenant's server does not answer for another namespace", () => {
-  expect(asked({ "team-a": gitea("a.example.com"), "fleet-default": webhook })).toEqual([]);
-  expect(asked({ "team-a": gitea("a.example.com"), "team-b": gitea("b.example.com") })).toEqual([]);
+test("a tenant's own account is asked before the platform's", () => {
+  expect(asked(stateWith({ "team-a": gitea("a.example.com") }, forAll), "team-a")).toEqual(["a.example.com git.example.com"]);
 });
 
-test("tenants who name the same server share it", () => {
-  expect(asked({ "team-a": gitea("git.example.com"), "team-b": gitea("git.example.com") })).toEqual(["git.example.com"]);
+test("an override with a tenant's CA makes the platform's account that tenant's", () => {
+  const override = notified(
+    "team-a",
+    { gitea: { tls: { caSecretRef: { name: "ca", key: "ca.crt" } }, commitStatus: {} } },
+    "all",
+  );
+  const state = stateWith({ "team-a": null, "team-b": null }, forAll, override);
+  const authorities = (tenant?: string) => accountsFor(state, { repository, ...(tenant && { tenant }) }).map((it) => it.ca?.name);
+  expect([authorities(), authorities("team-a"), state.histories.isApart("team-a")]).toEqual([[undefined], ["ca"], true]);
 });
 
-test("a server at the repository's own host needs no agreement", () => {
-  expect(asked({ "team-a": gitea("ssh.example.com"), "fleet-default": webhook })).toEqual(["ssh.example.com"]);
+test.each([
+  [behind, "behind"],
+  [{ kind: "noRepository", reason: "404" } as const, "unknownEver"],
+])("a tenant's answer %j holds for that tenant alone", (answer, relation) => {
+  const state = stateWith({ "team-a": gitea("a.example.com"), "team-b": webhook });
+  step(state, answered(state, "team-a", answer), 0);
+  expect([relationIn(state, "team-a"), relationIn(state, "team-b")]).toEqual([relation, "unknownYet"]);
 });
 
-test("the platform team's server answers, whatever a tenant names", () => {
-  expect(asked({ "team-a": gitea("a.example.com"), "fleet-default": gitea("git.example.com") })).toEqual(["git.example.com"]);
-  const forAll = notified("", gitea("git.example.com", { namespace: "signalman" }));
-  expect(asked({ "team-a": gitea("a.example.com"), "team-b": null }, forAll)).toEqual(["git.example.com"]);
-});
-
-test("a host that no account reaches is not asked, until a Notification names an account", () => {
-  const state = newCoreState({ shard: "", repositoryPolicy: policy, hasHistoryOf: (host) => host === "github.com" });
-  const known = (host: string) => {
-    const pair = { repository: { ...repository, host }, base: "a", head: "b" };
-    state.history.branchHead({ ...pair, branch: "" }, { now: 0, notBeforeMs: 0 });
-    const answers = [state.history.relation(pair, 0), state.history.pullRequests({ ...pair, branch: "" }, 0)];
-    return [...answers, state.history.takeDue(0).length];
+test("in a tenant's namespace, what the platform's account writes rests on the shared history", () => {
+  const state = stateWith({ "team-a": gitea("a.example.com") }, notified("team-a", webhook, "hook"));
+  const comment = {
+    gitea: {
+      apiUrl: "https://ssh.example.com",
+      auth: { tokenSecretRef: { namespace: "signalman", name: "git", key: "token" } },
+      pullRequestComment: {},
+    },
   };
-  step(state, [notified("team-a", webhook)], 0);
-  expect(known(repository.host)).toEqual(["unknownEver", [], 0]);
-  expect(known("github.com")).toEqual(["unknownYet", null, 3]);
-  step(state, [notified("team-b", gitea("git.example.com"))], 0);
-  expect(known(repository.host)).toEqual(["unknownYet", null, 3]);
+  step(state, [notified("", comment, "all"), ...answered(state, "team-a", behind)], 0);
+  const { rules } = state.notifications.resolution.rulesOf(state.inventory.view("team-a")!.gitRepo);
+  const read = rules.map((rule) => [rule.notification.name, historyOf(state, { namespace: "team-a", rule }).relation(pair, 0)]);
+  expect(Object.fromEntries(read)).toEqual({ git: "behind", hook: "behind", all: "unknownYet" });
+});
+
+test("a tenant's unanswered questions take no room from another namespace", () => {
+  const state = stateWith({ "team-a": gitea("a.example.com"), "team-b": webhook });
+  for (let index = 0; index < 2 * limits.ownerQuestionsMax; index += 1)
+    historyOf(state, { namespace: "team-a" }).relation({ ...pair, head: String(index) }, 0);
+  expect(state.histories.takeDue(0)).toHaveLength(limits.ownerQuestionsMax);
+  expect(asked(state, "team-b")).toEqual([""]);
+});
+
+test("a tenant's edit repeats its own failed questions, and those of nobody else", () => {
+  const state = stateWith({ "team-a": gitea("a.example.com"), "team-b": webhook });
+  const limited = { kind: "unavailable", retryAtMs: 60_000, reason: "429" } as const;
+  step(state, [...answered(state, "team-a", limited), ...answered(state, "team-b", limited)], 0);
+  step(state, [notified("team-a", gitea("other.example.com"))], 0);
+  expect(asked(state)).toEqual(["other.example.com"]);
+});
+
+test("an answer that comes after the tenant's last account is gone reaches nobody", () => {
+  const state = stateWith({ "team-a": gitea("a.example.com"), "team-b": webhook });
+  step(state, [removed, ...answered(state, "team-a", behind)], 0);
+  expect([state.histories.tenants, relationIn(state, "team-b")]).toEqual([[], "unknownYet"]);
+});
+
+test("a push helps every namespace", () => {
+  const state = stateWith({ "team-a": gitea("a.example.com"), "team-b": webhook });
+  step(state, [{ kind: "pushed", repository, commits: [{ sha: "b", parents: ["a"] }] }], 0);
+  expect([relationIn(state, "team-a"), relationIn(state, "team-b")]).toEqual(["ahead", "ahead"]);
+});
+
+test("a host that no account reaches is not asked, until the namespace or the platform names an account", () => {
+  const state = newCoreState({ shard: "", repositoryPolicy: policy, hasHistoryOf: (host) => host === "github.com" });
+  const known = (namespace: string, host = repository.host) => {
+    const history = historyOf(state, { namespace });
+    const range = { ...pair, repository: { ...repository, host }, branch: "" };
+    history.branchHead(range, { now: 0, notBeforeMs: 0 });
+    return [history.relation(range, 0), history.pullRequests(range, 0), state.histories.takeDue(0).length];
+  };
+  step(state, [notified("team-a", webhook), notified("team-b", gitea("git.example.com"))], 0);
+  expect(known("team-a")).toEqual(["unknownEver", [], 0]);
+  expect(known("team-a", "github.com")).toEqual(["unknownYet", null, 3]);
+  expect(known("team-b")).toEqual(["unknownYet", null, 3]);
+  step(state, [forAll], 0);
+  expect(known("team-a")).toEqual(["unknownYet", null, 3]);
 });

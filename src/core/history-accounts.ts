@@ -1,8 +1,13 @@
-import { accountKey, type HostAccount, secretOfAccount, siteOf } from "./destination/account.ts";
+import { accountKey, type HostAccount, siteOf } from "./destination/account.ts";
+import { chosenHost } from "./destination/written-host.ts";
+import type { Inquiry } from "./history/inquiry.ts";
 import { repositoryKey } from "./history/parse-repository.ts";
 import type { Repository } from "./history/relation.ts";
 import { isPlatformNamespace } from "./notification/resolving/repository-policy.ts";
+import type { Notification } from "./notification/schema/notification.ts";
+import type { WrittenSpec } from "./notification/schema/written-target.ts";
 import type { CoreState } from "./state/core-state.ts";
+import { isOfTenant } from "./state/history-of.ts";
 
 /** Accounts that are asked about one repository's history, if its GitRepos have several: each costs a request. */
 const accountsAskedMax = 3;
@@ -14,28 +19,60 @@ interface Reader {
 }
 
 /**
- * The accounts that may be asked about a repository before Signalman's own; at most `accountsAskedMax`.
- *
- * Their answers serve every namespace, and with `sshHost` any server can claim to have the repository. So a tenant's claim counts
- * only if each namespace that may report to the repository names the same server.
+ * The accounts that are asked before Signalman's own; at most `accountsAskedMax`. A tenant's accounts come first, and are asked
+ * only for its own history. The platform's accounts are asked for every history.
  */
-export function accountsFor(state: CoreState, repository: Repository): readonly HostAccount[] {
+export function accountsFor(
+  state: CoreState,
+  { repository, tenant }: Pick<Inquiry, "repository" | "tenant">,
+): readonly HostAccount[] {
   const readers = readersOf(state, repository);
-  const agreed = agreedServers(readers);
+  const own = readers.filter((it) => it.namespace === tenant && isOfTenant(it.account, it.namespace));
+  const ofPlatform = readers.filter((it) => !isOfTenant(it.account, it.namespace));
   const accounts = new Map<string, HostAccount>();
-  for (const { namespace, account } of readers) {
+  for (const { account } of [...own, ...ofPlatform]) {
     if (account === null || accounts.has(accountKey(account)) || siteOf(account)?.hosts.has(repository.host) === false) continue;
-    if (isClaimOfTenant({ namespace, account }, repository) && !agreed.has(serverOf(account))) continue;
     accounts.set(accountKey(account), account);
   }
   return [...accounts.values()].slice(0, accountsAskedMax);
 }
 
-/** The servers that every namespace names. */
-function agreedServers(readers: readonly Reader[]): ReadonlySet<string> {
-  const byNamespace = [...Map.groupBy(readers, (it) => it.namespace).values()];
-  const named = byNamespace.map((own) => new Set(own.map((it) => serverOf(it.account))));
-  return new Set([...(named[0] ?? [])].filter((server) => named.every((it) => it.has(server))));
+/** Follows a change of the Notifications: who has a history of its own, and what can be asked now. `changed` is null if it is gone. */
+export function followAccounts(
+  state: CoreState,
+  { valid, changed }: { valid: readonly Notification[]; changed: Notification | null },
+  now: number,
+): void {
+  const { histories } = state;
+  const named = valid.flatMap(namespacesOfSecrets).filter((it) => !isPlatformNamespace(it));
+  histories.keepApart(new Set([...named, ...closingTenants(state, new Set(named))]));
+  const hasPlatformAccount = valid.some((it) => isOfPlatform(it) && namespacesOfSecrets(it).length > 0);
+  histories.of("").askOnly(hasPlatformAccount ? () => true : state.hasHistoryOf);
+  if (changed === null || namespacesOfSecrets(changed).length === 0) return;
+  // The account may be able to read a repository that no other account could.
+  (isOfPlatform(changed) ? histories : histories.of(changed.identity.namespace)).retryFailed(now);
+}
+
+/** The tenants that name no account any more, and may still need their history to close the marks that one has written. */
+function closingTenants({ histories, delivery }: CoreState, named: ReadonlySet<string>): readonly string[] {
+  const former = histories.tenants.filter((it) => !named.has(it));
+  return former.filter((tenant) =>
+    [...delivery.streams.values()].some((it) => it.identity.gitRepoNamespace === tenant && isOfTenant(it.account, tenant)),
+  );
+}
+
+function isOfPlatform({ identity }: Notification): boolean {
+  return identity.kind === "ClusterNotification" || isPlatformNamespace(identity.namespace);
+}
+
+/** The namespaces of the Secrets that a Notification names for git hosts. */
+function namespacesOfSecrets({ identity, spec }: Notification): readonly string[] {
+  const { destinations, targets = [] }: WrittenSpec = spec;
+  return [...destinations, ...targets.flatMap((it) => it.destinations ?? [])].flatMap((destination) => {
+    const { auth, tls } = chosenHost(destination)?.written ?? {};
+    const secrets = [auth?.tokenSecretRef, auth?.appSecretRef, tls?.caSecretRef].filter((it) => it !== undefined);
+    return secrets.map((it) => it.namespace ?? identity.namespace);
+  });
 }
 
 function readersOf(state: CoreState, repository: Repository): readonly Reader[] {
@@ -51,14 +88,4 @@ function readersOf(state: CoreState, repository: Repository): readonly Reader[] 
       notifications.resolution.rulesOf(it).rules.map(({ account }): Reader => ({ namespace: it.namespace, account })),
     );
   return [...ofSources, ...ofGitRepos];
-}
-
-function serverOf(account: HostAccount | null): string {
-  return siteOf(account)?.apiUrl ?? "";
-}
-
-/** A Notification's Secrets are in its own namespace. An account with a Secret elsewhere was written by the platform team. */
-function isClaimOfTenant({ namespace, account }: Reader & { account: HostAccount }, { host }: Repository): boolean {
-  const isOnlyBySshHost = siteOf({ ...account, sshHost: "" })?.hosts.has(host) === false;
-  return isOnlyBySshHost && secretOfAccount(account).namespace === namespace && !isPlatformNamespace(namespace);
 }

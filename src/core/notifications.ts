@@ -10,12 +10,11 @@ import type { GitRepoRecord } from "./fleet/record.ts";
 import { findHeldBack, owesReport } from "./held-back.ts";
 import { limits } from "./limits.ts";
 import { parseNotification } from "./notification/schema/parse-notification.ts";
-import type { Notification, NotificationProblem } from "./notification/schema/notification.ts";
+import type { NotificationProblem } from "./notification/schema/notification.ts";
 import { resolveRules } from "./notification/resolving/resolve.ts";
 import type { NotificationIdentity, Rule } from "./notification/rule.ts";
-import type { WrittenSpec } from "./notification/schema/written-target.ts";
 import { type KnownNotification, keyOf } from "./state/notification-set.ts";
-import { chosenHost } from "./destination/written-host.ts";
+import { followAccounts } from "./history-accounts.ts";
 
 /** A Notification's status is written at most this often. */
 const reportMs = 10_000;
@@ -43,10 +42,7 @@ export function changeNotification(state: CoreState, change: NotificationChange,
   state.checksAllForOrphans = true;
   touchClusters(state);
   for (const { uid } of state.inventory.gitRepos()) state.toJudge.add(uid);
-  const changed = known.get(keyOf(identity))?.notification ?? null;
-  state.history.askOnly(valid.some(namesAccount) ? () => true : state.hasHistoryOf);
-  // The account may be able to read a repository that no other account could.
-  if (changed !== null && namesAccount(changed)) state.history.retryFailed(now);
+  followAccounts(state, { valid, changed: known.get(keyOf(identity))?.notification ?? null }, now);
   state.delivery.undecided.clear();
   unpark(state.delivery, (stream) => isReportedBy(stream, identity), now);
 }
@@ -55,13 +51,6 @@ export function changeNotification(state: CoreState, change: NotificationChange,
 function isReportedBy({ identity: { notification, gitRepoNamespace } }: StreamState, by: NotificationIdentity): boolean {
   const isOverridden = notification.kind === "ClusterNotification" && gitRepoNamespace === by.namespace;
   return keyOf(notification) === keyOf(by) || (isOverridden && notification.name === by.name);
-}
-
-function namesAccount({ spec }: Notification): boolean {
-  const { destinations, targets = [] }: WrittenSpec = spec;
-  return [...destinations, ...targets.flatMap((it) => it.destinations ?? [])].some(
-    (it) => chosenHost(it)?.written.auth !== undefined,
-  );
 }
 
 /** The rules of one GitRepo, suspended ones included. */

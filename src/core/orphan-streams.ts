@@ -120,8 +120,8 @@ function ruleOfLostTarget(state: CoreState, { identity, rule }: StreamState, git
 }
 
 /** Asks the history of the repository that the stream last reported on. */
-function knowledgeIn(state: CoreState, { repo, rule }: StreamState, now: number): Knowledge {
-  return knowledgeOf(state, { repo, branch: "", rule }, now);
+function knowledgeIn(state: CoreState, { repo, rule, identity }: StreamState, now: number): Knowledge {
+  return knowledgeOf(state, { repo, branch: "", namespace: identity.gitRepoNamespace, rule }, now);
 }
 
 /** `gitRepos`: the stream's GitRepo, or the members of its group. */

@@ -3,13 +3,13 @@ import { isOfCluster, reportClusters, touchClusters } from "./news/cluster-news.
 import type { Note } from "./delivery/stream/effect.ts";
 import { isRefused } from "./delivery/storage/reported-failure.ts";
 import { commentRows } from "./delivery/sending/comment-rows.ts";
-import { closingWaits, sweepOrphans } from "./delivery/deciding/orphan.ts";
+import { sweepOrphans } from "./delivery/deciding/orphan.ts";
 import { unpark } from "./delivery/sending/unpark.ts";
 import type { CommentRow } from "./message/comment-row.ts";
 import type { Message } from "./message/message.ts";
 import type { InquiryAnswer } from "./history/history.ts";
 import type { Inquiry } from "./history/inquiry.ts";
-import { parseRepository, repositoryKey, repositoryKeyOf } from "./history/parse-repository.ts";
+import { parseRepository, repositoryKeyOf } from "./history/parse-repository.ts";
 import { isSelectedAlike } from "./notification/resolving/match.ts";
 import type { CommitNode, PullRequest, Repository } from "./history/relation.ts";
 import type { FleetChange, GitRepoRecord, RecordChange } from "./fleet/record.ts";
@@ -32,6 +32,8 @@ import {
   warnOfAbandoned,
 } from "./notifications.ts";
 import { noteAnswer } from "./held-back.ts";
+import { takePush, touchGitRepos, touchRepository } from "./history-readers.ts";
+import { historyOfStream } from "./state/history-of.ts";
 import { orphanStreams } from "./orphan-streams.ts";
 import { isHostKind } from "./destination/kinds.ts";
 
@@ -76,7 +78,7 @@ export function step(state: CoreState, inputs: readonly CoreInput[], now: number
   effects.push(...reportClusters(state, now));
   effects.push(...sweepOrphans(state.delivery, (it) => isInAnotherShard(state.handover, it), now));
   effects.push(...handOut(state.delivery, now));
-  for (const inquiry of state.history.takeDue(now)) effects.push({ kind: "ask", inquiry });
+  for (const inquiry of state.histories.takeDue(now)) effects.push({ kind: "ask", inquiry });
   if (effects.some((it) => it.kind === "note" && isReported(it.note))) state.isReportDue = true;
   effects.push(...warnOfAbandoned(state, effects), ...reportNotifications(state, now));
   return effects;
@@ -90,7 +92,7 @@ export function dueMs(state: CoreState): number {
     state.wakes.soonestMs,
     state.clusterWatch.dueMs,
     deliveryDueMs(state.delivery),
-    state.history.nextDueMs(),
+    state.histories.nextDueMs(),
     reportDueMs(state),
     handoverDueMs(state.handover),
   );
@@ -108,8 +110,9 @@ export function rowsFor(
   const known = state.delivery.streams.get(stream);
   if (known === undefined) return { rows: [], inquiries };
   const repository = parseRepository(message.gitRepo.repo);
+  const history = historyOfStream(state, known);
   const rows = commentRows(state.delivery, { stream: known, message, ...pullRequest }, (base, head) => {
-    const { relation, inquiry } = state.history.peek({ repository, base, head });
+    const { relation, inquiry } = history.peek({ repository, base, head });
     if (inquiry !== undefined) inquiries.push(inquiry);
     return relation;
   });
@@ -132,23 +135,19 @@ function take(state: CoreState, input: CoreInput, now: number): CoreEffect[] {
       state.checksAllForOrphans = true;
       return [];
     case "sent":
-      for (const inquiry of input.inquiries ?? []) state.history.want(inquiry, now);
-      touchAfter(state, input);
+      touchAfter(state, input, now);
       return takeDelivery(state.delivery, input, now);
     case "saveConflicted":
       return takeConflict(state, input, now);
     case "answered":
       noteAnswer(state, input);
-      if (state.history.answer(input, now)) touchRepository(state, input.inquiry.repository);
+      if (state.histories.answer(input, now)) touchRepository(state, input.inquiry);
       return [];
     case "pushed":
-      // An App receives pushes of all its repositories. Skip unused ones: a GitRepo that is added later asks GitHub instead.
-      if (state.gitRepos.of(repositoryKey(input.repository)).length === 0) return [];
-      state.history.learn(input.repository, input.commits);
-      touchRepository(state, input.repository);
+      takePush(state, input);
       return [];
     case "installed":
-      state.history.retryFailed(now);
+      state.histories.retryFailed(now);
       unpark(state.delivery, (stream) => isHostKind(stream.destinationType), now);
       return [];
     case "clock":
@@ -203,7 +202,7 @@ function takeGitRepo(state: CoreState, uid: string, now: number): void {
   if (!state.isSynced || hasSameRules(before, after)) return;
   for (const gitRepo of [before, after].filter((it) => it !== null)) {
     recheckRules(state, gitRepo);
-    touchGitRepos(state, repositoryKeyOf(gitRepo.repo));
+    touchGitRepos(state, state.gitRepos.of(repositoryKeyOf(gitRepo.repo)));
   }
 }
 
@@ -234,31 +233,19 @@ function isReported(note: Note): boolean {
   return note.kind === "superseded" || note.kind === "undecided";
 }
 
-/** Has the subject of a failed message judged again before the retry: the message may no longer be true. */
-function touchAfter(state: CoreState, { stream: key, outcome }: Extract<CoreInput, { kind: "sent" }>): void {
+/**
+ * Asks for the history that a message's comments lacked. Has the subject of a failed message judged again before the retry: the
+ * message may no longer be true.
+ */
+function touchAfter(
+  state: CoreState,
+  { stream: key, outcome, inquiries = [] }: Extract<CoreInput, { kind: "sent" }>,
+  now: number,
+): void {
   const stream = state.delivery.streams.get(key);
-  if (stream === undefined || outcome.kind === "delivered") return;
+  if (stream === undefined) return;
+  for (const inquiry of inquiries) historyOfStream(state, stream).want(inquiry, now);
+  if (outcome.kind === "delivered") return;
   if (isOfCluster(stream.identity)) touchClusters(state);
   else state.toJudge.add(stream.gitRepoUid);
-}
-
-/** Touches all that may wait for the repository's history: its GitRepos, and orphans that have pending marks to close. */
-function touchRepository(state: CoreState, repository: Repository): void {
-  const key = repositoryKey(repository);
-  touchGitRepos(state, key);
-  for (const { uid } of state.references.readersOf(key)) state.toJudge.add(uid);
-  for (const stream of state.delivery.streamsIn.of(key)) {
-    if (!closingWaits(stream)) continue;
-    const { gitRepoNamespace: namespace, gitRepoName: name } = stream.identity;
-    state.toCheckForOrphans.push({ namespace, name, repo: stream.repo });
-  }
-}
-
-/** Has the GitRepos and groups of a repository judged again. */
-function touchGitRepos(state: CoreState, repository: string): void {
-  for (const { uid } of state.gitRepos.of(repository)) {
-    state.toJudge.add(uid);
-    const group = state.repositoryGroups.groupUidOf(uid);
-    if (group !== null) state.toJudge.add(group);
-  }
 }

@@ -95,7 +95,7 @@ export class Actor {
 
   async #ask(inquiry: Inquiry, state: CoreState): Promise<CoreInput> {
     const askedMs = this.#ports.clock.now();
-    const accounts = accountsFor(state, inquiry.repository);
+    const accounts = accountsFor(state, inquiry);
     const answer = await this.#within(questionMs, ({ signal }) => this.#answer(inquiry, accounts, signal)).catch(
       (error: unknown): InquiryAnswer => ({ kind: "unavailable", retryAtMs: 0, reason: textOf(error) }),
     );

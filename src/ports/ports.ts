@@ -11,6 +11,8 @@ export type HostAnswer<Kind extends InquiryAnswer["kind"]> = Extract<
 
 export interface Question {
   readonly repository: Repository;
+  /** The namespace that alone gets the answer; absent if all namespaces share it. */
+  readonly tenant?: string;
   /** The accounts other than Signalman's own that report on the repository. They are tried first. */
   readonly accounts?: readonly HostAccount[];
 }

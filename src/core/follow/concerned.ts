@@ -1,4 +1,5 @@
 import { consider } from "../delivery/deciding/consider.ts";
+import type { Knowledge } from "../delivery/deciding/knowledge.ts";
 import { orphan } from "../delivery/deciding/orphan.ts";
 import { withdraw } from "../delivery/deciding/withdraw.ts";
 import type { DeliveryEffect } from "../delivery/stream/effect.ts";
@@ -9,7 +10,7 @@ import { parseRepository } from "../history/parse-repository.ts";
 import { shortSha } from "../message/names.ts";
 import { printable } from "../fields/found.ts";
 import type { CoreState } from "../state/core-state.ts";
-import { knowledgeOf } from "../state/knowledge-of.ts";
+import { historyOf } from "../state/history-of.ts";
 import { isRuleOf } from "../state/rule-for-deleted-git-repo.ts";
 import type { JudgedRule } from "./concern.ts";
 import { previewConcerns } from "./previews.ts";
@@ -27,11 +28,13 @@ import { sourceConcerns } from "./sources.ts";
  * Shows the rollout to each of these streams. They do not wait for each other, so a bad reference stops no other report. Only the
  * GitRepo's own stream stores `memory`.
  */
-export function considerConcerned(state: CoreState, judged: JudgedRule & { readonly memory: string }, now: number): Considered {
-  const { rule, rollout, memory } = judged;
-  const { repo, branch, namespace, paths } = rollout.gitRepo;
+export function considerConcerned(
+  state: CoreState,
+  judged: JudgedRule & { readonly memory: string; readonly knowledge: Knowledge },
+  now: number,
+): Considered {
+  const { rule, rollout, memory, knowledge } = judged;
   if (asksForOriginals(rule)) noteUnknownOriginals(state, judged);
-  const knowledge = knowledgeOf(state, { repo, branch, namespace, paths, rule }, now);
   const own = consider(state.delivery, { rule, rollout, memory, knowledge }, now);
   if (!asksForPreviews(rule) && sourcesOf(rule).length === 0) return own;
   const followed = considerFollowed(state, judged, now);
@@ -73,11 +76,12 @@ function considerFollowed(state: CoreState, judged: JudgedRule, now: number): Co
   return { wakeAtMs, isReportDue, effects };
 }
 
-function noteUnknownOriginals({ history, references }: CoreState, { rule, rollout: { gitRepo, key } }: JudgedRule): void {
+function noteUnknownOriginals(state: CoreState, { rule, rollout: { gitRepo, key } }: JudgedRule): void {
+  const history = historyOf(state, { namespace: gitRepo.namespace, rule });
   for (const { commit, named } of history.unknownOriginals({ repository: parseRepository(gitRepo.repo), commit: key.commit })) {
     const problem =
       `Commit ${shortSha(commit)} says that it was cherry-picked from ${printable(named)}, which is not the full SHA of a commit ` +
       `in ${gitRepo.repo}. Pick commits that were merged there.`;
-    references.add(gitRepo.uid, { rule, problem });
+    state.references.add(gitRepo.uid, { rule, problem });
   }
 }

@@ -1,10 +1,12 @@
 import { isDealtWith } from "../delivery/stream/journal.ts";
 import type { StreamState } from "../delivery/stream/stream.ts";
 import { followedBranch } from "../fleet/followed-branch.ts";
+import type { History } from "../history/history.ts";
 import { parseRepository } from "../history/parse-repository.ts";
 import type { PullRequest } from "../history/relation.ts";
 import type { Rollout } from "../rollout/rollout.ts";
 import type { CoreState } from "../state/core-state.ts";
+import { historyOf } from "../state/history-of.ts";
 import { knowledgeOf } from "../state/knowledge-of.ts";
 import { type Concern, type FollowingRule, asChange } from "./concern.ts";
 import { isPreview, previewSubject } from "../delivery/stream/followed.ts";
@@ -15,13 +17,14 @@ const askAgain = { minMs: 60_000, maxMs: 600_000, share: 0.1 } as const;
 /** The open pull requests of the GitRepo's branch, and the streams of those that were closed. */
 export function previewConcerns(
   state: CoreState,
-  { rollout, streams }: FollowingRule,
+  { rule, rollout, streams }: FollowingRule,
   now: number,
 ): { concerns: readonly Concern[]; wakeAtMs: number } {
   const known = [...streams].filter(([subject]) => isPreview(subject));
-  const { open, wakeAtMs } = openPullRequests(state, rollout, now);
+  const reader = { ...rollout.gitRepo, rule };
+  const { open, wakeAtMs } = openPullRequests(historyOf(state, reader), rollout, now);
   if (open === null) return { concerns: known.map(([subject]) => ({ subject, kind: "hold" })), wakeAtMs };
-  const knowledge = knowledgeOf(state, rollout.gitRepo, now);
+  const knowledge = knowledgeOf(state, reader, now);
   const owed = known.flatMap(([, stream]) => owedOutcome(stream, rollout) ?? []);
   const previews = new Map([...owed, ...open].map((it) => [previewSubject(it), it]));
   const reports = [...previews].map(([subject, preview]): Concern => ({
@@ -45,7 +48,7 @@ function owedOutcome({ journal, row }: StreamState, { key }: Rollout): PullReque
 
 /** `open` is null until the host has answered since the rollout began. */
 function openPullRequests(
-  { history }: CoreState,
+  history: History,
   { gitRepo, startedMs }: Rollout,
   now: number,
 ): { open: readonly PullRequest[] | null; wakeAtMs: number } {

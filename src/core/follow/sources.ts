@@ -7,6 +7,7 @@ import { parseRepository, repositoryKey } from "../history/parse-repository.ts";
 import { printable } from "../fields/found.ts";
 import type { Rollout } from "../rollout/rollout.ts";
 import type { CoreState } from "../state/core-state.ts";
+import { historyOf } from "../state/history-of.ts";
 import { knowledgeOf } from "../state/knowledge-of.ts";
 import { type Concern, type FollowingRule, asChange } from "./concern.ts";
 import { type Source, sourceSubject, sourcesOf } from "../delivery/stream/followed.ts";
@@ -55,14 +56,14 @@ function concernOf(state: CoreState, application: Application, now: number): Con
         `Signalman's administrator can allow it with --repository-policy ${namespace}=${source.repository}.`,
     );
   state.references.add(uid, { rule, repository: repositoryKey(repository) });
-  const knowledge = knowledgeOf(state, { repo, branch: "", rule }, now);
+  const knowledge = knowledgeOf(state, { repo, branch: "", namespace, rule }, now);
   const [commit, other] = [...new Set(bundles.map((it) => it.sourceLabels?.[label]?.toLowerCase() ?? ""))].sort();
   if (commit === undefined) return rollout.phase === "ready" ? { subject, kind: "vacant", knowledge } : hold();
   if (!isFullSha(commit)) return hold(`${printable(commit)} is not a full commit SHA. Write all 40 digits.`);
   if (other !== undefined && new Set(bundles.map((it) => it.commit)).size === 1)
     return hold(`its bundles name both "${commit}" and ${printable(other)}. Give each version a source name of its own.`);
   // An unknown commit must not reach the stream: the next range of pull requests would begin there.
-  const { isFound, problem } = state.history.findCommit({ repository, commit }, now);
+  const { isFound, problem } = historyOf(state, { namespace, rule }).findCommit({ repository, commit }, now);
   if (!isFound)
     return hold(
       problem && `${commit} cannot be read in ${source.repository}: ${problem}. Check the label, and the account's access.`,

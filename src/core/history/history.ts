@@ -81,13 +81,20 @@ export class History {
   readonly #openPullRequests = new Map<string, OpenPullRequests>();
   readonly #searches = new Map<string, CommitSearch>();
   readonly #open = new OpenInquiries();
+  readonly #revisions: { last: number };
   #revision = 0;
   #canAsk: (host: string) => boolean = () => true;
+
+  /** Histories that share `revisions` never have the same revision, so a reader can change from one to another. */
+  constructor(revisions = { last: 0 }) {
+    this.#revisions = revisions;
+    this.#revise();
+  }
 
   /** Names the hosts that some account may reach. About the others, a question would only cost each GitRepo a second verdict. */
   askOnly(canAsk: (host: string) => boolean): void {
     this.#canAsk = canAsk;
-    this.#revision += 1;
+    this.#revise();
   }
 
   /** Grows whenever `relation` may return a different answer. */
@@ -180,7 +187,7 @@ export class History {
 
   /** Adds commits from an answer, a push event or a recording. */
   learn(repository: Repository, commits: readonly CommitNode[]): void {
-    this.#revision += 1;
+    this.#revise();
     this.#commitsOf(repository).add(commits);
   }
 
@@ -205,7 +212,7 @@ export class History {
     const open = this.#open.settle(inquiry);
     for (const known of [this.#ranges, this.#texts, this.#heads, this.#unknownOriginals, this.#openPullRequests, this.#searches])
       forgetOldest(known, limits.inquiriesMax - 1);
-    if (inquiry.kind === "relation") this.#revision += 1;
+    if (inquiry.kind === "relation") this.#revise();
     if (answer.kind === "relation" || answer.kind === "pullRequests") this.learn(inquiry.repository, answer.commits);
     if (open === undefined) return true;
     switch (answer.kind) {
@@ -267,6 +274,11 @@ export class History {
     const anyBranch = inquiryKey({ ...inquiry, branch: "" });
     if (!this.#ranges.has(anyBranch)) this.#ranges.set(anyBranch, range);
     this.#ranges.set(inquiryKey(inquiry), range);
+  }
+
+  #revise(): void {
+    this.#revisions.last += 1;
+    this.#revision = this.#revisions.last;
   }
 
   #commitsOf(repository: Repository): KnownCommits {

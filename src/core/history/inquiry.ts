@@ -2,8 +2,10 @@ import { limits } from "../limits.ts";
 import { repositoryKey } from "./parse-repository.ts";
 import type { Repository } from "./relation.ts";
 
-/** A question to the host of a repository. */
-export type Inquiry =
+/** A question to the host of a repository. `tenant` is set if it comes from a namespace's own history (histories.ts). */
+export type Inquiry = Question & { readonly tenant?: string };
+
+type Question =
   | { readonly kind: "relation"; readonly repository: Repository; readonly base: string; readonly head: string }
   | { readonly kind: "branchHead"; readonly repository: Repository; readonly branch: string; readonly isRoutine?: true }
   | { readonly kind: "openPullRequests"; readonly repository: Repository; readonly branch: string }

@@ -6,7 +6,7 @@ import { Inventory } from "../fleet/inventory.ts";
 import type { GitRepoReference } from "../fleet/record.ts";
 import { GitRepoIndex } from "./git-repo-index.ts";
 import { type Handover, newHandover } from "../shards/handover.ts";
-import { History } from "../history/history.ts";
+import { Histories } from "../history/histories.ts";
 import { repositoryKeyOf } from "../history/parse-repository.ts";
 import type { RepositoryPolicy } from "../notification/resolving/repository-policy.ts";
 import { type NotificationSet, newNotificationSet } from "./notification-set.ts";
@@ -32,7 +32,8 @@ export interface CoreState {
   /** By GitRepo uid, then by rule. */
   readonly reportedBundles: Map<string, Map<string, ReportedBundles>>;
   readonly clusterWatch: ClusterWatch;
-  readonly history: History;
+  /** Read it with `historyOf`. */
+  readonly histories: Histories;
   readonly references: References;
   readonly delivery: DeliveryState;
   readonly handover: Handover;
@@ -63,7 +64,7 @@ interface Waits {
   sinceMs: Map<string, number>;
   /** When the next of them becomes overdue; Infinity if none does. */
   dueMs: number;
-  /** The last error of a question about history, by repository. */
+  /** The last error of a question about history, by tenant ("" for the shared history) and repository. */
   readonly historyErrors: Map<string, string>;
 }
 
@@ -87,7 +88,7 @@ export function newCoreState({
     clusterClaims: new ClusterClaims(),
     reportedBundles: new Map(),
     clusterWatch: { dueMs: Infinity, lookedMs: -Infinity, syncedMs: 0, aheadMs: 0 },
-    history: new History(),
+    histories: new Histories(),
     references: new References(),
     delivery,
     handover: newHandover(),

@@ -1,21 +1,18 @@
 import type { Knowledge } from "../delivery/deciding/knowledge.ts";
 import { asksForOriginals } from "../delivery/stream/followed.ts";
-import type { Rule } from "../notification/rule.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 import { parseRepository, repositoryKeyOf } from "../history/parse-repository.ts";
 import type { CoreState } from "./core-state.ts";
+import { type ReaderOfHistory, historyOf } from "./history-of.ts";
 
-interface Reader extends Pick<GitRepoRecord, "repo" | "branch">, Partial<Pick<GitRepoRecord, "namespace">> {
+interface Reader extends Pick<GitRepoRecord, "repo" | "branch">, ReaderOfHistory {
   readonly paths?: readonly string[] | undefined;
-  readonly rule?: Rule | null;
 }
 
 /** The history of one repository, as a stream reads it. `branch` is where pull requests were merged; "" for any branch. */
-export function knowledgeOf(
-  { history, gitRepos }: CoreState,
-  { repo, branch, namespace, paths, rule = null }: Reader,
-  now: number,
-): Knowledge {
+export function knowledgeOf(state: CoreState, { repo, branch, namespace, paths, rule = null }: Reader, now: number): Knowledge {
+  const { gitRepos } = state;
+  const history = historyOf(state, { namespace, rule });
   const repository = parseRepository(repo);
   const wanted = { repository, branch, withOriginals: rule !== null && asksForOriginals(rule), withFolders: paths !== undefined };
   // Another namespace's GitRepo must not be able to silence a report here.

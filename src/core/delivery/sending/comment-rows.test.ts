@@ -48,6 +48,16 @@ describe("another GitRepo's row in a pull request's comment", () => {
     expect(reported).toEqual(expected);
   });
 
+  test("is shown if it is written with another account on the same server, and not if it goes to another server", () => {
+    const credentials = { kind: "token", token: { namespace: "team-a", name: "git", key: "token" } } as const;
+    const shownAt = (apiUrl: string) =>
+      shown((it) => {
+        changeStream(it, { account: { apiUrl, credentials } });
+        changeStream(it, { row: row({ state: "failed", commit: "c4" }) });
+      });
+    expect(["", "https://git.example.com:8443/api/v3"].map(shownAt)).toEqual([["failed c4"], []]);
+  });
+
   test("stays deployed while a later commit is in progress or fails", () => {
     expect(
       shown((it) => {

@@ -7,6 +7,7 @@ import type { CommentRow } from "../../message/comment-row.ts";
 import type { Message, NamedPullRequest } from "../../message/message.ts";
 import { type Arrival, headlineOf, isOpen, namedIn, rowOnPullRequest } from "./own-row.ts";
 import { knownPart } from "../deciding/change/parts.ts";
+import { areOnOneHost } from "../../destination/account.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { listNames } from "../../message/names.ts";
 import { asSeenByPullRequest } from "../../message/pull-request-view.ts";
@@ -102,7 +103,10 @@ export function commentRows(
   return isKnown ? [own, ...others].sort(byName) : null;
 }
 
-/** True if another stream of the repository writes to the same comments. Previews have a comment of their own. */
+/**
+ * True if another stream of the repository writes to the same comments. Previews have a comment of their own.
+ * A tenant's override can send a destination to another server, which shares no rows with this one.
+ */
 function sharesComment(other: StreamState, stream: StreamState): boolean {
   const { notification, destination, subject } = stream.identity;
   return (
@@ -110,6 +114,7 @@ function sharesComment(other: StreamState, stream: StreamState): boolean {
     traitsOf(other.destinationType).keepsRow &&
     (isPreview(subject) ? other.identity.subject === subject : !isPreview(other.identity.subject)) &&
     !gone.has(other.orphanedFor) &&
+    areOnOneHost([other.account, stream.account]) &&
     other.identity.destination === destination &&
     other.identity.notification.name === notification.name &&
     other.identity.notification.namespace === notification.namespace &&

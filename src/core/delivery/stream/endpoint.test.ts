@@ -50,6 +50,7 @@ test("a GitHub account at its rate limit blocks no other account", () => {
   expect(endpointOf(null)).toBe("github github.com/acme");
   expect(endpointOf(account("a"))).toBe(endpointOf(account("a"), "git@github.com:acme/web.git"));
   expect(new Set([endpointOf(null), endpointOf(account("a")), endpointOf(account("b"))]).size).toBe(3);
+  expect(endpointOf({ ...account("a")!, ca: secret })).not.toBe(endpointOf(account("a")));
 });
 
 test("a short outage causes a short pause, however many messages were in flight", () => {

@@ -55,7 +55,9 @@ export function addressOf(rule: Rule, repo: string, { isUnchanged = false } = {}
 function addressOnHost({ account }: Rule, repo: string): Address {
   const repository = parseRepository(repo);
   const owner = repository === null ? "" : ` ${ownerKey(repository)}`;
-  const endpoint = `${hostNameOf(account)}${owner}${account === null ? "" : ` as ${accountKey(account)}`}`;
+  // A tenant's override can give the platform's account another CA, and those connections fail separately.
+  const trusting = account?.ca === undefined ? "" : ` trusting ${nameOf(account.ca)}`;
+  const endpoint = `${hostNameOf(account)}${owner}${account === null ? "" : ` as ${accountKey(account)}`}${trusting}`;
   return { endpoint, host: endpoint, hostInFlightMax: limits.ownerInFlightMax, repository: repositoryKeyOf(repo) };
 }
 
