@@ -93,19 +93,24 @@ async function putAll(place: Place): Promise<Outcome> {
   /** The time from which the host may know a commit that it does not know yet. */
   let knownFromMs = 0;
   for (const write of place.marking.writes) {
-    const { isAboutCommit = false, ...outcome } = await put(place, write);
+    const { isAboutCommit = false, ...outcome } = await (write.sha === running ? put : putOnOther)(place, write);
     if (outcome.kind === "delivered") continue;
     if (!isAboutCommit) return notBefore(outcome, knownFromMs);
     if (outcome.kind === "retry") knownFromMs = Math.max(knownFromMs, outcome.notBeforeMs);
-    if (outcome.kind === "park" && outcome.code === "NotFound") {
-      // A 404 for the running commit may mean that the repository is missing. Send no more such requests (github-facts §1.7).
-      if (write.sha === running) return outcome;
-      await place.hosted.check();
-    }
+    // A 404 for the running commit may mean that the repository is missing. Send no more such requests (github-facts §1.7).
+    if (outcome.kind === "park" && outcome.code === "NotFound" && write.sha === running) return outcome;
     if (write.sha === running) ownOutcome = outcome;
     else remarks.push(`not shown on ${write.sha.slice(0, 7)}: ${outcome.reason}`);
   }
   return ownOutcome === null ? { kind: "delivered", ...remarkOf(remarks) } : notBefore(ownOutcome, knownFromMs);
+}
+
+/** A mark on another commit than the running one is given up if the commit is gone. Only a second 404 shows that. */
+async function putOnOther(place: Place, write: StatusWrite): Promise<Put> {
+  const first = await put(place, write);
+  if (first.kind !== "park" || first.code !== "NotFound" || first.isAboutCommit !== true) return first;
+  await place.hosted.check();
+  return await put(place, write);
 }
 
 /** Delays the retry until `ms`, so that another commit's outcome does not make us ask too early for an unknown commit. */

@@ -71,6 +71,21 @@ describe("statuses that cannot be written", () => {
     expect(outcome).toMatchObject({ kind: "retry", notBeforeMs: world.now() + limits.askUnknownCommitMs });
   });
 
+  test("one 404 for an older commit does not cost it its status", async () => {
+    const { first } = under.github;
+    const octokit = under.github.octokit();
+    let refusals = 1;
+    octokit.hook.before("request", (request) => {
+      if (request["sha"] === first && request.method === "POST" && refusals-- > 0)
+        throw Object.assign(new Error("Not Found"), { status: 404, response: { headers: {} } });
+    });
+    const attempt = attemptOf(config, message("GitRepoReady", { fates: [{ commit: first, fate: "deployed" }] }));
+    expect(await commitStatus.apply(attempt, under.io({ github: async () => octokit }), neverAborted)).toEqual({
+      kind: "delivered",
+    });
+    expect([refusals, shown(first)]).toEqual([-1, [expect.stringMatching(/^success Deployed with/)]]);
+  });
+
   test("a pull request's head that is gone holds up nothing else", async () => {
     const [pullRequest] = sampleMessage("GitRepoReady").pullRequests;
     const pullRequests = [
