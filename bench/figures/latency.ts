@@ -32,7 +32,7 @@ export const latency: Figure = {
       const [floorP50, floorP99] = [percentile(floor, 0.5), percentile(floor, 0.99)];
       const cpuMs = ((after.cpuSeconds - before.cpuSeconds) * 1_000) / count;
       return {
-        setting: `${count} singles, ${server} API server`,
+        setting: `${count} rollouts, one at a time, ${server} API server`,
         measures: [
           { what: "p50", value: p50, unit: "ms", floor: floorP50, aim: atMost(p50, 2 * floorP50, "2 × floor") },
           { what: "p99", value: p99, unit: "ms", floor: floorP99, aim: atMost(p99, 20, "20") },

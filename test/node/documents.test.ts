@@ -10,7 +10,7 @@ beforeAll(async () => {
   stage = await Stage.start();
   const labels = { "pod-security.kubernetes.io/enforce": "restricted" };
   await apply({ apiVersion: "v1", kind: "Namespace", metadata: { name: namespace, labels } });
-  operations = new Reader("docs/guide/operating.md", "Update, go back, uninstall");
+  operations = new Reader("docs/guide/operating.md", "Update, go back, uninstall", { TAG: "0.1.0" });
 });
 afterAll(async () => stage?.stop());
 
