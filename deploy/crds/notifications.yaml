@@ -277,7 +277,7 @@ spec:
                           GitRepoFailed, GitRepoRolledBack, GitRepoDegraded."
                         type: array
                         minItems: 1
-                        maxItems: 15
+                        maxItems: 17
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -297,6 +297,8 @@ spec:
                             - ClusterOnline
                             - GitRepoUnreadable
                             - GitRepoReadable
+                            - GitRepoBehind
+                            - GitRepoCaughtUp
                       when:
                         description: A CEL expression over the event's data. The event is sent only if it is true. Otherwise the event is treated as if it
                           were not in `events`.
@@ -1224,7 +1226,7 @@ spec:
                         description: The former name of events. Write events.
                         type: array
                         minItems: 1
-                        maxItems: 15
+                        maxItems: 17
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -1244,11 +1246,13 @@ spec:
                             - ClusterOnline
                             - GitRepoUnreadable
                             - GitRepoReadable
+                            - GitRepoBehind
+                            - GitRepoCaughtUp
                       "true":
                         description: The former name of events. Write events.
                         type: array
                         minItems: 1
-                        maxItems: 15
+                        maxItems: 17
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -1268,6 +1272,8 @@ spec:
                             - ClusterOnline
                             - GitRepoUnreadable
                             - GitRepoReadable
+                            - GitRepoBehind
+                            - GitRepoCaughtUp
                 targets:
                   description: Groups of clusters that are reported separately. GitRepoReady for a target means that all its clusters are ready.
                     Clusters that match no target form the unnamed target.
@@ -1467,7 +1473,7 @@ spec:
                                 GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded."
                               type: array
                               minItems: 1
-                              maxItems: 15
+                              maxItems: 17
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -1487,6 +1493,8 @@ spec:
                                   - ClusterOnline
                                   - GitRepoUnreadable
                                   - GitRepoReadable
+                                  - GitRepoBehind
+                                  - GitRepoCaughtUp
                             when:
                               description: A CEL expression over the event's data. The event is sent only if it is true. Otherwise the event is treated as if it
                                 were not in `events`.
@@ -2414,7 +2422,7 @@ spec:
                               description: The former name of events. Write events.
                               type: array
                               minItems: 1
-                              maxItems: 15
+                              maxItems: 17
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -2434,11 +2442,13 @@ spec:
                                   - ClusterOnline
                                   - GitRepoUnreadable
                                   - GitRepoReadable
+                                  - GitRepoBehind
+                                  - GitRepoCaughtUp
                             "true":
                               description: The former name of events. Write events.
                               type: array
                               minItems: 1
-                              maxItems: 15
+                              maxItems: 17
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -2458,6 +2468,8 @@ spec:
                                   - ClusterOnline
                                   - GitRepoUnreadable
                                   - GitRepoReadable
+                                  - GitRepoBehind
+                                  - GitRepoCaughtUp
             status:
               description: Written by Signalman.
               type: object

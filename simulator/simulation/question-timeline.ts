@@ -21,6 +21,8 @@ const thoughtMs = 1_000;
 
 /** How long processes waited for GitHub's answers about history: from a question's first try to its answer, across retries. */
 export class QuestionTimeline {
+  /** How many routine questions were asked. No process waits for those. */
+  routineCount = 0;
   readonly #waits: Wait[] = [];
   /** Each process's questions that wait for an answer, by their texts. */
   readonly #open = new WeakMap<Life, Map<string, Wait>>();

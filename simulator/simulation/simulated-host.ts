@@ -75,7 +75,8 @@ export class SimulatedHost implements RepositoryHost {
   }
 
   /** The branch head is always up to date, unlike the data of new commits: Fleet gets the same head from git. */
-  async branchHead(question: { repository: Repository; branch: string }): ReturnType<RepositoryHost["branchHead"]> {
+  async branchHead(question: Parameters<RepositoryHost["branchHead"]>[0]): ReturnType<RepositoryHost["branchHead"]> {
+    if (question.isRoutine === true) this.#options.questions.routineCount += 1;
     const denied = await this.#ask();
     if (denied !== null) return denied;
     const repository = this.#find(question.repository);

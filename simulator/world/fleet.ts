@@ -159,6 +159,11 @@ export class Fleet {
     this.changeGitRepo(name, { forceSyncGeneration: gitRepo.spec.forceSyncGeneration + 1 });
   }
 
+  /** Fleet's polls of this GitRepo get stuck without an error. A change of its spec starts them again. */
+  stopPolling(name: string): void {
+    this.#gitRepo(name).polling?.stop();
+  }
+
   /** Delivers a push event from the git host. */
   webhook(name: string, sha: string): void {
     receiveWebhook(this.#context, this.#gitRepo(name), sha);

@@ -1,3 +1,4 @@
+import { reportBehind } from "./news/behind-news.ts";
 import { asksForBundles, forgetBundles, reportBundles } from "./news/bundle-news.ts";
 import type { CoreEffect } from "./state/core-effect.ts";
 import { type CoreState, recheckRules } from "./state/core-state.ts";
@@ -110,8 +111,9 @@ function reportNews(
   now: number,
 ): { wakeAtMs: number; effects: CoreEffect[] } {
   const { gitRepo } = view;
-  const effects: CoreEffect[] = [];
-  let wakeAtMs = Infinity;
+  const ofBranch = reportBehind(state, { rules, gitRepo, memory }, now);
+  const effects: CoreEffect[] = [...ofBranch.effects];
+  let { wakeAtMs } = ofBranch;
   for (const rule of rules) {
     effects.push(...reportAdded(state, { rule, gitRepo }, now));
     const ofPolling = reportPolling(state, { rule, gitRepo, memory }, now);

@@ -5,7 +5,7 @@ import { type StreamState, isMuted, isPending } from "./delivery/stream/stream.t
 import { isSameValue } from "./fleet/same-record.ts";
 import { forgetOldest } from "./history/forget-oldest.ts";
 import type { InquiryAnswer } from "./history/history.ts";
-import type { Inquiry } from "./history/inquiry.ts";
+import { type Inquiry, isRoutine } from "./history/inquiry.ts";
 import { repositoryKey, repositoryKeyOf } from "./history/parse-repository.ts";
 import { limits } from "./limits.ts";
 import { shortSha } from "./message/names.ts";
@@ -64,7 +64,7 @@ export function owesReport(stream: StreamState): boolean {
 
 /** Remembers why a question about history got no usable answer, for the streams that wait for it. */
 export function noteAnswer({ waits }: CoreState, { inquiry, answer }: { inquiry: Inquiry; answer: InquiryAnswer }): void {
-  if (answer.kind !== "unavailable" && answer.kind !== "commitNotKnown") return;
+  if (isRoutine(inquiry) || (answer.kind !== "unavailable" && answer.kind !== "commitNotKnown")) return;
   const reason = answer.kind === "unavailable" ? answer.reason : "the host does not know the commit";
   waits.historyErrors.set(`${inquiry.tenant ?? ""} ${repositoryKey(inquiry.repository)}`, reason);
   forgetOldest(waits.historyErrors, limits.inquiriesMax);

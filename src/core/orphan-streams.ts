@@ -1,3 +1,4 @@
+import { asksForBehind } from "./news/behind-news.ts";
 import { asksForBundles } from "./news/bundle-news.ts";
 import { isOfCluster } from "./news/cluster-news.ts";
 import type { CoreState } from "./state/core-state.ts";
@@ -10,7 +11,7 @@ import { withdrawWaiting } from "./delivery/stream/queue.ts";
 import { asksToFollow, isAboutRollouts, isFollowed } from "./delivery/stream/followed.ts";
 import { streamsNamed } from "./delivery/stream/state.ts";
 import { isLeftover } from "./delivery/stream/leftover-identity.ts";
-import { gitRepoSubject, pollingSubject } from "./news/news-identity.ts";
+import { behindSubject, gitRepoSubject, pollingSubject } from "./news/news-identity.ts";
 import { type StreamState, gitRepoNameOf } from "./delivery/stream/stream.ts";
 import { helmOpNameOf } from "./fleet/helm-op.ts";
 import type { GitRepoRecord, GitRepoReference } from "./fleet/record.ts";
@@ -162,6 +163,7 @@ function hadNoListener(stream: StreamState): boolean {
 function asksAbout(rule: Rule, subject: string): boolean {
   if (subject === "") return true;
   if (isFollowed(subject)) return asksToFollow(rule, subject);
+  if (subject === behindSubject) return asksForBehind(rule);
   if (subject === pollingSubject) return asksForPolling(rule);
   return subject === gitRepoSubject ? asksForGitRepos(rule) : asksForBundles(rule);
 }

@@ -97,6 +97,11 @@ class Player {
     move: ([name = "", , shard = ""]) =>
       this.#world.fleet.changeGitRepo(name, { labels: shardLabels(shard === "unsharded" ? "" : shard) }),
     hook: ([name = "", commit = ""]) => this.#world.fleet.webhook(name, this.#commits.sha(commit)),
+    poll: ([name = "", how = "", interval = ""]) =>
+      how === "stops"
+        ? this.#world.fleet.stopPolling(name)
+        : this.#world.fleet.changeGitRepo(name, { pollingIntervalMs: durationMs(interval) }),
+    questions: () => void this.#printed.push(`${receivedMark}routine questions so far: ${this.#world.questions.routineCount}`),
     pause: ([name = ""]) => this.#world.fleet.setPaused(name, true),
     unpause: ([name = ""]) => this.#world.fleet.setPaused(name, false),
     forcesync: ([name = ""]) => this.#world.fleet.forceSync(name),

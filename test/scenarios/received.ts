@@ -2,6 +2,7 @@ import { toldEvent } from "../../simulator/checkers/told-event.ts";
 import type { Entry, Status } from "../../simulator/simulation/ledger.ts";
 import { receivers } from "../../simulator/simulation/simulated-notification.ts";
 import { startMs } from "../../simulator/simulation/simulated-world.ts";
+import type { EventData } from "../../src/core/template/event-data.ts";
 import type { Places } from "./places.ts";
 
 /** The short names that a scenario uses for the objects in its world. */
@@ -29,7 +30,7 @@ function textOf(entry: Entry, places: Places): string | null {
       const to = rolledBackTo === "" ? "" : ` rolledBackTo ${rolledBackTo}`;
       const named = pullRequests.map((it) => ` #${it}`).join("");
       const fate = entry.isTaken ? "" : " (turned away)";
-      return `${entry.receiver === receivers.workflows ? "dispatch" : `webhook ${entry.receiver.split(".")[0]}`} ${places.of(entry)} ${gitRepo}${target === "" ? "" : ` (${target})`} ${type} ${commit}${to}${from} ${relation}${named}${fate}`;
+      return `${entry.receiver === receivers.workflows ? "dispatch" : `webhook ${entry.receiver.split(".")[0]}`} ${places.of(entry)} ${gitRepo}${target === "" ? "" : ` (${target})`} ${type} ${commit}${to}${from} ${relation}${named}${lagOf(type, entry.body)}${fate}`;
     }
     case "told":
       return entry.text.startsWith("killed") ? `process ${entry.text}` : null;
@@ -37,6 +38,14 @@ function textOf(entry: Entry, places: Places): string | null {
     case "look":
       return null;
   }
+}
+
+/** What an event about a branch says beside its commit. */
+function lagOf(type: string, body: string): string {
+  if (type !== "GitRepoBehind" && type !== "GitRepoCaughtUp") return "";
+  const { summary, previousCommit, rollout, endsFailure } = (JSON.parse(body) as { data: EventData }).data;
+  const since = elapsed(Date.parse(rollout.startedTime)).trim();
+  return `${type === "GitRepoBehind" ? ` on ${previousCommit} since ${since}` : ` endsFailure ${endsFailure}`} "${summary}"`;
 }
 
 /** The kind of mark: status, check or deployment. */

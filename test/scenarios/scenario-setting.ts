@@ -24,6 +24,12 @@ const destinations: Readonly<Record<string, object>> = {
   },
   chat: { name: "chat", webhook: { url: `https://${receivers.latest}/hook` } },
   log: { name: "log", order: "every", events, webhook: { url: `https://${receivers.every}/hook` } },
+  behind: {
+    name: "behind",
+    order: "every",
+    events: ["GitRepoBehind", "GitRepoCaughtUp"],
+    webhook: { url: `https://${receivers.news}/hook` },
+  },
   comings: { name: "comings", events: ["GitRepoAdded", "GitRepoRemoved"], webhook: { url: `https://${receivers.news}/hook` } },
 };
 

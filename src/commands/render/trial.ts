@@ -1,4 +1,4 @@
-import { bundleIdentity, clusterIdentity, gitRepoIdentity } from "../../core/news/news-identity.ts";
+import { behindIdentity, bundleIdentity, clusterIdentity, gitRepoIdentity } from "../../core/news/news-identity.ts";
 import { streamKey } from "../../core/delivery/stream/stream.ts";
 import { parseRepository } from "../../core/history/parse-repository.ts";
 import { eventDocument } from "../../core/message/event-document.ts";
@@ -40,6 +40,7 @@ export function streamKeyOf(rule: Rule, { event, gitRepo, cluster, bundle }: Mes
   }
   if (cluster !== undefined) return streamKey(clusterIdentity(rule, cluster));
   if (event === "GitRepoAdded" || event === "GitRepoRemoved") return streamKey(gitRepoIdentity(rule, gitRepo));
+  if (event === "GitRepoBehind" || event === "GitRepoCaughtUp") return streamKey(behindIdentity(rule, gitRepo));
   const { notification, destination, target } = rule;
   const named = { gitRepoNamespace: gitRepo.namespace, gitRepoName: gitRepo.name };
   return streamKey({ notification, destination, target, ...named, subject: "" });

@@ -15,6 +15,8 @@ export const eventTypes = [
   "ClusterOnline",
   "GitRepoUnreadable",
   "GitRepoReadable",
+  "GitRepoBehind",
+  "GitRepoCaughtUp",
 ] as const;
 export type EventType = (typeof eventTypes)[number];
 

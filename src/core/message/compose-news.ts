@@ -33,8 +33,7 @@ export function composeNews(content: NewsContent, now: number): Message {
   const { uid, namespace, name, repo, branch, revision } = content.gitRepo ?? noGitRepo;
   const text = (it: string) => cut(it, messageTextMax);
   const failure = shortenError(content.failure, messageTextMax);
-  const isUnreadable = content.event === "GitRepoUnreadable";
-  const hasFailed = content.event === "BundleFailed" || content.event === "BundleDrifted" || isUnreadable;
+  const hasFailed = content.event === "BundleFailed" || content.event === "BundleDrifted" || isOfRepository(content.event);
   return {
     id: "",
     sequence: 0,
@@ -82,7 +81,12 @@ export function composeNews(content: NewsContent, now: number): Message {
   };
 }
 
+/** True for the failures to get commits from the repository. */
+function isOfRepository(event: EventType): boolean {
+  return event === "GitRepoUnreadable" || event === "GitRepoBehind";
+}
+
 function failureOf({ event, cluster, bundle }: NewsContent, message: string): Failure {
-  if (event === "GitRepoUnreadable") return { kind: "repository", message, clusters: [] };
+  if (isOfRepository(event)) return { kind: "repository", message, clusters: [] };
   return { kind: "bundle", message, clusters: [{ cluster: cluster?.name ?? "", bundle: bundle?.name ?? "", message }] };
 }

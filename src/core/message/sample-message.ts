@@ -77,7 +77,13 @@ export function sampleMessage(event: EventType, changes: SampleChanges = {}): Me
     commitText: { author: "Ada Lovelace", firstLine: "Raise the memory limit (#12)" },
     fates: [],
     // A trial of a success then resolves the alert that a trial of a failure has opened.
-    ...(event === "GitRepoReady" && { endsFailure: true }),
+    ...((event === "GitRepoReady" || event === "GitRepoCaughtUp") && { endsFailure: true }),
+    ...((event === "GitRepoBehind" || event === "GitRepoCaughtUp") && {
+      previousCommit: event === "GitRepoBehind" ? olderCommit : "",
+      relation: event === "GitRepoBehind" ? "unknownEver" : "same",
+      pullRequests: [],
+      commitText: { author: "", firstLine: "" },
+    }),
     ...(isOfCluster && {
       commit: "",
       previousCommit: "",
@@ -115,7 +121,12 @@ function sampleRollout(event: EventType): MessageRollout {
     case "ClusterOffline":
     case "ClusterOnline":
     case "GitRepoReadable":
+    case "GitRepoCaughtUp":
       return rollout;
+    case "GitRepoBehind": {
+      const message = "it stays on 1d0c3e2; check Fleet's webhook and its gitjob controller";
+      return { ...rollout, phase: "failed", failure: { kind: "repository", message, clusters: [] } };
+    }
     case "GitRepoUnreadable": {
       const message = "authentication required: Repository not found.";
       return { ...rollout, phase: "failed", failure: { kind: "repository", message, clusters: [] } };

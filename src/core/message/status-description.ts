@@ -51,6 +51,8 @@ export function statusDescription(message: Message): CommitState {
     case "ClusterOnline":
     case "GitRepoUnreadable":
     case "GitRepoReadable":
+    case "GitRepoBehind":
+    case "GitRepoCaughtUp":
       // The schema refuses these events for every destination that shows a status.
       throw new Error(`${message.event} has no commit status`);
     case "GitRepoRemoved":

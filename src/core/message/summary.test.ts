@@ -23,6 +23,8 @@ test("every event in one line for a chat", () => {
       "cluster fleet-default/c7: its agent checks in again",
       "fleet-default/shop: Fleet cannot read the repository, and sees no new commits: authentication required: Repository not found.",
       "fleet-default/shop: Fleet reads the repository again",
+      "fleet-default/shop: Fleet has not seen 4f2a91c, the head of main, and is behind since 2026-11-23 at 12:00 UTC: it stays on 1d0c3e2; check Fleet's webhook and its gitjob controller",
+      "fleet-default/shop: Fleet follows main again, and has seen 4f2a91c",
     ]
   `);
 });

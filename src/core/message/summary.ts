@@ -1,3 +1,4 @@
+import { followedBranch } from "../fleet/followed-branch.ts";
 import { rewordForHelmOp, sourceKindOf } from "../fleet/helm-op.ts";
 import { limits } from "../limits.ts";
 import { cut } from "../template/cut.ts";
@@ -67,6 +68,14 @@ function happened(message: Message): Sentence {
       return { opening: "Fleet cannot read the repository, and sees no new commits", ...reasonOf(message) };
     case "GitRepoReadable":
       return { opening: "Fleet reads the repository again" };
+    case "GitRepoBehind":
+      return {
+        opening: `Fleet has not seen ${commit}, the head of ${branchOf(message)}, and is behind since ${isoMinute(rollout.startedMs)}`,
+        ...reasonOf(message),
+      };
+    case "GitRepoCaughtUp":
+      if (message.gitRepo.revision !== "") return { opening: "no longer behind a branch: it is pinned to a revision" };
+      return { opening: `Fleet follows ${branchOf(message)} again, and has seen ${commit}` };
     case "GitRepoRolledBack":
       return {
         opening: `${commit} rolled back to ${shortSha(message.rolledBackTo)} on ${ready}/${total} clusters${leftOut(rollout)}`,
@@ -88,6 +97,10 @@ function failed(message: Message): Sentence {
 function isoMinute(ms: number): string {
   const time = new Date(ms).toISOString();
   return `${time.slice(0, 10)} at ${time.slice(11, 16)} UTC`;
+}
+
+function branchOf({ gitRepo }: Message): string {
+  return cut(oneLine(followedBranch(gitRepo)), limits.nameInTextMax);
 }
 
 /** `web on edge-7`. */

@@ -22,6 +22,13 @@ export function gitRepoIdentity(
 /** The subject of streams that report whether Fleet can read the GitRepo's repository. */
 export const pollingSubject = "polling";
 
+/** The subject of streams that report whether Fleet follows the head of the GitRepo's branch. */
+export const behindSubject = "behind";
+
+export function behindIdentity(rule: ReportingRule, gitRepo: Named): StreamIdentity {
+  return { ...gitRepoIdentity(rule, gitRepo), subject: behindSubject };
+}
+
 export const bundlePrefix = "bundle/";
 
 /** The stream of one bundle on one cluster. */

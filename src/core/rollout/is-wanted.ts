@@ -37,6 +37,6 @@ export function wantsBranchHead(memory: RolloutMemory, gitRepo: GitRepoRecord, a
 }
 
 /** Fleet ≤ 0.14 has no `lastWebhookTime`, and takes whatever commit a webhook names, however late it comes. */
-function mayBeLateWebhook(commit: string, gitRepo: GitRepoRecord): boolean {
+export function mayBeLateWebhook(commit: string, gitRepo: GitRepoRecord): boolean {
   return gitRepo.webhookCommit === commit && gitRepo.lastWebhookMs === 0;
 }

@@ -59,6 +59,8 @@ export interface RolloutMemory {
   firstAppliedPollMs: number;
   confirmedMs: number;
   branchHead: BranchHead | null;
+  /** Since when the host is known to have another head than the rollout's commit. Known only if a rule asks for `GitRepoBehind`. */
+  behindMs: number;
   /** A commit that Fleet polled but refuses (Accepted=False), and since when. */
   refused: { readonly commit: string; readonly sinceMs: number } | null;
   /** Since when each part of rule A does not hold. */
@@ -129,6 +131,7 @@ export function newMemory(rule: ReadyRule = readyRule): RolloutMemory {
     firstAppliedPollMs: Infinity,
     confirmedMs: Infinity,
     branchHead: null,
+    behindMs: Infinity,
     refused: null,
     waits: new Map(),
     countsMs: Infinity,

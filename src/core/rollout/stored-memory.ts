@@ -31,6 +31,8 @@ const stored = z.object({
   wanted: z.boolean(),
   /** null: the rollout was not stuck. */
   stuckSinceMs: z.number().nullable(),
+  /** Absent unless Fleet is behind its branch. */
+  behindMs: z.number().optional(),
   /** Since when parts of rule A do not hold. */
   waits: z.record(z.string(), z.number()),
   /** Absent in the format of 0.1.0, which has the three fields below instead. */
@@ -77,6 +79,7 @@ export function storeMemory(memory: RolloutMemory): { readonly text: string; rea
     confirmed: memory.confirmedMs !== Infinity,
     wanted: memory.polls.later >= 2,
     stuckSinceMs: !memory.hasMetRule && isOld(memory.progressMs) ? memory.progressMs : null,
+    behindMs: memory.behindMs === Infinity ? undefined : memory.behindMs,
     waits: Object.fromEntries([...memory.waits].filter(([, sinceMs]) => isOld(sinceMs))),
     // Every write of a Delivery carries this text, so the usual values are left out.
     objects: {
@@ -105,6 +108,7 @@ export function restoreMemory(text: string): RolloutMemory | null {
   memory.startedMs = value.startedMs;
   memory.hasMetRule = value.held;
   memory.progressMs = value.stuckSinceMs ?? Infinity;
+  memory.behindMs = value.behindMs ?? Infinity;
   memory.job.outcome = value.job;
   memory.job.message = value.jobMessage;
   if (value.applied !== null) {

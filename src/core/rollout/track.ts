@@ -61,6 +61,13 @@ export function answerBranchHead(memory: RolloutMemory, head: BranchHead): void 
   }
 }
 
+/** Records whether Fleet is behind its branch. Returns true if that changes the memory. */
+export function noteBehind(memory: RolloutMemory, isBehind: boolean, now: number): boolean {
+  const before = memory.behindMs;
+  memory.behindMs = isBehind ? Math.min(before, now) : Infinity;
+  return memory.behindMs !== before;
+}
+
 function keyOf(memory: RolloutMemory, gitRepo: GitRepoRecord, now: number): RolloutKey {
   const { refused } = memory;
   const isRefused = refused !== null && now - refused.sinceMs >= limits.refusedMs;
@@ -125,6 +132,7 @@ function begin(memory: RolloutMemory, { key, gitRepo }: { key: RolloutKey; gitRe
   Object.assign(memory.job, { outcome: "notSeen", message: "", completedMs: 0, uid: "", missedPollMs: memory.polls.newestMs });
   memory.polls.later = 0;
   memory.branchHead = null;
+  memory.behindMs = Infinity;
   memory.waits.clear();
   memory.countsMs = Infinity;
   memory.countsBrokenMs = Infinity;

@@ -104,6 +104,8 @@ export const eventDataSchema = z.strictObject({
       "ClusterOnline",
       "GitRepoUnreadable",
       "GitRepoReadable",
+      "GitRepoBehind",
+      "GitRepoCaughtUp",
     ])
     .describe("The event"),
   summary: z.string().describe("One line of plain text for a chat: `fleet-default/shop: 4f2a91c deployed to 40/40 clusters`"),
@@ -125,7 +127,7 @@ export const eventDataSchema = z.strictObject({
   commit: z
     .string()
     .describe(
-      'The commit that the event is about. For GitRepoRolledBack, the newer commit that was rolled back. For a HelmOp, the chart version. "" for cluster events',
+      'The commit that the event is about. For GitRepoRolledBack, the newer commit that was rolled back. For GitRepoBehind, the head that Fleet has not seen. For a HelmOp, the chart version. "" for cluster events',
     ),
   commitAuthor: z
     .string()
@@ -133,7 +135,9 @@ export const eventDataSchema = z.strictObject({
       'The name of the commit\'s author in git; "" if the git host was not asked (as for GitRepoDeploying) or did not give it',
     ),
   commitMessage: z.string().describe('The first line of the commit message; "" in the same cases as commitAuthor'),
-  previousCommit: z.string().describe('The commit that this stream reported last; "" the first time'),
+  previousCommit: z
+    .string()
+    .describe('The commit that this stream reported last; "" the first time. For GitRepoBehind, the commit that Fleet stays on'),
   relation: z
     .enum(["first", "same", "ahead", "rolledBack", "diverged", "unknown"])
     .describe("The relation of commit to previousCommit in git history; unknown if Signalman could not find it out"),

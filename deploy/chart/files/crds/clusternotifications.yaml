@@ -332,7 +332,7 @@ spec:
                           GitRepoFailed, GitRepoRolledBack, GitRepoDegraded."
                         type: array
                         minItems: 1
-                        maxItems: 15
+                        maxItems: 17
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -352,6 +352,8 @@ spec:
                             - ClusterOnline
                             - GitRepoUnreadable
                             - GitRepoReadable
+                            - GitRepoBehind
+                            - GitRepoCaughtUp
                       when:
                         description: A CEL expression over the event's data. The event is sent only if it is true. Otherwise the event is treated as if it
                           were not in `events`.
@@ -1398,7 +1400,7 @@ spec:
                         description: The former name of events. Write events.
                         type: array
                         minItems: 1
-                        maxItems: 15
+                        maxItems: 17
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -1418,11 +1420,13 @@ spec:
                             - ClusterOnline
                             - GitRepoUnreadable
                             - GitRepoReadable
+                            - GitRepoBehind
+                            - GitRepoCaughtUp
                       "true":
                         description: The former name of events. Write events.
                         type: array
                         minItems: 1
-                        maxItems: 15
+                        maxItems: 17
                         x-kubernetes-list-type: set
                         items:
                           type: string
@@ -1442,6 +1446,8 @@ spec:
                             - ClusterOnline
                             - GitRepoUnreadable
                             - GitRepoReadable
+                            - GitRepoBehind
+                            - GitRepoCaughtUp
                 targets:
                   description: Groups of clusters that are reported separately. GitRepoReady for a target means that all its clusters are ready.
                     Clusters that match no target form the unnamed target.
@@ -1642,7 +1648,7 @@ spec:
                                 GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded."
                               type: array
                               minItems: 1
-                              maxItems: 15
+                              maxItems: 17
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -1662,6 +1668,8 @@ spec:
                                   - ClusterOnline
                                   - GitRepoUnreadable
                                   - GitRepoReadable
+                                  - GitRepoBehind
+                                  - GitRepoCaughtUp
                             when:
                               description: A CEL expression over the event's data. The event is sent only if it is true. Otherwise the event is treated as if it
                                 were not in `events`.
@@ -2708,7 +2716,7 @@ spec:
                               description: The former name of events. Write events.
                               type: array
                               minItems: 1
-                              maxItems: 15
+                              maxItems: 17
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -2728,11 +2736,13 @@ spec:
                                   - ClusterOnline
                                   - GitRepoUnreadable
                                   - GitRepoReadable
+                                  - GitRepoBehind
+                                  - GitRepoCaughtUp
                             "true":
                               description: The former name of events. Write events.
                               type: array
                               minItems: 1
-                              maxItems: 15
+                              maxItems: 17
                               x-kubernetes-list-type: set
                               items:
                                 type: string
@@ -2752,6 +2762,8 @@ spec:
                                   - ClusterOnline
                                   - GitRepoUnreadable
                                   - GitRepoReadable
+                                  - GitRepoBehind
+                                  - GitRepoCaughtUp
             status:
               description: Written by Signalman.
               type: object

@@ -51,3 +51,8 @@ export function positionAfter(message: Message): ReceiverPosition {
 export function attemptOf({ commit, generation, forceSyncGeneration }: RolloutKey): string {
   return `${commit.slice(0, 12)}/${generation}/${forceSyncGeneration}`;
 }
+
+/** True if `attempt` is one at this commit. */
+export function isAttemptAt(attempt: string, commit: string): boolean {
+  return attempt.startsWith(`${commit.slice(0, 12)}/`);
+}

@@ -123,7 +123,7 @@ test("the error for every bad Notification says where, what was found, what is a
     UnknownField spec.destinations[0].true: There is no field "true" here. It is the former name of "events", which is also set. Remove it.
 
     # on with an event of nobody
-    UnknownValue spec.destinations[0].on[1]: Found "GitRepoDone"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable" or "GitRepoReadable".
+    UnknownValue spec.destinations[0].on[1]: Found "GitRepoDone"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable", "GitRepoReadable", "GitRepoBehind" or "GitRepoCaughtUp".
 
     # on with one event, not in a list
     WrongType spec.destinations[0].on: Found "GitRepoReady"; expected a list. Begin each entry with "- ".
@@ -182,7 +182,7 @@ test("the error for every bad Notification says where, what was found, what is a
     UnknownField spec.constructor: There is no field "constructor" here. Allowed: suspend, timing, maxOffline, modified, gitRepos, helmOps, destinations, targets.
 
     # an invisible letter
-    UnknownValue spec.destinations[0].events[0]: Found "GitRepoReady\\u{202e}\\u0007"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable" or "GitRepoReadable". Did you mean "GitRepoReady"?
+    UnknownValue spec.destinations[0].events[0]: Found "GitRepoReady\\u{202e}\\u0007"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable", "GitRepoReadable", "GitRepoBehind" or "GitRepoCaughtUp". Did you mean "GitRepoReady"?
 
     # a text of 1 MB
     UnknownValue spec.modified: Found "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx…"; expected "failure" or "ignore".

@@ -13,6 +13,9 @@ export const clusterEvents = ["ClusterOffline", "ClusterOnline"] as const satisf
 /** Whether Fleet can read a GitRepo's repository. */
 export const pollingEvents = ["GitRepoUnreadable", "GitRepoReadable"] as const satisfies readonly EventType[];
 
+/** Whether Fleet follows the head of a GitRepo's branch. */
+export const behindEvents = ["GitRepoBehind", "GitRepoCaughtUp"] as const satisfies readonly EventType[];
+
 /** Every event that a destination can ask for. */
 export const webhookEvents = [
   "GitRepoAdded",
@@ -26,6 +29,7 @@ export const webhookEvents = [
   ...bundleEvents,
   ...clusterEvents,
   ...pollingEvents,
+  ...behindEvents,
 ] as const satisfies readonly EventType[];
 
 /** The default for a destination's `events`. */
