@@ -11,6 +11,7 @@ import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
 import { type Verb, verbs } from "../settings/setting.ts";
 import { readSettings } from "../settings/settings.ts";
 import { Connections } from "./connections.ts";
+import { explain } from "./explain.ts";
 import type { Command } from "./invocation.ts";
 import { render } from "./render.ts";
 import { replay } from "./replay.ts";
@@ -86,7 +87,7 @@ const calls: Readonly<Record<Verb, (() => Promise<readonly string[]>) | null>> =
   check: null,
   render: () => addressesOf(render, [notification, "--event=GitRepoReady"]),
   send: () => addressesOf(send, [notification, "--event=GitRepoDeploying", "--gitrepo=fleet-default/shop", kubeconfig()]),
-  explain: null,
+  explain: () => addressesOf(explain, ["fleet-default/shop", kubeconfig()]),
   wait: () => addressesOf(wait, waited),
   record: null,
   replay: async () => addressesOf(replay, [await recordingOnHost(), `--notification=${notification}`]),

@@ -2,14 +2,16 @@ import { parseSourceName } from "../core/fleet/helm-op.ts";
 import type { Rule } from "../core/notification/rule.ts";
 import { KubernetesError } from "../kubernetes/kubernetes-error.ts";
 import { systemClock } from "../clock/system-clock.ts";
-import { readSettings, type Settings } from "../settings/settings.ts";
+import type { Settings } from "../settings/settings.ts";
 import { printSettings } from "../settings/print-settings.ts";
 import { clusterProblem } from "./cluster-problem.ts";
 import { Connections } from "./connections.ts";
 import { explainRules } from "./explain/explain-rules.ts";
 import { explanations, rolloutJson } from "./explain/explanation.ts";
 import { heldBackReports, heldBackText } from "./explain/held-back-reports.ts";
+import { readExplainSettings } from "./explain/read-explain-settings.ts";
 import { rulesJson, rulesText } from "./explain/rules-text.ts";
+import { unseenHead, unseenHeadJson, unseenHeadText } from "./explain/unseen-head.ts";
 import { overall, verdictsOf } from "./explain/verdicts.ts";
 import type { Invocation } from "./invocation.ts";
 import { LiveCluster } from "./live-cluster.ts";
@@ -17,14 +19,14 @@ import { LiveCluster } from "./live-cluster.ts";
 /**
  * `explain NS/GITREPO`, or `explain NS/helmop/NAME`: shows whether the commit is deployed, in each target. If not, shows which part of the rule
  * is not met, for which bundle and cluster, and since when. Uses the judge of `run`, with the cluster's current state and the
- * state that `run` stored. Exit codes: 0 deployed everywhere; 1 not (yet) deployed; 2 wrong usage.
+ * state that `run` stored. If it can ask the git host, it says whether Fleet is behind the branch. Exit codes: 0 deployed everywhere; 1 not (yet) deployed; 2 wrong usage.
  *
  * With `--notifications`: shows what is sent for the GitRepo, and where each field comes from.
  * Exit codes: 0 success; 1 a Notification has a problem; 2 wrong usage.
  */
 export async function explain(invocation: Invocation): Promise<number> {
   const { stdout, stderr, signal = new AbortController().signal } = invocation;
-  const read = readSettings("explain", invocation);
+  const { read, whyNoHost } = readExplainSettings(invocation);
   if (read.kind !== "settings") return printSettings("explain", read, invocation);
   const { settings, operands } = read;
   const named = parseSourceName(operands[0] ?? "");
@@ -33,7 +35,9 @@ export async function explain(invocation: Invocation): Promise<number> {
     return printSettings("explain", { kind: "refused", problems: [{ code: "WrongArguments", message }] }, invocation);
   }
   const connections = new Connections(settings);
-  const asked = { ...named, settings, connections };
+  const asked = { ...named, settings, connections, mayAskHost: whyNoHost === "" };
+  if (!asked.mayAskHost && !settings.explainNotifications)
+    stderr.write(`signalman explain: the git host is not asked for the branch's head: ${whyNoHost}\n`);
   try {
     const { text, isOk } = await (settings.explainNotifications ? sendings(asked, signal) : deployment(asked, signal));
     stdout.write(text);
@@ -51,6 +55,7 @@ interface Asked {
   readonly name: string;
   readonly settings: Settings;
   readonly connections: Connections;
+  readonly mayAskHost: boolean;
 }
 
 interface Answer {
@@ -69,6 +74,7 @@ async function deployment(asked: Asked, signal: AbortSignal): Promise<Answer> {
   const verdicts = verdictsOf(rules, { cluster, live, now });
   const whole = overall(verdicts, { cluster, live, now });
   const heldBack = heldBackReports(cluster.streams, live.view.gitRepo.uid);
+  const unseen = asked.mayAskHost ? await unseenHead(live, { rules, settings, connections }, signal) : null;
   const isOk = whole.phase === "ready";
   if (settings.explainOutput === "json") {
     const targets = verdicts.map(({ rollout, notifications }) => ({
@@ -76,11 +82,12 @@ async function deployment(asked: Asked, signal: AbortSignal): Promise<Answer> {
       notifications,
       ...rolloutJson(rollout),
     }));
-    const json = { gitRepo: { namespace, name }, ...rolloutJson(whole), targets, heldBack, remarks };
+    const json = { gitRepo: { namespace, name }, ...rolloutJson(whole), ...unseenHeadJson(unseen), targets, heldBack, remarks };
     return { text: `${JSON.stringify(json, null, 2)}\n`, isOk };
   }
   const text = explanations(verdicts, { now, isRemembered: live.isRemembered });
-  return { text: [text, heldBackText(heldBack), ...remarks.map((it) => `${it}\n`)].join(""), isOk };
+  const behind = unseenHeadText(unseen, live.view.gitRepo, now);
+  return { text: [text, behind, heldBackText(heldBack), ...remarks.map((it) => `${it}\n`)].join(""), isOk };
 }
 
 /** The rules by which `run` judges the GitRepo. There are none before Signalman is installed. */

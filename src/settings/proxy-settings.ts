@@ -3,7 +3,7 @@ import type { Setting, Verb } from "./setting.ts";
 import { parseProxy } from "./setting-values.ts";
 
 /** The verbs that call GitHub or a webhook's receiver. */
-const usedBy: readonly Verb[] = ["run", "render", "send", "setup", "wait"];
+const usedBy: readonly Verb[] = ["run", "render", "send", "explain", "setup", "wait"];
 
 /** The part of `settingsTable` about proxies. */
 export const proxySettings = {

@@ -34,6 +34,7 @@ export const verbTexts: Readonly<Record<Verb, { readonly operands: string; reado
     operands: "NAMESPACE/GITREPO",
     does:
       "Shows whether a GitRepo's commit is deployed. If not, shows what it waits for and since when, and exits with 1. " +
+      "If it can ask the git host, also shows a head of the branch that Fleet has not seen. " +
       "With --notifications, shows what is sent for the GitRepo, and by which Notification.",
   },
   wait: {

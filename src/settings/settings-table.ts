@@ -18,11 +18,11 @@ import { verbSettings } from "./verb-settings.ts";
 const checkinIntervalMaxMs = 86_400_000;
 
 const kubernetes: readonly Verb[] = ["run", "render", "send", "explain", "record", "setup"];
-const gitHub: readonly Verb[] = ["run", "render", "send"];
+const gitHub: readonly Verb[] = ["run", "render", "send", "explain"];
 /** The verbs that must know where GitHub is. */
 const gitHubHosts: readonly Verb[] = [...gitHub, "replay", "setup"];
-/** The verbs that send webhooks. */
-const webhookSenders: readonly Verb[] = ["run", "send"];
+/** The verbs that call addresses from Notifications. */
+const egressGuarded: readonly Verb[] = ["run", "send", "explain"];
 const logLevels = ["trace", "debug", "info", "warn", "error", "fatal"] as const;
 
 /**
@@ -203,7 +203,7 @@ export const settingsTable = {
     placeholder: null,
     parse: null,
     fallback: false,
-    usedBy: webhookSenders,
+    usedBy: egressGuarded,
     description: "Refuses webhooks to private addresses too, and not only to link-local, loopback and metadata addresses.",
   },
   allowEgress: {
@@ -213,7 +213,7 @@ export const settingsTable = {
     parse: parseAllowedEgress,
     isList: true,
     fallback: [],
-    usedBy: webhookSenders,
+    usedBy: egressGuarded,
     description:
       "Allows webhooks to addresses and hosts (including subdomains) that would otherwise be refused. Can be repeated.",
   },

@@ -3,6 +3,7 @@ import { errorLine } from "../../core/message/error-text.ts";
 import { isoTime } from "../../core/message/event-document.ts";
 import { reasonSentence } from "../../core/rollout/reason-sentence.ts";
 import type { Reason, ReasonCode, Rollout } from "../../core/rollout/rollout.ts";
+import { duration } from "./duration.ts";
 import type { Verdict } from "./verdicts.ts";
 
 /** Facts about the rollout that the judgement does not hold. */
@@ -92,14 +93,6 @@ function reasonLine(reason: Reason, { name }: { readonly name: string }, now: nu
 
 /** Reasons that only a process that watched the rollout can resolve. */
 const needsHistory: ReadonlySet<ReasonCode> = new Set<ReasonCode>(["JobNotSeen", "AwaitingPoll", "AwaitingBranchHead"]);
-
-/** "3 s", "12 min", "5 h", "3 d": the largest unit that fits at least twice. */
-function duration(ms: number): string {
-  const seconds = Math.max(0, Math.round(ms / 1_000));
-  if (seconds < 120) return `${seconds} s`;
-  if (seconds < 7_200) return `${Math.round(seconds / 60)} min`;
-  return seconds < 172_800 ? `${Math.round(seconds / 3_600)} h` : `${Math.round(seconds / 86_400)} d`;
-}
 
 /** A verdict as it stands in the JSON output. */
 export function rolloutJson({ key, phase, clusters, failure, waitingFor, startedMs }: Rollout): object {

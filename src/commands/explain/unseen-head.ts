@@ -1,0 +1,81 @@
+import { Deadline } from "../../clock/deadline.ts";
+import { systemClock } from "../../clock/system-clock.ts";
+import { accountKey, type HostAccount } from "../../core/destination/account.ts";
+import { followedBranch } from "../../core/fleet/followed-branch.ts";
+import type { GitRepoRecord } from "../../core/fleet/record.ts";
+import { parseRepository } from "../../core/history/parse-repository.ts";
+import { isoTime } from "../../core/message/event-document.ts";
+import { shouldFollowBranch } from "../../core/news/branch-watch.ts";
+import type { Rule } from "../../core/notification/rule.ts";
+import { oneLine } from "../../core/template/one-line.ts";
+import type { Settings } from "../../settings/settings.ts";
+import type { Connections } from "../connections.ts";
+import type { LiveGitRepo } from "../live-cluster.ts";
+import { duration } from "./duration.ts";
+
+/** A person waits for the explanation, which is useful without the host's answer too. */
+const patienceMs = 5_000;
+
+/** The head of a GitRepo's branch, which is not the commit that Fleet has. */
+export interface UnseenHead {
+  readonly head: string;
+  /** Since when `run` knows that Fleet is behind; Infinity if it has stored nothing about that. */
+  readonly sinceMs: number;
+}
+
+interface Asker {
+  readonly rules: readonly Rule[];
+  readonly settings: Settings;
+  readonly connections: Connections;
+}
+
+/** Asks the git host. null if Fleet has the head, is not meant to follow a branch, or the host does not answer in time. */
+export async function unseenHead({ view, memory }: LiveGitRepo, asker: Asker, signal: AbortSignal): Promise<UnseenHead | null> {
+  if (!shouldFollowBranch(view.gitRepo)) return null;
+  const deadline = new Deadline({ clock: systemClock, parent: signal, afterMs: patienceMs });
+  try {
+    const head = await deadline.race(headOf(view.gitRepo, asker, deadline.signal));
+    const { commit, pollingCommit, accepted } = view.gitRepo;
+    const isRefused = head === pollingCommit && accepted?.status === "False";
+    return head === null || head === commit || isRefused ? null : { head, sinceMs: memory.behindMs };
+  } catch {
+    return null;
+  } finally {
+    deadline.release();
+  }
+}
+
+/** Tries the accounts of the GitRepo's own rules, and then the App or token in the settings. */
+async function headOf(
+  { repo, branch }: GitRepoRecord,
+  { rules, settings, connections }: Asker,
+  signal: AbortSignal,
+): Promise<string | null> {
+  const repository = parseRepository(repo);
+  const byKey = new Map<string, HostAccount>();
+  for (const { account } of rules) if (account !== null) byKey.set(accountKey(account), account);
+  if (repository === null || (byKey.size === 0 && settings.appId === 0 && settings.gitHubToken === "")) return null;
+  const { HistoryReader } = await import("../../hosts/history-reader.ts");
+  const reader = new HistoryReader({ hostOf: await connections.hosts(signal), clock: systemClock });
+  const answer = await reader.branchHead({ repository, branch, accounts: [...byKey.values()] }, signal);
+  return answer.kind === "head" ? answer.sha : null;
+}
+
+/** A paragraph for the explanation. It says how Fleet polls, so that the reader can tell whether waiting will help. */
+export function unseenHeadText(unseen: UnseenHead | null, gitRepo: GitRepoRecord, now: number): string {
+  if (unseen === null) return "";
+  const { pollingDisabled, pollingIntervalMs, lastPollingMs } = gitRepo;
+  const since = unseen.sinceMs < now ? ` (for ${duration(now - unseen.sinceMs)})` : "";
+  const last = lastPollingMs === 0 ? "has not polled yet" : `last polled ${duration(now - lastPollingMs)} ago`;
+  const polling = pollingDisabled
+    ? "Polling is off, so only a webhook or a forced sync brings a commit."
+    : `It polls every ${duration(pollingIntervalMs)}, and ${last}.`;
+  const branch = oneLine(followedBranch(gitRepo));
+  return `\nFleet is behind ${branch}${since}: it has not seen the head, ${unseen.head}.\n  ${polling}\n`;
+}
+
+/** The field for the JSON output; none if Fleet is not known to be behind. */
+export function unseenHeadJson(unseen: UnseenHead | null): object {
+  if (unseen === null) return {};
+  return { behind: { head: unseen.head, sinceTime: unseen.sinceMs === Infinity ? "" : isoTime(unseen.sinceMs) } };
+}
