@@ -4,6 +4,7 @@ import { parseRepository } from "../history/parse-repository.ts";
 import { limits } from "../limits.ts";
 import type { BranchHead, RolloutMemory } from "../rollout/memory.ts";
 import type { CoreState } from "../state/core-state.ts";
+import { historyOf } from "../state/history-of.ts";
 
 /** A GitRepo that polls less often than this relies on a webhook, and its polls explain no delay. */
 const regularPollingMaxMs = 3_600_000;
@@ -30,14 +31,15 @@ export function explainedByPollingMs({ pollingDisabled, pollingIntervalMs }: Git
  * began: Fleet may know better than an older answer.
  */
 export function watchHead(
-  { history, repositoryPolicy }: CoreState,
+  state: CoreState,
   { gitRepo, memory, neededMs }: { gitRepo: GitRepoRecord; memory: RolloutMemory; neededMs: readonly number[] },
   now: number,
 ): { head: BranchHead | null; wakeAtMs: number } {
   const repository = parseRepository(gitRepo.repo);
   // Naming a private repository must not be enough to learn its commits. A Job that applied one had credentials for it.
-  const mayKnow = repositoryPolicy(gitRepo) || memory.firstAppliedMs !== Infinity;
+  const mayKnow = state.repositoryPolicy(gitRepo) || memory.firstAppliedMs !== Infinity;
   if (repository === null || gitRepo.revision !== "" || !mayKnow) return { head: null, wakeAtMs: Infinity };
+  const history = historyOf(state, gitRepo);
   const branch = { repository, branch: followedBranch(gitRepo), isRoutine: true } as const;
   const known = history.branchHead(branch, { now, notBeforeMs: -Infinity });
   if (known === null) return { head: null, wakeAtMs: now + limits.askRoutineMs };
