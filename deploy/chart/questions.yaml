@@ -32,7 +32,7 @@ questions:
   - variable: repositoryPolicy
     group: Git host
     label: Repositories that a workspace may report to
-    description: Such as team-a=acme/shop. fleet-default and fleet-local need no entry.
+    description: Such as team-a=acme/shop, or team-a=acme/cart:comments for comments alone. fleet-default and fleet-local need no entry.
     type: array[string]
   - variable: publicUrl
     group: Git host

@@ -45,6 +45,7 @@ ingress:
   pathType: Exact
 
 # Which namespaces may report to which repositories, such as team-a=acme/shop or team-*=acme/*.
+# team-a=acme/cart:comments allows only comments on pull requests.
 # fleet-default and fleet-local may report to all repositories, unless an entry matches them.
 repositoryPolicy: []
 

@@ -84,14 +84,16 @@ export function parseCommit(text: string): string {
   throw new Error('is not a full SHA of 40 characters. Use "git rev-parse" to resolve a branch, a tag or a short SHA.');
 }
 
-/** `team-a=acme/shop`, `team-*=acme/*`: which namespaces may report to which repositories (`repositoryPolicy`). */
+/** `team-a=acme/shop`, `team-*=acme/*:comments`: which namespaces may report to which repositories (`repositoryPolicy`). */
 export function parseRepositoryGrant(text: string): RepositoryGrant {
-  const [, namespace, host, repository] =
-    /^([a-z0-9*?-]{1,63})=(?:([A-Za-z0-9.*?-]{1,253}):)?([A-Za-z0-9_.~*?-]{1,100}(?:\/[A-Za-z0-9_.~*?-]{1,100})+)$/.exec(text) ??
-    [];
-  if (namespace !== undefined && repository !== undefined) return { namespace, ...(host !== undefined && { host }), repository };
+  const [, namespace, host, repository, only] =
+    /^([a-z0-9*?-]{1,63})=(?:([A-Za-z0-9.*?-]{1,253}):)?([A-Za-z0-9_.~*?-]{1,100}(?:\/[A-Za-z0-9_.~*?-]{1,100})+)(:comments)?$/.exec(
+      text,
+    ) ?? [];
+  if (namespace !== undefined && repository !== undefined)
+    return { namespace, ...(host !== undefined && { host }), repository, ...(only !== undefined && { only: "comments" }) };
   throw new Error(
-    "is not NAMESPACE=OWNER/NAME, as in team-a=acme/shop; * and ? are wildcards, as in team-a=acme/*. For one host only, write team-a=git.example.com:acme/shop.",
+    "is not NAMESPACE=OWNER/NAME, as in team-a=acme/shop; * and ? are wildcards, as in team-a=acme/*. For one host only, write team-a=git.example.com:acme/shop. For comments alone, write team-a=acme/shop:comments.",
   );
 }
 

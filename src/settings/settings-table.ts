@@ -226,7 +226,7 @@ export const settingsTable = {
     fallback: [],
     usedBy: ["run", "render", "send", "explain"],
     description:
-      "Lets GitRepos of the namespace report to the repository: OWNER/NAME on any host, or HOST:OWNER/NAME. * and ? are wildcards. Required outside fleet-default and fleet-local. Can be repeated.",
+      "Lets GitRepos of the namespace report to the repository: OWNER/NAME on any host, or HOST:OWNER/NAME. With :comments at the end, only in comments. * and ? are wildcards. Required outside fleet-default and fleet-local. Can be repeated.",
   },
   ...proxySettings,
   host: {

@@ -73,6 +73,21 @@ describe("where a value comes from", () => {
     });
   });
 
+  test("a grant may end with :comments, and with no other word", () => {
+    const read = (grants: string) => readSettings("render", { args: [], env: { REPOSITORY_POLICY: grants } });
+    expect(read("a=acme/cart:comments,b=git.example.com:acme/*:comments")).toMatchObject({
+      settings: {
+        repositoryPolicy: [
+          { namespace: "a", repository: "acme/cart", only: "comments" },
+          { namespace: "b", host: "git.example.com", repository: "acme/*", only: "comments" },
+        ],
+      },
+    });
+    expect(read("a=acme/cart:comment")).toMatchObject({
+      problems: [{ message: expect.stringContaining("For comments alone, write team-a=acme/shop:comments.") as string }],
+    });
+  });
+
   test("a line end at the end of a variable is dropped: Secrets that are made from files have one", () => {
     const read = (env: Readonly<Record<string, string>>) => readSettings("render", { args: [], env });
     expect(read({ GITHUB_TOKEN: "hush\n", GHE_HOST: "ghe.example.com\r\n" })).toMatchObject({

@@ -15,7 +15,7 @@ const soon = { timeout: 60_000, interval: 200 };
 
 beforeAll(async () => {
   world = await GiteaStage.start({ berlin: {} });
-  product = world.stage.startProduct("pod-1", { REPOSITORY_POLICY: "fleet-default=acme/shop,fleet-default=acme/cart" });
+  product = world.stage.startProduct("pod-1", { REPOSITORY_POLICY: "fleet-default=acme/shop,fleet-default=acme/cart:comments" });
   [shop, cart, vault] = [await world.repository("shop"), await world.repository("cart"), await world.repository("vault")];
   const first = shop.git.head("main")!;
   await shop.git.createBranch("production", first);
@@ -93,7 +93,7 @@ test("a repository that is not granted, and an unknown commit, are said in the c
   await says(shop, await merge(shop, "bad", { files }), "dev ✅ Deployed");
   await expect
     .poll(() => world.condition("shop", "Delivering"), soon)
-    .toMatch(/^False BadReference: .*no such commit.*--repository-policy fleet-default=acme\/vault\. All other/);
+    .toMatch(/^False BadReference: .*no such commit.*--repository-policy fleet-default=acme\/vault:comments\. All other/);
   expect(await vault.comments(refused.number)).toEqual([]);
 });
 

@@ -5,6 +5,7 @@ import { sourceLabelPrefix } from "../fleet/source-labels.ts";
 import { isFullSha } from "../history/copies.ts";
 import { parseRepository, repositoryKey } from "../history/parse-repository.ts";
 import { printable } from "../fields/found.ts";
+import { proposeGrant } from "../notification/resolving/repository-policy.ts";
 import type { Rollout } from "../rollout/rollout.ts";
 import type { CoreState } from "../state/core-state.ts";
 import { historyOf } from "../state/history-of.ts";
@@ -53,7 +54,7 @@ function concernOf(state: CoreState, application: Application, now: number): Con
   if (!state.repositoryPolicy({ namespace, repo }))
     return hold(
       `namespace ${namespace} may not report to ${source.repository}. ` +
-        `Signalman's administrator can allow it with --repository-policy ${namespace}=${source.repository}.`,
+        proposeGrant({ namespace, repository: source.repository, only: "comments" }),
     );
   state.references.add(uid, { rule, repository: repositoryKey(repository) });
   const knowledge = knowledgeOf(state, { repo, branch: "", namespace, rule }, now);

@@ -82,7 +82,7 @@ describe("the settings of `run`", () => {
         set: [
           "name=eu",
           "logLevel=debug",
-          "repositoryPolicy={team-a=acme/shop,team-*=acme/*}",
+          "repositoryPolicy={team-a=acme/shop,team-*=acme/*:comments}",
           "egress.strict=true",
           "egress.allow={10.0.0.0/8,hooks.example.com}",
           "proxy.https=http://proxy.example.com:3128",
@@ -103,7 +103,7 @@ describe("the settings of `run`", () => {
       HTTPS_PROXY: "http://proxy.example.com:3128",
       LOG_LEVEL: "debug",
       NO_PROXY: "10.0.0.0/8,.example.com",
-      REPOSITORY_POLICY: "team-a=acme/shop,team-*=acme/*",
+      REPOSITORY_POLICY: "team-a=acme/shop,team-*=acme/*:comments",
       SIGNALMAN_NAME: "eu",
     });
   });

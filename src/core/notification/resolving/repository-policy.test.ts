@@ -74,7 +74,7 @@ describe("the rules of a GitRepo that may not report to its repository", () => {
       .toMatchInlineSnapshot(`
       [
         "RepositoryNotAllowed: Destination "status" is not sent for GitRepo team-a/shop: namespace team-a may not report to acme/shop on GitHub. Signalman's administrator can allow it with --repository-policy team-a=acme/shop.",
-        "RepositoryNotAllowed: Destination "pr" is not sent for GitRepo team-a/shop: namespace team-a may not report to acme/shop on GitHub. Signalman's administrator can allow it with --repository-policy team-a=acme/shop.",
+        "RepositoryNotAllowed: Destination "pr" is not sent for GitRepo team-a/shop: namespace team-a may not report to acme/shop on GitHub. Signalman's administrator can allow it with --repository-policy team-a=acme/shop:comments.",
       ]
     `);
   });
@@ -83,6 +83,28 @@ describe("the rules of a GitRepo that may not report to its repository", () => {
     const grant = { namespace: "team-a", repository: "acme/shop" };
     expect(namesOf(resolveRules([written], { policy: repositoryPolicy([grant]) }))).toEqual(["status", "pr", "hook"]);
     expect(namesOf(resolveRules([written], { policy: anyRepository }))).toEqual(["status", "pr", "hook"]);
+  });
+
+  test("a grant for comments keeps only the comment, also in a platform namespace", () => {
+    const kinds = ["commitStatus", "checkRun", "deployment", "repositoryDispatch", "pullRequestComment"];
+    const all = clusterNotification(
+      JSON.stringify({ destinations: kinds.map((it) => ({ name: it.toLowerCase(), github: { [it]: {} } })) }),
+    );
+    const policy = repositoryPolicy([{ namespace: "*", repository: "acme/shop", only: "comments" }]);
+    for (const namespace of ["team-a", "fleet-default"]) {
+      const { rules, problems } = resolveRules([all], { policy }).rulesOf(gitRepo({ namespace }));
+      expect(rules.map((it) => it.config.type)).toEqual(["pullRequestComment"]);
+      expect(problems).toHaveLength(4);
+      expect(problems[0]?.problem.message).toMatch(/may only comment in acme\/shop on GitHub\. .* [a-z-]+=acme\/shop\.$/);
+    }
+  });
+
+  test("a grant for comments takes nothing from a full one", () => {
+    const policy = repositoryPolicy([
+      { namespace: "team-a", repository: "acme/*", only: "comments" },
+      { namespace: "team-a", repository: "acme/shop" },
+    ]);
+    expect(namesOf(resolveRules([written], { policy }))).toEqual(["status", "pr", "hook"]);
   });
 
   test("a ClusterNotification does not lend its rights", () => {

@@ -5,6 +5,7 @@ import type { NotificationProblem } from "../schema/notification.ts";
 import type { Rule } from "../rule.ts";
 import { isOnHost } from "../../destination/kinds.ts";
 import { hostTitleOf } from "../../destination/account.ts";
+import { traitsOf } from "../../destination/traits.ts";
 
 /** An administrator's grant: GitRepos of these namespaces may report to these repositories. All are patterns (`compileGlob`). */
 export interface RepositoryGrant {
@@ -13,10 +14,17 @@ export interface RepositoryGrant {
   readonly host?: string;
   /** `owner/name`. */
   readonly repository: string;
+  /** Absent: every kind of destination. */
+  readonly only?: "comments";
 }
 
-/** True if a GitRepo may be reported to the repository that it names. */
-export type RepositoryPolicy = (gitRepo: Pick<SelectedGitRepo, "namespace" | "repo">) => boolean;
+/**
+ * True if a GitRepo may be reported to the repository that it names, at least in comments. With `needsFullGrant`, a grant for
+ * comments alone does not count.
+ */
+export type RepositoryPolicy = (
+  gitRepo: Pick<SelectedGitRepo, "namespace" | "repo"> & { readonly needsFullGrant?: boolean },
+) => boolean;
 
 /** The policy for runs that write nothing to a git host: replays, checks, simulations without tenants. */
 export const anyRepository: RepositoryPolicy = () => true;
@@ -34,22 +42,24 @@ export function isPlatformNamespace(namespace: string): boolean {
  * 1. A namespace with grants may report only to the repositories of those grants. Repository names ignore case, as on GitHub.
  * 2. Without a grant, fleet-default and fleet-local may report to every repository, and other namespaces to none.
  * 3. An address that names no repository needs no grant, because nothing is written to it.
+ * 4. Grants add up: one for comments alone takes nothing from another that covers the repository.
  *
  * Takes O(grants) for each GitRepo.
  */
 export function repositoryPolicy(grants: readonly RepositoryGrant[]): RepositoryPolicy {
-  const compiled = grants.map(({ namespace, host = "*", repository }) => ({
+  const compiled = grants.map(({ namespace, host = "*", repository, only }) => ({
+    isFull: only === undefined,
     isOfHost: compileGlob(host.toLowerCase()),
     isOfNamespace: compileGlob(namespace),
     isOfRepository: compileGlob(repository.toLowerCase()),
   }));
-  return ({ namespace, repo }) => {
+  return ({ namespace, repo, needsFullGrant = false }) => {
     const repository = parseRepository(repo);
     if (repository === null) return true;
     const own = compiled.filter((it) => it.isOfNamespace(namespace));
     if (own.length === 0) return isPlatformNamespace(namespace);
     const name = `${repository.owner}/${repository.name}`.toLowerCase();
-    return own.some((it) => it.isOfHost(repository.host) && it.isOfRepository(name));
+    return own.some((it) => (it.isFull || !needsFullGrant) && it.isOfHost(repository.host) && it.isOfRepository(name));
   };
 }
 
@@ -58,27 +68,37 @@ export function knownPolicy(grants: readonly RepositoryGrant[]): RepositoryPolic
   return grants.length === 0 ? anyRepository : repositoryPolicy(grants);
 }
 
-/**
- * Keeps only the webhooks of a GitRepo whose namespace may not report to its repository. The problems appear in the condition of
- * each Notification.
- */
+/** Drops the rules that the GitRepo's namespace has no grant for. The problems appear in the condition of each Notification. */
 export function settlePolicy(
   rules: readonly Rule[],
   { gitRepo, policy }: { gitRepo: SelectedGitRepo; policy: RepositoryPolicy },
 ): { readonly rules: readonly Rule[]; readonly problems: readonly NotificationProblem[] } {
-  if (policy(gitRepo)) return { rules, problems: [] };
-  const [webhooks, refused] = [
-    rules.filter((it) => !isOnHost(it.config)),
-    rules.filter((it) => isOnHost(it.config) && !it.suspended),
-  ];
-  return { rules: webhooks, problems: refused.map((it) => refusal(it, gitRepo)) };
+  const { namespace, repo } = gitRepo;
+  if (policy({ namespace, repo, needsFullGrant: true })) return { rules, problems: [] };
+  const mayComment = policy({ namespace, repo });
+  const isAllowed = (it: Rule) => !isOnHost(it.config) || (mayComment && isComment(it));
+  const refused = rules.filter((it) => !isAllowed(it) && !it.suspended);
+  return { rules: rules.filter(isAllowed), problems: refused.map((it) => refusal(it, { gitRepo, mayComment })) };
 }
 
-function refusal({ notification, destination, account }: Rule, { namespace, name, repo }: SelectedGitRepo): NotificationProblem {
+/** The sentence that proposes a grant in a message. */
+export function proposeGrant({ namespace, repository, only }: RepositoryGrant): string {
+  const grant = `${namespace}=${repository.replaceAll(" ", "?")}${only === undefined ? "" : `:${only}`}`;
+  return `Signalman's administrator can allow it with --repository-policy ${grant}.`;
+}
+
+function isComment({ config }: Rule): boolean {
+  return traitsOf(config.type).keepsRow;
+}
+
+function refusal(rule: Rule, { gitRepo, mayComment }: { gitRepo: SelectedGitRepo; mayComment: boolean }): NotificationProblem {
+  const { notification, destination, account } = rule;
+  const { namespace, name, repo } = gitRepo;
   const repository = parseRepository(repo);
   const path = repository === null ? repo : `${repository.owner}/${repository.name}`;
   const message =
-    `Destination "${destination}" is not sent for GitRepo ${namespace}/${name}: namespace ${namespace} may not report ` +
-    `to ${path} on ${hostTitleOf(account)}. Signalman's administrator can allow it with --repository-policy ${namespace}=${path.replaceAll(" ", "?")}.`;
+    `Destination "${destination}" is not sent for GitRepo ${namespace}/${name}: namespace ${namespace} ` +
+    `${mayComment ? "may only comment in" : "may not report to"} ${path} on ${hostTitleOf(account)}. ` +
+    proposeGrant({ namespace, repository: path, ...(isComment(rule) && { only: "comments" }) });
   return { notification, problem: { code: "RepositoryNotAllowed", path: ["spec", "destinations"], message } };
 }
