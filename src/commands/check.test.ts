@@ -214,3 +214,31 @@ describe("YAML that kubectl reads differently", () => {
     );
   });
 });
+
+describe("tenants", () => {
+  const written = (metadata: object, commitStatus: object, more: object = {}) =>
+    JSON.stringify({
+      apiVersion: "signalman.dev/v1alpha1",
+      kind: "namespace" in metadata ? "Notification" : "ClusterNotification",
+      metadata: { name: "deployments", ...metadata },
+      spec: { gitRepos: { names: ["shop-*"] }, destinations: [{ name: "status", github: { commitStatus }, ...more }] },
+    });
+  const naming = (context: string) => written({ namespace: "team-a" }, { context });
+
+  test.each([
+    ["the platform's context", [naming("Gate/fleet-default/{{gitRepo.name}}")], 1, /context: .*namespace fleet-default\./],
+    ["that of another file's namespace", [naming("fleet/team-b@main"), written({ namespace: "team-b" }, {})], 1, /NotAllowed/],
+    ["an override's context", [written({}, {}), naming("gate/fleet-default/shop")], 1, /ContextNotAllowed/],
+    ["a word that may be a namespace", [naming("fleet/shop/prod")], 0, /If that namespace is in use: .*namespace shop\./],
+    ["its own context", [naming("gate/team-a/shop")], 0, /^$/],
+    ["a file without a namespace", [naming("gate/fleet-default/shop").replace(',"namespace":"team-a"', "")], 0, /^$/],
+    [
+      "a change of a final destination",
+      [written({}, { healthyFor: "2h" }, { final: true }), written({ namespace: "team-a" }, { healthyFor: "1s" })],
+      1,
+      /^[^\n]*"status" is final in ClusterNotification deployments[^\n]*\n$/,
+    ],
+  ])("%s", async (_, documents, code, stdout) => {
+    expect(await run(["-"], documents.join("\n---\n"))).toMatchObject({ code, stdout: expect.stringMatching(stdout) as string });
+  });
+});

@@ -1,6 +1,7 @@
 import { readSettings } from "../settings/settings.ts";
 import { printSettings } from "../settings/print-settings.ts";
 import { checkSource, type Finding } from "./check/check-source.ts";
+import { checkTenancy } from "./check/check-tenancy.ts";
 import { checkTogether } from "./check/check-together.ts";
 import { formatFindings } from "./check/format-findings.ts";
 import { readSources, type Unreadable } from "./check/source.ts";
@@ -23,8 +24,9 @@ export async function check(invocation: Invocation): Promise<number> {
   const unreadable = sources.filter((it) => "reason" in it);
   const checked = sources.filter((it) => "text" in it).map(checkSource);
   const notifications = checked.flatMap((it) => it.notifications);
-  const findings = [...checked.flatMap((it) => it.findings), ...checkTogether(notifications)];
-  const suggestions = checked.flatMap((it) => it.suggestions);
+  const tenancy = checkTenancy(notifications);
+  const findings = [...checked.flatMap((it) => it.findings), ...checkTogether(notifications), ...tenancy.findings];
+  const suggestions = [...checked.flatMap((it) => it.suggestions), ...tenancy.suggestions];
   const order = new Map(sources.map((it, index) => [it.file, index]));
   findings.sort((one, other) => compare(one, other, order));
   const reported = [...findings, ...unreadable.map(unreadableFile)];

@@ -125,6 +125,28 @@ targets:
     expect(stdout).toContain("  muted by Notification fleet-default/deployments, which is invalid\n");
   });
 
+  test("a final destination shows the platform's values, and is muted by nothing in the namespace", async () => {
+    addGitRepo("fleet-default", { annotations: { "signalman.dev/suspend": "true" } });
+    add(
+      "clusterNotification",
+      "deployments",
+      "destinations: [{ name: gate, final: true, github: { commitStatus: { healthyFor: 2h } } }]",
+    );
+    const override = "{ name: gate, suspend: true, github: { commitStatus: { healthyFor: 1s } } }";
+    add("notification", "deployments", `{ timing: { settle: 1s }, destinations: [${override}] }`);
+    const { stdout } = await explained("fleet-default/shop", "--notifications");
+    expect(stdout).toContain("muted, except for final destinations");
+    expect(stdout).toMatch(/healthyFor +2h +ClusterNotification.*\n.*timing\.settle 15s/);
+    expect(stdout).not.toContain("muted by");
+    expect(stdout).toContain("[FinalDestination]");
+  });
+
+  test("a context that may belong to another namespace is not promised", async () => {
+    addGitRepo("fleet-default");
+    add("notification", "own", "destinations: [{ name: status, github: { commitStatus: { context: fleet/shop/prod } } }]");
+    expect((await explained("fleet-default/shop", "--notifications")).stdout).toContain("If that namespace is in use: ");
+  });
+
   test("as one object for programs", async () => {
     addGitRepo("fleet-default", { annotations: { "signalman.dev/suspend": "true" } });
     add("notification", "small", "destinations: [{ name: status, github: { commitStatus: {} } }]");

@@ -14,7 +14,7 @@ import { isGrouping } from "./group/repository-group.ts";
 import type { JudgedMember } from "./group/repository-groups.ts";
 import { reportAdded } from "./news/git-repo-news.ts";
 import { parseRepository } from "./history/parse-repository.ts";
-import type { Rule, TargetSet } from "./notification/rule.ts";
+import { isMutedFor, type Rule, type TargetSet } from "./notification/rule.ts";
 import { noteConflicts, rulesOf } from "./notifications.ts";
 import { occupancyOf } from "./occupancy.ts";
 import { ofItsRepository } from "./of-its-repository.ts";
@@ -59,7 +59,7 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
   }
   state.decided.set(uid, now);
   state.references.forget(uid);
-  const rules = rulesOf(state, gitRepo).filter((rule) => !rule.suspended && !gitRepo.suspended);
+  const rules = rulesOf(state, gitRepo).filter((rule) => !isMutedFor(rule, gitRepo));
   const memory = remember(state, gitRepo);
   track(memory, view, now);
   // Only one stream stores the memory. Otherwise each step of the rollout would write every Delivery.

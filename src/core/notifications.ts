@@ -10,9 +10,11 @@ import type { GitRepoRecord } from "./fleet/record.ts";
 import { findHeldBack, owesReport } from "./held-back.ts";
 import { limits } from "./limits.ts";
 import { parseNotification } from "./notification/schema/parse-notification.ts";
-import type { NotificationProblem } from "./notification/schema/notification.ts";
+import type { Notification, NotificationProblem } from "./notification/schema/notification.ts";
 import { resolveRules } from "./notification/resolving/resolve.ts";
-import type { NotificationIdentity, Rule } from "./notification/rule.ts";
+import { attemptByAnnotation } from "./notification/resolving/final-destinations.ts";
+import { isPlatformNamespace } from "./notification/resolving/repository-policy.ts";
+import { isMutedFor, type NotificationIdentity, type Rule } from "./notification/rule.ts";
 import { type KnownNotification, keyOf } from "./state/notification-set.ts";
 import { followAccounts } from "./history-accounts.ts";
 
@@ -33,18 +35,34 @@ export function changeNotification(state: CoreState, change: NotificationChange,
   const identity = change.kind === "put" ? put(known, change.object) : change.notification;
   if (identity === null) return;
   if (change.kind === "remove") known.delete(keyOf(identity));
-  const all = [...known.values()];
+  const valid = resolveAgain(state);
+  followAccounts(state, { valid, changed: known.get(keyOf(identity))?.notification ?? null }, now);
+  state.delivery.undecided.clear();
+  unpark(state.delivery, (stream) => isReportedBy(stream, identity), now);
+}
+
+/** Notes a namespace that has a Cluster or a GitRepo. The contexts that name it are its own from then on. */
+export function noteWorkspace(state: CoreState, namespace: string): void {
+  const { workspaces } = state.notifications;
+  if (workspaces.has(namespace) || isPlatformNamespace(namespace)) return;
+  workspaces.add(namespace);
+  resolveAgain(state);
+}
+
+/** Replaces all rules, and has every GitRepo judged by them. Returns the valid Notifications. */
+function resolveAgain(state: CoreState): readonly Notification[] {
+  const { notifications, repositoryPolicy: policy, isOwnHost, installation } = state;
+  const all = [...notifications.known.values()];
   const valid = all.flatMap((it) => it.notification ?? []);
   const invalid = all.filter((it) => it.notification === null).map((it) => it.identity);
-  state.notifications.resolution = resolveRules(valid, { policy: state.repositoryPolicy, isOwnHost: state.isOwnHost }, invalid);
-  state.notifications.contextOwners.clear();
+  const isWorkspace = (namespace: string) => notifications.workspaces.has(namespace);
+  notifications.resolution = resolveRules(valid, { policy, isOwnHost, installation, isWorkspace }, invalid);
+  notifications.contextOwners.clear();
   state.clusterClaims.forget();
   state.checksAllForOrphans = true;
   touchClusters(state);
   for (const { uid } of state.inventory.gitRepos()) state.toJudge.add(uid);
-  followAccounts(state, { valid, changed: known.get(keyOf(identity))?.notification ?? null }, now);
-  state.delivery.undecided.clear();
-  unpark(state.delivery, (stream) => isReportedBy(stream, identity), now);
+  return valid;
 }
 
 /** Also true if `by` overrides the ClusterNotification of the same name: the streams then belong to the ClusterNotification. */
@@ -57,7 +75,9 @@ function isReportedBy({ identity: { notification, gitRepoNamespace } }: StreamSt
 export function rulesOf(state: CoreState, gitRepo: GitRepoRecord): readonly Rule[] {
   const own = state.notifications.resolution.rulesOf(gitRepo);
   const { rules, problems: lost } = withoutLostContexts(state, gitRepo, own.rules);
-  const problems = [...own.problems, ...lost].filter((it) => hasEffect(state, gitRepo, it));
+  const unmuted = gitRepo.suspended ? rules.filter((it) => !isMutedFor(it, gitRepo)) : [];
+  const attempts = unmuted.map((it) => attemptByAnnotation(it, gitRepo));
+  const problems = [...own.problems, ...lost, ...attempts].filter((it) => hasEffect(state, gitRepo, it));
   noteConflicts(state, gitRepo.uid, problems);
   return rules;
 }
@@ -146,7 +166,8 @@ function reportOf(
 ): NotificationReport {
   const isOurs = (it: { notification: NotificationIdentity }) => keyOf(it.notification) === keyOf(known.identity);
   const others = [...state.notifications.resolution.problems, ...[...state.notifications.conflicts.values()].flat()];
-  const found = others.filter(isOurs).map((it) => it.problem);
+  // Several GitRepos or targets may have the very same problem.
+  const found = new Map(others.filter(isOurs).map(({ problem }) => [JSON.stringify(problem), problem])).values();
   const failing = streams.filter((it) => reportedFailureOf(state.delivery, it) !== "");
   const news = [...state.delivery.undecided.values()].filter((it) => isOurs(it.identity));
   const [first] = failing;

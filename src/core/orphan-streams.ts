@@ -22,7 +22,7 @@ import { groupsIn } from "./state/groups-in.ts";
 import { isGrouping, isOfGroup } from "./group/repository-group.ts";
 import { hasMoved } from "./shards/handover.ts";
 import { asksForPolling } from "./news/polling-news.ts";
-import type { NotificationIdentity, Rule } from "./notification/rule.ts";
+import { isMutedFor, type NotificationIdentity, type Rule } from "./notification/rule.ts";
 import { keyOf } from "./state/notification-set.ts";
 import { rulesOf } from "./notifications.ts";
 import { isRuleOf, ruleForDeletedGitRepo } from "./state/rule-for-deleted-git-repo.ts";
@@ -139,8 +139,8 @@ function orphanedFor(state: CoreState, stream: StreamState, gitRepos: readonly G
     return rule === undefined ? [] : [{ rule, gitRepo }];
   });
   if (attached.length === 0) return isInvalid(state, identity.notification) ? "muted" : "unreported";
-  if (attached.every(({ gitRepo }) => gitRepo.suspended)) return "suspended";
-  return attached.every(({ rule, gitRepo }) => rule.suspended || gitRepo.suspended) ? "muted" : null;
+  if (!attached.every(({ rule, gitRepo }) => isMutedFor(rule, gitRepo))) return null;
+  return attached.every(({ rule, gitRepo }) => gitRepo.suspended && !rule.isFinal) ? "suspended" : "muted";
 }
 
 /** True if the members of an empty group may still exist: on another branch, in another repository, or in another shard. */

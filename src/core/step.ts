@@ -27,6 +27,7 @@ import { decideTouched } from "./decide-touched.ts";
 import {
   type NotificationChange,
   changeNotification,
+  noteWorkspace,
   reportDueMs,
   reportNotifications,
   warnOfAbandoned,
@@ -158,7 +159,7 @@ function take(state: CoreState, input: CoreInput, now: number): CoreEffect[] {
     case "watched":
       return takeWatched(state, input.span);
     case "takenOver":
-      return takeOver(state, input, now);
+      return takeArrivals(state, input, now);
     default:
       return takeDelivery(state.delivery, input, now);
   }
@@ -173,12 +174,31 @@ function takeConflict(state: CoreState, input: Extract<CoreInput, { kind: "saveC
   return effects;
 }
 
+function takeArrivals(state: CoreState, input: Extract<CoreInput, { kind: "takenOver" }>, now: number): CoreEffect[] {
+  const awaited = input.gitRepoUids.filter((uid) => state.handover.arrivals.has(uid));
+  const effects = takeOver(state, input, now);
+  for (const uid of awaited) if (!state.handover.arrivals.has(uid)) takeElsewhere(state, uid, null);
+  return effects;
+}
+
+/** Follows a GitRepo of another shard; null if it is no longer there. The GitRepos here may gain or lose a context by it. */
+function takeElsewhere(state: CoreState, uid: string, after: GitRepoRecord | null): void {
+  recheckSiblings(state, state.gitReposElsewhere.replace(uid, after), after);
+}
+
 function takeFleetChange(state: CoreState, change: FleetChange, now: number): void {
+  if (change.kind === "put" && (change.record.kind === "GitRepo" || change.record.kind === "Cluster"))
+    noteWorkspace(state, change.record.namespace);
   if (change.kind === "elsewhere") {
+    noteWorkspace(state, change.gitRepo.namespace);
+    takeElsewhere(state, change.gitRepo.uid, change.gitRepo);
     leave(state, change.gitRepo);
     return takeRecordChange(state, { kind: "remove", recordKind: "GitRepo", uid: change.gitRepo.uid }, now);
   }
-  if (change.kind === "remove" && change.recordKind === "GitRepo") forgetGitRepo(state, change.uid);
+  if (change.kind === "remove" && change.recordKind === "GitRepo") {
+    forgetGitRepo(state, change.uid);
+    takeElsewhere(state, change.uid, null);
+  }
   return takeRecordChange(state, change, now);
 }
 
@@ -199,6 +219,10 @@ function takeGitRepo(state: CoreState, uid: string, now: number): void {
   if (isIdlePoll(state, before, after)) return;
   state.toJudge.add(uid);
   if (before === null && after !== null) arrive(state, after, now);
+  recheckSiblings(state, before, after);
+}
+
+function recheckSiblings(state: CoreState, before: GitRepoRecord | null, after: GitRepoRecord | null): void {
   if (!state.isSynced || hasSameRules(before, after)) return;
   for (const gitRepo of [before, after].filter((it) => it !== null)) {
     recheckRules(state, gitRepo);

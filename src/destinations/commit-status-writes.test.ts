@@ -5,7 +5,8 @@ import { limits } from "../core/limits.ts";
 import { pendingAfterMs } from "../core/message/pending-from.ts";
 import type { Fate, Message } from "../core/message/message.ts";
 import { type SampleChanges, sampleMessage } from "../core/message/sample-message.ts";
-import { type StatusWrite, statusContext, statusWrites } from "./commit-status-writes.ts";
+import { statusContext } from "../core/destination/status-context.ts";
+import { type StatusWrite, statusWrites } from "./commit-status-writes.ts";
 
 const withHeads = { type: "commitStatus", pullRequestHeads: true } as const;
 const withoutHeads = { type: "commitStatus", pullRequestHeads: false } as const;

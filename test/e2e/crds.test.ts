@@ -163,7 +163,7 @@ describe("the CRDs on a real API server", () => {
               tls: { caSecretRef: secretRef, clientCertSecretRef: { namespace: "signalman", name: "hook-tls" } },
             },
           },
-          { name: "secret", webhook: { urlSecretRef: secretRef } },
+          { name: "secret", final: true, webhook: { urlSecretRef: secretRef } },
         ],
       },
     };

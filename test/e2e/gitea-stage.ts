@@ -4,6 +4,7 @@ import { Fleet } from "../../simulator/world/fleet.ts";
 import { fleetObjectsIn } from "../../simulator/world/fleet-objects.ts";
 import { fastTimings } from "../../simulator/world/fleet-timings.ts";
 import type { Files } from "../../simulator/world/git-repository.ts";
+import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { seededRandom } from "../../simulator/world/seeded-random.ts";
 import { GiteaRepository } from "../gitea/gitea-repository.ts";
 import { RealGitea } from "../gitea/real-gitea.ts";
@@ -11,7 +12,6 @@ import { MirroredObjects } from "./mirrored-objects.ts";
 import { Stage } from "./stage.ts";
 
 const namespace = "fleet-default";
-const notifications = `/apis/signalman.dev/v1alpha1/namespaces/${namespace}/notifications`;
 
 type Served = Pick<GiteaRepository, "url" | "git" | "heads" | "trees">;
 
@@ -71,6 +71,13 @@ export class GiteaStage {
     return this.#fleet;
   }
 
+  /** Makes another workspace, with one cluster. */
+  async addWorkspace(name: string): Promise<void> {
+    this.#mirrored.objects.create(kinds.namespace, { metadata: { name } }, { nowMs: Date.now() });
+    this.fleet.addCluster({ namespace: name, name: "sandbox", labels: {} });
+    await this.#mirrored.written();
+  }
+
   /** Makes acme/<name>, by default with the bundle "app". The caller adds GitRepos for its `url`. */
   async repository(name: string, files: Files = { "app/fleet.yaml": "" }): Promise<GiteaRepository> {
     const repository = await GiteaRepository.create(this.gitea, name, files);
@@ -96,7 +103,8 @@ export class GiteaStage {
   }
 
   /** A condition of a Notification, like "False Unauthorized: …"; "" if it has none. */
-  async condition(name: string, type: "Ready" | "Delivering"): Promise<string> {
+  async condition(name: string, type: "Ready" | "Delivering", inNamespace = namespace): Promise<string> {
+    const notifications = `/apis/signalman.dev/v1alpha1/namespaces/${inNamespace}/notifications`;
     const { body } = await this.stage.client.request("GET", `${notifications}/${name}`);
     const found = (body as { status?: NotificationStatus }).status?.conditions.find((it) => it.type === type);
     return found === undefined ? "" : `${found.status} ${found.reason}: ${found.message}`;

@@ -61,14 +61,19 @@ function resolved(
   const parsed = written.map(parseNotification);
   const valid = parsed.flatMap((it) => (it.kind === "valid" ? [it.notification] : []));
   const invalid = parsed.flatMap((it) => (it.kind === "invalid" ? [it] : []));
-  const resolution = resolveRules(
-    valid,
-    { policy: knownPolicy(grants) },
-    invalid.map((it) => it.identity),
-  );
+  const identities = invalid.map((it) => it.identity);
+  const resolution = resolveRules(valid, { policy: knownPolicy(grants) }, identities);
   const { rules, problems } = resolution.rulesOf(gitRepo);
+  // Other namespaces are not read here, so it is not known which of them are in use.
+  const atWorst = resolveRules(valid, { policy: knownPolicy(grants), isWorkspace: () => true }, identities).rulesOf(gitRepo);
+  const doubts = atWorst.problems
+    .filter(
+      ({ problem }) => problem.code === "ContextNotAllowed" && !problems.some((it) => it.problem.message === problem.message),
+    )
+    .map(({ problem }) => `If that namespace is in use: ${problem.message}`);
   const isSelecting = (it: Notification) => compileMatcher(it)(gitRepo);
   const needsGrant = grants.length === 0 && !repositoryPolicy([])(gitRepo) && rules.some((it) => isOnHost(it.config));
+  const grantRemark = `Statuses, comments and deployments of namespace ${gitRepo.namespace} work only if "signalman run" has a --repository-policy for it. Pass the same flag to explain to check this.`;
   return {
     gitRepo,
     rules: rules.map((rule) => {
@@ -84,17 +89,13 @@ function resolved(
       ...problems,
     ],
     notSelecting: valid.filter((it) => !isSelecting(it)).map((it) => it.identity),
-    remarks: needsGrant
-      ? [
-          `Statuses, comments and deployments of namespace ${gitRepo.namespace} work only if "signalman run" has a --repository-policy for it. Pass the same flag to explain to check this.`,
-        ]
-      : [],
+    remarks: [...(needsGrant ? [grantRemark] : []), ...doubts],
   };
 }
 
 /** True if the Notification, from the GitRepo's namespace, overrides the rule's ClusterNotification. */
-function isOverride({ kind, name }: NotificationIdentity, { notification }: Rule): boolean {
-  return kind === "Notification" && notification.kind === "ClusterNotification" && notification.name === name;
+function isOverride({ kind, name }: NotificationIdentity, { notification, isFinal }: Rule): boolean {
+  return !isFinal && kind === "Notification" && notification.kind === "ClusterNotification" && notification.name === name;
 }
 
 /** The Notifications with the rule's name. An override has the same name as its ClusterNotification. */

@@ -1,8 +1,8 @@
 import { sourceKindOf } from "../../core/fleet/helm-op.ts";
 import { nameOf } from "../../core/notification/resolving/context-conflicts.ts";
 import { formatPath, formatProblem } from "../../core/notification/schema/problem.ts";
-import type { NotificationIdentity, Rule } from "../../core/notification/rule.ts";
-import type { Origin, TracedField, TracedRule } from "../../core/notification/resolving/trace-rule.ts";
+import type { NotificationIdentity, Origin, Rule } from "../../core/notification/rule.ts";
+import type { TracedField, TracedRule } from "../../core/notification/resolving/trace-rule.ts";
 import { cut } from "../../core/template/cut.ts";
 import { oneLine } from "../../core/template/one-line.ts";
 import type { ExplainedRules } from "./explain-rules.ts";
@@ -16,7 +16,8 @@ const valueMax = 60;
  */
 export function rulesText({ gitRepo, rules, problems, notSelecting, remarks }: ExplainedRules): string {
   const { namespace, name, suspended } = gitRepo;
-  const muted = suspended ? '\n  muted: its annotation signalman.dev/suspend is "true"' : "";
+  const except = rules.some((it) => it.rule.isFinal) ? ", except for final destinations" : "";
+  const muted = suspended ? `\n  muted${except}: its annotation signalman.dev/suspend is "true"` : "";
   const isHelmOp = sourceKindOf(name) === "HelmOp";
   const alone = isHelmOp ? "\n  webhooks only: a chart has no commit" : "";
   const opening = `${namespace}/${name}: ${rules.length === 0 ? "no Notification sends anything for it" : counted(rules.length, "rule")}${alone}${muted}\n`;

@@ -1,4 +1,5 @@
 import type { Notification } from "../../core/notification/schema/notification.ts";
+import type { Rule } from "../../core/notification/rule.ts";
 import { knownPolicy } from "../../core/notification/resolving/repository-policy.ts";
 import { resolveRules } from "../../core/notification/resolving/resolve.ts";
 import type { Rollout, RolloutPhase } from "../../core/rollout/rollout.ts";
@@ -62,7 +63,7 @@ export async function liveTrials(
     if (isGrouping(rule))
       remarks.add(`destination "${rule.destination}" covers all GitRepos of the repository, but only this GitRepo is shown`);
     const message = isGrouping(rule) ? asGroup(single.message) : single.message;
-    trials.push({ rule, message, stream: streamKeyOf(rule, message), unfit: unfitness(rollout, event) });
+    trials.push({ rule, message, stream: streamKeyOf(rule, message), unfit: unfitness(rollout, { event, rule }) });
   }
   const installation = new Installation(await clusterUid(client, signal));
   for (const delivery of cluster.deliveries) installation.learnFrom(delivery);
@@ -72,9 +73,12 @@ export async function liveTrials(
 const shown: Readonly<Record<RolloutPhase, string>> = { ready: "deployed", deploying: "still deploying", failed: "failed" };
 
 /** Why the event does not apply to the rollout; "" if it applies. */
-function unfitness({ gitRepo: { namespace, name, suspended }, target, phase, clusters }: Rollout, event: LiveEvent): string {
+function unfitness(
+  { gitRepo: { namespace, name, suspended }, target, phase, clusters }: Rollout,
+  { event, rule }: { event: LiveEvent; rule: Rule },
+): string {
   const wanted = phaseOfEvent[event];
-  if (suspended) return `the annotation signalman.dev/suspend of ${namespace}/${name} mutes it`;
+  if (suspended && !rule.isFinal) return `the annotation signalman.dev/suspend of ${namespace}/${name} mutes it`;
   if (wanted === null) return target === "" ? "" : "events about the whole GitRepo are not sent per target";
   if (target !== "" && clusters.total === 0) return `${namespace}/${name} has no clusters in this target`;
   const hint = phase === "deploying" ? `; "signalman explain ${namespace}/${name}" says what it waits for` : "";

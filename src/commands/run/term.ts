@@ -76,6 +76,7 @@ export class Term {
     this.#store = new KubernetesDeliveryStore({ client, shard: instance.shard, installation, nonce: randomUUID });
     this.#state = newCoreState({
       shard: instance.shard,
+      installation: instance.name,
       repositoryPolicy: repositoryPolicy(settings.repositoryPolicy),
       isOwnHost: github.isOwnHost,
       hasHistoryOf: github.isOwnHost,

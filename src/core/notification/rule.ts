@@ -22,6 +22,13 @@ export interface NotificationIdentity {
   readonly name: string;
 }
 
+/** A place in a Notification. */
+export interface Origin {
+  readonly notification: NotificationIdentity;
+  /** As in the YAML: `spec.destinations[0].webhook.url`. */
+  readonly path: readonly (string | number)[];
+}
+
 /** The conditions by which a target claims a cluster. Every field that is set must match. */
 export interface ClusterMatch {
   /** `metadata.name` of the Cluster, or its display name. */
@@ -69,9 +76,18 @@ export interface Rule {
   readonly timing: Timing;
   readonly modified: "failure" | "ignore";
   readonly suspended: boolean;
+  /** Set if a ClusterNotification alone made the rule, and nothing in the GitRepo's namespace can change or mute it. */
+  readonly isFinal?: true;
+  /** Where the name of the rule's marks is written. Absent for a default name. */
+  readonly namedAt?: Origin;
   readonly config: DestinationConfig;
   /** The account for requests to the git host; null for Signalman's own account, and for a webhook. */
   readonly account: HostAccount | null;
+}
+
+/** True if the rule sends nothing about the GitRepo: it is suspended, or the GitRepo's annotation mutes it. */
+export function isMutedFor(rule: Rule, gitRepo: { readonly suspended: boolean }): boolean {
+  return rule.suspended || (gitRepo.suspended && rule.isFinal !== true);
 }
 
 /** An error in a Notification, with a stable code. `message` names the mistake, the allowed values and the remedy. */

@@ -23,9 +23,13 @@ export interface CoreState {
   /** The memory of each GitRepo's current rollout, by uid. */
   readonly memories: Map<string, RolloutMemory>;
   readonly gitRepos: GitRepoIndex;
+  /** The GitRepos of other shards, whose gates keep their contexts here too. One that moves here stays until it is taken over. */
+  readonly gitReposElsewhere: GitRepoIndex;
   readonly notifications: NotificationSet;
   readonly repositoryPolicy: RepositoryPolicy;
   readonly isOwnHost: IsOwnHost;
+  /** `SIGNALMAN_NAME`; "" by default. */
+  readonly installation: string;
   /** True if a host's history can be read without a Notification's account. A recording has it for any host. */
   readonly hasHistoryOf: (host: string) => boolean;
   readonly clusterClaims: ClusterClaims;
@@ -72,18 +76,21 @@ interface Waits {
 export function newCoreState({
   shard,
   repositoryPolicy,
+  installation = "",
   isOwnHost = () => true,
   hasHistoryOf = () => true,
 }: Pick<CoreState, "repositoryPolicy"> &
-  Partial<Pick<CoreState, "isOwnHost" | "hasHistoryOf">> & { readonly shard: string }): CoreState {
+  Partial<Pick<CoreState, "installation" | "isOwnHost" | "hasHistoryOf">> & { readonly shard: string }): CoreState {
   const delivery = newDeliveryState(shard);
   return {
     inventory: new Inventory(),
     memories: new Map(),
     gitRepos: new GitRepoIndex(),
+    gitReposElsewhere: new GitRepoIndex(),
     notifications: newNotificationSet(),
     repositoryPolicy,
     isOwnHost,
+    installation,
     hasHistoryOf,
     clusterClaims: new ClusterClaims(),
     reportedBundles: new Map(),

@@ -19,6 +19,8 @@ export interface NotificationSet {
   /** By `keyOf`. */
   readonly known: Map<string, KnownNotification>;
   resolution: Resolution;
+  /** The namespaces in which this process has seen a Cluster or a GitRepo. They keep their contexts when those are gone. */
+  readonly workspaces: Set<string>;
   /** A cache by repository key. An entry is dropped when one of its GitRepos, or any Notification, changes. */
   readonly contextOwners: Map<string, ContextOwners>;
   /** The conflicts that GitRepos' rules have with each other, by GitRepo uid. */
@@ -26,7 +28,13 @@ export interface NotificationSet {
 }
 
 export function newNotificationSet(): NotificationSet {
-  return { known: new Map(), resolution: resolveRules([]), contextOwners: new Map(), conflicts: new Map() };
+  return {
+    known: new Map(),
+    resolution: resolveRules([]),
+    workspaces: new Set(),
+    contextOwners: new Map(),
+    conflicts: new Map(),
+  };
 }
 
 export function keyOf({ kind, namespace, name }: NotificationIdentity): string {

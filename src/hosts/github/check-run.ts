@@ -16,7 +16,8 @@ import {
   type Shown,
   type MarkContent,
 } from "../../destinations/commit-marks.ts";
-import { type StatusWrite, statusContext, statusWrites } from "../../destinations/commit-status-writes.ts";
+import { statusContext } from "../../core/destination/status-context.ts";
+import { type StatusWrite, statusWrites } from "../../destinations/commit-status-writes.ts";
 import type { Attempt, Destination } from "../../destinations/destination.ts";
 import { rendered } from "../../destinations/rendered.ts";
 import { writerKey } from "../../destinations/writer-key.ts";

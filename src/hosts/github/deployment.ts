@@ -18,7 +18,8 @@ import {
   type Shown,
   type MarkContent,
 } from "../../destinations/commit-marks.ts";
-import { type StatusWrite, statusContext, statusWrites } from "../../destinations/commit-status-writes.ts";
+import { statusContext } from "../../core/destination/status-context.ts";
+import { type StatusWrite, statusWrites } from "../../destinations/commit-status-writes.ts";
 import type { Attempt, Destination } from "../../destinations/destination.ts";
 import { rendered, templateFailed } from "../../destinations/rendered.ts";
 import { type Payload, payloadOf } from "./deployment-payload.ts";
@@ -96,9 +97,8 @@ interface Marked {
 function environmentOf({ message, stream, config, instance }: Attempt<DeploymentConfig>): string | Outcome {
   if (config.environment === "") return statusContext({ name: instance.name, place: plainContext(message) });
   const context = templateContext(message, stream);
-  const text = rendered("deployment.environment", () => {
-    return renderField(config, { source: config.environment, contentType: "text/plain", context });
-  });
+  const field = { source: config.environment, contentType: "text/plain", context };
+  const text = rendered("deployment.environment", () => renderField(config, field));
   if (typeof text !== "string") return text;
   const name = oneLine(text).trim();
   return name === "" ? templateFailed("deployment.environment", "produces an empty name") : cut(name, limits.environmentMax);

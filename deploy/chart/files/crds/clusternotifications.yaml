@@ -376,6 +376,10 @@ spec:
                       suspend:
                         description: true mutes this destination. Default false.
                         type: boolean
+                      final:
+                        description: Only in a ClusterNotification. true lets no Notification change this destination in any target, and no GitRepo's
+                          annotation mute it. Default false.
+                        type: boolean
                       github:
                         description: Reports to the GitRepo's own repository on GitHub. Exactly one of commitStatus, checkRun, pullRequestComment,
                           deployment, repositoryDispatch.
@@ -1691,6 +1695,10 @@ spec:
                                 - every
                             suspend:
                               description: true mutes this destination. Default false.
+                              type: boolean
+                            final:
+                              description: Only in a ClusterNotification. true lets no Notification change this destination in any target, and no GitRepo's
+                                annotation mute it. Default false.
                               type: boolean
                             github:
                               description: Reports to the GitRepo's own repository on GitHub. Exactly one of commitStatus, checkRun, pullRequestComment,

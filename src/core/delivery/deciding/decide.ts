@@ -5,7 +5,7 @@ import { limits } from "../../limits.ts";
 import { asksFor, mayAskFor, mayAskWithHistory } from "../../message/asks-for.ts";
 import type { Message } from "../../message/message.ts";
 import { pendingFromMs } from "../../message/pending-from.ts";
-import type { Rule } from "../../notification/rule.ts";
+import { isMutedFor, type Rule } from "../../notification/rule.ts";
 import type { Rollout } from "../../rollout/rollout.ts";
 import { isSkipped } from "./change/commit-change.ts";
 import { bareMessage, withPullRequests } from "./draft.ts";
@@ -68,7 +68,7 @@ export function decide(
   knowledge: Knowledge,
   now: number,
 ): Decision {
-  if (rule.suspended || rollout.gitRepo.suspended) return nothing("suspended");
+  if (isMutedFor(rule, rollout.gitRepo)) return nothing("suspended");
   const { commit } = rollout.key;
   if (commit === "") return nothing("firstSight");
   const standing = withRunningUnreported(standingOf(stream, rule), { commit, attempt: stream.journal.attempt }, knowledge);

@@ -109,5 +109,7 @@ export function namesGitRepo(context: string): boolean {
 function contextOf(config: CommitStatusConfig, place: CommitPlace): string {
   if (config.context === "" && config.healthyForMs !== undefined) return plainContext(place).replace("fleet/", "gate/");
   if (config.context === "") return config.group === "repository" ? groupContext(place) : plainContext(place);
-  return renderName(config, config.context, place);
+  // A group's context is judged for each member, but written for the group. One name for both makes sure that they are equal.
+  const gitRepo = config.group === "repository" ? { ...place.gitRepo, name: "group" } : place.gitRepo;
+  return renderName(config, config.context, { gitRepo, target: place.target });
 }

@@ -3,7 +3,8 @@ import { parseRepository } from "../../history/parse-repository.ts";
 import type { CommitPlace } from "../../destination/kind.ts";
 import type { SelectedGitRepo } from "./match.ts";
 import type { NotificationProblem } from "../schema/notification.ts";
-import type { NotificationIdentity, Rule, TargetSet } from "../rule.ts";
+import { contextKey } from "../../destination/status-context.ts";
+import type { NotificationIdentity, Origin, Rule, TargetSet } from "../rule.ts";
 import { type IsOwnHost, siteOf } from "../../destination/account.ts";
 
 export interface Settled {
@@ -19,18 +20,22 @@ export interface RuleProblem extends NotificationProblem {
 /**
  * Keeps one commit status or check run for each name. Two streams would overwrite each other, and a branch rule that requires one
  * would also wait for the other (github-facts §1.2). Names ignore case, as on GitHub.
- * The oldest Notification wins. Ties go by kind, namespace and name, then by the order of destinations. Suspended rules and rules
+ * A final destination wins, then the oldest Notification. Ties go by kind, namespace and name, then by the order of destinations. Suspended rules and rules
  * for another server do not compete.
  */
-export function settleContexts(rules: readonly Rule[], gitRepo: SelectedGitRepo, isOwnHost: IsOwnHost): Settled {
+export function settleContexts(
+  rules: readonly Rule[],
+  gitRepo: SelectedGitRepo,
+  { isOwnHost, installation }: { isOwnHost: IsOwnHost; installation: string },
+): Settled {
   const rivals = rules.filter((it) => claimedNameOf(it, gitRepo, isOwnHost) !== "").sort(byAge);
   const winners = new Map<string, Rule>();
   const losers = new Set<Rule>();
   const problems: RuleProblem[] = [];
   for (const rule of rivals) {
     const place = markNameOf(rule, gitRepo);
-    const winner = winners.get(place.toLowerCase());
-    if (winner === undefined) winners.set(place.toLowerCase(), rule);
+    const winner = winners.get(contextKey(installation, place));
+    if (winner === undefined) winners.set(contextKey(installation, place), rule);
     else {
       losers.add(rule);
       problems.push(conflictOf(rule, { winner, gitRepo, place, other: null }));
@@ -46,10 +51,24 @@ export function markNameOf({ config, target }: Rule, gitRepo: CommitPlace["gitRe
 
 /** Like `markNameOf`, but "" if the rule cannot write now: it is suspended, or its server does not host the repository. */
 export function claimedNameOf(rule: Rule, gitRepo: SelectedGitRepo, isOwnHost: IsOwnHost): string {
+  return rule.suspended ? "" : nameOnHostOf(rule, gitRepo, isOwnHost);
+}
+
+/** Like `markNameOf`, but "" if the rule's server does not host the repository. */
+export function nameOnHostOf(rule: Rule, gitRepo: SelectedGitRepo, isOwnHost: IsOwnHost): string {
   const repository = parseRepository(gitRepo.repo);
-  if (rule.suspended || repository === null) return "";
+  if (repository === null) return "";
   const isThere = siteOf(rule.account)?.hosts.has(repository.host) ?? isOwnHost(repository.host);
   return isThere ? markNameOf(rule, gitRepo) : "";
+}
+
+export function isGate({ config }: Rule): boolean {
+  return "healthyForMs" in config;
+}
+
+/** Where a problem with the name of the rule's marks is shown: at the name, which an override may have set. */
+export function placeOfProblem({ namedAt, notification }: Rule): Origin {
+  return namedAt ?? { notification, path: ["spec", "destinations"] };
 }
 
 /** `the commit status "fleet/fleet-default/shop"` */
@@ -71,23 +90,24 @@ export function conflictOf(rule: Rule, { winner, gitRepo: { namespace, name }, p
   const { notification } = rule;
   const isAmongTargets = other === null && rule.target !== winner.target && nameOf(notification) === nameOf(winner.notification);
   const where = other === null ? "" : ` for GitRepo ${other.namespace}/${other.name} of the same repository`;
+  const field = other?.namespace === namespace ? "gitRepo.name" : "gitRepo.namespace and gitRepo.name";
   const remedy = isAmongTargets
     ? "Put {{target.name}} into the context, so that each target has its own."
-    : `${other === null ? "Keep one of them" : "Put gitRepo.name into the context"}, or select other GitRepos.`;
+    : `${other === null ? "Keep one of them" : `Put ${field} into the context`}, or select other GitRepos.`;
   const writer = isAmongTargets ? "" : `${nameOf(winner.notification)}, `;
   const message =
     `Destination "${rule.destination}"${ofTarget(rule)} is not sent for GitRepo ${namespace}/${name}: ${writer}destination ` +
     `"${winner.destination}"${ofTarget(winner)} writes ${nameOfPlace(winner, place)} already${where}. ${remedy}${other === null ? overrideHint(rule, winner) : ""}`;
   return {
-    notification,
+    notification: placeOfProblem(rule).notification,
     problem: { code: "ContextConflict", path: ["spec", "destinations"], message },
     ...(isOutsideTargets(rule) && { outsideOf: rule.targets }),
   };
 }
 
 /** A Notification beside a ClusterNotification is usually meant to change it, which only the same names do. */
-function overrideHint({ notification: own }: Rule, { notification, destination }: Rule): string {
-  if (own.kind !== "Notification" || notification.kind !== "ClusterNotification") return "";
+function overrideHint({ notification: own }: Rule, { notification, destination, isFinal }: Rule): string {
+  if (isFinal || own.kind !== "Notification" || notification.kind !== "ClusterNotification") return "";
   return ` To override it, name the Notification "${notification.name}" and its destination "${destination}".`;
 }
 
@@ -103,6 +123,7 @@ function ofTarget(rule: Rule): string {
 
 /** Negative if the first argument has priority. */
 export function byAge(one: Rule, other: Rule): number {
+  if (one.isFinal !== other.isFinal) return one.isFinal ? -1 : 1;
   const byCreation = one.creationMs - other.creationMs;
   if (byCreation !== 0) return byCreation;
   const [left, right] = [nameOf(one.notification), nameOf(other.notification)];

@@ -9,5 +9,5 @@ export interface ContextOwner {
   readonly gitRepo: GitRepoRecord;
 }
 
-/** The owners of one repository's contested names, by the name in lower case. */
+/** The owners of one repository's contested names, by `contextKey`. */
 export type ContextOwners = ReadonlyMap<string, ContextOwner>;

@@ -59,6 +59,15 @@ export function selectsWithLabels({ identity, spec }: Notification, gitRepo: { n
   return compileMatcher({ identity, spec: { ...spec, [field]: others } } as Notification)({ ...gitRepo, labels: {} });
 }
 
+/** Compiles `spec.gitRepos` without its label selector: true for a GitRepo that the right labels would get selected. */
+export function matcherWithoutLabels({
+  identity,
+  spec,
+}: Notification): (gitRepo: { namespace: string; name: string }) => boolean {
+  const selects = compileSelection(identity, { ...spec.gitRepos, selector: undefined });
+  return ({ namespace, name }) => selects({ namespace, name, labels: {} });
+}
+
 function anyOf(patterns: readonly string[] | undefined): Glob {
   if (patterns === undefined) return () => true;
   const globs = patterns.map(compileGlob);

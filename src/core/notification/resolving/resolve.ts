@@ -1,17 +1,16 @@
 import { settleContexts } from "./context-conflicts.ts";
 import { type Condition, compileCondition } from "../conditions/condition.ts";
-import type { WrittenDestination } from "../schema/written-destination.ts";
+import { attemptsOnFinal, finalNamesOf } from "./final-destinations.ts";
 import { canReport } from "./helm-ops.ts";
-import { incompletenessOf } from "../schema/incomplete.ts";
-import { makeRule, type RuleFrame } from "./make-rule.ts";
+import type { RuleFrame } from "./make-rule.ts";
 import { limits } from "../../limits.ts";
-import { compileMatcher, type GitRepoMatcher, isSelectedAlike, type SelectedGitRepo } from "./match.ts";
-import { mergeDestination } from "./merge-destination.ts";
+import { compileMatcher, type GitRepoMatcher, isSelectedAlike, matcherWithoutLabels, type SelectedGitRepo } from "./match.ts";
+import { type Reservations, settleReserved } from "./reserved-contexts.ts";
 import { problemsOf } from "./resolve-problems.ts";
-import { destinationsIn, targetOf, targetSetOf } from "./target-set.ts";
+import { rulesOfPair } from "./rules-of-pair.ts";
 import type { Notification, NotificationProblem } from "../schema/notification.ts";
-import { anyRepository, type RepositoryPolicy, settlePolicy } from "./repository-policy.ts";
-import type { NotificationIdentity, Rule, Target, TargetSet } from "../rule.ts";
+import { anyRepository, settlePolicy } from "./repository-policy.ts";
+import type { NotificationIdentity, Rule } from "../rule.ts";
 import type { IsOwnHost } from "../../destination/account.ts";
 
 export interface Resolution {
@@ -35,8 +34,7 @@ export interface RulesOfGitRepo {
 /**
  * Limits the GitRepos that are reported on a git host: by the policy, and by the hosts of Signalman's own account. Default: no limit.
  */
-interface HostAccess {
-  readonly policy: RepositoryPolicy;
+interface HostAccess extends Omit<Reservations, "finalRulesOf"> {
   readonly isOwnHost: IsOwnHost;
 }
 
@@ -72,6 +70,8 @@ interface Level {
  * 14. Events of a cluster follow the rules of its namespace, whichever GitRepos a Notification selects there (`clusterRulesOf`).
  * 15. An invalid Notification suspends, in its namespace, the rules of the ClusterNotification of the same name. The override
  *     might have muted them or changed their address.
+ * 16. A destination with `final: true` is exempt from 3 to 7 and 15: only the ClusterNotification makes its rules.
+ * 17. A context that belongs to another namespace, or to a final gate, makes no rule (`settleReserved`).
  *
  * An overridden destination keeps the ClusterNotification's identity, so its streams continue when the override is added or
  * removed. A Secret is read from the namespace given by the level that names it.
@@ -83,8 +83,8 @@ export function resolveRules(
 ): Resolution {
   // Resolve on first use. At startup each arriving Notification changes the result, and only the last result is read.
   let made: Resolution | null = null;
-  const resolution = () =>
-    (made ??= resolve(notifications, { policy: anyRepository, isOwnHost: () => true, ...access }, invalid));
+  const unlimited = { policy: anyRepository, isOwnHost: () => true, installation: "", isWorkspace: () => false };
+  const resolution = () => (made ??= resolve(notifications, { ...unlimited, ...access }, invalid));
   return {
     get problems() {
       return resolution().problems;
@@ -96,7 +96,7 @@ export function resolveRules(
 
 function resolve(
   notifications: readonly Notification[],
-  { policy, isOwnHost }: HostAccess,
+  access: HostAccess,
   invalid: readonly NotificationIdentity[],
 ): Resolution {
   const upper = levelsOf(notifications, "ClusterNotification");
@@ -109,8 +109,15 @@ function resolve(
   const rulesIn = (namespace: string, selection: Selection) =>
     rulesOfSelection(selection).map((rule) => {
       const { kind, name } = rule.notification;
-      return kind === "ClusterNotification" && muted.has(`${namespace}/${name}`) ? { ...rule, suspended: true } : rule;
+      const isMuted = kind === "ClusterNotification" && !rule.isFinal && muted.has(`${namespace}/${name}`);
+      return isMuted ? { ...rule, suspended: true } : rule;
     });
+  const notifying = new Set([...lowerByNamespace.keys(), ...invalid.map((it) => it.namespace)]);
+  const reservations: Reservations = {
+    ...access,
+    isWorkspace: (namespace) => notifying.has(namespace) || access.isWorkspace(namespace),
+    finalRulesOf: finalRulesAmong(upper, rulesOfSelection),
+  };
   // A cache with one entry for each namespace: these rules are needed each time the clusters are checked.
   const ofClusters = new Map<string, readonly Rule[]>();
   return {
@@ -131,11 +138,29 @@ function resolve(
       const over = upper.filter((it) => it.selects(gitRepo));
       const under = (lowerByNamespace.get(gitRepo.namespace) ?? []).filter((it) => it.selects(gitRepo));
       const applicable = rulesIn(gitRepo.namespace, { over, under }).filter((it) => canReport(it, gitRepo));
-      const allowed = settlePolicy(applicable, { gitRepo, policy });
-      const settled = settleContexts(allowed.rules, gitRepo, isOwnHost);
-      return { rules: settled.rules, problems: [...allowed.problems, ...settled.problems] };
+      const allowed = settlePolicy(applicable, { gitRepo, policy: access.policy });
+      const unreserved = settleReserved(allowed.rules, gitRepo, reservations);
+      const settled = settleContexts(unreserved.rules, gitRepo, access);
+      const attempts = under.flatMap(({ notification }) => {
+        const above = over.find((it) => it.notification.identity.name === notification.identity.name);
+        return above === undefined ? [] : attemptsOnFinal(above.notification, notification);
+      });
+      return { rules: settled.rules, problems: [...allowed.problems, ...unreserved.problems, ...settled.problems, ...attempts] };
     }),
   };
+}
+
+function finalRulesAmong(
+  upper: readonly Level[],
+  rulesOfSelection: (selection: Selection) => readonly Rule[],
+): Reservations["finalRulesOf"] {
+  const withFinal = upper
+    .filter((it) => finalNamesOf(it.notification.spec).size > 0)
+    .map((level) => ({
+      selects: matcherWithoutLabels(level.notification),
+      rules: rulesOfSelection({ over: [level], under: [] }).filter((it) => it.isFinal),
+    }));
+  return (gitRepo) => withFinal.filter((it) => it.selects(gitRepo)).flatMap((it) => it.rules);
 }
 
 /**
@@ -195,54 +220,5 @@ function compileOnce(): RuleFrame["conditionOf"] {
     const condition = known.get(source) ?? compileCondition(source);
     known.set(source, condition);
     return condition;
-  };
-}
-
-type Pair = readonly [upper: Notification | null, lower: Notification | null];
-
-/** The rules of a ClusterNotification and the Notification of the same name. Each is null unless it selects the GitRepo. */
-function rulesOfPair(pair: Pair, conditionOf: RuleFrame["conditionOf"]): Rule[] {
-  const [upper, lower] = pair;
-  const targets = targetSetOf(upper?.spec ?? null, lower?.spec ?? null);
-  return targets.targets.flatMap((target) => rulesOfTarget(pair, { targets, target, conditionOf }));
-}
-
-interface InTarget {
-  readonly conditionOf: RuleFrame["conditionOf"];
-  readonly targets: TargetSet;
-  readonly target: Target;
-}
-
-function rulesOfTarget(pair: Pair, inTarget: InTarget): Rule[] {
-  const [upper, lower] = pair;
-  const { name } = inTarget.target;
-  const changes = new Map(destinationsIn(lower?.spec ?? null, name).map((it) => [it.name, it]));
-  const inherited = destinationsIn(upper?.spec ?? null, name).flatMap((destination) => {
-    const change = changes.get(destination.name);
-    changes.delete(destination.name);
-    const whole = change === undefined ? destination : mergeDestination(destination, change);
-    return ruleOf(whole, frameOf(pair, upper, inTarget));
-  });
-  return [...inherited, ...[...changes.values()].flatMap((it) => ruleOf(it, frameOf(pair, lower, inTarget)))];
-}
-
-function ruleOf(destination: WrittenDestination, frame: RuleFrame | null): Rule[] {
-  if (frame === null || incompletenessOf(destination).length > 0) return [];
-  return [makeRule(frame, destination)];
-}
-
-function frameOf([upper, lower]: Pair, owner: Notification | null, { targets, target, conditionOf }: InTarget): RuleFrame | null {
-  if (owner === null) return null;
-  const isTargetSuspended =
-    targetOf(lower?.spec ?? null, target.name)?.suspend ?? targetOf(upper?.spec ?? null, target.name)?.suspend;
-  return {
-    notification: owner.identity,
-    generation: (upper?.generation ?? 0) + (lower?.generation ?? 0),
-    creationMs: owner.creationMs,
-    suspend: (lower?.spec.suspend ?? upper?.spec.suspend ?? false) || (isTargetSuspended ?? false),
-    target,
-    targets,
-    conditionOf,
-    namespace: lower?.identity.namespace ?? "",
   };
 }

@@ -1,6 +1,6 @@
 import { formatDuration } from "../../fields/duration.ts";
 import type { Notification } from "../schema/notification.ts";
-import type { NotificationIdentity, Rule } from "../rule.ts";
+import type { NotificationIdentity, Origin, Rule } from "../rule.ts";
 import { wholeDestination } from "./target-set.ts";
 import type { WrittenDestination } from "../schema/written-destination.ts";
 import type { WrittenSpec } from "../schema/written-target.ts";
@@ -10,13 +10,6 @@ import { hostNameOf } from "../../destination/account.ts";
 import { chosenHost, kindField } from "../../destination/written-host.ts";
 
 type Path = readonly (string | number)[];
-
-/** A place in a Notification. */
-export interface Origin {
-  readonly notification: NotificationIdentity;
-  /** As in the YAML: `spec.destinations[0].webhook.url`. */
-  readonly path: Path;
-}
 
 /** One field of a rule, and where its value was written. */
 export interface TracedField {
@@ -47,7 +40,8 @@ export interface Levels {
  * precedence of `resolveRules`. A level with a different value is skipped: an address that was changed and changed back has cut
  * it off.
  */
-export function traceRule(rule: Rule, levels: Levels): TracedRule {
+export function traceRule(rule: Rule, selecting: Levels): TracedRule {
+  const levels = rule.isFinal ? { ...selecting, lower: null } : selecting;
   const { upper, lower } = levels;
   const specs = { spec: (lower ?? upper)?.spec ?? null, above: lower === null ? null : (upper?.spec ?? null) };
   const whole = wholeDestination(specs, rule);
@@ -62,6 +56,13 @@ export function traceRule(rule: Rule, levels: Levels): TracedRule {
   };
 }
 
+/** Where the name of the rule's marks is written; undefined for a default name. */
+export function originOfName(rule: Rule, levels: Levels): Origin | undefined {
+  const [, name] = Object.entries(rule.config).find(([field]) => nameFields.has(field)) ?? [];
+  return writtenIn(levels, rule).find(({ field, value }) => nameFields.has(String(field[2])) && value === name)?.from;
+}
+
+const nameFields = new Set(["context", "environment"]);
 const addresses = new Set(["url", "urlSecretRef", "apiUrl"]);
 const order = ["match", "events", "when", "unchanged", "order", "webhook", ...hostNames, "timing", "modified", "maxOffline"];
 const rankOf = ({ field }: TracedField) => order.indexOf(String(field[0]));

@@ -50,6 +50,15 @@ const common = {
   suspend: z.boolean().optional().describe("true mutes this destination. Default false."),
 };
 
+const finalField = {
+  final: z
+    .boolean()
+    .optional()
+    .describe(
+      "Only in a ClusterNotification. true lets no Notification change this destination in any target, and no GitRepo's annotation mute it. Default false.",
+    ),
+};
+
 /** The fields that choose the type of a destination. */
 function types(secret: SecretSchema) {
   const onHosts = Object.fromEntries(hostNames.map((it) => [it, hostSchema(it, secret).optional()]));
@@ -80,8 +89,8 @@ const eventsCel: readonly CelRule[] = [
 ];
 
 /** A destination that may override another, and inherit every field except its name. `resolveRules` finds missing fields. */
-const overridingSchema = (secret: SecretSchema) =>
-  checked(z.strictObject({ ...common, ...types(secret) }), {
+const overridingSchema = <Schema extends z.ZodType<WrittenDestination>>(fields: Schema) =>
+  checked(fields, {
     complain: (destination) => [...complainOfTypes(destination), ...foreignEvents(destination)],
     cel: [
       {
@@ -97,13 +106,15 @@ const overridingSchema = (secret: SecretSchema) =>
   });
 
 /** A destination of a Notification, or of one of its targets. */
-export const destinationSchema = overridingSchema(secretSchema);
+export const destinationSchema = overridingSchema(z.strictObject({ ...common, ...types(secretSchema) }));
 
 /** A destination of a target of a ClusterNotification. */
-export const clusterTargetDestinationSchema = overridingSchema(clusterSecretSchema);
+export const clusterTargetDestinationSchema = overridingSchema(
+  z.strictObject({ ...common, ...finalField, ...types(clusterSecretSchema) }),
+);
 
 /** A destination of a ClusterNotification: it inherits nothing, so it must be complete. */
-export const clusterDestinationSchema = checked(z.strictObject({ ...common, ...types(clusterSecretSchema) }), {
+export const clusterDestinationSchema = checked(z.strictObject({ ...common, ...finalField, ...types(clusterSecretSchema) }), {
   complain: (destination) => [...complainOfTypes(destination), ...incompletenessOf(destination)],
   cel: [
     { rule: `${typeCountCel} == 1`, message: `exactly one of ${typeFields.join(", ")} is needed` },

@@ -10,5 +10,7 @@ export interface WrittenDestination extends WrittenHosts {
   readonly unchanged?: "report" | "skip" | undefined;
   readonly order?: "latest" | "every" | undefined;
   readonly suspend?: boolean | undefined;
+  /** Only in a ClusterNotification. */
+  readonly final?: boolean | undefined;
   readonly webhook?: WrittenWebhook | undefined;
 }

@@ -1,0 +1,52 @@
+import type { Notification, NotificationProblem } from "../schema/notification.ts";
+import type { NotificationIdentity, Problem } from "../rule.ts";
+import type { WrittenSpec, WrittenTarget } from "../schema/written-target.ts";
+
+/** The names of the destinations that are final. One `final: true`, in the spec or in a target, counts for all targets. */
+export function finalNamesOf(spec: WrittenSpec | null): ReadonlySet<string> {
+  const written = [spec, ...(spec?.targets ?? [])].flatMap((it) => it?.destinations ?? []);
+  return new Set(written.filter((it) => it.final === true).map((it) => it.name));
+}
+
+/** The fields of a spec or a target that reach every destination that is not final. */
+const sharedFields = ["suspend", "timing", "modified", "maxOffline", "match"] as const;
+
+/** Finds what the Notification `lower` sets in vain, because destinations of the ClusterNotification `upper` are final. */
+export function attemptsOnFinal(upper: Notification, lower: Notification): readonly NotificationProblem[] {
+  const names = finalNamesOf(upper.spec);
+  if (names.size === 0) return [];
+  const spec: WrittenSpec = lower.spec;
+  const owner = `ClusterNotification ${upper.identity.name}`;
+  const inPlace = (written: Omit<WrittenTarget, "name">, path: Problem["path"]): Omit<Problem, "code">[] => [
+    ...(written.destinations ?? []).flatMap(({ name }, index) => {
+      const message = `Destination "${name}" is final in ${owner}, so this entry has no effect. Remove it, or ask the platform team for the change.`;
+      return names.has(name) ? [{ path: [...path, "destinations", index], message }] : [];
+    }),
+    ...sharedFields
+      .filter((field) => written[field] !== undefined)
+      .map((field) => ({
+        path: [...path, field],
+        message:
+          `${field} applies only to the other destinations: ${owner} has made ${[...names].map((it) => `"${it}"`).join(", ")} final. ` +
+          "Remove the field, or ask the platform team to move what is final to a ClusterNotification of its own.",
+      })),
+  ];
+  return [
+    ...inPlace(spec, ["spec"]),
+    ...(spec.targets ?? []).flatMap((it, index) => inPlace(it, ["spec", "targets", index])),
+  ].map((it) => ({ notification: lower.identity, problem: { code: "FinalDestination", ...it } }));
+}
+
+/** The problem of a GitRepo whose annotation tries to mute a final destination. It is shown by the namespace's own Notification. */
+export function attemptByAnnotation(
+  { notification, destination }: { notification: NotificationIdentity; destination: string },
+  { namespace, name }: { namespace: string; name: string },
+): NotificationProblem {
+  const message =
+    `The annotation signalman.dev/suspend of GitRepo ${namespace}/${name} does not mute destination "${destination}", which is final in ` +
+    `ClusterNotification ${notification.name}. Remove the annotation, and suspend the other destinations instead.`;
+  return {
+    notification: { kind: "Notification", namespace, name: notification.name },
+    problem: { code: "FinalDestination", path: ["spec"], message },
+  };
+}
