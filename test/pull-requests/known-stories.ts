@@ -109,4 +109,13 @@ export const timedStories: Readonly<Record<string, Story>> = {
       [revert("one", "git", "merge"), { kind: "pause", ms: 8_000 }, change("broken-cart", "cart", "squash")],
     ],
   },
+  "pin-back-over-revert": {
+    ...trunk,
+    flow: "release",
+    rounds: [
+      [change("one", "cart", "squash"), { kind: "branch", name: "release-2" }, ...release("v2.0.0", "release-2")],
+      [revert("one", "git", "merge"), { kind: "branch", name: "release-3" }, ...release("v3.0.0", "release-3")],
+      [{ kind: "pin", tag: "v2.0.0" }],
+    ],
+  },
 };
