@@ -86,7 +86,9 @@ function* untold(it: Case): Complaints {
     if (isFirstFailure && rows.length > 0 && !rows.some(isRed)) yield ["silence", `it broke the GitRepo, but ${shown(rows)}`];
     return;
   }
-  if (!record.rests.slice(owedSince).some((rest) => listing(rest, request, "GitRepoReady").length > 0))
+  // A rollback has no GitRepoReady, and its event lists only the pull requests that it takes away.
+  const hasReturned = record.rests[owedSince]!.webhooks.some(({ type }) => type === "GitRepoRolledBack");
+  if (!hasReturned && !record.rests.slice(owedSince).some((rest) => listing(rest, request, "GitRepoReady").length > 0))
     yield ["silence", "it runs, but no GitRepoReady has listed it"];
   const hasOwnHead = record.hasHeadStatuses && record.merged.every(({ commit }) => commit !== request.head);
   if (hasOwnHead && onOwnHead?.state !== "success") yield [ruleFor(onOwnHead), `it runs, but its head has ${quoted(onOwnHead)}`];

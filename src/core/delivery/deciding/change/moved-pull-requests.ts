@@ -86,8 +86,12 @@ export function arrivals(range: Omit<RolloutRange, "rolledBackFrom">, knowledge:
   const { told = whole.base } = range;
   const toTold = told === whole.base ? "same" : knowledge.relation(whole.base || origin || told, told);
   if (toTold === "unknownYet") return null;
-  const untold = { ...whole, base: toTold === "behind" ? whole.base : told };
-  return partsIn({ ...range, range: untold, pullRequestsIn: (span) => pullRequestsIn(span, origin, knowledge) }, knowledge);
+  const question = { ...range, pullRequestsIn: (span: Range) => pullRequestsIn(span, origin, knowledge) };
+  if (told === whole.base || toTold === "behind") return partsIn({ ...question, range: whole }, knowledge);
+  // The changes that failed before are still a part of the rollout, and may be why it fails again.
+  const isBlame = event === "GitRepoFailed" && range.isStandingFailure !== true;
+  const before = isBlame ? partsIn({ ...question, range: { ...whole, head: told } }, knowledge) : nobody;
+  return before && partsIn({ ...question, range: { ...whole, base: told }, failedBefore: before.named }, knowledge);
 }
 
 /** The pull requests of a range that no longer runs. Those that had changed nothing here lose nothing. */

@@ -33,6 +33,8 @@ interface Question extends Seen {
   readonly event: EventType;
   /** True if the rollout's failure is older than its commit. Its text then blames nobody. */
   readonly isStandingFailure?: boolean;
+  /** The pull requests before the range that have failed, and have not run since. */
+  readonly failedBefore?: readonly NamedPullRequest[];
   /** Lists the pull requests of a part of the range. */
   readonly pullRequestsIn: (range: Range) => readonly PullRequest[] | null;
 }
@@ -45,7 +47,7 @@ interface Batch {
 
 /** The part that each pull request of a range has in the rollout. null: git history is missing. */
 export function partsIn(question: Question, knowledge: Knowledge): Parts | null {
-  const { range, rule, event, isStandingFailure = false, pullRequestsIn } = question;
+  const { range, rule, event, isStandingFailure = false, failedBefore = [], pullRequestsIn } = question;
   const spans = spansOf(range, question, knowledge);
   const found = spans?.map((span) => ({ span, pullRequests: pullRequestsIn(span) }));
   if (found === undefined || found.some((it) => it.pullRequests === null)) return null;
@@ -57,7 +59,8 @@ export function partsIn(question: Question, knowledge: Knowledge): Parts | null 
   const { untouched = [], touched = [] } = Object.groupBy(all, (it) => (it.part === "none" ? "untouched" : "touched"));
   const isBlame = event === "GitRepoFailed" && !isStandingFailure && found.some(({ span }) => span.change !== "none");
   // Any change of the rollout may be the cause of its failure, so each hears of the others.
-  const suspects = { pullRequests: touched, pushed: batches.flatMap((it) => it.pushed) };
+  const changing = lastOfEach([...failedBefore.filter((it) => it.part !== "none"), ...touched]);
+  const suspects = { pullRequests: changing, pushed: batches.flatMap((it) => it.pushed) };
   const named = isBlame ? touched.map((it) => withOthers(it, suspects, sign)) : rule.unchanged === "skip" ? touched : all;
   // A webhook stores its whole message, and its list of pull requests names the others anyway.
   const isPlain = traitsOf(rule.config.type).repeatsMessage;
