@@ -7,7 +7,7 @@ import { anyRepository } from "../../src/core/notification/resolving/repository-
 import { type CoreInput, dueMs, step } from "../../src/core/step.ts";
 import { noOthers } from "./rollout-inputs.ts";
 
-/** Drives the core. Saves succeed by default, and history queries get no answer. */
+/** Drives the core. Saves succeed by default, and history queries get no answer, except those for `head`. */
 export class CorePlayer {
   state = newState();
   /** The URLs of sent webhooks, with their GitRepos. */
@@ -19,6 +19,8 @@ export class CorePlayer {
   refusal = "";
   /** The latest status report of a Notification. */
   report: NotificationReport | null = null;
+  /** The head of every branch; "" if the host does not say. */
+  head = "";
   outcome: Outcome = { kind: "delivered" };
   now = Date.UTC(2026, 10, 23, 12);
 
@@ -52,7 +54,8 @@ export class CorePlayer {
         return [{ kind: "saved", namespace: effect.namespace, name: effect.name }];
       }
       if (effect.kind === "ask") {
-        const answer = { kind: "noRepository", reason: "" } as const;
+        const isKnown = effect.inquiry.kind === "branchHead" && this.head !== "";
+        const answer = isKnown ? ({ kind: "head", sha: this.head } as const) : ({ kind: "noRepository", reason: "" } as const);
         return [{ kind: "answered", inquiry: effect.inquiry, askedMs: this.now, answer }];
       }
       if (effect.kind !== "send") return noOthers(effect);

@@ -76,6 +76,11 @@ export class ShopStory {
     return this.#player.now;
   }
 
+  /** Lets the host show the commit with this name as the branch's head. */
+  showHead(name: string): void {
+    this.#player.head = this.commit(name);
+  }
+
   get #rollout() {
     return { gitRepo: "shop", commit: this.#commit, repo: "https://git.example.com/acme/shop.git", clusters };
   }
