@@ -33,3 +33,17 @@ test.each([
   story.pass(2 * minuteMs);
   expect(story.told).toEqual(["GitRepoBehind third", "GitRepoCaughtUp third"]);
 });
+
+test("a branch that is one push ahead at every question is not behind while Fleet follows", () => {
+  const story = new ShopStory({ events: ["GitRepoBehind", "GitRepoCaughtUp"] });
+  story.showHead("push 0");
+  story.restart();
+  for (let push = 0; push < 10; push += 1) {
+    story.push(`push ${push}`);
+    story.showHead(`push ${push + 1}`);
+    story.pass(2 * minuteMs);
+  }
+  expect(story.told).toEqual([]);
+  story.pass(10 * minuteMs);
+  expect(story.told).toEqual(["GitRepoBehind push 10"]);
+});
