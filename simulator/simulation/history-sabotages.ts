@@ -1,5 +1,6 @@
 import type { RepositoryHost } from "../../src/ports/ports.ts";
 import { type Sabotage, sabotage, withTiming } from "./sabotage.ts";
+import { tenantNamespace } from "./tenant-server.ts";
 
 /** Sabotages of how the product learns and uses git history. */
 export const historySabotages: Readonly<Record<string, Sabotage>> = {
@@ -32,6 +33,13 @@ export const historySabotages: Readonly<Record<string, Sabotage>> = {
     notification: withTiming({ maxHold: "1s" }),
   }),
   "head-not-asked": sabotage("Fleet's commit is assumed to be the branch's head on GitHub", { host: agreeing }),
+  "tenant-answers-for-all": sabotage("every namespace reads the history that a tenant's server gave", {
+    clock: (clock, { histories }) => {
+      const historyOf = histories.of.bind(histories);
+      histories.of = () => historyOf(tenantNamespace);
+      return clock;
+    },
+  }),
 };
 
 function ancestry(host: RepositoryHost, relation: RepositoryHost["relation"]): RepositoryHost {

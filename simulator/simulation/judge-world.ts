@@ -4,6 +4,7 @@ import { check } from "../checkers/index.ts";
 import type { Violation } from "../checkers/violation.ts";
 import { hasGateWorld, healthyForMsIn, playWithGate } from "./gate-world.ts";
 import { play, type PlayOptions } from "./play.ts";
+import { hasTenantWorld, judgeWithTenant } from "./second-tenant.ts";
 import type { SimulatedWorld } from "./simulated-world.ts";
 
 export interface JudgedWorld {
@@ -22,6 +23,10 @@ export async function judgeWorld(options: PlayOptions): Promise<JudgedWorld> {
   try {
     const played = await play({ ...options, onWorld });
     const violations = check(played);
+    if (violations.length === 0 && hasTenantWorld(options.seed)) {
+      const beside = await judgeWithTenant(played, { ...options, onWorld });
+      if (beside.violations.length > 0) return beside;
+    }
     if (violations.length > 0 || !hasGateWorld(options.seed)) return { world: played, violations };
     const gated = await playWithGate({ ...options, onWorld });
     const ofGate = [...gate(gated, healthyForMsIn(options.seed)), ...rest(gated)];

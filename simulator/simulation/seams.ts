@@ -2,6 +2,7 @@ import type { CoreState } from "../../src/core/state/core-state.ts";
 import type { DeliveryDocument } from "../../src/core/delivery/stream/delivery-document.ts";
 import type { Send } from "../../src/core/delivery/stream/effect.ts";
 import type { FleetChange } from "../../src/core/fleet/record.ts";
+import type { CoreInput } from "../../src/core/step.ts";
 import type { DestinationIo } from "../../src/destinations/destination.ts";
 import type { LeaseClient } from "../../src/kubernetes/lease.ts";
 import type { RateLimits } from "../../src/hosts/github/rate-limits.ts";
@@ -21,6 +22,8 @@ export interface Seams {
   readonly notification: (object: unknown) => unknown;
   /** The changes of Fleet's objects that reach the product. */
   readonly fleet: (change: FleetChange) => FleetChange;
+  /** The inputs of a second tenant that come with one of the world's own. */
+  readonly beside: (input: CoreInput) => readonly CoreInput[];
   /** A process's memory of GitHub's rate limits. */
   readonly rates: (rates: RememberedRates) => RememberedRates;
   /** A replica's client for its Lease. */
@@ -38,6 +41,7 @@ export const noSeams: Seams = {
   clock: (clock) => clock,
   notification: (object) => object,
   fleet: (change) => change,
+  beside: () => [],
   rates: (rates) => rates,
   lease: (client) => client,
   held: (held) => held,

@@ -105,9 +105,13 @@ export class SimulatedShard {
     this.terms.push({ fromMs: clock.now(), toMs: Infinity });
     this.#holder = replica;
     const { engine } = process;
-    engine.feed({ kind: "loaded", documents: seams.loaded(deliveries.read(this.name)) });
+    const feed = (input: CoreInput) => {
+      engine.feed(input);
+      for (const other of seams.beside(input)) engine.feed(other);
+    };
+    feed({ kind: "loaded", documents: seams.loaded(deliveries.read(this.name)) });
     for (const input of notifications()) engine.feed(input);
-    const take = (change: FleetChange) => engine.feed({ kind: "fleet", change: seams.fleet(change) });
+    const take = (change: FleetChange) => feed({ kind: "fleet", change: seams.fleet(change) });
     for (const change of this.watch.begin(objects.list())) take(change);
     this.watch.deliver = (changes) => {
       if (process.life.isAlive) for (const change of changes) take(change);
