@@ -6,10 +6,20 @@ const permanent = [
   /\btemplate: \S+:\d+|\b(?:parse|execution) error at \(|\bexecuting "[^"]*" at </,
   /Progress deadline exceeded/,
 ];
-/** These look like invalid values, but depend on what else runs on the cluster. */
-const passing = /already allocated|failed to allocate|failed calling webhook/;
+/** These look like invalid values, but depend on what else runs on the cluster. A chart can check for CRDs, or look up objects. */
+const passing = /already allocated|failed to allocate|failed calling webhook|\bCRDs?\b|error calling lookup|\bat <[^>]*\blookup /;
+
+/** A custom resource's field may come with a newer CRD, which another bundle is about to install. */
+const unknownField = /unknown field|field not declared in schema/;
+/** Schemas that no CRD changes: a file that Go decodes, and the API groups of Kubernetes itself. */
+const fixedSchema = [
+  /\bjson: unknown field| in io\.k8s\.api\./,
+  /[ (](?:[a-z]*|(?:networking|rbac\.authorization|storage|scheduling|admissionregistration|apiextensions)\.k8s\.io)\/v\w+, Kind=/,
+  /cannot be handled as a (?:Deployment|StatefulSet|DaemonSet|Job|CronJob|Pod|Service|Ingress|ConfigMap|Secret):/,
+];
 
 /** True if no retry mends the error, so that a grace period only delays the news. An unknown error may pass. */
 export function isPermanent(message: string): boolean {
-  return message !== "" && permanent.some((it) => it.test(message)) && !passing.test(message);
+  if (unknownField.test(message) && !fixedSchema.some((it) => it.test(message))) return false;
+  return permanent.some((it) => it.test(message)) && !passing.test(message);
 }
