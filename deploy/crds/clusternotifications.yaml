@@ -46,40 +46,44 @@ spec:
                     settle:
                       description: How long everything must stay ready before a success is reported. Default 15s.
                       type: string
-                      pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
+                      pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                       minLength: 1
                       maxLength: 20
                       x-kubernetes-validations:
-                        - rule: duration(self) >= duration('0s') && duration(self) <= duration('10m')
+                        - rule: "[self.contains('d') ? duration(self.replace('d', 'h')) + (timestamp(int(self.split('d')[0]) * 82800) - timestamp(0)) :
+                            duration(self)].all(it, it >= duration('0s') && it <= duration('10m'))"
                           message: expected 0s to 10m
                     errorGrace:
                       description: How long an error on a cluster may last before it counts as a failure. Fleet recovers from many errors by itself.
                         Values below 10s count as 10s. Default 3m, and 10s for errors that no retry mends, such as an invalid
                         manifest.
                       type: string
-                      pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
+                      pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                       minLength: 1
                       maxLength: 20
                       x-kubernetes-validations:
-                        - rule: duration(self) >= duration('0s') && duration(self) <= duration('168h')
+                        - rule: "[self.contains('d') ? duration(self.replace('d', 'h')) + (timestamp(int(self.split('d')[0]) * 82800) - timestamp(0)) :
+                            duration(self)].all(it, it >= duration('0s') && it <= duration('168h'))"
                           message: expected 0s to 168h
                     notReadyDeadline:
                       description: How long a bundle may stay not ready, or a rollout make no progress, before it counts as a failure. Default 10m.
                       type: string
-                      pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
+                      pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                       minLength: 1
                       maxLength: 20
                       x-kubernetes-validations:
-                        - rule: duration(self) >= duration('1s') && duration(self) <= duration('168h')
+                        - rule: "[self.contains('d') ? duration(self.replace('d', 'h')) + (timestamp(int(self.split('d')[0]) * 82800) - timestamp(0)) :
+                            duration(self)].all(it, it >= duration('1s') && it <= duration('168h'))"
                           message: expected 1s to 168h
                     maxHold:
                       description: How long a webhook message waits if the git host cannot be asked which commit is newer. Default 10m.
                       type: string
-                      pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
+                      pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                       minLength: 1
                       maxLength: 20
                       x-kubernetes-validations:
-                        - rule: duration(self) >= duration('0s') && duration(self) <= duration('168h')
+                        - rule: "[self.contains('d') ? duration(self.replace('d', 'h')) + (timestamp(int(self.split('d')[0]) * 82800) - timestamp(0)) :
+                            duration(self)].all(it, it >= duration('0s') && it <= duration('168h'))"
                           message: expected 0s to 168h
                 maxOffline:
                   description: 'How many offline clusters an outcome may leave out: a number, or a percentage such as "10%" (rounded down). Never
@@ -417,14 +421,26 @@ spec:
                                   - repository
                               healthyFor:
                                 description: "Makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or
-                                  72h. Its default name is gate/<namespace>/<gitrepo>."
+                                  3d. Its default name is gate/<namespace>/<gitrepo>."
                                 type: string
-                                pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
+                                pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                 minLength: 1
                                 maxLength: 20
                                 x-kubernetes-validations:
-                                  - rule: duration(self) >= duration('1s') && duration(self) <= duration('720h')
+                                  - rule: "[self.contains('d') ? duration(self.replace('d', 'h')) + (timestamp(int(self.split('d')[0]) * 82800) - timestamp(0)) :
+                                      duration(self)].all(it, it >= duration('1s') && it <= duration('720h'))"
                                     message: expected 1s to 720h
+                              unreadyGrace:
+                                description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only stop its clock.
+                                  Errors and crash loops get no grace. Default 0s: every dip starts the time again."
+                                type: string
+                                pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
+                                minLength: 1
+                                maxLength: 20
+                                x-kubernetes-validations:
+                                  - rule: "[self.contains('d') ? duration(self.replace('d', 'h')) + (timestamp(int(self.split('d')[0]) * 82800) - timestamp(0)) :
+                                      duration(self)].all(it, it >= duration('0s') && it <= duration('1h'))"
+                                    message: expected 0s to 1h
                               pullRequestHeads:
                                 description: Also put the final status on the head commits of the pull requests that came in with the commit. Default true.
                                 type: boolean
@@ -673,14 +689,26 @@ spec:
                                   - repository
                               healthyFor:
                                 description: "Makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or
-                                  72h. Its default name is gate/<namespace>/<gitrepo>."
+                                  3d. Its default name is gate/<namespace>/<gitrepo>."
                                 type: string
-                                pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
+                                pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                 minLength: 1
                                 maxLength: 20
                                 x-kubernetes-validations:
-                                  - rule: duration(self) >= duration('1s') && duration(self) <= duration('720h')
+                                  - rule: "[self.contains('d') ? duration(self.replace('d', 'h')) + (timestamp(int(self.split('d')[0]) * 82800) - timestamp(0)) :
+                                      duration(self)].all(it, it >= duration('1s') && it <= duration('720h'))"
                                     message: expected 1s to 720h
+                              unreadyGrace:
+                                description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only stop its clock.
+                                  Errors and crash loops get no grace. Default 0s: every dip starts the time again."
+                                type: string
+                                pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
+                                minLength: 1
+                                maxLength: 20
+                                x-kubernetes-validations:
+                                  - rule: "[self.contains('d') ? duration(self.replace('d', 'h')) + (timestamp(int(self.split('d')[0]) * 82800) - timestamp(0)) :
+                                      duration(self)].all(it, it >= duration('0s') && it <= duration('1h'))"
+                                    message: expected 0s to 1h
                               pullRequestHeads:
                                 description: Also put the final status on the head commits of the pull requests that came in with the commit. Default true.
                                 type: boolean
@@ -841,14 +869,26 @@ spec:
                                   - repository
                               healthyFor:
                                 description: "Makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or
-                                  72h. Its default name is gate/<namespace>/<gitrepo>."
+                                  3d. Its default name is gate/<namespace>/<gitrepo>."
                                 type: string
-                                pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
+                                pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                 minLength: 1
                                 maxLength: 20
                                 x-kubernetes-validations:
-                                  - rule: duration(self) >= duration('1s') && duration(self) <= duration('720h')
+                                  - rule: "[self.contains('d') ? duration(self.replace('d', 'h')) + (timestamp(int(self.split('d')[0]) * 82800) - timestamp(0)) :
+                                      duration(self)].all(it, it >= duration('1s') && it <= duration('720h'))"
                                     message: expected 1s to 720h
+                              unreadyGrace:
+                                description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only stop its clock.
+                                  Errors and crash loops get no grace. Default 0s: every dip starts the time again."
+                                type: string
+                                pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
+                                minLength: 1
+                                maxLength: 20
+                                x-kubernetes-validations:
+                                  - rule: "[self.contains('d') ? duration(self.replace('d', 'h')) + (timestamp(int(self.split('d')[0]) * 82800) - timestamp(0)) :
+                                      duration(self)].all(it, it >= duration('0s') && it <= duration('1h'))"
+                                    message: expected 0s to 1h
                               targetUrl:
                                 description: "The URL that the status links to: http or https. The part after the host may be a template; inserted values are
                                   percent-encoded. Default: no link."
@@ -1394,11 +1434,12 @@ spec:
                           timeout:
                             description: How long one attempt may take. Default 10s.
                             type: string
-                            pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
+                            pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                             minLength: 1
                             maxLength: 20
                             x-kubernetes-validations:
-                              - rule: duration(self) >= duration('1s') && duration(self) <= duration('30s')
+                              - rule: "[self.contains('d') ? duration(self.replace('d', 'h')) + (timestamp(int(self.split('d')[0]) * 82800) - timestamp(0)) :
+                                  duration(self)].all(it, it >= duration('1s') && it <= duration('30s'))"
                                 message: expected 1s to 30s
                       "on":
                         description: The former name of events. Write events.
@@ -1484,40 +1525,44 @@ spec:
                           settle:
                             description: How long everything must stay ready before a success is reported. Default 15s.
                             type: string
-                            pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
+                            pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                             minLength: 1
                             maxLength: 20
                             x-kubernetes-validations:
-                              - rule: duration(self) >= duration('0s') && duration(self) <= duration('10m')
+                              - rule: "[self.contains('d') ? duration(self.replace('d', 'h')) + (timestamp(int(self.split('d')[0]) * 82800) - timestamp(0)) :
+                                  duration(self)].all(it, it >= duration('0s') && it <= duration('10m'))"
                                 message: expected 0s to 10m
                           errorGrace:
                             description: How long an error on a cluster may last before it counts as a failure. Fleet recovers from many errors by itself.
                               Values below 10s count as 10s. Default 3m, and 10s for errors that no retry mends, such as an
                               invalid manifest.
                             type: string
-                            pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
+                            pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                             minLength: 1
                             maxLength: 20
                             x-kubernetes-validations:
-                              - rule: duration(self) >= duration('0s') && duration(self) <= duration('168h')
+                              - rule: "[self.contains('d') ? duration(self.replace('d', 'h')) + (timestamp(int(self.split('d')[0]) * 82800) - timestamp(0)) :
+                                  duration(self)].all(it, it >= duration('0s') && it <= duration('168h'))"
                                 message: expected 0s to 168h
                           notReadyDeadline:
                             description: How long a bundle may stay not ready, or a rollout make no progress, before it counts as a failure. Default 10m.
                             type: string
-                            pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
+                            pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                             minLength: 1
                             maxLength: 20
                             x-kubernetes-validations:
-                              - rule: duration(self) >= duration('1s') && duration(self) <= duration('168h')
+                              - rule: "[self.contains('d') ? duration(self.replace('d', 'h')) + (timestamp(int(self.split('d')[0]) * 82800) - timestamp(0)) :
+                                  duration(self)].all(it, it >= duration('1s') && it <= duration('168h'))"
                                 message: expected 1s to 168h
                           maxHold:
                             description: How long a webhook message waits if the git host cannot be asked which commit is newer. Default 10m.
                             type: string
-                            pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
+                            pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                             minLength: 1
                             maxLength: 20
                             x-kubernetes-validations:
-                              - rule: duration(self) >= duration('0s') && duration(self) <= duration('168h')
+                              - rule: "[self.contains('d') ? duration(self.replace('d', 'h')) + (timestamp(int(self.split('d')[0]) * 82800) - timestamp(0)) :
+                                  duration(self)].all(it, it >= duration('0s') && it <= duration('168h'))"
                                 message: expected 0s to 168h
                       maxOffline:
                         description: Overrides spec.maxOffline for this target.
@@ -1737,14 +1782,26 @@ spec:
                                         - repository
                                     healthyFor:
                                       description: "Makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or
-                                        72h. Its default name is gate/<namespace>/<gitrepo>."
+                                        3d. Its default name is gate/<namespace>/<gitrepo>."
                                       type: string
-                                      pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
+                                      pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                       minLength: 1
                                       maxLength: 20
                                       x-kubernetes-validations:
-                                        - rule: duration(self) >= duration('1s') && duration(self) <= duration('720h')
+                                        - rule: "[self.contains('d') ? duration(self.replace('d', 'h')) + (timestamp(int(self.split('d')[0]) * 82800) - timestamp(0)) :
+                                            duration(self)].all(it, it >= duration('1s') && it <= duration('720h'))"
                                           message: expected 1s to 720h
+                                    unreadyGrace:
+                                      description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only stop its clock.
+                                        Errors and crash loops get no grace. Default 0s: every dip starts the time again."
+                                      type: string
+                                      pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
+                                      minLength: 1
+                                      maxLength: 20
+                                      x-kubernetes-validations:
+                                        - rule: "[self.contains('d') ? duration(self.replace('d', 'h')) + (timestamp(int(self.split('d')[0]) * 82800) - timestamp(0)) :
+                                            duration(self)].all(it, it >= duration('0s') && it <= duration('1h'))"
+                                          message: expected 0s to 1h
                                     pullRequestHeads:
                                       description: Also put the final status on the head commits of the pull requests that came in with the commit. Default true.
                                       type: boolean
@@ -1993,14 +2050,26 @@ spec:
                                         - repository
                                     healthyFor:
                                       description: "Makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or
-                                        72h. Its default name is gate/<namespace>/<gitrepo>."
+                                        3d. Its default name is gate/<namespace>/<gitrepo>."
                                       type: string
-                                      pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
+                                      pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                       minLength: 1
                                       maxLength: 20
                                       x-kubernetes-validations:
-                                        - rule: duration(self) >= duration('1s') && duration(self) <= duration('720h')
+                                        - rule: "[self.contains('d') ? duration(self.replace('d', 'h')) + (timestamp(int(self.split('d')[0]) * 82800) - timestamp(0)) :
+                                            duration(self)].all(it, it >= duration('1s') && it <= duration('720h'))"
                                           message: expected 1s to 720h
+                                    unreadyGrace:
+                                      description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only stop its clock.
+                                        Errors and crash loops get no grace. Default 0s: every dip starts the time again."
+                                      type: string
+                                      pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
+                                      minLength: 1
+                                      maxLength: 20
+                                      x-kubernetes-validations:
+                                        - rule: "[self.contains('d') ? duration(self.replace('d', 'h')) + (timestamp(int(self.split('d')[0]) * 82800) - timestamp(0)) :
+                                            duration(self)].all(it, it >= duration('0s') && it <= duration('1h'))"
+                                          message: expected 0s to 1h
                                     pullRequestHeads:
                                       description: Also put the final status on the head commits of the pull requests that came in with the commit. Default true.
                                       type: boolean
@@ -2161,14 +2230,26 @@ spec:
                                         - repository
                                     healthyFor:
                                       description: "Makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or
-                                        72h. Its default name is gate/<namespace>/<gitrepo>."
+                                        3d. Its default name is gate/<namespace>/<gitrepo>."
                                       type: string
-                                      pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
+                                      pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                       minLength: 1
                                       maxLength: 20
                                       x-kubernetes-validations:
-                                        - rule: duration(self) >= duration('1s') && duration(self) <= duration('720h')
+                                        - rule: "[self.contains('d') ? duration(self.replace('d', 'h')) + (timestamp(int(self.split('d')[0]) * 82800) - timestamp(0)) :
+                                            duration(self)].all(it, it >= duration('1s') && it <= duration('720h'))"
                                           message: expected 1s to 720h
+                                    unreadyGrace:
+                                      description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only stop its clock.
+                                        Errors and crash loops get no grace. Default 0s: every dip starts the time again."
+                                      type: string
+                                      pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
+                                      minLength: 1
+                                      maxLength: 20
+                                      x-kubernetes-validations:
+                                        - rule: "[self.contains('d') ? duration(self.replace('d', 'h')) + (timestamp(int(self.split('d')[0]) * 82800) - timestamp(0)) :
+                                            duration(self)].all(it, it >= duration('0s') && it <= duration('1h'))"
+                                          message: expected 0s to 1h
                                     targetUrl:
                                       description: "The URL that the status links to: http or https. The part after the host may be a template; inserted values are
                                         percent-encoded. Default: no link."
@@ -2714,11 +2795,12 @@ spec:
                                 timeout:
                                   description: How long one attempt may take. Default 10s.
                                   type: string
-                                  pattern: ^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
+                                  pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                   minLength: 1
                                   maxLength: 20
                                   x-kubernetes-validations:
-                                    - rule: duration(self) >= duration('1s') && duration(self) <= duration('30s')
+                                    - rule: "[self.contains('d') ? duration(self.replace('d', 'h')) + (timestamp(int(self.split('d')[0]) * 82800) - timestamp(0)) :
+                                        duration(self)].all(it, it >= duration('1s') && it <= duration('30s'))"
                                       message: expected 1s to 30s
                             "on":
                               description: The former name of events. Write events.

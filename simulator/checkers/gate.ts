@@ -1,3 +1,4 @@
+import type { GateTimes } from "../simulation/gate-world.ts";
 import type { Status } from "../simulation/ledger.ts";
 import type { SimulatedWorld } from "../simulation/simulated-world.ts";
 import { checkinMs } from "../simulation/world-timings.ts";
@@ -10,18 +11,19 @@ const unnoticedSilenceMs = checkinMs + 120_000;
 
 /**
  * Checks that no gate is green early: the clusters have run the commit's own content, healthy and without a break, while a
- * process watched for `healthyForMs`. Also checks that at the quiet end no gate is still counting, and that a
+ * process watched for `healthyForMs`. With a grace, a series of dips that is shorter than that is no break. Also checks that at the quiet end no gate is still counting, and that a
  * release which was taken back is not green.
  */
-export function gate(world: SimulatedWorld, healthyForMs: number): readonly Violation[] {
+export function gate(world: SimulatedWorld, times: GateTimes): readonly Violation[] {
   const statuses = world.ledger.of("status");
   const early = statuses.flatMap((status) => {
     if (status.state !== "success") return [];
-    const earnedMs = earnedIn(world, status, [status.sinceMs - world.unseenMs, status.ms]);
+    const earnedMs = earnedIn(world, status, times);
+    const { healthyForMs } = times;
     return earnedMs + world.unseenMs >= healthyForMs ? [] : [broken(status, `is green after ${earnedMs} of ${healthyForMs} ms`)];
   });
   const last = new Map(statuses.map((it) => [`${it.context} ${it.sha}`, it]));
-  const shut = [...last.values()].filter((it) => it.state === "pending" && it.description.startsWith("Healthy"));
+  const shut = [...last.values()].filter((it) => it.state === "pending" && it.description.startsWith("Passes by"));
   const kept = [...last.values()].filter((it) => it.state === "success" && wasTakenBack(world, it, statuses));
   return [...early, ...[...shut, ...kept].map((it) => broken(it, `is left at "${it.description}"`))];
 }
@@ -43,24 +45,40 @@ function broken({ ms, context, sha }: Status, text: string): Violation {
   return { promise: "gate", ms, text: `${context} of ${sha} ${text}` };
 }
 
-/** The most healthy time that the status's commit had at any moment of the span, by the clusters themselves. */
-function earnedIn(world: SimulatedWorld, { context, sha }: Status, [firstMs, lastMs]: readonly [number, number]): number {
+/** The most healthy time that the status's commit had at any moment while the status was on its way, by the clusters themselves. */
+function earnedIn(world: SimulatedWorld, { context, sha, sinceMs, ms: lastMs }: Status, times: GateTimes): number {
   const [, gitRepo = "", target = ""] = context.split("/");
   const { tree } = repositoryWith(world.find(gitRepo), sha).commit(sha);
-  let earnedMs = 0;
+  const { unseenMs } = world;
+  // A shorter healthy spell beside a dip is a round of a crash loop. No gate may ask for less.
+  const steadyMs = Math.min(600_000, times.healthyForMs / 2) - unseenMs;
+  // `spellMs` is the healthy time since the last dip. It is added once it is steady, or if no dip came before it.
+  const zero = () => ({ keptMs: 0, spellMs: 0, seriesMs: 0 });
+  let run = zero();
+  const isSteady = () => run.seriesMs === 0 || run.spellMs >= steadyMs;
+  const earnedMs = () => run.keptMs + (isSteady() ? run.spellMs : 0);
   let mostMs = 0;
   let deniedMs = 0;
+  let isDip = true;
   for (const { fromMs, toMs, kind } of world.truth.standings({ gitRepo, tree })) {
     if (fromMs > lastMs) break;
     const untilMs = Math.min(toMs, lastMs);
-    const isHeld = world.truth.wasTrue({ gitRepo, tree, target }, [fromMs, fromMs]);
-    // In a world with targets, the cluster that is offline may belong to another.
-    const isSilent = kind === "unknown" && !world.isDivided && toMs - fromMs > unnoticedSilenceMs + world.staleMaxMs;
-    deniedMs = isHeld ? 0 : deniedMs + untilMs - fromMs;
+    if (world.truth.wasTrue({ gitRepo, tree, target }, [fromMs, fromMs])) {
+      [deniedMs, isDip] = [0, true];
+      // In a world with targets, the cluster that is offline may belong to another.
+      const isSilent = kind === "unknown" && !world.isDivided && toMs - fromMs > unnoticedSilenceMs + world.staleMaxMs;
+      if (!isSilent) run.spellMs += watchedMs(world, fromMs, untilMs);
+      if (toMs > sinceMs - unseenMs) mostMs = Math.max(mostMs, earnedMs());
+      continue;
+    }
     // No agent notices a shorter illness.
-    if (deniedMs > world.unseenMs) earnedMs = 0;
-    if (isHeld && !isSilent) earnedMs += watchedMs(world, fromMs, untilMs);
-    if (isHeld && toMs > firstMs) mostMs = Math.max(mostMs, earnedMs);
+    const noticedMs = Math.min(untilMs - fromMs, deniedMs + untilMs - fromMs - unseenMs);
+    const isSameDip = deniedMs > unseenMs;
+    deniedMs += untilMs - fromMs;
+    isDip &&= world.truth.ranAt({ gitRepo, tree, target }, fromMs);
+    if (deniedMs <= unseenMs) continue;
+    const seriesMs = noticedMs + (isSameDip || !isSteady() ? run.seriesMs : 0);
+    run = isDip && seriesMs < times.unreadyGraceMs ? { keptMs: earnedMs(), spellMs: 0, seriesMs } : zero();
   }
   return mostMs;
 }

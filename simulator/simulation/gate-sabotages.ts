@@ -16,6 +16,13 @@ export const gateSabotages: Readonly<Record<string, Sabotage>> = {
       })(clock, state);
     },
   }),
+  "gate-forgets-dips": sabotage("each dip of a crash loop gets a grace of its own, and the rounds between them add up", {
+    clock: (clock, state) =>
+      eachTurn(clock, state, ({ delivery }) => {
+        for (const it of delivery.streams.values())
+          if (it.gate?.dips?.sinceMs === 0) recordGate(it, { ...it.gate, dips: undefined });
+      }),
+  }),
   "gate-trusts-agents": sabotage("a gate counts the time in which an agent is silent", {
     fleet: (it) =>
       it.kind === "put" && it.record.kind === "Cluster" && it.record.checkinIntervalMs === checkinMs

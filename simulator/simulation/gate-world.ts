@@ -11,17 +11,27 @@ export function hasGateWorld(seed: number): boolean {
   return seed % 10 === 0;
 }
 
-export function healthyForMsIn(seed: number): number {
-  return new Dice(seed).fork("gate").pick([20_000, 60_000, 60_000, 300_000]);
+export interface GateTimes {
+  readonly healthyForMs: number;
+  /** 0 for a strict gate. */
+  readonly unreadyGraceMs: number;
+}
+
+export function gateTimesIn(seed: number): GateTimes {
+  return {
+    healthyForMs: new Dice(seed).fork("gate").pick([20_000, 60_000, 60_000, 300_000]),
+    unreadyGraceMs: new Dice(seed).fork("grace").pick([0, 0, 0, 30_000, 90_000]),
+  };
 }
 
 /** Plays the seed's story and faults with a gate as the only destination, until the last commit has had its time. */
 export async function playWithGate({ seams = noSeams, ...options }: PlayOptions): Promise<SimulatedWorld> {
-  const healthyForMs = healthyForMsIn(options.seed);
+  const { healthyForMs, unreadyGraceMs } = gateTimesIn(options.seed);
+  const grace = unreadyGraceMs > 0 && { unreadyGrace: `${unreadyGraceMs}ms` };
   const notification: Seams["notification"] = (object) => {
     const { spec, ...rest } = object as { metadata: { name: string }; spec: object };
     const context = `${rest.metadata.name}/{{gitRepo.name}}/{{target.name}}`;
-    const destinations = [{ name: "gate", github: { commitStatus: { context, healthyFor: `${healthyForMs}ms` } } }];
+    const destinations = [{ name: "gate", github: { commitStatus: { context, healthyFor: `${healthyForMs}ms`, ...grace } } }];
     return seams.notification({ ...rest, spec: { ...spec, destinations } });
   };
   const fleet: Seams["fleet"] = (it) =>
@@ -30,12 +40,40 @@ export async function playWithGate({ seams = noSeams, ...options }: PlayOptions)
     );
   const world = await play({ ...options, seams: { ...seams, notification, fleet } });
   await silenceAgent(world, options.seed);
+  if (unreadyGraceMs > 0) await dip(world, options.seed);
   await world.advance(world.nowMs + healthyForMs + 3 * checkinMs);
   const isSending = () => world.shards.some(({ process }) => process?.engine.streams().pending !== 0);
   // A success that waits out a rate limit leaves its queue now and then, until the watches are heard. `play` takes that for rest.
   if (isSending() || world.gitHub.rateLimit.untilMs > world.calmSinceMs)
     await world.advance(world.nowMs + limits.retryAfterMaxMs);
   return world;
+}
+
+/** A new commit has dips: far apart as with an autoscaler, or close as in a crash loop. Some outlast the grace, or the process. */
+async function dip(world: SimulatedWorld, seed: number): Promise<void> {
+  const dice = new Dice(seed).fork("dips");
+  const { healthyForMs, unreadyGraceMs } = gateTimesIn(seed);
+  const pass = (leastMs: number, mostMs: number) => world.advance(world.nowMs + dice.between(leastMs, mostMs));
+  const spellMs = dice.pick([0.3, 0.3, 0.9]) * healthyForMs;
+  perform(world, { kind: "push", seed: dice.seed, atMs: world.nowMs });
+  await pass(30_000, 60_000);
+  for (let round = 0; round < 6; round += 1) {
+    // Some of these illnesses are changes by hand.
+    const act = dice.chance(0.15) ? dice.fork(`round ${round}`).seed : null;
+    if (act === null) makeIll(world, dice.pick(world.fleet.clusterNames));
+    else perform(world, { kind: "illness", seed: act, atMs: world.nowMs });
+    if (dice.chance(0.1)) world.kill("in a dip");
+    await pass(7_000, dice.chance(0.15) ? 2 * unreadyGraceMs : 12_000);
+    putRight(world);
+    await pass(spellMs * 0.7, spellMs);
+  }
+}
+
+function makeIll(world: SimulatedWorld, cluster: string): void {
+  world.tell(`all bundles are ill on ${cluster}`);
+  for (const { name: gitRepo } of world.gitRepos.filter((it) => it.isThere))
+    for (const path of world.fleet.runs(cluster, gitRepo).keys()) world.fleet.setHealthy({ gitRepo, path, cluster }, false);
+  world.lookAtTruth();
 }
 
 /** In some worlds, an agent dies while a commit is counted. The stories seldom keep one away for long enough. */

@@ -2,7 +2,7 @@ import { gate } from "../checkers/gate.ts";
 import { rest } from "../checkers/rest.ts";
 import { check } from "../checkers/index.ts";
 import type { Violation } from "../checkers/violation.ts";
-import { hasGateWorld, healthyForMsIn, playWithGate } from "./gate-world.ts";
+import { hasGateWorld, gateTimesIn, playWithGate } from "./gate-world.ts";
 import { play, type PlayOptions } from "./play.ts";
 import { hasTenantWorld, judgeWithTenant } from "./second-tenant.ts";
 import type { SimulatedWorld } from "./simulated-world.ts";
@@ -29,7 +29,7 @@ export async function judgeWorld(options: PlayOptions): Promise<JudgedWorld> {
     }
     if (violations.length > 0 || !hasGateWorld(options.seed)) return { world: played, violations };
     const gated = await playWithGate({ ...options, onWorld });
-    const ofGate = [...gate(gated, healthyForMsIn(options.seed)), ...rest(gated)];
+    const ofGate = [...gate(gated, gateTimesIn(options.seed)), ...rest(gated)];
     return { world: ofGate.length > 0 ? gated : played, violations: ofGate };
   } catch (error) {
     const begun = world as SimulatedWorld | null;

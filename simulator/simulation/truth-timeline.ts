@@ -77,6 +77,13 @@ export class TruthTimeline {
     });
   }
 
+  /** True if every cluster of the target ran this tree unchanged at that time, whether healthy or not. */
+  ranAt({ gitRepo, tree, target }: { gitRepo: string; tree: FleetTree; target: string }, ms: number): boolean {
+    const held = this.#held.get(gitRepo)?.findLast((it) => it.fromMs <= ms);
+    const lines = held === undefined ? [] : linesOf(held, tree, target);
+    return clustersHold(lines.map(({ runs, wanted }) => ({ runs: runs.replaceAll(illMark, ""), wanted })));
+  }
+
   /** Since when a target has had clusters of a GitRepo without a break; Infinity if it has none. */
   targetSinceMs({ gitRepo, target }: { gitRepo: string; target: string }): number {
     const held = this.#held.get(gitRepo) ?? [];
@@ -149,6 +156,7 @@ function holdsMore(cluster: string, wanted: string): boolean {
 }
 
 const offlineMark = "offline";
+const illMark = " ill";
 const changedMark = " changed";
 
 /** One line per cluster, with its bundles sorted by path. Unhealthy and drifted bundles are marked. */
@@ -161,7 +169,7 @@ function signatureOf(
       [
         ...(offline.has(cluster) ? [offlineMark] : []),
         ...[...fleet.runs(cluster, gitRepo)]
-          .map(([path, it]) => `${path}=${it.manifest}${it.isHealthy ? "" : " ill"}${it.isWhole ? "" : changedMark}`)
+          .map(([path, it]) => `${path}=${it.manifest}${it.isHealthy ? "" : illMark}${it.isWhole ? "" : changedMark}`)
           .sort(),
       ].join(";"),
     )

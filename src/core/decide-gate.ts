@@ -15,7 +15,11 @@ export function decideGate(
 ): ReturnType<typeof consider> {
   const { fromMs } = watched.span;
   const untilMs = Math.max(watched.span.untilMs, clusterWatch.syncedMs);
-  const sight = sightOf(judged.judgement, judged.view, { fromMs, untilMs: Math.min(untilMs, now) });
+  const sight = sightOf(
+    judged.judgement,
+    { view: judged.view, modified: judged.rule.modified },
+    { fromMs, untilMs: Math.min(untilMs, now) },
+  );
   const { wakeAtMs, lookAtMs, effects } = considerGate(delivery, { ...judged, sight }, now);
   // A recording is known to its end, so the clock decides there.
   if (lookAtMs <= untilMs) return { wakeAtMs: Math.min(wakeAtMs, lookAtMs), effects, isReportDue: false };

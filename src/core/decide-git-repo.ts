@@ -4,7 +4,7 @@ import type { CoreEffect } from "./state/core-effect.ts";
 import { type CoreState, recheckRules } from "./state/core-state.ts";
 import { considerConcerned } from "./follow/concerned.ts";
 import { decideGate } from "./decide-gate.ts";
-import { healthyForMsOf } from "./gate/gate.ts";
+import { healthyForMsOf } from "./gate/gate-times.ts";
 import { historyOf } from "./state/history-of.ts";
 import { knowledgeOf } from "./state/knowledge-of.ts";
 import type { GitRepoRecord } from "./fleet/record.ts";

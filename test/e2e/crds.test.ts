@@ -109,7 +109,7 @@ describe("the CRDs on a real API server", () => {
             ],
           },
         },
-        timing: { settle: "0s", errorGrace: "1h30m", notReadyDeadline: "168h", maxHold: "250ms" },
+        timing: { settle: "0s", errorGrace: "1h30m", notReadyDeadline: "6d24h", maxHold: "250ms" },
         modified: "ignore",
         destinations: [
           { name: "status", github: { commitStatus: { context: "a/{{target.name}}", description: "{{status.state}}" } } },

@@ -30,7 +30,7 @@ test("Gitea merges into production only once staging has been healthy, and watch
   const gitea = { ...world.account(), commitStatus: { healthyFor: `${healthyForMs}ms` } };
   await world.notify("promotion", { timing: { settle: "500ms" }, destinations: [{ name: "gate", gitea }] });
   world.fleet.addGitRepo({ name: "staging", repo: shop.url, pollingIntervalMs: 1_000 });
-  await shows(/^pending Healthy on 2\/2 clusters; passes when they check in after /);
+  await shows(/^pending Passes by .* UTC if 2\/2 clusters stay healthy /);
   await isRefused();
 
   // A crash loop. Its healthy rounds add up to half of the time.
@@ -38,10 +38,10 @@ test("Gitea merges into production only once staging has been healthy, and watch
   for (let round = 0; round < 2; round += 1) {
     await delay(healthyForMs / 4);
     setHealthy(false);
-    await shows(/^pending Passes once/);
+    await delay(2_000);
+    await shows(/^pending Time restarted, not ready: lisbon: /);
     healedMs = Date.now();
     setHealthy(true);
-    await shows(/^pending Healthy/);
   }
   await isRefused();
 

@@ -6,6 +6,7 @@ export const refusedByCheckAlone: Readonly<Record<string, string>> = {
   "a ClusterNotification in a namespace": "the server takes the namespace of a cluster-scoped object away",
   "a destination without a type": override,
   "on with nothing": "the server leaves out a field that is null",
+  "a grace without a gate": override,
   "a webhook without a url": override,
   "a status that leads to a field that is not there": handlebars,
   "a status named by the commit": handlebars,

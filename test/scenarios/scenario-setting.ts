@@ -12,6 +12,7 @@ const destinations: Readonly<Record<string, object>> = {
   /** Holds a context that `status` can collide with when its own context changes. */
   holder: { name: "holder", github: { commitStatus: { context: "deploy/shop/held" } } },
   gate: { name: "gate", github: { commitStatus: { healthyFor: "30m" } } },
+  graced: { name: "graced", github: { commitStatus: { healthyFor: "30m", unreadyGrace: "2m" } } },
   /** One status for all GitRepos of a repository. */
   group: { name: "group", github: { commitStatus: { group: "repository" } } },
   check: { name: "check", github: { checkRun: {} } },

@@ -1,4 +1,4 @@
-import { healthyForMsOf } from "../../core/gate/gate.ts";
+import { healthyForMsOf } from "../../core/gate/gate-times.ts";
 import type { Notification } from "../../core/notification/schema/notification.ts";
 import { oneLine } from "../../core/template/one-line.ts";
 import { nearest } from "../../core/template/suggest.ts";

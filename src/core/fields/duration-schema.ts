@@ -1,10 +1,19 @@
-import type { z } from "zod";
+import { z } from "zod";
 import { durationPattern, formatDuration, parseDuration } from "./duration.ts";
 import { found } from "./found.ts";
 import { text } from "./schema-parts.ts";
 
 /** The length of a duration such as `1h30m`. Every allowed duration fits. */
 const durationTextMax = 20;
+
+/** CEL's `duration()` knows no days. So each day is read as one hour, and its other 82,800 seconds are added. */
+const celDuration =
+  "self.contains('d') ? duration(self.replace('d', 'h')) + (timestamp(int(self.split('d')[0]) * 82800) - timestamp(0)) : duration(self)";
+
+/** True for a schema that `durationText` made. */
+export function isDurationText(schema: z.core.$ZodType | null): boolean {
+  return schema !== null && z.globalRegistry.get(schema)?.["pattern"] === durationPattern;
+}
 
 /** A duration string between two bounds (milliseconds, both included). */
 export function durationText({ minMs, maxMs }: { minMs: number; maxMs: number }): z.ZodString {
@@ -13,7 +22,7 @@ export function durationText({ minMs, maxMs }: { minMs: number; maxMs: number })
     max: durationTextMax,
     pattern: durationPattern,
     code: "InvalidDuration",
-    allowed: 'a duration. Write whole numbers with units h, m, s or ms, the largest first: "15s", "1h30m"',
+    allowed: 'a duration. Write whole numbers with units d, h, m, s or ms, the largest first: "15s", "1h30m"',
     complain: (value) => {
       const ms = parseDuration(value) ?? -1;
       if (ms >= minMs && ms <= maxMs) return null;
@@ -21,7 +30,7 @@ export function durationText({ minMs, maxMs }: { minMs: number; maxMs: number })
     },
     cel: [
       {
-        rule: `duration(self) >= duration('${min}') && duration(self) <= duration('${max}')`,
+        rule: `[${celDuration}].all(it, it >= duration('${min}') && it <= duration('${max}'))`,
         message: `expected ${min} to ${max}`,
       },
     ],

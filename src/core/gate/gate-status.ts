@@ -3,21 +3,36 @@ import type { Fate, GateStatus } from "../message/message.ts";
 import { shortSha } from "../message/names.ts";
 import { type CommitState, commitState } from "../message/status-description.ts";
 import { formatDuration } from "../fields/duration.ts";
-import { type Gate, type GateLook, healthyForMsOf } from "./gate.ts";
+import { healthyForMsOf, unreadyGraceMsOf } from "./gate-times.ts";
+import { type Gate, type GateLook, announcedSlackMs, causeOf } from "./gate.ts";
 import { passedText } from "./passed-text.ts";
 
-/** The status of Fleet's current commit. It shows no progress, so that a healthy commit costs three writes. */
-export function currentStatus({ passed, announcedMs }: Gate, { rule, rollout, sight }: GateLook): CommitState {
+/**
+ * The status of Fleet's current commit. It shows no progress, so that a healthy commit costs three writes.
+ * Hosts cut the text, so the time or the cause comes first.
+ */
+export function currentStatus(gate: Gate, look: GateLook): CommitState {
+  const { passed, announcedMs, setback } = gate;
+  const { rule, rollout, sight } = look;
   const duration = formatDuration(healthyForMsOf(rule));
   const clusters = `${rollout.clusters.total}/${rollout.clusters.total} clusters`;
   if (passed[rollout.key.commit] === "running") return commitState("success", { opening: passedText(duration, clusters) });
   if (rollout.phase === "failed") return commitState("failure", failureSentence(rollout));
   if (sight.silentNames.length > 0)
     return commitState("pending", { opening: "No time counts while a cluster does not check in", names: sight.silentNames });
+  const own = setback?.commit === rollout.key.commit ? setback : undefined;
   if (announcedMs === 0)
-    return commitState("pending", { opening: `Passes once it has been healthy on every cluster for ${duration}` });
-  const time = `${new Date(announcedMs).toISOString().slice(0, 19).replace("T", " ")} UTC`;
-  return commitState("pending", { opening: `Healthy on ${clusters}; passes when they check in after ${time} (${duration})` });
+    return commitState("pending", {
+      opening: causeOf(gate, look) ?? `Passes once it has been healthy on every cluster for ${duration}`,
+    });
+  const opening = `Passes by ${minuteAfter(announcedMs + announcedSlackMs + sight.checkinMaxMs)} if ${clusters} stay healthy (${duration})`;
+  if (own === undefined) return commitState("pending", { opening });
+  const remedy = own.wasDip && unreadyGraceMsOf(rule) === 0 ? "; any unready Pod does that without unreadyGrace" : "";
+  return commitState("pending", { opening: `${opening}. Restarted ${own.count === 1 ? "once" : `${own.count} times`}${remedy}` });
+}
+
+function minuteAfter(ms: number): string {
+  return `${new Date(Math.ceil(ms / 60_000) * 60_000).toISOString().slice(0, 16).replace("T", " ")} UTC`;
 }
 
 /** The status that closes a replaced commit. It is never a success: a commit passes only while it is the current one. */

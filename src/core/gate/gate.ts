@@ -2,15 +2,20 @@ import { z } from "zod";
 import { limits } from "../limits.ts";
 import type { Rule } from "../notification/rule.ts";
 import type { Rollout } from "../rollout/rollout.ts";
+import { confirmed, dipsSchema, isInDip, steadyAtMs, throughDip } from "./dips.ts";
+import { healthyForMsOf, steadyMsOf, unreadyGraceMsOf } from "./gate-times.ts";
 import { type Restart, countOn, fullAtMs, healthyTimeSchema, lookEveryMs, startTime, whyRestart } from "./healthy-time.ts";
+import { setbackAfter, setbackSchema } from "./setback.ts";
 import type { Sight } from "./sight.ts";
 
 /** What the stream of a gate remembers. A gate is a commit status with `healthyFor`. */
 export const gateSchema = z.object({
   time: healthyTimeSchema,
+  dips: dipsSchema.optional(),
+  setback: setbackSchema.optional(),
   /** The commit that was judged deployed since the time started; "" if none. A new process need not wait for that again. */
   deployedCommit: z.string(),
-  /** The time that the pending status names; 0 if it names none. */
+  /** When the time will be full, by the pending status; 0 if that names no time. */
   announcedMs: z.number(),
   /** What became of the commits that passed. running: their content still runs. ill and rolledBack take the success back. */
   passed: z.record(z.string(), z.enum(["running", "replaced", "ill", "rolledBack"])),
@@ -26,34 +31,75 @@ export interface GateLook {
   readonly sight: Sight;
 }
 
-/** 0 if the rule is not a gate. */
-export function healthyForMsOf({ config }: Rule): number {
-  return "healthyForMs" in config ? config.healthyForMs : 0;
-}
-
-/** A shorter delay, such as a restart of Signalman, is not worth a write. */
-const announcedSlackMs = 300_000;
+/** A shorter delay, such as a restart of Signalman, is not worth a write. The time in the status leaves room for it. */
+export const announcedSlackMs = 300_000;
 
 /** The only function that lets a commit pass. */
-export function gateAfter(before: Gate | undefined, { rule, rollout, sight }: GateLook, now: number): Gate {
+export function gateAfter(before: Gate | undefined, look: GateLook, now: number): Gate {
+  const { rule, rollout, sight } = look;
   const { commit } = rollout.key;
-  const healthyForMs = healthyForMsOf(rule);
-  const fresh = { time: startTime(sight, now), deployedCommit: "", announcedMs: 0 };
-  const known: Gate = before ?? { ...fresh, passed: {}, messages: 0 };
-  const restart = whyRestart(known.time, sight, rule);
-  const gate = restart === null ? known : { ...known, ...fresh, passed: passedAfter(known, restart) };
-  const time = countOn(gate.time, sight, now);
+  const gate = counted(before ?? { ...fresh(sight, now), passed: {}, messages: 0 }, look, now);
+  const { time } = gate;
   const wasDeployed = rollout.phase === "deploying" && gate.deployedCommit === commit && now < lacksClusterFromMs(sight);
-  const isDeployed = commit !== "" && (rollout.phase === "ready" || wasDeployed) && sight.healthySinceMs !== Infinity;
-  const isCounting = isDeployed && !time.isStopped;
+  const runs = sight.healthySinceMs !== Infinity || isInDip(gate);
+  const isDeployed = commit !== "" && (rollout.phase === "ready" || wasDeployed) && runs;
   const { [commit]: _, ...others } = gate.passed;
-  const next = { ...gate, time, deployedCommit: isDeployed ? commit : "", passed: others, announcedMs: 0 };
-  if (!isCounting) return next;
-  const mayPass = sight.missingSinceMs === Infinity || gate.passed[commit] === "running";
-  if (time.provenMs >= healthyForMs && mayPass) return { ...next, passed: { ...others, [commit]: "running" } };
-  const fullMs = fullAtMs(time, sight, healthyForMs);
+  const next = { ...gate, deployedCommit: isDeployed ? commit : "", passed: others, announcedMs: 0 };
+  if (!isDeployed || time.isStopped) return next;
+  const neededMs = neededMsOf(gate, rule);
+  const passes = time.provenMs >= neededMs && sight.missingSinceMs === Infinity && !isInDip(gate);
+  const stays = gate.passed[commit] === "running" && time.provenMs >= healthyForMsOf(rule);
+  if (passes || stays) return { ...next, setback: undefined, passed: { ...others, [commit]: "running" } };
+  if (causeOf(gate, look) !== undefined) return next;
+  const fullMs = fullAtMs(time, isInDip(gate) ? { ...sight, healthySinceMs: now } : sight, neededMs);
   const isAnnounced = gate.announcedMs <= fullMs && fullMs <= gate.announcedMs + announcedSlackMs;
   return { ...next, announcedMs: isAnnounced ? gate.announcedMs : fullMs };
+}
+
+/** What keeps the time from running, as a status says it. It stands through the healthy rounds of a crash loop. */
+export function causeOf(gate: Gate, { rule, rollout }: GateLook): string | undefined {
+  const { setback, dips, time } = gate;
+  if (setback?.commit === rollout.key.commit && isRecovering(gate, rule)) return setback.description;
+  return time.countedMs < steadyAtMs(gate, rule) ? dips?.description : undefined;
+}
+
+function fresh(sight: Sight, now: number): Pick<Gate, "time" | "dips" | "deployedCommit" | "announcedMs"> {
+  return { time: startTime(sight, now), dips: undefined, deployedCommit: "", announcedMs: 0 };
+}
+
+/** Lets the time go on, stand still, or start again. */
+function counted(gate: Gate, look: GateLook, now: number): Gate {
+  const { rule, sight } = look;
+  const restart = whyRestart(gate.time, sight, rule);
+  if (restart === "replaced") return restarted(gate, { ...look, restart }, now);
+  const hasGrace = unreadyGraceMsOf(rule) > 0 && gate.time.countedMs > 0 && !isRecovering(gate, rule);
+  if (isInDip(gate) || (hasGrace && sight.unreadySinceMs !== Infinity)) {
+    const graced = throughDip(gate, look, now);
+    return graced === null ? restarted(gate, { ...look, restart: "ill" }, now) : { ...gate, ...graced };
+  }
+  const dips = gate.dips && confirmed(gate.dips, sight);
+  if (restart !== null || dips === null) return restarted(gate, { ...look, restart: restart ?? "ill" }, now);
+  return { ...gate, dips, time: countOn(gate.time, sight, now) };
+}
+
+function restarted(gate: Gate, { rule, rollout, sight, restart }: GateLook & { restart: Restart }, now: number): Gate {
+  const { commit } = rollout.key;
+  const isKnown = gate.setback?.commit === commit && isRecovering(gate, rule);
+  const isNews = restart === "ill" && commit !== "" && gate.deployedCommit === commit && !isKnown;
+  const kept = restart === "replaced" ? undefined : gate.setback;
+  const { time, ...start } = fresh(sight, now);
+  const setback = isNews ? setbackAfter(kept, commit, sight) : kept;
+  return { ...gate, ...start, time: countOn(time, sight, now), setback, passed: passedAfter(gate, restart) };
+}
+
+/** True from a setback until the steady time has been counted. A dip in between gets no grace. */
+function isRecovering({ setback, time }: Gate, rule: Rule): boolean {
+  return setback !== undefined && time.countedMs < steadyMsOf(rule);
+}
+
+/** The counted time that a commit needs to pass. A dip near the end may be the first round of a crash loop, so it adds some. */
+function neededMsOf(gate: Gate, rule: Rule): number {
+  return Math.max(healthyForMsOf(rule), steadyAtMs(gate, rule));
 }
 
 /** When a missing BundleDeployment takes a success back. A short gap, as when a cluster joins another target, does not. */
@@ -67,31 +113,38 @@ function passedAfter({ passed }: Gate, restart: Restart): Gate["passed"] {
 }
 
 /** The gate must look again once the watches have come this far. */
-export function nextLookMs({ time }: Gate, { rule, sight }: GateLook): number {
-  if (time.isStopped) return Infinity;
-  const healthyForMs = healthyForMsOf(rule);
-  if (sight.healthySinceMs === Infinity || time.provenMs >= healthyForMs) return sight.silentFromMs;
+export function nextLookMs(gate: Gate, { rule, sight }: GateLook): number {
+  const { time, dips } = gate;
+  const confirmedMs = dips?.unconfirmed?.untilMs ?? Infinity;
+  if (time.isStopped) return confirmedMs;
+  const neededMs = neededMsOf(gate, rule);
+  const isHealthy = sight.healthySinceMs !== Infinity;
+  // A gate with a grace goes on looking after it has passed, because it must know that it was watching when a dip begins.
+  const looksOn = isHealthy ? time.provenMs < neededMs || unreadyGraceMsOf(rule) > 0 : isInDip(gate);
+  if (!looksOn) return sight.silentFromMs;
   // Gates with the same `healthyFor` look together, so that they share their writes.
-  const everyMs = lookEveryMs(time.countedMs < healthyForMs ? healthyForMs : Infinity);
+  const everyMs = lookEveryMs(time.countedMs < neededMs ? healthyForMsOf(rule) : Infinity);
   const regularMs = (Math.floor(time.countedUntilMs / everyMs) + 1) * everyMs;
-  const fullMs = time.countedMs < healthyForMs ? fullAtMs(time, sight, healthyForMs) : Infinity;
-  return Math.min(regularMs, fullMs, sight.silentFromMs);
+  const fullMs = time.countedMs < neededMs ? fullAtMs(time, sight, neededMs) : Infinity;
+  return Math.min(regularMs, fullMs, confirmedMs, sight.silentFromMs);
 }
 
 const checkinPollMaxMs = 15_000;
 
 /** A punctual check-in has no GitRepo judged, so a gate that waits only for check-ins reads them this often. */
-export function checkinPollMs({ time }: Gate, rule: Rule): number {
-  const healthyForMs = healthyForMsOf(rule);
-  const isWaiting = time.provenMs < healthyForMs && time.countedMs >= healthyForMs;
+export function checkinPollMs(gate: Gate, rule: Rule): number {
+  const { time } = gate;
+  const neededMs = neededMsOf(gate, rule);
+  const isWaiting = time.provenMs < neededMs && time.countedMs >= neededMs;
   if (time.isStopped) return checkinPollMaxMs;
-  return isWaiting ? Math.min(lookEveryMs(healthyForMs), checkinPollMaxMs) : Infinity;
+  return isWaiting ? Math.min(lookEveryMs(healthyForMsOf(rule)), checkinPollMaxMs) : Infinity;
 }
 
 /** Equal for two gates unless the difference is worth a write of the Delivery. */
-export function storedKeyOf({ time, ...gate }: Gate, rule: Rule): string {
-  const healthyForMs = healthyForMsOf(rule);
-  const isCounting = time.countedMs > 0 && time.countedMs < healthyForMs && !time.isStopped;
-  const look = isCounting ? Math.floor(time.countedUntilMs / lookEveryMs(healthyForMs)) : 0;
-  return JSON.stringify([gate, time.countedMs > 0 && time.reports, time.isStopped, look]);
+export function storedKeyOf(gate: Gate, rule: Rule): string {
+  const { time, dips, setback, deployedCommit, announcedMs, passed, messages } = gate;
+  const isCounting = time.countedMs > 0 && time.countedMs < neededMsOf(gate, rule) && !time.isStopped && !isInDip(gate);
+  const look = isCounting ? Math.floor(time.countedUntilMs / lookEveryMs(healthyForMsOf(rule))) : 0;
+  const reports = time.countedMs > 0 && time.reports;
+  return JSON.stringify([dips, setback, deployedCommit, announcedMs, passed, messages, reports, time.isStopped, look]);
 }

@@ -23,7 +23,7 @@ export type Restart = "replaced" | "ill" | "unfinished";
 const lookMinMs = 1_000;
 const lookMaxMs = 120_000;
 /** A longer time between two looks was not watched: the Notification was suspended, or the clock has jumped. */
-const unwatchedMs = 2 * lookMaxMs;
+export const unwatchedMs = 2 * lookMaxMs;
 
 /** The time between two looks of a gate that counts. Each is stored, so a restart loses no more than this. */
 export function lookEveryMs(healthyForMs: number): number {

@@ -1,7 +1,10 @@
 import { hash } from "node:crypto";
 import type { GitRepoView } from "../fleet/inventory.ts";
 import { clusterKeyOf } from "../fleet/record-key.ts";
+import type { Judged } from "../rollout/judge-deployment.ts";
 import type { Judgement } from "../rollout/judge.ts";
+import type { Reason } from "../rollout/rollout.ts";
+import type { Standards } from "../rollout/scope.ts";
 
 /** The time span in which the watches have delivered every change, without a break. */
 export interface WatchedSpan {
@@ -18,10 +21,16 @@ export interface Sight {
   readonly areResourcesReady: boolean;
   /** Since when this process sees every bundle run well; Infinity if one does not. */
   readonly healthySinceMs: number;
+  /** When the agents reported that resources are not ready, if nothing else is wrong; otherwise Infinity. */
+  readonly unreadySinceMs: number;
+  /** Why bundles do not run well, sorted by cluster. */
+  readonly troubles: readonly Reason[];
   /** Since when one of the clusters may lack a BundleDeployment; Infinity if none does. */
   readonly missingSinceMs: number;
   /** The oldest of the clusters' last check-ins. An agent that has died since still looks healthy. */
   readonly checkedInMs: number;
+  /** The longest time that a cluster may take for its next check-in. */
+  readonly checkinMaxMs: number;
   /** When the first cluster will have missed its next check-in. */
   readonly silentFromMs: number;
   /** The clusters that have missed a check-in, sorted. */
@@ -32,10 +41,18 @@ export interface Sight {
 /** An agent that restarts just before its check-in is this much late. */
 const checkinSlackMs = 120_000;
 
-export function sightOf({ judged, rollout }: Judgement, view: GitRepoView, watched: WatchedSpan): Sight {
+export function sightOf(
+  { judged, rollout }: Judgement,
+  { view, modified }: { view: GitRepoView } & Pick<Standards, "modified">,
+  watched: WatchedSpan,
+): Sight {
   // `maxOffline` does not apply: a gate speaks for every cluster.
   const lacksCluster = new Set(judged.map((it) => clusterKeyOf(it.deployment))).size < rollout.clusters.total;
-  let healthySinceMs = judged.length === 0 || rollout.clusters.offline > 0 || lacksCluster ? Infinity : 0;
+  const isComplete = judged.length > 0 && rollout.clusters.offline === 0 && !lacksCluster;
+  const troubled = judged.filter((it) => it.verdict.status !== "ready");
+  const isDip = isComplete && troubled.every((it) => isOnlyUnready(it, modified));
+  let healthySinceMs = isComplete ? 0 : Infinity;
+  let checkinMaxMs = 0;
   let checkedInMs = Infinity;
   let silentFromMs = Infinity;
   const silent = new Set(rollout.clusters.offlineNames);
@@ -44,6 +61,7 @@ export function sightOf({ judged, rollout }: Judgement, view: GitRepoView, watch
     const missedMs = lastSeenMs + checkinIntervalMs + checkinSlackMs;
     healthySinceMs = Math.max(healthySinceMs, verdict.okMs);
     checkedInMs = Math.min(checkedInMs, lastSeenMs);
+    checkinMaxMs = Math.max(checkinMaxMs, checkinIntervalMs + checkinSlackMs);
     silentFromMs = Math.min(silentFromMs, missedMs);
     if (missedMs <= watched.untilMs) silent.add(cluster);
   }
@@ -52,12 +70,24 @@ export function sightOf({ judged, rollout }: Judgement, view: GitRepoView, watch
     reports: digestOf(judged.map(({ deployment }) => `${deployment.uid} ${deployment.reportedMs}`)),
     areResourcesReady: judged.every(({ deployment }) => deployment.isReady),
     healthySinceMs,
+    unreadySinceMs: isDip ? troubled.reduce((ms, it) => Math.min(ms, it.deployment.reportedMs), Infinity) : Infinity,
+    troubles: troubled.flatMap((it) => it.reason ?? []).sort((one, other) => one.cluster.localeCompare(other.cluster, "en")),
     missingSinceMs: rollout.waitingFor.find((it) => it.code === "ClusterMissing")?.sinceMs ?? Infinity,
     checkedInMs,
+    checkinMaxMs,
     silentFromMs,
     silentNames: [...silent].sort(),
     watched,
   };
+}
+
+/** "NotReady" is the first thing that is wrong, so what would be checked after it is checked here. */
+function isOnlyUnready({ deployment, assignment, verdict }: Judged, modified: Standards["modified"]): boolean {
+  const { resourceError, nonModified, deployed, monitored } = deployment;
+  const hasError = resourceError || deployed?.status !== "True" || monitored?.status !== "True";
+  return (
+    assignment.health.code === "NotReady" && verdict.status === "updating" && !hasError && (nonModified || modified === "ignore")
+  );
 }
 
 function digestOf(lines: readonly string[]): string {

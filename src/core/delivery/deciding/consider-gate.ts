@@ -1,3 +1,4 @@
+import { graceEndMs, isInDip } from "../../gate/dips.ts";
 import { currentStatus, replacedStatus } from "../../gate/gate-status.ts";
 import {
   type Gate,
@@ -78,7 +79,12 @@ export function considerGate(state: DeliveryState, considered: Considered, now: 
   const result = isSure ? report(state, { ...considered, stream, gate }, now) : hold(state, { stream, rule }, now);
   if (stream.queue.length > 0) state.active.add(stream);
   const lacksClusterMs = lacksClusterFromMs(considered.sight);
-  const wakeAtMs = Math.min(result.wakeAtMs, now + checkinPollMs(gate, rule), lacksClusterMs > now ? lacksClusterMs : Infinity);
+  const dueMs = Math.min(
+    now + checkinPollMs(gate, rule),
+    graceEndMs(gate, rule),
+    lacksClusterMs > now ? lacksClusterMs : Infinity,
+  );
+  const wakeAtMs = Math.min(result.wakeAtMs, dueMs);
   return { ...result, wakeAtMs, lookAtMs: Math.min(result.lookAtMs, nextLookMs(gate, considered)) };
 }
 
@@ -115,6 +121,8 @@ function report(state: DeliveryState, pass: GatePass, now: number): Result {
     const wakeAtMs = stream.lastSentMs + (gate.messages - pendingPause.freeMessages) * pendingPause.stepMs;
     if (wakeAtMs > now) return { ...idle, wakeAtMs };
   }
+  // A dip takes no success back. But one that has not arrived yet waits for its end.
+  if (message.event === "GitRepoReady" && isInDip(gate)) return hold(state, pass, now);
   const last = stream.queue.at(-1);
   const isQueued = last !== undefined && isSameValue(last.gate, message.gate);
   const watchedMs = message.event === "GitRepoReady" ? sight.watched.untilMs : Infinity;

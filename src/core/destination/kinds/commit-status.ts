@@ -26,6 +26,8 @@ export interface CommitStatusConfig {
   readonly targetUrl: string;
   /** Set if the status is a gate (core/gate). */
   readonly healthyForMs?: number;
+  /** Set if the gate lets resources be unready for a while (core/gate/dips.ts). */
+  readonly unreadyGraceMs?: number;
 }
 
 const schema = z
@@ -62,7 +64,12 @@ const schema = z
     healthyFor: durationText({ minMs: 1_000, maxMs: 720 * 3_600_000 })
       .optional()
       .describe(
-        "Makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or 72h. Its default name is gate/<namespace>/<gitrepo>.",
+        "Makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>.",
+      ),
+    unreadyGrace: durationText({ minMs: 0, maxMs: 3_600_000 })
+      .optional()
+      .describe(
+        "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only stop its clock. Errors and crash loops get no grace. Default 0s: every dip starts the time again.",
       ),
     pullRequestHeads: z
       .boolean()
@@ -78,9 +85,14 @@ const schema = z
 
 export const commitStatus: HostKind<typeof schema, CommitStatusConfig> = {
   schema,
-  config: ({ context = "", description = "", group = "gitRepo", pullRequestHeads = true, targetUrl = "", healthyFor = "" }) => {
-    const healthyForMs = parseDuration(healthyFor);
-    const gate = healthyForMs !== null && { healthyForMs, pullRequestHeads: false };
+  config: ({ context = "", description = "", group = "gitRepo", pullRequestHeads = true, targetUrl = "", ...written }) => {
+    const healthyForMs = parseDuration(written.healthyFor ?? "");
+    const unreadyGraceMs = parseDuration(written.unreadyGrace ?? "") ?? 0;
+    const gate = healthyForMs !== null && {
+      healthyForMs,
+      pullRequestHeads: false,
+      ...(unreadyGraceMs > 0 && { unreadyGraceMs }),
+    };
     return { type: "commitStatus", context, description, group, pullRequestHeads, targetUrl, ...gate };
   },
   onByDefault: markEvents,

@@ -71,14 +71,29 @@ test("the error for every bad Notification says where, what was found, what is a
     # a destination without a name
     MissingField spec.destinations[0].name: "name" is required. Add it: a string.
 
-    # a duration in days
-    InvalidDuration spec.timing.notReadyDeadline: "2d" is not a duration. Write whole numbers with units h, m, s or ms, the largest first: "15s", "1h30m".
+    # a duration in weeks
+    InvalidDuration spec.timing.notReadyDeadline: "2w" is not a duration. Write whole numbers with units d, h, m, s or ms, the largest first: "15s", "1h30m".
+
+    # a deadline of more than a week, in days
+    DurationOutOfRange spec.timing.notReadyDeadline: "7d1s" is out of range; expected 1s to 168h.
+
+    # a gate's time without a unit
+    WrongType spec.destinations[0].github.commitStatus.healthyFor: Found the number 7200; expected a string. Add a unit, for instance "7200s".
+
+    # a grace without a unit
+    WrongType spec.destinations[0].github.commitStatus.unreadyGrace: Found the number 90; expected a string. Add a unit, for instance "90s".
+
+    # a grace of two hours
+    DurationOutOfRange spec.destinations[0].github.commitStatus.unreadyGrace: "2h" is out of range; expected 0s to 1h.
+
+    # a grace without a gate
+    UnusedField spec.destinations[0].github.commitStatus.unreadyGrace: unreadyGrace is used only by a gate. Add healthyFor, or remove unreadyGrace.
 
     # a duration with a fraction
-    InvalidDuration spec.timing.notReadyDeadline: "1.5h" is not a duration. Write whole numbers with units h, m, s or ms, the largest first: "15s", "1h30m".
+    InvalidDuration spec.timing.notReadyDeadline: "1.5h" is not a duration. Write whole numbers with units d, h, m, s or ms, the largest first: "15s", "1h30m".
 
     # an empty duration
-    InvalidDuration spec.timing.settle: An empty string is not a duration. Write whole numbers with units h, m, s or ms, the largest first: "15s", "1h30m".
+    InvalidDuration spec.timing.settle: An empty string is not a duration. Write whole numbers with units d, h, m, s or ms, the largest first: "15s", "1h30m".
 
     # a settle time of an hour
     DurationOutOfRange spec.timing.settle: "1h" is out of range; expected 0s to 10m.

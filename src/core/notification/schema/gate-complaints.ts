@@ -4,8 +4,13 @@ import type { ChosenHost } from "../../destination/written-host.ts";
 
 /** Refuses the settings with which a gate could show a success that a commit has not earned, or has lost. */
 export function gateComplaints({ events, when, unchanged, order }: WrittenDestination, host: ChosenHost): readonly Complaint[] {
-  const { healthyFor, group, pullRequestHeads, description } = host.written.commitStatus ?? {};
-  if (healthyFor === undefined) return [];
+  const { healthyFor, unreadyGrace, group, pullRequestHeads, description } = host.written.commitStatus ?? {};
+  if (healthyFor === undefined) {
+    const message = "unreadyGrace is used only by a gate. Add healthyFor, or remove unreadyGrace.";
+    return unreadyGrace === undefined
+      ? []
+      : [{ code: "UnusedField", path: [host.name, "commitStatus", "unreadyGrace"], message }];
+  }
   const filters = "it could not take a success back";
   const refusals: readonly (readonly [isSet: boolean, path: string, setting: string, why: string])[] = [
     [events !== undefined, "events", "events", filters],

@@ -2,6 +2,7 @@ import type { z } from "zod";
 import { nearest } from "../../template/suggest.ts";
 import { limits } from "../../limits.ts";
 import { formerEventsNames } from "./former-events.ts";
+import { isDurationText } from "../../fields/duration-schema.ts";
 import { found, oneOf, printable } from "../../fields/found.ts";
 import type { ProblemCode } from "../../fields/problem-codes.ts";
 import type { Problem } from "../rule.ts";
@@ -141,7 +142,7 @@ function missing({ path }: Place, expected: string): string {
 function wrongType(place: Place, expected: string): Problem {
   const { path, value } = place;
   const wanted = typeNames[expected] ?? expected;
-  const isDuration = durationFields.has(String(path.at(-1)));
+  const isDuration = isDurationText(schemaAt(place.schema, path));
   let remedy = "";
   if (expected === "array" && value !== null) remedy = ' Begin each entry with "- ".';
   else if (expected === "string" && typeof value === "number" && isDuration) remedy = ` Add a unit, for instance "${value}s".`;
@@ -152,8 +153,6 @@ function wrongType(place: Place, expected: string): Problem {
   else if (expected === "boolean" && (value === "true" || value === "false")) remedy = " Remove the quotes.";
   return { code: "WrongType", path, message: `Found ${shown(path, value)}; expected ${wanted}.${remedy}` };
 }
-
-const durationFields = new Set(["settle", "errorGrace", "notReadyDeadline", "maxHold", "timeout"]);
 
 /** Fields that may hold secrets. Error messages do not show their values. */
 const secretFields = new Set<string | number>(["headers", "url", "urlSecretRef", "auth", "signing", "tls", "body"]);

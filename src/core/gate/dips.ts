@@ -1,0 +1,89 @@
+import { z } from "zod";
+import type { Rule } from "../notification/rule.ts";
+import { steadyMsOf, unreadyGraceMsOf } from "./gate-times.ts";
+import { type HealthyTime, countOn, unwatchedMs } from "./healthy-time.ts";
+import type { Sight } from "./sight.ts";
+import { troubleText } from "./trouble-text.ts";
+
+/**
+ * The last series of dips that `unreadyGrace` has let through. In a dip, resources are not ready and nothing else is wrong. Dips
+ * with less than the steady time between them are one series: they share one grace, and the time between them does not count.
+ * So a crash loop earns nothing, and uses up the grace.
+ */
+export const dipsSchema = z.object({
+  /** The time that was counted before the series. */
+  keptMs: z.number(),
+  /** The length of its dips that are over. */
+  unreadyMs: z.number(),
+  /** When the present dip began; 0 if there is none. */
+  sinceMs: z.number(),
+  /** The text of the status, from the second dip on. */
+  description: z.string().optional(),
+  /** The agents have reported in this span. If the watches turn out to have had a break in it, the reports may hide more. */
+  unconfirmed: z.object({ fromMs: z.number(), untilMs: z.number() }).optional(),
+});
+export type Dips = Readonly<z.infer<typeof dipsSchema>>;
+
+interface Counted {
+  readonly time: HealthyTime;
+  readonly dips?: Dips | undefined;
+}
+
+interface Look {
+  readonly rule: Rule;
+  readonly sight: Sight;
+}
+
+export function isInDip({ dips }: Counted): boolean {
+  return dips !== undefined && dips.sinceMs > 0;
+}
+
+/** When the present dip has used up the grace; Infinity outside of a dip. It goes by the clock, also while no process runs. */
+export function graceEndMs({ dips }: Counted, rule: Rule): number {
+  return dips === undefined || dips.sinceMs === 0 ? Infinity : dips.sinceMs + unreadyGraceMsOf(rule) - dips.unreadyMs;
+}
+
+/** The counted time at which the series is over. */
+export function steadyAtMs({ dips }: Counted, rule: Rule): number {
+  return dips === undefined ? 0 : dips.keptMs + steadyMsOf(rule);
+}
+
+/** The dips after the watches have come as far as `watched`; null if they have not seen all of them. */
+export function confirmed(dips: Dips, { watched }: Sight): Dips | null {
+  const { unconfirmed, ...rest } = dips;
+  if (unconfirmed === undefined) return dips;
+  if (watched.fromMs > unconfirmed.fromMs) return null;
+  return watched.untilMs >= unconfirmed.untilMs ? rest : dips;
+}
+
+/** Follows a dip that begins, lasts or ends. null if it gets no grace. */
+export function throughDip(before: Counted, { rule, sight }: Look, now: number): Required<Counted> | null {
+  const isUnready = sight.unreadySinceMs !== Infinity;
+  const { time, dips } =
+    before.dips !== undefined && isInDip(before) ? { ...before, dips: before.dips } : begin(before, { rule, sight }, now);
+  if (now >= graceEndMs({ time, dips }, rule) || (!isUnready && sight.healthySinceMs === Infinity)) return null;
+  const fromMs = dips.unconfirmed?.fromMs ?? before.time.countedUntilMs;
+  const hasReported = sight.reports !== before.time.reports;
+  if (hasReported && now - before.time.countedUntilMs > unwatchedMs) return null;
+  const seen = confirmed(hasReported ? { ...dips, unconfirmed: { fromMs, untilMs: now } } : dips, sight);
+  if (seen === null) return null;
+  const stopped = countOn(time, { ...sight, healthySinceMs: Infinity }, now);
+  if (isUnready) return { time: stopped, dips: seen };
+  return {
+    time: { ...stopped, countedUntilMs: now },
+    dips: { ...seen, unreadyMs: seen.unreadyMs + now - seen.sinceMs, sinceMs: 0 },
+  };
+}
+
+/** Counts the healthy time up to the dip, and drops it again if it was too short to end the series. */
+function begin(before: Counted, { rule, sight }: Look, now: number): { time: HealthyTime; dips: Dips } {
+  const sinceMs = Math.min(now, Math.max(sight.unreadySinceMs, before.time.countedUntilMs));
+  const time = countOn(before.time, { ...sight, healthySinceMs: 0, watched: { ...sight.watched, untilMs: sinceMs } }, now);
+  const series = time.countedMs < steadyAtMs(before, rule) ? before.dips : undefined;
+  const keptMs = Math.min(time.countedMs, series?.keptMs ?? Infinity);
+  const description = series && (series.description ?? troubleText("Time stopped by repeated dips", sight));
+  return {
+    time: { ...time, countedMs: keptMs, provenMs: Math.min(time.provenMs, keptMs) },
+    dips: { ...before.dips, keptMs, unreadyMs: series?.unreadyMs ?? 0, sinceMs, description },
+  };
+}

@@ -1,0 +1,20 @@
+import { z } from "zod";
+import type { Sight } from "./sight.ts";
+import { troubleText } from "./trouble-text.ts";
+
+/** Why the time of a deployed commit has started again. */
+export const setbackSchema = z.object({
+  commit: z.string(),
+  /** The text of the status. */
+  description: z.string(),
+  /** True if resources were not ready, and nothing else was wrong. */
+  wasDip: z.boolean(),
+  /** How often it has started again. A crash loop counts once. */
+  count: z.number(),
+});
+export type Setback = Readonly<z.infer<typeof setbackSchema>>;
+
+export function setbackAfter(before: Setback | undefined, commit: string, sight: Sight): Setback {
+  const count = before?.commit === commit ? before.count + 1 : 1;
+  return { commit, description: troubleText("Time restarted", sight), wasDip: sight.unreadySinceMs !== Infinity, count };
+}

@@ -1,0 +1,14 @@
+import { bundleErrorLine } from "../message/error-text.ts";
+import { commitState } from "../message/status-description.ts";
+import type { Sight } from "./sight.ts";
+
+const kinds: Readonly<Record<string, string>> = { NotReady: "not ready", Modified: "modified" };
+
+/** `Time restarted, not ready: berlin: shop-web: the cause`. */
+export function troubleText(opening: string, { troubles }: Sight): string {
+  const [first] = troubles;
+  if (first === undefined) return `${opening}: a bundle may have been unhealthy while it was not watched`;
+  const names = [...new Set(troubles.map((it) => it.cluster))];
+  const sentence = { opening: `${opening}, ${kinds[first.code] ?? "unhealthy"}`, names, reason: bundleErrorLine(first) };
+  return commitState("pending", sentence).description;
+}
