@@ -70,7 +70,7 @@ function repetitions(world: SimulatedWorld, taken: readonly Told[]): Violation[]
   });
 }
 
-/** Sorts messages by sequence and removes duplicates, because receivers drop late and repeated messages (docs/guarantees.md). */
+/** Sorts messages by sequence and removes duplicates, because receivers drop late and repeated messages (docs/reference/guarantees-in-detail.md). */
 function inPlace(taken: readonly Told[]): readonly Told[] {
   const byId = new Map(taken.map((it) => [it.hook.id, it]));
   return [...byId.values()].toSorted((one, other) => one.hook.sequence - other.hook.sequence);

@@ -21,7 +21,7 @@ export const containment: Checker = (world) => {
   const statuses = world.ledger.of("status");
   const related = statuses.flatMap((it) => unrelated(world, it));
   // A target's commit depends on the clusters that were in it. And while the App is uninstalled, GitHub cannot compare commits
-  // (docs/guarantees.md).
+  // (docs/reference/guarantees-in-detail.md).
   if (world.isDivided || world.isDisturbed) return related;
   const notifications = world.team === null ? [world.notification] : [world.notification, world.team];
   const marked = notifications.flatMap((by) => {

@@ -68,12 +68,12 @@ function queueIn(stored: string): string {
 
 function isOwed(world: ObservedWorld, { stream, save }: Missing): boolean {
   const { nowMs, isDivided, truth, ledger } = world;
-  // A successor finds a dead process's late write only with its own next write, if it makes one (docs/guarantees.md).
+  // A successor finds a dead process's late write only with its own next write, if it makes one (docs/reference/guarantees-in-detail.md).
   if (save.isLate && ledger.of("save").findLast((it) => it.name === save.name) === save) return false;
   const { by, destination, gitRepo } = whoseStream(stream);
-  // No shard owns a GitRepo that was deleted while it moved between two shards that were both down (docs/guarantees.md).
+  // No shard owns a GitRepo that was deleted while it moved between two shards that were both down (docs/reference/guarantees-in-detail.md).
   if (world.shards.length > 1 && gitRepo !== "" && !world.find(gitRepo).isThere) return false;
-  // A message is not owed if the former shard first stored it after the takeover (docs/guarantees.md).
+  // A message is not owed if the former shard first stored it after the takeover (docs/reference/guarantees-in-detail.md).
   const given = world.given.get(gitRepo);
   if (given !== undefined && save.ms > given.ms && save.shard !== given.shard) return false;
   const target = stream.split(":")[2] ?? "";

@@ -85,7 +85,7 @@ function listenersOf(world: SimulatedWorld): readonly Listener[] {
   const heard = all.flatMap(({ by, destination }) =>
     gitRepos.flatMap((gitRepo): Listener[] => {
       const isHeard = gitRepo.isThere && by.isThere && by.selects(gitRepo.name) && by.forms.now(destination).isThere;
-      // After a change of repository, the queued messages go first, then only the new one's current state (docs/guarantees.md).
+      // After a change of repository, the queued messages go first, then only the new one's current state (docs/reference/guarantees-in-detail.md).
       if (!isHeard || (mayBeSuperseded && gitRepo.formerly !== undefined)) return [];
       const stream = `Notification/${namespace}/${by.name}/${destination}:${namespace}/${gitRepo.name}:`;
       const hearsBeginnings = destination !== "chat" && !by.forms.now(destination).isBrief;
@@ -146,7 +146,7 @@ function statesOf(world: SimulatedWorld, listener: Listener): readonly State[] {
 
 /**
  * The spans in which one process observed a GitRepo, with no watch cut and no act on that GitRepo. If saves failed, ended terms
- * are skipped, because unstored state is lost with its process (docs/guarantees.md).
+ * are skipped, because unstored state is lost with its process (docs/reference/guarantees-in-detail.md).
  */
 function seenSpans({ ledger, shards, faults, nowMs }: SimulatedWorld, gitRepo: string): readonly SeenSpan[] {
   const touched = ledger.of("told").flatMap(({ ms, text }) => (text.includes(gitRepo) ? [ms] : []));
@@ -219,7 +219,7 @@ function outcomes(world: SimulatedWorld, listener: Listener, { sha: commit, ...w
 
 /**
  * A commit that already runs at first sight is not reported. First sight happens again if a GitRepo is created again, or if a
- * former process's write of the stream arrived after its successor had read the store (docs/guarantees.md#first-sight).
+ * former process's write of the stream arrived after its successor had read the store (docs/reference/guarantees-in-detail.md#first-sight).
  */
 function isKnown(world: SimulatedWorld, { stream, gitRepo, told }: Listener, { fromMs, begunMs }: SeenSpan): boolean {
   const { addedMs = -Infinity } = gitRepo;

@@ -71,7 +71,7 @@ function loss(world: ObservedWorld, { branch, members }: { branch: string; membe
   return [{ promise: "groups", ms: world.nowMs, text: `${context} shows ${said} on ${commit}: ${truth}` }];
 }
 
-/** True if the GitRepo already ran the commit when it came to the branch. That is a group's first sight (docs/guarantees.md). */
+/** True if the GitRepo already ran the commit when it came to the branch. That is a group's first sight (docs/reference/guarantees-in-detail.md). */
 function beginsThere(world: ObservedWorld, { gitRepo: { name, movedMs, repository }, commit }: FinalState): boolean {
   return world.truth.wasTrue({ gitRepo: name, tree: repository.commit(commit).tree }, [movedMs, movedMs + 60_000]);
 }

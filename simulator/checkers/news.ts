@@ -87,7 +87,7 @@ function wasSo(world: SimulatedWorld, { hook, type, timestampMs, gitRepo, commit
   });
 }
 
-/** If a Job cloned a later commit than its own, that content fails under the earlier commit's SHA (docs/guarantees.md). */
+/** If a Job cloned a later commit than its own, that content fails under the earlier commit's SHA (docs/reference/guarantees-in-detail.md). */
 function laterFails({ commits }: RepositoryTruth, { commit, path }: { commit: string; path: string }): boolean {
   const later = [...commits.values()].filter((it) => it.sha !== commit && it.contains.has(commit));
   return later.some(({ tree }) => (releaseOf(tree, path)?.outcome.kind ?? "ok") !== "ok");
@@ -126,7 +126,7 @@ function lastWords(world: SimulatedWorld, told: readonly ToldNews[]): Violation[
         const where = { gitRepo: name, cluster: index, span: [world.nowMs, world.nowMs] as const };
         const isWell = world.truth.heldOn(where, (bundles) => bundles.includes(`${path}=${releaseOn(content, {}).manifest}`));
         const ours = told.filter((it) => it.uid === uid && it.path === path && it.cluster === cluster && it.hook.isTaken);
-        // A receiver drops a late message unless its sequence is greater than the last one (docs/guarantees.md).
+        // A receiver drops a late message unless its sequence is greater than the last one (docs/reference/guarantees-in-detail.md).
         const [last] = ours.toSorted((one, other) => other.hook.sequence - one.hook.sequence);
         const isRight = isWell
           ? last === undefined || last.type === "BundleDeployed"

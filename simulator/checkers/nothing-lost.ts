@@ -55,7 +55,7 @@ function statusLoss(world: ObservedWorld, state: FinalState & { by: ObservedNoti
   const isOurs = (it: { context: string; repository: string }) =>
     names.includes(it.context) && it.repository === gitRepo.repository.name;
   const statuses = world.gitHub.latestStatuses().filter(isOurs);
-  // A commit keeps its outcome under the original context, even if the context changes later (docs/guarantees.md).
+  // A commit keeps its outcome under the original context, even if the context changes later (docs/reference/guarantees-in-detail.md).
   const onCommit = statuses.filter(({ sha, state }) => sha === commit && (names.length === 1 || state !== "error"));
   const expected = phase === "ready" ? "success" : "failure";
   const shown = onCommit.find((it) => it.state === expected) ?? onCommit.at(-1);

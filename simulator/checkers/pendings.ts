@@ -15,7 +15,7 @@ export const pendings: Checker = (world) => {
     }),
   );
   const isThere = (name: string) => world.gitRepos.some((it) => it.name === name && it.isThere);
-  // A removed destination cannot close its marks once its token is revoked (docs/guarantees.md).
+  // A removed destination cannot close its marks once its token is revoked (docs/reference/guarantees-in-detail.md).
   const hasWriter = (context: string) =>
     writersOf(context).some(({ by, destination }) => {
       const form = notifications.find(({ name }) => name === by)?.forms.now(destination);
@@ -33,7 +33,7 @@ export const pendings: Checker = (world) => {
     );
   return statuses.flatMap(({ repository, sha, context, state, description }): Violation[] => {
     const isCurrent = current.has([repository, sha, withoutTarget(context)].join(" "));
-    // No shard owns a GitRepo that was deleted before its new shard took it over (docs/guarantees.md).
+    // No shard owns a GitRepo that was deleted before its new shard took it over (docs/reference/guarantees-in-detail.md).
     const isNobodys = world.shards.length > 1 && !isThere(gitRepoOf(context));
     if (isOfGroup(context) || state !== "pending" || isCurrent || isNobodys || !hasWriter(context)) return [];
     if (description.startsWith("Replaced by") && isHeldBack(context)) return [];

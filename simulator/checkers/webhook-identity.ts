@@ -58,7 +58,7 @@ function misplaced(world: ObservedWorld, { stream, taken }: { stream: string; ta
     if (known !== undefined && known.id !== id && !isRewritten(world, known, hook)) violation(`two ids at ${sequence}`);
     const isGap = !hasBegun && sequence > last + 1 && isOfEvery(world, hook) && !maySkip(world, taken[index - 1], hook);
     // After a takeover, a shard may forget a bundle's stream and find it again in the former shard's Delivery
-    // (docs/guarantees.md).
+    // (docs/reference/guarantees-in-detail.md).
     const isFoundAgain = world.shards.length > 1 && stream.includes("::");
     if (isGap || (sequence < last && !isFoundAgain)) violation(`${sequence} came after ${last}`);
     bySequence.set(sequence, hook);

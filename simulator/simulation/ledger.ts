@@ -16,7 +16,7 @@ interface Sent extends Happened {
 
 /** A request that reached its receiver. */
 interface Arrived extends Sent {
-  /** It arrived after its sender gave up or died. A webhook's receiver must then compare the sequence (docs/guarantees.md). */
+  /** It arrived after its sender gave up or died. A webhook's receiver must then compare the sequence (docs/reference/guarantees-in-detail.md). */
   readonly isLate: boolean;
 }
 

@@ -57,7 +57,7 @@ export class SimulatedLease {
 
   /**
    * Deletes the Lease by hand; false if there is none. A replica that never saw this Lease cannot know of its holder, so a single
-   * sender is not guaranteed (docs/guarantees.md). Its reads therefore fail until the holder must have noticed.
+   * sender is not guaranteed (docs/reference/guarantees-in-detail.md). Its reads therefore fail until the holder must have noticed.
    */
   remove(nowMs: number): boolean {
     const wasThere = this.#stored !== null;

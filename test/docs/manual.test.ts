@@ -12,6 +12,10 @@ test("the guide has at most 8,000 words, with its examples, its index and its te
   expect(guide.join("\n").split(/\s+/).length).toBeLessThanOrEqual(8_000);
 });
 
+test("the promises have at most 1,500 words", () => {
+  expect(textsOf("docs/guarantees.md").join("").split(/\s+/).length).toBeLessThanOrEqual(1_500);
+});
+
 test("pages give figures for how long something lasts", () => {
   expect(pages.match(/(?:some|a\s+few|several)\s+(?:days|hours|minutes|time)\b|for\s+a\s+time\b/g)).toBeNull();
 });

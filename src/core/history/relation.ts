@@ -1,7 +1,7 @@
 import type { Copy } from "./copies.ts";
 
 /**
- * The relation of a candidate to a base in git history (docs/guarantees.md#order).
+ * The relation of a candidate to a base in git history (docs/reference/guarantees-in-detail.md#order).
  * `unknownYet`: the API is down, or the host does not know the commit yet. Wait and ask again.
  * `unknownEver`: the commit is not in the repository, or its host cannot be asked. Only the order observed in Fleet is known.
  */

@@ -141,7 +141,7 @@ export function forgetBundles(
   for (const name of known.keys()) if (!names.has(name)) known.delete(name);
 }
 
-/** Bundles that were already deployed when the rule first asked are not news (docs/guarantees.md#first-sight). */
+/** Bundles that were already deployed when the rule first asked are not news (docs/reference/guarantees-in-detail.md#first-sight). */
 function reportedBundles(
   state: CoreState,
   { rule, division, states }: { rule: Rule; division: Division; states: readonly BundleState[] },

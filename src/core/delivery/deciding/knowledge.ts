@@ -28,7 +28,7 @@ export interface KnowledgeWithDeadline extends Knowledge {
   readonly hasGuessed: boolean;
 }
 
-/** After `maxHold`, a webhook stops waiting: it uses Fleet's observed order and no pull requests (docs/guarantees.md#order). */
+/** After `maxHold`, a webhook stops waiting: it uses Fleet's observed order and no pull requests (docs/reference/guarantees-in-detail.md#order). */
 export function withHistoryDeadline(
   knowledge: Knowledge,
   { stream, rule }: { stream: StreamState; rule: Rule },

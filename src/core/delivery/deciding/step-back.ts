@@ -15,7 +15,7 @@ export interface StepBack {
 
 /**
  * Finds the newer commit that the receiver saw before a step back. The step back may have begun with an earlier rollout: it
- * applies until a commit is reported that is not behind the newer one (docs/guarantees.md#order). `relation` counts a return as
+ * applies until a commit is reported that is not behind the newer one (docs/reference/guarantees-in-detail.md#order). `relation` counts a return as
  * "behind" (`withReturns`). null: not known yet.
  */
 export function stepBack(

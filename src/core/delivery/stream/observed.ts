@@ -6,7 +6,7 @@ import { type Change, changeStream } from "./change.ts";
 export interface Observed {
   /**
    * The first commit seen in progress, or "". Once it is set, outcomes are news even if nothing was reported yet
-   * (docs/guarantees.md#first-sight). Ranges of pull requests begin here until a commit is deployed.
+   * (docs/reference/guarantees-in-detail.md#first-sight). Ranges of pull requests begin here until a commit is deployed.
    */
   readonly origin: string;
   readonly journal: Journal;
