@@ -102,7 +102,7 @@ nodeSelector: {}
 tolerations: []
 priorityClassName: ""
 
-# A prefix for the names of commit statuses. Set it if two management clusters report to the same repositories.
+# Names this installation in statuses, comments and events. Set it if two management clusters report to the same places.
 name: ""
 logLevel: info
 # More environment variables for `run`, by name: docs/reference/settings.md.

@@ -17,4 +17,4 @@ spec:
           User-Agent: DiscordBot (https://github.com/YOUR-ORG/signalman, 1)
         format: template
         body: |
-          { "content": {{json (md summary)}}, "allowed_mentions": { "parse": [] } }
+          { "content": "{{#if installation}}{{md installation}}: {{/if}}{{md summary}}", "allowed_mentions": { "parse": [] } }

@@ -7,7 +7,7 @@
 #   jobs:
 #     smoke-test:
 #       runs-on: ubuntu-latest
-#       concurrency: deployed
+#       concurrency: deployed${{ github.event.client_payload.data.installation }}
 #       steps:
 #         - uses: actions/checkout@v4
 #           with: { ref: "${{ github.event.client_payload.data.rolledBackTo || github.event.client_payload.data.commit }}" }

@@ -24,6 +24,6 @@ spec:
           {
             "state": "{{#if rollout.failure}}failed{{else if rolledBackTo}}canceled{{else}}success{{/if}}",
             {{#if gitRepo.branch}}"ref": {{json gitRepo.branch}},{{/if}}
-            "name": "fleet/{{gitRepo.namespace}}/{{gitRepo.name}}",
+            "name": "{{#if installation}}{{installation}}/{{/if}}fleet/{{gitRepo.namespace}}/{{gitRepo.name}}",
             "description": "{{rollout.clusters.ready}}/{{rollout.clusters.total}} clusters ready"
           }

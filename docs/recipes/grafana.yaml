@@ -19,6 +19,10 @@ spec:
         body: |
           {
             "time": {{seconds timestamp}}000,
-            "text": {{json summary}},
-            "tags": ["fleet", "{{type}}", "{{gitRepo.namespace}}/{{gitRepo.name}}"{{#if target.name}}, "{{target.name}}"{{/if}}]
+            "text": "{{#if installation}}{{installation}}: {{/if}}{{summary}}",
+            "tags": [
+              "fleet", "{{type}}", "{{gitRepo.namespace}}/{{gitRepo.name}}"
+              {{~#if target.name}}, "{{target.name}}"{{/if}}
+              {{~#if installation}}, "{{installation}}"{{/if}}
+            ]
           }

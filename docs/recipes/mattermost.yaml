@@ -13,4 +13,4 @@ spec:
         urlSecretRef: { name: mattermost, key: url }
         format: template
         body: |
-          { "username": "Fleet", "text": {{json (md summary)}} }
+          { "username": "Fleet", "text": "{{#if installation}}{{md installation}}: {{/if}}{{md summary}}" }

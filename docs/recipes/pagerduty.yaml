@@ -1,5 +1,6 @@
-# PagerDuty: an "Events API v2" integration. One alert for each GitRepo and target.
+# PagerDuty: an "Events API v2" integration. One alert for each installation, GitRepo and target.
 # It is resolved when the failure ends, or when the GitRepo or the target is removed.
+# Change dedup_key only while no alert is open: an alert is resolved only under the key that opened it.
 # The Secret "pagerduty" has the integration's key under the key "routingKey".
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
@@ -21,11 +22,11 @@ spec:
         body: |
           {
             "event_action": "{{#if rollout.failure}}trigger{{else}}resolve{{/if}}",
-            "dedup_key": "fleet/{{gitRepo.namespace}}/{{gitRepo.name}}/{{target.name}}",
+            "dedup_key": "{{#if installation}}{{installation}}/{{/if}}fleet/{{gitRepo.namespace}}/{{gitRepo.name}}/{{target.name}}",
             "payload": {
-              "summary": {{json summary}},
+              "summary": "{{#if installation}}{{installation}}: {{/if}}{{summary}}",
               "severity": "error",
-              "source": "{{gitRepo.namespace}}/{{gitRepo.name}}",
+              "source": "{{#if installation}}{{installation}}/{{/if}}{{gitRepo.namespace}}/{{gitRepo.name}}",
               "custom_details": { "commit": "{{commit}}" }
             }
           }

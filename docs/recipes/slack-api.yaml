@@ -23,6 +23,6 @@ spec:
             "channel": "#deploys",
             "text": "Fleet: {{type}}",
             "blocks": [
-              {"type": "section", "text": {"type": "plain_text", "emoji": false, "text": {{json summary}}}}
+              {"type": "section", "text": {"type": "plain_text", "emoji": false, "text": "{{#if installation}}{{installation}}: {{/if}}{{summary}}"}}
             ]
           }

@@ -16,6 +16,6 @@ spec:
           {
             "text": "Fleet: {{type}}",
             "blocks": [
-              { "type": "section", "text": { "type": "plain_text", "emoji": false, "text": {{json summary}} } }
+              { "type": "section", "text": { "type": "plain_text", "emoji": false, "text": "{{#if installation}}{{installation}}: {{/if}}{{summary}}" } }
             ]
           }

@@ -23,7 +23,7 @@ spec:
                   "type": "AdaptiveCard",
                   "version": "1.4",
                   "body": [
-                    { "type": "RichTextBlock", "inlines": [{ "type": "TextRun", "text": {{json summary}} }] }
+                    { "type": "RichTextBlock", "inlines": [{ "type": "TextRun", "text": "{{#if installation}}{{installation}}: {{/if}}{{summary}}" }] }
                   ]
                 }
               }

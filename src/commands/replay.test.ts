@@ -28,6 +28,23 @@ spec:
   `);
 });
 
+test("--name is in contexts, events and streams, and `when` reads it", async () => {
+  const notification = `apiVersion: signalman.dev/v1alpha1
+kind: Notification
+metadata: { name: deployments }
+spec:
+  destinations:
+    - { name: status, github: { commitStatus: {} } }
+    - { name: hook, when: 'installation == "prod"', webhook: { url: "https://hooks.example.com/x" } }
+`;
+  const played = async (name: string) =>
+    (await runCommand(replay, [recording, "--notification", "-", `--name=${name}`], notification)).stdout;
+  const stdout = await played("prod");
+  for (const it of ['"context":"prod/fleet/', '"installation":"prod"', '"signalman-stream":"prod/Notification/'])
+    expect(stdout).toContain(it);
+  expect(await played("test")).not.toContain("hooks.example.com");
+});
+
 test("a file without a Notification, or none at all, is misuse", async () => {
   expect(await runCommand(replay, [recording, "--notification", "/nowhere.yaml"])).toMatchObject({
     exitCode: 2,

@@ -42,9 +42,9 @@ export async function replay(invocation: Invocation): Promise<number> {
       const recording = await readRecording(file);
       const placed = written.notifications.map(({ object }) => withNamespace(object, recording.meta.namespace));
       const withheld = new Set<string>();
-      const { gitHubConfirms } = settings;
+      const { gitHubConfirms, name } = settings;
       const commits = given ?? recording.meta.git;
-      const input = { recording, commits, notifications: placed, settings, gitHubConfirms };
+      const input = { recording, commits, notifications: placed, settings, gitHubConfirms, name };
       await replayRecording(
         input,
         (request) => stdout.write(`${JSON.stringify(request)}\n`),

@@ -61,6 +61,13 @@ function addSecret(): void {
   objects.create(kinds.secret, object, { nowMs: 0, namespace: "fleet-default" });
 }
 
+test("--name is in the event and the stream", async () => {
+  await sent("--destination=plain", "--name=prod");
+  const [request] = receiver.accepted();
+  expect(request?.headers["signalman-stream"]).toMatch(/^prod\/trial\/Notification\//);
+  expect(JSON.parse(request?.body ?? "")).toMatchObject({ data: { installation: "prod" } });
+});
+
 test("a sign-in page with 203 is a refusal", async () => {
   receiver.behave({ kind: "status", status: 203, body: "<html><title>Sign in</title></html>" });
   const { exitCode, stderr } = await sent("--destination=plain");

@@ -98,8 +98,9 @@ test("a message whose Delivery cannot be saved counts as failing after a few tri
   player.rest(noticed("ignore"));
   expect(player.report).toMatchObject({ failing: null, streams: { pending: 1, failing: 0 } });
   for (let times = 0; times < 6; times += 1) player.rest();
-  const message = expect.stringMatching(/^Delivery fleet-default\/\S+ cannot be written: KubernetesForbidden: exceeded quota$/);
-  expect(player.report).toMatchObject({ failing: { code: "NotStored", message }, streams: { failing: 1 }, lastError: message });
+  const lastError = expect.stringMatching(/^Delivery fleet-default\/\S+ cannot be written: KubernetesForbidden: exceeded quota$/);
+  const message = `${player.report?.lastError} (GitRepo fleet-default/shop, destination "hook")`;
+  expect(player.report).toMatchObject({ failing: { code: "NotStored", message }, streams: { failing: 1 }, lastError });
   expect(player.sent).toEqual([]);
   player.refusal = "";
   for (let times = 0; times < 9; times += 1) player.rest();

@@ -8,7 +8,10 @@ import { unpark } from "./delivery/sending/unpark.ts";
 import { type StreamState, isPending } from "./delivery/stream/stream.ts";
 import type { GitRepoRecord } from "./fleet/record.ts";
 import { findHeldBack, owesReport } from "./held-back.ts";
+import { isOfGroup } from "./group/repository-group.ts";
 import { limits } from "./limits.ts";
+import { listNames, shortSha } from "./message/names.ts";
+import { cut } from "./template/cut.ts";
 import { parseNotification } from "./notification/schema/parse-notification.ts";
 import type { Notification, NotificationProblem } from "./notification/schema/notification.ts";
 import { resolveRules } from "./notification/resolving/resolve.ts";
@@ -122,6 +125,21 @@ export function warnOfAbandoned(state: CoreState, effects: readonly CoreEffect[]
   });
 }
 
+/** Makes a Warning event for each status that shares its context with another writer. */
+export function warnOfOtherWriters(state: CoreState, effects: readonly CoreEffect[]): CoreEffect[] {
+  return effects.flatMap((effect) => {
+    if (effect.kind !== "note" || effect.note.kind !== "delivered" || effect.note.otherWriter === undefined) return [];
+    const { context, sha } = effect.note.otherWriter;
+    const known = state.notifications.known.get(keyOf(effect.note.rule.notification));
+    const stream = state.delivery.streams.get(effect.note.stream);
+    if (known === undefined || stream === undefined) return [];
+    const message =
+      `Something else also writes the status "${context}" of ${subjectOf(state, stream)}: it replaced ours on commit ${shortSha(sha)}. ` +
+      `If two installations of Signalman follow this repository, give each its own SIGNALMAN_NAME (the chart's value "name").`;
+    return [{ kind: "warn", warning: { notification: known.identity, uid: known.uid, code: "OtherWriter", message } }];
+  });
+}
+
 /** The text names no GitRepo, so that a dead receiver causes one event and not one for each GitRepo. */
 function lostBy({ delivery }: CoreState, note: Note): { notification: NotificationIdentity; message: string } | null {
   if (note.kind === "abandoned") {
@@ -186,26 +204,31 @@ function reportOf(
 
 /** The worst reason why messages are not sent. Reasons that only a person can fix come first. */
 function failingOf(
-  { delivery }: CoreState,
+  state: CoreState,
   { failing, news }: { failing: readonly StreamState[]; news: readonly Pick<StreamState, "identity" | "conditionError">[] },
 ): NotificationReport["failing"] {
+  const { delivery } = state;
+  const about = (stream: StreamState, reason: string) => {
+    const place = ` (${subjectOf(state, stream)}, destination "${stream.identity.destination}")`;
+    return cut(reason, limits.conditionMessageMax - place.length) + place;
+  };
   const parked = failing.find((it) => isPending(it) && it.front.phase === "parked");
-  if (parked !== undefined) return { code: parked.front.parkedFor, message: parked.lastError };
+  if (parked !== undefined) return { code: parked.front.parkedFor, message: about(parked, parked.lastError) };
   const undecided = [...failing, ...news].find((it) => it.conditionError !== "");
   if (undecided !== undefined) {
-    const message = `The when expression of destination "${undecided.identity.destination}" failed for ${subjectOf(undecided)}: ${undecided.conditionError}.`;
+    const message = `The when expression of destination "${undecided.identity.destination}" failed for ${subjectOf(state, undecided)}: ${undecided.conditionError}.`;
     return { code: "ConditionFailed", message };
   }
-  const refusal = failing.map((it) => refusedWriteOf(delivery, it)).find((it) => it !== "");
-  if (refusal !== undefined) return { code: "NotStored", message: refusal };
+  const unstored = failing.find((it) => refusedWriteOf(delivery, it) !== "");
+  if (unstored !== undefined) return { code: "NotStored", message: about(unstored, refusedWriteOf(delivery, unstored)) };
   const refused = failing.find((it) => isPending(it) && it.front.failures > 0 && it.lastError !== "");
   const held = failing.find((it) => it.heldBack !== undefined);
   if (refused === undefined && held?.heldBack !== undefined) {
-    const message = `The report of destination "${held.identity.destination}" about ${subjectOf(held)} is held back: ${held.heldBack.reason}`;
+    const message = `The report of destination "${held.identity.destination}" about ${subjectOf(state, held)} is held back: ${held.heldBack.reason}`;
     return { code: "HeldBack", message };
   }
   const retrying = refused ?? failing[0];
-  return retrying === undefined ? null : { code: "Retrying", message: retrying.lastError };
+  return retrying === undefined ? null : { code: "Retrying", message: about(retrying, retrying.lastError) };
 }
 
 function badReferences(problems: readonly string[]): NotificationReport["failing"] {
@@ -213,8 +236,20 @@ function badReferences(problems: readonly string[]): NotificationReport["failing
   return { code: "BadReference", message: `${problems.slice(0, limits.problemsMax).join(" ")} All other reports are delivered.` };
 }
 
-function subjectOf({ identity: { gitRepoNamespace, gitRepoName, subject } }: Pick<StreamState, "identity">): string {
-  return gitRepoName === "" ? `${subject} in ${gitRepoNamespace}` : `GitRepo ${gitRepoNamespace}/${gitRepoName}`;
+/** What a stream is about, in words. A group has its repository's name, so its GitRepos are named too. */
+function subjectOf(
+  { inventory }: CoreState,
+  { identity, memberUids = [] }: Pick<StreamState, "identity"> & Partial<Pick<StreamState, "memberUids">>,
+): string {
+  const { gitRepoNamespace, gitRepoName, subject } = identity;
+  if (gitRepoName === "") return `${subject} in ${gitRepoNamespace}`;
+  if (!isOfGroup(identity)) return `GitRepo ${gitRepoNamespace}/${gitRepoName}`;
+  const names = memberUids.flatMap((uid) => inventory.view(uid)?.gitRepo.name ?? []).toSorted();
+  const members = listNames(
+    names.slice(0, 3).map((it) => `${gitRepoNamespace}/${it}`),
+    names.length,
+  );
+  return names.length === 0 ? `the GitRepos of ${gitRepoName} in ${gitRepoNamespace}` : `the group of GitRepo ${members}`;
 }
 
 function uidOf(object: unknown): string {

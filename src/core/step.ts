@@ -31,6 +31,7 @@ import {
   reportDueMs,
   reportNotifications,
   warnOfAbandoned,
+  warnOfOtherWriters,
 } from "./notifications.ts";
 import { noteAnswer } from "./held-back.ts";
 import { takePush, touchGitRepos, touchRepository } from "./history-readers.ts";
@@ -81,7 +82,7 @@ export function step(state: CoreState, inputs: readonly CoreInput[], now: number
   effects.push(...handOut(state.delivery, now));
   for (const inquiry of state.histories.takeDue(now)) effects.push({ kind: "ask", inquiry });
   if (effects.some((it) => it.kind === "note" && isReported(it.note))) state.isReportDue = true;
-  effects.push(...warnOfAbandoned(state, effects), ...reportNotifications(state, now));
+  effects.push(...warnOfAbandoned(state, effects), ...warnOfOtherWriters(state, effects), ...reportNotifications(state, now));
   return effects;
 }
 

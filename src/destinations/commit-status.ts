@@ -1,4 +1,5 @@
 import type { Outcome } from "../core/delivery/stream/outcome.ts";
+import { repositoryKeyOf } from "../core/history/parse-repository.ts";
 import { limits } from "../core/limits.ts";
 import { templateContext } from "../core/message/event-document.ts";
 import { renderUrl } from "../core/message/render-url.ts";
@@ -9,12 +10,12 @@ import { cut } from "../core/template/cut.ts";
 import type { StatusTemplateContext } from "../core/template/event-data.ts";
 import { oneLine } from "../core/template/one-line.ts";
 import { renderField } from "../core/template/render-field.ts";
-import { type CommitMark, markCommits, nothingShown, type MarkContent } from "./commit-marks.ts";
+import { type CommitMark, markCommits, nothingShown, type MarkContent, type Marking } from "./commit-marks.ts";
 import { statusContext } from "../core/destination/status-context.ts";
 import { type StatusWrite, statusWrites } from "./commit-status-writes.ts";
 import type { Destination } from "./destination.ts";
 import { rendered, templateFailed } from "./rendered.ts";
-import type { HostStatus, FollowedRef } from "../ports/git-host.ts";
+import type { HostStatus } from "../ports/git-host.ts";
 
 /** Commit statuses. `statusWrites` chooses the status for each commit, and `markCommits` writes them. */
 export const commitStatus: Destination<CommitStatusConfig> = {
@@ -34,8 +35,13 @@ export const commitStatus: Destination<CommitStatusConfig> = {
       if (typeof description !== "string") return description;
       writes.push({ ...write, description });
     }
-    const mark = statusMark({ context: statusContext({ name: instance.name, place: statusName }), targetUrl }, message.gitRepo);
-    return await markCommits(mark, { attempt, io, writes }, signal);
+    const context = statusContext({ name: instance.name, place: statusName });
+    const marking = { attempt, io, writes };
+    const overwritten: string[] = [];
+    const mark = statusMark({ context, targetUrl }, marking, (sha) => overwritten.push(sha));
+    const outcome = await markCommits(mark, marking, signal);
+    const [sha] = overwritten;
+    return outcome.kind === "delivered" && sha !== undefined ? { ...outcome, otherWriter: { context, sha } } : outcome;
   },
 };
 
@@ -50,7 +56,13 @@ function describe(
   return cut(withoutEmoji(oneLine(text)), limits.statusDescriptionMax);
 }
 
-function statusMark(shared: Pick<HostStatus, "context" | "targetUrl">, gitRepo: FollowedRef): CommitMark {
+function statusMark(
+  shared: Pick<HostStatus, "context" | "targetUrl">,
+  { attempt, io }: Marking,
+  onOtherWriter: (sha: string) => void,
+): CommitMark {
+  const { gitRepo, commit } = attempt.message;
+  const place = { repository: repositoryKeyOf(gitRepo.repo), context: shared.context };
   return {
     slotOf: () => `status ${shared.context}`,
     writesOnce: true,
@@ -60,7 +72,13 @@ function statusMark(shared: Pick<HostStatus, "context" | "targetUrl">, gitRepo: 
       return found === null ? nothingShown : { id: 0, ...contentOf(found) };
     },
     async write({ statuses }, { sha, state, description, worth }) {
-      await statuses.write(sha, { state, description, ...shared }, { gitRepo, worth });
+      const write = () => statuses.write(sha, { state, description, ...shared }, { gitRepo, worth });
+      const coming = { ...place, sha, isOwnCommit: sha === commit, isOutcome: state !== "pending", now: io.now() };
+      if (io.otherWriters === undefined) await write();
+      else {
+        const overwritten = await io.otherWriters.watch(coming, statuses, write);
+        if (overwritten !== "") onOtherWriter(overwritten);
+      }
       return 0;
     },
   };

@@ -5,6 +5,7 @@ import type { Message } from "../core/message/message.ts";
 import type { DestinationConfig, Rule, SecretReference } from "../core/notification/rule.ts";
 import type { HttpRequest, HttpResponse } from "../http/request.ts";
 import type { GitHost, HostedRepository } from "../ports/git-host.ts";
+import type { OtherWriters } from "./other-writers.ts";
 
 export type { CommentRow } from "../core/message/comment-row.ts";
 
@@ -19,6 +20,8 @@ export interface DestinationIo<Hosted extends HostedRepository = HostedRepositor
   now(): number;
   /** Runs `work` alone in the slot (one write at a time), with the memory of the slot's content. */
   inSlot<T>(slot: string, work: (known: SlotMemory) => Promise<T>): Promise<T>;
+  /** Only `run` has it: other commands write too briefly to notice anything. */
+  readonly otherWriters?: OtherWriters;
   /**
    * The rows for the pull request from all streams of this Notification × destination. null while the host is still being asked
    * which streams contain the pull request.

@@ -94,7 +94,7 @@ async function put(place: Place, io: DestinationIo): Promise<Outcome & { readonl
     const before = memory.get();
     const progress = { isWrite: false };
     try {
-      const body = renderComment(attempt.config, { marker, rows, pullRequest });
+      const body = renderComment(attempt.config, { marker, rows, pullRequest, installation: rule.installation });
       await reconcileComment({ place, marker, body: place.comments.asText(body), memory, progress }, io);
       return { kind: "delivered" };
     } catch (error) {

@@ -1,5 +1,6 @@
 import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import { limits } from "../core/limits.ts";
+import { streamName } from "../core/message/stream-name.ts";
 import { type WebhookBody, webhookBody, withField } from "../core/message/webhook-body.ts";
 import { headerText, webhookHeaders } from "../core/message/webhook-headers.ts";
 import { webhookUrl } from "../core/message/webhook-url.ts";
@@ -76,7 +77,7 @@ async function webhookRequest(
       "webhook-id": message.id,
       "webhook-timestamp": timestamp,
       ...(signature !== null && { "webhook-signature": signature }),
-      "signalman-stream": headerText(stream),
+      "signalman-stream": headerText(streamName(message, stream)),
       "signalman-sequence": String(message.sequence),
     },
     body,

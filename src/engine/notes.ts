@@ -18,9 +18,16 @@ export interface NotesOptions {
 export function createNotes(options: NotesOptions): (effect: Extract<CoreEffect, { kind: "note" | "report" | "warn" }>) => void {
   return (effect) => {
     if (effect.kind === "report") options.report(effect.report);
-    else if (effect.kind === "warn") options.warn(effect.warning);
+    else if (effect.kind === "warn") warn(effect.warning, options);
     else take(effect.note, options);
   };
+}
+
+function warn(warning: NotificationWarning, options: NotesOptions): void {
+  const { notification, code, message } = warning;
+  // Each abandoned message has its own line in the log already.
+  if (code !== "Abandoned") options.log.warn({ notification, code }, message);
+  options.warn(warning);
 }
 
 function take(note: Note, { log, metrics, now }: NotesOptions): void {

@@ -77,7 +77,10 @@ export interface HostStatuses {
   list(sha: string): AsyncIterable<HostStatus>;
   /** The newest status of one context, or null. The host decides whether case counts. */
   find(sha: string, context: string): Promise<HostStatus | null>;
-  write(sha: string, status: HostStatus, about: { readonly gitRepo: FollowedRef; readonly worth: Worth }): Promise<void>;
+  /** The id of the status that `find` returns; 0 if there is none. A later status of the commit has a greater id. */
+  newestId(sha: string, context: string): Promise<number>;
+  /** Returns the status's id; 0 if it was written, but the answer was cut off. */
+  write(sha: string, status: HostStatus, about: { readonly gitRepo: FollowedRef; readonly worth: Worth }): Promise<number>;
 }
 
 export interface HostStatus extends CommitState {

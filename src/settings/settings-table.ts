@@ -54,8 +54,9 @@ export const settingsTable = {
     placeholder: "NAME",
     parse: parseName({ max: 40 }),
     fallback: "",
-    usedBy: ["run", "render"],
-    description: "Distinguishes installations that share a repository. Added before status contexts and to comment markers.",
+    usedBy: ["run", "render", "send", "replay"],
+    description:
+      "Distinguishes installations that share a repository or a receiver: in status contexts, comments, events and stream names.",
   },
   podUid: {
     flag: null,

@@ -122,7 +122,10 @@ export function gitHostContract(start: () => Promise<HostUnderTest>): void {
   test("any state can follow any other, and the newest is read back", async () => {
     expect(await hosted.statuses.find(first, status("pending").context)).toBeNull();
     for (const state of ["pending", "pending", "failure", "success", "pending", "error", "success"] as const) {
-      await hosted.statuses.write(first, status(state), about);
+      const before = await hosted.statuses.newestId(first, status(state).context);
+      const id = await hosted.statuses.write(first, status(state), about);
+      expect(id).toBeGreaterThanOrEqual(Math.max(before, 1));
+      expect(await hosted.statuses.newestId(first, status(state).context)).toBe(id);
       expect(await hosted.statuses.find(first, status(state).context)).toEqual(status(state));
     }
   });

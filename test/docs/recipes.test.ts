@@ -13,8 +13,8 @@ interface Rendered {
   readonly request: { readonly method: string; readonly url: string; readonly body: string };
 }
 
-async function rendered(file: string, event: string): Promise<readonly Rendered[]> {
-  const { stdout, exitCode } = await runCommand(render, [join(root, file), "--event", event, "--output", "json"]);
+async function rendered(file: string, event: string, ...flags: string[]): Promise<readonly Rendered[]> {
+  const { stdout, exitCode } = await runCommand(render, [join(root, file), "--event", event, "--output", "json", ...flags]);
   expect(exitCode).toBe(0);
   return stdout.split("\n").flatMap((line) => (line === "" ? [] : [JSON.parse(line) as Rendered]));
 }
@@ -38,6 +38,11 @@ test.each(recipes)("%s sends valid JSON for every event", async (file) => {
     }
   }
   expect(sent).toBeGreaterThan(1);
+});
+
+test.each(recipes)("%s names a named installation", async (file) => {
+  const [first] = await rendered(file, "GitRepoReady", "--name=prod-eu");
+  expect(JSON.stringify(JSON.parse(first?.request.body ?? ""))).toMatch(/"prod-eu[:/"]/);
 });
 
 test("each recipe's messages for a failure and for the recovery", async () => {

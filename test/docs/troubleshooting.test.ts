@@ -24,6 +24,7 @@ const deliveringCodes: Readonly<
   NotInstalled: true,
   NotOnGitHub: true,
   NotStored: true,
+  OtherWriter: true,
   Refused: true,
   Retrying: true,
   SecretMissing: true,

@@ -39,15 +39,19 @@ export class SimulatedStage {
     this.#parts = parts;
   }
 
-  static async start(): Promise<SimulatedStage> {
+  /** `beside`: another management cluster, whose GitHub and receiver this one shares. It must be stopped after this one. */
+  static async start({
+    env = {},
+    beside,
+  }: { env?: Readonly<Record<string, string>>; beside?: SimulatedStage } = {}): Promise<SimulatedStage> {
     const now = () => Date.now();
     const objects = new KubernetesObjects({ nowMs: now() });
     for (const name of [namespace, "signalman"]) objects.create(kinds.namespace, { metadata: { name } }, { nowMs: now() });
-    const github = createGitHubWorld({ now });
-    github.addToken(token, "signalman-bot");
+    const github = beside?.github ?? createGitHubWorld({ now });
+    if (beside === undefined) github.addToken(token, "signalman-bot");
     const fleet = new PlayedFleet(objects, github);
     for (const name of ["berlin", "lisbon"]) fleet.now.addCluster({ name, labels: { city: name } });
-    const receiver = createReceiverWorld({ now });
+    const receiver = beside?.receiver ?? createReceiverWorld({ now });
     const faces = await Promise.all([
       startKubernetesApi(objects, { now }),
       startGitHubApi(github),
@@ -61,9 +65,9 @@ export class SimulatedStage {
       gitHubUrl: faces[1].url,
       gitHubToken: token,
       podUid: "",
-      env: { REPOSITORY_POLICY: `${namespace}=acme/*` },
+      env: { REPOSITORY_POLICY: `${namespace}=acme/*`, ...env },
     });
-    return new SimulatedStage({ objects, github, receiver, fleet, faces, folder }, product);
+    return new SimulatedStage({ objects, github, receiver, fleet, faces, folder, ownsGitHub: beside === undefined }, product);
   }
 
   /** Returns the product's exit code. */
@@ -71,7 +75,7 @@ export class SimulatedStage {
     this.#parts.fleet.stop();
     const code = await this.product.stop();
     await Promise.all(this.#parts.faces.map((it) => it.close()));
-    await this.github.close();
+    if (this.#parts.ownsGitHub) await this.github.close();
     await rm(this.#parts.folder, { recursive: true, force: true });
     return code;
   }
@@ -169,6 +173,7 @@ interface Parts {
   readonly fleet: PlayedFleet;
   readonly faces: readonly [KubernetesApi, { url: string; close(): Promise<void> }, { url: string; close(): Promise<void> }];
   readonly folder: string;
+  readonly ownsGitHub: boolean;
 }
 
 interface ObjectFields {

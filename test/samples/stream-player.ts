@@ -40,6 +40,8 @@ export function streamPlayer(type: DestinationConfig["type"], knowledge: Knowled
     look,
     state: () => state,
     answer: (stream: string, outcome: Outcome = { kind: "delivered" }) => feed({ kind: "sent", stream, outcome }),
+    /** Writes what is due, such as an acknowledgement. */
+    save: () => feed(null),
     crash: () => {
       state = newDeliveryState("");
       feed({ kind: "loaded", documents: [...stored.values()] });

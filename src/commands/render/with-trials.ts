@@ -1,4 +1,5 @@
 import { healthyForMsOf } from "../../core/gate/gate-times.ts";
+import { withWebhookId } from "../../core/delivery/stream/webhook-id.ts";
 import type { Notification } from "../../core/notification/schema/notification.ts";
 import { oneLine } from "../../core/template/one-line.ts";
 import { nearest } from "../../core/template/suggest.ts";
@@ -56,7 +57,7 @@ export async function withTrials(verb: Verb, invocation: Invocation, use: (found
     const unknown = unknownName(trials, settings);
     if (unknown !== "") return misuse(unknown);
     const instance = { name: settings.name, cluster: clusterUid, shard: "" };
-    const asked = trials.filter((it) => isAskedFor(it, settings)).map(unlessGate);
+    const asked = trials.filter((it) => isAskedFor(it, settings)).map((it) => unlessGate(named(it, settings.name)));
     const exitCode = await use({ trials: asked, settings, instance, connections, signal });
     return exitCode === 0 && problems.length > 0 ? 1 : exitCode;
   } catch (error) {
@@ -65,6 +66,13 @@ export async function withTrials(verb: Verb, invocation: Invocation, use: (found
   } finally {
     await connections.close();
   }
+}
+
+/** Gives the trial the installation's name, as `run` does with its rules and messages. */
+function named(trial: Trial, installation: string): Trial {
+  if (installation === "") return trial;
+  const rule = { ...trial.rule, installation };
+  return { ...trial, rule, message: withWebhookId({ ...trial.message, installation }, trial.stream, rule) };
 }
 
 function unlessGate(trial: Trial): Trial {

@@ -5,7 +5,7 @@ import { project } from "../../core/fleet/project.ts";
 import { recordKindOf } from "../../core/fleet/helm-op.ts";
 import type { FleetChange, FleetObjectKind } from "../../core/fleet/record.ts";
 import { reportedRelation } from "../../core/message/event-document.ts";
-import type { DestinationIo, Instance } from "../../destinations/destination.ts";
+import type { DestinationIo } from "../../destinations/destination.ts";
 import { Actor } from "../../engine/actor.ts";
 import { Engine } from "../../engine/engine.ts";
 import { SlotMemories } from "../../engine/slot-memories.ts";
@@ -37,7 +37,6 @@ export interface ReplayedRequest {
 const initialMs = 100;
 /** The clock runs on after the last line until nothing is left to do, but not longer than this. */
 const runOnMs = 86_400_000;
-const instance: Instance = { name: "", cluster: "replay", shard: "" };
 
 export interface Replay {
   readonly recording: Recording;
@@ -47,6 +46,8 @@ export interface Replay {
   /** GitHub can be asked where a branch's head is. */
   readonly gitHubConfirms?: boolean;
   readonly settings?: GitHubSettings;
+  /** `SIGNALMAN_NAME`. */
+  readonly name?: string;
 }
 
 /**
@@ -54,7 +55,7 @@ export interface Replay {
  * responses are assumed, and every webhook succeeds. `onWithheld` receives the reason when a message is not sent.
  */
 export async function replayRecording(
-  { recording, commits, notifications, gitHubConfirms = false, settings = { gheHost: "", gitHubApiUrl: "" } }: Replay,
+  { recording, commits, notifications, name = "", gitHubConfirms = false, settings = { gheHost: "", gitHubApiUrl: "" } }: Replay,
   onRequest: (request: ReplayedRequest) => void,
   onWithheld: (reason: string) => void = () => {},
 ): Promise<void> {
@@ -71,7 +72,7 @@ export async function replayRecording(
     host: recordedReader({ commits: recorded.commits, settings, clock, headOf }),
     io: (send) => replayIo({ send, slots, hosts, settings, clock, startedMs: recording.startedMs, onRequest }),
     slots,
-    instance,
+    instance: { name, cluster: "replay", shard: "" },
     note: (effect) => {
       if (effect.kind === "note" && effect.note.kind === "defect") defects.push(effect.note.reason);
       for (const reason of withheldBy(effect)) onWithheld(reason);
@@ -79,7 +80,8 @@ export async function replayRecording(
     signal: abort.signal,
   });
   const isOwnHost = (host: string) => assumedSite(settings, host).hosts.has(host);
-  const engine = new Engine({ state: newCoreState({ shard: "", repositoryPolicy: anyRepository, isOwnHost }), clock, actor });
+  const state = newCoreState({ shard: "", installation: name, repositoryPolicy: anyRepository, isOwnHost });
+  const engine = new Engine({ state, clock, actor });
   engine.feed({ kind: "loaded", documents: [] });
   for (const object of notifications) engine.feed({ kind: "notification", change: { kind: "put", object } });
   await play({ engine, clock, recording });

@@ -19,6 +19,7 @@ import type { GitHub } from "../../hosts/github/start-github.ts";
 import type { HttpClient } from "../../http/client.ts";
 import type { KubernetesClient } from "../../kubernetes/client.ts";
 import { KubernetesDeliveryStore } from "../../kubernetes/delivery-store.ts";
+import { OtherWriters } from "../../destinations/other-writers.ts";
 import { Installation } from "../../kubernetes/installation.ts";
 import { KubernetesEvents } from "../../kubernetes/kubernetes-events.ts";
 import { NotificationStatusWriter } from "../../kubernetes/notification-status.ts";
@@ -190,12 +191,18 @@ export class Term {
     const slots = new SlotMemories();
     const ioOf = destinationIo({ hostOf, http, secrets: async () => secrets, slots });
     this.#ownIo = ioOf(null);
+    const otherWriters = new OtherWriters();
     return new Actor({
       clock,
       store: this.#store,
       host: new HistoryReader({ hostOf, clock, log }),
-      io: ({ rule }) => ioOf(rule.account),
-      slots,
+      io: ({ rule }) => ({ ...ioOf(rule.account), otherWriters }),
+      slots: {
+        forget() {
+          slots.forget();
+          otherWriters.forget();
+        },
+      },
       // The id is read for each message, because it is known only once the Deliveries are.
       get instance() {
         return { ...instance, cluster: installation.id };

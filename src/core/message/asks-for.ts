@@ -5,14 +5,14 @@ import { eventDocument } from "./event-document.ts";
 import type { Message } from "./message.ts";
 
 /** Whether the rule lets the message through. `events` and `when` are one filter: no caller can tell which of them said no. */
-export function asksFor({ events, when }: Rule, message: Message): Answer {
+export function asksFor({ events, when, installation }: Rule, message: Message): Answer {
   if (!events.has(message.event)) return { kind: "no" };
-  return when?.ask(eventDocument(message)) ?? { kind: "yes" };
+  return when?.ask(eventDocument(message, installation)) ?? { kind: "yes" };
 }
 
 /** False if the rule refuses every event with these fields. In CEL, a missing field is an error only if the result needs it. */
-export function mayAskFor({ events, when }: Rule, known: Pick<SeenData, "type"> & Partial<SeenData>): boolean {
-  return events.has(known.type) && when?.ask(known).kind !== "no";
+export function mayAskFor({ events, when, installation = "" }: Rule, known: Pick<SeenData, "type"> & Partial<SeenData>): boolean {
+  return events.has(known.type) && when?.ask({ ...known, installation }).kind !== "no";
 }
 
 /** False if the rule refuses the message whatever git history says. The host need not be asked then. */

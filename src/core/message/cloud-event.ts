@@ -1,5 +1,6 @@
 import { sentDocument } from "./event-document.ts";
 import type { Message } from "./message.ts";
+import { streamName } from "./stream-name.ts";
 
 /** The CloudEvents extension compares sequences as text, so they are padded. 2^53 has 16 digits. */
 const sequenceDigits = 16;
@@ -14,7 +15,7 @@ export function cloudEvent(message: Message, stream: string): string {
   return JSON.stringify({
     specversion: "1.0",
     id: message.id,
-    source: `/signalman/${uriPath(stream)}`,
+    source: `/signalman/${uriPath(streamName(message, stream))}`,
     type: `dev.signalman.${message.event}`,
     subject: `${about.namespace}/${about.name}`,
     time: new Date(message.createdMs).toISOString(),

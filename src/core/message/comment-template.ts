@@ -16,11 +16,11 @@ const cutNote = "\n\n(cut)";
  */
 export function renderComment(
   config: PullRequestCommentConfig,
-  { marker, rows, pullRequest }: Comment & { readonly pullRequest: CommentData["pullRequest"] },
+  { marker, installation = "", rows, pullRequest }: Comment & { readonly pullRequest: CommentData["pullRequest"] },
 ): string {
-  if (config.body === "") return commentBody({ marker, rows });
+  if (config.body === "") return commentBody({ marker, installation, rows });
   const { number, title } = pullRequest;
-  const context: CommentData = { pullRequest: { number, title }, rows: rows.toSorted(byName).map(rowData) };
+  const context: CommentData = { installation, pullRequest: { number, title }, rows: rows.toSorted(byName).map(rowData) };
   const text = renderField(config, { source: config.body, contentType: gitHubMarkdown, context });
   return `${marker}\n${cutLines(text, limits.commentBodyMax - marker.length - 1)}`;
 }

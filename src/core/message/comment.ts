@@ -9,17 +9,19 @@ import { sharing } from "./pull-request-view.ts";
 export interface Comment {
   /** From `commentMarker`; the first line of the body. */
   readonly marker: string;
+  /** `SIGNALMAN_NAME`; absent if there is none. */
+  readonly installation?: string | undefined;
   /** In any order; the same rows give the same body. */
   readonly rows: readonly CommentRow[];
 }
 
 const tableHeader = ["| GitRepo | Target | State | Commit | Clusters | Updated (UTC) |", "|---|---|---|---|---|---|"];
 const ofMerged = {
-  heading: "### Deployments of this pull request",
+  title: "Deployments of this pull request",
   footer: "<sub>Commit: what Fleet deployed, containing this pull request. Kept up to date by Signalman.</sub>",
 };
 const ofPreview = {
-  heading: "### Previews of this pull request",
+  title: "Previews of this pull request",
   footer: "<sub>Commit: the last one that Fleet took from this branch. Kept up to date by Signalman.</sub>",
 };
 
@@ -28,8 +30,9 @@ const ofPreview = {
  * folded table of the GitRepos that the rollout did not change. At most `limits.commentBodyMax` UTF-16 units. Whole rows and
  * errors are left out to fit, failed rows last, and a line counts them.
  */
-export function commentBody({ marker, rows }: Comment): string {
-  const { heading, footer } = rows.some((row) => row.previewOf !== undefined) ? ofPreview : ofMerged;
+export function commentBody({ marker, installation = "", rows }: Comment): string {
+  const { title, footer } = rows.some((row) => row.previewOf !== undefined) ? ofPreview : ofMerged;
+  const heading = installation === "" ? `### ${title}` : `### ${title} (${name(installation)})`;
   const sorted = rows.toSorted(byName);
   const isCrowded = new Set(sorted.filter(isUndecided).map((row) => row.gitRepo)).size > undecidedShownMax;
   const { folded = [], unfolded = [] } = Object.groupBy(sorted, (row) =>

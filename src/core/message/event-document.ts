@@ -2,12 +2,13 @@ import { parseRepository } from "../history/parse-repository.ts";
 import { openRecord } from "../template/open-record.ts";
 import type { EventData, SeenData, TemplateContext } from "../template/event-data.ts";
 import type { Message, MessageGitRepo } from "./message.ts";
+import { streamName } from "./stream-name.ts";
 import { summary } from "./summary.ts";
 
 /** The data that templates and CEL read (core/template/event-data.ts): `sentDocument` plus the GitRepo's annotations. */
-export function eventDocument(message: Message): SeenData {
+export function eventDocument(message: Message, installation = message.installation ?? ""): SeenData {
   const sent = sentDocument(message);
-  return { ...sent, gitRepo: { ...sent.gitRepo, annotations: openRecord(message.gitRepo.annotations ?? {}) } };
+  return { ...sent, installation, gitRepo: { ...sent.gitRepo, annotations: openRecord(message.gitRepo.annotations ?? {}) } };
 }
 
 /**
@@ -16,10 +17,11 @@ export function eventDocument(message: Message): SeenData {
  * is sent only if a template names it.
  */
 export function sentDocument(message: Message): EventData {
-  const { gitRepo, rollout } = message;
+  const { gitRepo, rollout, installation = "" } = message;
   const { clusters, failure } = rollout;
   return {
     type: message.event,
+    ...(installation !== "" && { installation }),
     summary: summary(message),
     gitRepo: sentGitRepo(gitRepo),
     commit: message.commit,
@@ -99,7 +101,7 @@ export function eventBody(message: Message, stream: string): string {
   return JSON.stringify({
     type: message.event,
     timestamp: isoTime(message.createdMs),
-    stream,
+    stream: streamName(message, stream),
     sequence: message.sequence,
     data: sentDocument(message),
   });
@@ -107,7 +109,12 @@ export function eventBody(message: Message, stream: string): string {
 
 /** The data that a template reads: the documented object, plus the envelope fields of `format: event`. */
 export function templateContext(message: Message, stream: string): TemplateContext {
-  return { ...eventDocument(message), timestamp: isoTime(message.createdMs), stream, sequence: message.sequence };
+  return {
+    ...eventDocument(message),
+    timestamp: isoTime(message.createdMs),
+    stream: streamName(message, stream),
+    sequence: message.sequence,
+  };
 }
 
 /** The commit's relation to `previousCommit`, as one of the values documented for receivers. */

@@ -83,6 +83,8 @@ export interface Rule {
   readonly config: DestinationConfig;
   /** The account for requests to the git host; null for Signalman's own account, and for a webhook. */
   readonly account: HostAccount | null;
+  /** `SIGNALMAN_NAME`; absent if there is none. */
+  readonly installation?: string;
 }
 
 /** True if the rule sends nothing about the GitRepo: it is suspended, or the GitRepo's annotation mutes it. */

@@ -24,7 +24,7 @@ export interface NotificationWarning {
   readonly notification: NotificationIdentity;
   readonly uid: string;
   /** CamelCase, stable; docs/reference/troubleshooting.md explains each. */
-  readonly code: "Abandoned";
+  readonly code: "Abandoned" | "OtherWriter";
   readonly message: string;
 }
 

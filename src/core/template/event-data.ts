@@ -85,6 +85,8 @@ const pullRequest = z.strictObject({
   author: z.string().describe('The login of the pull request\'s author; "" if unknown'),
 });
 
+const installation = z.string().describe('The name of the installation that reports (SIGNALMAN_NAME); "" if it has none');
+
 /** The documented event. Templates and CEL read it, and `format: event` sends it as `data`. */
 export const eventDataSchema = z.strictObject({
   type: z
@@ -108,6 +110,10 @@ export const eventDataSchema = z.strictObject({
       "GitRepoCaughtUp",
     ])
     .describe("The event"),
+  installation: z
+    .string()
+    .optional()
+    .describe('The name of the installation that reports (SIGNALMAN_NAME). Without one it is not sent, and templates read ""'),
   summary: z.string().describe("One line of plain text for a chat: `fleet-default/shop: 4f2a91c deployed to 40/40 clusters`"),
   gitRepo: z
     .strictObject({
@@ -168,6 +174,7 @@ export type EventData = z.infer<typeof eventDataSchema>;
 
 /** The data that templates and CEL read: the event plus the annotations, which are sent only if a template names them. */
 export const seenDataSchema = eventDataSchema.extend({
+  installation,
   gitRepo: eventDataSchema.shape.gitRepo
     .extend({
       annotations: z
@@ -197,6 +204,7 @@ export type StreamData = z.infer<typeof streamDataSchema>;
 
 /** The data for the template of a pull request's comment: not an event, but the latest row of each stream that shares it. */
 export const commentDataSchema = z.strictObject({
+  installation,
   pullRequest: z.strictObject({
     number: z.number().int().describe("The pull request's number: 12 for #12"),
     title: z.string().describe("The pull request's title; untrusted"),

@@ -58,6 +58,7 @@ export const changedFiles = z.array(
 );
 
 const status = z.object({
+  id: z.number(),
   context: z.string(),
   status: z.string(),
   description: z.string(),

@@ -9,23 +9,30 @@ const states = ["pending", "success", "failure"] as const;
 
 export function giteaStatuses(place: Place): HostStatuses {
   const { api, root } = place;
-  async function* list(sha: string): AsyncIterable<HostStatus> {
+  async function* listed(sha: string): AsyncIterable<{ readonly id: number; readonly status: HostStatus }> {
     try {
-      for await (const { context, status, description, target_url } of api.list(
+      for await (const { id, context, status, description, target_url } of api.list(
         root + path`/commits/${sha}/status`,
         answers.statuses,
       ))
-        yield { context, state: states.find((it) => it === status) ?? "error", description, targetUrl: target_url };
+        yield {
+          id,
+          status: { context, state: states.find((it) => it === status) ?? "error", description, targetUrl: target_url },
+        };
     } catch (error) {
       throw await explained(error, place, sha);
     }
   }
+  async function newest(sha: string, context: string) {
+    for await (const it of listed(sha)) if (it.status.context === context) return it;
+    return null;
+  }
   return {
-    list,
-    async find(sha, context) {
-      for await (const status of list(sha)) if (status.context === context) return status;
-      return null;
+    async *list(sha) {
+      for await (const { status } of listed(sha)) yield status;
     },
+    find: async (sha, context) => (await newest(sha, context))?.status ?? null,
+    newestId: async (sha, context) => (await newest(sha, context))?.id ?? 0,
     async write(sha, { state, description, context, targetUrl }) {
       const body = {
         state,
@@ -34,7 +41,7 @@ export function giteaStatuses(place: Place): HostStatuses {
         ...(targetUrl !== "" && { target_url: targetUrl }),
       } satisfies CreateStatusOption;
       try {
-        await api.write("POST", root + path`/statuses/${sha}`, body);
+        return await api.write("POST", root + path`/statuses/${sha}`, body);
       } catch (error) {
         throw await explained(error, place, sha);
       }

@@ -6,7 +6,7 @@ import { wholeList } from "./whole-list.ts";
 
 /** Reads the combined status, which has only the newest status of each context. One context may hold a thousand. */
 export function gitHubStatuses(access: Access): HostStatuses {
-  async function* list(sha: string): AsyncIterable<HostStatus> {
+  async function* listed(sha: string): AsyncIterable<{ readonly id: number; readonly status: HostStatus }> {
     for (let page = 1; page <= limits.statusPagesMax; page += 1) {
       const { data } = await access.octokit.rest.repos.getCombinedStatusForRef({
         ...parametersOf(access),
@@ -15,20 +15,27 @@ export function gitHubStatuses(access: Access): HostStatuses {
         page,
       });
       const statuses = wholeList(data.statuses);
-      for (const { context, state, description, target_url } of statuses)
-        yield { context, state: state as HostStatus["state"], description: description ?? "", targetUrl: target_url ?? "" };
+      for (const { id, context, state, description, target_url } of statuses) {
+        const texts = { description: description ?? "", targetUrl: target_url ?? "" };
+        yield { id, status: { context, state: state as HostStatus["state"], ...texts } };
+      }
       if (statuses.length < 100) return;
     }
   }
 
+  async function newest(sha: string, context: string) {
+    for await (const it of listed(sha)) if (it.status.context.toLowerCase() === context.toLowerCase()) return it;
+    return null;
+  }
+
   return {
-    list,
-    async find(sha, context) {
-      for await (const status of list(sha)) if (status.context.toLowerCase() === context.toLowerCase()) return status;
-      return null;
+    async *list(sha) {
+      for await (const { status } of listed(sha)) yield status;
     },
+    find: async (sha, context) => (await newest(sha, context))?.status ?? null,
+    newestId: async (sha, context) => (await newest(sha, context))?.id ?? 0,
     async write(sha, { state, description, context, targetUrl }, about) {
-      await access.octokit.rest.repos.createCommitStatus({
+      const { data } = await access.octokit.rest.repos.createCommitStatus({
         ...parametersOf(access),
         sha,
         state,
@@ -37,6 +44,8 @@ export function gitHubStatuses(access: Access): HostStatuses {
         ...(targetUrl !== "" && { target_url: targetUrl }),
         headers: worth(about.worth),
       });
+      const { id } = (data as { id?: unknown } | undefined) ?? {};
+      return typeof id === "number" ? id : 0;
     },
   };
 }

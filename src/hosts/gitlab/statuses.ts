@@ -21,6 +21,7 @@ export function gitLabStatuses(project: Project): HostStatuses {
     async find(sha, name) {
       return (await newestJobs(project, sha, { name })).map(toStatus)[0] ?? null;
     },
+    newestId: async (sha, name) => (await newestJobs(project, sha, { name }))[0]?.id ?? 0,
     // GitLab locks the whole commit for a write, whatever its name.
     write: (sha, { state, context: name, description, targetUrl }, { gitRepo }) =>
       api.alone(sha, async () => {
@@ -28,7 +29,7 @@ export function gitLabStatuses(project: Project): HostStatuses {
         const link = targetUrl.length > linkMax ? "" : targetUrl;
         // The text of a running job cannot change, and a repeated outcome would add a job.
         const hasText = job?.description === description && (job.target_url ?? "") === link;
-        if (job?.status === words[state] && (state === "pending" || hasText)) return;
+        if (job?.status === words[state] && (state === "pending" || hasText)) return job.id;
         const body = {
           state: words[state],
           name,
@@ -39,7 +40,7 @@ export function gitLabStatuses(project: Project): HostStatuses {
           ...(job?.pipeline_id && { pipeline_id: job.pipeline_id }),
         };
         try {
-          await api.write("POST", root + path`/statuses/${sha}`, body);
+          return await api.write("POST", root + path`/statuses/${sha}`, body);
         } catch (error) {
           throw explained(error);
         }

@@ -97,16 +97,17 @@ function adoptQueue(stream: StreamState, other: StreamState): void {
   // The former holder may have sent a message that it withdrew. A repeat must use the same id.
   const unanswered = other.unanswered ?? stream.unanswered;
   const sequence = Math.max(stream.stored.sequence, other.sequence);
+  const { installation } = other.sequence >= stream.stored.sequence ? other : stream;
   // The Delivery has the messages up to this number. After another conflict, they must not count as our own.
   noteStoredSequence(stream, sequence);
   if (stream.rule?.order === "latest" && own.length > 0) {
     // Our message replaces the former holder's, but reuses it and its id if both report the same event.
     const queue = followsHistory(stream) ? inFlight : [...inFlight, ...own];
-    adoptMerged(stream, { queue, sequence, unanswered: theirs[0] ?? unanswered, unplaced: stream.unplaced });
+    adoptMerged(stream, { queue, sequence, installation, unanswered: theirs[0] ?? unanswered, unplaced: stream.unplaced });
     return;
   }
   const unplaced = followsHistory(stream) ? [...stream.unplaced, ...own] : stream.unplaced;
-  adoptMerged(stream, { queue: [...inFlight, ...theirs], sequence, unanswered, unplaced });
+  adoptMerged(stream, { queue: [...inFlight, ...theirs], sequence, installation, unanswered, unplaced });
   if (!followsHistory(stream)) for (const it of own) appendNews(stream, it);
 }
 

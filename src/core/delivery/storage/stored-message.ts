@@ -101,6 +101,7 @@ const rollout = z.looseObject({
 export const storedMessage = z.looseObject({
   id: text,
   sequence: number,
+  installation: text.optional(),
   event,
   epoch: number,
   commit: text,

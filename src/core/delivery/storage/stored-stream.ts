@@ -56,6 +56,7 @@ const storedStream = z.object({
   // Absent in an earlier version's data; `journalOf` then builds it.
   history: storedJournal.optional(),
   sequence: z.number(),
+  installation: z.string().default(""),
   queue: z.array(storedMessage),
   unanswered: storedMessage.nullable().default(null),
   triedSinceMs: z.number().default(0),
@@ -101,6 +102,7 @@ export function storeStream(stream: StreamState): string {
     history: stream.journal,
     ...formerFieldsOf(stream.journal),
     sequence: stream.sequence,
+    installation: stream.installation || undefined,
     queue: keptQueue(stream).map(storeMessage),
     unanswered: stream.unanswered && storeMessage(stream.unanswered),
     triedSinceMs: stream.triedSinceMs,

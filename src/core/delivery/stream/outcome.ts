@@ -10,7 +10,7 @@
  *   the try began, or at `settledMs` if given (the request may have waited for its turn, or been one of several).
  */
 export type Outcome =
-  | { readonly kind: "delivered"; readonly remark?: string }
+  | { readonly kind: "delivered"; readonly remark?: string; readonly otherWriter?: OtherWriter }
   | {
       readonly kind: "retry";
       readonly reason: string;
@@ -24,6 +24,12 @@ export type Outcome =
     }
   | { readonly kind: "park"; readonly code: ParkCode; readonly reason: string }
   | { readonly kind: "unknown"; readonly reason: string; readonly settledMs?: number };
+
+/** Something else has written a status in our context on this commit (destinations/other-writers.ts). */
+export interface OtherWriter {
+  readonly context: string;
+  readonly sha: string;
+}
 
 /** True if no request was made and the time of the next try is known. This does not count as a failure. */
 export function isWaiting(outcome: Outcome): boolean {

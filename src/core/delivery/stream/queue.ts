@@ -7,6 +7,7 @@ import { resetFront, type Tries, resetFrontKeepingPause, becomeQueued, succeed }
 import { isSamePosition, positionOf } from "./receiver-position.ts";
 import { withWebhookId } from "./webhook-id.ts";
 import type { Attachment } from "./attachment.ts";
+import type { Standing } from "./standing.ts";
 import { type Change, changeStream } from "./change.ts";
 
 /** `order: every`, for each stream. */
@@ -18,6 +19,8 @@ export const queuedBytesMax = 57_344;
 export interface Queue {
   /** The last sequence number given to a message; 0 before the first. Numbers do not start at 1 (`nextSequence`). */
   readonly sequence: number;
+  /** The installation's name in the last numbered message; "" if it had none. */
+  readonly installation: string;
   /** `latest`: the one being sent and at most one that waits. `every`: all, oldest first, bounded by count and bytes. */
   readonly queue: readonly Message[];
   /**
@@ -39,7 +42,7 @@ export interface Queue {
   readonly dropped: number;
 }
 
-type Queuing = Queue & Tries & Attachment & { readonly key: string };
+type Queuing = Queue & Tries & Attachment & Pick<Standing, "hasOpenFailure"> & { readonly key: string };
 
 const change: Change<Queue> = changeStream;
 
@@ -144,8 +147,23 @@ export function numbered(stream: Queuing, message: Message): Message {
   const isRepetition = unanswered !== null && isSameEvent(unanswered, message);
   const placed = isRepetition
     ? { ...unanswered, endedIn: message.endedIn, runningUnreported: message.runningUnreported }
-    : { ...message, sequence: message.sequence || nextSequence(stream, message) };
+    : withNumber(stream, message);
   return withWebhookId(placed, stream.key, stream.rule);
+}
+
+function withNumber(stream: Queuing, message: Message): Message {
+  if (message.sequence !== 0) return message;
+  const installation = installationFor(stream);
+  change(stream, { installation });
+  const { installation: _former, ...unnamed } = message;
+  return { ...unnamed, sequence: nextSequence(stream, message), ...(installation !== "" && { installation }) };
+}
+
+/** A receiver finds an open alert by a key that has the name in it. So a stream takes a new name only between two failures. */
+function installationFor({ rule, installation, sequence, queue, hasOpenFailure, destinationType }: Queuing): string {
+  const isFailing = hasOpenFailure || queue.some((it) => it.sequence !== 0 && it.rollout.failure !== null);
+  const keepsName = isFailing && sequence !== 0 && traitsOf(destinationType).repeatsMessage;
+  return keepsName || rule === null ? installation : (rule.installation ?? "");
 }
 
 /** Starts at Unix time in seconds: a recreated stream must use greater numbers, or receivers would drop its messages. */
@@ -194,7 +212,10 @@ export function dropUnplaced(stream: Queue, count = Infinity): void {
 }
 
 /** Continues with a queue that was merged with another process's (storage/adopt.ts). Only here can `sequence` go back. */
-export function adoptMerged(stream: Queue, merged: Pick<Queue, "queue" | "sequence" | "unanswered" | "unplaced">): void {
+export function adoptMerged(
+  stream: Queue,
+  merged: Pick<Queue, "queue" | "sequence" | "installation" | "unanswered" | "unplaced">,
+): void {
   change(stream, merged);
 }
 

@@ -72,6 +72,7 @@ export function newStream(identity: StreamIdentity): StreamState {
     missed: [],
     journal: emptyJournal,
     sequence: 0,
+    installation: "",
     queue: [],
     triedSinceMs: 0,
     unanswered: null,

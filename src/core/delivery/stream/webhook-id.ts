@@ -1,5 +1,6 @@
 import { hash } from "node:crypto";
 import type { Message } from "../../message/message.ts";
+import { streamName } from "../../message/stream-name.ts";
 import type { Rule } from "../../notification/rule.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { isOnHost } from "../../destination/kinds.ts";
@@ -10,7 +11,8 @@ import { isOnHost } from "../../destination/kinds.ts";
  * because a recreated GitRepo or a deleted Delivery restarts the sequence.
  */
 export function withWebhookId(message: Message, stream: string, rule: Rule | null): Message {
-  const place = [stream, message.epoch, message.commit, message.event, message.sequence, message.createdMs, bodyKey(rule)];
+  const name = streamName(message, stream);
+  const place = [name, message.epoch, message.commit, message.event, message.sequence, message.createdMs, bodyKey(rule)];
   return { ...message, id: `msg_${hash("sha256", place.join("\n"), "base64url").slice(0, 27)}` };
 }
 

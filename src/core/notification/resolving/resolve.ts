@@ -104,7 +104,9 @@ function resolve(
   const upperByName = new Map(upper.map((it) => [it.notification.identity.name, it]));
   const lowerByNamespace = Map.groupBy(lower, (it) => it.notification.identity.namespace);
   const conditionOf = compileOnce();
-  const rulesOfSelection = onceForEachSelection((selected) => rulesOfLevels(selected, conditionOf));
+  const { installation } = access;
+  const named = (rule: Rule): Rule => (installation === "" ? rule : { ...rule, installation });
+  const rulesOfSelection = onceForEachSelection((selected) => rulesOfLevels(selected, conditionOf).map(named));
   const muted = new Set(invalid.filter((it) => it.kind === "Notification").map((it) => `${it.namespace}/${it.name}`));
   const rulesIn = (namespace: string, selection: Selection) =>
     rulesOfSelection(selection).map((rule) => {
