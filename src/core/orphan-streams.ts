@@ -144,11 +144,15 @@ function orphanedFor(state: CoreState, stream: StreamState, gitRepos: readonly G
 }
 
 /** True if the members of an empty group may still exist: on another branch, in another repository, or in another shard. */
-function haveMembersLeft({ gitRepos, inventory, handover }: CoreState, { identity, repo, memberUids }: StreamState): boolean {
+function haveMembersLeft(
+  { gitRepos, inventory, handover }: CoreState,
+  { identity, repo, memberUids, shownBy }: StreamState,
+): boolean {
   const repository = repositoryKeyOf(repo);
   const isSibling = (it: Omit<GitRepoReference, "name">) =>
     it.namespace === identity.gitRepoNamespace && repositoryKeyOf(it.repo) === repository;
-  if (memberUids.some((uid) => inventory.view(uid) !== null)) return true;
+  // After a restart only `shownBy` knows any member.
+  if ([...memberUids, ...shownBy.uids].some((uid) => inventory.view(uid) !== null)) return true;
   return gitRepos.of(repository).some(isSibling) || [...handover.elsewhere.values()].some(isSibling);
 }
 

@@ -1,7 +1,7 @@
 import { newCoreState } from "../../src/core/state/core-state.ts";
 import type { NotificationReport } from "../../src/core/state/core-effect.ts";
 import type { DeliveryDocument } from "../../src/core/delivery/stream/delivery-document.ts";
-import type { Note } from "../../src/core/delivery/stream/effect.ts";
+import type { Note, Send } from "../../src/core/delivery/stream/effect.ts";
 import type { Outcome } from "../../src/core/delivery/stream/outcome.ts";
 import { anyRepository } from "../../src/core/notification/resolving/repository-policy.ts";
 import { type CoreInput, dueMs, step } from "../../src/core/step.ts";
@@ -21,7 +21,7 @@ export class CorePlayer {
   report: NotificationReport | null = null;
   /** The head of every branch; "" if the host does not say. */
   head = "";
-  outcome: Outcome = { kind: "delivered" };
+  outcome: Outcome | ((send: Send) => Outcome) = { kind: "delivered" };
   now = Date.UTC(2026, 10, 23, 12);
 
   /** Starts the core with these inputs. */
@@ -61,7 +61,7 @@ export class CorePlayer {
       if (effect.kind !== "send") return noOthers(effect);
       const { rule, stream, message } = effect.send;
       if (rule.config.type === "webhook") this.sent.push({ url: rule.config.url, gitRepo: message.gitRepo.name });
-      return [{ kind: "sent", stream, outcome: this.outcome }];
+      return [{ kind: "sent", stream, outcome: typeof this.outcome === "function" ? this.outcome(effect.send) : this.outcome }];
     });
   }
 

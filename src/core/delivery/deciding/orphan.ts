@@ -10,6 +10,7 @@ import { undivided } from "../../notification/resolving/target-set.ts";
 import type { DeliveryEffect } from "../stream/effect.ts";
 import { fateOf } from "./fates.ts";
 import type { Knowledge } from "./knowledge.ts";
+import { forgetRefusedMarks } from "./refused-marks.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { arrivals } from "./change/moved-pull-requests.ts";
 import { withdrawWaiting, appendUnnumbered } from "../stream/queue.ts";
@@ -44,7 +45,8 @@ export function orphan(state: DeliveryState, { stream, reason, knowledge = nothi
   if (reason === "moved" || !(marksCommits || keepsRow)) return;
   if (marksCommits && (stream.rule === null || marksElsewhere(stream, stream.rule)))
     finishByRule(stream, closingRule(stream, accountFor(stream)));
-  if (stream.queue.some((it) => it.event === "GitRepoRemoved")) return;
+  if (marksCommits && reason === "unreported" && forgetRefusedMarks(stream)) markUnsaved(state, stream, { isUrgent: false, now });
+  else if (stream.queue.some((it) => it.event === "GitRepoRemoved")) return;
   if (marksCommits) withdrawWaiting(stream);
   const fates = marksCommits ? closingFates({ stream, reason, knowledge }) : [];
   const pullRequests = keepsRow ? leftPullRequests({ stream, reason, knowledge }) : [];

@@ -3,6 +3,7 @@ import type { Message } from "../../message/message.ts";
 import type { DeliveryEffect, Note, Send } from "../stream/effect.ts";
 import { rowOf } from "./comment-rows.ts";
 import { changeAccount } from "../deciding/leftovers.ts";
+import { orphan } from "../deciding/orphan.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import type { Outcome } from "../stream/outcome.ts";
 import { dropFront, giveUp, shiftFront, noteTextOutdated } from "../stream/queue.ts";
@@ -62,6 +63,8 @@ function learnFailure(state: DeliveryState, { stream, send, outcome }: FailedSen
     becomeParked(stream, { parkedFor: outcome.code, parkedCommit: positionOf(send.message).commit, notBeforeMs }, reason);
     dropLeft(stream, send.message);
     if (isLeftover(stream.identity)) changeAccount(state, stream, now);
+    // The refusal may show that there is nothing to close.
+    if (stream.orphanedFor === "unreported") orphan(state, { stream, reason: "unreported" }, now);
     return { kind: "parked", ...send, code: outcome.code, reason };
   }
   awaitRetry(stream, outcome, now);

@@ -1,6 +1,6 @@
 import { isLeftover } from "../stream/leftover-identity.ts";
 import type { DeliveryState } from "../stream/state.ts";
-import { type StreamState, isPending } from "../stream/stream.ts";
+import { type StreamState, isMuted, isPending } from "../stream/stream.ts";
 
 /**
  * After this many failed writes in a row (some 5 s), waiting messages count as failing. One or two failures are only a conflict
@@ -9,11 +9,12 @@ import { type StreamState, isPending } from "../stream/stream.ts";
 const saveFailuresMax = 5;
 
 /**
- * Returns the last error if a message is pending, else the error of the rule's `when`, else why a report is overdue, else "". A withdrawn message no longer
- * counts as failing. A leftover never does: the destination no longer writes there, so users have nothing to fix.
+ * Returns the last error if a message is pending, else the error of the rule's `when`, else why a report is overdue, else "". A
+ * withdrawn message no longer counts as failing. Neither does a stream about a place that is no longer reported to, such as a
+ * former repository: users have nothing to fix.
  */
 export function failureOf(stream: StreamState): string {
-  if (isLeftover(stream.identity)) return "";
+  if (isLeftover(stream.identity) || (stream.orphanedFor === "unreported" && isMuted(stream))) return "";
   return (isPending(stream) ? stream.lastError : "") || stream.conditionError || (stream.heldBack?.reason ?? "");
 }
 
