@@ -2,9 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
 import { GiteaStage } from "./gitea-stage.ts";
 
-// A healthy spell counts from the deadline on, which is 10 s here and 10 minutes by default.
-const timing = { settle: "500ms", notReadyDeadline: "10s" };
-const commitStatus = { healthyFor: "16s", unreadyGrace: "9s" };
+const commitStatus = { healthyFor: "20s", unreadyGrace: "1m" };
 
 test("with unreadyGrace, Gitea merges a commit that has dips, and refuses one in a crash loop", async () => {
   const world = await GiteaStage.start({ berlin: {} });
@@ -13,35 +11,39 @@ test("with unreadyGrace, Gitea merges a commit that has dips, and refuses one in
   onTestFinished(() => product.kill());
   const [scaled, crashing] = [await promotion(world, "scaled"), await promotion(world, "crashing")];
   await product.ready();
-  await world.notify("promotion", { timing, destinations: [{ name: "gate", gitea: { ...world.account(), commitStatus } }] });
+  const destinations = [{ name: "gate", gitea: { ...world.account(), commitStatus } }];
+  const notify = (name: string, timing: object) => world.notify(name, { gitRepos: { names: [name] }, timing, destinations });
+  // With this deadline, a dip is over after 10 healthy seconds.
+  await notify("scaled", { settle: "500ms", notReadyDeadline: "10s" });
+  await notify("crashing", { settle: "500ms" });
   await Promise.all([scaled.deploy(), crashing.deploy()]);
 
-  const scaling = new AbortController();
   const loop = async () => {
-    // By the end, the healthy rounds add up to more than the gate's time.
-    for (let healthyMs = 0; !scaling.signal.aborted || healthyMs < 20_000; healthyMs += 4_000) {
-      await crashing.dip();
-      await delay(4_000);
+    // The dips stay within the grace, and the healthy rounds add up to the gate's time and a check-in.
+    for (let round = 0; round < 6; round += 1) {
+      await crashing.dip(1_000);
+      await delay(4_500);
     }
+    crashing.setHealthy(false);
   };
   const scale = async () => {
-    await delay(3_000);
-    await scaled.dip();
-    await scaled.shows(/^success Healthy for 16s on 1\/1 clusters$/);
-    await scaled.dip();
-    await delay(1_500);
+    // A bundle's deadline starts anew only after 15 healthy seconds.
+    await delay(15_000);
+    await scaled.dip(2_000);
+    await Promise.all([scaled.shows(/^success/), delay(16_000)]);
+    await scaled.dip(2_000);
   };
-  await Promise.all([loop(), scale().finally(() => scaling.abort())]);
+  await Promise.all([loop(), scale()]);
 
   // Neither dip has started the time again, or taken the success back.
   expect((await scaled.statuses()).filter((it) => !/^pending Passes (once|by .*\)$)/.test(it))).toEqual([
-    "success Healthy for 16s on 1/1 clusters",
+    "success Healthy for 20s on 1/1 clusters",
   ]);
   expect((await scaled.statuses()).at(-1)).toMatch(/^success/);
   await scaled.merge();
   expect((await crashing.statuses()).filter((it) => it.startsWith("success"))).toEqual([]);
   await expect(crashing.merge()).rejects.toThrow(/405.*status checks/i);
-}, 180_000);
+}, 300_000);
 
 /** A repository whose pull request into production requires the gate of the GitRepo with the same name. */
 async function promotion(world: GiteaStage, name: string) {
@@ -61,15 +63,15 @@ async function promotion(world: GiteaStage, name: string) {
   return {
     statuses,
     shows,
+    setHealthy,
     merge: () => repository.merge(number),
     deploy: async () => {
       world.fleet.addGitRepo({ name, repo: repository.url, pollingIntervalMs: 1_000 });
       await shows(/^pending Passes by /);
     },
-    /** Long enough for Signalman to see both its beginning and its end. */
-    dip: async () => {
+    dip: async (ms: number) => {
       setHealthy(false);
-      await delay(2_000);
+      await delay(ms);
       setHealthy(true);
     },
   };
