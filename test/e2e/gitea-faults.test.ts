@@ -52,7 +52,7 @@ function writesInMemory() {
   const answer = (route: string, written: { readonly context: string; readonly state: string; readonly body: string }) => {
     const last = route.split("/").at(-1) ?? "";
     if (/^POST .*\/statuses\/\w+$/.test(route)) {
-      const status = { target_url: "", ...written, sha: last, status: written.state };
+      const status = { id: statuses.length + 1, target_url: "", ...written, sha: last, status: written.state };
       return Response.json({ id: statuses.push(status) }, { status: 201 });
     }
     if (/^GET .*\/commits\/\w+\/status$/.test(route)) {
