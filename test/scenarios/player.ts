@@ -10,7 +10,7 @@ import { changeCluster } from "./change-cluster.ts";
 import { Commits } from "./commits.ts";
 import { optionsOf } from "./options-of.ts";
 import { Places } from "./places.ts";
-import { received } from "./received.ts";
+import { byReceiver, received } from "./received.ts";
 import { type Act, durationMs, receivedMark, type Scenario } from "./scenario.ts";
 import { settingOf } from "./scenario-setting.ts";
 import { faultAt, ScriptedFaults } from "./scripted-faults.ts";
@@ -193,7 +193,7 @@ class Player {
 
   #fresh(): readonly string[] {
     const { entries } = this.#world.ledger;
-    const fresh = entries.slice(this.#shown).flatMap((entry) => {
+    const fresh = byReceiver(entries.slice(this.#shown)).flatMap((entry) => {
       const line = received(entry, { nameOf: (text) => this.#commits.named(text), places: this.#places });
       return line === null ? [] : [receivedMark + line];
     });

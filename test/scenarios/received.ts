@@ -18,6 +18,27 @@ export function received(entry: Entry, { nameOf, places }: Naming): string | nul
   return text === null ? null : `${elapsed(entry.ms)} ${nameOf(text)}`;
 }
 
+/**
+ * Within one second, puts each kind of receiver's lines together. No order is promised between streams, and theirs would change
+ * with every added request. What the story tells, such as a crash, keeps its place.
+ */
+export function byReceiver(entries: readonly Entry[]): readonly Entry[] {
+  const runs: Entry[][] = [];
+  for (const entry of entries) {
+    const [first] = runs.at(-1) ?? [];
+    const isApart =
+      first === undefined || entry.kind === "told" || first.kind === "told" || elapsed(first.ms) !== elapsed(entry.ms);
+    if (isApart) runs.push([entry]);
+    else runs.at(-1)?.push(entry);
+  }
+  return runs.flatMap((run) => run.toSorted((one, other) => receiverOf(one).localeCompare(receiverOf(other), "en")));
+}
+
+function receiverOf(entry: Entry): string {
+  if (entry.kind === "status") return `1 ${markOf(entry)}`;
+  return entry.kind === "hook" ? `3 ${entry.receiver}` : "2";
+}
+
 function textOf(entry: Entry, places: Places): string | null {
   switch (entry.kind) {
     case "status":
