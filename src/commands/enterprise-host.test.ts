@@ -49,7 +49,7 @@ beforeAll(async () => {
   const place = { nowMs: 0, namespace: "fleet-default" };
   objects.replace(
     kinds.gitRepo,
-    { ...objects.create(kinds.gitRepo, shop, place), status: shop.status },
+    { ...objects.create(kinds.gitRepo, { ...shop, spec: { ...shop.spec, revision: "" } }, place), status: shop.status },
     { nowMs: 0, subresource: "status" },
   );
   kubernetes = await startKubernetesApi(objects, { now: () => 0 });

@@ -90,8 +90,8 @@ describe("what happens while it waits", () => {
   test("neither does the search for a newer commit", async () => {
     await github.shop.git.commit({ "fleet.yaml": "two" });
     await followed({});
-    // Once each: two commits' statuses, the repository, the branch's head, its relation and its range.
-    expect(github.world.requests.filter((it) => it.status !== 304)).toHaveLength(6);
+    // Once each: two commits' statuses, the repository, the branch's head, its relation, its range and their pull requests.
+    expect(github.world.requests.filter((it) => it.status !== 304)).toHaveLength(7);
   });
 
   test("outages and rate limits are retried, with no request before Retry-After", async () => {

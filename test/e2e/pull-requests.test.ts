@@ -41,8 +41,11 @@ describe.concurrent("`run` tells every pull request what the files say", () => {
     const complaints = Object.entries(knownStories).map(async ([name, story]) => {
       // Gitea and GitLab share an address here, so their repositories need names of their own.
       const host = await hosts[hostName](`${hostName}-${name}`);
-      const played = await play(story, { stage, host, prefix: `${hostName}-${name}-` }).finally(() => host.close());
-      return complaintLines(played);
+      try {
+        return complaintLines(await play(story, { stage, host, prefix: `${hostName}-${name}-` }));
+      } finally {
+        await host.close();
+      }
     });
     expect((await Promise.all(complaints)).flat().join("\n")).toBe("");
   });

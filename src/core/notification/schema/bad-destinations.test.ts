@@ -90,7 +90,7 @@ test("the error for every bad destination says where, what was found, what is al
     UnknownField spec.destinations[0].github.pullRequestComment.text: There is no field "text" here. Allowed: body, cherryPicks, previews, sources.
 
     # a comment with a field of events
-    TemplateUnknownField spec.destinations[0].github.pullRequestComment.body: Line 1, column 3: There is no field "commit". Allowed: pullRequest, rows.
+    TemplateUnknownField spec.destinations[0].github.pullRequestComment.body: Line 1, column 3: There is no field "commit". Allowed: installation, pullRequest, rows.
 
     # a comment with a field that a row has not
     TemplateUnknownField spec.destinations[0].github.pullRequestComment.body: Line 1, column 17: There is no field "name". Allowed: gitRepo, target, state, label, commit, rolledBackTo, ready, total, offline, failed, failedNames, failureMessage, changed, updatedTime.
