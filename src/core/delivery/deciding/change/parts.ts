@@ -8,7 +8,7 @@ import { type SeenCommit, unmarkedSeenCommitsMax } from "../../stream/journal.ts
 import type { StreamState } from "../../stream/stream.ts";
 import type { Knowledge } from "../knowledge.ts";
 import { placing } from "./folders.ts";
-import { type Range, type Seen, type Span, isPassedOver, spansOf } from "./spans.ts";
+import { type Range, type Seen, type Span, isPassedOver, isTold, spansOf } from "./spans.ts";
 
 /*
  * What did a pull request change here? Every destination has its answer from this file.
@@ -91,11 +91,8 @@ function partBy(change: Span["change"]): NamedPullRequest["part"] {
  * its report always ends a batch: a pull request that was told once must be told again.
  */
 function batchesOf(pullRequests: readonly PullRequest[], span: Span, { rule, turns }: Seen): Batch[] {
-  // On a commit's mark, "waiting" only says that the commit was replaced.
-  const { marksCommits } = traitsOf(rule.config.type);
-  const isTold = ({ outcome, shows }: SeenCommit) => outcome !== "open" || (shows === "waiting" && !marksCommits);
   const isApart = (turn: SeenCommit, next?: SeenCommit) => turn.change !== undefined && next?.mayHaveComeEarlier !== true;
-  const isEnd = (it: SeenCommit, index: number) => it.change !== "none" && (isTold(it) || isApart(it, turns[index + 1]));
+  const isEnd = (it: SeenCommit, index: number) => it.change !== "none" && (isTold(it, rule) || isApart(it, turns[index + 1]));
   const ends = new Set(turns.filter(isEnd).map((it) => it.commit));
   const batches: Batch[] = [];
   let open: PullRequest[] = [];

@@ -1,3 +1,4 @@
+import { traitsOf } from "../../../destination/traits.ts";
 import type { Rule } from "../../../notification/rule.ts";
 import { type SeenCommit, isLeftOutSuccess, unmarkedSeenCommitsMax } from "../../stream/journal.ts";
 import type { Knowledge } from "../knowledge.ts";
@@ -27,7 +28,7 @@ export interface Seen {
 export function spansOf(range: Range, seen: Seen, knowledge: Knowledge): readonly Span[] | null {
   const turns = turnsIn(range, seen.turns, knowledge);
   if (turns === null) return null;
-  const spans = divide(range, { ...seen, turns });
+  const spans = divide(range, { ...seen, turns }, knowledge);
   const ends = spans.flatMap(({ base, head }) => [base, head]).filter((it) => it !== range.base && it !== range.head);
   const relations = ends.map((it) => knowledge.relation(it, range.head));
   if (relations.includes("unknownYet")) return null;
@@ -38,6 +39,12 @@ export function spansOf(range: Range, seen: Seen, knowledge: Knowledge): readonl
 /** True if no message of the rule names the pull requests that came in with this commit. */
 export function isPassedOver(turn: SeenCommit, rule: Rule): boolean {
   return isLeftOutSuccess(turn) || (turn.change === "none" && (turn.isLeftOut === true || rule.unchanged === "skip"));
+}
+
+/** True if the pull requests of this commit may have heard of it: of its outcome, or of a long wait. */
+export function isTold({ outcome, shows }: SeenCommit, rule: Rule): boolean {
+  // On a commit's mark, "waiting" only says that the commit was replaced.
+  return outcome !== "open" || (shows === "waiting" && !traitsOf(rule.config.type).marksCommits);
 }
 
 /** The commits that Fleet showed on the way from `base` to `head`. */
@@ -58,9 +65,10 @@ function turnsIn({ base, head }: Range, turns: readonly SeenCommit[], knowledge:
   return [mayHideChange ? { commit: first.commit, outcome: first.outcome, shows: first.shows } : first, ...later];
 }
 
-function divide(range: Range, { rule, turns, isReportedAgain = false }: Seen): readonly Span[] {
+function divide(range: Range, { rule, turns, isReportedAgain = false }: Seen, { layout }: Knowledge): readonly Span[] {
   const spans: Span[] = [];
   let { base } = range;
+  let mayGrow = false;
   for (const turn of turns) {
     const { commit: head, change } = turn;
     // The filter is asked again about the last commit, and must see the same pull requests each time.
@@ -69,10 +77,12 @@ function divide(range: Range, { rule, turns, isReportedAgain = false }: Seen): r
     if (change === undefined && head !== range.head && (turn.shows === "" || rule.unchanged !== "skip")) continue;
     const last = spans.at(-1);
     if (!isPassedOver(seen, rule)) {
-      if (last?.head === base && last.change === change) spans[spans.length - 1] = { ...last, head };
+      if (mayGrow && last?.head === base && last.change === change) spans[spans.length - 1] = { ...last, head };
       else spans.push({ base, head, change });
     } else if (isLeftOutSuccess(seen) && !isReportedAgain) spans.length = 0;
     base = head;
+    // A longer span saves a question. But a later pull request's files must not clear one that has been told already.
+    mayGrow = layout === undefined || change === "none" || !isTold(turn, rule);
   }
   return turns.length === 0 ? [{ ...range, change: undefined }] : spans;
 }
