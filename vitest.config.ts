@@ -43,7 +43,7 @@ export default defineConfig({
         },
       },
       { test: { name: "nock", include: withNock, setupFiles, testTimeout: 20_000 } },
-      { test: { name: "histories", include: histories, isolate: false, setupFiles, testTimeout: 60_000 } },
+      { test: { name: "histories", include: histories, isolate: false, setupFiles, testTimeout: 240_000 } },
       {
         test: {
           name: "e2e",

@@ -70,8 +70,9 @@ function expectedRows(
   return others.flatMap((it, index): string[] => {
     const name = `fleet-default/o${index}`;
     const deployed = (position: number) => [`${name} deployed ${at(history, position)}`];
-    if (it.state === "rolledBack" && contains(it.commit))
-      return contains(it.rolledBackTo) ? deployed(it.rolledBackTo) : [`${name} rolledBack ${at(history, it.commit)}`];
+    // A return to a release on another branch can bring a pull request that the withdrawn commit lacks.
+    if (it.state === "rolledBack" && contains(it.rolledBackTo)) return deployed(it.rolledBackTo);
+    if (it.state === "rolledBack" && contains(it.commit)) return [`${name} rolledBack ${at(history, it.commit)}`];
     if (it.state === "deployed" && contains(it.commit)) return deployed(it.commit);
     if (it.deployed !== null && contains(it.deployed)) return deployed(it.deployed);
     return it.state !== "rolledBack" && contains(it.commit) ? [`${name} ${it.state} ${at(history, it.commit)}`] : [];
