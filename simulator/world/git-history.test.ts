@@ -46,7 +46,7 @@ describe("relations, on random graphs", () => {
     return shas;
   }
 
-  test("a real repository and a recorded history agree with git merge-base and git rev-list", { timeout: 60_000 }, async () => {
+  test("a real repository and a recorded history agree with git merge-base and git rev-list", async () => {
     let run = 0;
     const property = fc.asyncProperty(graphs, fc.nat(), fc.nat(), async (parentsOf, one, other) => {
       run += 1;

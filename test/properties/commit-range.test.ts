@@ -65,7 +65,7 @@ function repeated(pattern: readonly RandomCommit[]): readonly RandomCommit[] {
 }
 
 describe("a range is what `git rev-list` lists, on random histories", () => {
-  test("whether the base is older, newer, diverged or unrelated", { timeout: 60_000 }, async () => {
+  test("whether the base is older, newer, diverged or unrelated", async () => {
     const picks = fc.array(fc.tuple(fc.nat(), fc.nat()), { minLength: 1, maxLength: 4 });
     const property = fc.asyncProperty(randomHistories, picks, async (history, picked) => {
       const git = graphs.write(history);
@@ -80,7 +80,7 @@ describe("a range is what `git rev-list` lists, on random histories", () => {
     await fc.assert(property, { numRuns: 20 });
   });
 
-  test("a range that is too long keeps its newest commits", { timeout: 60_000 }, async () => {
+  test("a range that is too long keeps its newest commits", async () => {
     const distance = fc.oneof(fc.nat(longLength - 50), fc.integer({ min: 980, max: 1_120 }));
     const distances = fc.array(distance, { minLength: 10, maxLength: 10 });
     const property = fc.asyncProperty(randomHistories, distances, async (pattern, far) => {

@@ -80,7 +80,7 @@ function expectedRows(
 }
 
 describe("what a pull request's comment says of other GitRepos, on random histories", () => {
-  test("a GitRepo has a row exactly if its reported commit contains the pull request", { timeout: 60_000 }, () => {
+  test("a GitRepo has a row exactly if its reported commit contains the pull request", () => {
     const property = fc.property(randomHistories, fc.array(lastReport, { maxLength: 4 }), fc.nat(), (history, others, merged) => {
       const git = graphs.write(history);
       const mergeCommit = at(history, merged);

@@ -53,7 +53,7 @@ function allowed(git: GitGraph, { commit, outcome }: SeenCommit, runs: string): 
 }
 
 describe("once a commit runs, the statuses of the other commits are correct, on random histories", () => {
-  test("they agree with `git rev-list`", { timeout: 60_000 }, () => {
+  test("they agree with `git rev-list`", () => {
     const property = fc.property(randomHistories, walks, (history, walk) => {
       const git = graphs.write(history);
       const runs = at(history, walk.at(-1)?.place ?? 0);

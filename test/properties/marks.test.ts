@@ -183,7 +183,7 @@ function expectedDeployments(walk: readonly Step[]): readonly string[] {
 }
 
 describe("what GitHub shows at the end of a random walk over commits, some answers lost", () => {
-  test("one check run on each commit, which says what became of it", { timeout: 60_000 }, async () => {
+  test("one check run on each commit, which says what became of it", async () => {
     const property = fc.asyncProperty(walks, async (walk) => {
       const gitHub = await deliver(walk, {
         destination: checkRun as Destination<never>,
@@ -195,7 +195,7 @@ describe("what GitHub shows at the end of a random walk over commits, some answe
     await fc.assert(property, { numRuns: 200 });
   });
 
-  test("one deployment for each rollout, and the last one is what runs", { timeout: 60_000 }, async () => {
+  test("one deployment for each rollout, and the last one is what runs", async () => {
     const config = hostKinds.deployment.config({});
     const property = fc.asyncProperty(walks, async (walk) => {
       const gitHub = await deliver(walk, { destination: deployment as Destination<never>, config });

@@ -75,7 +75,7 @@ function shownStates(
 }
 
 describe("the final states of pull requests, on random histories", () => {
-  test("those in the running commit are deployed, and those of newer commits are rolled back", { timeout: 60_000 }, () => {
+  test("those in the running commit are deployed, and those of newer commits are rolled back", () => {
     const histories = fc.sample(randomHistories, { numRuns: 12, seed: 1 }).toSorted((one, other) => one.length - other.length);
     const known = histories.map((history) => ({ history, within: contentsOf(history) }));
     // A failure is shown with the smallest one that has it.

@@ -19,7 +19,7 @@ const pairsOf = (history: readonly CommitNode[], picked: readonly (readonly [num
 const repository = { host: "github.com", owner: "acme", name: "shop" };
 
 describe("which commit is newer, on random histories with merges, criss-cross, octopus and reverts", () => {
-  test("a fully known graph agrees with `git merge-base`", { timeout: 60_000 }, () => {
+  test("a fully known graph agrees with `git merge-base`", () => {
     const property = fc.property(randomHistories, picks, (history, picked) => {
       const git = graphs.write(history);
       const commits = new KnownCommits();
@@ -29,7 +29,7 @@ describe("which commit is newer, on random histories with merges, criss-cross, o
     fc.assert(property, { numRuns: 60 });
   });
 
-  test("conclusions from comparisons, in any order, never contradict git", { timeout: 60_000 }, () => {
+  test("conclusions from comparisons, in any order, never contradict git", () => {
     const property = fc.property(randomHistories, picks, picks, (history, asked, wanted) => {
       const git = graphs.write(history);
       const known = new History();

@@ -9,7 +9,7 @@ const seeds: Readonly<Record<"github" | "gitlab", readonly number[]>> = { github
 
 describe.each(["github", "gitlab"] as const)(
   "every pull request on %s is told what the files say",
-  { timeout: 180_000 },
+
   (host) => {
     it.each(Object.entries(stories[host]))("in the story %s", async (_, story) => {
       expect(complaintLines(await playVirtually(story, 1, simulatedHosts[host])).join("\n")).toBe("");

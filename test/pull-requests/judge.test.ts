@@ -26,7 +26,7 @@ const story: Story = {
 let played: Played;
 beforeAll(async () => {
   played = await playVirtually(story, 1, simulatedHosts.github);
-}, 120_000);
+});
 
 /** The rules that are broken if the output after a round is changed. */
 function rulesAfter(gitRepo: string, round: number, change: (rest: Rest) => Partial<Rest>): readonly Rule[] {

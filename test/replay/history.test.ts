@@ -123,7 +123,7 @@ test("the documented command gives enough for pull requests, reverts, their reve
     reverts: [`#2 by ${pushed.slice(0, 7)}`],
   });
   expect(await ask(all, { base: root, head: head(), withOriginals: true })).toMatchObject({ numbers: [1] });
-}, 30_000);
+});
 
 const shaOf = (place: number) => String(place).repeat(40);
 /** A straight history after the root, which is commit 0. */

@@ -98,5 +98,5 @@ describe("each part of the rule, left out", () => {
         "cluster monitoredCondition: none",
       ]
     `);
-  }, 120_000);
+  });
 });

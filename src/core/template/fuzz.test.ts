@@ -194,7 +194,7 @@ describe("hostile templates over hostile data", () => {
       { numRuns: 1_500 },
     );
     expect(Math.min(seen.text, seen.error)).toBeGreaterThan(100);
-  }, 60_000);
+  });
 
   test.each<[string, string, object]>([
     ["each over each over each, without an end", `${"{{#each @root.l}}".repeat(49)}x${"{{/each}}".repeat(49)}`, { l: [1, 2, 3] }],
