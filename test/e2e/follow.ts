@@ -1,3 +1,4 @@
+import { setTimeout as delay } from "node:timers/promises";
 import type { ApiClient, WatchLine } from "../contract/api-client.ts";
 
 /** A watch on the API server that runs until `stop`. */
@@ -23,7 +24,12 @@ export function follow(
 
   async function followUntil(stopped: AbortSignal): Promise<void> {
     try {
-      for await (const { object } of client.watch(`${path}?watch=1`, { signal: stopped })) onObject(object);
+      // A server that has just started refuses or ends a watch while it fills its cache.
+      for (;;) {
+        for await (const { object } of client.watch(`${path}?watch=1`, { signal: stopped }))
+          if (object?.metadata?.name !== undefined) onObject(object);
+        await delay(100, undefined, { signal: stopped });
+      }
     } catch (error) {
       if (!stopped.aborted) throw error;
     }
