@@ -4,6 +4,9 @@ import { ApiClient } from "../contract/api-client.ts";
 import type { ApiServerAddress } from "../contract/api-client.ts";
 import { ObjectPlayer } from "./object-player.ts";
 
+/** A recorded gap of this length is a pause, and not part of a burst of changes. */
+const pauseMs = 1_000;
+
 /**
  * Plays a recording into a Kubernetes API, real or simulated, so that whoever watches it sees what was recorded: every recorded change
  * is one write, or a few where the server insists. What a server decides by itself is led there:
@@ -27,19 +30,26 @@ export async function playRecording(address: ApiServerAddress, recording: Record
   // Whole seconds, like the times that are shifted.
   const shiftMs = recording.startedMs === 0 ? 0 : Math.round((Date.now() - recording.startedMs) / 1_000) * 1_000;
   const player = new ObjectPlayer(client, shiftMs);
-  const beganMs = performance.now();
+  const { speed = Number.POSITIVE_INFINITY, acts = [], signal } = options;
+  const firstMs = performance.now();
+  const writtenMs: number[] = [];
+  const changes = recording.changes.map((change): Act => ({
+    ms: change.ms,
+    run: () => player.play(change).then(() => writtenMs.push(performance.now() - firstMs)),
+  }));
+  let beganMs = firstMs;
+  let lastMs = 0;
   try {
-    for (const change of recording.changes) {
-      const waitMs = change.ms / (options.speed ?? Number.POSITIVE_INFINITY) - (performance.now() - beganMs);
-      if (waitMs > 0) await delay(waitMs, undefined, options.signal === undefined ? {} : { signal: options.signal });
-      options.signal?.throwIfAborted();
-      await player.play(change);
+    for (const { ms, run } of [...acts, ...changes].toSorted((a, b) => a.ms - b.ms)) {
+      // The product's timers measure pauses. A play that is late must not catch up by making one shorter.
+      if (ms - lastMs >= pauseMs) beganMs = Math.max(beganMs, performance.now() - lastMs / speed);
+      lastMs = ms;
+      const waitMs = ms / speed - (performance.now() - beganMs);
+      if (waitMs > 0) await delay(waitMs, undefined, signal === undefined ? {} : { signal });
+      signal?.throwIfAborted();
+      await run();
     }
-    return {
-      uids: player.uids,
-      shiftMs: player.shiftMs,
-      lateMs: Math.max(0, performance.now() - beganMs - playedMs(recording, options)),
-    };
+    return { uids: player.uids, shiftMs: player.shiftMs, writtenMs };
   } finally {
     await client.close();
   }
@@ -48,7 +58,15 @@ export async function playRecording(address: ApiServerAddress, recording: Record
 export interface PlayOptions {
   /** The playback speed: 10 plays a minute in six seconds. If absent, as fast as the server allows. */
   readonly speed?: number;
+  /** What happens outside the cluster, such as a push. It keeps its place among the changes. */
+  readonly acts?: readonly Act[];
   readonly signal?: AbortSignal;
+}
+
+export interface Act {
+  /** The time since the recording began. */
+  readonly ms: number;
+  readonly run: () => Promise<unknown>;
 }
 
 export interface Played {
@@ -56,10 +74,6 @@ export interface Played {
   readonly uids: ReadonlyMap<string, string>;
   /** The offset that was added to every recorded time. */
   readonly shiftMs: number;
-  /** How much later than its pace the last change was written. */
-  readonly lateMs: number;
-}
-
-function playedMs(recording: Recording, { speed = Number.POSITIVE_INFINITY }: PlayOptions): number {
-  return (recording.changes.at(-1)?.ms ?? 0) / speed;
+  /** For each change, the real time from the start of the play until it was written. */
+  readonly writtenMs: readonly number[];
 }

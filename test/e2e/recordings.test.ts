@@ -49,9 +49,9 @@ afterAll(async () => {
 describe("run sends what replay predicts", () => {
   test.concurrent.each(names)("%s", async (name) => {
     const { recording, file } = await readTestRecording(name);
-    const told = withoutPace(await expected(recording));
     const history = await stage.prepare(recording, speed);
-    await stage.play(recording, { file, history, speed });
+    // A busy machine plays more slowly, and a commit may then settle that did not when it was recorded.
+    const told = withoutPace(await expected(await stage.play(recording, { file, history, speed })));
     const isTold = () => JSON.stringify(withoutPace(stage.reported(recording)).statuses) === JSON.stringify(told.statuses);
     await until(
       "everything is reported",

@@ -121,21 +121,15 @@ export class Stage {
     return history;
   }
 
-  /** Plays a recording at a pace, its pushes to the branch included. */
+  /** Plays a recording at a pace, its pushes to the branch included. Returns it with the times that it really had. */
   async play(
     recording: Recording,
     { file, history, speed }: { file: string; history: RecordedHistory; speed: number },
-  ): Promise<void> {
-    const timers = pushes(file).map(({ ms, sha }) =>
-      setTimeout(() => {
-        void history.setBranch("main", sha);
-      }, ms / speed),
-    );
-    try {
-      await playRecording(this.controlPlane, recording, { speed });
-    } finally {
-      for (const timer of timers) clearTimeout(timer);
-    }
+  ): Promise<Recording> {
+    const acts = pushes(file).map(({ ms, sha }) => ({ ms, run: () => history.setBranch("main", sha) }));
+    const { writtenMs } = await playRecording(this.controlPlane, recording, { speed, acts });
+    const changes = recording.changes.map((it, index) => ({ ...it, ms: Math.round((writtenMs[index] ?? 0) * speed) }));
+    return { ...recording, changes };
   }
 
   /** The statuses and webhooks that the product has sent so far for a recording's repository. */
