@@ -30,7 +30,7 @@ export async function playRecording(address: ApiServerAddress, recording: Record
   // Whole seconds, like the times that are shifted.
   const shiftMs = recording.startedMs === 0 ? 0 : Math.round((Date.now() - recording.startedMs) / 1_000) * 1_000;
   const player = new ObjectPlayer(client, shiftMs);
-  const { speed = Number.POSITIVE_INFINITY, acts = [], signal } = options;
+  const { speed = Number.POSITIVE_INFINITY, acts = [], keepsPauses = false, signal } = options;
   const firstMs = performance.now();
   const writtenMs: number[] = [];
   const changes = recording.changes.map((change): Act => ({
@@ -41,8 +41,7 @@ export async function playRecording(address: ApiServerAddress, recording: Record
   let lastMs = 0;
   try {
     for (const { ms, run } of [...acts, ...changes].toSorted((a, b) => a.ms - b.ms)) {
-      // The product's timers measure pauses. A play that is late must not catch up by making one shorter.
-      if (ms - lastMs >= pauseMs) beganMs = Math.max(beganMs, performance.now() - lastMs / speed);
+      if (keepsPauses && ms - lastMs >= pauseMs) beganMs = Math.max(beganMs, performance.now() - lastMs / speed);
       lastMs = ms;
       const waitMs = ms / speed - (performance.now() - beganMs);
       if (waitMs > 0) await delay(waitMs, undefined, signal === undefined ? {} : { signal });
@@ -58,6 +57,8 @@ export async function playRecording(address: ApiServerAddress, recording: Record
 export interface PlayOptions {
   /** The playback speed: 10 plays a minute in six seconds. If absent, as fast as the server allows. */
   readonly speed?: number;
+  /** If set, a late play does not catch up in a pause, which the product's timers measure. It then lasts longer. */
+  readonly keepsPauses?: boolean;
   /** What happens outside the cluster, such as a push. It keeps its place among the changes. */
   readonly acts?: readonly Act[];
   readonly signal?: AbortSignal;

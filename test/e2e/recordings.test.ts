@@ -51,7 +51,7 @@ describe("run sends what replay predicts", () => {
     const { recording, file } = await readTestRecording(name);
     const history = await stage.prepare(recording, speed);
     // A busy machine plays more slowly, and a commit may then settle that did not when it was recorded.
-    const told = withoutPace(await expected(await stage.play(recording, { file, history, speed })));
+    const told = withoutPace(await expected(await stage.play(recording, { file, history, speed, keepsPauses: true })));
     const isTold = () => JSON.stringify(withoutPace(stage.reported(recording)).statuses) === JSON.stringify(told.statuses);
     await until(
       "everything is reported",

@@ -124,11 +124,11 @@ export class Stage {
   /** Plays a recording at a pace, its pushes to the branch included. Returns it with the times that it really had. */
   async play(
     recording: Recording,
-    { file, history, speed }: { file: string; history: RecordedHistory; speed: number },
+    { file, history, ...pace }: { file: string; history: RecordedHistory; speed: number; keepsPauses?: boolean },
   ): Promise<Recording> {
     const acts = pushes(file).map(({ ms, sha }) => ({ ms, run: () => history.setBranch("main", sha) }));
-    const { writtenMs } = await playRecording(this.controlPlane, recording, { speed, acts });
-    const changes = recording.changes.map((it, index) => ({ ...it, ms: Math.round((writtenMs[index] ?? 0) * speed) }));
+    const { writtenMs } = await playRecording(this.controlPlane, recording, { ...pace, acts });
+    const changes = recording.changes.map((it, index) => ({ ...it, ms: Math.round((writtenMs[index] ?? 0) * pace.speed) }));
     return { ...recording, changes };
   }
 
