@@ -39,6 +39,12 @@ export function convertManifest(request: OperationRequest): OperationAnswer {
   });
 }
 
+/** The simulated GitHub keeps no log of its webhooks. An App that has run for a minute asks for it. */
+export function listHookDeliveries(request: OperationRequest): OperationAnswer {
+  requireApp(request);
+  return ok([]);
+}
+
 export function listInstallations(request: OperationRequest): OperationAnswer {
   requireApp(request);
   const { app } = request.world.installations;

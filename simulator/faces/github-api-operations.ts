@@ -30,6 +30,7 @@ const repository = "/repos/{owner}/{repo}";
 /** The operations of the simulated GitHub. A request goes to the first matching path, so longer paths of one kind come first. */
 export const githubOperations = [
   { method: "GET", path: "/app", needs: null, documentation: "apps/apps#get-the-authenticated-app" },
+  { method: "GET", path: "/app/hook/deliveries", needs: null, documentation: "apps/webhooks#list-deliveries-for-an-app-webhook" },
   {
     method: "GET",
     path: "/app/installations",

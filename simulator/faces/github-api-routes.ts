@@ -5,6 +5,7 @@ import {
   getInstallation,
   getRateLimit,
   getRepositoryInstallation,
+  listHookDeliveries,
   listInstallationRepositories,
   listInstallations,
 } from "./github-api-app.ts";
@@ -40,6 +41,7 @@ import { githubOperations, operationKey, type GitHubOperation, type GitHubOperat
 
 const operations: Readonly<Record<GitHubOperationKey, Operation>> = {
   "GET /app": getApp,
+  "GET /app/hook/deliveries": listHookDeliveries,
   "GET /app/installations": listInstallations,
   "GET /app/installations/{installation_id}": getInstallation,
   "POST /app/installations/{installation_id}/access_tokens": createInstallationToken,
