@@ -59,7 +59,8 @@ export default defineConfig({
         test: {
           name: "node",
           include: ["test/node/**/*.test.ts"],
-          testTimeout: 180_000,
+          // Some tests build the image, which takes minutes on a slow machine.
+          testTimeout: 420_000,
           hookTimeout: 120_000,
           fileParallelism: false,
         },
