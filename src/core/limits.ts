@@ -7,6 +7,8 @@ export const limits = {
   /** Names listed in a rollout. Three fit into 140 characters; a page can show more. */
   listedClustersMax: 20,
   namesInDescriptionMax: 3,
+  /** Bundles in each list of a message's changes. */
+  listedBundlesMax: 10,
   reasonsMax: 20,
   /** Commits that wait for a descendant's outcome, for each stream. */
   replacedMax: 50,

@@ -2,6 +2,7 @@ import { z } from "zod";
 import type { Copy } from "../../history/copies.ts";
 import type { CommitText } from "../../history/relation.ts";
 import type { Revert } from "../../history/reverts.ts";
+import type { BundleChange, Changes } from "../../message/changes.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
 import type { Departed, Message, MessageGitRepo, MessageRollout, Missed, NamedPullRequest } from "../../message/message.ts";
 import { eventTypes } from "../../destination/event-types.ts";
@@ -45,6 +46,24 @@ export const storedRevert = z.object({
 
 export const storedMissed = z.object({ cluster: text, after: text } satisfies Shape<Missed>);
 
+const bundleChanges = z.array(
+  z.object({
+    name: text,
+    chartVersion: z.object({ before: text, after: text }).optional(),
+    sources: z.array(z.object({ name: text, before: text, after: text })).optional(),
+    keepsResources: z.literal(true).optional(),
+  } satisfies Shape<BundleChange>),
+);
+
+export const storedChanges = z.object({
+  added: bundleChanges,
+  changed: bundleChanges,
+  removed: bundleChanges,
+  addedCount: number,
+  changedCount: number,
+  removedCount: number,
+} satisfies Shape<Changes>);
+
 const rollout = z.looseObject({
   key: z.looseObject({
     gitRepoUid: text,
@@ -56,6 +75,7 @@ const rollout = z.looseObject({
   applied: z.boolean(),
   holding: z.boolean(),
   changed: z.boolean(),
+  changes: storedChanges.optional(),
   clusters: z.looseObject({
     total: number,
     ready: number,
@@ -106,6 +126,7 @@ export const storedMessage = z.looseObject({
   epoch: number,
   commit: text,
   previousCommit: text,
+  lastDeployedCommit: text.optional(),
   relation: text,
   rolledBackTo: text,
   rolledBackFrom: text,
