@@ -29,6 +29,10 @@ questions:
     group: Git host
     label: Write commit statuses and pull-request comments
     type: boolean
+  - variable: clusterNotification.announceFailures
+    group: Git host
+    label: Mention a pull request's author in a new comment if its change fails
+    type: boolean
   - variable: repositoryPolicy
     group: Git host
     label: Repositories that a workspace may report to

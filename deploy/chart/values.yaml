@@ -142,6 +142,8 @@ clusterNotification:
   name: deployments
   # `unchanged` for each destination that does not set it. skip: a GitRepo that a commit does not change is left out.
   unchanged: ""
+  # `announceFailures` for each pullRequestComment that does not set it: a failure gets a new comment that mentions the author.
+  announceFailures: false
   # With gitea.apiUrl or gitlab.apiUrl, each git host destination without `apiUrl` and `auth` gets that server and its token.
   spec:
     destinations:

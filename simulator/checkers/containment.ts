@@ -1,6 +1,7 @@
 import type { Status } from "../simulation/ledger.ts";
 import type { RepositoryTruth, TrueCommit } from "../simulation/repository-truth.ts";
 import type { GitRepoOfWorld } from "../simulation/world-setting.ts";
+import { tableRows } from "../world/comment-table.ts";
 import { isDeployedRow } from "./is-deployed-row.ts";
 import { type FinalState, finalStates } from "./final-state.ts";
 import { hidesCommits } from "./hides-commits.ts";
@@ -129,17 +130,14 @@ function isDenied(
   return relation === "behind" && state === "success" && !wasLeft(world, gitRepo, sha);
 }
 
-/** A comment's row: GitRepo, target, state. */
-const rowPattern = /^\| [^|]*\/([^|]+) \| [^|]* \| ([^|]+) \|/;
-
 function wrongRows(world: ObservedWorld): string[] {
   const comments = new Map(world.gitHub.comments().map((it) => [`${it.repository} ${it.number}`, it.bodies.join("\n")]));
   if (comments.size === 0 || !world.notification.forms.now("pr").isThere) return [];
   return running(finalStates(world)).flatMap(({ gitRepo, commit }) =>
     merged(world, gitRepo).flatMap(({ sha, pullRequest: { number } }) => {
       const { name, repository } = gitRepo;
-      const rows = (comments.get(`${repository.name} ${number}`) ?? "").split("\n").map((it) => rowPattern.exec(it));
-      const state = rows.find((it) => it?.[1] === name)?.[2];
+      const rows = tableRows(comments.get(`${repository.name} ${number}`) ?? "");
+      const state = rows.find((it) => it.gitRepo.endsWith(`/${name}`))?.state;
       if (state === undefined) return [];
       const says = isDeployedRow(state) ? "deployed" : state.includes("Rolled back to ") ? "rolledBack" : "other";
       if (isRight({ relation: repository.relation(sha, commit), says })) return [];

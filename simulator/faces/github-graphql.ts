@@ -220,7 +220,8 @@ function referenceObject(request: GraphqlRequest, repository: GitHubRepository, 
 function accountObject(account: GitHubAccount, { urls }: GraphqlRequest): GraphqlObject {
   return {
     __typename: account.type,
-    login: account.login,
+    // Only the REST API adds "[bot]" to an App's name.
+    login: account.login.replace(/\[bot\]$/, ""),
     databaseId: account.id,
     url: `${urls.web}/${account.login}`,
   };

@@ -234,5 +234,6 @@ function shaOf(repository: RepositoryTruth): string {
 }
 
 function asPullRequest(repository: RepositoryTruth, { number, headSha, sha }: { number: number; headSha: string; sha: string }) {
-  return { number, mergeCommit: sha, headSha, title: `Change ${number}`, url: `${repository.url}/pull/${number}` };
+  const url = `${repository.url}/pull/${number}`;
+  return { number, mergeCommit: sha, headSha, title: `Change ${number}`, url, author: `author${number}` };
 }

@@ -1,3 +1,4 @@
+import { tableRows } from "../world/comment-table.ts";
 import { toldEvent } from "../checkers/told-event.ts";
 import type { Entry, Hook } from "./ledger.ts";
 import { receivers } from "./simulated-notification.ts";
@@ -38,9 +39,7 @@ function isOfCluster({ receiver }: Hook): boolean {
 
 /** The states that a comment's rows show. */
 function rows(body: string): string {
-  return body
-    .split("\n")
-    .filter((line) => line.startsWith("| fleet-default"))
-    .map((line) => line.split(" | ").slice(0, 4).join(" ").replaceAll("|", "").trim())
+  return tableRows(body)
+    .map(({ gitRepo, target, state, commit }) => [gitRepo, target, state, commit].filter(Boolean).join(" "))
     .join("; ");
 }

@@ -1,3 +1,4 @@
+import { tableRows } from "../world/comment-table.ts";
 import { demoNames, type DemoWorld } from "../demo-world.ts";
 import type { GitHubRequest } from "../world/github.ts";
 import type { ReceivedRequest } from "../world/receiver.ts";
@@ -90,7 +91,7 @@ export class Narrator {
         `${short(subject)}${gate} ${this.#paint(state, stateColours[state] ?? "dim")}: ${said.description ?? ""}`,
       );
     } else {
-      const row = /^\| [^|]* \| [^|]* \| ([^|]*) \|/m.exec((said.body ?? "").split("|---").at(-1) ?? "")?.[1] ?? "";
+      const row = tableRows(said.body ?? "")[0]?.state ?? "";
       this.#line("Signalman", "magenta", `pull-request comment ${method === "POST" ? "written" : "edited"}: ${row}`);
     }
   }

@@ -3,7 +3,9 @@ import { isWaiting, type Outcome } from "../core/delivery/stream/outcome.ts";
 import { repositoryKey } from "../core/history/parse-repository.ts";
 import type { PullRequest, Repository } from "../core/history/relation.ts";
 import { limits } from "../core/limits.ts";
+import { announcementBody } from "../core/message/announcement.ts";
 import { commentMarker, hasCommentMarker } from "../core/message/comment-marker.ts";
+import type { CommentRow } from "../core/message/comment-row.ts";
 import { renderComment } from "../core/message/comment-template.ts";
 import type { EventType, PullRequestCommentConfig } from "../core/notification/rule.ts";
 import { TemplateError } from "../core/template/template-problem.ts";
@@ -12,12 +14,14 @@ import { notOnHost } from "./commit-marks.ts";
 import type { Attempt, Destination, DestinationIo, SlotMemory } from "./destination.ts";
 import { inSettledSlot } from "./in-settled-slot.ts";
 import { remarkOf } from "./remark.ts";
+import { type Told, isNews, nothingTold, toldAfter, toldIn, withTold } from "./told-failures.ts";
 import { writerKey } from "./writer-key.ts";
 import type { HostFailure, HostComments, CommentWrite } from "../ports/git-host.ts";
 
 /**
  * One comment on each pull request that a rollout adds or removes. It is created at an outcome or after a long wait, and then edited in place, which
  * sends no notification. It is found by author and marker over all pages. Its rows come from the streams, never from the host.
+ * A failure that an edit brings can be announced in a further comment (told-failures.ts).
  */
 export const pullRequestComment: Destination<PullRequestCommentConfig> = {
   type: "pullRequestComment",
@@ -69,10 +73,11 @@ interface Place {
   readonly attempt: Attempt<PullRequestCommentConfig>;
 }
 
-/** A slot's memory: the comment's id and a hash of what it shows. */
+/** A slot's memory: the comment's id, a hash of what it shows, and the failures that its pull request has heard of. */
 interface Known {
   readonly id: number;
   readonly hash: string;
+  readonly told: Told;
 }
 
 async function put(place: Place, io: DestinationIo): Promise<Outcome & { readonly isClosed?: boolean }> {
@@ -81,6 +86,7 @@ async function put(place: Place, io: DestinationIo): Promise<Outcome & { readonl
   // A preview's rows cannot share a comment with those after the merge: a squash leaves no commit that both contain.
   const destination = pullRequest.isPreview === true ? `${rule.destination}/preview` : rule.destination;
   const marker = commentMarker({ instance, notification: rule.notification, destination });
+  const announcementMarker = commentMarker({ instance, notification: rule.notification, destination: `${destination}/failure` });
   const slot = `comment ${repositoryKey(repository)} ${pullRequest.number} ${marker} ${writerKey(rule)}`;
   return await inSettledSlot(io, slot, async (memory) => {
     const rows = io.rows(pullRequest);
@@ -91,11 +97,11 @@ async function put(place: Place, io: DestinationIo): Promise<Outcome & { readonl
       const pauseMs = Math.min(Math.max(waitedMs, limits.askRetryMinMs), limits.askRetryMaxMs);
       return { kind: "retry", reason, notBeforeMs: io.now() + pauseMs, endpointUntilMs: 0, endpoint: "unasked" };
     }
-    const before = memory.get();
-    const progress = { isWrite: false };
+    const progress = { isWrite: false, lastKnown: memory.get() };
     try {
-      const body = renderComment(attempt.config, { marker, rows, pullRequest, installation: rule.installation });
-      await reconcileComment({ place, marker, body: place.comments.asText(body), memory, progress }, io);
+      const targets = rule.targets.targets.map((it) => it.name);
+      const body = renderComment(attempt.config, { marker, rows, targets, pullRequest, installation: rule.installation });
+      await reconcileComment({ place, marker, announcementMarker, rows, body, memory, progress }, io);
       return { kind: "delivered" };
     } catch (error) {
       if (error instanceof TemplateError) {
@@ -104,7 +110,7 @@ async function put(place: Place, io: DestinationIo): Promise<Outcome & { readonl
       }
       const failure = io.host.failureOf(error, io.now());
       const outcome = hostOutcome(failure, progress);
-      if (outcome.kind !== "unknown") memory.set(before);
+      if (outcome.kind !== "unknown") memory.set(progress.lastKnown);
       return { ...outcome, isClosed: isConversationClosed(failure) };
     }
   });
@@ -113,37 +119,63 @@ async function put(place: Place, io: DestinationIo): Promise<Outcome & { readonl
 interface Writing {
   readonly place: Place;
   readonly marker: string;
+  readonly announcementMarker: string;
+  readonly rows: readonly CommentRow[];
   readonly body: string;
   readonly memory: SlotMemory;
-  /** `isWrite`: a write has started, so after an error the comment's content may be unknown. */
-  readonly progress: { isWrite: boolean };
+  /**
+   * `isWrite`: a write has started, so after an error the comment's content may be unknown. `lastKnown`: the memory that is still
+   * true if that write is refused.
+   */
+  readonly progress: { isWrite: boolean; lastKnown: string | null };
 }
 
 async function reconcileComment(writing: Writing, io: DestinationIo): Promise<void> {
-  const { place, marker, body, memory, progress } = writing;
+  const { place, rows, memory, progress } = writing;
   const remembered = parseKnown(memory.get());
-  if (remembered !== null && (await edit(writing, remembered, io))) return;
+  // An announcement cannot be taken back, so it rests on what the host shows now.
+  if (remembered !== null && !isNews(rows, remembered.told) && (await edit(writing, remembered, io))) return;
   // This process has not written the comment yet, or the comment was deleted.
-  const found = await find(place, marker);
-  if (found !== null && (await edit(writing, found, io))) return;
+  const { found, told: toldBefore } = await find(writing);
+  const told = found !== null && isNews(rows, toldBefore) ? await announce(writing, toldBefore) : toldBefore;
+  if (found !== null && (await edit(writing, { ...found, told }, io))) return;
   const { event } = place.attempt.message;
   if (!outcomes.has(event) && event !== "GitRepoWaiting") return;
+  const content = contentOf(writing, told);
   progress.isWrite = true;
   memory.set(null);
-  remember(memory, { id: await place.comments.create(writeOf(place, body)), body });
+  remember(memory, { id: await place.comments.create(writeOf(place, content.body)), ...content });
+}
+
+/** Comes before the edit, which notes the failure as told. In the other order, a crash between the two would lose it. */
+async function announce({ place, announcementMarker, rows, memory, progress }: Writing, before: Told): Promise<Told> {
+  const { comments, pullRequest, attempt } = place;
+  const told = { ...toldAfter(rows, before), announcements: before.announcements + 1 };
+  const targets = attempt.rule.targets.targets.map((it) => it.name);
+  const text = announcementBody(
+    { marker: announcementMarker, rows, targets, installation: attempt.rule.installation },
+    pullRequest,
+  );
+  progress.isWrite = true;
+  progress.lastKnown = null;
+  memory.set(null);
+  await comments.create({ pullRequest: pullRequest.number, body: comments.asText(withTold(text, told)), worth: "outcome" });
+  return told;
 }
 
 /** False if the comment is not there any more. */
-async function edit({ place, body, memory, progress }: Writing, known: Known, io: DestinationIo): Promise<boolean> {
-  if (known.hash === hashOf(body)) {
-    memory.set(JSON.stringify(known));
+async function edit(writing: Writing, known: Known, io: DestinationIo): Promise<boolean> {
+  const { place, memory, progress } = writing;
+  const content = contentOf(writing, known.told);
+  if (known.hash === hashOf(content.body)) {
+    remember(memory, { id: known.id, ...content });
     return true;
   }
   progress.isWrite = true;
   memory.set(null);
   try {
-    await place.comments.edit(known.id, writeOf(place, body));
-    remember(memory, { id: known.id, body });
+    await place.comments.edit(known.id, writeOf(place, content.body));
+    remember(memory, { id: known.id, ...content });
     return true;
   } catch (error) {
     const failure = io.host.failureOf(error, io.now());
@@ -153,9 +185,15 @@ async function edit({ place, body, memory, progress }: Writing, known: Known, io
   }
 }
 
+/** The comment as the host will keep it, and what its pull request has heard of then. */
+function contentOf({ place, rows, body }: Writing, before: Told): { readonly body: string; readonly told: Told } {
+  const told = toldAfter(rows, before);
+  return { body: place.comments.asText(withTold(body, told)), told };
+}
+
 /** Remembers the written comment. A truncated answer has no id: the write succeeded, but the comment must be found again. */
-function remember(memory: SlotMemory, { id, body }: { id: number | null; body: string }): void {
-  memory.set(typeof id === "number" ? JSON.stringify({ id, hash: hashOf(body) } satisfies Known) : null);
+function remember(memory: SlotMemory, { id, body, told }: { id: number | null; body: string; told: Told }): void {
+  memory.set(typeof id === "number" ? JSON.stringify({ id, hash: hashOf(body), told } satisfies Known) : null);
 }
 
 function writeOf({ pullRequest, attempt }: Place, body: string): CommentWrite {
@@ -163,10 +201,18 @@ function writeOf({ pullRequest, attempt }: Place, body: string): CommentWrite {
 }
 
 /** Finds our first comment with the marker. The author counts too, because others can copy the marker. */
-async function find({ comments, pullRequest }: Place, marker: string): Promise<Known | null> {
-  for await (const { id, body } of comments.own(pullRequest.number))
-    if (hasCommentMarker(body, marker)) return { id, hash: hashOf(body) };
-  return null;
+async function find({ place, marker, announcementMarker }: Writing): Promise<{ found: Omit<Known, "told"> | null; told: Told }> {
+  let found = null;
+  let told = nothingTold;
+  for await (const { id, body } of place.comments.own(place.pullRequest.number)) {
+    if (found === null && hasCommentMarker(body, marker)) {
+      found = { id, hash: hashOf(body) };
+      told = toldIn(body);
+    }
+    // An announcement that the comment does not count yet was written just before a crash or an error.
+    if (hasCommentMarker(body, announcementMarker) && toldIn(body).announcements > told.announcements) told = toldIn(body);
+  }
+  return { found, told };
 }
 
 /** Hashes a body without the table's times, so that a changed time alone causes no edit. */

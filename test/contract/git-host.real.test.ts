@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe } from "vitest";
 import { GiteaRepository } from "../gitea/gitea-repository.ts";
 import { RealGitea } from "../gitea/real-gitea.ts";
+import { announcementsContract } from "./announcements.ts";
 import { cherryPicksContract } from "./cherry-picks.ts";
 import { foldersContract } from "./folders.ts";
 import { gitHostContract } from "./git-host.ts";
@@ -15,6 +16,7 @@ afterAll(async () => gitea?.stop());
 
 describe("a real Gitea", () => gitHostContract(() => realGitea("shop")));
 describe("cherry-picks on a real Gitea", () => cherryPicksContract(() => realGitea("picks")));
+describe("announcements on a real Gitea", () => announcementsContract(() => realGitea("announcements")));
 describe("folders on a real Gitea", () => foldersContract(() => realGitea("folders")));
 describe("merges and reverts on a real Gitea", () => mergesContract(() => realGitea("merges")));
 

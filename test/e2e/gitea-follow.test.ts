@@ -1,3 +1,4 @@
+import { tableRows } from "../../simulator/world/comment-table.ts";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import type { ProductProcess } from "../../simulator/product-process.ts";
 import type { Files } from "../../simulator/world/git-repository.ts";
@@ -43,8 +44,7 @@ const labelled = (name: string, sha: string) => ({ "app/fleet.yaml": `labels:\n 
 
 /** Waits until the pull request has these comments, each given by its rows: "dev ✅ Deployed; prod ❌ Failed". */
 async function says(on: GiteaRepository, { number }: { number: number }, ...comments: string[]): Promise<void> {
-  const rows = (body: string) =>
-    [...body.matchAll(/^\| fleet-default\S*\/(\w+) \| +\| (.*?) \|/gm)].map((it) => `${it[1]} ${it[2]}`);
+  const rows = (body: string) => tableRows(body).map((it) => `${it.gitRepo.split("/")[1]}${it.target} ${it.state}`);
   await expect.poll(async () => (await on.comments(number)).map((it) => rows(it).join("; ")), soon).toEqual(comments);
 }
 

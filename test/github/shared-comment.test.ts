@@ -1,3 +1,4 @@
+import { tableRows } from "../../simulator/world/comment-table.ts";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { commentRows, rowOf } from "../../src/core/delivery/sending/comment-rows.ts";
 import { type DeliveryState, newDeliveryState, openStream } from "../../src/core/delivery/stream/state.ts";
@@ -63,9 +64,7 @@ async function sendReport({ stream, message }: Report): Promise<void> {
 /** "GitRepo state" of every row of every comment. */
 function shown(): string[][] {
   const comments = under.github.world.comments("acme/shop", pullRequest.number);
-  const cells = (row: string) => row.split("|").map((it) => it.trim());
-  const rows = comments.map((it) => it.body.split("\n").filter((line) => line.includes("fleet-default/")));
-  return rows.map((it) => it.map((row) => `${cells(row)[1]} ${cells(row)[3]}`));
+  return comments.map((it) => tableRows(it.body).map((row) => `${row.gitRepo} ${row.state}`));
 }
 
 describe("two GitRepos of one repository share one comment, with a row each", () => {

@@ -131,6 +131,9 @@ export const badDestinations: Readonly<Record<string, string>> = {
   "github and a webhook": destination('github: { commitStatus: {} }, webhook: { url: "https://x.example" }'),
   "a commit status that is nothing": destination("github: { commitStatus: }"),
   "an option that a comment has not": destination('github: { pullRequestComment: { text: "x" } }'),
+  "announceFailures in quotes": destination('github: { pullRequestComment: { announceFailures: "true" } }'),
+  "announceFailures with a name": destination("github: { pullRequestComment: { announceFailures: ada } }"),
+  "announceFailures on a status": destination("github: { commitStatus: { announceFailures: true } }"),
   "a comment with a field of events": destination('github: { pullRequestComment: { body: "{{commit}}" } }'),
   "a comment with a field that a row has not": destination(
     'github: { pullRequestComment: { body: "{{#each rows}}{{name}}{{/each}}" } }',

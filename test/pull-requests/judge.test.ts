@@ -61,6 +61,7 @@ describe("the judge", () => {
     ["a webhook that leaves it out", "silence", "cart", 1, sends({})],
     ["a failure that is not told", "silence", "cart", 3, says("broken-2", row("⏳ In progress"))],
     ["a webhook that lists it again", "twice", "cart", 4, sends({ pullRequests: [1, 3] })],
+    ["a change that is denied", "silence", "cart", 1, says("good", row("➖ No changes"))],
     ["a row for another app", "bystander", "pay", 1, says("good", row("✅ Deployed"))],
     ["a red head for another app", "bystander", "pay", 1, says("good", { onHead: failure })],
     ["a webhook of another app", "bystander", "pay", 1, sends({ pullRequests: [1] })],

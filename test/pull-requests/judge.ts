@@ -73,6 +73,7 @@ function* untrue({ runs, hasRun, holdsIn, rows, now, request, isHealthy, isWante
   }
   if (runs && isWanted && hasArrived && isHealthy && rows.length > 0 && !rows.some(isGreen))
     yield ["false red", `it runs, but ${shown(rows)}`];
+  if (runs && isWanted && hasArrived && rows.some(isUnchanged)) yield ["silence", `its change runs, but ${shown(rows)}`];
   if (isHealthy && rows.some((it) => it.words.startsWith("⏳"))) yield ["silence", `the rollout is over, but ${shown(rows)}`];
 }
 
@@ -190,7 +191,8 @@ function isPlainFailure(status: Status | undefined): boolean {
   return status?.state === "failure" && /^\S+ clusters? failed/.test(status.description) && !isShared(status.description);
 }
 
-const isGreen = ({ words }: { words: string }) => words.startsWith("✅");
+const isGreen = ({ words }: { words: string }) => words.startsWith("✅") || isUnchanged({ words });
+const isUnchanged = ({ words }: { words: string }) => words.startsWith("➖ No changes");
 const isRed = ({ words }: { words: string }) => words.startsWith("❌");
 const isShared = (words: string) => words.includes("in one rollout with");
 const ruleFor = (status: Status | undefined): Rule => (status?.state === "failure" ? "false red" : "silence");

@@ -1,3 +1,4 @@
+import { tableRows } from "../../simulator/world/comment-table.ts";
 import type { Status } from "./team-host.ts";
 
 /** What the judge gets: the files, and what people and receivers can read. */
@@ -89,12 +90,8 @@ export function isBroken(markers: Iterable<string>): boolean {
 
 /** The rows of a GitRepo in the comments of a pull request. */
 export function rowsIn(comments: readonly string[], gitRepo: string): readonly Row[] {
-  return comments.flatMap((comment) => {
-    const lines = comment.split("\n");
-    const fold = lines.findIndex((it) => /^<details>.* not changed/.test(it));
-    return lines.flatMap((line, index) => {
-      const [, name = "", , words = ""] = line.split("|").map((it) => it.trim());
-      return name.replaceAll("\\", "").endsWith(`/${gitRepo}`) ? [{ words, isFolded: fold >= 0 && index > fold }] : [];
-    });
-  });
+  return comments
+    .flatMap(tableRows)
+    .filter((it) => it.gitRepo.replaceAll("\\", "").endsWith(`/${gitRepo}`))
+    .map(({ state, isFolded }) => ({ words: state, isFolded }));
 }

@@ -1,3 +1,4 @@
+import { tableRows } from "../../simulator/world/comment-table.ts";
 import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { parse } from "yaml";
@@ -59,9 +60,7 @@ function rowsOf(comment: string): readonly string[] {
     .replaceAll(/<!--.*?-->|`|fleet-default\//gs, "")
     .replaceAll(/\[([^\]]*)\]\([^)]*\)/g, "$1")
     .replaceAll(/\b([0-9a-f]{7})[0-9a-f]{33}\b/g, "$1");
-  const lines = plain.split("\n").filter((it) => it.startsWith("|"));
-  const cellsOf = (line: string) => line.split("|").map((it) => it.trim());
-  return lines.slice(2).map((line) => cellsOf(line).slice(1, -2).filter(Boolean).join(" | "));
+  return tableRows(plain).map((it) => [it.gitRepo, it.target, it.state, it.commit, it.clusters].filter(Boolean).join(" | "));
 }
 
 function lastStatuses(requests: readonly ReplayedRequest[], sha: string): Readonly<Record<string, string>> {

@@ -117,5 +117,5 @@ export class Commits {
 }
 
 function pullRequestIn({ url }: RepositoryTruth, it: Pick<PullRequest, "number" | "headSha" | "mergeCommit">): PullRequest {
-  return { ...it, title: `Change ${it.number}`, url: `${url}/pull/${it.number}` };
+  return { ...it, title: `Change ${it.number}`, url: `${url}/pull/${it.number}`, author: `author${it.number}` };
 }

@@ -1,3 +1,4 @@
+import { tableRows } from "../../simulator/world/comment-table.ts";
 import { toldEvent } from "../../simulator/checkers/told-event.ts";
 import type { Entry, Status } from "../../simulator/simulation/ledger.ts";
 import { receivers } from "../../simulator/simulation/simulated-notification.ts";
@@ -44,6 +45,8 @@ function textOf(entry: Entry, places: Places): string | null {
     case "status":
       return `${markOf(entry)} ${entry.sha} ${entry.context.split("/").at(-1)} ${entry.state} "${entry.description}"`;
     case "comment":
+      if (entry.body.includes("%2Ffailure -->"))
+        return `announcement ${entry.repository}#${entry.number}: ${entry.body.split("\n")[2]}`;
       return `${entry.body.includes("### Previews") ? "preview" : "comment"} ${entry.repository}#${entry.number} ${entry.isNew ? "created" : "edited"}: ${rows(entry.body)}${folds(entry.body)}`;
     case "hook": {
       const { type, gitRepo, target, commit, relation, rolledBackFrom, rolledBackTo, pullRequests } = toldEvent(entry);
@@ -77,16 +80,8 @@ function markOf({ context }: Status): string {
 
 /** GitRepo, state, commit and clusters of each row. */
 function rows(body: string): string {
-  const found = body.split("\n").filter((line) => line.startsWith("| fleet-default"));
-  return found
-    .map((line) =>
-      line
-        .split("|")
-        .slice(1, 6)
-        .map((cell) => cell.trim())
-        .filter((cell) => cell !== "")
-        .join(" "),
-    )
+  return tableRows(body)
+    .map(({ gitRepo, target, state, commit, clusters }) => [gitRepo, target, state, commit, clusters].filter(Boolean).join(" "))
     .join("; ");
 }
 

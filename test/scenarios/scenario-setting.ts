@@ -19,6 +19,7 @@ const destinations: Readonly<Record<string, object>> = {
   environment: { name: "environment", github: { deployment: {} } },
   workflows: { name: "workflows", github: { repositoryDispatch: {} } },
   pr: { name: "pr", github: { pullRequestComment: {} } },
+  ringing: { name: "ringing", github: { pullRequestComment: { announceFailures: true } } },
   followed: {
     name: "followed",
     github: { pullRequestComment: { cherryPicks: true, previews: true, sources: { cart: "acme/cart" } } },

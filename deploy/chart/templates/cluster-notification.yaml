@@ -21,6 +21,14 @@ metadata:
 {{- with $unchanged := .Values.clusterNotification.unchanged }}
 {{- range $spec.destinations }}{{ $_ := merge . (dict "unchanged" $unchanged) }}{{ end }}
 {{- end }}
+{{- if .Values.clusterNotification.announceFailures }}
+{{- range $destination := $spec.destinations }}
+{{- range $name := list "github" "gitea" "gitlab" }}
+{{- $comment := get (get $destination $name | default dict) "pullRequestComment" }}
+{{- if and (kindIs "map" $comment) (not (hasKey $comment "announceFailures")) }}{{ $_ := set $comment "announceFailures" true }}{{ end }}
+{{- end }}
+{{- end }}
+{{- end }}
 {{- with $host := include "signalman.otherHost" . | fromJson }}
 {{- $token := dict "namespace" $.Release.Namespace "name" $host.secretName "key" "token" }}
 {{- $account := dict "apiUrl" $host.apiUrl "auth" (dict "tokenSecretRef" $token) }}

@@ -40,6 +40,8 @@ export interface PullRequest {
   readonly url: string;
   /** The login that opened it. Absent if that account is gone, and in data stored by an earlier version. */
   readonly author?: string | undefined;
+  /** Set if a GitHub App opened it. `author` is then the App's name, which an unrelated user may have as a login. */
+  readonly isByApp?: true | undefined;
   /**
    * The folders of the files that it added, changed, moved or removed, each once; "" is the repository's root. Set only in an answer
    * to `withFolders` with several pull requests, and only if the host listed every file. A message never has them.

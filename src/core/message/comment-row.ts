@@ -1,5 +1,6 @@
 import type { Copy } from "../history/copies.ts";
 import type { PullRequest } from "../history/relation.ts";
+import type { Changes } from "./changes.ts";
 import type { NamedPullRequest } from "./message.ts";
 
 /** One row of a pull request's comment: the state of that pull request in one stream (GitRepo × target). */
@@ -29,6 +30,12 @@ export interface CommentRow {
   readonly named?: readonly Pick<NamedPullRequest, "number" | "sharedWith">[] | undefined;
   /** Set in the row of one pull request, from `named`. Never stored. */
   readonly sharedWith?: string | undefined;
+  /** The numbers of the pull requests whose own change has this outcome. Absent if there are none. */
+  readonly owners?: readonly number[] | undefined;
+  /** What the rollout does to the bundles. Only `owners` are shown it: to others it is the change of a later commit. */
+  readonly changes?: Changes | undefined;
+  /** Set in the row of one pull request if its own change failed or was rolled back, and the stream announces that. Never stored. */
+  readonly isAlarming?: true;
   /** The pull request of a preview's row. The host no longer lists it when the preview ends. */
   readonly previewOf?: PullRequest | undefined;
   readonly ready: number;
@@ -38,7 +45,9 @@ export interface CommentRow {
   readonly failedNames: readonly string[];
   /** Fleet's error message, untrusted; "" if nothing failed. */
   readonly failureMessage: string;
-  /** False if the rollout moved no deploymentID of this GitRepo: the row is folded. */
+  /** False if the rollout moved no deploymentID of this GitRepo and target. */
   readonly changed: boolean;
+  /** Set in the row of one pull request if `changed` speaks only of a later commit. Never stored. */
+  readonly mayHaveChangedEarlier?: true;
   readonly updatedMs: number;
 }

@@ -3,8 +3,9 @@ import type { PullRequestCommentConfig } from "../notification/rule.ts";
 import { gitHubMarkdown } from "../template/escaping.ts";
 import type { CommentData } from "../template/event-data.ts";
 import { renderField } from "../template/render-field.ts";
-import { type Comment, byName, commentBody, stateLabel } from "./comment.ts";
+import { type Comment, commentBody, inOrder } from "./comment.ts";
 import type { CommentRow } from "./comment-row.ts";
+import { stateLabel } from "./comment-words.ts";
 import { isoTime } from "./event-document.ts";
 
 const cutNote = "\n\n(cut)";
@@ -16,11 +17,11 @@ const cutNote = "\n\n(cut)";
  */
 export function renderComment(
   config: PullRequestCommentConfig,
-  { marker, installation = "", rows, pullRequest }: Comment & { readonly pullRequest: CommentData["pullRequest"] },
+  { marker, installation = "", rows, targets, pullRequest }: Comment & { readonly pullRequest: CommentData["pullRequest"] },
 ): string {
-  if (config.body === "") return commentBody({ marker, installation, rows });
+  if (config.body === "") return commentBody({ marker, installation, rows, targets });
   const { number, title } = pullRequest;
-  const context: CommentData = { installation, pullRequest: { number, title }, rows: rows.toSorted(byName).map(rowData) };
+  const context: CommentData = { installation, pullRequest: { number, title }, rows: inOrder(rows, targets).map(rowData) };
   const text = renderField(config, { source: config.body, contentType: gitHubMarkdown, context });
   return `${marker}\n${cutLines(text, limits.commentBodyMax - marker.length - 1)}`;
 }

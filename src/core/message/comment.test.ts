@@ -1,30 +1,11 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { sampleRow as row } from "../../../test/samples/comment-row.ts";
 import { commentBody } from "./comment.ts";
 import type { CommentRow } from "./comment-row.ts";
 
 const marker = "<!-- signalman:v1 uid//fleet-default:deployments/pr -->";
-const full = "4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f";
 const older = "1d0c3e2f4a6b8c0d2e4f6a8b0c2d4e6f8a0b2c4d";
-
-function row(changes: Partial<CommentRow>): CommentRow {
-  return {
-    gitRepo: "fleet-default/shop",
-    target: "",
-    state: "deployed",
-    commit: full,
-    rolledBackTo: "",
-    ready: 3,
-    total: 3,
-    offline: 0,
-    failed: 0,
-    failedNames: [],
-    failureMessage: "",
-    changed: true,
-    updatedMs: Date.UTC(2026, 10, 23, 12, 0, 31),
-    ...changes,
-  };
-}
 
 const failedRow = row({
   target: "prod",
@@ -55,7 +36,7 @@ describe("the default comment", () => {
       | fleet-default/shop | prod | ❌ Failed | 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f | 38/40 | 2026-11-23 12:01 |
       | fleet-default/shop | qa | ⏳ In progress | 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f | 3/5, 1 offline | 2026-11-23 12:00 |
 
-      <details><summary>2 clusters failed: c1, c7</summary>
+      <details><summary>fleet-default/shop (prod): 2 clusters failed: c1, c7</summary>
 
       \`\`\`text
       Deployment.apps "web" is invalid: spec.selector: field is immutable
@@ -78,10 +59,10 @@ describe("the default comment", () => {
 
       <details><summary>2 GitRepos were not changed by the latest commit</summary>
 
-      | GitRepo | Target | State | Commit | Clusters | Updated (UTC) |
-      |---|---|---|---|---|---|
-      | fleet-default/a |  | ✅ Deployed | 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f | 3/3 | 2026-11-23 12:00 |
-      | fleet-default/b |  | ✅ Deployed | 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f | 3/3 | 2026-11-23 12:00 |
+      | GitRepo | State | Commit | Clusters | Updated (UTC) |
+      |---|---|---|---|---|
+      | fleet-default/a | ➖ No changes | 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f | 3/3 | 2026-11-23 12:00 |
+      | fleet-default/b | ➖ No changes | 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f | 3/3 | 2026-11-23 12:00 |
 
       </details>
 
@@ -99,6 +80,17 @@ describe("the default comment", () => {
     expect(body).toContain("<summary>fleet-default/shop (dev): Fleet could not apply this commit</summary>");
   });
 
+  test("targets stand in the Notification's order, and one without changes stays beside the others", () => {
+    const rows = [row({ target: "production", changed: false }), row({ target: "gone" }), row({ target: "staging" })];
+    const body = commentBody({ marker, rows, targets: ["staging", "production", ""] });
+    expect(body.match(/(?<=shop \| )\w+ \| [^|]+/g)).toEqual([
+      "staging | ✅ Deployed ",
+      "production | ➖ No changes ",
+      "gone | ✅ Deployed ",
+    ]);
+    expect(body).not.toContain("<details>");
+  });
+
   test("the order of the rows does not matter", () => {
     const rows = ["b", "a", "c"].map((target) => row({ target }));
     expect(commentBody({ marker, rows })).toBe(commentBody({ marker, rows: rows.toReversed() }));
@@ -112,9 +104,9 @@ describe("untrusted text does nothing", () => {
     expect(body).toMatchInlineSnapshot(`
       "<!-- signalman:v1 uid//fleet-default:deployments/pr -->
       ### Deployments of this pull request
-      | GitRepo | Target | State | Commit | Clusters | Updated (UTC) |
-      |---|---|---|---|---|---|
-      | fleet-default/shop |  | ❌ Failed | 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f | 3/3 | 2026-11-23 12:00 |
+      | GitRepo | State | Commit | Clusters | Updated (UTC) |
+      |---|---|---|---|---|
+      | fleet-default/shop | ❌ Failed | 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f | 3/3 | 2026-11-23 12:00 |
 
       <details><summary>Fleet could not apply this commit</summary>
 
@@ -138,9 +130,9 @@ describe("untrusted text does nothing", () => {
     expect(commentBody({ marker, rows: [row({ gitRepo, commit: "main|x" })] })).toMatchInlineSnapshot(`
       "<!-- signalman:v1 uid//fleet-default:deployments/pr -->
       ### Deployments of this pull request
-      | GitRepo | Target | State | Commit | Clusters | Updated (UTC) |
-      |---|---|---|---|---|---|
-      | a\\|b\\\`c\\\` @​octocat #​12 &lt;!-- x --&gt; &lt;b&gt; \\[l\\](https:​//x.test) www​.x.test \\|x\\| |  | ✅ Deployed | main\\|x | 3/3 | 2026-11-23 12:00 |
+      | GitRepo | State | Commit | Clusters | Updated (UTC) |
+      |---|---|---|---|---|
+      | a\\|b\\\`c\\\` @​octocat #​12 &lt;!-- x --&gt; &lt;b&gt; \\[l\\](https:​//x.test) www​.x.test \\|x\\| | ✅ Deployed | main\\|x | 3/3 | 2026-11-23 12:00 |
 
       <sub>Commit: what Fleet deployed, containing this pull request. Kept up to date by Signalman.</sub>"
     `);
@@ -168,6 +160,9 @@ describe("whatever the rows hold", () => {
       failedNames: fc.array(text, { maxLength: 4 }),
       failureMessage: text,
       changed: fc.boolean(),
+      changes: fc
+        .array(fc.record({ name: text, chartVersion: fc.record({ before: text, after: text }) }), { maxLength: 2 })
+        .map((it) => ({ added: it, changed: it, removed: it, addedCount: 3, changedCount: 3, removedCount: 3 })),
     })
     .map(row);
 
@@ -179,8 +174,10 @@ describe("whatever the rows hold", () => {
         expect(body.startsWith(`${marker}\n### Deployments of this pull request\n`)).toBe(true);
         expect(body.endsWith("Kept up to date by Signalman.</sub>")).toBe(true);
         const outside = linesOutsideOfFences(body);
-        for (const line of outside.filter((it) => it.startsWith("|"))) {
-          expect(line.replaceAll(/\\./g, "").split("|")).toHaveLength(8);
+        const cellsOf = (line: string) => line.replaceAll(/\\./g, "").split("|").length;
+        for (const [index, line] of outside.entries()) {
+          const above = outside[index - 1] ?? "";
+          if (line.startsWith("|") && above.startsWith("|")) expect(cellsOf(line)).toBe(cellsOf(above));
         }
         const page = outside.join("\n");
         expect(page.split("<details>").length).toBe(page.split("</details>").length);
@@ -200,7 +197,7 @@ describe("whatever the rows hold", () => {
       rows: [...rows, row({ gitRepo: "fleet-default/zz", state: "failed", failureMessage: "why" })],
     });
     expect(body.length).toBeLessThanOrEqual(60_000);
-    expect(body).toContain("| fleet-default/zz |  | ❌ Failed |");
+    expect(body).toContain("| fleet-default/zz | ❌ Failed |");
     expect(body).toMatch(/\n\d+ more rows are not shown\.\n/);
   });
 });

@@ -1,10 +1,10 @@
 import { limits } from "../limits.ts";
-import { cut } from "../template/cut.ts";
-import { escapeHtmlInMarkdown, escapeMarkdown, fencedBlock } from "../template/escape-markdown.ts";
+import { escapeHtmlInMarkdown, fencedBlock } from "../template/escape-markdown.ts";
+import { changeLists } from "./comment-changes.ts";
 import type { CommentRow } from "./comment-row.ts";
+import { commitText, failedWhat, nameText, placeOf, stateLabel } from "./comment-words.ts";
 import { errorBlock } from "./error-text.ts";
-import { listNames, moreNotShown } from "./names.ts";
-import { sharing } from "./pull-request-view.ts";
+import { moreNotShown } from "./names.ts";
 
 export interface Comment {
   /** From `commentMarker`; the first line of the body. */
@@ -13,9 +13,10 @@ export interface Comment {
   readonly installation?: string | undefined;
   /** In any order; the same rows give the same body. */
   readonly rows: readonly CommentRow[];
+  /** The names of the Notification's targets, in its order. */
+  readonly targets?: readonly string[] | undefined;
 }
 
-const tableHeader = ["| GitRepo | Target | State | Commit | Clusters | Updated (UTC) |", "|---|---|---|---|---|---|"];
 const ofMerged = {
   title: "Deployments of this pull request",
   footer: "<sub>Commit: what Fleet deployed, containing this pull request. Kept up to date by Signalman.</sub>",
@@ -26,36 +27,40 @@ const ofPreview = {
 };
 
 /**
- * The default body of a pull request's comment: a table with a row for each GitRepo × target, the errors of failed rows, and a
- * folded table of the GitRepos that the rollout did not change. At most `limits.commentBodyMax` UTF-16 units. Whole rows and
+ * The default body of a pull request's comment: a table with a row for each GitRepo × target, the errors of failed rows, the
+ * changed bundles, and a folded table of the GitRepos that the rollout did not change. At most `limits.commentBodyMax` UTF-16 units. Whole rows and
  * errors are left out to fit, failed rows last, and a line counts them.
  */
-export function commentBody({ marker, installation = "", rows }: Comment): string {
+export function commentBody({ marker, installation = "", rows, targets }: Comment): string {
   const { title, footer } = rows.some((row) => row.previewOf !== undefined) ? ofPreview : ofMerged;
-  const heading = installation === "" ? `### ${title}` : `### ${title} (${name(installation)})`;
-  const sorted = rows.toSorted(byName);
+  const heading = installation === "" ? `### ${title}` : `### ${title} (${nameText(installation)})`;
+  const sorted = inOrder(rows, targets);
   const isCrowded = new Set(sorted.filter(isUndecided).map((row) => row.gitRepo)).size > undecidedShownMax;
-  const { folded = [], unfolded = [] } = Object.groupBy(sorted, (row) =>
-    (isUndecided(row) ? isCrowded : !row.changed && !alwaysShown.has(row.state)) ? "folded" : "unfolded",
-  );
-  const budget = new Budget(limits.commentBodyMax - lengthOfAll([marker, heading, ...tableHeader, footer]) - reservedForNotes);
+  const isQuiet = (row: CommentRow) => (isUndecided(row) ? isCrowded : !row.changed && !alwaysShown.has(row.state));
+  // The targets of a GitRepo stay together, so that one without changes is not taken for one that the rollout has not reached.
+  const concerned = new Set(sorted.filter((row) => !isQuiet(row)).map((row) => row.gitRepo));
+  const { folded = [], unfolded = [] } = Object.groupBy(sorted, (row) => (concerned.has(row.gitRepo) ? "unfolded" : "folded"));
+  const budget = new Budget(limits.commentBodyMax - lengthOfAll([marker, heading, footer]) - reservedForNotes);
 
-  // Importance decides which rows fit (failed rows first). The table itself is sorted by name.
+  // Importance decides which rows fit (failed rows first). The table itself keeps its order.
   const byImportance = unfolded.toSorted((a, b) => importance[a.state] - importance[b.state]);
-  const shownRows = new Set(byImportance.filter((row) => budget.take(tableRow(row))));
+  const shownRows = new Set(byImportance.filter((row) => budget.take(wholeLine(row))));
   const failedRows = unfolded.filter((row) => row.state === "failed" && shownRows.has(row));
-  const errors = failedRows.map((row) => errorDetails(row, failedRows.length > 1)).filter((it) => budget.take(it));
-  const shownFolded = folded.length > foldedListedMax ? [] : folded.map(tableRow).filter((it) => budget.take(it));
+  const errors = failedRows.map((row) => errorDetails(row, rows.length > 1)).filter((it) => budget.take(it));
+  const lists = changeLists(unfolded, { namesPlace: rows.length > 1 });
+  const shownLists = lists.filter((it) => budget.take(it));
+  const shownFolded = folded.length > foldedListedMax ? [] : folded.filter((row) => budget.take(wholeLine(row)));
 
-  const table = unfolded.filter((row) => shownRows.has(row)).map(tableRow);
   return [
     marker,
     heading,
-    ...(table.length > 0 ? [...tableHeader, ...table] : []),
+    ...table(unfolded.filter((row) => shownRows.has(row))),
     "",
-    ...notShown(unfolded.length - table.length, "row"),
+    ...notShown(unfolded.length - shownRows.size, "row"),
     ...errors,
     ...notShown(failedRows.length - errors.length, "error"),
+    ...shownLists,
+    ...notShown(lists.length - shownLists.length, "rollout"),
     ...(folded.length > 0 ? foldedDetails(folded, shownFolded) : []),
     footer,
   ].join("\n");
@@ -83,8 +88,8 @@ const importance: Readonly<Record<CommentRow["state"], number>> = {
   deployed: 3,
 };
 
-/** Space for two notes, the frame of the folded table, and the line ends between them. */
-const reservedForNotes = 600;
+/** Space for the notes, the heads of the tables, the frame of the folded one, and the line ends between them. */
+const reservedForNotes = 800;
 
 class Budget {
   #left: number;
@@ -97,6 +102,12 @@ class Budget {
     this.#left -= text.length + 1;
     return true;
   }
+}
+
+/** Sorts by target, in the order of `targets`, and then by name. Targets that are not listed come last. */
+export function inOrder(rows: readonly CommentRow[], targets: readonly string[] = []): CommentRow[] {
+  const rank = ({ target }: CommentRow) => (targets.includes(target) ? targets.indexOf(target) : targets.length);
+  return rows.toSorted((a, b) => rank(a) - rank(b) || byName(a, b));
 }
 
 /** By GitRepo and target. */
@@ -115,53 +126,34 @@ function compare(a: string, b: string): number {
   return a < b ? -1 : 1;
 }
 
-function tableRow(row: CommentRow): string {
-  const cells = [name(row.gitRepo), name(row.target), stateLabel(row), commit(row.commit), clusters(row), minute(row.updatedMs)];
+const columns: Readonly<Record<string, (row: CommentRow) => string>> = {
+  GitRepo: (row) => nameText(row.gitRepo),
+  Target: (row) => nameText(row.target),
+  State: stateLabel,
+  Commit: (row) => commitText(row.commit),
+  Clusters: clusters,
+  "Updated (UTC)": (row) => minute(row.updatedMs),
+};
+
+/** The lines of a table without its empty columns. */
+function table(rows: readonly CommentRow[]): string[] {
+  if (rows.length === 0) return [];
+  const filled = Object.entries(columns).filter(([, cell]) => rows.some((row) => cell(row) !== ""));
+  const lines = rows.map((row) => tableLine(filled.map(([, cell]) => cell(row))));
+  return [tableLine(filled.map(([title]) => title)), `|${"---|".repeat(filled.length)}`, ...lines];
+}
+
+/** The row's line at its longest, with every column. */
+function wholeLine(row: CommentRow): string {
+  return tableLine(Object.values(columns).map((cell) => cell(row)));
+}
+
+function tableLine(cells: readonly string[]): string {
   return `| ${cells.join(" | ")} |`;
-}
-
-/** `✅ Deployed`, in Markdown. */
-export function stateLabel(row: CommentRow): string {
-  const { deployedAs } = row;
-  if (deployedAs === undefined) return stateWords(row) + sharing(row.sharedWith);
-  if (deployedAs.isPartial !== true) return `${stateWords(row)} (as ${deployedAs.name})`;
-  return `${stateWords(row).replace("✅", "⚠️")} (only some commits, as ${deployedAs.name})`;
-}
-
-function stateWords(row: CommentRow): string {
-  const headline = escapeMarkdown(row.headline ?? "");
-  switch (row.state) {
-    case "reverted":
-      // Our own words. Escaping would keep "#2" from becoming a link.
-      return `↩️ ${row.headline ?? "Reverted"}`;
-    case "deployed":
-      return `✅ ${headline || "Deployed"}`;
-    case "inProgress":
-      return `⏳ ${headline || "In progress"}`;
-    case "failed":
-      if (row.isDrift === true) return `⚠️ Deployed, then changed on ${countClusters(row.failed)}`;
-      return headline === "" ? "❌ Failed" : `⚠️ ${headline}`;
-    case "rolledBack":
-      return `↩️ Rolled back to ${commit(row.rolledBackTo)}`;
-    case "rewritten":
-      if (row.isSwitched === true) return `⚠️ No longer deployed: Fleet switched to ${commit(row.rolledBackTo)}`;
-      return `⚠️ History was rewritten: now ${commit(row.rolledBackTo)}`;
-    case "removed":
-      return "🗑️ Removed";
-  }
 }
 
 function clusters({ ready, total, offline }: CommentRow): string {
   return offline > 0 ? `${ready}/${total}, ${offline} offline` : `${ready}/${total}`;
-}
-
-/** The full SHA, which GitHub shortens and links. Any other value is shown as plain text. */
-function commit(sha: string): string {
-  return /^[0-9a-f]{7,64}$/.test(sha) ? sha : name(sha);
-}
-
-function name(text: string): string {
-  return escapeMarkdown(cut(text, limits.nameInCommentMax));
 }
 
 /** `2026-11-23 12:00` */
@@ -170,31 +162,19 @@ function minute(ms: number): string {
 }
 
 function errorDetails(row: CommentRow, isOneOfMany: boolean): string {
-  const scope = row.target === "" ? row.gitRepo : `${row.gitRepo} (${row.target})`;
   const what = failedWhat(row);
-  const summary = escapeHtmlInMarkdown(isOneOfMany ? `${cut(scope, 2 * limits.nameInCommentMax)}: ${what}` : what);
+  const summary = escapeHtmlInMarkdown(isOneOfMany ? `${placeOf(row)}: ${what}` : what);
   const block = fencedBlock(errorBlock(row.failureMessage) || "Fleet gave no reason.");
   return `<details><summary>${summary}</summary>\n\n${block}\n\n</details>\n`;
 }
 
-function failedWhat({ failed, failedNames, isDrift }: CommentRow): string {
-  if (failed === 0) return "Fleet could not apply this commit";
-  const names = listNames(failedNames, failed);
-  const what = isDrift === true ? `Changed on ${countClusters(failed)}` : `${countClusters(failed)} failed`;
-  return names === "" ? what : `${what}: ${names}`;
-}
-
-function countClusters(count: number): string {
-  return count === 1 ? "1 cluster" : `${count} clusters`;
-}
-
-function foldedDetails(rows: readonly CommentRow[], shown: readonly string[]): string[] {
+function foldedDetails(rows: readonly CommentRow[], shown: readonly CommentRow[]): string[] {
   const gitRepos = new Set(rows.map((row) => row.gitRepo)).size;
   const count = gitRepos === 1 ? "1 GitRepo was not changed" : `${gitRepos} GitRepos were not changed`;
   const line = `${count} by the latest commit${rows.some(isUndecided) ? " so far" : ""}`;
   if (shown.length === 0) return [`${line}.`, ""];
   const notes = notShown(rows.length - shown.length, "row");
-  return [`<details><summary>${line}</summary>`, "", ...tableHeader, ...shown, "", ...notes, "</details>", ""];
+  return [`<details><summary>${line}</summary>`, "", ...table(shown), "", ...notes, "</details>", ""];
 }
 
 function notShown(count: number, what: string): string[] {

@@ -230,7 +230,9 @@ export const commentDataSchema = z.strictObject({
         updatedTime: time,
       }),
     )
-    .describe("One row for each GitRepo and target that contains the pull request, sorted by name"),
+    .describe(
+      "One row for each GitRepo and target that contains the pull request: targets in the Notification's order, then by name",
+    ),
 });
 export type CommentData = z.infer<typeof commentDataSchema>;
 

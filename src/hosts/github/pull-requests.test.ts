@@ -52,6 +52,19 @@ test.each(["merge", "squash"] as const)("git revert of a pull request's %s commi
   expect(await found(github.first, undone)).toBe(`#1 (#1 by ${undone.slice(0, 7)})`);
 });
 
+test("an App is told from the user who has its name", async () => {
+  github.world.account("renovate[bot]", "Bot");
+  const { history } = await hostThrough(async () => github.octokit()).open(repository, signal);
+  const authors = [];
+  for (const author of ["renovate[bot]", "renovate"]) {
+    const { number } = await github.shop.openPullRequest({ title: "Bump", author }, { one: author });
+    await github.shop.mergePullRequest(number, "squash");
+    const found = await history.mergedPullRequest(number);
+    authors.push(`${found?.author} ${found?.isByApp}`);
+  }
+  expect(authors).toEqual(["renovate true", "renovate undefined"]);
+});
+
 test("a revert of one commit of two does not revert the pull request", async () => {
   expect(await found(github.first, await revert(await merge("rebase")))).toBe("#1");
 });

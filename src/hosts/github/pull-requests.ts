@@ -19,7 +19,7 @@ interface Node {
   readonly baseRepository: { readonly nameWithOwner: string } | null;
   readonly headRefOid: string;
   /** null if the account is gone. */
-  readonly author: { readonly login: string } | null;
+  readonly author: { readonly __typename?: string; readonly login: string } | null;
 }
 
 interface Answer {
@@ -37,7 +37,7 @@ interface Answer {
 /** 50 commits with five pull requests each cost one point of GitHub's limit (github-facts §1.5). */
 const commitsInQuery = 50;
 const fields =
-  "number title body url merged mergedAt mergeCommit{oid} baseRefName headRefName baseRepository{nameWithOwner} headRefOid author{login}";
+  "number title body url merged mergedAt mergeCommit{oid} baseRefName headRefName baseRepository{nameWithOwner} headRefOid author{__typename login}";
 
 interface Place {
   readonly octokit: Octokit;
@@ -175,5 +175,6 @@ function toPullRequest(node: Node, sha: string): PullRequest {
     title: node.title,
     url: node.url,
     ...(node.author !== null && { author: node.author.login }),
+    ...(node.author?.["__typename"] === "Bot" && { isByApp: true }),
   };
 }

@@ -23,7 +23,7 @@ describe.each(["gitea", "gitlab"])("the guide's install for %s", (host) => {
     expect(notification?.["spec"]).toEqual({
       destinations: [
         { name: "status", unchanged: "skip", [host]: { ...account, commitStatus: {} } },
-        { name: "pr", unchanged: "skip", [host]: { ...account, pullRequestComment: {} } },
+        { name: "pr", unchanged: "skip", [host]: { ...account, pullRequestComment: { announceFailures: true } } },
       ],
     });
     expect(await runCommand(check, ["-"], JSON.stringify(notification))).toMatchObject({ exitCode: 0, stdout: "" });

@@ -152,6 +152,20 @@ test("clusterNotification.unchanged applies to the destinations that do not set 
   expect(specWith("clusterNotification.unchanged=skip")).toEqual({ destinations: [{ name: "a", unchanged: "skip" }, own] });
 });
 
+test("clusterNotification.announceFailures applies to the comments that do not set it, and only on request", () => {
+  const silent = { name: "a", github: { pullRequestComment: { announceFailures: false } } };
+  const others = [silent, { name: "b", github: { commitStatus: {} } }, { name: "c", webhook: { url: "https://example.com" } }];
+  const comments = (pullRequestComment: object) =>
+    ["github", "gitea", "gitlab"].map((host) => ({ name: host, [host]: { pullRequestComment } }));
+  const flags = [`--set-json=clusterNotification.spec.destinations=${JSON.stringify([...others, ...comments({})])}`];
+  const specWith = (...set: string[]) =>
+    render({ flags, set: ["clusterNotification.enabled=true", ...set] }).get("ClusterNotification deployments")?.["spec"];
+  expect(specWith()).toEqual({ destinations: [...others, ...comments({})] });
+  expect(specWith("clusterNotification.announceFailures=true")).toEqual({
+    destinations: [...others, ...comments({ announceFailures: true })],
+  });
+});
+
 test("each shard's Deployment has its own selector", () => {
   const objects = render({ set: ["shards={eu,us}"] });
   const selectors = [...objects.values()]

@@ -483,6 +483,10 @@ spec:
                                 pattern: \S
                                 minLength: 1
                                 maxLength: 32768
+                              announceFailures:
+                                description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
+                                  mentions its author. An edit notifies nobody. Default: false."
+                                type: boolean
                               cherryPicks:
                                 description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
                                 type: boolean
@@ -735,6 +739,10 @@ spec:
                                 pattern: \S
                                 minLength: 1
                                 maxLength: 32768
+                              announceFailures:
+                                description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
+                                  mentions its author. An edit notifies nobody. Default: false."
+                                type: boolean
                               cherryPicks:
                                 description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
                                 type: boolean
@@ -912,6 +920,10 @@ spec:
                                 pattern: \S
                                 minLength: 1
                                 maxLength: 32768
+                              announceFailures:
+                                description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
+                                  mentions its author. An edit notifies nobody. Default: false."
+                                type: boolean
                               cherryPicks:
                                 description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
                                 type: boolean
@@ -1844,6 +1856,10 @@ spec:
                                       pattern: \S
                                       minLength: 1
                                       maxLength: 32768
+                                    announceFailures:
+                                      description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
+                                        mentions its author. An edit notifies nobody. Default: false."
+                                      type: boolean
                                     cherryPicks:
                                       description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
                                       type: boolean
@@ -2096,6 +2112,10 @@ spec:
                                       pattern: \S
                                       minLength: 1
                                       maxLength: 32768
+                                    announceFailures:
+                                      description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
+                                        mentions its author. An edit notifies nobody. Default: false."
+                                      type: boolean
                                     cherryPicks:
                                       description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
                                       type: boolean
@@ -2273,6 +2293,10 @@ spec:
                                       pattern: \S
                                       minLength: 1
                                       maxLength: 32768
+                                    announceFailures:
+                                      description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
+                                        mentions its author. An edit notifies nobody. Default: false."
+                                      type: boolean
                                     cherryPicks:
                                       description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
                                       type: boolean

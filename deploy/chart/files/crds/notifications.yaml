@@ -424,6 +424,10 @@ spec:
                                 pattern: \S
                                 minLength: 1
                                 maxLength: 32768
+                              announceFailures:
+                                description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
+                                  mentions its author. An edit notifies nobody. Default: false."
+                                type: boolean
                               cherryPicks:
                                 description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
                                 type: boolean
@@ -655,6 +659,10 @@ spec:
                                 pattern: \S
                                 minLength: 1
                                 maxLength: 32768
+                              announceFailures:
+                                description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
+                                  mentions its author. An edit notifies nobody. Default: false."
+                                type: boolean
                               cherryPicks:
                                 description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
                                 type: boolean
@@ -818,6 +826,10 @@ spec:
                                 pattern: \S
                                 minLength: 1
                                 maxLength: 32768
+                              announceFailures:
+                                description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
+                                  mentions its author. An edit notifies nobody. Default: false."
+                                type: boolean
                               cherryPicks:
                                 description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
                                 type: boolean
@@ -1661,6 +1673,10 @@ spec:
                                       pattern: \S
                                       minLength: 1
                                       maxLength: 32768
+                                    announceFailures:
+                                      description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
+                                        mentions its author. An edit notifies nobody. Default: false."
+                                      type: boolean
                                     cherryPicks:
                                       description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
                                       type: boolean
@@ -1892,6 +1908,10 @@ spec:
                                       pattern: \S
                                       minLength: 1
                                       maxLength: 32768
+                                    announceFailures:
+                                      description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
+                                        mentions its author. An edit notifies nobody. Default: false."
+                                      type: boolean
                                     cherryPicks:
                                       description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
                                       type: boolean
@@ -2055,6 +2075,10 @@ spec:
                                       pattern: \S
                                       minLength: 1
                                       maxLength: 32768
+                                    announceFailures:
+                                      description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
+                                        mentions its author. An edit notifies nobody. Default: false."
+                                      type: boolean
                                     cherryPicks:
                                       description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
                                       type: boolean

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { sampleMessage } from "../../message/sample-message.ts";
-import { stateLabel } from "../../message/comment.ts";
+import { stateLabel } from "../../message/comment-words.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
 import { commentRows, rowOf } from "./comment-rows.ts";
 import { newDeliveryState, openStream } from "../stream/state.ts";
@@ -34,6 +34,20 @@ const shown = (prepare: (other: StreamState) => void) =>
     .map(({ state, commit }) => `${state} ${commit}`);
 
 describe("another GitRepo's row in a pull request's comment", () => {
+  const otherRow = (fields: Partial<CommentRow>) => rows((it) => changeStream(it, { row: row(fields) })).at(-1)!;
+
+  test("names the bundles only of the rollout that brought the pull request", () => {
+    const changes = { added: [], changed: [], removed: [{ name: "db" }], addedCount: 0, changedCount: 0, removedCount: 1 };
+    expect([[3], [4]].map((owners) => otherRow({ commit: "c4", owners, changes }).changes)).toEqual([changes, undefined]);
+  });
+
+  test('does not say "No changes" if that is known only of a later commit', () => {
+    expect(["c3", "c4"].map((commit) => stateLabel(otherRow({ commit, changed: false })))).toEqual([
+      "➖ No changes",
+      "✅ Deployed",
+    ]);
+  });
+
   test("shows its last message, if that commit contains the pull request", () => {
     expect(shown((it) => changeStream(it, { row: row({ state: "failed", commit: "c4" }) }))).toEqual(["failed c4"]);
     expect(shown((it) => changeStream(it, { row: row({ state: "failed", commit: "c2" }) }))).toEqual([]);

@@ -5,7 +5,7 @@ import { repositoryKeyOf } from "../../history/parse-repository.ts";
 import type { RelationOrUnknown } from "../../history/relation.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
 import type { Message, NamedPullRequest } from "../../message/message.ts";
-import { type Arrival, headlineOf, isOpen, namedIn, rowOnPullRequest } from "./own-row.ts";
+import { type Arrival, headlineOf, isOpen, namedIn, ownersIn, rowOnPullRequest, withOwnChange } from "./own-row.ts";
 import { knownPart } from "../deciding/change/parts.ts";
 import { areOnOneHost } from "../../destination/account.ts";
 import { traitsOf } from "../../destination/traits.ts";
@@ -47,6 +47,7 @@ export function rowOf(message: Message): CommentRow {
     ...(failure?.isDrift && { isDrift: true }),
     ...headlineOf(message),
     ...namedIn(message),
+    ...ownersIn(message),
     ...(message.pullRequests[0]?.isPreview && { previewOf: message.pullRequests[0] }),
     ...(message.departed !== undefined && { replaced: message.departed.commit }),
     ...(message.departed?.isSwitched && { isSwitched: true }),
@@ -70,8 +71,11 @@ export function commentRows(
   const { number, mergeCommit, copy } = pullRequest;
   const siblings = [...state.streamsIn.of(repositoryKeyOf(stream.repo))].filter((it) => sharesComment(it, stream));
   // Each push changes an open pull request, so only the newest commit of its branch counts.
-  if (isPreview(stream.identity.subject))
-    return [rowOf(message), ...siblings.flatMap((it) => shownRow(it) ?? [])].map(runningRow).sort(byName);
+  if (isPreview(stream.identity.subject)) {
+    const previewed = (row: CommentRow | null, of: StreamState) =>
+      row === null ? [] : [withOwnChange(runningRow(row), of, number)];
+    return [...previewed(rowOf(message), stream), ...siblings.flatMap((it) => previewed(shownRow(it), it))].sort(byName);
+  }
   let isKnown = true;
   const contains = (commit: string, part: string) => {
     const to = relation(part, commit);
@@ -88,7 +92,8 @@ export function commentRows(
     const deployedAs = arrival.copy ?? (name === undefined ? undefined : { name });
     const sharedWith = row.named?.find((it) => it.number === number)?.sharedWith;
     const own = rowOnPullRequest(row, of, { ...arrival, message });
-    return { ...own, ...(deployedAs && { deployedAs }), ...(sharedWith && own.state === row.state && { sharedWith }) };
+    const isShared = sharedWith !== undefined && own.state === row.state;
+    return withOwnChange({ ...own, ...(deployedAs && { deployedAs }), ...(isShared && { sharedWith }) }, of, number);
   };
   const others = siblings.flatMap((other) => {
     const has = (part: string) => [shownRow(other), other.deployedRow].some((row) => row !== null && contains(row.commit, part));
@@ -128,7 +133,9 @@ function siblingRow(other: StreamState, arrival: Arrival, number: number): Comme
   const isToldOfFailure = shown?.state === "failed" && shown.named?.some((it) => it.number === number) === true;
   const row = isToldOfFailure || isBeingReverted(other, shown, arrival) ? shown : lastRowAbout(other, arrival);
   const part = row === null ? undefined : knownPart(other, { number, isIn: arrival.isIn });
-  if (row === null || part === undefined) return row;
+  if (row === null) return null;
+  if (part === undefined)
+    return row.changed || row.commit === arrival.mergeCommit ? row : { ...row, mayHaveChangedEarlier: true };
   // The plain words "Failed" and "In progress" would be taken for the state of this pull request's change.
   const isOfOthers = part === "none" && isOpen(row) && row.headline === undefined && !isToldOfFailure;
   return part === "passedOver" || isOfOthers ? null : { ...row, changed: part === "own" };

@@ -2,9 +2,10 @@ import type { Copy } from "../../history/copies.ts";
 import type { Revert } from "../../history/reverts.ts";
 import { limits } from "../../limits.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
-import type { Message } from "../../message/message.ts";
+import type { Message, MessageRollout, NamedPullRequest } from "../../message/message.ts";
 import { shortSha } from "../../message/names.ts";
 import { progress } from "../../message/progress.ts";
+import { asSeenByPullRequest } from "../../message/pull-request-view.ts";
 import { writeSentence } from "../../message/sentence.ts";
 import { standingOpening } from "../../message/standing-failure.ts";
 import { sinceLastRun } from "../stream/journal.ts";
@@ -29,6 +30,41 @@ export function namedIn({ event, pullRequests }: Message): Pick<CommentRow, "nam
   return kept.length === 0
     ? {}
     : { named: kept.map(({ number, sharedWith }) => ({ number, ...(sharedWith && { sharedWith }) })) };
+}
+
+/** The values of `CommentRow.owners` and `changes`. */
+export function ownersIn(message: Message): Pick<CommentRow, "owners" | "changes"> {
+  const owners = message.pullRequests.filter((it) => isOwner(it, message)).map((it) => it.number);
+  const { changes } = message.rollout;
+  if (owners.length === 0) return {};
+  // The changes of a rollback or of a GitRepo's removal are not what its pull requests did.
+  return changes === undefined || undoing.has(message.event) ? { owners } : { owners, changes };
+}
+
+const undoing: ReadonlySet<Message["event"]> = new Set<Message["event"]>(["GitRepoRolledBack", "GitRepoRemoved"]);
+
+function isOwner(pullRequest: NamedPullRequest, message: Message): boolean {
+  const { changed, applied, failure } = asSeenByPullRequest(pullRequest, message).rollout;
+  if (pullRequest.part === "none" || failure?.standingSinceMs !== undefined || failsElsewhere(message.rollout)) return false;
+  // A commit that Fleet cannot apply changes no cluster.
+  return changed || (failure !== null && !applied);
+}
+
+/** True if the failure is known to be in bundles that the rollout left alone. A removal can break any bundle. */
+function failsElsewhere({ failure, changes }: MessageRollout): boolean {
+  if (failure === null || failure.clusters.length === 0 || changes === undefined) return false;
+  const own = new Set([...changes.added, ...changes.changed].map((it) => it.name));
+  const isWhole = own.size > 0 && own.size === changes.addedCount + changes.changedCount + changes.removedCount;
+  return isWhole && failure.clusters.every((it) => !own.has(it.bundle));
+}
+
+/** Keeps `changes` only for an owner, and sets `isAlarming`. */
+export function withOwnChange({ changes, ...row }: CommentRow, { rule }: StreamState, number: number): CommentRow {
+  const { state, isDrift, owners = [] } = row;
+  if (!owners.includes(number)) return row;
+  const isAnnounced = rule !== null && "announceFailures" in rule.config && rule.config.announceFailures === true;
+  const isAlarming = isAnnounced && (state === "rolledBack" || (state === "failed" && isDrift !== true));
+  return { ...row, ...(changes && (state === "deployed" || isOpen(row)) && { changes }), ...(isAlarming && { isAlarming }) };
 }
 
 /** A pull request as one stream has it: merged, or as a copy. */

@@ -31,6 +31,7 @@ const pullRequest = z.looseObject({
   title: text,
   url: text,
   author: text.optional(),
+  isByApp: z.literal(true).optional(),
   copy: storedCopy.optional(),
   isPreview: z.literal(true).optional(),
   part: z.enum(["own", "none"]).optional(),
@@ -190,6 +191,8 @@ export const storedRow = z.looseObject({
   replaced: text.optional(),
   isSwitched: z.literal(true).optional(),
   named: z.array(z.object({ number, sharedWith: text.optional() })).optional(),
+  owners: z.array(number).optional(),
+  changes: storedChanges.optional(),
   previewOf: pullRequest.optional(),
   ready: number,
   total: number,
@@ -199,4 +202,4 @@ export const storedRow = z.looseObject({
   failureMessage: text,
   changed: z.boolean(),
   updatedMs: number,
-} satisfies Shape<Omit<CommentRow, "deployedAs" | "sharedWith">>);
+} satisfies Shape<Omit<CommentRow, "deployedAs" | "sharedWith" | "isAlarming" | "mayHaveChangedEarlier">>);

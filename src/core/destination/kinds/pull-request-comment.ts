@@ -11,6 +11,8 @@ export interface PullRequestCommentConfig {
   readonly type: "pullRequestComment";
   /** A template in Markdown; "" for the table of core/message/comment.ts. */
   readonly body: string;
+  /** See core/message/announcement.ts. */
+  readonly announceFailures?: boolean | undefined;
   /** For these three see core/follow/concerned.ts. */
   readonly cherryPicks?: boolean | undefined;
   readonly previews?: boolean | undefined;
@@ -46,6 +48,12 @@ const schema = z
       .describe(
         "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values are escaped. Default: a table of the rows, and the errors.",
       ),
+    announceFailures: z
+      .boolean()
+      .optional()
+      .describe(
+        "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that mentions its author. An edit notifies nobody. Default: false.",
+      ),
     cherryPicks: z
       .boolean()
       .optional()
@@ -64,7 +72,7 @@ const schema = z
 
 export const pullRequestComment: HostKind<typeof schema, PullRequestCommentConfig> = {
   schema,
-  config: ({ body = "", ...followed }) => ({ type: "pullRequestComment", body, ...followed }),
+  config: ({ body = "", ...options }) => ({ type: "pullRequestComment", body, ...options }),
   onByDefault: hostEvents,
   traits: {
     marksCommits: false,

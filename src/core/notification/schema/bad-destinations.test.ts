@@ -87,7 +87,16 @@ test("the error for every bad destination says where, what was found, what is al
     WrongType spec.destinations[0].github.commitStatus: Found nothing; expected an object. Write {} to set no fields, or remove the field.
 
     # an option that a comment has not
-    UnknownField spec.destinations[0].github.pullRequestComment.text: There is no field "text" here. Allowed: body, cherryPicks, previews, sources.
+    UnknownField spec.destinations[0].github.pullRequestComment.text: There is no field "text" here. Allowed: body, announceFailures, cherryPicks, previews, sources.
+
+    # announceFailures in quotes
+    WrongType spec.destinations[0].github.pullRequestComment.announceFailures: Found "true"; expected true or false. Remove the quotes.
+
+    # announceFailures with a name
+    WrongType spec.destinations[0].github.pullRequestComment.announceFailures: Found "ada"; expected true or false.
+
+    # announceFailures on a status
+    UnknownField spec.destinations[0].github.commitStatus.announceFailures: There is no field "announceFailures" here. Allowed: context, description, group, healthyFor, unreadyGrace, pullRequestHeads, targetUrl.
 
     # a comment with a field of events
     TemplateUnknownField spec.destinations[0].github.pullRequestComment.body: Line 1, column 3: There is no field "commit". Allowed: installation, pullRequest, rows.

@@ -1,0 +1,40 @@
+import { expect, test } from "vitest";
+import { sampleRow } from "../../../../test/samples/comment-row.ts";
+import { sampleRule } from "../../../../test/samples/rollout.ts";
+import type { Changes } from "../../message/changes.ts";
+import type { MessageRollout } from "../../message/message.ts";
+import { sampleMessage } from "../../message/sample-message.ts";
+import type { StreamState } from "../stream/stream.ts";
+import { ownersIn, withOwnChange } from "./own-row.ts";
+
+const { failure } = sampleMessage("GitRepoFailed").rollout;
+const changing = (name: string, counts: Partial<Changes> = {}): Partial<MessageRollout> => ({
+  changes: { added: [], changed: [{ name }], removed: [], addedCount: 0, changedCount: 1, removedCount: 0, ...counts },
+});
+
+test.each<[string, Partial<MessageRollout>, boolean]>([
+  ["the bundle that it changed", changing("shop-web"), true],
+  ["another bundle", changing("shop-db"), false],
+  ["a bundle that the cut list may lack", changing("shop-db", { changedCount: 11 }), true],
+  ["another bundle, after a removal", changing("shop-db", { removed: [{ name: "shop-crds" }], removedCount: 1 }), true],
+  ["a bundle, if its changes are not known", { changes: undefined }, true],
+  ["a rollout that changed nothing", { changed: false }, false],
+  ["Fleet's Job", { changed: false, applied: false, failure: { kind: "job", message: "no", clusters: [] } }, true],
+  ["a bundle that failed before it", { failure: { ...failure!, standingSinceMs: 1 } }, false],
+])("whether a failure of %s is a pull request's own", (_name, rollout, isOwn) => {
+  expect(ownersIn(sampleMessage("GitRepoFailed", { rollout })).owners).toEqual(isOwn ? [12] : undefined);
+});
+
+test("a row is alarming only for its owner, and only if its own target asks for that", () => {
+  const row = sampleRow({ state: "failed", owners: [12] });
+  const isAlarming = (number: number, announceFailures?: boolean) => {
+    const rule = sampleRule("pullRequestComment", { config: { type: "pullRequestComment", body: "", announceFailures } });
+    return withOwnChange(row, { rule } as StreamState, number).isAlarming === true;
+  };
+  expect([isAlarming(12, true), isAlarming(13, true), isAlarming(12, false), isAlarming(12)]).toEqual([
+    true,
+    false,
+    false,
+    false,
+  ]);
+});

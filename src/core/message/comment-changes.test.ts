@@ -1,0 +1,64 @@
+import { expect, test } from "vitest";
+import { sampleRow } from "../../../test/samples/comment-row.ts";
+import type { Changes } from "./changes.ts";
+import { commentBody } from "./comment.ts";
+import type { CommentRow } from "./comment-row.ts";
+
+function changesOf({ added = [], changed = [], removed = [], ...counts }: Partial<Changes>): Changes {
+  return {
+    added,
+    changed,
+    removed,
+    addedCount: added.length,
+    changedCount: changed.length,
+    removedCount: removed.length,
+    ...counts,
+  };
+}
+
+/** What stands between the table and the footer. */
+function lists(...rows: Partial<CommentRow>[]): string {
+  const body = commentBody({ marker: "", rows: rows.map(sampleRow), targets: ["staging", "production"] });
+  return body.split("\n\n").slice(1, -1).join("\n\n");
+}
+
+test("removals come first and stand out, and versions are named if they moved", () => {
+  const sources = [
+    { name: "cart", before: "1d0c3e2f".repeat(5), after: "4f2a91c0".repeat(5) },
+    { name: "pay", before: "abc", after: "abc" },
+  ];
+  const changes = changesOf({
+    added: [{ name: "shop-cache", chartVersion: { before: "", after: "7.0.0" } }],
+    changed: [{ name: "shop-web", chartVersion: { before: "1.2.0", after: "1.3.0" }, sources }, { name: "shop-config" }],
+    removed: [{ name: "shop-db" }, { name: "shop-crds", keepsResources: true }],
+    changedCount: 14,
+    removedCount: 3,
+  });
+  expect(lists({ changes })).toMatchInlineSnapshot(`
+    "The rollout
+    - 🗑️ **removes \`shop-db\`**
+    - ⚠️ **leaves \`shop-crds\` no longer managed**: its resources stay on the clusters
+    - 🗑️ **removes 1 more bundle**
+    - adds \`shop-cache\`: chart \`7.0.0\`
+    - changes \`shop-web\`: chart \`1.2.0\` → \`1.3.0\`, cart \`1d0c3e2\` → \`4f2a91c\`
+    - changes \`shop-config\`
+    - changes 12 more bundles"
+  `);
+});
+
+test("targets that got the same share a list, and a rollout of several pull requests says so", () => {
+  const changes = changesOf({ changed: [{ name: "shop-web" }] });
+  const other = { gitRepo: "fleet-default/pay", owners: [5, 6], changes: changesOf({ added: [{ name: "pay-api" }] }) };
+  expect(lists({ target: "production", changes }, { target: "staging", changes }, other)).toMatchInlineSnapshot(`
+    "The rollout of fleet-default/shop (staging, production)
+    - changes \`shop-web\`
+
+    The rollout of fleet-default/pay, which also has changes of others,
+    - adds \`pay-api\`"
+  `);
+});
+
+test("a name or version from a chart stays text", () => {
+  const changes = changesOf({ changed: [{ name: "a`@b", chartVersion: { before: ">=1 <2", after: "[x](y)\n# z" } }] });
+  expect(lists({ changes })).toBe("The rollout\n- changes a\\`@\u200Bb: chart &gt;=1 &lt;2 → \\[x\\](y) # z");
+});

@@ -1,0 +1,72 @@
+import { afterEach, beforeEach, expect, test } from "vitest";
+import {
+  attemptOf,
+  type DestinationUnderTest,
+  destinationUnderTest,
+  neverAborted,
+} from "../../test/github/destination-under-test.ts";
+import { sampleRow } from "../../test/samples/comment-row.ts";
+import type { PullRequest } from "../core/history/relation.ts";
+import type { CommentRow } from "../core/message/comment-row.ts";
+import { sampleMessage } from "../core/message/sample-message.ts";
+import { pullRequestComment } from "./pull-request-comment.ts";
+
+let under: DestinationUnderTest;
+let pullRequest: PullRequest;
+beforeEach(async () => {
+  under = await destinationUnderTest();
+  const { number, title, headSha } = await under.github.shop.openPullRequest({ title: "Change" }, { file: "x" });
+  pullRequest = { number, title, headSha, mergeCommit: headSha, url: "", author: "bob" };
+});
+afterEach(() => under.close());
+
+const deployed = sampleRow();
+const failed = sampleRow({ state: "failed", isAlarming: true });
+const comments = () => under.github.world.comments("acme/shop", pullRequest.number);
+const mentions = () => comments().filter((it) => it.body.includes("@bob")).length;
+
+async function show(row: CommentRow, body = ""): Promise<string> {
+  const message = sampleMessage("GitRepoReady", { pullRequests: [pullRequest] });
+  const attempt = attemptOf({ type: "pullRequestComment", body } as const, message);
+  return (await pullRequestComment.apply(attempt, under.io({ rows: () => [row] }), neverAborted)).kind;
+}
+
+test("a comment with a template of the user's is announced too, and keeps its text", async () => {
+  for (const row of [deployed, failed, failed]) {
+    await show(row, "{{#each rows}}{{label}}{{/each}}");
+    under.restart();
+  }
+  expect([mentions(), comments()[0]?.body.replaceAll(/<!--.*-->\n/g, "")]).toEqual([1, "❌ Failed"]);
+});
+
+test("an edit that is refused after the announcement does not repeat that, nor does it hide the next failure", async () => {
+  await show(deployed);
+  under.github.world.fault({ kind: "secondaryLimit", times: 1, match: { method: "PATCH" } });
+  expect([await show(failed), mentions()]).toEqual(["retry", 1]);
+  expect([await show(deployed), await show(failed), mentions()]).toEqual(["delivered", "delivered", 1]);
+  await show(deployed);
+  await show({ ...failed, commit: "1d0c3e2" });
+  expect(mentions()).toBe(2);
+});
+
+test("an announcement that is refused is tried again", async () => {
+  await show(deployed);
+  under.github.world.fault({ kind: "secondaryLimit", times: 1, match: { method: "POST" } });
+  expect([await show(failed), mentions(), await show(failed), mentions()]).toEqual(["retry", 0, "delivered", 1]);
+});
+
+test("an announcement that somebody deleted does not come back", async () => {
+  for (const row of [deployed, failed]) await show(row);
+  under.github.shop.issueComments.delete(comments()[1]!.id);
+  under.restart();
+  await show({ ...failed, failed: 2 });
+  expect(comments()).toHaveLength(1);
+});
+
+test("if the comment was deleted, its successor brings the news", async () => {
+  await show(deployed);
+  under.github.shop.issueComments.delete(comments()[0]!.id);
+  await show(failed);
+  await show({ ...failed, failed: 2 });
+  expect([comments().length, mentions()]).toEqual([1, 0]);
+});
