@@ -21,7 +21,10 @@ export interface BesideGitea {
 const fileOf = (name: string) => resolve(recordingsFolder, "beside-gitea", name);
 
 /** Replays a recording of test/recordings/beside-gitea with the Notification "deployments", and those in `also`. */
-export async function besideGitea(name: string, ...also: readonly ("audit" | "promotion" | "grace")[]): Promise<BesideGitea> {
+export async function besideGitea(
+  name: string,
+  ...also: readonly ("audit" | "promotion" | "grace" | "stages")[]
+): Promise<BesideGitea> {
   const recording = await readRecording(fileOf(`${name}.jsonl.gz`));
   const commits = await readCommits(fileOf(`${name}.commits.jsonl`));
   const texts = await Promise.all(["deployments", ...also].map((it) => readFile(fileOf(`notification-${it}.yaml`), "utf8")));

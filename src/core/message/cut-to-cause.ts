@@ -4,17 +4,56 @@ import { cut, ellipsis, lengthOf } from "../template/cut.ts";
 const fieldPath = /(?<=^| )(?:spec|metadata)(?:\.[\w[\]]+)+\.([\w[\]]+\.[\w[\]]+)(?=:)/g;
 
 /**
- * Cuts an error to at most `max` code points. An error begins with where it happened and ends with its cause, so the start of
- * a field's path goes first, and then the middle of the text.
+ * What Kubernetes refused: `metadata.labels: "not valid!": ` or `exceeded quota: `. A field follows its object's name, unless
+ * an earlier cut has dropped that.
+ */
+const refused =
+  /(?:(?<=\w "[^"]{0,253}": )|(?<=^| )(?=(?:…|spec\.|metadata\.)\w))[^\s:]+: (?:(?:"(?:[^"\\]|\\.)*"|-?\d+): )?|(?<= is forbidden: )exceeded quota: /u;
+
+/** A cause up to this length is worth more than the name of the object. A longer one explains a rule, and its start is enough. */
+const wholeCauseMax = 60;
+const causeStartMin = 24;
+
+/**
+ * Cuts an error to at most `max` code points. The start of a field's path goes first. An error that names a field keeps it and
+ * its value. Any other begins with where it happened and ends with its cause, so it loses its middle.
  */
 export function cutToCause(error: string, max: number): string {
   if (lengthOf(error) <= max) return error;
   const short = error.replaceAll(fieldPath, `${ellipsis}$1`);
   if (lengthOf(short) <= max) return short;
+  const found = refused.exec(short);
+  if (found === null) return withoutMiddle(short, max);
+  const [place, cause] = [short.slice(0, found.index), short.slice(found.index + found[0].length)];
+  // A value can be as long as a file.
+  const field = lengthOf(found[0]) + causeStartMin > max ? withShortValue(found[0], max - causeStartMin) : found[0];
+  const isShort = lengthOf(cause) <= wholeCauseMax;
+  const room = max - lengthOf(field);
+  const start = shortPlace(place, { wanted: room - (isShort ? lengthOf(cause) : causeStartMin), max: room - 1 }) + field;
+  // A short cause often ends in a limit: "must be less than or equal to memory limit of 1Gi".
+  const left = max - lengthOf(start);
+  return cut(start + (isShort && left >= causeStartMin && lengthOf(cause) > left ? withoutMiddle(cause, left) : cause), max);
+}
+
+function withShortValue(field: string, max: number): string {
+  return field.replace(/^(\S+ ")(.*)": $/u, (_, start: string, value: string) => {
+    return `${start}${cut(value, Math.max(causeStartMin, max - lengthOf(start) - 3))}": `;
+  });
+}
+
+/** The first part of a place names the bundle, or says that the error is an old one. So it may take room from the cause. */
+function shortPlace(place: string, { wanted, max }: { wanted: number; max: number }): string {
+  const first = place.slice(0, place.indexOf(": ") + 2);
+  if (lengthOf(place) <= wanted) return place;
+  if (lengthOf(first) <= max) return first;
+  return max < 8 ? "" : `${cut(first, max - 1)} `;
+}
+
+function withoutMiddle(error: string, max: number): string {
   // The first part names the bundle, or says that the error is an old one.
-  const firstPart = Math.min(short.indexOf(": ") + 4, Math.ceil(max / 2));
-  const start = cut(short, Math.max(firstPart, Math.ceil(max / 3))).replace(/ \S{1,12}…$/u, ` ${ellipsis}`);
-  const points = Array.from(short);
+  const firstPart = Math.min(error.indexOf(": ") + 4, Math.ceil(max / 2));
+  const start = cut(error, Math.max(firstPart, Math.ceil(max / 3))).replace(/ \S{1,12}…$/u, ` ${ellipsis}`);
+  const points = Array.from(error);
   const end = points.slice(points.length - max + lengthOf(start)).join("");
   // Half words beside the gap are dropped, unless they are long.
   return `${start}${end.replace(/^\S{1,12}(?= )/u, "")}`;

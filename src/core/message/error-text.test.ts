@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { cutToCause } from "./cut-to-cause.ts";
 import { errorBlock, errorLine, shortenError } from "./error-text.ts";
 
 /** Every message here but those marked "in the wild" is from a recording of a real Fleet. */
@@ -101,4 +102,27 @@ test("if there is no room, the essence is kept and not the beginning", () => {
   const dump = `Deployment.apps "web" is invalid: spec.selector: Invalid value: v1.LabelSelector{${"x".repeat(300)}}: field is immutable`;
   expect(shortenError(dump, 500)).toBe(dump);
   expect(shortenError(dump, 200)).toBe('Deployment.apps "web": spec.selector: field is immutable');
+});
+
+describe("an error that names a field", () => {
+  const rule = "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.'";
+  const label = (value: string) => `logs: ConfigMap "logs": metadata.labels: "${value}": ${rule}`;
+  const limit =
+    'pay: Deployment.apps "web": spec.template.spec.containers[0].resources.requests: "2Gi": must be less than or equal to memory limit of 1Gi';
+
+  test.each([
+    [label("not valid!"), 90, 'logs: ConfigMap "logs": metadata.labels: "not valid!": a valid label must be an empty str…'],
+    [label("not valid!"), 70, 'logs: metadata.labels: "not valid!": a valid label must be an empty s…'],
+    [label("x".repeat(500)), 80, `logs: metadata.labels: "${"x".repeat(34)}…": a valid label mus…`],
+    [limit, 90, 'pay: …resources.requests: "2Gi": must be less than or equal to memory limit of 1Gi'],
+    [limit, 70, 'pay: …resources.requests: "2Gi": must be … to memory limit of 1Gi'],
+  ])("%#", (error, max, shown) => {
+    expect(cutToCause(error, max)).toBe(shown);
+  });
+
+  test("loses Kubernetes' examples and regular expression", () => {
+    expect(errorLine(`${label("x y")} (e.g. 'MyValue',  or '12345', regex used for validation is '([a-z])?')`)).toBe(
+      label("x y"),
+    );
+  });
 });

@@ -126,6 +126,7 @@ function rephrase(line: string): string {
       .replace(/: (?:Forbidden|Required value|Unsupported value|Duplicate value): /, ": ")
       .replace(/: Invalid value: (?:.{0,2000}: )?(?=field is immutable)/, ": ")
       .replace(/: Invalid value: ("[^"]*"|-?\d+): /, ": $1: ")
+      .replaceAll(/ \(e\.g\. .{0,200}?regex used for validation is '[^']*'\)/g, "")
       .replace(/ReplicaSet "[^"]*" has timed out progressing, /, "new Pods are not ready, ")
       .replace(/(targeting error: cluster \S+) in namespace \S+: (?:failed to render helm values template: )?/, "$1: ")
       .replace(/template: values:\d+:\d+: executing "values" at <[^>]*>: /, "")
