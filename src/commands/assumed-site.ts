@@ -1,5 +1,5 @@
 import type { Message } from "../core/message/message.ts";
-import { type HostAccount, siteOf } from "../core/destination/account.ts";
+import { type HostAccount, hostNameOf, siteOf } from "../core/destination/account.ts";
 import { gitHubCom, ownSite, siteAtHost, type SiteSettings } from "../core/destination/hosts/github-site.ts";
 import type { Site } from "../core/destination/host.ts";
 
@@ -27,6 +27,7 @@ export function onItsHost(
   const moved = (url: string) => url.replace(gitHubCom.webUrl, webUrl);
   return {
     ...message,
+    pages: { host: hostNameOf(account), webUrl },
     gitRepo: { ...message.gitRepo, repo: moved(message.gitRepo.repo) },
     pullRequests: message.pullRequests.map((it) => ({ ...it, url: moved(it.url) })),
   };

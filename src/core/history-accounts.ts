@@ -3,11 +3,10 @@ import { chosenHost } from "./destination/written-host.ts";
 import type { Inquiry } from "./history/inquiry.ts";
 import { repositoryKey } from "./history/parse-repository.ts";
 import type { Repository } from "./history/relation.ts";
-import { isPlatformNamespace } from "./notification/resolving/repository-policy.ts";
+import { isOfTenant, isPlatformNamespace } from "./notification/resolving/repository-policy.ts";
 import type { Notification } from "./notification/schema/notification.ts";
 import type { WrittenSpec } from "./notification/schema/written-target.ts";
 import type { CoreState } from "./state/core-state.ts";
-import { isOfTenant } from "./state/history-of.ts";
 
 /** Accounts that are asked about one repository's history, if its GitRepos have several: each costs a request. */
 const accountsAskedMax = 3;

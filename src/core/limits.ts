@@ -7,8 +7,6 @@ export const limits = {
   /** Names listed in a rollout. Three fit into 140 characters; a page can show more. */
   listedClustersMax: 20,
   namesInDescriptionMax: 3,
-  /** Bundles in each list of a message's changes. */
-  listedBundlesMax: 10,
   reasonsMax: 20,
   /** Commits that wait for a descendant's outcome, for each stream. */
   replacedMax: 50,
@@ -38,6 +36,11 @@ export const limits = {
   /** Answered and open questions that are remembered; an answered one costs some 200 bytes. */
   inquiriesMax: 20_000,
   // -- core/delivery
+  /**
+   * A GitRepo that is already deployed at first sight is not news, unless it was created within this time. A cut watch or a
+   * killed process is back within it.
+   */
+  newGitRepoMs: 60_000,
   /** The pause before the first retry. It doubles with each failure, with jitter. */
   retryMinMs: 1_000,
   /** A message is given up after this, but only under `order: every` or if it is the last one about a deleted GitRepo. */

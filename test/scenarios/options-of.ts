@@ -1,4 +1,19 @@
-const pairs = ["onto", "on", "in", "unknown", "as", "at", "files", "reverts", "picks", "names", "for", "atOnce", "partitions"];
+const pairs = [
+  "onto",
+  "on",
+  "in",
+  "unknown",
+  "as",
+  "at",
+  "drops",
+  "files",
+  "reverts",
+  "picks",
+  "names",
+  "for",
+  "atOnce",
+  "partitions",
+];
 const outcomes = ["ok", "same", "jobFails", "applyFails", "neverReady", "unhealthyLate", "crashesSoon"];
 
 /** Pairs of words (`onto a`); a single word is an outcome. */

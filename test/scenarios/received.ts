@@ -1,6 +1,6 @@
 import { tableRows } from "../../simulator/world/comment-table.ts";
-import { toldEvent } from "../../simulator/checkers/told-event.ts";
-import type { Entry, Status } from "../../simulator/simulation/ledger.ts";
+import { toldEvent, whoseStream } from "../../simulator/checkers/told-event.ts";
+import type { Entry, Hook, Status } from "../../simulator/simulation/ledger.ts";
 import { receivers } from "../../simulator/simulation/simulated-notification.ts";
 import { startMs } from "../../simulator/simulation/simulated-world.ts";
 import type { EventData } from "../../src/core/template/event-data.ts";
@@ -54,7 +54,7 @@ function textOf(entry: Entry, places: Places): string | null {
       const to = rolledBackTo === "" ? "" : ` rolledBackTo ${rolledBackTo}`;
       const named = pullRequests.map((it) => ` #${it}`).join("");
       const fate = entry.isTaken ? "" : " (turned away)";
-      return `${entry.receiver === receivers.workflows ? "dispatch" : `webhook ${entry.receiver.split(".")[0]}`} ${places.of(entry)} ${gitRepo}${target === "" ? "" : ` (${target})`} ${type} ${commit}${to}${from} ${relation}${named}${lagOf(type, entry.body)}${fate}`;
+      return `${entry.receiver === receivers.workflows ? "dispatch" : `webhook ${entry.receiver.split(".")[0]}`} ${places.of(entry)} ${gitRepo}${target === "" ? "" : ` (${target})`} ${type} ${commit}${to}${from} ${relation}${named}${lagOf(type, entry.body)}${changesOf(entry)}${fate}`;
     }
     case "told":
       return entry.text.startsWith("killed") ? `process ${entry.text}` : null;
@@ -70,6 +70,18 @@ function lagOf(type: string, body: string): string {
   const { summary, previousCommit, rollout, endsFailure } = (JSON.parse(body) as { data: EventData }).data;
   const since = elapsed(Date.parse(rollout.startedTime)).trim();
   return `${type === "GitRepoBehind" ? ` on ${previousCommit} since ${since}` : ` endsFailure ${endsFailure}`} "${summary}"`;
+}
+
+/** For the destination `changes`: ` since a: +added ~changed -removed`, each with its source labels. */
+function changesOf({ stream, body }: Hook): string {
+  if (whoseStream(stream).destination !== "changes") return "";
+  const { lastDeployedCommit, rollout, summary } = (JSON.parse(body) as { data: EventData }).data;
+  const { added, changed, removed } = rollout.changes ?? {};
+  const names = Object.entries({ "+": added, "~": changed, "-": removed }).flatMap(([sign, list = []]) =>
+    list.map(({ name, sources }) => sign + name + sources.map((it) => `(${it.name} ${it.before}>${it.after})`).join("")),
+  );
+  const told = rollout.changes === null ? "not known" : names.join(" ") || "nothing";
+  return `${summary.includes("recovered") ? " recovered" : ""} since ${lastDeployedCommit || "none"}: ${told}`;
 }
 
 /** The kind of mark: status, check or deployment. */

@@ -26,6 +26,7 @@ const destinations: Readonly<Record<string, object>> = {
   },
   chat: { name: "chat", webhook: { url: `https://${receivers.latest}/hook` } },
   log: { name: "log", order: "every", events, webhook: { url: `https://${receivers.every}/hook` } },
+  changes: { name: "changes", order: "every", webhook: { url: `https://${receivers.every}/hook` } },
   behind: {
     name: "behind",
     order: "every",

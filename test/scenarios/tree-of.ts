@@ -31,6 +31,7 @@ export function treeOf(repository: RepositoryTruth, { sha, parents: [parent], op
     const content = { labels, manifest: `${path} ${sha} ${kind}`, outcome: result, ...(rollout && { rollout }) };
     tree.set(path, before && values.length > 0 ? { ...before, options: [...values, ...(before.options ?? [])] } : content);
   }
+  for (const path of options.get("drops")?.split(",") ?? []) tree.delete(path);
   return tree;
 }
 

@@ -48,3 +48,11 @@ test.each([
   expect(problemOf(body)).toContain(expected);
   expect(problemOf(body) === "").toBe(expected === "");
 });
+
+test.each([
+  ['{"all": [{{#each rollout.changes.changed}}{{json name}}{{/each}}]}', "with two bundles in each list of changes"],
+  ['{"removed": {{rollout.changes.removedCount}} }', "with changes that are not known"],
+  ['{"over": 1{{#if endsFailure}},{{/if}} }', "after a failure"],
+])("%s fails only %s", (body, expected) => {
+  expect(problemOf(body, ["GitRepoReady"])).toContain(expected);
+});

@@ -75,9 +75,12 @@ function samplesOf(event: EventType): readonly { readonly words: string; readonl
   const { pullRequests, rollout } = sample;
   const failure = rollout.failure && { ...rollout.failure, clusters: [] };
   const noNames = { updatingNames: [], failedNames: [], offlineNames: [], pausedNames: [] };
+  const bundles = [{ name: "shop-cache" }, ...(rollout.changes?.changed ?? [])];
+  const lists = { added: bundles, changed: bundles, removed: bundles, addedCount: 2, changedCount: 2, removedCount: 2 };
   const twoNames = { offline: 2, offlineNames: ["c7", "c9"], paused: 2, pausedNames: ["c4", "c5"] };
   return [
     { words: "", message: sample },
+    ...(event === "GitRepoReady" ? [{ words: " after a failure", message: sampleMessage(event, { endsFailure: true }) }] : []),
     {
       words: " without pull requests or cluster names",
       message: sampleMessage(event, { pullRequests: [], rollout: { failure, waitingFor: [], clusters: noNames } }),
@@ -86,5 +89,11 @@ function samplesOf(event: EventType): readonly { readonly words: string; readonl
       words: " with two pull requests, and clusters that are offline and paused",
       message: sampleMessage(event, { pullRequests: [...pullRequests, ...pullRequests], rollout: { clusters: twoNames } }),
     },
+    ...(rollout.changes === undefined
+      ? []
+      : [
+          { words: " with two bundles in each list of changes", message: sampleMessage(event, { rollout: { changes: lists } }) },
+          { words: " with changes that are not known", message: sampleMessage(event, { rollout: { changes: undefined } }) },
+        ]),
   ];
 }

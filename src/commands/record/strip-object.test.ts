@@ -31,6 +31,11 @@ describe("a recording has no Secrets and no contents", () => {
       },
       { helmChartOptions: {}, options: { helm: { repo: "oci://example.com/shop", version: "1.0.0" } } },
     ],
+    [
+      "BundleDeployment",
+      { options: { keepResources: true }, stagedOptions: { helm: { version: "2.0.0", values: { password: "x" } } } },
+      { options: { helm: {}, keepResources: true }, stagedOptions: { helm: { version: "2.0.0" } } },
+    ],
     ["Job", { backoffLimit: 0, template: { spec: { containers: [] } } }, { backoffLimit: 0 }],
     ["Cluster", { paused: true, templateValues: { token: "x" } }, { paused: true }],
   ])("%s %j", (kind, spec, stripped) => {

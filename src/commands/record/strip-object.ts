@@ -45,9 +45,10 @@ function stripSpec(kind: string | undefined, spec: Record<string, unknown>): Rec
       };
     }
     case "BundleDeployment": {
-      const { options, stagedOptions: _, ...kept } = spec;
-      if (spec["helmChartOptions"] === undefined) return kept;
-      return { ...kept, options: { helm: chart(objectOf(options)["helm"]) } };
+      const { options, stagedOptions, ...kept } = spec;
+      if (spec["helmChartOptions"] === undefined)
+        return { ...kept, options: reportedOptions(options), stagedOptions: reportedOptions(stagedOptions) };
+      return { ...kept, options: { ...reportedOptions(options), helm: chart(objectOf(options)["helm"]) } };
     }
     case "Job": {
       const { template: _, ...kept } = spec;
@@ -60,6 +61,13 @@ function stripSpec(kind: string | undefined, spec: Record<string, unknown>): Rec
     default:
       return spec;
   }
+}
+
+/** Keeps only the options that a message can name; undefined if there are none. */
+function reportedOptions(options: unknown): object | undefined {
+  const { helm, keepResources } = objectOf(options);
+  const { version } = objectOf(helm);
+  return version === undefined && keepResources === undefined ? undefined : { helm: { version }, keepResources };
 }
 
 /** Keeps only the repository, chart and version, because Helm values may be confidential. */

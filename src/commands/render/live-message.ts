@@ -9,6 +9,9 @@ import type { Rollout } from "../../core/rollout/rollout.ts";
 import type { RepositoryHost } from "../../ports/ports.ts";
 import type { LiveEvent } from "./live-events.ts";
 import { streamKeyOf } from "./trial.ts";
+import { withChanges, withLastRun } from "../../core/delivery/deciding/change/since-last-run.ts";
+import { emptyJournal, observe, seenCommitsMax } from "../../core/delivery/stream/journal.ts";
+import { withPagesOf } from "../../core/message/commit-urls.ts";
 
 interface MessageInput {
   readonly rule: Rule;
@@ -34,11 +37,13 @@ export async function liveMessage(input: MessageInput, signal: AbortSignal): Pro
   const { rule, rollout, event, stream, now } = input;
   const { gitRepo } = rollout;
   const { content, unknown } = event === "GitRepoAdded" ? { content: null, unknown: "" } : await sayingOf(input, signal);
+  const before = stream?.journal ?? emptyJournal;
+  const journal = withLastRun(observe(before, rollout, { seenCommitsMax, now }), { before, rollout });
   const composed =
     content === null
       ? composeNews({ event, target: "", gitRepo, key: null, startedMs: gitRepo.creationMs, failure: "" }, now)
-      : compose(rollout, content, now);
-  const message = { ...composed, sequence: (stream?.sequence ?? 0) + 1 };
+      : withChanges(compose(rollout, content, now), { journal, rollout });
+  const message = { ...withPagesOf(rule, composed), sequence: (stream?.sequence ?? 0) + 1 };
   return { message: withWebhookId(message, streamKeyOf(rule, message), rule), unknown };
 }
 

@@ -18,6 +18,7 @@ import { type LiveEvent, phaseOfEvent } from "./live-events.ts";
 import { liveMessage } from "./live-message.ts";
 import { streamKeyOf, type Trial, type Trials } from "./trial.ts";
 import { withNamespace } from "./with-namespace.ts";
+import { ownSite } from "../../core/destination/hosts/github-site.ts";
 
 interface Subject {
   readonly gitRepo: { readonly namespace: string; readonly name: string };
@@ -44,7 +45,11 @@ export async function liveTrials(
   const { gitRepo } = live.view;
   const resolution = resolveRules(
     notifications.map((it) => withNamespace(it, namespace)),
-    { policy: knownPolicy(settings.repositoryPolicy), isOwnHost: (host) => assumedSite(settings, host).hosts.has(host) },
+    {
+      policy: knownPolicy(settings.repositoryPolicy),
+      isOwnHost: (host) => assumedSite(settings, host).hosts.has(host),
+      ownSite: ownSite(settings),
+    },
   );
   const { rules, problems } = resolution.rulesOf(gitRepo);
   const remarks = new Set(

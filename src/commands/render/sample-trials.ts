@@ -3,12 +3,14 @@ import type { Message } from "../../core/message/message.ts";
 import { sampleMessage } from "../../core/message/sample-message.ts";
 import type { Notification } from "../../core/notification/schema/notification.ts";
 import { resolveRules } from "../../core/notification/resolving/resolve.ts";
-import type { EventType } from "../../core/notification/rule.ts";
+import type { EventType, Rule } from "../../core/notification/rule.ts";
 import { isGrouping } from "../../core/group/repository-group.ts";
 import { asGroup } from "./as-group.ts";
 import { type GitHubSettings, onItsHost } from "../assumed-site.ts";
 import { streamKeyOf, type Trials } from "./trial.ts";
 import { withNamespace } from "./with-namespace.ts";
+import { isOnHost } from "../../core/destination/kinds.ts";
+import { traitsOf } from "../../core/destination/traits.ts";
 
 /**
  * The messages that Notifications would send for a sample GitRepo in each of their namespaces, with overrides resolved as in
@@ -26,7 +28,8 @@ export function sampleTrials(
   const resolved = (namespaces.size === 0 ? [defaultNamespace] : [...namespaces]).map((namespace) => {
     const { rules, problems } = resolution.rulesOf(sampleGitRepo(namespace));
     const trials = rules.map((rule) => {
-      const sample = onItsHost(messageOf({ event, namespace, target: rule.target }), { settings, account: rule.account });
+      const plain = onItsHost(messageOf({ event, namespace, target: rule.target }), { settings, account: rule.account });
+      const sample: Message = event === "GitRepoReady" && mayReadEndsFailure(rule) ? { ...plain, endsFailure: true } : plain;
       const message = isGrouping(rule) ? asGroup(sample) : sample;
       return { rule, message, stream: streamKeyOf(rule, message), unfit: "" };
     });
@@ -37,6 +40,12 @@ export function sampleTrials(
 }
 
 const defaultNamespace = "fleet-default";
+
+/** Such a receiver gets a success as a recovery, which resolves the alert that a trial of a failure has opened. */
+function mayReadEndsFailure({ config, when }: Rule): boolean {
+  const getsWholeEvent = isOnHost(config) ? traitsOf(config.type).repeatsMessage : config.format !== "template";
+  return getsWholeEvent || JSON.stringify([config, when?.source]).includes("endsFailure");
+}
 
 function withoutSelection(notification: Notification): Notification {
   const { gitRepos: _gitRepos, ...spec } = notification.spec;

@@ -19,6 +19,7 @@ import { recordedReader } from "./recorded-hosts.ts";
 import type { RecordedChange, Recording } from "./recording.ts";
 import { withheldBy } from "./withheld.ts";
 import { AssumedHosts } from "../../hosts/assumed-hosts.ts";
+import { ownSite } from "../../core/destination/hosts/github-site.ts";
 
 /** One request that would have been sent. */
 export interface ReplayedRequest {
@@ -80,7 +81,13 @@ export async function replayRecording(
     signal: abort.signal,
   });
   const isOwnHost = (host: string) => assumedSite(settings, host).hosts.has(host);
-  const state = newCoreState({ shard: "", installation: name, repositoryPolicy: anyRepository, isOwnHost });
+  const state = newCoreState({
+    shard: "",
+    installation: name,
+    repositoryPolicy: anyRepository,
+    isOwnHost,
+    ownSite: ownSite(settings),
+  });
   const engine = new Engine({ state, clock, actor });
   engine.feed({ kind: "loaded", documents: [] });
   for (const object of notifications) engine.feed({ kind: "notification", change: { kind: "put", object } });

@@ -36,6 +36,7 @@ import { destinationIo } from "../destination-io.ts";
 import { Reporter } from "./reporter.ts";
 import { gitHubHost } from "../../hosts/github/github-host.ts";
 import { connectHosts } from "../../hosts/connect-hosts.ts";
+import { type SiteSettings, ownSite } from "../../core/destination/hosts/github-site.ts";
 
 /** SIGTERM to exit 0. Kubernetes kills after 30 s. */
 export const shutdownMs = 10_000;
@@ -51,7 +52,7 @@ export interface TermOptions {
   readonly onDeparture?: () => void;
   readonly http: HttpClient;
   readonly instance: Instance;
-  readonly settings: Pick<Settings, "repositoryPolicy" | "agentCheckinIntervalMs">;
+  readonly settings: Pick<Settings, "repositoryPolicy" | "agentCheckinIntervalMs"> & SiteSettings;
   /** Which process this is. */
   readonly identity: string;
 }
@@ -80,6 +81,7 @@ export class Term {
       installation: instance.name,
       repositoryPolicy: repositoryPolicy(settings.repositoryPolicy),
       isOwnHost: github.isOwnHost,
+      ownSite: ownSite(settings),
       hasHistoryOf: github.isOwnHost,
     });
     this.engine = new Engine({ state: this.#state, clock, actor: this.#actor(installation) });

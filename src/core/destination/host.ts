@@ -9,6 +9,10 @@ export interface Host {
   readonly title: string;
   /** The character before a pull request's number in a text. */
   readonly pullRequestSign: "#" | "!";
+  /** The name of its maker's own server: "gitlab.com". */
+  readonly publicHost: string;
+  /** What stands between a repository's address and `/commit/SHA` or `/compare/A...B`. */
+  readonly pagesPath: "" | "/-";
   /** What can be written to it, by the field's name in a Notification. */
   readonly kinds: Readonly<Record<string, OfferedKind>>;
   /** True if Signalman's settings can hold an account, so that a destination needs neither `apiUrl` nor `auth`. */

@@ -29,7 +29,8 @@ export function projectBundleDeployment(object: RawObject): BundleDeploymentReco
     clusterName: nameOf(labels["fleet.cattle.io/cluster"]),
     // A target may have another version of the chart than its HelmOp.
     commit: isOfHelmOp ? null : nameOf(labels["fleet.cattle.io/commit"]),
-    ...(isOfHelmOp && clusterVersionOf(spec)),
+    ...(isOfHelmOp ? clusterVersionOf(spec) : stagedVersionOf(spec)),
+    ...(flagOf(objectOf(spec["options"])["keepResources"]) && { keepsResources: true }),
     contentName: nameOf(labels["fleet.cattle.io/content-name"]),
     contentIsManifest:
       !isOfHelmOp && !flagOf(spec["ociContents"]) && Object.keys(objectOf(spec["helmChartOptions"])).length === 0,
@@ -55,6 +56,12 @@ export function projectBundleDeployment(object: RawObject): BundleDeploymentReco
     resourceError: nonReady.some(hasFailed),
     shard: metadata.shard,
   };
+}
+
+/** The version that the cluster is to run, also while it is paused and keeps another. */
+function stagedVersionOf(spec: RawObject): Pick<BundleDeploymentRecord, "chartVersion"> {
+  const chartVersion = nameOf(objectOf(objectOf(spec["stagedOptions"] ?? spec["options"])["helm"])["version"]);
+  return chartVersion === "" ? {} : { chartVersion };
 }
 
 /** Kubernetes' words for old Pods that stay until the new ones are ready. They read as if the old Pods were the problem. */

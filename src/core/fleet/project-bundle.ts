@@ -25,6 +25,7 @@ export function projectBundle(object: RawObject): BundleRecord | null {
       ? { commit: nameOf(metadata.labels["fleet.cattle.io/commit"]) }
       : bundleVersionOf(spec)),
     ...sourceLabelsOf(metadata.labels),
+    ...(flagOf(spec["keepResources"]) && { keepsResources: true }),
     deleting: metadata.deleting,
     generation: metadata.generation,
     observedGeneration: numberOf(status["observedGeneration"]),

@@ -98,6 +98,8 @@ export interface BundleRecord {
   readonly awaitsVersion?: true;
   /** See `source-labels.ts`. */
   readonly sourceLabels?: Readonly<Record<string, string>>;
+  /** `spec.keepResources`: the agents leave its resources on the clusters when it is removed. */
+  readonly keepsResources?: true;
   readonly deleting: boolean;
   readonly generation: number;
   readonly observedGeneration: number;
@@ -125,8 +127,10 @@ export interface BundleDeploymentRecord {
   readonly clusterName: string;
   /** See `BundleRecord.commit`. */
   readonly commit: string | null;
-  /** For a HelmOp: the version that the cluster was given, or a range that only its agent resolves. */
+  /** `helm.version` for this cluster, which may be a range. A chart in the git repository has none. */
   readonly chartVersion?: string;
+  /** `keepResources` for this cluster. A target can set it without its Bundle. */
+  readonly keepsResources?: true;
   /** Label `fleet.cattle.io/content-name`; "" on Fleet 0.13. */
   readonly contentName: string;
   /** OCI and HelmOps contents are not named by a manifest id, so W4's check does not apply to them. */

@@ -30,6 +30,7 @@ export class StringPool {
       clusterNamespace: this.share(record.clusterNamespace),
       clusterName: this.share(record.clusterName),
       commit: record.commit === null ? null : this.share(record.commit),
+      ...(record.chartVersion !== undefined && { chartVersion: this.share(record.chartVersion) }),
       contentName: this.share(record.contentName),
       deploymentId,
       stagedDeploymentId: record.stagedDeploymentId === deploymentId ? deploymentId : this.share(record.stagedDeploymentId),

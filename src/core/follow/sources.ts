@@ -90,7 +90,7 @@ function failsItself({ rollout, bundles }: Application): boolean {
 
 /** The rollout, as if the GitRepo followed the application's repository. No commit of the configuration is left in it. */
 function ofApplication(application: Application, { repo, commit }: { repo: string; commit: string }): Rollout {
-  const { rollout } = application;
+  const { targetBundles: _targetBundles, ...rollout } = application.rollout;
   const key = { ...rollout.key, commit, generation: 0, forceSyncGeneration: 0 };
   const moved = { ...rollout, gitRepo: { ...rollout.gitRepo, repo }, key };
   if (rollout.failure === null) return asChange(moved);

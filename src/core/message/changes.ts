@@ -1,9 +1,17 @@
+import { sourceLabelPrefix } from "../fleet/source-labels.ts";
+import { limits } from "../limits.ts";
+import type { BundleFacts, TargetBundles } from "../rollout/rollout.ts";
+import { cut } from "../template/cut.ts";
+import { oneLine } from "../template/one-line.ts";
+
+const listedBundlesMax = 10;
+
 /**
- * What a rollout does to the bundles of one target, compared with the last time that the target ran well. It spans the same
- * commits as the message's pull requests, so it may hold the changes of several.
+ * What a rollout does to the bundles of one target, compared with the last time that the target ran well. So it also holds
+ * the changes of the commits in between, which failed or were replaced.
  */
 export interface Changes {
-  /** Each list is sorted by name, and has at most `limits.listedBundlesMax` entries. The counts are complete. */
+  /** Each list is sorted by name, and has at most `listedBundlesMax` entries. The counts are complete. */
   readonly added: readonly BundleChange[];
   readonly changed: readonly BundleChange[];
   readonly removed: readonly BundleChange[];
@@ -17,7 +25,7 @@ export interface BundleChange {
   readonly name: string;
   /** Absent if Fleet's objects show no version on either side. */
   readonly chartVersion?: BeforeAndAfter | undefined;
-  /** The bundle's source labels (core/fleet/source-labels.ts), named without their prefix. Absent if it has none. */
+  /** Its source labels, without their prefix: at most 3, changed ones first. Absent if it has none. */
   readonly sources?: readonly (BeforeAndAfter & { readonly name: string })[] | undefined;
   /** Set for a removed bundle whose resources stay on the clusters (`keepResources`): Fleet only stops managing them. */
   readonly keepsResources?: true | undefined;
@@ -27,4 +35,62 @@ export interface BundleChange {
 export interface BeforeAndAfter {
   readonly before: string;
   readonly after: string;
+}
+
+/** The target as it last ran well, and the names of the bundles that its clusters have got a change of since. */
+export interface Baseline {
+  readonly bundles: readonly BundleFacts[];
+  readonly touched: readonly string[];
+}
+
+/**
+ * Compares a target's bundles with its baseline. Only a commit or a changed GitRepo gives a Bundle another revision. So a cluster
+ * that joins or leaves changes no bundle, and neither does a restart that has lost the clusters' ids.
+ */
+export function changesSince({ bundles, touched }: Baseline, byName: TargetBundles["byName"]): Changes {
+  const formerNames = new Set(bundles.map((it) => it.name));
+  const touchedNames = new Set(touched);
+  const added = [...byName.values()].filter((it) => it.isOnTarget && !formerNames.has(it.facts.name));
+  const revised = bundles
+    .map((before) => ({ before, now: byName.get(before.name) }))
+    .filter(({ before, now }) => now?.facts.revision !== before.revision);
+  const changed = revised.filter(({ before, now }) => now?.isOnTarget === true && touchedNames.has(before.name));
+  const removed = revised.filter(({ now }) => now?.isOnTarget !== true);
+  return {
+    added: listed(added.map(({ facts }) => changeOf({ name: facts.name, after: facts }))),
+    changed: listed(changed.map(({ before, now }) => changeOf({ name: before.name, before, after: now?.facts }))),
+    removed: listed(removed.map(({ before }) => changeOf({ name: before.name, before }))),
+    addedCount: added.length,
+    changedCount: changed.length,
+    removedCount: removed.length,
+  };
+}
+
+function listed(changes: readonly BundleChange[]): readonly BundleChange[] {
+  return changes.toSorted((one, other) => (one.name < other.name ? -1 : 1)).slice(0, listedBundlesMax);
+}
+
+interface Sides {
+  readonly name: string;
+  readonly before?: BundleFacts;
+  readonly after?: BundleFacts | undefined;
+}
+
+function changeOf({ name, before, after }: Sides): BundleChange {
+  const sides = (read: (facts: BundleFacts) => string | undefined): BeforeAndAfter => {
+    const side = (facts?: BundleFacts) => cut(oneLine((facts && read(facts)) ?? ""), limits.nameInTextMax);
+    return { before: side(before), after: side(after) };
+  };
+  const chartVersion = sides((it) => it.chartVersion);
+  const sources = Object.keys({ ...before?.sourceLabels, ...after?.sourceLabels })
+    .sort()
+    .map((label) => ({ name: label.slice(sourceLabelPrefix.length), ...sides((it) => it.sourceLabels?.[label]) }))
+    .sort((one, other) => Number(one.before === one.after) - Number(other.before === other.after))
+    .slice(0, limits.namesInDescriptionMax);
+  return {
+    name,
+    ...(chartVersion.before + chartVersion.after !== "" && { chartVersion }),
+    ...(sources.length > 0 && { sources }),
+    ...(after === undefined && before?.keepsResources === true && { keepsResources: true }),
+  };
 }

@@ -4,6 +4,8 @@ import type { EventData, SeenData, TemplateContext } from "../template/event-dat
 import type { Message, MessageGitRepo } from "./message.ts";
 import { streamName } from "./stream-name.ts";
 import { summary } from "./summary.ts";
+import type { BundleChange, Changes } from "./changes.ts";
+import { commitUrls } from "./commit-urls.ts";
 
 /** The data that templates and CEL read (core/template/event-data.ts): `sentDocument` plus the GitRepo's annotations. */
 export function eventDocument(message: Message, installation = message.installation ?? ""): SeenData {
@@ -27,7 +29,9 @@ export function sentDocument(message: Message): EventData {
     commit: message.commit,
     commitAuthor: message.commitText?.author ?? "",
     commitMessage: message.commitText?.firstLine ?? "",
+    ...commitUrls(message),
     previousCommit: message.previousCommit,
+    lastDeployedCommit: message.lastDeployedCommit ?? "",
     relation: reportedRelation(message),
     rolledBackTo: message.rolledBackTo,
     rolledBackFrom: message.rolledBackFrom,
@@ -36,6 +40,7 @@ export function sentDocument(message: Message): EventData {
       phase: rollout.phase,
       applied: rollout.applied,
       changed: rollout.changed,
+      changes: rollout.changes === undefined ? null : sentChanges(rollout.changes),
       startedTime: isoTime(rollout.startedMs),
       generation: rollout.key.generation,
       forceSyncGeneration: rollout.key.forceSyncGeneration,
@@ -78,6 +83,30 @@ export function sentDocument(message: Message): EventData {
       mergeCommit: it.mergeCommit,
       author: it.author ?? "",
     })),
+  };
+}
+
+function sentChanges({
+  added,
+  changed,
+  removed,
+  addedCount,
+  changedCount,
+  removedCount,
+}: Changes): EventData["rollout"]["changes"] {
+  const sent = ({ name, chartVersion, sources = [], keepsResources }: BundleChange) => ({
+    name,
+    chartVersion: { before: chartVersion?.before ?? "", after: chartVersion?.after ?? "" },
+    sources: sources.map((it) => ({ name: it.name, before: it.before, after: it.after })),
+    keepsResources: keepsResources === true,
+  });
+  return {
+    added: added.map(sent),
+    changed: changed.map(sent),
+    removed: removed.map(sent),
+    addedCount,
+    changedCount,
+    removedCount,
   };
 }
 

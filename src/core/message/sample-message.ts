@@ -1,6 +1,7 @@
 import type { EventType } from "../notification/rule.ts";
 import type { ClusterCounts } from "../rollout/rollout.ts";
 import type { Message, MessageRollout } from "./message.ts";
+import type { Changes } from "./changes.ts";
 
 const commit = "4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f";
 const olderCommit = "1d0c3e2f4a6b8c0d2e4f6a8b0c2d4e6f8a0b2c4d";
@@ -29,6 +30,26 @@ const failure: NonNullable<MessageRollout["failure"]> = {
   })),
 };
 
+const sampleChanges: Changes = {
+  added: [],
+  changed: [
+    {
+      name: "shop-web",
+      chartVersion: { before: "1.4.0", after: "1.5.0" },
+      sources: [
+        { name: "web", before: "6e1b8d0a3c5f7e9b2d4a6c8e0f1b3d5a7c9e2f4b", after: "c83a5f1e7b9d0c2a4e6f8b1d3c5a7e9f0b2d4c6a" },
+      ],
+    },
+  ],
+  removed: [],
+  addedCount: 0,
+  changedCount: 1,
+  removedCount: 0,
+};
+
+/** The events that follow a rollout once Fleet has applied it, and so know its changes. */
+const withChanges = new Set<EventType>(["GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoDegraded"]);
+
 /** Overrides for the sample. Counts that are left out keep the sample's values. */
 export interface SampleChanges extends Partial<Omit<Message, "rollout">> {
   readonly rollout?: Partial<Omit<MessageRollout, "clusters">> & { readonly clusters?: Partial<ClusterCounts> };
@@ -40,7 +61,8 @@ export interface SampleChanges extends Partial<Omit<Message, "rollout">> {
  */
 export function sampleMessage(event: EventType, changes: SampleChanges = {}): Message {
   const { rollout: rolloutChanges = {}, ...messageChanges } = changes;
-  const sampled = sampleRollout(event);
+  const sampled = { ...sampleRollout(event), ...(withChanges.has(event) && { changes: sampleChanges }) };
+  const isOfRollout = withChanges.has(event) || event === "GitRepoDeploying" || event === "GitRepoRolledBack";
   const isOfBundle = event.startsWith("Bundle");
   const isOfCluster = event.startsWith("Cluster");
   return {
@@ -50,6 +72,7 @@ export function sampleMessage(event: EventType, changes: SampleChanges = {}): Me
     epoch: 1,
     commit,
     previousCommit: event === "GitRepoRolledBack" ? commit : olderCommit,
+    ...(isOfRollout && { lastDeployedCommit: olderCommit }),
     relation: event === "GitRepoRolledBack" ? "behind" : "ahead",
     rolledBackTo: event === "GitRepoRolledBack" ? olderCommit : "",
     rolledBackFrom: "",
@@ -76,8 +99,7 @@ export function sampleMessage(event: EventType, changes: SampleChanges = {}): Me
     ],
     commitText: { author: "Ada Lovelace", firstLine: "Raise the memory limit (#12)" },
     fates: [],
-    // A trial of a success then resolves the alert that a trial of a failure has opened.
-    ...((event === "GitRepoReady" || event === "GitRepoCaughtUp") && { endsFailure: true }),
+    ...(event === "GitRepoCaughtUp" && { endsFailure: true }),
     ...((event === "GitRepoBehind" || event === "GitRepoCaughtUp") && {
       previousCommit: event === "GitRepoBehind" ? olderCommit : "",
       relation: event === "GitRepoBehind" ? "unknownEver" : "same",

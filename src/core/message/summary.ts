@@ -17,8 +17,11 @@ import { type Sentence, writeSentence } from "./sentence.ts";
  */
 export function summary(message: Message): string {
   const sentence = happened(message);
+  const isSuccess =
+    message.event === "GitRepoReady" || message.event === "GitRepoRolledBack" || message.event === "BundleDeployed";
+  const recovered = isSuccess && message.endsFailure === true ? "recovered: " : "";
   return writeSentence(
-    { ...sentence, opening: `${subject(message)}: ${rewordForHelmOp(message.gitRepo.name, sentence.opening)}` },
+    { ...sentence, opening: `${subject(message)}: ${recovered}${rewordForHelmOp(message.gitRepo.name, sentence.opening)}` },
     limits.summaryMax,
   );
 }

@@ -13,6 +13,7 @@ import type { Rule } from "../notification/rule.ts";
 import { keyOf } from "../state/notification-set.ts";
 import { restoredMemory } from "../state/restored-memory.ts";
 import { ruleForDeletedGitRepo } from "../state/rule-for-deleted-git-repo.ts";
+import { withAllRemoved } from "../delivery/deciding/change/since-last-run.ts";
 
 /** A GitRepo that is older than this when it is first seen is not reported as added. */
 const addedMsMax = 86_400_000;
@@ -64,7 +65,10 @@ export function reportRemoved(state: CoreState, stream: StreamState, now: number
     return;
   const commit = last?.key?.commit ?? possiblePositions(standingOf(stream, rule)).at(-1)?.commit ?? "";
   const key = { gitRepoUid: stream.gitRepoUid, commit, generation: 0, forceSyncGeneration: 0 };
-  const message = composeNews({ event: "GitRepoRemoved", target: "", gitRepo, key, startedMs: 0, failure: "" }, now);
+  const bare = composeNews({ event: "GitRepoRemoved", target: "", gitRepo, key, startedMs: 0, failure: "" }, now);
+  // The message is about the whole GitRepo, and a stream knows only the bundles of its target.
+  const whole = rule.targets.targets.length === 1 && state.delivery.streams.get(streamKey({ ...identity, subject: "" }));
+  const message = whole ? withAllRemoved(bare, whole.journal) : bare;
   reportNews(state.delivery, { identity: gitRepoIdentity(rule, gitRepo), rule, message, isQuiet: false }, now);
 }
 

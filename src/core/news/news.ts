@@ -12,6 +12,7 @@ import { type StreamIdentity, type StreamState, streamKey } from "../delivery/st
 import { type ReceiverPosition, positionAfter, possiblePositions } from "../delivery/stream/receiver-position.ts";
 import { withdraw } from "../delivery/deciding/withdraw.ts";
 import { followGitRepo, followRule } from "../delivery/stream/attachment.ts";
+import { withPagesOf } from "../message/commit-urls.ts";
 
 /**
  * A report about a subject other than a rollout: a GitRepo that came or went, one bundle on one cluster, or one cluster. There
@@ -35,7 +36,7 @@ export function reportNews(state: DeliveryState, news: News, now: number): { isO
   if (known !== undefined) takeRule(state, { stream: known, rule }, now);
   if (news.message === null) return { isOpen: known !== undefined, effects: [] };
   const endsFailure = isQuiet && known !== undefined && standingOf(known, rule).hasOpenFailure;
-  const message: Message = { ...news.message, ...(endsFailure && { endsFailure }) };
+  const message: Message = { ...withPagesOf(rule, news.message), ...(endsFailure && { endsFailure }) };
   if (known !== undefined && known.gitRepoUid !== message.gitRepo.uid) forgetFormer(known, message);
   if (known !== undefined && isReported(known, { rule, message })) return settle(state, { stream: known, rule, isQuiet }, now);
   const answer = asksFor(rule, message);

@@ -5,6 +5,7 @@ import type { HostAccount } from "../destination/account.ts";
 import type { EventType } from "../destination/event-types.ts";
 import type { Timing } from "../rollout/rollout.ts";
 import type { Standards } from "../rollout/scope.ts";
+import type { Pages } from "../destination/pages.ts";
 
 export { eventTypes, type EventType } from "../destination/event-types.ts";
 export type { Timing } from "../rollout/rollout.ts";
@@ -83,6 +84,8 @@ export interface Rule {
   readonly config: DestinationConfig;
   /** The account for requests to the git host; null for Signalman's own account, and for a webhook. */
   readonly account: HostAccount | null;
+  /** The web pages of the GitRepo's server. Absent if they are not known, and for a public server. */
+  readonly pages?: Pages;
   /** `SIGNALMAN_NAME`; absent if there is none. */
   readonly installation?: string;
 }

@@ -11,6 +11,7 @@ import { type Tally, tallyClusters } from "./tally-clusters.ts";
 import { isWanted, wantsBranchHead } from "./is-wanted.ts";
 import { type Division, type Scope, type Standards, type Subject, type TargetStandards, wholeClaim } from "./scope.ts";
 import { withUnappliedChange } from "./whose-change.ts";
+import { targetBundlesOf } from "./target-bundles.ts";
 
 export interface Judgement {
   readonly rollout: Rollout;
@@ -44,9 +45,10 @@ export function judgeTargets({ view, memory, targets, claimOn }: Division, now: 
   const scopes = targets.map((target) => ({ scope: { view, memory, ...target }, alarm: new Alarm(now) }));
   const tallied = tallyClusters(scopes, { view, memory, claimOn });
   return new Map(
-    tallied.map(({ scope, alarm, tally }) => {
+    tallied.map(({ scope, alarm, tally }, index) => {
       const judgement = judgeScope(scope, tally, alarm);
-      return [scope.target, { ...judgement, rollout: withOwnVersion(judgement.rollout, tally, { view, claimOn }) }];
+      const rollout = { ...judgement.rollout, targetBundles: targetBundlesOf(tally.ofAllScopes[index] ?? [], scope) };
+      return [scope.target, { ...judgement, rollout: withOwnVersion(rollout, tally, { view, claimOn }) }];
     }),
   );
 }

@@ -157,10 +157,39 @@ export interface Rollout {
   readonly wanted: boolean;
   /** Set only if the rollout failed and every cluster runs another commit. */
   readonly former?: FormerCommit;
+  /** Absent for a group, and for the repository of an application. */
+  readonly targetBundles?: TargetBundles;
   /** Set only for a group of GitRepos. */
   readonly gitRepos?: GitRepoCounts;
   /** Set for a group if a member is pinned to the commit, so that it may not come from the group's branch. */
   readonly isPinned?: true;
+}
+
+/** The GitRepo's bundles, as one target has them. */
+export interface TargetBundles {
+  readonly byName: ReadonlyMap<string, TargetBundle>;
+  /** True once the objects show all that the commit does. Until then a bundle may be missing, or be the former commit's. */
+  readonly isComplete: boolean;
+}
+
+export interface TargetBundle {
+  readonly facts: BundleFacts;
+  readonly isOnTarget: boolean;
+  /** True if a cluster of the target gets a change of it with this rollout. */
+  readonly isChanged: boolean;
+  /** True if every cluster of the target has applied it as it is now. */
+  readonly isApplied: boolean;
+}
+
+/** What is remembered of a bundle, to compare it with a later commit's. */
+export interface BundleFacts {
+  readonly name: string;
+  /** Differs after any change of the Bundle's spec, and if the Bundle is made again. */
+  readonly revision: string;
+  /** The first few, joined by commas, if the target's clusters have different ones. */
+  readonly chartVersion?: string | undefined;
+  readonly sourceLabels?: Readonly<Record<string, string>> | undefined;
+  readonly keepsResources?: true | undefined;
 }
 
 export interface FormerCommit {

@@ -11,14 +11,20 @@ export type WhoseChange = "own" | "inherited" | "none";
  * An earlier commit's change that has not run yet arrives with this rollout, and so counts for it. It does not if it has had its
  * own outcome: it failed, or `maxOffline` left its cluster out.
  */
-export function changeByIds(judged: readonly Judged[], { memory, view, maxOffline = 0 }: Scope): WhoseChange {
+export function changeByIds(judged: readonly Judged[], scope: Scope): WhoseChange {
+  const { memory } = scope;
   // For a target whose clusters have all just joined, everything is new.
   if (judged.some((it) => it.changedBy === memory.key?.commit) || judged.every((it) => it.assignment.staged !== "no"))
     return "own";
   if (judged.some((it) => it.verdict.status === "failed" && it.standingSinceMs !== Infinity)) return "none";
-  const wasAway = ({ verdict, deployment }: Judged) =>
-    verdict.status === "offline" || (view.clusterOf(deployment)?.backMs ?? 0) >= memory.commitMs;
-  return judged.some((it) => it.changedBy !== "" && (maxOffline === 0 || !wasAway(it))) ? "inherited" : "none";
+  return judged.some((it) => bringsChange(it, scope)) ? "inherited" : "none";
+}
+
+/** True if a cluster gets a change of the bundle with this rollout: the commit's own, or an earlier one that did not leave it out. */
+export function bringsChange({ changedBy, verdict, deployment }: Judged, { memory, view, maxOffline = 0 }: Scope): boolean {
+  if (changedBy === "") return false;
+  if (changedBy === memory.key?.commit || maxOffline === 0) return true;
+  return verdict.status !== "offline" && (view.clusterOf(deployment)?.backMs ?? 0) < memory.commitMs;
 }
 
 /** The ids do not show what a commit changes if Fleet cannot apply it. It then counts as a change if the failure is new. */

@@ -16,6 +16,8 @@ import type { ReportedBundles } from "./reported-bundles.ts";
 import { Wakes } from "../delivery/stream/wakes.ts";
 import { type Watched, nothingWatched } from "./watched.ts";
 import type { IsOwnHost } from "../destination/account.ts";
+import type { Site } from "../destination/host.ts";
+import { gitHubCom } from "../destination/hosts/github-site.ts";
 
 /** All that the core owns. Only `step` and its parts mutate it. */
 export interface CoreState {
@@ -28,6 +30,8 @@ export interface CoreState {
   readonly notifications: NotificationSet;
   readonly repositoryPolicy: RepositoryPolicy;
   readonly isOwnHost: IsOwnHost;
+  /** The GitHub in Signalman's settings, for links to its pages. */
+  readonly ownSite: Site;
   /** `SIGNALMAN_NAME`; "" by default. */
   readonly installation: string;
   /** True if a host's history can be read without a Notification's account. A recording has it for any host. */
@@ -78,9 +82,10 @@ export function newCoreState({
   repositoryPolicy,
   installation = "",
   isOwnHost = () => true,
+  ownSite = gitHubCom,
   hasHistoryOf = () => true,
 }: Pick<CoreState, "repositoryPolicy"> &
-  Partial<Pick<CoreState, "installation" | "isOwnHost" | "hasHistoryOf">> & { readonly shard: string }): CoreState {
+  Partial<Pick<CoreState, "installation" | "isOwnHost" | "ownSite" | "hasHistoryOf">> & { readonly shard: string }): CoreState {
   const delivery = newDeliveryState(shard);
   return {
     inventory: new Inventory(),
@@ -90,6 +95,7 @@ export function newCoreState({
     notifications: newNotificationSet(),
     repositoryPolicy,
     isOwnHost,
+    ownSite,
     installation,
     hasHistoryOf,
     clusterClaims: new ClusterClaims(),

@@ -1,8 +1,7 @@
 import type { StreamState } from "../delivery/stream/stream.ts";
-import { type HostAccount, secretOfAccount } from "../destination/account.ts";
 import { isOnHost } from "../destination/kinds.ts";
 import type { History } from "../history/history.ts";
-import { isPlatformNamespace } from "../notification/resolving/repository-policy.ts";
+import { isOfTenant } from "../notification/resolving/repository-policy.ts";
 import type { Rule } from "../notification/rule.ts";
 import type { CoreState } from "./core-state.ts";
 
@@ -27,10 +26,4 @@ export function historyOfStream(state: CoreState, { identity, rule }: StreamStat
 export function tenantOf({ histories }: CoreState, { namespace, rule = null }: ReaderOfHistory): string {
   if (!histories.isApart(namespace)) return "";
   return rule === null || !isOnHost(rule.config) || isOfTenant(rule.account, namespace) ? namespace : "";
-}
-
-/** True if the namespace is a tenant's, and holds the account's credentials or CA. A Notification has no Secrets elsewhere. */
-export function isOfTenant(account: HostAccount | null, namespace: string): boolean {
-  if (account === null || isPlatformNamespace(namespace)) return false;
-  return secretOfAccount(account).namespace === namespace || account.ca?.namespace === namespace;
 }

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { changesSchema } from "./changes-data.ts";
 
 const time = z.string().describe("ISO 8601, UTC: 2026-11-23T12:00:00.000Z");
 const sha = z.string().describe("A commit's full SHA");
@@ -66,6 +67,7 @@ const rollout = z
     changed: z
       .boolean()
       .describe("The rollout changes something on a cluster; false for a commit that does not touch this GitRepo's paths"),
+    changes: changesSchema,
     startedTime: time,
     generation: z.number().int().describe("The GitRepo's metadata.generation"),
     forceSyncGeneration: z.number().int().describe("The GitRepo's spec.forceSyncGeneration"),
@@ -141,9 +143,20 @@ export const eventDataSchema = z.strictObject({
       'The name of the commit\'s author in git; "" if the git host was not asked (as for GitRepoDeploying) or did not give it',
     ),
   commitMessage: z.string().describe('The first line of the commit message; "" in the same cases as commitAuthor'),
+  commitUrl: z.string().describe('The commit\'s page on its git host; "" if the kind of host is not known, and for a HelmOp'),
+  compareUrl: z
+    .string()
+    .describe(
+      'The page of the changes from lastDeployedCommit to commit; in a rollback, of those that are taken back. "" without commitUrl, or without a commit to compare with',
+    ),
   previousCommit: z
     .string()
     .describe('The commit that this stream reported last; "" the first time. For GitRepoBehind, the commit that Fleet stays on'),
+  lastDeployedCommit: z
+    .string()
+    .describe(
+      'The last commit other than this one that was seen deployed to the target, reported or not; "" if none is known, and for events that are not about a rollout',
+    ),
   relation: z
     .enum(["first", "same", "ahead", "rolledBack", "diverged", "unknown"])
     .describe("The relation of commit to previousCommit in git history; unknown if Signalman could not find it out"),

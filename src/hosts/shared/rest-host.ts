@@ -2,7 +2,6 @@ import type { Clock } from "../../clock/clock.ts";
 import { steadyClock } from "../../clock/steady-clock.ts";
 import type { Site } from "../../core/destination/host.ts";
 import { type HostName, hosts } from "../../core/destination/hosts.ts";
-import type { Repository } from "../../core/history/relation.ts";
 import type { Fetch } from "../../http/guarded-fetch.ts";
 import { retryAfterUntil } from "../../http/retry-after.ts";
 import type { GitHost, HostedRepository, HostFailure } from "../../ports/git-host.ts";
@@ -12,6 +11,7 @@ import { type Paging, RestApi } from "./rest-api.ts";
 import type { RestMemory } from "./rest-memory.ts";
 import { timedFetch } from "./timed-fetch.ts";
 import { causes, errorText, isNeverSent, unsentFailure } from "./unanswered.ts";
+import { pathOf } from "../../core/destination/pages.ts";
 
 /** All that is particular to a host with a JSON API and a token. */
 export interface Dialect {
@@ -68,12 +68,6 @@ export function restHost(dialect: Dialect, { site, memory, connect, clock = stea
       return unsent ?? { kind: "lost", mayHaveArrived: !isNeverSent(error), settledMs: now + dialect.settleMs, reason };
     },
   };
-}
-
-/** A server can be installed below a path. Its HTTPS addresses then begin with that path, and its SSH addresses do not. */
-function pathOf({ owner, name }: Repository, { webUrl }: Site): string {
-  const prefix = `${new URL(webUrl).pathname.slice(1)}/`;
-  return `${owner.startsWith(prefix) ? owner.slice(prefix.length) : owner}/${name}`;
 }
 
 /** The pause after a 429 without Retry-After. The hosts count requests by the minute. */

@@ -28,6 +28,7 @@ import { rememberCopies, rememberReverts, rememberUntouched } from "../stream/ro
 import { stopAwaitingHistory, awaitHistory, noteConditionError, noteStaleCommit } from "../stream/obstacles.ts";
 import { countPullRequestsFrom, assumeDeployed } from "../stream/standing.ts";
 import { recordJournal, beginAt, recordMemory } from "../stream/observed.ts";
+import { withLastRun } from "./change/since-last-run.ts";
 
 interface Considered extends Omit<Pass, "stream"> {
   readonly memory: string;
@@ -61,7 +62,8 @@ export function consider(
   if (stream.unplaced.length < unplaced) markUnsaved(state, stream, { isUrgent: false, now });
   rewindPullRequestBase(stream, rollout.key.commit, known);
   const commitsMax = traitsOf(rule.config.type).marksCommits ? seenCommitsMax : unmarkedSeenCommitsMax;
-  const journal = withVisits(observe(stream.journal, rollout, { seenCommitsMax: commitsMax, now }), { stream, rollout });
+  const observed = withVisits(observe(stream.journal, rollout, { seenCommitsMax: commitsMax, now }), { stream, rollout });
+  const journal = withLastRun(observed, { before: stream.journal, rollout });
   const decision = decide({ stream, rule, rollout: withDrift(rollout, journal), journal }, known, now);
   const { conditionError } = stream;
   remember(state, { stream, rule, rollout, memory, decision }, now);

@@ -31,11 +31,6 @@ const looseUpdateMs = 300_000;
 const commentUpdateMs = 36_000;
 /** Pauses grow with the rollout's age: failing on more and more clusters for a day costs some thirty edits. */
 const looseUpdateShare = 0.2;
-/**
- * A GitRepo that is already deployed at first sight is not news, unless it was created within this time. A cut watch or a
- * killed process is back within it.
- */
-const newGitRepoMs = 60_000;
 
 /**
  * The decision about a rollout in one stream. `follow` in consider.ts carries it out.
@@ -116,7 +111,7 @@ export function decide(
 
 /** Every state of a newly created GitRepo is news: its rollout may have started between two passes. */
 function isNew({ gitRepo: { creationMs } }: Rollout, rule: Rule, now: number): boolean {
-  return creationMs > rule.creationMs && now - creationMs <= newGitRepoMs;
+  return creationMs > rule.creationMs && now - creationMs <= limits.newGitRepoMs;
 }
 
 /** Composes the message, and runs the checks that need its content. */

@@ -10,6 +10,8 @@ import { commitChangeOf, toldTheSame, turnsAfterQueue, withBlame } from "./chang
 import { missedAfter, missedSince } from "./change/missed-changes.ts";
 import { withReverts } from "./change/with-reverts.ts";
 import type { Draft } from "./pass.ts";
+import { withChanges } from "./change/since-last-run.ts";
+import { withPagesOf } from "../../message/commit-urls.ts";
 
 /** The message without the parts that the host must be asked for. */
 export function bareMessage(draft: Draft, now: number): Message {
@@ -31,8 +33,9 @@ export function bareMessage(draft: Draft, now: number): Message {
     mayHaveOutcome: mayBeKnown(draft),
     isRestated,
   };
+  const composed = compose({ ...rollout, changed }, { ...content, ...noneMoved }, now);
   return {
-    ...compose({ ...rollout, changed }, { ...content, ...noneMoved }, now),
+    ...withPagesOf(draft.rule, withChanges(composed, draft)),
     ...(isStanding && isOwed && { blamed: [] }),
     ...(missed.length > 0 && { missed }),
     ...(endsFailure && { endsFailure }),

@@ -23,6 +23,9 @@ import { type Orphaned, beginOrphanhood, endOrphanhood } from "../stream/orphanh
 import { postponeGivingUp } from "../stream/front.ts";
 import { stopAwaitingHistory, noteConditionError, awaitHistory } from "../stream/obstacles.ts";
 import { finishByRule } from "../stream/attachment.ts";
+import { recordJournal } from "../stream/observed.ts";
+import { withAllRemoved, withoutBundles } from "./change/since-last-run.ts";
+import { withPagesOf } from "../../message/commit-urls.ts";
 
 /** The streams of a deleted Notification are kept this long, under its name. */
 export const orphanKeptMs = 86_400_000;
@@ -69,7 +72,7 @@ interface Left {
 const nothingKnown: Knowledge = { relation: () => "unknownEver", pullRequests: () => [] };
 
 /** True if the GitRepo no longer deploys anything to the target. */
-function isGone(reason: Orphaned): boolean {
+function isGone(reason: Orphaned | ""): boolean {
   return reason === "removed" || reason === "vacant";
 }
 
@@ -111,6 +114,7 @@ export function closingWaits({ orphanedFor, awaitsHistorySinceMs }: StreamState)
 export function resume(state: DeliveryState, stream: StreamState, now: number): void {
   if (stream.orphanedFor === "") return;
   endOrphanhood(stream);
+  recordJournal(stream, withoutBundles(stream.journal));
   postponeGivingUp(stream, now);
   markUnsaved(state, stream, { isUrgent: false, now });
 }
@@ -240,6 +244,7 @@ export function closingMessage(stream: StreamState, moved: Pick<Message, "fates"
   const gitRepo = { uid: stream.gitRepoUid, namespace, name, repo: stream.repo, branch: "", revision: "" };
   const key = { gitRepoUid: gitRepo.uid, commit, generation: 0, forceSyncGeneration: 0 };
   const message = composeNews({ event: "GitRepoRemoved", target, gitRepo, key, startedMs: 0, failure: "" }, now);
+  const told = withPagesOf(stream.rule, isGone(stream.orphanedFor) ? withAllRemoved(message, stream.journal) : message);
   // Keep `rolledBackFrom`: an unfinished rollback must still be reported if the stream resumes.
-  return { ...message, epoch, previousCommit: commit, rolledBackFrom, ...moved };
+  return { ...told, epoch, previousCommit: commit, rolledBackFrom, ...moved };
 }

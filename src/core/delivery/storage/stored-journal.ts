@@ -1,6 +1,24 @@
 import { z } from "zod";
 import { type Journal, type SeenCommit, hasRun, isOpen, showsSuccess } from "../stream/journal.ts";
 import type { ReceiverPosition } from "../stream/receiver-position.ts";
+import type { LastRun } from "../stream/last-run.ts";
+import type { BundleFacts } from "../../rollout/rollout.ts";
+import { storedChanges } from "./stored-message.ts";
+
+const bundleFacts = z.object({
+  name: z.string(),
+  revision: z.string(),
+  chartVersion: z.string().optional(),
+  sourceLabels: z.record(z.string(), z.string()).optional(),
+  keepsResources: z.literal(true).optional(),
+} satisfies Record<keyof BundleFacts, z.ZodType>);
+
+const lastRun = z.object({
+  previous: z.string(),
+  bundles: z.array(bundleFacts).optional(),
+  changes: storedChanges.optional(),
+  touched: z.array(z.string()).optional(),
+} satisfies Record<keyof LastRun, z.ZodType>);
 
 export const storedJournal = z.object({
   turns: z.array(
@@ -19,6 +37,7 @@ export const storedJournal = z.object({
   readyMs: z.number(),
   openSinceMs: z.number().optional(),
   visits: z.array(z.object({ commit: z.string(), ref: z.string(), state: z.string() })).optional(),
+  lastRun: lastRun.optional(),
 });
 
 /**

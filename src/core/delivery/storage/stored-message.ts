@@ -7,6 +7,7 @@ import type { CommentRow } from "../../message/comment-row.ts";
 import type { Departed, Message, MessageGitRepo, MessageRollout, Missed, NamedPullRequest } from "../../message/message.ts";
 import { eventTypes } from "../../destination/event-types.ts";
 import type { ClusterCounts, Failure, GitRepoCounts, Reason, RolloutKey } from "../../rollout/rollout.ts";
+import { hostNames } from "../../destination/hosts.ts";
 
 /** Requires a schema for every field, so none is forgotten. A field that an earlier version did not store must be optional. */
 type Shape<Stored> = Readonly<Record<keyof Stored, z.ZodType>>;
@@ -142,6 +143,7 @@ export const storedMessage = z.looseObject({
     labels: z.record(text, text).optional(),
     annotations: z.record(text, text).optional(),
   } satisfies Shape<MessageGitRepo>),
+  pages: z.object({ host: z.enum(hostNames), webUrl: z.url() }).optional(),
   target: text,
   cluster: named.optional(),
   bundle: named.optional(),

@@ -3,6 +3,7 @@ import type { Fate, Message } from "../../message/message.ts";
 import type { Rollout } from "../../rollout/rollout.ts";
 import { looksSettled } from "./event-meaning.ts";
 import { attemptOf } from "./receiver-position.ts";
+import type { LastRun } from "./last-run.ts";
 
 /** The commits that Fleet was seen to deploy, and the state that each shows. deciding/fates.ts derives fates from this. */
 export interface Journal {
@@ -18,6 +19,8 @@ export interface Journal {
   readonly openSinceMs?: number | undefined;
   /** The order of commits that git does not order (deciding/with-visits.ts). Absent in an earlier version's data. */
   readonly visits?: readonly Visit[] | undefined;
+  /** Absent in an earlier version's data. */
+  readonly lastRun?: LastRun | undefined;
 }
 
 export interface SeenCommit {

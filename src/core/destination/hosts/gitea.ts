@@ -5,6 +5,8 @@ import { tokenHost } from "./token-host.ts";
 export const gitea = tokenHost({
   title: "Gitea",
   pullRequestSign: "#",
+  publicHost: "gitea.com",
+  pagesPath: "",
   kinds: { commitStatus, pullRequestComment },
   apiPath: "/api/v1",
   exampleUrl: "https://gitea.example.com",

@@ -11,6 +11,8 @@ import { siteOfApi } from "./github-site.ts";
 export const github: Host = {
   title: "GitHub",
   pullRequestSign: "#",
+  publicHost: "github.com",
+  pagesPath: "",
   kinds: { commitStatus, checkRun, pullRequestComment, deployment, repositoryDispatch },
   hasOwnAccount: true,
   apiUrlSchema: apiUrlSchema(

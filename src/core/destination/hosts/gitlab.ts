@@ -12,6 +12,8 @@ const statusSchema = commitStatus.schema
 export const gitlab = tokenHost({
   title: "GitLab",
   pullRequestSign: "!",
+  publicHost: "gitlab.com",
+  pagesPath: "/-",
   kinds: {
     commitStatus: {
       ...commitStatus,

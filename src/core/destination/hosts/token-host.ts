@@ -2,7 +2,7 @@ import { z } from "zod";
 import { apiUrlSchema } from "../../fields/url-schema.ts";
 import type { Host } from "../host.ts";
 
-interface TokenHost extends Pick<Host, "title" | "pullRequestSign" | "kinds"> {
+interface TokenHost extends Pick<Host, "title" | "pullRequestSign" | "publicHost" | "pagesPath" | "kinds"> {
   /** The path of the API below the address of the web pages: "/api/v1". */
   readonly apiPath: string;
   readonly exampleUrl: string;
@@ -11,11 +11,10 @@ interface TokenHost extends Pick<Host, "title" | "pullRequestSign" | "kinds"> {
 }
 
 /** A host that is reached by an address and a token. */
-export function tokenHost({ title, pullRequestSign, kinds, apiPath, exampleUrl, token }: TokenHost): Host {
+export function tokenHost({ apiPath, exampleUrl, token, ...host }: TokenHost): Host {
+  const { title } = host;
   return {
-    title,
-    pullRequestSign,
-    kinds,
+    ...host,
     hasOwnAccount: false,
     apiUrlSchema: apiUrlSchema(title, exampleUrl).describe(
       `The address of the ${title}, like ${exampleUrl}, with or without ${apiPath}. Required. Only repositories on that host are reported to it.`,

@@ -4,8 +4,8 @@ import type { SelectedGitRepo } from "./match.ts";
 import type { NotificationProblem } from "../schema/notification.ts";
 import type { Rule } from "../rule.ts";
 import { isOnHost } from "../../destination/kinds.ts";
-import { hostTitleOf } from "../../destination/account.ts";
 import { traitsOf } from "../../destination/traits.ts";
+import { type HostAccount, hostTitleOf, secretOfAccount } from "../../destination/account.ts";
 
 /** An administrator's grant: GitRepos of these namespaces may report to these repositories. All are patterns (`compileGlob`). */
 export interface RepositoryGrant {
@@ -101,4 +101,10 @@ function refusal(rule: Rule, { gitRepo, mayComment }: { gitRepo: SelectedGitRepo
     `${mayComment ? "may only comment in" : "may not report to"} ${path} on ${hostTitleOf(account)}. ` +
     proposeGrant({ namespace, repository: path, ...(isComment(rule) && { only: "comments" }) });
   return { notification, problem: { code: "RepositoryNotAllowed", path: ["spec", "destinations"], message } };
+}
+
+/** True if the namespace is a tenant's, and holds the account's credentials or CA. A Notification has no Secrets elsewhere. */
+export function isOfTenant(account: HostAccount | null, namespace: string): boolean {
+  if (account === null || isPlatformNamespace(namespace)) return false;
+  return secretOfAccount(account).namespace === namespace || account.ca?.namespace === namespace;
 }

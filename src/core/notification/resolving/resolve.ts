@@ -12,6 +12,9 @@ import type { Notification, NotificationProblem } from "../schema/notification.t
 import { anyRepository, settlePolicy } from "./repository-policy.ts";
 import type { NotificationIdentity, Rule } from "../rule.ts";
 import type { IsOwnHost } from "../../destination/account.ts";
+import type { Site } from "../../destination/host.ts";
+import { gitHubCom } from "../../destination/hosts/github-site.ts";
+import { withPages } from "./with-pages.ts";
 
 export interface Resolution {
   /** The rules for the Clusters of a namespace, suspended ones included. A Notification's GitRepo selector is ignored. */
@@ -36,6 +39,8 @@ export interface RulesOfGitRepo {
  */
 interface HostAccess extends Omit<Reservations, "finalRulesOf"> {
   readonly isOwnHost: IsOwnHost;
+  /** The GitHub in Signalman's settings, with or without an account there. */
+  readonly ownSite: Site;
 }
 
 interface Level {
@@ -83,7 +88,13 @@ export function resolveRules(
 ): Resolution {
   // Resolve on first use. At startup each arriving Notification changes the result, and only the last result is read.
   let made: Resolution | null = null;
-  const unlimited = { policy: anyRepository, isOwnHost: () => true, installation: "", isWorkspace: () => false };
+  const unlimited = {
+    policy: anyRepository,
+    isOwnHost: () => true,
+    ownSite: gitHubCom,
+    installation: "",
+    isWorkspace: () => false,
+  };
   const resolution = () => (made ??= resolve(notifications, { ...unlimited, ...access }, invalid));
   return {
     get problems() {
@@ -140,7 +151,8 @@ function resolve(
       const over = upper.filter((it) => it.selects(gitRepo));
       const under = (lowerByNamespace.get(gitRepo.namespace) ?? []).filter((it) => it.selects(gitRepo));
       const applicable = rulesIn(gitRepo.namespace, { over, under }).filter((it) => canReport(it, gitRepo));
-      const allowed = settlePolicy(applicable, { gitRepo, policy: access.policy });
+      const linked = withPages(applicable, gitRepo, access.ownSite);
+      const allowed = settlePolicy(linked, { gitRepo, policy: access.policy });
       const unreserved = settleReserved(allowed.rules, gitRepo, reservations);
       const settled = settleContexts(unreserved.rules, gitRepo, access);
       const attempts = under.flatMap(({ notification }) => {

@@ -1,0 +1,101 @@
+import { isSameValue } from "../../../fleet/same-record.ts";
+import { limits } from "../../../limits.ts";
+import { changesSince } from "../../../message/changes.ts";
+import type { Message } from "../../../message/message.ts";
+import type { BundleFacts, Rollout } from "../../../rollout/rollout.ts";
+import { type Journal, ranBefore } from "../../stream/journal.ts";
+import type { LastRun } from "../../stream/last-run.ts";
+
+/** The room for a target's bundles in each stream: some 300 of them. */
+const bundlesBytesMax = 16_384;
+
+/** Carries `lastRun` from a stream's journal, `before`, into its next one. That is returned itself if it needs no change. */
+export function withLastRun(journal: Journal, { before, rollout }: { before: Journal; rollout: Rollout }): Journal {
+  const known = followed(before.lastRun ?? firstSeen(before, rollout), { runs: before.runs, rollout });
+  const hasAnotherRun = journal.runs !== before.runs;
+  const previous = hasAnotherRun ? before.runs : known.previous;
+  let lastRun = known;
+  if (rollout.phase === "ready") lastRun = ranWell({ ...known, previous }, rollout);
+  // The clusters have proved the former commit, while Fleet shows a failed one.
+  else if (hasAnotherRun) lastRun = { previous, bundles: bundlesOf(rollout, known), touched: [] };
+  return isSameRun(lastRun, journal.lastRun) ? journal : { ...journal, lastRun };
+}
+
+/** Adds `lastDeployedCommit` and `rollout.changes`. `journal` already includes the rollout. */
+export function withChanges(message: Message, { journal, rollout }: { journal: Journal; rollout: Rollout }): Message {
+  const { runs, lastRun } = journal;
+  const lastDeployedCommit = runs === message.commit ? lastRun?.previous : runs;
+  const changes = lastRun && changesOf(lastRun, rollout);
+  return {
+    ...message,
+    ...(lastDeployedCommit && { lastDeployedCommit }),
+    ...(changes && { rollout: { ...message.rollout, changes } }),
+  };
+}
+
+/** Adds the bundles that go with a deleted GitRepo, or with a target's last cluster. */
+export function withAllRemoved(message: Message, { runs, lastRun }: Journal): Message {
+  // Before the first success, nothing was noted of the bundles that are there.
+  if (runs === "" || lastRun?.bundles === undefined) return message;
+  const changes = changesSince({ bundles: lastRun.bundles, touched: [] }, new Map());
+  return { ...message, rollout: { ...message.rollout, changes } };
+}
+
+/** For a stream that has not followed its GitRepo for a while, and so may have missed changes. The next success is its new baseline. */
+export function withoutBundles(journal: Journal): Journal {
+  return journal.lastRun === undefined ? journal : { ...journal, lastRun: { previous: journal.lastRun.previous } };
+}
+
+/** A GitRepo that is new, or has deployed nothing, begins with no bundles. What any other ran before is not known. */
+function firstSeen(journal: Journal, { gitRepo, bundles, startedMs, targetBundles }: Rollout): LastRun {
+  const isEmpty = (bundles === 0 && !gitRepo.hasDeployments) || startedMs - gitRepo.creationMs <= limits.newGitRepoMs;
+  const isKnown = isEmpty && journal.runs === "" && targetBundles !== undefined;
+  return { previous: ranBefore(journal, journal.runs), ...(isKnown && { bundles: [] }) };
+}
+
+/**
+ * Notes what the commits after the running one do. Fleet's ids forget a change once it has run, also if its commit never got an
+ * outcome. `keepsResources` follows what the agents have applied, because they go by that when the bundle is removed.
+ */
+function followed(known: LastRun, { runs, rollout }: { runs: string; rollout: Rollout }): LastRun {
+  const { previous, bundles, touched } = known;
+  if (touched === undefined && rollout.key.commit === runs) return known;
+  const byName = rollout.targetBundles?.byName;
+  const names = new Set(touched);
+  return {
+    previous,
+    bundles: bundles?.map((it) => {
+      const now = byName?.get(it.name);
+      const keepsResources = now?.facts.keepsResources;
+      return now?.isApplied === true && keepsResources !== it.keepsResources ? { ...it, keepsResources } : it;
+    }),
+    touched: (bundles ?? []).map((it) => it.name).filter((it) => names.has(it) || byName?.get(it)?.isChanged === true),
+  };
+}
+
+function ranWell(known: LastRun, rollout: Rollout): LastRun {
+  return { previous: known.previous, bundles: bundlesOf(rollout, known), changes: changesOf(known, rollout) };
+}
+
+function changesOf({ bundles, touched, changes }: LastRun, { targetBundles, phase }: Rollout): LastRun["changes"] {
+  if (touched === undefined) return changes;
+  if (bundles === undefined || targetBundles === undefined) return undefined;
+  // A target can be ready while another one still lacks a BundleDeployment.
+  return targetBundles.isComplete || phase === "ready" ? changesSince({ bundles, touched }, targetBundles.byName) : undefined;
+}
+
+function bundlesOf({ targetBundles }: Rollout, known: LastRun): readonly BundleFacts[] | undefined {
+  if (targetBundles === undefined) return undefined;
+  const bundles = [...targetBundles.byName.values()].filter((it) => it.isOnTarget).map((it) => it.facts);
+  // The order of Fleet's objects differs after a restart, and must not cost a write.
+  bundles.sort((one, other) => (one.name < other.name ? -1 : 1));
+  if (isSameValue(bundles, known.bundles)) return known.bundles;
+  return JSON.stringify(bundles).length <= bundlesBytesMax ? bundles : undefined;
+}
+
+/** A stored value lacks the fields that are undefined, so the fields are compared one by one. */
+function isSameRun(one: LastRun, other: LastRun | undefined): boolean {
+  return (
+    other !== undefined && (["previous", "bundles", "changes", "touched"] as const).every((it) => isSameValue(one[it], other[it]))
+  );
+}

@@ -1,0 +1,28 @@
+import { isFullSha } from "../history/copies.ts";
+import type { Repository } from "../history/relation.ts";
+import type { Site } from "./host.ts";
+import { type HostName, hostNames, hosts } from "./hosts.ts";
+
+/** The web pages of one server. */
+export interface Pages extends Pick<Site, "webUrl"> {
+  readonly host: HostName;
+}
+
+/** The pages of a public server, which need no configuration; undefined for any other. */
+export function publicPagesOf({ host: hostname }: Repository): Pages | undefined {
+  const host = hostNames.find((it) => hosts[it].publicHost === hostname);
+  return host && { host, webUrl: `https://${hostname}` };
+}
+
+/** A server can be installed below a path. Its HTTPS addresses then begin with that path, and its SSH addresses do not. */
+export function pathOf({ owner, name }: Repository, { webUrl }: Pick<Site, "webUrl">): string {
+  const prefix = `${new URL(webUrl).pathname.slice(1)}/`;
+  return `${owner.startsWith(prefix) ? owner.slice(prefix.length) : owner}/${name}`;
+}
+
+/** The page of one commit, or with two the page of what the second adds to the first. "" unless all are full SHAs. */
+export function pageOf(commits: readonly string[], { repository, pages }: { repository: Repository; pages: Pages }): string {
+  if (!commits.every(isFullSha)) return "";
+  const page = commits.length === 1 ? "commit" : "compare";
+  return `${pages.webUrl}/${encodeURI(pathOf(repository, pages))}${hosts[pages.host].pagesPath}/${page}/${commits.join("...")}`;
+}
