@@ -79,9 +79,7 @@ test("GitHub shows a custom status context, description and link, comment body a
   const second = await fleet.commit(name);
   fleet.pullRequest(name, { number: 7, sha: second, title: "*Ship* it @everyone <!-- -->" });
   const comments = () => stage.github.comments(`acme/${name}`, 7).map(({ body }) => body);
-  await until("its pull request is notified of both", () =>
-    comments().some((it) => /prod: .*1\/1\n- dev: .*1\/1|dev: .*1\/1\n- prod: .*1\/1/.test(it)),
-  );
+  await until("its pull request is notified of both", () => comments().some((it) => /prod: .*1\/1\n- dev: .*1\/1/.test(it)));
   expect(statuses(second)).toMatchInlineSnapshot(`
     {
       "deploy/dev": "success Deployed to 1/1 clusters (1 bundle, GitRepoReady) → https://wiki.example.com/shop?on=dev&of=0416e4549ea261bb31e51a7d43348f60ba75c51f",
@@ -92,8 +90,8 @@ test("GitHub shows a custom status context, description and link, comment body a
     [
       "<!-- signalman:v1 <instance>//fleet-default:shop/pr -->
     Where \\*Ship\\* it @​everyone &lt;!-- --&gt; runs:
-    - dev: ✅ Deployed 1/1
-    - prod: ✅ Deployed 1/1",
+    - prod: ✅ Deployed 1/1
+    - dev: ✅ Deployed 1/1",
     ]
   `);
   const environments = () =>
