@@ -1,3 +1,4 @@
+import { reasonCodes } from "./rollout/reason-codes.ts";
 import type { Rollout } from "./rollout/rollout.ts";
 
 /**
@@ -14,10 +15,8 @@ export type Occupancy = "occupied" | "vacant" | "unsettled";
 export function occupancyOf({ rollout, deployments }: { rollout: Rollout; deployments: number }): Occupancy {
   const { clusters, phase, target, waitingFor } = rollout;
   if (clusters.total > 0) return "occupied";
-  const isSettled = phase === "failed" || waitingFor.every(({ code }) => code === "NoTargets" || passing.has(code));
+  const isSettled =
+    phase === "failed" || waitingFor.every(({ code }) => code === "NoTargets" || reasonCodes[code].work === "proof");
   if (!isSettled) return "unsettled";
   return target === "" && deployments === 0 ? "occupied" : "vacant";
 }
-
-/** Reasons that can remain after all bundles and clusters are in place. */
-const passing: ReadonlySet<string> = new Set(["AwaitingPoll", "AwaitingBranchHead", "JobNotSeen"]);

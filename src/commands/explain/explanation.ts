@@ -1,8 +1,9 @@
 import { rewordForHelmOp } from "../../core/fleet/helm-op.ts";
 import { errorLine } from "../../core/message/error-text.ts";
 import { isoTime } from "../../core/message/event-document.ts";
+import { reasonCodes } from "../../core/rollout/reason-codes.ts";
 import { reasonSentence } from "../../core/rollout/reason-sentence.ts";
-import type { Reason, ReasonCode, Rollout } from "../../core/rollout/rollout.ts";
+import type { Reason, Rollout } from "../../core/rollout/rollout.ts";
 import { duration } from "./duration.ts";
 import type { Verdict } from "./verdicts.ts";
 
@@ -46,7 +47,7 @@ export function explanation(rollout: Rollout, explained: Explained): string {
   const others = waitingFor.filter((it) => !isInFailure(it, failure));
   if (others.length > 0) lines.push("  waits for (A applied, B every bundle, C every cluster):");
   for (const reason of others) lines.push(`    ${reasonLine(reason, gitRepo, now)}`);
-  if (!isRemembered && waitingFor.length > 0 && waitingFor.every((it) => needsHistory.has(it.code))) {
+  if (!isRemembered && waitingFor.length > 0 && waitingFor.every((it) => reasonCodes[it.code].work === "proof")) {
     lines.push(
       `  This needs the rollout's history, and "signalman run" has stored none. Try again after it has watched the rollout.`,
     );
@@ -90,9 +91,6 @@ function reasonLine(reason: Reason, { name }: { readonly name: string }, now: nu
   // A state that this command saw first may be much older, so it gets no duration.
   return `${sentence}${message === "" ? "" : `: ${detail}`}${sinceMs < now ? ` (for ${ago})` : ""}`;
 }
-
-/** Reasons that only a process that watched the rollout can resolve. */
-const needsHistory: ReadonlySet<ReasonCode> = new Set<ReasonCode>(["JobNotSeen", "AwaitingPoll", "AwaitingBranchHead"]);
 
 /** A verdict as it stands in the JSON output. */
 export function rolloutJson({ key, phase, clusters, failure, waitingFor, startedMs }: Rollout): object {

@@ -1,4 +1,5 @@
-import type { Reason, ReasonCode } from "../rollout/rollout.ts";
+import { type ReasonCode, isConfirmation } from "../rollout/reason-codes.ts";
+import type { Reason } from "../rollout/rollout.ts";
 import type { MessageRollout } from "./message.ts";
 import { limits } from "../limits.ts";
 import { oneLine } from "../template/one-line.ts";
@@ -6,16 +7,8 @@ import { bundleErrorLine, errorLine } from "./error-text.ts";
 import { listNames } from "./names.ts";
 import type { Sentence } from "./sentence.ts";
 
-/** The reasons that remain when every cluster has the commit and the success only needs to be confirmed. */
-const confirmations: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
-  "AwaitingPoll",
-  "AwaitingBranchHead",
-  "Settling",
-  "JobNotSeen",
-]);
-
 export function isConfirming({ confirming, waitingFor }: Pick<MessageRollout, "confirming" | "waitingFor">): boolean {
-  return confirming || waitingFor.every((it) => confirmations.has(it.code));
+  return confirming || waitingFor.every(isConfirmation);
 }
 
 /** Describes how far an unfinished rollout is and why it waits. */

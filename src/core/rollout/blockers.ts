@@ -1,14 +1,13 @@
 import { clusterKeyOf } from "../fleet/record-key.ts";
 import type { Judged } from "./judge-deployment.ts";
 import type { IncompleteBundle } from "./missing-deployments.ts";
-import type { Reason, ReasonCode } from "./rollout.ts";
+import { reasonCodes } from "./reason-codes.ts";
+import type { Reason } from "./rollout.ts";
 import type { Scope } from "./scope.ts";
-
-const ofRolloutStrategy: ReadonlySet<ReasonCode> = new Set<ReasonCode>(["OutOfSync", "ContentNotCurrent", "BundlePartitions"]);
 
 /** True for a reason that ends when other clusters make room. */
 export function waitsForOthers(reason: Reason | null): boolean {
-  return reason !== null && ofRolloutStrategy.has(reason.code);
+  return reason !== null && reasonCodes[reason.code].work === "otherClusters";
 }
 
 interface Blocker {

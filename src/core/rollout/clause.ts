@@ -1,4 +1,4 @@
-import type { ReasonCode } from "./rollout.ts";
+import type { ReasonCode } from "./reason-codes.ts";
 
 /**
  * One clause of the rule that decides when a commit is deployed (fleet-facts §1.3). The rule is a list of clauses, so that a test

@@ -8,9 +8,9 @@ import { isUnreadable, jobFailure } from "./job-failure.ts";
 import type { Judged } from "./judge-deployment.ts";
 import { graceEndMs } from "./verdict-of.ts";
 import type { Scope } from "./scope.ts";
-import { overdueSentence } from "./overdue-sentence.ts";
-import { rankOf } from "./rank-of.ts";
-import type { Failure, Reason, ReasonCode } from "./rollout.ts";
+import { overdueSentence } from "./reason-sentence.ts";
+import { reasonCodes } from "./reason-codes.ts";
+import type { Failure, Reason } from "./rollout.ts";
 import type { Tally } from "./tally-clusters.ts";
 
 /**
@@ -91,37 +91,17 @@ function bundleFailures({ view, memory, timing }: Scope, alarm: Alarm): readonly
   });
 }
 
-/** Waits that may last: for a person, for another commit, for a poll. They are reported, but are not failures. */
-const mayLast: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
-  "NoCommit",
-  "BranchAndRevision",
-  "NoTargets",
-  "BundlesElsewhere",
-  "AwaitingVersion",
-  "AwaitingPoll",
-  "AwaitingBranchHead",
-]);
-/** Reasons that have a grace of their own. */
-const hasGrace: ReadonlySet<ReasonCode> = new Set<ReasonCode>(["JobFailed", "NotAccepted", "BundleError"]);
-/** Reasons that wait for Fleet's controllers. The rest of rule C is the agent's work, which `verdictOf` judges. */
-const controllerReasons: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
-  "OutOfSync",
-  "ContentNotCurrent",
-  "ClusterCommit",
-  "BundleDeleting",
-]);
-
 /** Finds work that Fleet's controllers should have finished long ago, counted from the rollout's last progress. */
 function overdue(scope: Scope, { tally, findings }: { tally: Tally; findings: Findings }, alarm: Alarm): Reason | null {
   const { memory, timing } = scope;
   const broken = bundlesWithError(findings);
-  const ofClusters = [...tally.reasons, ...tally.standingReasons].filter((it) => controllerReasons.has(it.code));
+  const ofClusters = [...tally.reasons, ...tally.standingReasons].filter((it) => it.code !== "ClusterMissing");
   const candidates = [...findings.ofRollout, ...ofClusters];
   const isLabelled = !candidates.some((it) => it.code === "BundleCommit" || it.code === "NoBundles");
   let found: Reason | null = null;
   for (const candidate of candidates) {
     const { code, sinceMs, bundle } = candidate;
-    if (mayLast.has(code) || hasGrace.has(code) || broken.has(bundle)) continue;
+    if (reasonCodes[code].deadline !== "rollout" || broken.has(bundle)) continue;
     // Fleet is right to wait for a cluster that has failed or is excused.
     if (waitsForOthers(candidate) && (tally.isExcused || tally.blockers.has(bundle))) continue;
     if (code === "ClusterMissing" && (tally.blockers.size > 0 || (tally.isExcused && tally.missingCause !== undefined))) continue;
@@ -130,7 +110,7 @@ function overdue(scope: Scope, { tally, findings }: { tally: Tally; findings: Fi
     if (code === "JobNotSeen" && isLabelled) continue;
     if (code === "NoBundles" && memory.appliedMs !== Infinity) continue;
     const isOver = alarm.passed(Math.max(sinceMs, memory.progressMs) + timing.notReadyDeadlineMs);
-    if (isOver && (found === null || rankOf(code) < rankOf(found.code))) found = candidate;
+    if (isOver && (found === null || reasonCodes[code].rank < reasonCodes[found.code].rank)) found = candidate;
   }
   return found;
 }

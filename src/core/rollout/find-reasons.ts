@@ -3,8 +3,8 @@ import type { Broken } from "./clause.ts";
 import { whyNotApplied } from "./is-applied.ts";
 import { whyNotConfirmed, isSha } from "./is-confirmed.ts";
 import type { Scope } from "./scope.ts";
-import { rankOf } from "./rank-of.ts";
-import type { Reason, ReasonCode } from "./rollout.ts";
+import { type ReasonCode, reasonCodes } from "./reason-codes.ts";
+import type { Reason } from "./rollout.ts";
 import { confirmedSubject, appliedSubject } from "./subjects.ts";
 import type { Tally } from "./tally-clusters.ts";
 
@@ -32,12 +32,12 @@ export function findReasons(scope: Scope, tally: Tally, now: number): Findings {
   const bundles = bundlesOf(scope);
   ofRollout.push(...bundles.reasons);
   if (tally.countsMs === Infinity && view.bundles.size > 0)
-    ofRollout.push({ ...reason("ClusterMissing", memory.countsBrokenMs), message: tally.missingCause?.message ?? "" });
-  if (view.bundles.size === 0) ofRollout.push(reason(whereBundlesAre(scope, now), memory.startedMs));
-  else if (tally.counts.total === 0 && tally.countsMs !== Infinity) ofRollout.push(reason("NoTargets", memory.startedMs));
+    ofRollout.push({ ...reasonOf("ClusterMissing", memory.countsBrokenMs), message: tally.missingCause?.message ?? "" });
+  if (view.bundles.size === 0) ofRollout.push(reasonOf(whereBundlesAre(scope, now), memory.startedMs));
+  else if (tally.counts.total === 0 && tally.countsMs !== Infinity) ofRollout.push(reasonOf("NoTargets", memory.startedMs));
   // An app that stays broken must not hide what the commit itself waits for.
   const reasons = [[...ofRollout, ...tally.reasons], tally.standingReasons].flatMap((some) =>
-    some.toSorted((one, other) => rankOf(one.code) - rankOf(other.code)),
+    some.toSorted((one, other) => reasonCodes[one.code].rank - reasonCodes[other.code].rank),
   );
   // A commit that is cloned by its SHA needs no poll, so a poll does not restart the settle time.
   const isConfirmedByPoll = memory.confirmedMs !== Infinity && !isSha(view.gitRepo.revision);
@@ -63,7 +63,8 @@ function whereBundlesAre({ view, memory }: Scope, now: number): ReasonCode {
   return view.gitRepo.hasDeployments && !isJobDue ? "BundlesElsewhere" : "NoBundles";
 }
 
-function reason(code: Reason["code"], sinceMs: number): Reason {
+/** A reason that is about no bundle and no cluster. */
+export function reasonOf(code: ReasonCode, sinceMs: number): Reason {
   return { code, bundle: "", cluster: "", message: "", sinceMs };
 }
 
@@ -79,8 +80,9 @@ function bundlesOf({ view, memory }: Scope): { reasons: Reason[]; okMs: number; 
     const { health, labelledMs, changedBy } = assignment;
     found.okMs = Math.max(found.okMs, health.okMs, labelledMs);
     if (changedBy === memory.key?.commit) found.ownOkMs = Math.max(found.ownOkMs, health.okMs);
-    if (labelledMs === Infinity) found.reasons.push({ ...reason("BundleCommit", memory.startedMs), bundle });
-    else if (health.code !== null) found.reasons.push({ ...reason(health.code, health.codeMs), bundle, message: health.message });
+    if (labelledMs === Infinity) found.reasons.push({ ...reasonOf("BundleCommit", memory.startedMs), bundle });
+    else if (health.code !== null)
+      found.reasons.push({ ...reasonOf(health.code, health.codeMs), bundle, message: health.message });
   }
   return found;
 }

@@ -1,6 +1,6 @@
 import { limits } from "../limits.ts";
 import type { Broken } from "./clause.ts";
-import type { ReasonCode } from "./rollout.ts";
+import { type ReasonCode, reasonCodes } from "./reason-codes.ts";
 
 /** A relapse counts as a failure only after it has lasted this long: a short dip is not a crash loop. */
 const relapseMinMs = 60_000;
@@ -83,28 +83,10 @@ export function backdate(health: Health, trouble: Trouble): void {
   if (health.code === null) return;
   health.brokenMs = Math.min(health.brokenMs, trouble.brokenMs);
   health.codeMs = Math.min(health.codeMs, trouble.codeMs);
-  if (health.errorMs !== Infinity || keepsError.has(health.code)) health.errorMs = Math.min(health.errorMs, trouble.errorMs);
+  if (health.errorMs !== Infinity || reasonCodes[health.code].error === "kept")
+    health.errorMs = Math.min(health.errorMs, trouble.errorMs);
   if (health.permanentMs !== Infinity) health.permanentMs = Math.min(health.permanentMs, trouble.permanentMs);
 }
-
-/** Waits that are not failures, however long they last. */
-export const isExcused: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
-  "Paused",
-  "DependencyWait",
-  "OffSchedule",
-  "WaitingForValues",
-]);
-/** Codes that keep an earlier error: the agent is about to retry, or has not reported yet. */
-const keepsError: ReadonlySet<ReasonCode> = new Set<ReasonCode>(["WaitApplied", "OutOfSync", "BundleNotObserved"]);
-const isWork: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
-  "OutOfSync",
-  "WaitApplied",
-  "AwaitingAgent",
-  "ErrApplied",
-  "NotInstalled",
-  "NotReady",
-]);
-const isError: ReadonlySet<ReasonCode> = new Set<ReasonCode>(["ErrApplied", "BundleError"]);
 
 export interface Finding {
   readonly found: Broken | null;
@@ -138,11 +120,11 @@ export function follow(health: Health, { found, isSound, isNewWork, isPermanent 
     if (health.brokenMs === Infinity || hasRecovered) health.brokenMs = now;
     if (code === "NotReady" && health.okMs !== Infinity) followRelapse(health, now);
     health.okMs = Infinity;
-    health.hasWorked ||= isWork.has(code);
+    health.hasWorked ||= reasonCodes[code].isWork === true;
     followError(health, { code, message: found?.message ?? "" }, now);
   }
   if (isPermanent) health.permanentMs = Math.min(health.permanentMs, now);
-  else if (code === null || !keepsError.has(code)) health.permanentMs = Infinity;
+  else if (code === null || reasonCodes[code].error !== "kept") health.permanentMs = Infinity;
   if (health.code !== code || health.codeMs === Infinity) health.codeMs = now;
   health.code = code;
   health.message = found?.message ?? "";
@@ -153,8 +135,7 @@ export function follow(health: Health, { found, isSound, isNewWork, isPermanent 
 /** Ends the period of the current code, before another code replaces it. */
 function endCode(health: Health, now: number): void {
   const { code, codeMs, hasBeenOk } = health;
-  // An excused wait does not count towards the deadline.
-  if (code !== null && (isExcused.has(code) || code === "BundlePartitions")) health.brokenMs = Infinity;
+  if (code !== null && reasonCodes[code].deadline === "suspended") health.brokenMs = Infinity;
   if (code === "NotReady" && hasBeenOk) health.unhealthyMs += now - codeMs;
 }
 
@@ -178,10 +159,10 @@ export function relapseDueMs({ codeMs, unhealthyMs, hasRelapsed }: Health, deadl
 }
 
 function followError(health: Health, { code, message }: { code: ReasonCode; message: string }, now: number): void {
-  if (isError.has(code)) {
+  if (reasonCodes[code].error === "shown") {
     health.errorMs = Math.min(health.errorMs, now);
     health.errorMessage = message;
-  } else if (!keepsError.has(code)) {
+  } else if (reasonCodes[code].error !== "kept") {
     health.errorMs = Infinity;
     health.errorMessage = "";
   }

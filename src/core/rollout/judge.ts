@@ -5,8 +5,8 @@ import type { Judged } from "./judge-deployment.ts";
 import { withOwnVersion } from "./helm-op-version.ts";
 import { afterOwnChanges } from "./standing-failure.ts";
 import { stillRunning } from "./former-commit.ts";
-import { type Findings, findReasons } from "./find-reasons.ts";
-import type { Reason, ReasonCode, Rollout, RolloutPhase } from "./rollout.ts";
+import { type Findings, findReasons, reasonOf } from "./find-reasons.ts";
+import type { Reason, Rollout, RolloutPhase } from "./rollout.ts";
 import { type Tally, tallyClusters } from "./tally-clusters.ts";
 import { isWanted, wantsBranchHead } from "./is-wanted.ts";
 import { type Division, type Scope, type Standards, type Subject, type TargetStandards, wholeClaim } from "./scope.ts";
@@ -103,6 +103,5 @@ function phaseOf(
 }
 
 function settling({ settlingSinceMs, confirmedMs }: Findings): Reason {
-  const code: ReasonCode = "Settling";
-  return { code, bundle: "", cluster: "", message: "", sinceMs: settlingSinceMs === Infinity ? confirmedMs : settlingSinceMs };
+  return reasonOf("Settling", settlingSinceMs === Infinity ? confirmedMs : settlingSinceMs);
 }

@@ -2,7 +2,8 @@ import type { BundleRecord, Place } from "../fleet/record.ts";
 import type { Assignment, Recalled } from "./assignment.ts";
 import type { JobOutcome } from "./is-applied.ts";
 import { type ReadyRule, readyRule } from "./ready-rule.ts";
-import type { ReasonCode, RolloutKey } from "./rollout.ts";
+import type { ReasonCode } from "./reason-codes.ts";
+import type { RolloutKey } from "./rollout.ts";
 import type { Trouble } from "./health.ts";
 
 /** A branch's head as its host reported it. `askedMs`: when the request was sent, to order the answer among other facts. */

@@ -1,4 +1,5 @@
 import type { GitRepoRecord } from "../fleet/record.ts";
+import type { ReasonCode } from "./reason-codes.ts";
 
 /** One attempt to deploy one commit of a GitRepo to its clusters. */
 export interface RolloutKey {
@@ -17,7 +18,6 @@ export type RolloutPhase = "deploying" | "ready" | "failed";
 
 /** A reason why a rollout is not ready: the clause, its subject, and since when. Texts for people are made in `core/message`. */
 export interface Reason {
-  /** A stable code for each clause, e.g. "JobUnfinished", "AwaitingPoll", "BundleCommit", "WaitApplied", "Paused". */
   readonly code: ReasonCode;
   readonly bundle: string;
   /** Display name of the cluster; "" if the reason is about no cluster. */
@@ -26,49 +26,6 @@ export interface Reason {
   readonly message: string;
   readonly sinceMs: number;
 }
-
-export type ReasonCode =
-  // A: applied to the API
-  | "NoCommit"
-  | "GenerationNotObserved"
-  | "ForceSyncNotObserved"
-  | "JobUnfinished"
-  | "JobNotSeen"
-  | "JobFailed"
-  | "NotAccepted"
-  | "BranchAndRevision"
-  // A: confirmed
-  | "AwaitingPoll"
-  | "AwaitingBranchHead"
-  // B: every bundle
-  | "NoBundles"
-  | "BundlesElsewhere"
-  | "AwaitingVersion"
-  | "BundleCommit"
-  | "BundleNotObserved"
-  | "BundlePartitions"
-  | "BundleError"
-  | "BundleDeleting"
-  // C: every cluster
-  | "NoTargets"
-  | "ClusterMissing"
-  | "ClusterCommit"
-  | "OutOfSync"
-  | "WaitApplied"
-  | "AwaitingAgent"
-  | "ErrApplied"
-  | "DependencyWait"
-  | "NotInstalled"
-  | "NotReady"
-  | "Modified"
-  | "NotMonitored"
-  | "Paused"
-  | "OffSchedule"
-  | "WaitingForValues"
-  | "Offline"
-  | "ContentNotCurrent"
-  // the settle time
-  | "Settling";
 
 /** The cause of a failed rollout. `clusters` is empty unless `kind` is "cluster". */
 export interface Failure {

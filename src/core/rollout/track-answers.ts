@@ -4,7 +4,7 @@ import { limits } from "../limits.ts";
 import { type Broken, broken } from "./clause.ts";
 import type { Health } from "./health.ts";
 import type { RolloutMemory } from "./memory.ts";
-import type { ReasonCode } from "./rollout.ts";
+import { reasonCodes } from "./reason-codes.ts";
 
 /** An agent checks in while Helm works. So a check-in confirms an older error only after the agent has had this long. */
 export const agentWorkMs = 60_000;
@@ -67,16 +67,12 @@ export function newlyCheckedIn({ unanswered }: RolloutMemory, view: GitRepoView)
   });
 }
 
-/** Reasons that come from the agent's own report in the BundleDeployment. */
-export const reportedByAgent: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
-  "ErrApplied",
-  "NotInstalled",
-  "NotReady",
-  "Modified",
-  "NotMonitored",
-]);
+/** True if the problem comes from the agent's own report in the BundleDeployment. */
+export function isReportedByAgent(found: Broken | null): found is Broken {
+  return found !== null && reasonCodes[found.code].work === "release";
+}
 
 /** Turns an agent's report about the former content into `AwaitingAgent`. */
 export function ofFormerWork(found: Broken | null): Broken | null {
-  return found !== null && reportedByAgent.has(found.code) ? broken("AwaitingAgent", found.message) : found;
+  return isReportedByAgent(found) ? broken("AwaitingAgent", found.message) : found;
 }

@@ -9,7 +9,7 @@ import { isPermanent } from "./is-permanent.ts";
 import { type RolloutMemory, troubleKey } from "./memory.ts";
 import { type Finding, type Trouble, backdate, follow } from "./health.ts";
 import { assignmentKey } from "./stored-assignments.ts";
-import { followAnswer, reportedByAgent, newlyCheckedIn, ofFormerWork } from "./track-answers.ts";
+import { followAnswer, isReportedByAgent, newlyCheckedIn, ofFormerWork } from "./track-answers.ts";
 
 interface Pass {
   readonly memory: RolloutMemory;
@@ -104,7 +104,7 @@ function followDeployment(pass: Pass, deployment: BundleDeploymentRecord): void 
   const answer = followAnswer(memory, { health, deployment, cluster: view.clusterOf(deployment), ...work }, now);
   if (answer.isBack) health.brokenMs = Infinity;
   const found = answer.isOpen ? ofFormerWork(broken) : broken;
-  const isReported = found !== null && reportedByAgent.has(found.code);
+  const isReported = isReportedByAgent(found);
   const isSound = found === null || (found.code === "Modified" && isOnlyModified(subject, clauses));
   followLabel(pass, assignment, label === commit || whyNotDeployed({ ...subject, commit }, clauses)?.code !== "ClusterCommit");
   followHealth(pass, assignment, { found, isSound, isNewWork, isPermanent: isReported && isPermanent(found.message) });

@@ -8,7 +8,7 @@ import { type BranchHead, type RolloutMemory, isSameKey } from "./memory.ts";
 import { carryOver } from "./assignment.ts";
 import { failedJobOf } from "./job-failure.ts";
 import { appliedSubject, confirmedSubject } from "./subjects.ts";
-import type { ReasonCode, RolloutKey } from "./rollout.ts";
+import type { RolloutKey } from "./rollout.ts";
 import { followJobs } from "./track-jobs.ts";
 import { followObjects } from "./track-objects.ts";
 
@@ -181,7 +181,7 @@ function followPolls({ polls, key }: RolloutMemory, gitRepo: GitRepoRecord, isNe
 
 function followApplied(memory: RolloutMemory, view: GitRepoView, now: number): void {
   const broken = whyNotApplied(appliedSubject(memory, view, now), memory.rule.applied);
-  const codes = new Set<ReasonCode>(broken.map((it) => it.code));
+  const codes = new Set(broken.map((it) => it.code));
   for (const code of memory.waits.keys()) if (!codes.has(code)) memory.waits.delete(code);
   for (const code of codes) if (!memory.waits.has(code)) memory.waits.set(code, now);
   if (codes.size > 0) {

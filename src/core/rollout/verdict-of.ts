@@ -3,7 +3,8 @@ import type { ClusterRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
 import type { Alarm } from "./alarm.ts";
 import type { Scope } from "./scope.ts";
-import { isExcused, relapseDueMs, type Health, steadySinceMs } from "./health.ts";
+import { relapseDueMs, type Health, steadySinceMs } from "./health.ts";
+import { reasonCodes } from "./reason-codes.ts";
 import { agentWorkMs } from "./track-answers.ts";
 
 /** The verdict on one bundle on one cluster, in one scope. */
@@ -44,15 +45,16 @@ export function verdictOf(
   if (code === null) return readySince(steadySinceMs(health, scope.timing.notReadyDeadlineMs));
   if (scope.modified === "ignore" && health.soundMs !== Infinity) return readySince(health.soundMs);
   if (code === "Paused") return paused;
-  if (isExcused.has(code)) return waiting;
+  const { work, deadline } = reasonCodes[code];
+  if (work === "settings") return waiting;
+  if (deadline !== "grace" && deadline !== "cluster") return updating;
   // A cluster that was offline gets the full deadline once it is back.
   const brokenMs = Math.max(health.brokenMs, cluster?.backMs ?? 0);
-  const deadline = failsAt(health, scope, brokenMs);
-  if (deadline === null) return updating;
+  const isError = deadline === "grace" || health.errorMs !== Infinity || (code === "NotReady" && health.isResourceError);
+  const { atMs, isOverdue, needsCheckin } = isError ? errorDeadline(health, scope) : workDeadline(health, scope, brokenMs);
   // An agent that has not checked in since may be offline, which shows only after 45 min, and its resources may be ready by now.
   // A check-in has the GitRepo judged again.
-  const isUnproven = deadline.needsCheckin && cluster !== null && cluster.lastSeenMs < health.brokenMs;
-  const { isError, isOverdue, atMs } = deadline;
+  const isUnproven = needsCheckin && cluster !== null && cluster.lastSeenMs < health.brokenMs;
   if (isOffline(cluster, alarm)) return { ...waiting, status: "offline", showsError: !isUnproven };
   // No object changes when the agent has had its time (track-answers.ts).
   if (code === "AwaitingAgent") alarm.passed(health.brokenMs + agentWorkMs);
@@ -77,44 +79,29 @@ export function graceEndMs(
   return timing.isErrorGraceChosen === true || isInDoubt ? endMs : Math.min(endMs, permanentMs + limits.errorGraceMinMs);
 }
 
+/** When a problem on a cluster becomes a failure if nothing changes. */
 interface Deadline {
   readonly atMs: number;
-  readonly isError: boolean;
   readonly isOverdue: boolean;
   /** The status says only "not done", and is stale if the agent has gone silent. A failure then needs a later check-in. */
   readonly needsCheckin: boolean;
 }
 
-/** The time at which a problem becomes a failure if nothing changes; null if it is not the agent's. `brokenMs`: the start of its deadline. */
-function failsAt(health: Health, { timing, memory }: Scope, brokenMs: number): Deadline | null {
+function errorDeadline(health: Health, scope: Scope): Deadline {
   const { code, codeMs, errorMs } = health;
-  const error = { isError: true, isOverdue: false, needsCheckin: false };
-  switch (code) {
-    case "NotInstalled":
-      // Helm's errors of this kind are not tried again (fleet-facts §2.1).
-      return { ...error, atMs: codeMs + limits.errorGraceMinMs };
-    case "ErrApplied":
-      return { ...error, atMs: graceEndMs(health, errorMs, { timing, memory }) };
-    case "Modified":
-      return { ...error, atMs: graceEndMs(health, codeMs, { timing, memory }) };
-    case "NotReady":
-      if (health.isResourceError) return { ...error, atMs: graceEndMs(health, codeMs, { timing, memory }) };
-      return {
-        atMs: Math.min(brokenMs + timing.notReadyDeadlineMs, relapseDueMs(health, timing.notReadyDeadlineMs)),
-        isError: false,
-        isOverdue: false,
-        // The agent reports each round of a crash loop, which shows that it is online.
-        needsCheckin: !health.hasRelapsed,
-      };
-    case "WaitApplied":
-    case "AwaitingAgent":
-    case "NotMonitored":
-      return errorMs === Infinity
-        ? { atMs: brokenMs + timing.notReadyDeadlineMs, isError: false, isOverdue: true, needsCheckin: true }
-        : { ...error, atMs: graceEndMs(health, errorMs, { timing, memory }) };
-    default:
-      return null;
-  }
+  const sinceMs = errorMs === Infinity ? codeMs : errorMs;
+  // Helm's errors of this kind are not tried again (fleet-facts §2.1).
+  const atMs = code === "NotInstalled" ? codeMs + limits.errorGraceMinMs : graceEndMs(health, sinceMs, scope);
+  return { atMs, isOverdue: false, needsCheckin: false };
+}
+
+/** `brokenMs`: the time from which the deadline counts. */
+function workDeadline(health: Health, { timing }: Scope, brokenMs: number): Deadline {
+  const atMs = brokenMs + timing.notReadyDeadlineMs;
+  if (health.code !== "NotReady") return { atMs, isOverdue: true, needsCheckin: true };
+  // The agent reports each round of a crash loop, which shows that it is online.
+  const needsCheckin = !health.hasRelapsed;
+  return { atMs: Math.min(atMs, relapseDueMs(health, timing.notReadyDeadlineMs)), isOverdue: false, needsCheckin };
 }
 
 /**

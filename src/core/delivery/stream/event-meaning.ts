@@ -1,3 +1,4 @@
+import { isConfirmation } from "../../rollout/reason-codes.ts";
 import type { Rollout } from "../../rollout/rollout.ts";
 import type { ReceiverPosition } from "./receiver-position.ts";
 
@@ -44,11 +45,8 @@ function meansClosed(event: ReceiverPosition["event"]): boolean {
   return event === "GitRepoRemoved";
 }
 
-/** Reasons to wait that remain when all else is ready. At first sight they do not make a rollout "in progress". */
-const transientWaits = new Set(["AwaitingPoll", "AwaitingBranchHead", "Settling", "JobNotSeen"]);
-
 /** True if the rollout seems deployed before Signalman saw it. Its progress is not reported (docs/reference/guarantees-in-detail.md#first-sight). */
 export function looksSettled(rollout: Rollout): boolean {
   const { clusters } = rollout;
-  return clusters.total > 0 && clusters.ready === clusters.total && rollout.waitingFor.every((it) => transientWaits.has(it.code));
+  return clusters.total > 0 && clusters.ready === clusters.total && rollout.waitingFor.every(isConfirmation);
 }

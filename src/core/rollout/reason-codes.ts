@@ -1,0 +1,127 @@
+/** Whose work ends a wait. */
+type Work =
+  | "person" // Someone has to push a commit, or change the GitRepo or the clusters.
+  | "fleet" // Fleet's controllers, or the Job that they start.
+  | "otherClusters" // The rolloutStrategy goes on when other clusters make room.
+  | "settings" // A pause, a schedule, a dependency or Helm values: someone chose this wait.
+  | "agent" // The cluster's agent, which has not reported on the work yet.
+  | "release" // The Helm release or its resources, by the agent's own report.
+  | "proof" // A poll or the git host has to confirm what already runs.
+  | "time"; // Nothing is left but to stay healthy.
+
+/** When a wait becomes a failure. */
+type Deadline =
+  | "none" // Never. It is only reported.
+  | "suspended" // Never, and the cluster's deadline begins anew after it.
+  | "grace" // When the grace for errors is over.
+  | "cluster" // After `notReadyDeadline`, counted for each cluster (verdict-of.ts).
+  | "rollout"; // After `notReadyDeadline`, counted from the rollout's last progress (find-failure.ts).
+
+interface Traits {
+  /** The sentence after the deadline, if it is another one. */
+  readonly overdue?: string;
+  /** shown: it starts `Health.errorMs`. kept: a retry passes through this code, so an earlier error still counts. */
+  readonly error?: "shown" | "kept";
+  /** Set if the code proves that the agent has, or had, something to deploy. */
+  readonly isWork?: true;
+}
+
+/** `part`: the part of the rule that is broken (ready-rule.ts). */
+type Row = readonly [part: "A" | "B" | "C" | "hold", work: Work, deadline: Deadline, sentence: string, traits?: Traits];
+
+/** The rows are ranked by importance to a reader: errors, waits that a person chose, work in progress, confirmations. */
+const rows = {
+  NoCommit: ["A", "person", "none", "Fleet has not seen a commit yet"],
+  NotAccepted: ["A", "person", "grace", "Fleet does not accept the GitRepo"],
+  JobFailed: ["A", "person", "grace", "the Job that applies the commit failed"],
+  BundleError: ["B", "person", "grace", "Fleet cannot render or target the bundle", { error: "shown" }],
+  NotInstalled: ["C", "release", "grace", "Helm did not install the new content", { isWork: true }],
+  ErrApplied: ["C", "release", "grace", "the agent cannot apply the new content", { error: "shown", isWork: true }],
+  GenerationNotObserved: ["A", "fleet", "rollout", "Fleet has not looked at the GitRepo's latest change"],
+  ForceSyncNotObserved: ["A", "fleet", "rollout", "Fleet has not taken up the forced sync"],
+  JobUnfinished: ["A", "fleet", "rollout", "the Job that applies the commit has not ended"],
+  JobNotSeen: [
+    "A",
+    "proof",
+    "rollout",
+    "the Job that applies the commit was not seen to end",
+    { overdue: "Fleet has made no Job for the commit" },
+  ],
+  BranchAndRevision: [
+    "A",
+    "person",
+    "none",
+    "branch and revision are both set, so Fleet deploys the branch's head but labels it with the revision; set only one",
+  ],
+  NotReady: ["C", "release", "cluster", "resources are not ready", { isWork: true }],
+  Modified: ["C", "release", "grace", "live resources differ from the commit"],
+  NoBundles: ["B", "fleet", "rollout", "the commit brought no bundles"],
+  BundlesElsewhere: ["B", "person", "none", "the GitRepo's bundles stay in another shard until the next commit or forced sync"],
+  AwaitingVersion: ["B", "fleet", "none", "Fleet's next poll must choose a version of the chart"],
+  NoTargets: ["C", "person", "none", "no cluster matches the GitRepo"],
+  DependencyWait: ["C", "settings", "suspended", "waits for a bundle that it depends on"],
+  Paused: ["C", "settings", "suspended", "paused: the cluster keeps its current content"],
+  OffSchedule: ["C", "settings", "suspended", "outside of the cluster's schedule"],
+  WaitingForValues: ["C", "settings", "suspended", "waits for Helm values"],
+  Offline: ["C", "agent", "suspended", "its agent is offline"],
+  WaitApplied: [
+    "C",
+    "agent",
+    "cluster",
+    "the agent has not applied the new content",
+    { overdue: "see fleet-agent's log: the change is not applied", error: "kept", isWork: true },
+  ],
+  AwaitingAgent: [
+    "C",
+    "agent",
+    "cluster",
+    "the agent has not reported since it was given the new content",
+    { overdue: "the agent has not reported on the new content", isWork: true },
+  ],
+  NotMonitored: ["C", "release", "cluster", "the agent does not report on the resources"],
+  ClusterMissing: ["C", "fleet", "rollout", "a cluster has no BundleDeployment yet"],
+  OutOfSync: [
+    "C",
+    "otherClusters",
+    "rollout",
+    "Fleet holds the new content back from the cluster",
+    { overdue: "the rolloutStrategy holds the change back", error: "kept", isWork: true },
+  ],
+  ContentNotCurrent: [
+    "C",
+    "otherClusters",
+    "rollout",
+    "Fleet has not given the new content or options to the cluster",
+    { overdue: "Fleet has not given the change to the cluster" },
+  ],
+  BundleCommit: ["B", "fleet", "rollout", "the bundle still has another commit"],
+  BundleNotObserved: ["B", "fleet", "rollout", "Fleet has not processed the bundle", { error: "kept" }],
+  BundlePartitions: [
+    "C",
+    "otherClusters",
+    "suspended",
+    "Fleet has stopped at a partition, and does not show whether the commit changes this cluster",
+  ],
+  BundleDeleting: ["B", "fleet", "rollout", "the bundle is still being deleted"],
+  ClusterCommit: ["C", "fleet", "rollout", "the cluster's BundleDeployment still has another commit"],
+  AwaitingPoll: ["A", "proof", "none", "a later poll of the branch must still show the commit"],
+  AwaitingBranchHead: ["A", "proof", "none", "the branch's head at the git host must still be the commit"],
+  Settling: ["hold", "time", "none", "everything is ready, and must stay ready for the settle time before success is reported"],
+} as const satisfies Record<string, Row>;
+
+/** Why a rollout is not ready. Users see these codes, so they stay as they are. */
+export type ReasonCode = keyof typeof rows;
+
+function meaningOf([part, work, deadline, sentence, traits]: Row, rank: number) {
+  return { rank, part, work, deadline, sentence, overdue: sentence, ...traits };
+}
+
+/** All that depends on a reason's code alone. A smaller `rank` is more important. */
+export const reasonCodes = Object.fromEntries(
+  Object.entries(rows).map(([code, row], rank) => [code, meaningOf(row, rank)]),
+) as Readonly<Record<ReasonCode, ReturnType<typeof meaningOf>>>;
+
+/** True for the reasons that remain when every cluster has the commit, and the success only needs to be confirmed. */
+export function isConfirmation({ code }: { readonly code: ReasonCode }): boolean {
+  return reasonCodes[code].work === "proof" || reasonCodes[code].work === "time";
+}
