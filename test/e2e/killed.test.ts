@@ -3,7 +3,6 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { Recording } from "../../src/commands/replay/recording.ts";
 import type { ProductProcess } from "../../simulator/product-process.ts";
 import { expected, readTestRecording, Stage } from "./stage.ts";
-import { until } from "./until.ts";
 
 const speed = 2;
 const kills = 10;
@@ -35,6 +34,9 @@ describe(`killed with SIGKILL ${kills} times on the way`, () => {
     await Promise.all(
       played.map(async ({ recording, file }) => {
         const history = await stage.prepare(recording, speed);
+        // No process may live long enough to see a rollout. The GitRepo is then news only if it is younger than the
+        // Notification, and Kubernetes counts whole seconds.
+        await delay(1_000);
         await stage.play(recording, { file, history, speed });
       }),
     );
@@ -61,7 +63,7 @@ async function endsWell(recording: Recording): Promise<void> {
     const pending = Object.entries(statuses).filter(([, status]) => status.startsWith("pending"));
     return { status: statuses[last], hook: hooks.at(-1), pending };
   };
-  await until(`${name}: everything is reported`, () => JSON.stringify(now()) === JSON.stringify(end), 60_000).catch(() => {});
+  await stage.pollUntil(recording, () => JSON.stringify(now()) === JSON.stringify(end));
   expect(now(), name).toEqual(end);
   const { statuses, hooks } = stage.reported(recording);
   for (const [sha, status] of Object.entries(statuses)) {

@@ -63,7 +63,8 @@ describe("outages", () => {
     await holder?.kill();
     await played;
     const isTold = () => JSON.stringify(stage.reported(recording).statuses) === JSON.stringify(told.statuses);
-    await until("the standby reported the rest", isTold, 60_000);
+    await stage.pollUntil(recording, isTold);
+    expect(stage.reported(recording).statuses).toEqual(told.statuses);
     expect(stage.repeatedStatuses(recording)).toEqual([]);
     expect(standby.log.some((line) => line.includes("took the lease"))).toBe(true);
   });

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
 import { gunzipSync } from "node:zlib";
 import { startGitHubApi } from "../../simulator/faces/github-api.ts";
 import { startWebhookReceiver } from "../../simulator/faces/webhook-receiver.ts";
@@ -19,6 +20,8 @@ import { type ProductOptions, startProduct } from "./product.ts";
 
 const root = resolve(import.meta.dirname, "../..");
 const token = "e2e-token";
+const pollMs = 2_000;
+const pollsMax = 45;
 
 /** The final result at the receivers: the last status of every commit, and the webhooks in order. */
 export interface Reported {
@@ -130,6 +133,21 @@ export class Stage {
     const { writtenMs } = await playRecording(this.controlPlane, recording, { ...pace, acts });
     const changes = recording.changes.map((it, index) => ({ ...it, ms: Math.round((writtenMs[index] ?? 0) * pace.speed) }));
     return { ...recording, changes };
+  }
+
+  /**
+   * Goes on polling where a recording ends, as Fleet would, until `isDone`. A process that missed a Job takes later polls in its
+   * place, and the recording may have none left.
+   */
+  async pollUntil({ meta: { namespace, gitrepo } }: Recording, isDone: () => boolean): Promise<void> {
+    const path = `/apis/fleet.cattle.io/v1alpha1/namespaces/${namespace}/gitrepos/${gitrepo}`;
+    for (let polls = 0; polls < pollsMax && !isDone(); polls += 1) {
+      const lastMs = Date.parse((await this.#client.get(path)).body.status.lastPollingTriggered);
+      const lastPollingTriggered = new Date(lastMs + pollMs).toISOString().replace(".000", "");
+      const answer = await this.#client.patch(`${path}/status`, { status: { lastPollingTriggered } });
+      if (answer.code !== 200) throw new Error(JSON.stringify(answer.body));
+      await delay(pollMs);
+    }
   }
 
   /** The statuses and webhooks that the product has sent so far for a recording's repository. */

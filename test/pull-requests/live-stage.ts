@@ -50,11 +50,8 @@ export async function startLiveStage(gitHubUrl: string): Promise<Stage & { stop(
       await product.ready();
       const at = { nowMs: now(), namespace };
       objects.create(kinds.secret, { metadata: { name }, data: { token: btoa(token) } }, at);
-      objects.create(
-        kinds.notification,
-        { metadata: { name }, spec: { ...spec, timing: { settle: "2s", errorGrace: "10s" } } },
-        at,
-      );
+      const timing = { settle: "2s", errorGrace: "10s", ...spec.timing };
+      objects.create(kinds.notification, { metadata: { name }, spec: { ...spec, timing } }, at);
       await until(`${name} has a status`, () => objects.read(kinds.notification, { namespace, name }).status !== undefined);
     },
     pass: (ms) => delay(ms / speed),

@@ -122,12 +122,14 @@ class Performance {
   }
 
   #spec(): object {
-    const { unchanged } = this.#story;
+    const { unchanged, webhookMs } = this.#story;
     const { name: host, apiUrl } = this.#team.host;
     const account = host === "github" ? {} : { apiUrl, auth: { tokenSecretRef: { name: this.#name, key: "token" } } };
     const cherryPicks = this.#story.flow === "cherry-pick" || this.#story.flow === "release";
     return {
       gitRepos: { names: this.#places.map((it) => it.name) },
+      // Without polls, only the host confirms a commit, and it is asked once in 15 s. So no stage may shorten the settle time.
+      ...(webhookMs !== null && { timing: { settle: "15s" } }),
       destinations: [
         { name: "status", unchanged, [host]: { ...account, commitStatus: {} } },
         { name: "comment", unchanged, [host]: { ...account, pullRequestComment: { cherryPicks } } },

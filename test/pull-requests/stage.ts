@@ -16,7 +16,7 @@ export interface Stage {
   /** The bodies that the receiver got. */
   readonly webhooks: readonly string[];
   /** Creates a Notification, and a Secret of the same name with the key `token`. Resolves when Signalman follows it. */
-  notify(name: string, spec: object, token: string): Promise<void>;
+  notify(name: string, spec: { readonly timing?: object }, token: string): Promise<void>;
   /** Lets time pass. `ms` is meant for a Fleet with the recorded timings. */
   pass(ms: number): Promise<void>;
   after(ms: number, act: () => void): void;
