@@ -8,11 +8,10 @@ const differs = / differs| is missing| is not in the commit/;
 
 /**
  * Checks that a commit is not blamed for an earlier commit's error, which stays in Fleet's objects while an agent is silent.
- * Skips worlds in which a bundle became unhealthy or drifted. Also skips worlds with a restart, because a new process does not
- * know the earlier state.
+ * Skips worlds in which a bundle became unhealthy or drifted.
  */
 export const blame: Checker<SimulatedWorld> = (world) => {
-  if (world.hurtMs !== -Infinity || world.begun.length > world.shards.length) return [];
+  if (world.hurtMs !== -Infinity) return [];
   return world.ledger.of("status").flatMap(({ ms, sha, context, state, description }): Violation[] => {
     if (state !== "failure" || isOfGroup(context) || !/ clusters? failed/.test(description)) return [];
     if (differs.test(description)) return [];

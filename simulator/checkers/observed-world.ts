@@ -6,6 +6,7 @@ import type { SimulatedGitHub } from "../simulation/simulated-github.ts";
 import type { TruthTimeline } from "../simulation/truth-timeline.ts";
 import type { WantedTimeline } from "../simulation/wanted-timeline.ts";
 import type { GitRepoOfWorld } from "../simulation/world-setting.ts";
+import type { Fleet } from "../world/fleet.ts";
 
 export type ObservedNotification = Pick<
   NotificationOfWorld,
@@ -20,6 +21,10 @@ export interface ObservedWorld {
   readonly nowMs: number;
   readonly ledger: Pick<Ledger, "of">;
   readonly gitHub: Pick<SimulatedGitHub, "latestStatuses" | "made" | "comments" | "trespasses">;
+  /** The clusters as they are at the end. */
+  readonly fleet: Pick<Fleet, "clusterNames" | "isHeldBack" | "holds">;
+  /** The target of each cluster that is in one. */
+  readonly stages: ReadonlyMap<string, string>;
   readonly truth: Pick<TruthTimeline, "wasTrue" | "targetSinceMs">;
   readonly wanted: Pick<WantedTimeline, "ever" | "of" | "wasWanted" | "haveSameRef">;
   readonly questions: Pick<QuestionTimeline, "wasUnknowable">;

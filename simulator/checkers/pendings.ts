@@ -1,5 +1,6 @@
-import { gitRepoOf, isOfGroup, withoutTarget, writersOf } from "./contexts.ts";
+import { gitRepoOf, isOfGroup, targetOf, withoutTarget, writersOf } from "./contexts.ts";
 import { finalStates } from "./final-state.ts";
+import { isHeldBack } from "./is-held-back.ts";
 import { marksOf } from "./marks.ts";
 import type { Checker, Violation } from "./violation.ts";
 
@@ -21,22 +22,14 @@ export const pendings: Checker = (world) => {
       const form = notifications.find(({ name }) => name === by)?.forms.now(destination);
       return form !== undefined && (form.isThere || form.token < 2);
     });
-  const statuses = world.gitHub.latestStatuses();
   // A replaced commit waits for as long as Fleet's rollout holds the current commit back from its target.
-  const isHeldBack = (context: string) =>
-    statuses.some(
-      ({ repository, sha, ...it }) =>
-        it.context === context &&
-        it.state === "pending" &&
-        it.description.includes("held back") &&
-        current.has([repository, sha, withoutTarget(context)].join(" ")),
-    );
-  return statuses.flatMap(({ repository, sha, context, state, description }): Violation[] => {
+  const isWaiting = (context: string) => isThere(gitRepoOf(context)) && isHeldBack(world, gitRepoOf(context), targetOf(context));
+  return world.gitHub.latestStatuses().flatMap(({ repository, sha, context, state, description }): Violation[] => {
     const isCurrent = current.has([repository, sha, withoutTarget(context)].join(" "));
     // No shard owns a GitRepo that was deleted before its new shard took it over (docs/reference/guarantees-in-detail.md).
     const isNobodys = world.shards.length > 1 && !isThere(gitRepoOf(context));
     if (isOfGroup(context) || state !== "pending" || isCurrent || isNobodys || !hasWriter(context)) return [];
-    if (description.startsWith("Replaced by") && isHeldBack(context)) return [];
+    if (description.startsWith("Replaced by") && isWaiting(context)) return [];
     return [{ promise: "pendings", ms: world.nowMs, text: `${context} of ${sha} is left pending: "${description}"` }];
   });
 };

@@ -1,5 +1,6 @@
 import type { SimulatedWorld } from "../simulation/simulated-world.ts";
-import { type FinalState, finalStatesOfTargets } from "./final-state.ts";
+import { finalStatesOfTargets } from "./final-state.ts";
+import { isHeldBack } from "./is-held-back.ts";
 import { streamLoss } from "./nothing-lost.ts";
 import type { Checker } from "./violation.ts";
 
@@ -9,18 +10,8 @@ export const targets: Checker<SimulatedWorld> = (world) => {
   // Bundles left in another shard belong to no target's cluster, so their GitRepo is reported without a target.
   if (!isDivided || world.shards.length > 1) return [];
   const told = ["chat", "log"].filter((it) => notification.forms.now(it).isThere);
+  // A target that is held back has no outcome to report. truth.ts checks that it gets no success.
   return finalStatesOfTargets(world)
-    .filter((state) => !isHeldBack(world, state))
+    .filter(({ gitRepo, target }) => !isHeldBack(world, gitRepo.name, target))
     .flatMap((state) => told.flatMap((destination) => streamLoss(world, state, { by: notification.name, destination })));
 };
-
-/** A target that only waits for other clusters has no outcome to report. truth.ts checks that it gets no success. */
-function isHeldBack({ fleet, stages }: SimulatedWorld, { gitRepo: { name, repository }, target, commit }: FinalState): boolean {
-  const { tree } = repository.commit(commit);
-  // A cluster can run the commit and still wait for a forced sync.
-  const { waiting = [], others = [] } = Object.groupBy(
-    fleet.clusterNames.filter((it) => stages.get(it) === target),
-    (it) => (fleet.isHeldBack(it, name) ? "waiting" : "others"),
-  );
-  return waiting.length > 0 && others.every((it) => fleet.holds(it, name, tree));
-}

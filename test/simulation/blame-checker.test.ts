@@ -10,6 +10,8 @@ const refused: FleetTree = new Map([["web", { labels: {}, manifest: "x", outcome
 /** The findings if `sha` is red with a cluster's error. Only x is refused. `cloned`: the commit that its Job really cloned. */
 function findings(sha: string, cloned?: string): readonly string[] {
   const world = doctoredWorld();
+  // A restart excuses nothing.
+  world.begun.push("", "");
   const ms = startMs + 300_000;
   world.find("shop0").repository.add({ sha: "x", parents: ["c"], tree: refused, pushedMs: ms, knownMs: ms, pullRequest: null });
   const strayClones = cloned === undefined ? [] : [{ gitRepo: "shop0", commit: sha, sha: cloned, ms }];

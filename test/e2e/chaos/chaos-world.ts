@@ -52,7 +52,7 @@ export class ChaosWorld {
   readonly gitRepos: readonly GitRepoOfWorld[];
   readonly receivers: Readonly<Record<"board" | "log" | "chat", ReceiverWorld>>;
   readonly mirrored: MirroredObjects;
-  readonly #fleet: Fleet;
+  readonly fleet: Fleet;
   readonly #faces: { readonly url: string; close(): Promise<void> }[] = [];
   readonly #timer: NodeJS.Timeout;
   #deliveries: Followed | null = null;
@@ -78,8 +78,8 @@ export class ChaosWorld {
     this.mirrored.objects.subscribe(() => (this.#isTouched = true));
     const objects = fleetObjectsIn(this.mirrored.objects, now);
     const { random } = new Dice(seed).fork("fleet");
-    this.#fleet = new Fleet({ startMs: now(), git: gitOf(this.repositories), timings: fastTimings, objects, random });
-    for (const name of clusters) this.#fleet.addCluster({ name });
+    this.fleet = new Fleet({ startMs: now(), git: gitOf(this.repositories), timings: fastTimings, objects, random });
+    for (const name of clusters) this.fleet.addCluster({ name });
     this.#timer = setInterval(() => this.#advance(), passMs);
   }
 
@@ -154,16 +154,16 @@ export class ChaosWorld {
 
   get #now(): Fleet {
     this.#advance();
-    return this.#fleet;
+    return this.fleet;
   }
 
   /** Fleet waits on an overloaded machine, so that the API server does not lag behind the clusters. */
   #advance(): void {
     if (this.mirrored.waiting > waitingMax) return;
-    this.#fleet.advance(Date.now());
+    this.fleet.advance(Date.now());
     if (!this.#isTouched) return;
     this.#isTouched = false;
-    this.truth.look(this.#fleet, { offline: new Set(), gitRepos: new Set(this.gitRepos.map(({ name }) => name)) }, Date.now());
+    this.truth.look(this.fleet, { offline: new Set(), gitRepos: new Set(this.gitRepos.map(({ name }) => name)) }, Date.now());
   }
 
   async #act(gitRepo: GitRepoOfWorld, act: keyof typeof actWeights, dice: Dice): Promise<void> {

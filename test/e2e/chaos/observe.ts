@@ -28,6 +28,8 @@ export function observe(world: ChaosWorld, startsMs: readonly number[]): Observe
     nowMs,
     ledger,
     gitHub: { latestStatuses: () => latest(statuses(world)), made: () => [], comments: () => comments(world), trespasses: [] },
+    fleet: world.fleet,
+    stages: new Map(),
     truth: world.truth,
     wanted: world.wanted,
     // A wait for an answer cannot begin before the process that asks.
