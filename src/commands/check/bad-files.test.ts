@@ -177,6 +177,13 @@ test.each([
   expect(checkSource({ file: "-", text, isNamed: true }).findings).toEqual([]);
 });
 
+test("a file whose lines end with CR alone is told so, once", () => {
+  const { findings } = checkSource({ file: "-", text: good.replaceAll("\n", "\r"), isNamed: true });
+  expect(findings).toMatchObject([
+    { line: 1, message: "This line ends with CR alone. Save the file with LF or CRLF line ends." },
+  ]);
+});
+
 test("30,000 fields, entries or names give a bounded number of errors", () => {
   const many = (entry: (index: number) => string) => Array.from({ length: 30_000 }, (_, index) => entry(index)).join(", ");
   const texts = [

@@ -23,16 +23,22 @@ export interface YamlError {
 /** Control characters that YAML and kubectl reject (all but tab, LF, CR and NEL), and U+FFFD, which marks invalid UTF-8. */
 const unreadable = /[^\t\n\r\x20-\x7e\x85\xa0-\ufffc\u{10000}-\u{10ffff}]/u;
 
-/** The first character that YAML does not allow; null if there is none. */
+/** The first character that YAML does not allow, or that kubectl misreads; null if there is none. */
 export function unreadableCharacter(text: string): YamlError | null {
   const found = unreadable.exec(text);
-  if (found === null) return null;
+  if (found === null) return loneCarriageReturn(text);
   const name = `U+${(found[0].codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}`;
   const isOtherEncoding = /[\0\ufffd]/.test(text);
   const message = isOtherEncoding
     ? "This is not UTF-8 text. Save the file as UTF-8."
     : `This is the control character ${name}, which YAML does not allow. Remove it.`;
   return { offset: found.index, message };
+}
+
+/** kubectl divides a file into documents only at lines that end with LF. So such a file is refused, and not converted. */
+function loneCarriageReturn(text: string): YamlError | null {
+  const offset = text.search(/\r(?![\r\n]|$)/);
+  return offset === -1 ? null : { offset, message: "This line ends with CR alone. Save the file with LF or CRLF line ends." };
 }
 
 /**

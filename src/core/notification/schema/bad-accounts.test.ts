@@ -2,6 +2,12 @@ import { expect, test } from "vitest";
 import { badAccounts } from "../../../../test/notifications/bad-accounts.ts";
 import { toldOf } from "../../../../test/notifications/told-of.ts";
 
+test("Forgejo is pointed to Gitea", () => {
+  expect(toldOf(badAccounts["an account without credentials"]!.replace("github", "forgejo"))).toContain(
+    `There is no field "forgejo" here. Forgejo has Gitea's API: write "gitea".`,
+  );
+});
+
 test("the error for every bad account says where, what was found, what is allowed and what to do", () => {
   const reported = Object.entries(badAccounts).map(([title, yaml]) => `# ${title}\n${toldOf(yaml)}`);
   expect(reported.join("\n\n")).toMatchInlineSnapshot(`

@@ -110,6 +110,8 @@ function unknownField(key: string, { schema, path }: Place): string {
   const unknown = `There is no field ${printable(key)} here.`;
   const reserved = Object.hasOwn(clusterOnly, key) ? clusterOnly[key] : undefined;
   if (reserved !== undefined) return `${unknown} ${reserved} Remove it.`;
+  if (/^(?:forgejo|codeberg)$/i.test(key) && Object.hasOwn(fields, "gitea"))
+    return `${unknown} Forgejo has Gitea's API: write "gitea".`;
   const former = formerEventsNames.some((it) => it === key);
   if (former && Object.hasOwn(fields, "events"))
     return `${unknown} It is the former name of "events", which is also set. Remove it.`;
