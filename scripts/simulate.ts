@@ -4,6 +4,7 @@ import { isMainThread, parentPort, Worker, workerData } from "node:worker_thread
 import type { Violation } from "../simulator/checkers/violation.ts";
 import { judgeWorld } from "../simulator/simulation/judge-world.ts";
 import { storyOf } from "../simulator/simulation/play.ts";
+import { sabotageSeeds } from "../simulator/simulation/sabotage-seeds.ts";
 import { sabotages } from "../simulator/simulation/sabotages.ts";
 import { noSeams, type Seams } from "../simulator/simulation/seams.ts";
 import { shrink } from "../simulator/simulation/shrink.ts";
@@ -115,11 +116,11 @@ async function findSabotage(name: string): Promise<boolean> {
     console.error(`--sabotage ${JSON.stringify(name)}: there is none of that name. "list" tells which there are.`);
     process.exit(2);
   }
-  for (let index = 0; index < runs; index += 1) {
-    const [first] = (await judgeWorld({ seed: seed + index, seams: known.seams })).violations;
+  for (const each of new Set([sabotageSeeds[name] ?? seed, ...Array.from({ length: runs }, (_, index) => seed + index)])) {
+    const [first] = (await judgeWorld({ seed: each, seams: known.seams })).violations;
     // A world that also fails without the sabotage proves nothing.
-    if (first === undefined || (await judgeWorld({ seed: seed + index })).violations.length > 0) continue;
-    console.log(`${name.padEnd(26)} world ${String(index + 1).padStart(5)}  ${first.promise}`);
+    if (first === undefined || (await judgeWorld({ seed: each })).violations.length > 0) continue;
+    console.log(`${name.padEnd(26)} seed ${String(each).padStart(5)}  ${first.promise}`);
     return true;
   }
   console.log(`${name.padEnd(26)} NOT FOUND in ${runs} worlds: ${known.breaks}`);

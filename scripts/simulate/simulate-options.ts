@@ -27,7 +27,7 @@ Plays random worlds and says whether a promise was broken in one.
   --jobs J          divided among J threads (default 1)
   --failures F      a thread stops after F broken worlds (default 3)
   --trace           plays the world of --seed alone and tells everything that happens in it
-  --sabotage NAME   breaks a rule of the product and looks for the first world that shows it; "list" names them, "all" tries each
+  --sabotage NAME   breaks a rule of the product and looks for a world that shows it; "list" names them, "all" tries each
   --help            says this
 `;
 
