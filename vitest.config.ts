@@ -1,4 +1,5 @@
 import { defineConfig } from "vitest/config";
+import { SlowestFirst } from "./test/slowest-first.ts";
 
 /** Tests that put nock or a stub between the product and the network, which every other file of the same process would feel. */
 const withNock = [
@@ -30,6 +31,7 @@ export default defineConfig({
   test: {
     // Vitest would leave one core to itself, which it hardly uses.
     maxWorkers: "100%",
+    sequence: { sequencer: SlowestFirst },
     projects: [
       {
         test: {

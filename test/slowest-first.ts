@@ -1,0 +1,22 @@
+import { BaseSequencer, type TestSpecification } from "vitest/node";
+
+/** The files that take minutes, longest first. */
+const slowest = [
+  "test/simulation/everyday-fleet.test.ts",
+  "test/faults/github-app.test.ts",
+  "test/pull-requests/histories.test.ts",
+  "test/faults/github-token.test.ts",
+  "test/simulation/busy-hour.test.ts",
+  "test/contract/git-host.real.test.ts",
+  "test/e2e/pull-requests.test.ts",
+  "test/e2e/chaos.test.ts",
+  "test/e2e/gitea.test.ts",
+];
+
+/** In a new clone, Vitest begins with the largest files. A small, slow one would then run at the end, beside an idle core. */
+export class SlowestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const first = slowest.flatMap((path) => files.filter(({ moduleId }) => moduleId.endsWith(path)));
+    return [...new Set([...first, ...(await super.sort(files))])];
+  }
+}
