@@ -16,7 +16,8 @@ import type { Clock } from "../clock/clock.ts";
 import type { Deadline } from "../clock/deadline.ts";
 import type { DeliveryStore, RepositoryHost, SaveAnswer } from "../ports/ports.ts";
 import type { SlotMemories } from "./slot-memories.ts";
-import { abandonedSettleMs, effectMs, OverdueError, questionMs, slotsUntil, withinDeadline } from "./within-deadline.ts";
+import { OverdueError, withinDeadline } from "../clock/within-deadline.ts";
+import { abandonedSettleMs, effectMs, questionMs, slotsUntil } from "./effect-deadlines.ts";
 
 /** The edges that an actor needs. `io` has the I/O for destinations, except the rows, which come from the core. */
 export interface ActorPorts {

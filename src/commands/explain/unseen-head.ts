@@ -1,5 +1,5 @@
-import { Deadline } from "../../clock/deadline.ts";
 import { systemClock } from "../../clock/system-clock.ts";
+import { withinDeadline } from "../../clock/within-deadline.ts";
 import { accountKey, type HostAccount } from "../../core/destination/account.ts";
 import { followedBranch } from "../../core/fleet/followed-branch.ts";
 import type { GitRepoRecord } from "../../core/fleet/record.ts";
@@ -32,17 +32,11 @@ interface Asker {
 /** Asks the git host. null if Fleet has the head, is not meant to follow a branch, or the host does not answer in time. */
 export async function unseenHead({ view, memory }: LiveGitRepo, asker: Asker, signal: AbortSignal): Promise<UnseenHead | null> {
   if (!shouldFollowBranch(view.gitRepo)) return null;
-  const deadline = new Deadline({ clock: systemClock, parent: signal, afterMs: patienceMs });
-  try {
-    const head = await deadline.race(headOf(view.gitRepo, asker, deadline.signal));
-    const { commit, pollingCommit, accepted } = view.gitRepo;
-    const isRefused = head === pollingCommit && accepted?.status === "False";
-    return head === null || head === commit || isRefused ? null : { head, sinceMs: memory.behindMs };
-  } catch {
-    return null;
-  } finally {
-    deadline.release();
-  }
+  const patience = { clock: systemClock, signal, afterMs: patienceMs };
+  const head = await withinDeadline(patience, (deadline) => headOf(view.gitRepo, asker, deadline.signal)).catch(() => null);
+  const { commit, pollingCommit, accepted } = view.gitRepo;
+  const isRefused = head === pollingCommit && accepted?.status === "False";
+  return head === null || head === commit || isRefused ? null : { head, sinceMs: memory.behindMs };
 }
 
 /** Tries the accounts of the GitRepo's own rules, and then the App or token in the settings. */

@@ -1,4 +1,5 @@
 import type { z } from "zod";
+import { hosts } from "../../core/destination/hosts.ts";
 import type { PullRequest } from "../../core/history/relation.ts";
 import { limits } from "../../core/limits.ts";
 import type { HostHistory, Recall } from "../../ports/git-host.ts";
@@ -16,7 +17,7 @@ export function giteaHistory(place: Place, defaultBranch: string, recall = forge
   return {
     ...commitByCommit(giteaCommits(place, recall), recall),
     remembering: (next) => giteaHistory(place, defaultBranch, next),
-    pullRequestSign: "#",
+    pullRequestSign: hosts.gitea.pullRequestSign,
     // Gitea's own comparison gives the same answer for equal and for unrelated commits.
     async relation(base, head) {
       const [isAhead, isBehind] = [await hasMore(place, head, base), await hasMore(place, base, head)];

@@ -1,5 +1,6 @@
 import type { CreateStatusOption } from "gitea-js";
-import type { HostStatus, HostStatuses } from "../../ports/git-host.ts";
+import type { HostStatuses } from "../../ports/git-host.ts";
+import { type ListedStatus, listedStatuses } from "../shared/listed-statuses.ts";
 import { path } from "../shared/path.ts";
 import * as answers from "./answers.ts";
 import { explained, type Place } from "./place.ts";
@@ -9,7 +10,7 @@ const states = ["pending", "success", "failure"] as const;
 
 export function giteaStatuses(place: Place): HostStatuses {
   const { api, root } = place;
-  async function* listed(sha: string): AsyncIterable<{ readonly id: number; readonly status: HostStatus }> {
+  async function* listed(sha: string): AsyncIterable<ListedStatus> {
     try {
       for await (const { id, context, status, description, target_url } of api.list(
         root + path`/commits/${sha}/status`,
@@ -23,16 +24,8 @@ export function giteaStatuses(place: Place): HostStatuses {
       throw await explained(error, place, sha);
     }
   }
-  async function newest(sha: string, context: string) {
-    for await (const it of listed(sha)) if (it.status.context === context) return it;
-    return null;
-  }
   return {
-    async *list(sha) {
-      for await (const { status } of listed(sha)) yield status;
-    },
-    find: async (sha, context) => (await newest(sha, context))?.status ?? null,
-    newestId: async (sha, context) => (await newest(sha, context))?.id ?? 0,
+    ...listedStatuses(listed),
     async write(sha, { state, description, context, targetUrl }) {
       const body = {
         state,

@@ -1,3 +1,4 @@
+import { hosts } from "../../core/destination/hosts.ts";
 import { forgetOldest } from "../../core/history/forget-oldest.ts";
 import { repositoryKey } from "../../core/history/parse-repository.ts";
 import { limits } from "../../core/limits.ts";
@@ -14,7 +15,7 @@ export type KnownHeads = Map<string, { readonly etag: string; readonly sha: stri
 export function gitHubHistory(access: Access, heads: KnownHeads): HostHistory {
   const { octokit, signal } = access;
   return {
-    pullRequestSign: "#",
+    pullRequestSign: hosts.github.pullRequestSign,
     relation: (base, head) => compare(access, `${base}...${head}`),
     branchHead: (branch, options) => branchHead(access, { branch, ...options }, heads),
     defaultBranch: async () => (await octokit.rest.repos.get(parametersOf(access))).data.default_branch,

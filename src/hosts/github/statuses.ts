@@ -1,12 +1,13 @@
 import { limits } from "../../core/limits.ts";
 import type { HostStatus, HostStatuses } from "../../ports/git-host.ts";
+import { type ListedStatus, listedStatuses } from "../shared/listed-statuses.ts";
 import { type Access, parametersOf } from "./access.ts";
 import { worth } from "./paced-fetch.ts";
 import { wholeList } from "./whole-list.ts";
 
 /** Reads the combined status, which has only the newest status of each context. One context may hold a thousand. */
 export function gitHubStatuses(access: Access): HostStatuses {
-  async function* listed(sha: string): AsyncIterable<{ readonly id: number; readonly status: HostStatus }> {
+  async function* listed(sha: string): AsyncIterable<ListedStatus> {
     for (let page = 1; page <= limits.statusPagesMax; page += 1) {
       const { data } = await access.octokit.rest.repos.getCombinedStatusForRef({
         ...parametersOf(access),
@@ -23,17 +24,8 @@ export function gitHubStatuses(access: Access): HostStatuses {
     }
   }
 
-  async function newest(sha: string, context: string) {
-    for await (const it of listed(sha)) if (it.status.context.toLowerCase() === context.toLowerCase()) return it;
-    return null;
-  }
-
   return {
-    async *list(sha) {
-      for await (const { status } of listed(sha)) yield status;
-    },
-    find: async (sha, context) => (await newest(sha, context))?.status ?? null,
-    newestId: async (sha, context) => (await newest(sha, context))?.id ?? 0,
+    ...listedStatuses(listed, (context) => context.toLowerCase()),
     async write(sha, { state, description, context, targetUrl }, about) {
       const { data } = await access.octokit.rest.repos.createCommitStatus({
         ...parametersOf(access),

@@ -1,4 +1,5 @@
 import type { z } from "zod";
+import { hosts } from "../../core/destination/hosts.ts";
 import type { PullRequest } from "../../core/history/relation.ts";
 import { limits } from "../../core/limits.ts";
 import type { Comparison, HostHistory } from "../../ports/git-host.ts";
@@ -17,7 +18,7 @@ export function gitLabHistory(project: Project, recall = forgetful): HostHistory
   return {
     ...commitByCommit(gitLabCommits(project), recall),
     remembering: (next) => gitLabHistory(project, next),
-    pullRequestSign: "!",
+    pullRequestSign: hosts.gitlab.pullRequestSign,
     relation: async (base, head) => ({ relation: await relation(project, base, head), commits: [] }),
     branchHead: async (branch) => (await api.get(root + path`/repository/branches/${branch}`, answers.branch)).commit.id,
     defaultBranch: async () => defaultBranch,

@@ -1,5 +1,5 @@
 import type { Clock } from "../../clock/clock.ts";
-import { Deadline } from "../../clock/deadline.ts";
+import { OverdueError, withinDeadline } from "../../clock/within-deadline.ts";
 import type { Fetch } from "../../http/guarded-fetch.ts";
 
 /**
@@ -9,16 +9,16 @@ import type { Fetch } from "../../http/guarded-fetch.ts";
 export function timedFetch(fetch: Fetch, { clock, afterMs }: { clock: Clock; afterMs: number }): Fetch {
   return async (input, init = {}) => {
     init.signal?.throwIfAborted();
-    const deadline = new Deadline({ clock, parent: init.signal ?? new AbortController().signal, afterMs });
+    const signal = init.signal ?? new AbortController().signal;
     const isRead = (init.method ?? "GET") === "GET" || new Request(input).url.endsWith("/graphql");
     try {
-      return await deadline.race(fetch(input, { ...init, signal: deadline.signal }).then((it) => withBodyRead(it, { isRead })));
+      return await withinDeadline({ clock, signal, afterMs }, async (deadline) =>
+        withBodyRead(await fetch(input, { ...init, signal: deadline.signal }), { isRead }),
+      );
     } catch (error) {
-      if (deadline.isOver) throw new DOMException(`no answer within ${afterMs / 1_000} s`, "TimeoutError");
-      init.signal?.throwIfAborted();
+      if (error instanceof OverdueError) throw new DOMException(`no answer within ${afterMs / 1_000} s`, "TimeoutError");
+      signal.throwIfAborted();
       throw error;
-    } finally {
-      deadline.release();
     }
   };
 }

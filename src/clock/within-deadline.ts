@@ -1,0 +1,24 @@
+import type { Clock } from "./clock.ts";
+import { Deadline } from "./deadline.ts";
+
+export class OverdueError extends Error {
+  override readonly name = "OverdueError";
+}
+
+/**
+ * Returns the result of `work`, or rejects with OverdueError after `afterMs`, whether or not `work` honours the signal. The
+ * signal is aborted then, so work that continues later can send no further request.
+ */
+export async function withinDeadline<Result>(
+  { clock, signal, afterMs }: { clock: Clock; signal: AbortSignal; afterMs: number },
+  work: (deadline: Deadline) => Promise<Result>,
+): Promise<Result> {
+  const deadline = new Deadline({ clock, parent: signal, afterMs });
+  try {
+    return await deadline.race(work(deadline));
+  } catch (error) {
+    throw deadline.isOver ? new OverdueError(`given up after ${afterMs / 60_000} minutes without a result`) : error;
+  } finally {
+    deadline.release();
+  }
+}
