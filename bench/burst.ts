@@ -1,7 +1,8 @@
 import { setTimeout as delay } from "node:timers/promises";
+import type { ProductProcess } from "../simulator/product-process.ts";
 import { percentile } from "./figure.ts";
 import { FloorProcess } from "./floor-process.ts";
-import { readFigures } from "./product-figures.ts";
+import { type ProcessFigures, readFigures } from "./product-figures.ts";
 import { notification, type Rollout, shaOf, workspace } from "./rollout-objects.ts";
 import { notify, withWorld, type World } from "./world.ts";
 import { accepted, createRollouts, pathOf } from "./write-objects.ts";
@@ -32,20 +33,21 @@ export interface BurstResult {
 }
 
 const withinMs = 60_000;
+/** Longer than the product delays a write that is not urgent. */
+const quietMs = 1_500;
 
 /**
  * Measures a burst in which one write makes every GitRepo ready. All GitRepos wait because of modified live resources, and then
  * the Notification is set to `modified: ignore`. An API server could not take a thousand separate changes at once.
  */
-export function measureBurst({ server, count, receivers, prepare, expected }: Burst): Promise<BurstResult> {
+export function measureBurst({ server, count, receivers, prepare, expected }: Burst, program?: string): Promise<BurstResult> {
   return withWorld(server, async (world) => {
     const { api, receiver } = world;
     await createRollouts(api.client, Array.from({ length: count }, rolloutOf), "modified");
     prepare(world);
     await notify(world, receiver.urls.slice(0, receivers));
-    const product = await world.startProduct();
-    await delay(count > 100 ? 4_000 : 500);
-    const before = await readFigures(product);
+    const product = await world.startProduct(program);
+    const before = await untilStarted(product, count * receivers);
     const path = pathOf(notification([]));
     const begunMs = performance.now();
     accepted(await api.client.patch(path, { spec: { modified: "ignore" } }));
@@ -54,7 +56,7 @@ export function measureBurst({ server, count, receivers, prepare, expected }: Bu
     // Messages to a receiver that hangs are not counted.
     const times = receiver.arrivals.slice(0, expected).map(({ atMs }) => atMs - begunMs);
     // Wait until the acknowledgements are stored, so that those writes are counted too.
-    await delay(1_500);
+    await delay(quietMs);
     const after = await readFigures(product);
     return {
       messagesPerSecond: (expected / Math.max(...times)) * 1_000,
@@ -66,6 +68,21 @@ export function measureBurst({ server, count, receivers, prepare, expected }: Bu
       ...(await floorOf(world, expected)),
     };
   });
+}
+
+/**
+ * Waits until every GitRepo is judged and stored, however slow the machine is. One that is first judged after the change counts
+ * as already deployed, and gets no message.
+ */
+async function untilStarted(product: ProductProcess, streams: number): Promise<ProcessFigures> {
+  let last = await readFigures(product);
+  for (let waitedMs = 0; waitedMs < withinMs; waitedMs += quietMs) {
+    await delay(quietMs);
+    const next = await readFigures(product);
+    if (last.streams >= streams && next.writes === last.writes) return next;
+    last = next;
+  }
+  throw new Error(`the product had ${last.streams} of ${streams} streams, or still wrote, after ${withinMs} ms`);
 }
 
 function rolloutOf(_: unknown, index: number): Rollout {

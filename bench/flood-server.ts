@@ -13,10 +13,8 @@ const firstVersion = 1_000_000;
 /** The events that a socket accepts in one write. Backpressure then means that the product is slower than this server. */
 const eventsInWrite = 50;
 
-/** A BundleDeployment from rollout-objects.ts, without the fields that the server adds. */
-interface Unversioned {
-  readonly metadata: { readonly name: string; readonly namespace: string };
-}
+/** The JSON of a BundleDeployment from rollout-objects.ts, without the fields that the server adds. */
+type Unversioned = string;
 
 /**
  * A simulated API server that can send 100,000 changes in a few seconds. BundleDeployments come from a function, not from a
@@ -35,7 +33,7 @@ export interface FloodServer {
 export async function startFloodServer(): Promise<FloodServer> {
   const api = await startKubernetesApi(new KubernetesObjects({ nowMs: Date.now() }), { now: () => Date.now() });
   const watches = new Set<ServerResponse>();
-  let shown = { count: 0, objectAt: (_index: number): Unversioned => ({ metadata: { name: "", namespace: "" } }) };
+  let shown = { count: 0, objectAt: (_index: number): Unversioned => "" };
   let version = firstVersion;
   const front = createServer((incoming, response) => {
     const url = new URL(incoming.url ?? "", "http://localhost");
@@ -66,7 +64,7 @@ export async function startFloodServer(): Promise<FloodServer> {
         for (let index = from; index < Math.min(changes, from + eventsInWrite); index += 1) {
           const { place, object } = objectAt(index);
           version += 1;
-          text += `${JSON.stringify({ type: "MODIFIED", object: versioned(object, place, version) })}\n`;
+          text += `{"type":"MODIFIED","object":${versioned(object, place, version)}}\n`;
         }
         await writeTo(watches, text);
       }
@@ -93,12 +91,13 @@ function pageOf(
   const to = Math.min(count, from + Number(query.get("limit") ?? count));
   const items = Array.from({ length: to - from }, (_, index) => versioned(objectAt(from + index), from + index, firstVersion));
   const metadata = { resourceVersion: String(version), ...(to < count ? { continue: String(to) } : {}) };
-  return JSON.stringify({ apiVersion: "fleet.cattle.io/v1alpha1", kind: "BundleDeploymentList", metadata, items });
+  const envelope = `"apiVersion":"fleet.cattle.io/v1alpha1","kind":"BundleDeploymentList","metadata":${JSON.stringify(metadata)}`;
+  return `{${envelope},"items":[${items.join()}]}`;
 }
 
-function versioned(object: Unversioned, place: number, version: number): unknown {
-  const metadata = { ...object.metadata, uid: `00000000-0000-4000-8000-${String(place).padStart(12, "0")}` };
-  return { ...object, metadata: { ...metadata, generation: 1, resourceVersion: String(version) } };
+function versioned(object: Unversioned, place: number, version: number): string {
+  const uid = `00000000-0000-4000-8000-${String(place).padStart(12, "0")}`;
+  return object.replace('"metadata":{', `"metadata":{"uid":"${uid}","generation":1,"resourceVersion":"${version}",`);
 }
 
 async function writeTo(watches: ReadonlySet<ServerResponse>, text: string): Promise<void> {

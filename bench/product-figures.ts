@@ -6,6 +6,7 @@ export interface ProcessFigures {
   readonly cpuSeconds: number;
   /** The longest event loop delay since the last reading, in ms. prom-client resets it at each reading. */
   readonly longestHoldMs: number;
+  readonly streams: number;
   readonly writes: number;
   readonly gitHubRequests: number;
   /** Events of watches on BundleDeployments. */
@@ -21,6 +22,7 @@ export async function readFigures(product: ProductProcess): Promise<ProcessFigur
     rssMb: sum("process_resident_memory_bytes ") / 1e6,
     cpuSeconds: sum("process_cpu_seconds_total "),
     longestHoldMs: sum("nodejs_eventloop_lag_max_seconds ") * 1_000,
+    streams: sum('signalman_streams{state="total"'),
     writes: sum("signalman_delivery_writes_total{"),
     gitHubRequests: sum("signalman_github_requests_total{"),
     events: sum('signalman_watch_events_total{resource="bundledeployments"'),

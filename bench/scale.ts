@@ -44,6 +44,11 @@ export interface ScaleResult {
 
 const stages: readonly Stage[] = ["staged", "applied", "ready"];
 const withinMs = 110_000;
+/**
+ * The JSON of a BundleDeployment by commit and stage, cut at the cluster's name. Building each object anew would take as much
+ * CPU time as the product needs to read it.
+ */
+const jsonParts = new Map<string, readonly string[]>();
 
 interface Stand {
   readonly api: FloodServer;
@@ -53,7 +58,7 @@ interface Stand {
 }
 
 /** A rollout of every GitRepo to every cluster, at once, reported to GitHub and to a webhook. */
-export function measureScale(scale: Scale): Promise<ScaleResult> {
+export function measureScale(scale: Scale, program?: string): Promise<ScaleResult> {
   return withStand(async (stand) => {
     const { api, github, receiver } = stand;
     const [first, second] = ["first", "second"].map((word) => rolloutsOf(scale, word)) as [
@@ -63,7 +68,7 @@ export function measureScale(scale: Scale): Promise<ScaleResult> {
     await prepare(stand, first);
     showReady(api, first);
     const begunMs = performance.now();
-    const product = startProductOn(api.kubeconfigPath, stand.gitHubUrl);
+    const product = startProductOn(api.kubeconfigPath, stand.gitHubUrl, program);
     try {
       await product.ready();
       const syncMs = performance.now() - begunMs;
@@ -193,11 +198,14 @@ async function flood(api: FloodServer, rollouts: readonly Rollout[], changesEach
   return changes;
 }
 
-function objectAt(rollouts: readonly Rollout[], place: number, stage: Stage) {
+function objectAt(rollouts: readonly Rollout[], place: number, stage: Stage): string {
   const clusters = rollouts[0]?.clusters ?? [];
   const rollout = rollouts[Math.floor(place / clusters.length)];
   if (rollout === undefined) throw new Error(`there is no BundleDeployment ${place}`);
-  return bundleDeployment(rollout, clusters[place % clusters.length] ?? "", stage);
+  const key = `${rollout.commit} ${stage}`;
+  const parts = jsonParts.get(key) ?? JSON.stringify(bundleDeployment(rollout, "CLUSTER", stage)).split("CLUSTER");
+  jsonParts.set(key, parts);
+  return parts.join(clusters[place % clusters.length]);
 }
 
 async function untilStatusesAre(github: GitHubWorld, rollouts: readonly Rollout[]): Promise<void> {

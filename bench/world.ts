@@ -10,7 +10,7 @@ export interface World {
   readonly api: ApiServer;
   readonly receiver: Receiver;
   /** Starts the product as a separate process and waits until it is ready. */
-  startProduct(): Promise<ProductProcess>;
+  startProduct(program?: string): Promise<ProductProcess>;
 }
 
 /** A placeholder address for benchmarks that make no request to GitHub. */
@@ -26,8 +26,8 @@ export async function withWorld<T>(kind: ApiServer["kind"], work: (world: World)
     return await work({
       api,
       receiver,
-      async startProduct() {
-        const product = startProductOn(api.kubeconfigPath, noGitHub);
+      async startProduct(program) {
+        const product = startProductOn(api.kubeconfigPath, noGitHub, program);
         products.push(product);
         await product.ready();
         return product;
@@ -41,10 +41,10 @@ export async function withWorld<T>(kind: ApiServer["kind"], work: (world: World)
 }
 
 /** BENCH_NODE_OPTIONS="--cpu-prof --cpu-prof-dir=DIR" leaves a profile of each process. */
-export function startProductOn(kubeconfigPath: string, gitHubUrl: string): ProductProcess {
+export function startProductOn(kubeconfigPath: string, gitHubUrl: string, program?: string): ProductProcess {
   const nodeOptions = process.env["BENCH_NODE_OPTIONS"];
   const env = nodeOptions === undefined ? {} : { NODE_OPTIONS: nodeOptions };
-  return startProduct({ kubeconfigPath, gitHubUrl, gitHubToken: "bench-token", podUid: "", env });
+  return startProduct({ kubeconfigPath, gitHubUrl, gitHubToken: "bench-token", podUid: "", env, program });
 }
 
 /** One webhook for each of the addresses. */

@@ -1,14 +1,15 @@
 import { atLeast, atMost, type Figure } from "../figure.ts";
 import { measureScale, measureScaleFloor, type Scale } from "../scale.ts";
 
+export const smallFleet: Scale = { gitRepos: 2, clusters: 50, changesEach: 2 };
+export const largeFleet: Scale = { gitRepos: 25, clusters: 1_000, changesEach: 6 };
+
 /** Figure 4: a large fleet, and a rollout over all of it. */
 export const scale: Figure = {
   name: "scale",
   title: "25,000 BundleDeployments: start, memory, a rollout over all of them",
   async run({ isQuick }) {
-    const sizes: Scale = isQuick
-      ? { gitRepos: 2, clusters: 50, changesEach: 2 }
-      : { gitRepos: 25, clusters: 1_000, changesEach: 6 };
+    const sizes: Scale = isQuick ? smallFleet : largeFleet;
     const floor = await measureScaleFloor(sizes);
     const it = await measureScale(sizes);
     const small = await measureScale({ gitRepos: 2, clusters: 10, changesEach: 2 });

@@ -13,12 +13,15 @@ export interface ProductOptions {
   readonly podUid: string;
   /** Additional environment variables. */
   readonly env?: Readonly<Record<string, string>>;
+  /** Starts Signalman in place of this clone's `bin/signalman`. */
+  readonly program?: string | undefined;
 }
 
 /** Starts the product as from a clone. `ready` gives the result of the start; the process may be killed before that. */
-export function startProduct({ kubeconfigPath, gitHubUrl, gitHubToken, podUid, env = {}, app }: ProductOptions): ProductProcess {
+export function startProduct(options: ProductOptions): ProductProcess {
+  const { kubeconfigPath, gitHubUrl, gitHubToken, podUid, env = {}, app, program = resolve(root, "bin/signalman") } = options;
   const product = new ProductProcess({
-    program: resolve(root, "bin/signalman"),
+    program,
     args: [
       app === undefined ? "--no-app" : "--port=0",
       "--allow-egress=127.0.0.0/8",
