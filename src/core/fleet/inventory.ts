@@ -69,8 +69,8 @@ export class Inventory {
   readonly #scopes = new Map<string, Scope>();
   /** By the GitRepo's uid. */
   readonly #jobs = new Map<string, Jobs>();
-  /** By `namespace/name`. */
-  readonly #clusters = new Map<string, ClusterRecord>();
+  /** By namespace, then by name. Every BundleDeployment looks for its cluster, and a joined key would be made and hashed each time. */
+  readonly #clusters = new Map<string, Map<string, ClusterRecord>>();
   /** By namespace, then by uid. */
   readonly #clusterGroups = new Map<string, Map<string, ClusterGroupRecord>>();
   #clusterGroupsVersion = 0;
@@ -87,7 +87,7 @@ export class Inventory {
     if (change.kind === "put" && before !== undefined && isSameRecord(before, change.record)) return touched;
     const isUpdate = change.kind === "put" && before !== undefined && placeOf(before) === placeOf(change.record);
     if (before !== undefined && !isUpdate) this.#remove(before, touched);
-    if (change.kind === "put") this.#put(change.record, { isUpdate, touched });
+    if (change.kind === "put") this.#put(this.#pool.shareRecord(change.record, before), { isUpdate, touched });
     return touched;
   }
 
@@ -121,11 +121,11 @@ export class Inventory {
 
   /** null if it is not known (yet, or any more). */
   cluster(namespace: string, name: string): ClusterRecord | null {
-    return this.#clusters.get(keyOf(namespace, name)) ?? null;
+    return this.#clusters.get(namespace)?.get(name) ?? null;
   }
 
-  clusters(): IterableIterator<ClusterRecord> {
-    return this.#clusters.values();
+  *clusters(): Generator<ClusterRecord> {
+    for (const byName of this.#clusters.values()) yield* byName.values();
   }
 
   /** Changes whenever a ClusterGroup is added, is removed or gets another selector. */
@@ -142,8 +142,7 @@ export class Inventory {
     return names;
   }
 
-  #put(record: FleetRecord, { isUpdate, touched }: { isUpdate: boolean; touched: Set<string> }): void {
-    const kept = record.kind === "BundleDeployment" ? this.#pool.shareBundleDeployment(record) : record;
+  #put(kept: FleetRecord, { isUpdate, touched }: { isUpdate: boolean; touched: Set<string> }): void {
     this.#records.set(kept.uid, kept);
     switch (kept.kind) {
       case "GitRepo":
@@ -163,8 +162,9 @@ export class Inventory {
         return noteChange(scope, kept.uid, touched);
       }
       case "Cluster": {
-        const key = keyOf(kept.namespace, kept.name);
-        this.#clusters.set(key, { ...kept, backMs: backMsOf(kept, this.#clusters.get(key)) });
+        const clusters = this.#clusters.get(kept.namespace) ?? new Map<string, ClusterRecord>();
+        this.#clusters.set(kept.namespace, clusters);
+        clusters.set(kept.name, { ...kept, backMs: backMsOf(kept, clusters.get(kept.name)) });
         return this.#touchCluster(kept, touched);
       }
       case "ClusterGroup": {
@@ -201,9 +201,9 @@ export class Inventory {
         return this.#forgetScope(key, scope);
       }
       case "Cluster": {
-        const key = keyOf(record.namespace, record.name);
+        const clusters = this.#clusters.get(record.namespace);
         // After a gap in the watch, a new Cluster of the same name may have arrived first.
-        if (this.#clusters.get(key)?.uid === record.uid) this.#clusters.delete(key);
+        if (clusters?.get(record.name)?.uid === record.uid) clusters.delete(record.name);
         return this.#touchCluster(record, touched);
       }
       case "ClusterGroup":
@@ -281,7 +281,7 @@ export class Inventory {
   /** A group that changed may select any cluster of its namespace. */
   #touchClustersOf(namespace: string, touched: Set<string>): void {
     this.#clusterGroupsVersion += 1;
-    for (const cluster of this.#clusters.values()) if (cluster.namespace === namespace) this.#touchCluster(cluster, touched);
+    for (const cluster of this.#clusters.get(namespace)?.values() ?? []) this.#touchCluster(cluster, touched);
   }
 }
 

@@ -1,4 +1,4 @@
-import type { BundleDeploymentRecord } from "./record.ts";
+import type { FleetRecord } from "./record.ts";
 
 /** Strings that BundleDeployments share (ids, commits, names). A full pool starts again empty. */
 const sharedTextsMax = 100_000;
@@ -18,10 +18,13 @@ export class StringPool {
     return text;
   }
 
-  shareBundleDeployment(record: BundleDeploymentRecord): BundleDeploymentRecord {
+  /** `before` is the object's former record. Its uid is kept, or every map and log would hold a copy from another update. */
+  shareRecord(record: FleetRecord, before: FleetRecord | undefined): FleetRecord {
+    if (record.kind !== "BundleDeployment") return record;
     const deploymentId = this.share(record.deploymentId);
     return {
       ...record,
+      uid: before?.uid ?? record.uid,
       namespace: this.share(record.namespace),
       name: this.share(record.name),
       gitRepoName: this.share(record.gitRepoName),
