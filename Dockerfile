@@ -19,6 +19,8 @@ WORKDIR /signalman
 # DNS lookups may use half of the thread pool, and an unanswered lookup blocks its thread for about 20 s.
 # With Node's default of 4 threads, two such receivers would block all others.
 ENV NODE_ENV=production UV_THREADPOOL_SIZE=64
+# By default glibc keeps freed memory for each of V8's threads, which adds about 20 MB with a large fleet.
+ENV MALLOC_ARENA_MAX=1
 COPY --from=build /signalman/git/usr/bin/git /usr/bin/
 COPY --from=build /signalman/git/usr/share/doc/git/copyright /usr/share/doc/git/
 COPY package.json LICENSE ./

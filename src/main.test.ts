@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { symlink, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -33,6 +33,14 @@ test("--help succeeds; a missing or unknown verb is an error", () => {
 
 test("--version prints the version of package.json", () => {
   expect(signalman(["--version"])).toEqual({ status: 0, stdout: `signalman ${manifest.version}\n`, stderr: "" });
+});
+
+test("a clone runs with the image's settings for threads and memory, so the bench measures those", () => {
+  const ofImage = readFileSync(join(root, "Dockerfile"), "utf8").match(/(?<=^ENV .*)\b(?!NODE_ENV)[A-Z_]+=\S+/gm) ?? [];
+  const NODE_OPTIONS = "--import=data:text/javascript,console.log(JSON.stringify(process.env));process.exit()";
+  const { stdout } = spawnSync(program, [], { encoding: "utf8", env: { ...env, NODE_OPTIONS } });
+  expect(ofImage).toContain("MALLOC_ARENA_MAX=1");
+  expect(Object.entries(JSON.parse(stdout) as object).map((it) => it.join("="))).toEqual(expect.arrayContaining(ofImage));
 });
 
 test("check is a process with an exit code, through a link too", async () => {
