@@ -27,6 +27,7 @@ const coreRooms = [
   "notification/resolving",
   "message",
   "gate",
+  "rollout-history",
   "delivery/stream",
   "delivery/deciding",
   "delivery/storage",

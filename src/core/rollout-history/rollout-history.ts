@@ -1,0 +1,130 @@
+import type { Changes } from "../message/changes.ts";
+
+/** What is known of one GitRepo on one target. Times are milliseconds since 1970. All texts and URLs are untrusted. */
+export interface RolloutHistory {
+  readonly namespace: string;
+  /** The name of the GitRepo, not that of the Kubernetes object. */
+  readonly gitRepo: string;
+  /** "" for the unnamed target. */
+  readonly target: string;
+  /** The target's place among those of its Notification, from 0. The unnamed target is last. */
+  readonly targetIndex: number;
+  /** `spec.repo`, without credentials. */
+  readonly repo: string;
+  /** The branch that the GitRepo follows, or the revision that it is pinned to. */
+  readonly branch: string;
+  /** Nothing is known of the time before this. It moves forwards when old rollouts are dropped. */
+  readonly knownSinceMs: number;
+  /** Fleet's current commit, even if it changed nothing. */
+  readonly current: CurrentCommit;
+  /** The last commit that ran on every cluster, even if it changed nothing. Absent if none is known, or the GitRepo is gone. */
+  readonly running?: RunningCommit | undefined;
+  /** Absent if the target has no gate. */
+  readonly gate?: GateTime | undefined;
+  /** When the GitRepo was deleted, or the target lost its last cluster. `current.state` is then "removed". */
+  readonly deletedMs?: number | undefined;
+  /** Newest first. A commit that changed nothing has no entry. A commit that comes back has a second one. */
+  readonly rollouts: readonly PastRollout[];
+}
+
+/** "waiting" is a rollout that has no outcome long after its deadline. "degraded" is a failure of a commit that had run. */
+export const currentStates = ["deploying", "waiting", "deployed", "failed", "degraded", "removed"] as const;
+export type CurrentState = (typeof currentStates)[number];
+
+export interface CurrentCommit {
+  readonly commit: string;
+  readonly title: string;
+  readonly state: CurrentState;
+  /** When this state began. A commit that changes nothing does not move it. */
+  readonly sinceMs: number;
+  /** The counts when the state was written. They do not follow the progress of a rollout. */
+  readonly clusters: { readonly total: number; readonly ready: number; readonly failed: number; readonly offline: number };
+  /** One line on what fails, or what the rollout waits for; "" if nothing does. */
+  readonly cause: string;
+}
+
+export interface RunningCommit {
+  readonly commit: string;
+  readonly title: string;
+  /** When its content began to run on every cluster. A commit that changes nothing does not move it. */
+  readonly sinceMs: number;
+}
+
+export interface GateTime {
+  readonly commit: string;
+  /** Only "passed" means that the gate is open. A time that has gone by does not. */
+  readonly state: "pending" | "passed" | "failed";
+  readonly healthyForMs: number;
+  /** Both are absent while no time counts, and after the gate has passed. */
+  readonly healthySinceMs?: number | undefined;
+  readonly opensAtMs?: number | undefined;
+}
+
+/**
+ * - deploying: no outcome yet. Only the newest rollout can have this.
+ * - deployed: it ran on every cluster, and nothing went wrong.
+ * - failed: it never ran on every cluster.
+ * - replaced: another commit came before it had an outcome.
+ * - degraded: it ran, then failed, and had not recovered when the next rollout came.
+ * - recovered: it failed or degraded, and then ran without another change.
+ * - rolledBack: Fleet went back to an older commit. `deployedMs` and `failure` say what had happened before.
+ */
+export const outcomes = ["deploying", "deployed", "failed", "replaced", "degraded", "recovered", "rolledBack"] as const;
+export type RolloutOutcome = (typeof outcomes)[number];
+
+export interface PastRollout {
+  readonly commit: string;
+  /** The first line of the commit's message, and its author. Each is "" if the git host could not be asked. */
+  readonly title: string;
+  readonly author: string;
+  /** Each is "" if the server's pages are not known. */
+  readonly commitUrl: string;
+  readonly compareUrl: string;
+  readonly outcome: RolloutOutcome;
+  readonly startedMs: number;
+  /** When it first succeeded or failed, or was replaced. Absent while it is deploying. */
+  readonly endedMs?: number | undefined;
+  /** When it first ran on every cluster. Absent if it never did. It ran until the `deployedMs` of a newer rollout. */
+  readonly deployedMs?: number | undefined;
+  /** Set if it was running already when the history began. Its times are then those of that first look, and it is no deployment. */
+  readonly wasFound?: true | undefined;
+  /** Set if this rollout is a rollback: the newer commit that it left. */
+  readonly rolledBackFrom?: string | undefined;
+  /** Its last failure. It stays after a recovery. */
+  readonly failure?: PastFailure | undefined;
+  /**
+   * The pull requests that it brings. They run only if it has `deployedMs`; otherwise a later rollout lists them again. So a pull
+   * request runs if the newest deployed rollout that names it has it here, and not in `takenAway`.
+   */
+  readonly pullRequests: readonly PastPullRequest[];
+  /** The pull requests that no longer run once this rollout is deployed. */
+  readonly takenAway: readonly TakenAway[];
+  /** Set if either list may lack some: the git host could not be asked, or there were too many. Older ones may then be gone. */
+  readonly mayLackPullRequests?: true | undefined;
+  /** Absent if Fleet's objects did not show them. */
+  readonly changes?: Changes | undefined;
+}
+
+export interface PastFailure {
+  readonly sinceMs: number;
+  /** When the target ran well again, with this commit or a later one. Absent until then. */
+  readonly untilMs?: number | undefined;
+  /** One line. */
+  readonly cause: string;
+  /** Fleet's message, with line ends. */
+  readonly error: string;
+}
+
+export interface PastPullRequest {
+  readonly number: number;
+  readonly title: string;
+  readonly url: string;
+  readonly mergeCommit: string;
+  /** The login that opened it. */
+  readonly author?: string | undefined;
+}
+
+export interface TakenAway extends PastPullRequest {
+  /** "rewrite" is a force-push, or a switch to another branch or tag. */
+  readonly by: "rollback" | "revert" | "rewrite";
+}
