@@ -5,6 +5,7 @@ resources:
   - crds/clusternotifications.yaml
   - crds/notifications.yaml
   - crds/deliveries.yaml
+  - crds/rollouthistories.yaml
   - signalman.yaml
   - secrets-all-namespaces.yaml
   - tenant-roles.yaml

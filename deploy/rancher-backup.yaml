@@ -10,7 +10,11 @@ metadata:
 resourceSelectors:
   - apiVersion: apiextensions.k8s.io/v1
     kinds: [customresourcedefinitions]
-    resourceNames: [notifications.signalman.dev, clusternotifications.signalman.dev, deliveries.signalman.dev]
+    resourceNames:
+      - notifications.signalman.dev
+      - clusternotifications.signalman.dev
+      - deliveries.signalman.dev
+      - rollouthistories.signalman.dev
   - apiVersion: v1
     kinds: [namespaces]
     resourceNames: ["signalman"]
@@ -25,7 +29,7 @@ resourceSelectors:
       matchLabels:
         signalman.dev/backup: "true"
   - apiVersion: signalman.dev/v1alpha1
-    kinds: [notifications, clusternotifications, deliveries]
+    kinds: [notifications, clusternotifications, deliveries, rollouthistories]
 # A restore stops these Deployments while it runs, so that they start again from the restored state.
 controllerReferences:
   - apiVersion: apps/v1

@@ -12,7 +12,7 @@ rules:
     resources: [notifications]
     verbs: [get, list, watch, create, update, patch, delete, deletecollection]
   - apiGroups: [signalman.dev]
-    resources: [deliveries]
+    resources: [deliveries, rollouthistories]
     verbs: [get, list, watch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -26,5 +26,5 @@ rules:
     resources: [notifications]
     verbs: [get, list, watch]
   - apiGroups: [signalman.dev]
-    resources: [deliveries]
+    resources: [deliveries, rollouthistories]
     verbs: [get, list, watch]

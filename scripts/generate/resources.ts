@@ -3,6 +3,7 @@ import { clusterNotificationSpecSchema, notificationSpecSchema } from "../../src
 import { formerEventsNames } from "../../src/core/notification/schema/former-events.ts";
 import type { CustomResource, PrinterColumn } from "./custom-resource-definition.ts";
 import { deliverySpecSchema } from "./delivery-schema.ts";
+import { rolloutHistorySpecSchema } from "../../src/kubernetes/rollout-history-schema.ts";
 import { notificationStatusSchema } from "./notification-status-schema.ts";
 import { type StructuralSchema, structuralSchema } from "./structural-schema.ts";
 
@@ -86,5 +87,25 @@ const delivery: CustomResource = {
   ],
 };
 
+const rolloutHistory: CustomResource = {
+  kind: "RolloutHistory",
+  plural: "rollouthistories",
+  singular: "rollouthistory",
+  isNamespaced: true,
+  description: "What one GitRepo runs on one target, and its last rollouts. Only Signalman writes it.",
+  spec: structuralSchema(rolloutHistorySpecSchema),
+  status: null,
+  columns: [
+    { name: "GitRepo", type: "string", jsonPath: ".spec.gitRepo" },
+    { name: "Target", type: "string", jsonPath: ".spec.target" },
+    { name: "Runs", type: "string", jsonPath: ".spec.summary.runs" },
+    { name: "State", type: "string", jsonPath: ".spec.summary.state" },
+    { name: "Clusters", type: "string", jsonPath: ".spec.summary.clusters" },
+    { name: "Since", type: "date", jsonPath: ".spec.summary.since" },
+    { name: "Title", type: "string", jsonPath: ".spec.current.title", priority: 1 },
+    { name: "Cause", type: "string", jsonPath: ".spec.summary.cause", priority: 1 },
+  ],
+};
+
 /** The resources of the group signalman.dev. */
-export const customResources: readonly CustomResource[] = [notification, clusterNotification, delivery];
+export const customResources: readonly CustomResource[] = [notification, clusterNotification, delivery, rolloutHistory];

@@ -15,6 +15,7 @@ export const resources = {
   notifications: { ...signalman, plural: "notifications" },
   clusterNotifications: { ...signalman, plural: "clusternotifications" },
   deliveries: { ...signalman, plural: "deliveries" },
+  rolloutHistories: { ...signalman, plural: "rollouthistories" },
   leases: { group: "coordination.k8s.io", version: "v1", plural: "leases" },
   kubernetesEvents: { group: "events.k8s.io", version: "v1", plural: "events" },
   secrets: { group: "", version: "v1", plural: "secrets" },

@@ -1,5 +1,6 @@
 import { hash } from "node:crypto";
 import type { PastPullRequest, PastRollout, RolloutHistory } from "../../src/core/rollout-history/rollout-history.ts";
+import { toHistoryObject } from "../../src/kubernetes/rollout-history-object.ts";
 
 export const firstRolloutMs = Date.UTC(2026, 10, 2, 9);
 const hourMs = 3_600_000;
@@ -75,4 +76,9 @@ export function sampleHistory(changes: Partial<RolloutHistory> = {}): RolloutHis
     rollouts,
     ...changes,
   };
+}
+
+/** The Kubernetes object that `run` would have written for this history. */
+export function sampleHistoryObject(history: RolloutHistory = sampleHistory()) {
+  return toHistoryObject({ history, last: { writer: "sample", sequence: 1, createdMs: history.current.sinceMs } });
 }

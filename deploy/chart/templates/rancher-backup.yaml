@@ -8,7 +8,11 @@ metadata:
 resourceSelectors:
   - apiVersion: apiextensions.k8s.io/v1
     kinds: [customresourcedefinitions]
-    resourceNames: [notifications.signalman.dev, clusternotifications.signalman.dev, deliveries.signalman.dev]
+    resourceNames:
+      - notifications.signalman.dev
+      - clusternotifications.signalman.dev
+      - deliveries.signalman.dev
+      - rollouthistories.signalman.dev
   - apiVersion: v1
     kinds: [namespaces]
     resourceNames: [{{ .Release.Namespace | quote }}]
@@ -23,7 +27,7 @@ resourceSelectors:
       matchLabels:
         signalman.dev/backup: "true"
   - apiVersion: signalman.dev/v1alpha1
-    kinds: [notifications, clusternotifications, deliveries]
+    kinds: [notifications, clusternotifications, deliveries, rollouthistories]
 # A restore stops these Deployments while it runs, so that they start again from the restored state.
 controllerReferences:
   {{- range prepend (.Values.shards | default list) "" }}

@@ -31,6 +31,10 @@ rules:
   - apiGroups: [signalman.dev]
     resources: [deliveries]
     verbs: [get, list, create, update, delete]
+  # The destination `history` writes these, and deletes those of GitRepos that are long gone.
+  - apiGroups: [signalman.dev]
+    resources: [rollouthistories]
+    verbs: [get, list, create, update, delete]
   - apiGroups: [events.k8s.io]
     resources: [events]
     verbs: [create]

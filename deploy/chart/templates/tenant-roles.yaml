@@ -16,6 +16,6 @@ rules:
     resources: [notifications]
     verbs: [{{ join ", " $verbs }}]
   - apiGroups: [signalman.dev]
-    resources: [deliveries]
+    resources: [deliveries, rollouthistories]
     verbs: [{{ join ", " $read }}]
 {{- end }}

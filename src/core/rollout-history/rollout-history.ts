@@ -1,4 +1,7 @@
 import type { Changes } from "../message/changes.ts";
+import type { GateTime } from "../message/for-history.ts";
+
+export type { GateTime };
 
 /** What is known of one GitRepo on one target. Times are milliseconds since 1970. All texts and URLs are untrusted. */
 export interface RolloutHistory {
@@ -27,8 +30,11 @@ export interface RolloutHistory {
   readonly rollouts: readonly PastRollout[];
 }
 
-/** "waiting" is a rollout that has no outcome long after its deadline. "degraded" is a failure of a commit that had run. */
-export const currentStates = ["deploying", "waiting", "deployed", "failed", "degraded", "removed"] as const;
+/**
+ * "waiting" is a rollout that has no outcome long after its deadline. "degraded" is a failure of a commit that had run. "unknown"
+ * means that no Notification keeps the history any more: nothing is known of the time after `current.sinceMs`.
+ */
+export const currentStates = ["deploying", "waiting", "deployed", "failed", "degraded", "removed", "unknown"] as const;
 export type CurrentState = (typeof currentStates)[number];
 
 export interface CurrentCommit {
@@ -48,16 +54,6 @@ export interface RunningCommit {
   readonly title: string;
   /** When its content began to run on every cluster. A commit that changes nothing does not move it. */
   readonly sinceMs: number;
-}
-
-export interface GateTime {
-  readonly commit: string;
-  /** Only "passed" means that the gate is open. A time that has gone by does not. */
-  readonly state: "pending" | "passed" | "failed";
-  readonly healthyForMs: number;
-  /** Both are absent while no time counts, and after the gate has passed. */
-  readonly healthySinceMs?: number | undefined;
-  readonly opensAtMs?: number | undefined;
 }
 
 /**
@@ -86,6 +82,8 @@ export interface PastRollout {
   readonly endedMs?: number | undefined;
   /** When it first ran on every cluster. Absent if it never did. It ran until the `deployedMs` of a newer rollout. */
   readonly deployedMs?: number | undefined;
+  /** Set if the GitRepo was deleted while this was the newest rollout. Nothing ran from then until a newer one was deployed. */
+  readonly removedMs?: number | undefined;
   /** Set if it was running already when the history began. Its times are then those of that first look, and it is no deployment. */
   readonly wasFound?: true | undefined;
   /** Set if this rollout is a rollback: the newer commit that it left. */

@@ -4,6 +4,7 @@ import type { CommitText } from "../../history/relation.ts";
 import type { Revert } from "../../history/reverts.ts";
 import type { BundleChange, Changes } from "../../message/changes.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
+import type { GateTime } from "../../message/for-history.ts";
 import type { Departed, Message, MessageGitRepo, MessageRollout, Missed, NamedPullRequest } from "../../message/message.ts";
 import { eventTypes } from "../../destination/event-types.ts";
 import type { ClusterCounts, Failure, GitRepoCounts, Reason, RolloutKey } from "../../rollout/rollout.ts";
@@ -65,6 +66,14 @@ export const storedChanges = z.object({
   changedCount: number,
   removedCount: number,
 } satisfies Shape<Changes>);
+
+export const storedGateTime = z.object({
+  commit: text,
+  state: z.enum(["pending", "passed", "failed"]),
+  healthyForMs: number,
+  healthySinceMs: number.optional(),
+  opensAtMs: number.optional(),
+} satisfies Shape<GateTime>);
 
 const rollout = z.looseObject({
   key: z.looseObject({

@@ -1,0 +1,228 @@
+# Made by `npm run generate` from the schemas that the program uses. Do not edit.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: rollouthistories.signalman.dev
+  annotations:
+    helm.sh/resource-policy: keep
+spec:
+  group: signalman.dev
+  names:
+    kind: RolloutHistory
+    listKind: RolloutHistoryList
+    plural: rollouthistories
+    singular: rollouthistory
+  scope: Namespaced
+  versions:
+    - name: v1alpha1
+      served: true
+      storage: true
+      schema:
+        openAPIV3Schema:
+          type: object
+          description: What one GitRepo runs on one target, and its last rollouts. Only Signalman writes it.
+          required:
+            - spec
+          properties:
+            apiVersion:
+              type: string
+            kind:
+              type: string
+            metadata:
+              type: object
+            spec:
+              description: Times are milliseconds since 1970.
+              type: object
+              required:
+                - gitRepo
+                - target
+                - targetIndex
+                - repo
+                - branch
+                - summary
+                - knownSinceMs
+                - current
+                - last
+                - rollouts
+              properties:
+                gitRepo:
+                  description: The GitRepo's name.
+                  type: string
+                target:
+                  description: The target; "" for the unnamed one.
+                  type: string
+                targetIndex:
+                  description: The target's place in its Notification, from 0.
+                  type: number
+                repo:
+                  description: spec.repo of the GitRepo, without credentials.
+                  type: string
+                branch:
+                  description: The branch that the GitRepo follows, or the revision that it is pinned to.
+                  type: string
+                summary:
+                  description: The columns of kubectl get.
+                  type: object
+                  required:
+                    - runs
+                    - state
+                    - clusters
+                    - since
+                    - cause
+                  properties:
+                    runs:
+                      type: string
+                    state:
+                      type: string
+                    clusters:
+                      type: string
+                    since:
+                      type: string
+                    cause:
+                      type: string
+                knownSinceMs:
+                  description: Nothing is known of the time before this.
+                  type: number
+                  minimum: 0
+                  maximum: 8640000000000000
+                current:
+                  description: Fleet's current commit, even if it changed nothing.
+                  type: object
+                  required:
+                    - commit
+                    - title
+                    - state
+                    - sinceMs
+                    - clusters
+                    - cause
+                  properties:
+                    commit:
+                      type: string
+                    title:
+                      type: string
+                    state:
+                      type: string
+                      enum:
+                        - deploying
+                        - waiting
+                        - deployed
+                        - failed
+                        - degraded
+                        - removed
+                        - unknown
+                    sinceMs:
+                      type: number
+                      minimum: 0
+                      maximum: 8640000000000000
+                    clusters:
+                      type: object
+                      required:
+                        - total
+                        - ready
+                        - failed
+                        - offline
+                      properties:
+                        total:
+                          type: number
+                        ready:
+                          type: number
+                        failed:
+                          type: number
+                        offline:
+                          type: number
+                    cause:
+                      type: string
+                running:
+                  description: The last commit that ran on every cluster.
+                  type: object
+                  required:
+                    - commit
+                    - title
+                    - sinceMs
+                  properties:
+                    commit:
+                      type: string
+                    title:
+                      type: string
+                    sinceMs:
+                      type: number
+                      minimum: 0
+                      maximum: 8640000000000000
+                gate:
+                  description: The time of the target's gate.
+                  type: object
+                  required:
+                    - commit
+                    - state
+                    - healthyForMs
+                  properties:
+                    commit:
+                      type: string
+                    state:
+                      type: string
+                      enum:
+                        - pending
+                        - passed
+                        - failed
+                    healthyForMs:
+                      type: number
+                    healthySinceMs:
+                      type: number
+                    opensAtMs:
+                      type: number
+                deletedMs:
+                  description: When the GitRepo was deleted, or the target lost its last cluster.
+                  type: number
+                  minimum: 0
+                  maximum: 8640000000000000
+                unkeptMs:
+                  description: Set if no Notification keeps the history any more. current and running are then out of date.
+                  type: number
+                  minimum: 0
+                  maximum: 8640000000000000
+                last:
+                  description: The last message that changed the history.
+                  type: object
+                  required:
+                    - writer
+                    - sequence
+                    - createdMs
+                  properties:
+                    writer:
+                      type: string
+                    sequence:
+                      type: number
+                    createdMs:
+                      type: number
+                      minimum: 0
+                      maximum: 8640000000000000
+                rollouts:
+                  description: "The rollouts, newest first: JSON, compressed with gzip, in base64. signalman history prints them."
+                  type: string
+      additionalPrinterColumns:
+        - name: GitRepo
+          type: string
+          jsonPath: .spec.gitRepo
+        - name: Target
+          type: string
+          jsonPath: .spec.target
+        - name: Runs
+          type: string
+          jsonPath: .spec.summary.runs
+        - name: State
+          type: string
+          jsonPath: .spec.summary.state
+        - name: Clusters
+          type: string
+          jsonPath: .spec.summary.clusters
+        - name: Since
+          type: date
+          jsonPath: .spec.summary.since
+        - name: Title
+          type: string
+          jsonPath: .spec.current.title
+          priority: 1
+        - name: Cause
+          type: string
+          jsonPath: .spec.summary.cause
+          priority: 1

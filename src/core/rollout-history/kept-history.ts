@@ -1,0 +1,41 @@
+import { hash } from "node:crypto";
+import type { RolloutHistory } from "./rollout-history.ts";
+
+/** A history as it is stored: with what only its writer needs. */
+export interface KeptHistory {
+  readonly history: RolloutHistory;
+  /** The last message that changed it. */
+  readonly last: { readonly writer: string; readonly sequence: number; readonly createdMs: number };
+  /** When it was found that no stream writes it any more. Absent while one does. */
+  readonly unkeptMs?: number | undefined;
+}
+
+export type HistoryPlace = Pick<RolloutHistory, "namespace" | "gitRepo" | "target">;
+
+/** A name has at most 253 characters. This leaves room for a target and a hash. */
+const gitRepoInNameMax = 170;
+
+/**
+ * The name of the Kubernetes object: `shop`, or `shop.staging`. A GitRepo's name may have dots too, so such a name gets a hash
+ * as a third part.
+ */
+export function historyName({ gitRepo, target }: Omit<HistoryPlace, "namespace">): string {
+  const parts = target === "" ? [gitRepo] : [gitRepo, target];
+  if (parts.every((it) => /^[a-z0-9]([-a-z0-9]{0,168}[a-z0-9])?$/.test(it))) return parts.join(".");
+  const readable = (text: string) =>
+    text
+      .toLowerCase()
+      .replaceAll(/[^a-z0-9]+/g, "-")
+      .slice(0, gitRepoInNameMax)
+      .replaceAll(/^-|-$/g, "") || "all";
+  return [readable(gitRepo), readable(target), hash("sha256", parts.join("/"), "hex").slice(0, 10)].join(".");
+}
+
+/** The history for its readers. One that nobody keeps must not go on saying what runs. */
+export function shownHistory({ history, unkeptMs }: KeptHistory): RolloutHistory {
+  if (unkeptMs === undefined) return history;
+  const clusters = { total: 0, ready: 0, failed: 0, offline: 0 };
+  const cause = "No Notification keeps this history any more";
+  const current = { ...history.current, state: "unknown", sinceMs: unkeptMs, clusters, cause } as const;
+  return { ...history, current, running: undefined, gate: undefined };
+}

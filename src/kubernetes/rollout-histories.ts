@@ -1,0 +1,39 @@
+import { shownHistory } from "../core/rollout-history/kept-history.ts";
+import type { RolloutHistory } from "../core/rollout-history/rollout-history.ts";
+import type { KubernetesClient } from "./client.ts";
+import type { KubernetesObject } from "./kubernetes-object.ts";
+import { listEach } from "./list-each.ts";
+import { Reflector, type ReflectorOptions } from "./reflector.ts";
+import { resourcePath } from "./resource-path.ts";
+import { resources } from "./resources.ts";
+import { fromHistoryObject } from "./rollout-history-object.ts";
+
+interface Scope {
+  /** Absent or "": all namespaces. */
+  readonly namespace?: string;
+}
+
+/** Reads the histories once. Throws KubernetesError: with status 403 without the right, with the reason "KindMissing" without the CRD. */
+export async function listRolloutHistories(
+  client: KubernetesClient,
+  { namespace = "" }: Scope,
+  signal: AbortSignal,
+): Promise<readonly RolloutHistory[]> {
+  const found: (RolloutHistory | null)[] = [];
+  const onItem = (object: unknown) => found.push(historyOf(object));
+  await listEach(client, { resource: resources.rolloutHistories, namespace, onItem }, signal);
+  return found.filter((it) => it !== null);
+}
+
+/** Reports each history and each change of one, until the reflector is stopped. */
+export function watchRolloutHistories({
+  namespace = "",
+  ...options
+}: Scope & Omit<ReflectorOptions<RolloutHistory>, "path" | "project">): Reflector<RolloutHistory> {
+  return new Reflector({ ...options, path: resourcePath(resources.rolloutHistories, { namespace }), project: historyOf });
+}
+
+function historyOf(object: unknown): RolloutHistory | null {
+  const kept = fromHistoryObject(object as KubernetesObject);
+  return kept && shownHistory(kept);
+}

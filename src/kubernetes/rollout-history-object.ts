@@ -1,0 +1,78 @@
+import { gunzipSync, gzipSync } from "node:zlib";
+import { shortSha } from "../core/message/names.ts";
+import { type KeptHistory, historyName, shownHistory } from "../core/rollout-history/kept-history.ts";
+import type { PastRollout } from "../core/rollout-history/rollout-history.ts";
+import type { KubernetesObject } from "./kubernetes-object.ts";
+import { pastRolloutsSchema, rolloutHistorySpecSchema } from "./rollout-history-schema.ts";
+
+/** Far above what Signalman writes (core/rollout-history/bounded.ts). A small text must not unpack to any size. */
+const unpackedBytesMax = 4_194_304;
+
+/** These two let a list of metadata alone say which histories a shard must look at. */
+export const historyShardLabel = "signalman.dev/shard";
+export const historyEndAnnotation = "signalman.dev/ended";
+
+/**
+ * Converts a history to an object of the CRD `rollouthistories.signalman.dev`. The rollouts are one compressed text: as fields,
+ * they would make the API server decode, check and send ten times the bytes for each list.
+ */
+export function toHistoryObject(kept: KeptHistory, shard = "") {
+  const { namespace, rollouts, ...fields } = kept.history;
+  const { last, unkeptMs } = kept;
+  const { running, current } = shownHistory(kept);
+  const summary = {
+    runs: running === undefined ? "" : shortSha(running.commit),
+    state: current.state,
+    clusters: `${current.clusters.ready}/${current.clusters.total}`,
+    since: isoSecond(current.sinceMs),
+    cause: current.cause,
+  };
+  const endedMs = fields.deletedMs ?? unkeptMs;
+  return {
+    apiVersion: "signalman.dev/v1alpha1",
+    kind: "RolloutHistory",
+    metadata: {
+      namespace,
+      name: historyName(fields),
+      labels: { [historyShardLabel]: shard },
+      annotations: endedMs === undefined ? {} : { [historyEndAnnotation]: isoSecond(endedMs) },
+    },
+    spec: { ...fields, summary, last, unkeptMs, rollouts: gzipSync(JSON.stringify(rollouts)).toString("base64") },
+  };
+}
+
+function isoSecond(ms: number): string {
+  return `${new Date(ms).toISOString().slice(0, 19)}Z`;
+}
+
+/**
+ * Reads an object; null if it is no history, for example after a manual edit. Its rollouts are unpacked when they are first read,
+ * because a table of what runs needs none. If they cannot be unpacked, there are none.
+ */
+export function fromHistoryObject({ metadata, spec }: Pick<KubernetesObject, "spec"> & Named): KeptHistory | null {
+  const { data } = rolloutHistorySpecSchema.safeParse(spec);
+  if (data === undefined) return null;
+  const { rollouts: packed, summary: _summary, last, unkeptMs, ...fields } = data;
+  let rollouts: readonly PastRollout[] | undefined;
+  const history = {
+    namespace: metadata.namespace ?? "",
+    ...fields,
+    get rollouts() {
+      return (rollouts ??= unpacked(packed));
+    },
+  };
+  return { history, last, unkeptMs };
+}
+
+interface Named {
+  readonly metadata: { readonly namespace?: string };
+}
+
+function unpacked(packed: string): readonly PastRollout[] {
+  try {
+    const json = gunzipSync(Buffer.from(packed, "base64"), { maxOutputLength: unpackedBytesMax }).toString();
+    return pastRolloutsSchema.parse(JSON.parse(json));
+  } catch {
+    return [];
+  }
+}

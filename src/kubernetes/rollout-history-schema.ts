@@ -1,0 +1,71 @@
+import { z } from "zod";
+import { storedChanges, storedGateTime } from "../core/delivery/storage/stored-message.ts";
+import { currentStates, outcomes } from "../core/rollout-history/rollout-history.ts";
+
+const text = z.string();
+/** Bounded, because no date can be made of a greater number. */
+const time = z.number().min(0).max(8.64e15);
+const flag = z.literal(true).optional();
+
+/** The spec of a RolloutHistory. The fields are those of core/rollout-history/rollout-history.ts. */
+export const rolloutHistorySpecSchema = z
+  .object({
+    gitRepo: text.describe("The GitRepo's name."),
+    target: text.describe('The target; "" for the unnamed one.'),
+    targetIndex: z.number().describe("The target's place in its Notification, from 0."),
+    repo: text.describe("spec.repo of the GitRepo, without credentials."),
+    branch: text.describe("The branch that the GitRepo follows, or the revision that it is pinned to."),
+    summary: z
+      .object({ runs: text, state: text, clusters: text, since: text, cause: text })
+      .describe("The columns of kubectl get."),
+    knownSinceMs: time.describe("Nothing is known of the time before this."),
+    current: z
+      .object({
+        commit: text,
+        title: text,
+        state: z.enum(currentStates),
+        sinceMs: time,
+        clusters: z.object({ total: z.number(), ready: z.number(), failed: z.number(), offline: z.number() }),
+        cause: text,
+      })
+      .describe("Fleet's current commit, even if it changed nothing."),
+    running: z
+      .object({ commit: text, title: text, sinceMs: time })
+      .optional()
+      .describe("The last commit that ran on every cluster."),
+    gate: storedGateTime.optional().describe("The time of the target's gate."),
+    deletedMs: time.optional().describe("When the GitRepo was deleted, or the target lost its last cluster."),
+    unkeptMs: time
+      .optional()
+      .describe("Set if no Notification keeps the history any more. current and running are then out of date."),
+    last: z
+      .object({ writer: text, sequence: z.number(), createdMs: time })
+      .describe("The last message that changed the history."),
+    rollouts: text.describe("The rollouts, newest first: JSON, compressed with gzip, in base64. signalman history prints them."),
+  })
+  .describe("Times are milliseconds since 1970.");
+
+const pullRequest = z.object({ number: z.number(), title: text, url: text, mergeCommit: text, author: text.optional() });
+
+/** The content of `spec.rollouts`. */
+export const pastRolloutsSchema = z.array(
+  z.object({
+    commit: text,
+    title: text,
+    author: text,
+    commitUrl: text,
+    compareUrl: text,
+    outcome: z.enum(outcomes),
+    startedMs: time,
+    endedMs: time.optional(),
+    deployedMs: time.optional(),
+    removedMs: time.optional(),
+    wasFound: flag,
+    rolledBackFrom: text.optional(),
+    failure: z.object({ sinceMs: time, untilMs: time.optional(), cause: text, error: text }).optional(),
+    pullRequests: z.array(pullRequest),
+    takenAway: z.array(pullRequest.extend({ by: z.enum(["rollback", "revert", "rewrite"]) })),
+    mayLackPullRequests: flag,
+    changes: storedChanges.optional(),
+  }),
+);
