@@ -16,6 +16,8 @@ export interface RolloutHistory {
   readonly repo: string;
   /** The branch that the GitRepo follows, or the revision that it is pinned to. */
   readonly branch: string;
+  /** The folders that the GitRepo reads; absent for the whole repository. GitRepos of the same folders can be stages of one app. */
+  readonly paths?: readonly string[] | undefined;
   /** Nothing is known of the time before this. It moves forwards when old rollouts are dropped. */
   readonly knownSinceMs: number;
   /** Fleet's current commit, even if it changed nothing. */

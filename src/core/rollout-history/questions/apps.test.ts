@@ -1,0 +1,57 @@
+import { expect, test } from "vitest";
+import { sampleHistory, samplePastRollout } from "../../../../test/samples/rollout-history.ts";
+import type { RolloutHistory } from "../rollout-history.ts";
+import { appsOf } from "./apps.ts";
+
+function shown(...histories: readonly Partial<RolloutHistory>[]): readonly string[] {
+  return appsOf(histories.map(sampleHistory)).map((it) => `${it.name}: ${it.stages.map(({ name }) => name).join(" > ")}`);
+}
+
+test("the targets of a GitRepo are its stages, in the Notification's order", () => {
+  const targets = [
+    { target: "", targetIndex: 2 },
+    { target: "a", targetIndex: 1 },
+    { target: "z", targetIndex: 0 },
+  ];
+  expect(shown(...targets)).toEqual(["shop: z > a > (others)"]);
+});
+
+test("GitRepos of one repository and folder on different branches are stages, however the repository is spelled", () => {
+  expect(
+    shown(
+      { gitRepo: "shop-prod", branch: "release", paths: ["shop"], repo: "git@github.com:Acme/shop.git" },
+      { gitRepo: "shop-staging", branch: "main", paths: ["shop"] },
+      { gitRepo: "shop-dev", branch: "next", paths: ["shop"] },
+      { gitRepo: "pay", branch: "next", paths: ["pay"] },
+    ),
+  ).toEqual(["pay: ", "shop: shop-dev > shop-staging > shop-prod"]);
+});
+
+test("a workspace for each stage names the stages", () => {
+  const [prod, staging] = [{ namespace: "a-prod", branch: "v1" }, { namespace: "b-staging" }];
+  expect(shown(prod, staging)).toEqual(["shop: b-staging > a-prod"]);
+});
+
+test("without telling names, the GitRepo with a gate comes first", () => {
+  const gate = { commit: "", state: "pending", healthyForMs: 1 } as const;
+  expect(shown({ gitRepo: "blue" }, { gitRepo: "green", branch: "next", gate })).toEqual(["blue: green > blue"]);
+});
+
+test.each([
+  ["the same branch", {}],
+  ["another repository", { branch: "next", repo: "https://github.com/acme/pay" }],
+  ["another folder", { branch: "next", paths: ["pay"] }],
+  ["a HelmOp", { branch: "next", gitRepo: "helmop/pay" }],
+])("%s is another app", (_, other) => {
+  expect(shown({}, { gitRepo: "pay", ...other })).toHaveLength(2);
+});
+
+test("trouble comes first, and what is deleted last", () => {
+  const having = (gitRepo: string, outcome: "failed" | "deploying") => ({
+    gitRepo,
+    rollouts: [samplePastRollout(1, { outcome })],
+  });
+  const removed = { gitRepo: "a", current: { ...sampleHistory().current, state: "removed" } } as const;
+  const names = shown(removed, { gitRepo: "b" }, having("c", "deploying"), having("d", "failed"), { gitRepo: "d", target: "x" });
+  expect(names.map((it) => it[0])).toEqual(["d", "c", "b", "a"]);
+});

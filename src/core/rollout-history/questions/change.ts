@@ -1,0 +1,34 @@
+import { parseRepository, repositoryKey, repositoryKeyOf } from "../../history/parse-repository.ts";
+import type { PastPullRequest, PastRollout, RolloutHistory } from "../rollout-history.ts";
+
+/** A pull request, or a commit that is the merge of none. */
+export interface Change {
+  /** `github.com/acme/shop`, in lower case. */
+  readonly repository: string;
+  /** Absent for a commit. */
+  readonly number?: number | undefined;
+  /** For a pull request, its merge commit. */
+  readonly commit: string;
+  readonly title: string;
+  /** "" if it is not known. */
+  readonly url: string;
+}
+
+/** The repository is read from the pull request's own URL, because a GitRepo may have followed another one at the time. */
+export function changeOfPullRequest({ number, mergeCommit, title, url }: PastPullRequest, { repo }: RolloutHistory): Change {
+  return { repository: pullRequestAt(url)?.repository ?? repositoryKeyOf(repo), number, commit: mergeCommit, title, url };
+}
+
+export function changeOfCommit(
+  { commit, title, commitUrl = "" }: Pick<PastRollout, "commit" | "title"> & { readonly commitUrl?: string },
+  { repo }: RolloutHistory,
+): Change {
+  return { repository: repositoryKeyOf(repo), commit, title, url: commitUrl };
+}
+
+/** Reads the URL of a pull request, or of one of its tabs, on GitHub, Gitea or GitLab. */
+export function pullRequestAt(url: string): { readonly repository: string; readonly number: number } | null {
+  const [, address = "", number] = /^(.+?)\/(?:-\/)?(?:pulls?|merge_requests)\/(\d{1,10})(?:[/?#.].*)?$/.exec(url) ?? [];
+  const repository = parseRepository(address);
+  return repository && { repository: repositoryKey(repository), number: Number(number) };
+}

@@ -1,0 +1,41 @@
+import { expect, test } from "vitest";
+import { firstRolloutMs, sampleHistory, samplePastRollout as rollout } from "../../../../test/samples/rollout-history.ts";
+import { figuresOf } from "./figures.ts";
+
+const at = (hours: number, minutes = 0) => firstRolloutMs + (hours * 60 + minutes) * 60_000;
+const failed = (number: number) =>
+  rollout(number, { outcome: "failed", failure: { sinceMs: at(number, 1), untilMs: at(4, 1), cause: "", error: "" } });
+const rollouts = [
+  rollout(0, { wasFound: true }),
+  rollout(1, { outcome: "replaced" }),
+  failed(2),
+  failed(3),
+  rollout(4),
+  rollout(5, { outcome: "rolledBack" }),
+  rollout(6),
+  rollout(7, { outcome: "recovered" }),
+  rollout(8, { outcome: "deploying" }),
+].reverse();
+
+test("the figures count rollouts with a result, and failures in a row as one outage", () => {
+  expect(figuresOf(sampleHistory({ rollouts }), at(48))).toEqual({
+    fromMs: at(0),
+    deployments: 4,
+    deploymentsPerDay: 2,
+    durationMs: 60_000,
+    finished: 6,
+    failures: 4,
+    failureRate: 4 / 6,
+    // The three outages took 10, 60 and 120 minutes.
+    recoveryMs: 3_600_000,
+  });
+});
+
+test("a history of less than a day has no rate", () => {
+  expect(figuresOf(sampleHistory({ rollouts }), at(9)).deploymentsPerDay).toBeNull();
+});
+
+test("rollouts count for 30 days, and no figure is made up without them", () => {
+  const nothing = { deploymentsPerDay: 0, durationMs: null, failureRate: null, recoveryMs: null };
+  expect(figuresOf(sampleHistory({ rollouts }), at(31 * 24))).toMatchObject({ fromMs: at(24), ...nothing });
+});

@@ -1,0 +1,69 @@
+import type { PastRollout, RolloutHistory } from "../rollout-history.ts";
+
+const dayMs = 86_400_000;
+const periodMs = 30 * dayMs;
+
+/** How a stage has been doing. A figure is null if there is nothing to compute it from. */
+export interface Figures {
+  /** The period begins 30 days ago, or with the history if that is shorter. */
+  readonly fromMs: number;
+  /** The rollouts that reached every cluster. The rate is null for a period of less than a day. */
+  readonly deployments: number;
+  readonly deploymentsPerDay: number | null;
+  /** The median time from start to success, of the rollouts that did not fail on the way. */
+  readonly durationMs: number | null;
+  /** Of the rollouts that have a result, those that failed, degraded or were rolled back. The rate is from 0 to 1. */
+  readonly finished: number;
+  readonly failures: number;
+  readonly failureRate: number | null;
+  /** The median time from a failure until the stage ran well again. Several failures in a row are one. */
+  readonly recoveryMs: number | null;
+}
+
+/** An app's figures are those of its last stage. Adding up the stages would count each change several times. */
+export function figuresOf({ rollouts, knownSinceMs, deletedMs = Infinity }: RolloutHistory, now: number): Figures {
+  const toMs = Math.min(now, deletedMs);
+  const fromMs = Math.max(knownSinceMs, toMs - periodMs);
+  const counted = rollouts.filter((it) => it.startedMs >= fromMs && it.wasFound !== true);
+  const deployed = counted.filter((it) => it.deployedMs !== undefined);
+  const durations = deployed.flatMap(({ startedMs, deployedMs = 0, endedMs = deployedMs, failure }) =>
+    endedMs < deployedMs || (failure?.sinceMs ?? Infinity) < deployedMs ? [] : [deployedMs - startedMs],
+  );
+  const failures = counted.filter(hasGoneWrong).length;
+  const finished = counted.filter((it) => it.deployedMs !== undefined || hasGoneWrong(it)).length;
+  return {
+    fromMs,
+    deployments: deployed.length,
+    deploymentsPerDay: toMs - fromMs < dayMs ? null : (deployed.length * dayMs) / (toMs - fromMs),
+    durationMs: median(durations),
+    finished,
+    failures,
+    failureRate: finished === 0 ? null : failures / finished,
+    recoveryMs: median(recoveries(rollouts, fromMs)),
+  };
+}
+
+function hasGoneWrong({ failure, outcome }: PastRollout): boolean {
+  return failure !== undefined || outcome === "rolledBack";
+}
+
+/** A rollout that was rolled back without a failure was wrong from its success until the next one. */
+function recoveries(rollouts: readonly PastRollout[], fromMs: number): readonly number[] {
+  const startByEnd = new Map<number, number>();
+  let nextDeployedMs: number | undefined;
+  for (const rollout of rollouts) {
+    const { failure, deployedMs, startedMs } = rollout;
+    const endMs = failure === undefined ? nextDeployedMs : failure.untilMs;
+    // The rollouts are newest first, so the oldest failure of a row is set last.
+    if (hasGoneWrong(rollout) && endMs !== undefined && endMs >= fromMs)
+      startByEnd.set(endMs, failure?.sinceMs ?? deployedMs ?? startedMs);
+    nextDeployedMs = deployedMs ?? nextDeployedMs;
+  }
+  return [...startByEnd].map(([endMs, startMs]) => endMs - startMs);
+}
+
+function median(values: readonly number[]): number | null {
+  const sorted = values.toSorted((one, other) => one - other);
+  const [low, high] = [sorted[Math.ceil(sorted.length / 2) - 1], sorted[Math.floor(sorted.length / 2)]];
+  return low === undefined || high === undefined ? null : (low + high) / 2;
+}

@@ -1,0 +1,39 @@
+import type { RolloutHistory } from "../rollout-history.ts";
+import { type Change, changeOfCommit, changeOfPullRequest } from "./change.ts";
+
+/** A change as a person names it. `repository` is the end of a repository's address in lower case, such as `acme/shop`, or "". */
+export type AskedChange =
+  | { readonly number: number; readonly repository: string }
+  /** The beginning of a SHA in lower case, or the whole version of a chart. */
+  | { readonly commit: string };
+
+/** The changes that may be meant: one for each repository that has the number, or for each commit that begins so. */
+export function findChanges(histories: readonly RolloutHistory[], asked: AskedChange): readonly Change[] {
+  const found = new Map<string, Change>();
+  const all = histories.flatMap((it) => ("number" in asked ? pullRequestsIn(it, asked) : commitsIn(it, asked.commit)));
+  const merges = new Set(all.filter((it) => it.number !== undefined).map((it) => it.commit));
+  for (const change of all) {
+    // A merge commit is followed as its pull request, because the history knows more about that.
+    if (change.number === undefined && merges.has(change.commit)) continue;
+    const key = `${change.repository} ${change.number ?? change.commit}`;
+    if (!found.get(key)?.url) found.set(key, change);
+  }
+  return [...found].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, change]) => change);
+}
+
+function pullRequestsIn(history: RolloutHistory, { number, repository }: { number: number; repository: string }): Change[] {
+  return history.rollouts
+    .flatMap(({ pullRequests, takenAway }) => [...pullRequests, ...takenAway].filter((it) => it.number === number))
+    .map((it) => changeOfPullRequest(it, history))
+    .filter((it) => repository === "" || `/${it.repository}`.endsWith(`/${repository}`));
+}
+
+function commitsIn(history: RolloutHistory, asked: string): Change[] {
+  const { rollouts, current, running } = history;
+  const isMeant = (commit: string) => (/^[0-9a-f]+$/.test(asked) ? commit.startsWith(asked) : commit === asked);
+  const merged = rollouts.flatMap((it) =>
+    [...it.pullRequests, ...it.takenAway].filter(({ mergeCommit }) => isMeant(mergeCommit)),
+  );
+  const commits = [...rollouts, current, ...(running === undefined ? [] : [running])].filter((it) => isMeant(it.commit));
+  return [...merged.map((it) => changeOfPullRequest(it, history)), ...commits.map((it) => changeOfCommit(it, history))];
+}

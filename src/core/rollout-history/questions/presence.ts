@@ -1,0 +1,148 @@
+import type { PastPullRequest, PastRollout, RolloutHistory, TakenAway } from "../rollout-history.ts";
+import { type Change, changeOfPullRequest } from "./change.ts";
+
+/**
+ * What became of a change on one stage.
+ * - runs: it is on every cluster. "degraded" is the same on a stage that has failed since.
+ * - ran: a commit ran, and others followed. The history keeps reverts and force-pushes only for pull requests.
+ * - unchanged: the running commit has it, and it changed nothing here.
+ * - leaving: it ran, and a rollout that takes it away has begun.
+ * - deploying, failed, replaced: it has not reached every cluster.
+ * - rolledBack, reverted, rewritten: it was taken away. "removed" says that of the whole stage.
+ */
+export type PresenceState =
+  | "runs"
+  | "degraded"
+  | "ran"
+  | "unchanged"
+  | "leaving"
+  | "deploying"
+  | "failed"
+  | "replaced"
+  | "rolledBack"
+  | "reverted"
+  | "rewritten"
+  | "removed"
+  | "notYet"
+  | "unknown";
+
+export interface Presence {
+  readonly state: PresenceState;
+  /** When the state began. Absent if that is not known. */
+  readonly sinceMs?: number | undefined;
+  /** The rollout that brought about the state. With "unknown", the one that leaves the doubt. */
+  readonly rollout?: PastRollout | undefined;
+  /** Why it is "unknown". */
+  readonly doubt?: "beforeHistory" | "incompleteRollout" | "mayBeCopied" | "nothingRuns" | undefined;
+}
+
+const takenStates: Readonly<Record<TakenAway["by"], PresenceState>> = {
+  rollback: "rolledBack",
+  revert: "reverted",
+  rewrite: "rewritten",
+};
+
+/** What a stage's own rollouts say about a change; null if none of them names it. */
+export function presenceIn(history: RolloutHistory, change: Change): Presence | null {
+  const { rollouts, current } = history;
+  const reading = readingOf(history, change);
+  const named = rollouts.find((it) => reading.brings(it) || reading.takes(it) !== undefined);
+  if (named === undefined) return null;
+  if (current.state === "removed") return { state: "removed", sinceMs: history.deletedMs ?? current.sinceMs };
+  const settled = settledPresence(history, change, reading);
+  const underWay = rolloutsUnderWay(history);
+  if (settled?.state === "runs" || settled?.state === "ran") {
+    // A GitRepo that was deleted and created again keeps its rollouts, but not what they had deployed.
+    if (history.running === undefined) return { state: "unknown", doubt: "nothingRuns" };
+    const leaving = underWay.find((it) => reading.takes(it) !== undefined || goesBackBefore(it, settled.rollout, history));
+    if (leaving !== undefined) return { state: "leaving", sinceMs: leaving.startedMs, rollout: leaving };
+    const isIll = settled.state === "runs" && current.state === "degraded";
+    return isIll ? { ...settled, state: "degraded", sinceMs: current.sinceMs } : settled;
+  }
+  if (settled !== null && !(underWay.includes(named) && reading.brings(named))) return settled;
+  return reading.brings(named) ? unfinishedPresence(history, named) : unfinishedRemoval(named, underWay);
+}
+
+/** A change that is older than the history is named only by the rollout that takes it away, and that may not have succeeded. */
+function unfinishedRemoval(rollout: PastRollout, underWay: readonly PastRollout[]): Presence {
+  if (underWay.includes(rollout)) return { state: "leaving", sinceMs: rollout.startedMs, rollout };
+  return { state: "unknown", doubt: "beforeHistory" };
+}
+
+/** The rollouts since the last one that reached every cluster, newest first. Some clusters may run them. */
+export function rolloutsUnderWay({ rollouts, current }: RolloutHistory): readonly PastRollout[] {
+  if (current.state === "deployed") return [];
+  const deployed = rollouts.findIndex(isDeployed);
+  return deployed === -1 ? rollouts : rollouts.slice(0, deployed);
+}
+
+export function isDeployed({ deployedMs }: PastRollout): boolean {
+  return deployedMs !== undefined;
+}
+
+export interface Reading {
+  readonly brings: (rollout: PastRollout) => boolean;
+  readonly takes: (rollout: PastRollout) => TakenAway | undefined;
+}
+
+/** Tests for the rollouts that name a change. A rollout of its very commit brings it, even if the git host named nothing. */
+export function readingOf(history: RolloutHistory, change: Change): Reading {
+  const isIt = (it: PastPullRequest) =>
+    it.number === change.number &&
+    (it.mergeCommit === change.commit || changeOfPullRequest(it, history).repository === change.repository);
+  const takes = (rollout: PastRollout) => rollout.takenAway.find(isIt);
+  return { takes, brings: (it) => (it.commit === change.commit || it.pullRequests.some(isIt)) && takes(it) === undefined };
+}
+
+/** What the rollouts that reached every cluster say. The newest one that names the change decides, unless a later one leaves doubt. */
+function settledPresence(history: RolloutHistory, change: Change, { brings, takes }: Reading): Presence | null {
+  const deployed = history.rollouts.filter(isDeployed);
+  const index = deployed.findIndex((it) => brings(it) || takes(it) !== undefined);
+  const rollout = deployed[index];
+  if (rollout === undefined) return null;
+  const later = deployed.slice(0, index);
+  const taken = takes(rollout);
+  const isCommit = change.number === undefined;
+  const back = later.findLast((it) => goesBackBefore(it, rollout, history)) ?? rollbackOf(rollout, later, isCommit);
+  const isBack = back !== undefined || (rollout.outcome === "rolledBack" && later.length === 0);
+  // After a rollback, a newer commit usually has the change again. Only a complete list of pull requests shows that it does not.
+  const since = back === undefined ? later : later.slice(0, later.indexOf(back));
+  const doubtful = since.findLast((it) => (isCommit ? isBack : it.mayLackPullRequests === true));
+  if (doubtful !== undefined) return { state: "unknown", doubt: "incompleteRollout", rollout: doubtful };
+  if (taken !== undefined) return { state: takenStates[taken.by], sinceMs: rollout.deployedMs, rollout };
+  if (isBack && (back !== undefined || !rolloutsUnderWay(history).some((it) => goesBackBefore(it, rollout, history))))
+    return { state: "rolledBack", sinceMs: back?.deployedMs, rollout: back };
+  // A rollback to a pull request's own commit names it again, although it has run all the time.
+  const older = deployed.slice(index + 1);
+  const end = older.findIndex((it) => isCommit || takes(it) !== undefined || it.mayLackPullRequests === true);
+  const first = (end === -1 ? older : older.slice(0, end)).findLast(brings) ?? rollout;
+  const sinceMs = first.wasFound === true ? undefined : first.deployedMs;
+  return { state: isCommit && later.length > 0 ? "ran" : "runs", sinceMs, rollout: first };
+}
+
+/** True for a rollback that is known to end before the commit of `brought`. */
+function goesBackBefore(rollout: PastRollout, brought: PastRollout | undefined, { rollouts }: RolloutHistory): boolean {
+  if (rollout.rolledBackFrom === undefined || brought === undefined) return false;
+  if (rollout.rolledBackFrom === brought.commit && rollout.takenAway.length === 0) return true;
+  const placeOf = ({ commit }: PastRollout) => rollouts.findLastIndex((it) => it.commit === commit);
+  return placeOf(rollout) > placeOf(brought);
+}
+
+/** The rollout that followed one that was rolled back. If it lists what it takes away, the other pull requests have stayed. */
+function rollbackOf(rollout: PastRollout, later: readonly PastRollout[], isCommit: boolean): PastRollout | undefined {
+  const next = rollout.outcome === "rolledBack" ? later.at(-1) : undefined;
+  return isCommit || next?.takenAway.length === 0 ? next : undefined;
+}
+
+/** What became of a change whose rollout never reached every cluster. */
+function unfinishedPresence(history: RolloutHistory, rollout: PastRollout): Presence {
+  const { rollouts, current } = history;
+  const { outcome, failure, startedMs, endedMs } = rollout;
+  const later = rollouts.slice(0, rollouts.indexOf(rollout));
+  const doubtful = later.findLast((it) => isDeployed(it) && it.mayLackPullRequests === true && it.rolledBackFrom === undefined);
+  if (doubtful !== undefined) return { state: "unknown", doubt: "incompleteRollout", rollout: doubtful };
+  if (outcome === "rolledBack") return { state: "rolledBack", sinceMs: later.at(-1)?.deployedMs, rollout: later.at(-1) };
+  if (outcome === "failed") return { state: "failed", sinceMs: failure?.sinceMs ?? endedMs, rollout };
+  if (outcome === "deploying" && current.state !== "deployed") return { state: "deploying", sinceMs: startedMs, rollout };
+  return { state: "replaced", sinceMs: endedMs, rollout: later.at(-1) };
+}

@@ -1,0 +1,28 @@
+import type { PastRollout, RolloutHistory } from "../rollout-history.ts";
+
+/** A stage at one moment of its past. */
+export interface Moment {
+  readonly state: "deployed" | "deploying" | "failed" | "degraded" | "removed" | "unknown";
+  /** The last rollout that had reached every cluster. Absent if none is known. */
+  readonly ran?: PastRollout | undefined;
+  /** A newer rollout that had begun, so that some clusters may have run it. */
+  readonly underWay?: PastRollout | undefined;
+  /** One line on what failed; "" if nothing did. */
+  readonly cause: string;
+}
+
+/** What ran on a stage at a time. It is "unknown" before the history. */
+export function ranAt({ rollouts, knownSinceMs, deletedMs = Infinity }: RolloutHistory, atMs: number): Moment {
+  if (atMs >= deletedMs) return { state: "removed", cause: "" };
+  const begun = rollouts.filter((it) => it.startedMs <= atMs);
+  const [newest] = begun;
+  if (atMs < knownSinceMs || newest === undefined) return { state: "unknown", cause: "" };
+  const ran = begun.find(({ deployedMs = Infinity }) => deployedMs <= atMs);
+  const { failure } = newest;
+  const isFailing = failure !== undefined && failure.sinceMs <= atMs && atMs < (failure.untilMs ?? Infinity);
+  const cause = isFailing ? failure.cause : "";
+  if (newest === ran) return { state: isFailing ? "degraded" : "deployed", ran, cause };
+  // Only the last failure is kept. A rollout that has ended without running had failed by then.
+  const hasFailed = isFailing || (failure !== undefined && (newest.endedMs ?? Infinity) <= atMs);
+  return { state: hasFailed ? "failed" : "deploying", ran, underWay: newest, cause };
+}

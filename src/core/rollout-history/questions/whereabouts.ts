@@ -1,0 +1,78 @@
+import type { PastRollout, RolloutHistory } from "../rollout-history.ts";
+import type { App, Stage } from "./apps.ts";
+import type { Change } from "./change.ts";
+import { type Presence, isDeployed, presenceIn, readingOf, rolloutsUnderWay } from "./presence.ts";
+
+export interface Whereabouts extends Presence {
+  readonly stage: Stage;
+}
+
+/** Where a change is in each stage of an app, and where not yet. Empty if the app's history does not name it. */
+export function whereaboutsIn({ stages }: Pick<App, "stages">, change: Change): readonly Whereabouts[] {
+  const own = stages.map(({ history }) => presenceIn(history, change) ?? presenceAsHead(history, change));
+  if (own.every((it) => it === null)) return [];
+  const histories = stages.map((it) => it.history);
+  return stages.map((stage, index) => ({ stage, ...(own[index] ?? presenceByOthers(stage.history, change, histories)) }));
+}
+
+/** A commit that changed nothing has no rollout. The history knows it only while it is the newest. */
+function presenceAsHead(history: RolloutHistory, { commit }: Change): Presence | null {
+  return presenceAmong(history, new Set([commit]), "unchanged");
+}
+
+/** The change's state if the stage runs, or deploys, one of the commits that have it. */
+function presenceAmong(history: RolloutHistory, commits: ReadonlySet<string>, ifRunning: "runs" | "unchanged"): Presence | null {
+  const { running, current, rollouts } = history;
+  const isCurrent = commits.has(current.commit);
+  if (running !== undefined && commits.has(running.commit)) {
+    const back = isCurrent ? undefined : rolloutsUnderWay(history).find((it) => it.rolledBackFrom !== undefined);
+    if (back !== undefined) return { state: "leaving", sinceMs: back.startedMs, rollout: back };
+    return current.state === "degraded" && ifRunning === "runs"
+      ? { state: "degraded", sinceMs: current.sinceMs }
+      : { state: ifRunning };
+  }
+  if (!isCurrent || current.state === "deployed") return null;
+  const states = {
+    deploying: "deploying",
+    waiting: "deploying",
+    failed: "failed",
+    degraded: "failed",
+    removed: "removed",
+  } as const;
+  return { state: states[current.state], sinceMs: current.sinceMs, rollout: rollouts.find((it) => it.commit === current.commit) };
+}
+
+/** What the other stages show about a stage whose own rollouts do not name the change. */
+function presenceByOthers(history: RolloutHistory, change: Change, all: readonly RolloutHistory[]): Presence {
+  const { current, deletedMs, knownSinceMs, rollouts } = history;
+  if (current.state === "removed") return { state: "removed", sinceMs: deletedMs ?? current.sinceMs };
+  const arrivals = all.flatMap((it) => it.rollouts.findLast(readingOf(it, change).brings) ?? []);
+  const firstSeenMs = Math.min(...arrivals.map((it) => (it.wasFound === true ? -Infinity : it.startedMs)));
+  const isWatched = arrivals.length > 0 && knownSinceMs <= firstSeenMs;
+  const since = rollouts.filter((it) => (it.deployedMs ?? -Infinity) >= firstSeenMs);
+  // A commit has no list that would name it, so any later rollout may have brought it.
+  const incomplete = since.findLast((it) => it.wasFound || it.mayLackPullRequests || change.number === undefined);
+  const copy = since.findLast((it) => mentions(it, change));
+  const commits = new Set(all.flatMap((it) => commitsWith(change, it)));
+  const byCommit = presenceAmong(history, commits, isWatched && incomplete === undefined && !copy ? "unchanged" : "runs");
+  if (byCommit !== null) return byCommit;
+  if (!isWatched) return { state: "unknown", doubt: "beforeHistory" };
+  if (copy !== undefined) return { state: "unknown", doubt: "mayBeCopied", rollout: copy };
+  return incomplete === undefined ? { state: "notYet" } : { state: "unknown", doubt: "incompleteRollout", rollout: incomplete };
+}
+
+/** The commits of a stage that are known to have the change. */
+function commitsWith(change: Change, history: RolloutHistory): readonly string[] {
+  const { rollouts, running } = history;
+  const bringing = rollouts.filter(readingOf(history, change).brings).map((it) => it.commit);
+  const { state, rollout } = presenceIn(history, change) ?? {};
+  if (rollout === undefined || (state !== "runs" && state !== "degraded")) return bringing;
+  const later = rollouts.slice(0, rollouts.indexOf(rollout)).filter(isDeployed);
+  return [...bringing, ...later.map((it) => it.commit), ...(running === undefined ? [] : [running.commit])];
+}
+
+/** A cherry-pick has another commit and another number, but its title usually keeps the original's number. */
+function mentions({ title, pullRequests }: PastRollout, { number }: Change): boolean {
+  const has = (text: string) => text.includes(`(#${number})`) || text.includes(`(!${number})`);
+  return number !== undefined && (has(title) || pullRequests.some((it) => has(it.title)));
+}
