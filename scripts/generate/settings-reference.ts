@@ -1,4 +1,4 @@
-import { verbTexts } from "../../src/settings/settings-help.ts";
+import { flagOf, verbTexts } from "../../src/settings/settings-help.ts";
 import { type Setting, verbs } from "../../src/settings/setting.ts";
 import { settingsTable } from "../../src/settings/settings-table.ts";
 import { tableRow } from "./table-row.ts";
@@ -25,7 +25,8 @@ counts as unset. Secrets can be set only by variable, because every user of the 
 verb prints its settings. A verb that is called wrongly, or refuses to start, prints why on standard error and exits with 2.
 `;
 
-function rowOf({ flag, variable, placeholder, description }: Setting): string {
-  const flagText = flag === null ? "" : `\`--${flag}${placeholder === null ? "" : ` ${placeholder}`}\``;
+function rowOf(setting: Setting): string {
+  const { flag, variable, description } = setting;
+  const flagText = flag === null ? "" : `\`${flagOf(setting)}\``;
   return tableRow([flagText, variable === null ? "" : `\`${variable}\``, description]);
 }

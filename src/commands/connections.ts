@@ -73,7 +73,7 @@ export class Connections {
 
   async #loadCredentials(): Promise<Credentials> {
     const { credentialsSource, loadCredentials } = await import("../kubernetes/credentials.ts");
-    return await loadCredentials(credentialsSource(this.#settings.kubeconfig), systemClock);
+    return await loadCredentials(credentialsSource(this.#settings.kubeconfig), systemClock, this.#settings.kubeContext);
   }
 
   async #connectAccounts(secret: (reference: SecretReference) => Promise<string>): Promise<AccountClients> {

@@ -2,6 +2,7 @@ import { hash } from "node:crypto";
 import type { KubeConfig } from "@kubernetes/client-node/dist/config.js";
 import { Agent, type Dispatcher } from "undici";
 import type { Clock } from "../clock/clock.ts";
+import { nearest } from "../core/template/suggest.ts";
 import { KubernetesError } from "./kubernetes-error.ts";
 import { type CredentialsSource, readKubeconfig } from "./read-kubeconfig.ts";
 
@@ -37,17 +38,18 @@ type RequestContext = Parameters<KubeConfig["applySecurityAuthentication"]>[0];
 
 /**
  * Reads a kubeconfig with client-node, which supports every form of authentication (certificates, tokens, token files, exec
- * plugins, OIDC, proxies).
+ * plugins, OIDC, proxies). Without `contextName`, it uses the current context.
  *
  * Throws KubernetesError "NoCredentials" if no cluster is configured, or the kubeconfig cannot be read.
  */
-export async function loadCredentials(source: CredentialsSource, clock: Clock): Promise<Credentials> {
+export async function loadCredentials(source: CredentialsSource, clock: Clock, contextName = ""): Promise<Credentials> {
   let config: KubeConfig;
   try {
     config = await readKubeconfig(source);
   } catch (error) {
     throw noCredentials(`the kubeconfig cannot be read: ${textOf(error)}`);
   }
+  if (contextName !== "") useContext(config, contextName);
   const cluster = config.getCurrentCluster();
   if (cluster === null) throw noCredentials("the kubeconfig has no current context, or its context names no cluster");
   if (cluster.name === "cluster" && cluster.server === "http://localhost:8080")
@@ -55,6 +57,17 @@ export async function loadCredentials(source: CredentialsSource, clock: Clock): 
   allowLoopback(cluster);
   const context = config.getContextObject(config.getCurrentContext());
   return new KubeConfigCredentials({ config, server: cluster.server, namespace: context?.namespace ?? "default", clock });
+}
+
+function useContext(config: KubeConfig, name: string): void {
+  const names = config.getContexts().map((it) => it.name);
+  if (!names.includes(name)) {
+    const meant = nearest(name, names);
+    const remedy = meant === null ? 'See "kubectl config get-contexts".' : `Did you mean ${meant}?`;
+    const message = `the kubeconfig has no context ${JSON.stringify(name)}. ${remedy}`;
+    throw new KubernetesError({ status: 0, reason: "NoCredentials", message });
+  }
+  config.setCurrentContext(name);
 }
 
 interface KubeConfigCredentialsInput {

@@ -5,6 +5,8 @@ export type Verb = (typeof verbs)[number];
 export interface Setting {
   /** The flag without dashes; null if there is only a variable. Secrets are never flags, because `ps` shows flags. */
   readonly flag: string | null;
+  /** The letter that kubectl has for the flag, as `n` for `-n`. */
+  readonly short?: string;
   readonly variable: string | null;
   /** A conventional alias, such as `https_proxy`. It is read if `variable` is unset. */
   readonly otherVariable?: string;

@@ -71,9 +71,14 @@ export function helpOf(verb: Verb): string {
 }
 
 /** `--port NUMBER, PORT`. */
-export function callOf({ flag, variable, placeholder }: Setting): string {
-  const flagText = flag === null ? "" : `--${flag}${placeholder === null ? "" : ` ${placeholder}`}`;
-  return [flagText, variable ?? ""].filter((it) => it !== "").join(", ");
+export function callOf(setting: Setting): string {
+  return [flagOf(setting), setting.variable ?? ""].filter((it) => it !== "").join(", ");
+}
+
+/** `-n, --namespace NAME`; "" if there is only a variable. */
+export function flagOf({ flag, short, placeholder }: Setting): string {
+  if (flag === null) return "";
+  return `${short === undefined ? "" : `-${short}, `}--${flag}${placeholder === null ? "" : ` ${placeholder}`}`;
 }
 
 function row([call, description]: readonly [string, string]): string {

@@ -1,5 +1,6 @@
 import { limits } from "../core/limits.ts";
 import { parseAllowedEgress } from "../http/egress.ts";
+import { historyReaders, historySettings } from "./history-settings.ts";
 import { proxySettings } from "./proxy-settings.ts";
 import type { Setting, Verb } from "./setting.ts";
 import {
@@ -17,7 +18,7 @@ import { verbSettings } from "./verb-settings.ts";
 /** A day. A cluster is reported offline only after three intervals. */
 const checkinIntervalMaxMs = 86_400_000;
 
-const kubernetes: readonly Verb[] = ["run", "render", "send", "explain", "record", "setup"];
+const kubernetes: readonly Verb[] = ["run", "render", "send", "explain", "record", "setup", ...historyReaders];
 const gitHub: readonly Verb[] = ["run", "render", "send", "explain"];
 /** The verbs that must know where GitHub is. */
 const gitHubHosts: readonly Verb[] = [...gitHub, "replay", "setup"];
@@ -267,6 +268,7 @@ export const settingsTable = {
     description: `Log level: ${logLevels.join(", ")}. Default: info.`,
   },
   ...verbSettings,
+  ...historySettings,
 } as const satisfies Readonly<Record<string, Setting>>;
 
 export type SettingName = keyof typeof settingsTable;

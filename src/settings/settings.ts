@@ -54,11 +54,16 @@ interface ReadFlags {
 
 function readFlags(verb: Verb, args: readonly string[]): ReadFlags {
   const options: Record<string, ParseArgsOptionDescriptor> = { help: { type: "boolean", short: "h" } };
-  for (const [, { flag, parse, isList = false, usedBy }] of entries) {
-    if (flag !== null && usedBy.includes(verb)) options[flag] = { type: parse === null ? "boolean" : "string", multiple: isList };
+  for (const [, { flag, short, parse, isList = false, usedBy }] of entries) {
+    if (flag === null || !usedBy.includes(verb)) continue;
+    options[flag] = { type: parse === null ? "boolean" : "string", multiple: isList, ...(short !== undefined && { short }) };
   }
   const { values, positionals, tokens } = parseArgs({
-    args: [...args],
+    // kubectl takes `-o=json`, where parseArgs would read the value "=json".
+    args: args.map((arg) => {
+      const [flag] = Object.entries(options).find(([, it]) => it.short !== undefined && arg.startsWith(`-${it.short}=`)) ?? [];
+      return flag === undefined ? arg : `--${flag}${arg.slice(2)}`;
+    }),
     options,
     strict: false,
     allowPositionals: true,

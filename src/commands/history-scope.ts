@@ -1,0 +1,29 @@
+import { oneLine } from "../core/template/one-line.ts";
+import type { KubernetesClient } from "../kubernetes/client.ts";
+import type { Settings } from "../settings/settings.ts";
+import { clusterProblem } from "./cluster-problem.ts";
+
+/** The namespace to read, chosen as kubectl chooses it; "" for all. */
+export function shownNamespace(
+  { allNamespaces, shownNamespace: given }: Pick<Settings, "allNamespaces" | "shownNamespace">,
+  client: Pick<KubernetesClient, "namespace">,
+): string {
+  return allNamespaces ? "" : given || client.namespace || "default";
+}
+
+/** What to say if `namespace` has no history; "" stands for all namespaces. */
+export function noHistory(namespace: string): string {
+  const remedy =
+    'Add a destination with "history: {}" to a Notification, and check that "kubectl get notifications -A" shows it as ready.';
+  if (namespace === "") return `the cluster has no history of rollouts. ${remedy}`;
+  return `the namespace ${oneLine(namespace)} has no history of rollouts. Try -A, or -n with the namespace of your GitRepos. If it is that one: ${remedy}`;
+}
+
+/** As `clusterProblem`, with remedies for a reader who needs no other right than to read the history. */
+export function historyProblem(error: unknown, namespace: string): string {
+  const narrower =
+    namespace === "" ? "If you may read only some namespaces, name one with -n" : "Name your GitRepos' namespace with -n";
+  const forbidden = `${narrower}, or ask the cluster admin for the role signalman-viewer.`;
+  const kind = "Point --context at the cluster that runs Fleet's controllers, or install or upgrade Signalman there.";
+  return clusterProblem(error, { forbidden, probe: "kubectl get rollouthistories", kind });
+}
