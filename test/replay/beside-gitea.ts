@@ -47,7 +47,7 @@ export async function besideGitea(
 function commentVersions(requests: readonly ReplayedRequest[]): BesideGitea["versions"] {
   const versions: Record<number, (readonly string[])[]> = {};
   // The assumed Gitea numbers all that is posted to it from 1, and an edit names only that id.
-  const posted = requests.filter(({ destination, request }) => destination !== "audit" && request.method === "POST");
+  const posted = requests.filter(({ request }) => request.url.includes("/api/v1/") && request.method === "POST");
   for (const { request } of requests) {
     const [, id] = /\/issues\/comments\/(\d+)$/.exec(request.url) ?? [];
     const created = id === undefined ? request : posted[Number(id) - 1]?.request;

@@ -3,6 +3,7 @@ import { sampleRow } from "../../../test/samples/comment-row.ts";
 import type { Changes } from "./changes.ts";
 import { commentBody } from "./comment.ts";
 import type { CommentRow } from "./comment-row.ts";
+import { renderComment } from "./comment-template.ts";
 
 function changesOf({ added = [], changed = [], removed = [], ...counts }: Partial<Changes>): Changes {
   return {
@@ -61,4 +62,14 @@ test("targets that got the same share a list, and a rollout of several pull requ
 test("a name or version from a chart stays text", () => {
   const changes = changesOf({ changed: [{ name: "a`@b", chartVersion: { before: ">=1 <2", after: "[x](y)\n# z" } }] });
   expect(lists({ changes })).toBe("The rollout\n- changes a\\`@\u200Bb: chart &gt;=1 &lt;2 → \\[x\\](y) # z");
+});
+
+test("a template of the user's can name the bundles, with the targets in the Notification's order", () => {
+  const body = "{{#each rows}}{{target}}:{{#each changes.removed}}{{name}}{{/each}} {{/each}}";
+  const rows = [
+    sampleRow({ target: "production" }),
+    sampleRow({ target: "staging", changes: changesOf({ removed: [{ name: "db" }] }) }),
+  ];
+  const comment = { marker: "", rows, targets: ["staging", "production"], pullRequest: { number: 1, title: "" } };
+  expect(renderComment({ type: "pullRequestComment", body }, comment)).toBe("\nstaging:db production: ");
 });

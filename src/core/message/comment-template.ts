@@ -6,7 +6,7 @@ import { renderField } from "../template/render-field.ts";
 import { type Comment, commentBody, inOrder } from "./comment.ts";
 import type { CommentRow } from "./comment-row.ts";
 import { stateLabel } from "./comment-words.ts";
-import { isoTime } from "./event-document.ts";
+import { isoTime, sentChanges } from "./event-document.ts";
 
 const cutNote = "\n\n(cut)";
 
@@ -42,6 +42,7 @@ function rowData(row: CommentRow): CommentData["rows"][number] {
     failedNames: [...row.failedNames],
     failureMessage,
     changed,
+    changes: row.changes === undefined ? null : sentChanges(row.changes),
     updatedTime: isoTime(row.updatedMs),
   };
 }

@@ -34,7 +34,7 @@ function stateWords(row: CommentRow): string {
       if (row.isSwitched === true) return `⚠️ No longer deployed: Fleet switched to ${commitText(row.rolledBackTo)}`;
       return `⚠️ History was rewritten: now ${commitText(row.rolledBackTo)}`;
     case "removed":
-      return "🗑️ Removed";
+      return headline === "" ? "🗑️ Removed" : `⚠️ ${headline}`;
   }
 }
 

@@ -86,7 +86,7 @@ export function sentDocument(message: Message): EventData {
   };
 }
 
-function sentChanges({
+export function sentChanges({
   added,
   changed,
   removed,

@@ -240,6 +240,9 @@ export const commentDataSchema = z.strictObject({
         failedNames: clusters.shape.failedNames,
         failureMessage: z.string().describe('Fleet\'s error message, shortened and untrusted; "" if nothing failed'),
         changed: z.boolean().describe("False if the commit changes nothing in this GitRepo"),
+        changes: changesSchema.describe(
+          "What the pull request's rollout does to the bundles; null if that is not known, or the row is of a later commit",
+        ),
         updatedTime: time,
       }),
     )

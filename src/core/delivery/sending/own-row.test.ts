@@ -5,9 +5,10 @@ import type { Changes } from "../../message/changes.ts";
 import type { MessageRollout } from "../../message/message.ts";
 import { sampleMessage } from "../../message/sample-message.ts";
 import type { StreamState } from "../stream/stream.ts";
-import { ownersIn, withOwnChange } from "./own-row.ts";
+import { headlineOf, ownersIn, withOwnChange } from "./own-row.ts";
 
 const { failure } = sampleMessage("GitRepoFailed").rollout;
+const allOfOneCluster = ["a", "b", "c"].map((bundle) => ({ cluster: "c1", bundle, message: "" }));
 const changing = (name: string, counts: Partial<Changes> = {}): Partial<MessageRollout> => ({
   changes: { added: [], changed: [{ name }], removed: [], addedCount: 0, changedCount: 1, removedCount: 0, ...counts },
 });
@@ -17,6 +18,11 @@ test.each<[string, Partial<MessageRollout>, boolean]>([
   ["another bundle", changing("shop-db"), false],
   ["a bundle that the cut list may lack", changing("shop-db", { changedCount: 11 }), true],
   ["another bundle, after a removal", changing("shop-db", { removed: [{ name: "shop-crds" }], removedCount: 1 }), true],
+  [
+    "more bundles of a cluster than are listed",
+    { ...changing("shop-db"), failure: { ...failure!, clusters: allOfOneCluster } },
+    true,
+  ],
   ["a bundle, if its changes are not known", { changes: undefined }, true],
   ["a rollout that changed nothing", { changed: false }, false],
   ["Fleet's Job", { changed: false, applied: false, failure: { kind: "job", message: "no", clusters: [] } }, true],
@@ -37,4 +43,9 @@ test("a row is alarming only for its owner, and only if its own target asks for 
     false,
     false,
   ]);
+});
+
+test("a removed GitRepo names the bundles whose resources stay", () => {
+  const rollout = changing("", { removed: [{ name: "db", keepsResources: true }, { name: "web" }], removedCount: 2 });
+  expect(headlineOf(sampleMessage("GitRepoRemoved", { rollout }))).toEqual({ headline: "Removed; no longer managed: db" });
 });

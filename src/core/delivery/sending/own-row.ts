@@ -3,7 +3,7 @@ import type { Revert } from "../../history/reverts.ts";
 import { limits } from "../../limits.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
 import type { Message, MessageRollout, NamedPullRequest } from "../../message/message.ts";
-import { shortSha } from "../../message/names.ts";
+import { listNames, shortSha } from "../../message/names.ts";
 import { progress } from "../../message/progress.ts";
 import { asSeenByPullRequest } from "../../message/pull-request-view.ts";
 import { writeSentence } from "../../message/sentence.ts";
@@ -20,8 +20,17 @@ type IsIn = (commit: string, part?: string) => boolean;
 export function headlineOf(message: Message): Pick<CommentRow, "headline" | "causeCommit"> {
   const { event, rollout } = message;
   if (event === "GitRepoWaiting") return { headline: `Waiting: ${writeSentence(progress(rollout), limits.summaryMax)}` };
+  if (event === "GitRepoRemoved") return keptHeadline(rollout);
   const headline = standingOpening(message);
   return headline === "" ? {} : { headline, causeCommit: rollout.failure?.causeCommit };
+}
+
+/** With `keepResources`, Fleet leaves a bundle's resources running when its GitRepo or target goes. */
+function keptHeadline({ changes }: MessageRollout): Pick<CommentRow, "headline"> {
+  const kept = changes?.removed.filter((it) => it.keepsResources).map((it) => it.name) ?? [];
+  if (kept.length === 0) return {};
+  if (kept.length === changes?.removedCount) return { headline: "No longer managed; its resources stay" };
+  return { headline: `Removed; no longer managed: ${listNames(kept, kept.length)}` };
 }
 
 /** The value of `CommentRow.named`. */
@@ -55,7 +64,9 @@ function failsElsewhere({ failure, changes }: MessageRollout): boolean {
   if (failure === null || failure.clusters.length === 0 || changes === undefined) return false;
   const own = new Set([...changes.added, ...changes.changed].map((it) => it.name));
   const isWhole = own.size > 0 && own.size === changes.addedCount + changes.changedCount + changes.removedCount;
-  return isWhole && failure.clusters.every((it) => !own.has(it.bundle));
+  // A message lists only a few failures. If they are all of one cluster, further bundles may fail there.
+  const mayHideOwn = failure.clusters[limits.namesInDescriptionMax - 1]?.cluster === failure.clusters[0]?.cluster;
+  return isWhole && !mayHideOwn && failure.clusters.every((it) => !own.has(it.bundle));
 }
 
 /** Keeps `changes` only for an owner, and sets `isAlarming`. */
