@@ -1062,6 +1062,12 @@ spec:
                           - rule: "!has(self.format) || self.format == 'template' || !has(self.contentType)"
                             message: contentType is used only with format template
                             fieldPath: .contentType
+                          - rule: has(self.remember) == has(self.followUp)
+                            message: remember and followUp need each other
+                            fieldPath: .remember
+                          - rule: "!has(self.remember) || !has(self.method) || !(self.method in ['GET', 'HEAD'])"
+                            message: GET and HEAD make nothing to follow up
+                            fieldPath: .remember
                         properties:
                           url:
                             description: "The receiver's URL: http or https. The part after the host may be a template; inserted values are percent-encoded."
@@ -1443,8 +1449,82 @@ spec:
                             type: string
                             minLength: 1
                             maxLength: 1024
+                          remember:
+                            description: "Values to keep from the answer to the first request, by name: CEL expressions over `answer`, each giving a string or
+                              a whole number. followUp reads them as remembered.NAME."
+                            type: object
+                            maxProperties: 5
+                            x-kubernetes-validations:
+                              - rule: size(self) > 0 && self.all(name, name.size() <= 32 && name.matches('^[a-z][a-zA-Z0-9]*$'))
+                                message: at least one value is needed, each with a name of letters and digits that begins with a small letter
+                            additionalProperties:
+                              type: string
+                              minLength: 1
+                              maxLength: 1024
+                          followUp:
+                            description: "The requests for later messages, which continue what the first request made: an edit, a reply. Needs remember."
+                            type: object
+                            required:
+                              - requests
+                            properties:
+                              per:
+                                description: "commit: later messages of the same commit follow up. failure: only a failure makes the first request, and all
+                                  messages until its end follow up. Default commit."
+                                type: string
+                                enum:
+                                  - commit
+                                  - failure
+                              lostWhen:
+                                description: "A CEL expression over `status` and `answer` of a refused follow-up. If it is true, the first request is sent again.
+                                  Default: status in [404, 410]."
+                                type: string
+                                minLength: 1
+                                maxLength: 1024
+                              requests:
+                                description: Sent in this order, to the webhook's host and with its headers and credentials. If one fails, all are repeated.
+                                type: array
+                                minItems: 1
+                                maxItems: 3
+                                items:
+                                  type: object
+                                  x-kubernetes-validations:
+                                    - rule: "!has(self.body) || !has(self.method) || !(self.method in ['GET', 'HEAD'])"
+                                      message: GET and HEAD send no body
+                                      fieldPath: .body
+                                  properties:
+                                    when:
+                                      description: "A CEL expression over the event's data. The request is sent only if it is true. Default: always."
+                                      type: string
+                                      minLength: 1
+                                      maxLength: 1024
+                                    method:
+                                      description: "The request's method. Default: the webhook's."
+                                      type: string
+                                      enum:
+                                        - POST
+                                        - PUT
+                                        - PATCH
+                                        - DELETE
+                                        - GET
+                                        - HEAD
+                                        - OPTIONS
+                                    path:
+                                      description: "A template. With a leading / it replaces the path and query of the webhook's URL; without, it is appended to that
+                                        path. Default: the webhook's URL."
+                                      type: string
+                                      pattern: ^([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})+$
+                                      minLength: 1
+                                      maxLength: 2048
+                                      x-kubernetes-validations:
+                                        - rule: "!self.matches('^([a-zA-Z]+:)?//')"
+                                          message: a follow-up goes to the webhook's host; write only the path
+                                    body:
+                                      description: "A template of the webhook's contentType. Default: the body that the first request would have for this message."
+                                      type: string
+                                      minLength: 1
+                                      maxLength: 32768
                           timeout:
-                            description: How long one attempt may take. Default 10s.
+                            description: How long one request may take. Default 10s.
                             type: string
                             pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                             minLength: 1
@@ -2435,6 +2515,12 @@ spec:
                                 - rule: "!has(self.format) || self.format == 'template' || !has(self.contentType)"
                                   message: contentType is used only with format template
                                   fieldPath: .contentType
+                                - rule: has(self.remember) == has(self.followUp)
+                                  message: remember and followUp need each other
+                                  fieldPath: .remember
+                                - rule: "!has(self.remember) || !has(self.method) || !(self.method in ['GET', 'HEAD'])"
+                                  message: GET and HEAD make nothing to follow up
+                                  fieldPath: .remember
                               properties:
                                 url:
                                   description: "The receiver's URL: http or https. The part after the host may be a template; inserted values are percent-encoded."
@@ -2816,8 +2902,82 @@ spec:
                                   type: string
                                   minLength: 1
                                   maxLength: 1024
+                                remember:
+                                  description: "Values to keep from the answer to the first request, by name: CEL expressions over `answer`, each giving a string or
+                                    a whole number. followUp reads them as remembered.NAME."
+                                  type: object
+                                  maxProperties: 5
+                                  x-kubernetes-validations:
+                                    - rule: size(self) > 0 && self.all(name, name.size() <= 32 && name.matches('^[a-z][a-zA-Z0-9]*$'))
+                                      message: at least one value is needed, each with a name of letters and digits that begins with a small letter
+                                  additionalProperties:
+                                    type: string
+                                    minLength: 1
+                                    maxLength: 1024
+                                followUp:
+                                  description: "The requests for later messages, which continue what the first request made: an edit, a reply. Needs remember."
+                                  type: object
+                                  required:
+                                    - requests
+                                  properties:
+                                    per:
+                                      description: "commit: later messages of the same commit follow up. failure: only a failure makes the first request, and all
+                                        messages until its end follow up. Default commit."
+                                      type: string
+                                      enum:
+                                        - commit
+                                        - failure
+                                    lostWhen:
+                                      description: "A CEL expression over `status` and `answer` of a refused follow-up. If it is true, the first request is sent again.
+                                        Default: status in [404, 410]."
+                                      type: string
+                                      minLength: 1
+                                      maxLength: 1024
+                                    requests:
+                                      description: Sent in this order, to the webhook's host and with its headers and credentials. If one fails, all are repeated.
+                                      type: array
+                                      minItems: 1
+                                      maxItems: 3
+                                      items:
+                                        type: object
+                                        x-kubernetes-validations:
+                                          - rule: "!has(self.body) || !has(self.method) || !(self.method in ['GET', 'HEAD'])"
+                                            message: GET and HEAD send no body
+                                            fieldPath: .body
+                                        properties:
+                                          when:
+                                            description: "A CEL expression over the event's data. The request is sent only if it is true. Default: always."
+                                            type: string
+                                            minLength: 1
+                                            maxLength: 1024
+                                          method:
+                                            description: "The request's method. Default: the webhook's."
+                                            type: string
+                                            enum:
+                                              - POST
+                                              - PUT
+                                              - PATCH
+                                              - DELETE
+                                              - GET
+                                              - HEAD
+                                              - OPTIONS
+                                          path:
+                                            description: "A template. With a leading / it replaces the path and query of the webhook's URL; without, it is appended to that
+                                              path. Default: the webhook's URL."
+                                            type: string
+                                            pattern: ^([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})+$
+                                            minLength: 1
+                                            maxLength: 2048
+                                            x-kubernetes-validations:
+                                              - rule: "!self.matches('^([a-zA-Z]+:)?//')"
+                                                message: a follow-up goes to the webhook's host; write only the path
+                                          body:
+                                            description: "A template of the webhook's contentType. Default: the body that the first request would have for this message."
+                                            type: string
+                                            minLength: 1
+                                            maxLength: 32768
                                 timeout:
-                                  description: How long one attempt may take. Default 10s.
+                                  description: How long one request may take. Default 10s.
                                   type: string
                                   pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                   minLength: 1

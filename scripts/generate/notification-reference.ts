@@ -34,8 +34,8 @@ const introduction = `<!-- Made by \`npm run generate\` from the schema in src/c
 
 Group \`signalman.dev\`, version \`v1alpha1\`. A ClusterNotification is the default for the GitRepos of all namespaces; a Notification is for
 the GitRepos of its own namespace. A Notification overrides the ClusterNotification of the same name, for the GitRepos that it selects, destination by
-destination (by \`name\`) and field by field; a list or a map is one field. An override that changes the \`url\` or
-\`urlSecretRef\` of a webhook does not inherit \`auth\`, \`headers\`, \`signing\` or \`tls\`. An override that changes the
+destination (by \`name\`) and field by field; a list or a map is one field. An override that changes the \`url\`,
+\`urlSecretRef\`, \`remember\` or \`followUp\` of a webhook does not inherit \`auth\`, \`headers\`, \`signing\` or \`tls\`. An override that changes the
 destination's type inherits nothing.
 
 \`signalman check FILE\` lists the problems in a file before you apply it; [troubleshooting](troubleshooting.md) explains each code.

@@ -4,6 +4,7 @@ import type { Send } from "../../src/core/delivery/stream/effect.ts";
 import type { FleetChange } from "../../src/core/fleet/record.ts";
 import type { CoreInput } from "../../src/core/step.ts";
 import type { DestinationIo } from "../../src/destinations/destination.ts";
+import type { HttpRequest, HttpResponse } from "../../src/http/request.ts";
 import type { LeaseClient } from "../../src/kubernetes/lease.ts";
 import type { RateLimits } from "../../src/hosts/github/rate-limits.ts";
 import type { Clock } from "../../src/clock/clock.ts";
@@ -17,6 +18,8 @@ export interface Seams {
   readonly store: (store: DeliveryStore) => DeliveryStore;
   readonly host: (host: RepositoryHost) => RepositoryHost;
   readonly io: (io: Io, send: Send) => Io;
+  /** Carries out a webhook request that its receiver accepts, and gives the answer. That may still be lost. */
+  readonly receiver: (request: HttpRequest) => HttpResponse;
   /** Sabotages damage the state here, because the engine reads the clock before each step of the core. */
   readonly clock: (clock: Clock, state: CoreState) => Clock;
   readonly notification: (object: unknown) => unknown;
@@ -38,6 +41,7 @@ export const noSeams: Seams = {
   store: (store) => store,
   host: (host) => host,
   io: (io) => io,
+  receiver: () => ({ status: 204, headers: {}, body: "" }),
   clock: (clock) => clock,
   notification: (object) => object,
   fleet: (change) => change,

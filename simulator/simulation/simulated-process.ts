@@ -115,6 +115,7 @@ function ioOf(
     ledger,
     gitHub,
     access,
+    seams,
     staleSinceMs,
     life,
     slots,
@@ -132,7 +133,7 @@ function ioOf(
       access.enter(rule.account);
       return { forRepository: async () => octokit, botLogin: async () => botLogin };
     }),
-    http: async (request) => await receive(options, request),
+    http: async (request) => await receive({ ...options, accept: seams.receiver }, request),
     secret: async (reference) => access.read(reference),
     inSlot: (slot, work) => slots.inSlot(slot, work),
   };

@@ -4,6 +4,7 @@ import type { FaultPlan } from "./fault-plan.ts";
 import type { Ledger } from "./ledger.ts";
 import type { Life } from "./life.ts";
 import { receiverAt } from "./moved-receiver.ts";
+import type { Seams } from "./seams.ts";
 import type { SimulatedAccess } from "./simulated-access.ts";
 
 export interface ReceiverOptions {
@@ -11,6 +12,7 @@ export interface ReceiverOptions {
   readonly faults: FaultPlan;
   readonly ledger: Ledger;
   readonly access: SimulatedAccess;
+  readonly accept: Seams["receiver"];
   readonly now: () => number;
   /** See Happened in ledger.ts. */
   readonly sinceMs: number;
@@ -44,25 +46,28 @@ export async function receive(options: ReceiverOptions, request: HttpRequest): P
     case null:
       break;
   }
-  const status = options.access.answerTo(request.headers["authorization"]);
-  note(options, request, { isTaken: status === 204, isLate: false });
+  const { isTaken, response } = arrive(options, request, { isLate: false });
   if (fault === "killAfter") return await life.dieHere("after a webhook");
   if (fault === "lost500") return { status: 500, headers: {}, body: "" };
   if (fault === "resetAfter") throw new HttpError("ConnectionLost", { message: "reset", mayHaveArrived: true });
-  if (status !== 204) return { status, headers: {}, body: "" };
-  if (fault === "hang") {
+  if (isTaken && fault === "hang") {
     await life.sleep(request.timeoutMs);
     throw new HttpError("TimedOut", { message: "timed out", mayHaveArrived: true });
   }
-  return { status, headers: {}, body: "" };
+  return response;
+}
+
+function arrive(options: ReceiverOptions, request: HttpRequest, { isLate }: { isLate: boolean }) {
+  const status = options.access.answerTo(request.headers["authorization"]);
+  const isTaken = status === 204;
+  note(options, request, { isTaken, isLate });
+  return { isTaken, response: isTaken ? options.accept(request) : { status, headers: {}, body: "" } };
 }
 
 /** Delays a request past its timeout. When it arrives, its sender may be dead or may have lost the Lease. */
 async function arriveLate(options: ReceiverOptions, request: HttpRequest): Promise<never> {
-  const { life, faults, access } = options;
-  life.onItsWay(request.timeoutMs + faults.outageMs(), () => {
-    note(options, request, { isTaken: access.answerTo(request.headers["authorization"]) === 204, isLate: true });
-  });
+  const { life, faults } = options;
+  life.onItsWay(request.timeoutMs + faults.outageMs(), () => void arrive(options, request, { isLate: true }));
   await life.sleep(request.timeoutMs);
   throw new HttpError("TimedOut", { message: "timed out", mayHaveArrived: true });
 }

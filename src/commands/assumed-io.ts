@@ -15,6 +15,8 @@ export interface ShownRequest {
   readonly headers: Readonly<Record<string, string>>;
   /** The exact body; "" if there is none. */
   readonly body: string;
+  /** Set by `render` and `send` for a request of `webhook.followUp`. */
+  readonly isFollowUp?: true;
 }
 
 interface AssumedIoOptions {

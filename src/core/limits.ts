@@ -50,6 +50,8 @@ export const limits = {
   parkedMs: 3_600_000,
   /** After an unknown outcome, writes wait until this long after the attempt began. GitHub ends requests by then. */
   unknownOutcomeMs: 10_000,
+  /** After a follow-up without an answer, its stream waits this long. Proxies commonly give up on a request after 60 s. */
+  lateFollowUpMs: 60_000,
   /** Requests in flight to one host, from all webhooks that go there. */
   hostInFlightMax: 64,
   /** Messages in flight to one owner on a host. Writes go one a second, and an outcome cannot overtake a message in flight. */

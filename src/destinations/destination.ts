@@ -2,6 +2,7 @@ import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import type { PullRequest, Repository } from "../core/history/relation.ts";
 import type { CommentRow } from "../core/message/comment-row.ts";
 import type { Message } from "../core/message/message.ts";
+import type { Thread } from "../core/message/webhook-thread.ts";
 import type { DestinationConfig, Rule, SecretReference } from "../core/notification/rule.ts";
 import type { HttpRequest, HttpResponse } from "../http/request.ts";
 import type { GitHost, HostedRepository } from "../ports/git-host.ts";
@@ -48,6 +49,8 @@ export interface Attempt<Config extends DestinationConfig = DestinationConfig> {
   readonly repository: Repository | null;
   /** True if an earlier attempt may have arrived: ask before writing. */
   readonly verify: boolean;
+  /** What a webhook's last delivered message left for follow-ups. */
+  readonly thread?: Thread | undefined;
 }
 
 /** Identifies this installation among others that report to the same repositories. */

@@ -1,5 +1,5 @@
 import type { Outcome } from "../core/delivery/stream/outcome.ts";
-import { type Condition, compileCondition } from "../core/notification/conditions/condition.ts";
+import { compileCondition, type Expression } from "../core/notification/conditions/condition.ts";
 import type { WebhookConfig } from "../core/notification/rule.ts";
 import { cut } from "../core/template/cut.ts";
 import { oneLine } from "../core/template/one-line.ts";
@@ -25,6 +25,7 @@ const passingErrors: ReadonlyMap<string, number> = new Map([
   ["request_timeout", 408],
   ["internal_error", 500],
   ["fatal_error", 500],
+  ["update_failed", 500],
   ["service_unavailable", 503],
 ]);
 
@@ -35,7 +36,7 @@ export function answerOutcome(config: WebhookConfig, response: HttpResponse, { r
   const answered = `${receiver} answered ${response.status}`;
   if (response.isBrokenOff === true) return { kind: "unknown", reason: `${answered}, but the response body is incomplete` };
   const answer = answerIn(response.body);
-  const result = conditionOf(config).ask({ answer });
+  const result = expressionOf(config, deliveredWhen).ask({ answer });
   if (result.kind === "yes") return { kind: "delivered" };
   const reason = cut(withoutSecrets(oneLine(reasonIn(answer)), secrets), receiverReasonMax);
   const meant = webhookOutcome({ ...response, status: passingErrors.get(reason) ?? response.status }, { receiver, now });
@@ -49,7 +50,7 @@ export function answerOutcome(config: WebhookConfig, response: HttpResponse, { r
 }
 
 /** Parses the answer as JSON. Returns the plain text if it is not JSON. */
-function answerIn(body: string): unknown {
+export function answerIn(body: string): unknown {
   try {
     return JSON.parse(body) as unknown;
   } catch {
@@ -77,11 +78,12 @@ function reasonIn(answer: unknown): string {
   return "";
 }
 
-/** A cache, because compiling a condition takes longer than evaluating it. */
-const compiled = new WeakMap<WebhookConfig, Condition>();
+/** A cache by configuration and source, because compiling an expression takes longer than evaluating it. */
+const compiled = new WeakMap<object, Map<string, Expression>>();
 
-function conditionOf(config: WebhookConfig): Condition {
-  const condition = compiled.get(config) ?? compileCondition(config.deliveredWhen);
-  compiled.set(config, condition);
-  return condition;
+export function expressionOf(config: object, source: string): Expression {
+  const known = compiled.get(config) ?? new Map<string, Expression>();
+  const expression = known.get(source) ?? compileCondition(source);
+  compiled.set(config, known.set(source, expression));
+  return expression;
 }

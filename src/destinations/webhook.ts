@@ -1,145 +1,99 @@
 import type { Outcome } from "../core/delivery/stream/outcome.ts";
+import type { FollowUp } from "../core/destination/kinds/webhook-config.ts";
 import { limits } from "../core/limits.ts";
-import { streamName } from "../core/message/stream-name.ts";
-import { type WebhookBody, webhookBody, withField } from "../core/message/webhook-body.ts";
-import { headerText, webhookHeaders } from "../core/message/webhook-headers.ts";
-import { webhookUrl } from "../core/message/webhook-url.ts";
+import { eventDocument } from "../core/message/event-document.ts";
+import { webhookBody } from "../core/message/webhook-body.ts";
+import { followUpBody, followUpPath } from "../core/message/webhook-follow-up.ts";
+import { hasFollowUp, mayBegin, type Remembered, rememberedFor, threadAfter } from "../core/message/webhook-thread.ts";
 import type { WebhookConfig } from "../core/notification/rule.ts";
-import { TemplateError } from "../core/template/template-problem.ts";
-import { EgressRefusedError } from "../http/egress.ts";
-import { HttpError } from "../http/http-error.ts";
-import type { Attempt, Destination } from "./destination.ts";
-import type { HttpRequest } from "../http/request.ts";
-import { SecretMissingError } from "../secrets/secret-missing-error.ts";
-import { UnusableSecretError } from "../secrets/unusable-secret-error.ts";
-import { answerOutcome } from "./webhook-answer.ts";
-import { authHeaders } from "./webhook-auth.ts";
-import { webhookOutcome } from "./webhook-outcome.ts";
-import { UsableSecrets } from "../secrets/usable-secrets.ts";
-import { webhookSignature } from "./webhook-signature.ts";
-import { tlsIdentity } from "../secrets/tls-identity.ts";
+import type { Destination } from "./destination.ts";
+import { answerIn, expressionOf } from "./webhook-answer.ts";
+import { rememberFrom } from "./webhook-remember.ts";
+import { exchange, type Exchanged, made, receiverOf, type WebhookTry } from "./webhook-request.ts";
 
 /**
- * A webhook: one request for each message. `webhook-id` and body are the same on every attempt, so the receiver can recognise a
- * repeat after a lost answer. `webhook-timestamp` is the time of the attempt (Standard Webhooks 1.0). `attempt.verify` is
- * ignored, because a receiver cannot be asked which messages it has.
+ * A webhook: one request for each message, or the follow-ups if the message continues a thread. `webhook-id` and body are the same
+ * on every attempt, so the receiver can recognise a repeat after a lost answer. `webhook-timestamp` is the time of the attempt
+ * (Standard Webhooks 1.0). `attempt.verify` is ignored, because a receiver cannot be asked which messages it has.
  */
 export const webhook: Destination<WebhookConfig> = {
   type: "webhook",
   async apply(attempt, io, signal): Promise<Outcome> {
-    const secrets = new UsableSecrets(io, signal);
-    let request: HttpRequest;
-    try {
-      request = await webhookRequest(attempt, { secrets, now: io.now() });
-    } catch (error) {
-      return unsent(error);
+    const { config, message } = attempt;
+    const trying = { attempt, io, signal };
+    if (!hasFollowUp(config)) return (await sendFirst(trying)).outcome;
+    const { followUp } = config;
+    const delivered = (values: Remembered): Outcome => {
+      const thread = threadAfter(config, message, values);
+      return { kind: "delivered", ...(thread !== null && { thread }) };
+    };
+    const remembered = rememberedFor(config, message, attempt.thread);
+    if (remembered !== null) {
+      const outcome = await sendFollowUps(trying, { followUp, remembered });
+      if (outcome !== "lost") return outcome.kind === "delivered" ? delivered(remembered) : outcome;
     }
-    const { receiver } = request;
-    try {
-      const response = await io.http(request, signal);
-      const outcome = webhookOutcome(response, { receiver, now: io.now() });
-      if (outcome.kind !== "delivered") return outcome;
-      return answerOutcome(attempt.config, response, { receiver, secrets: secrets.values, now: io.now() });
-    } catch (error) {
-      return unanswered(error, receiver);
+    if (!mayBegin(followUp, message)) {
+      const remark = `${receiverOf(config)} no longer has what the failure made, so nothing was sent`;
+      return { kind: "delivered", ...(remembered !== null && { remark }) };
     }
+    const { outcome, response, secrets } = await sendFirst(trying);
+    if (outcome.kind !== "delivered" || response === null) return outcome;
+    const taken = rememberFrom(followUp, response, secrets);
+    // The receiver has the message, so a retry would only post it again.
+    if (taken.kind === "unusable") return { kind: "delivered", remark: `no follow-up is possible: ${taken.reason}` };
+    return delivered(taken.remembered);
   },
 };
 
-/** @throws FieldError, SecretMissingError or UnusableSecretError; whatever else `io.secret` throws. */
-async function webhookRequest(
-  attempt: Attempt<WebhookConfig>,
-  { secrets, now }: { secrets: UsableSecrets; now: number },
-): Promise<HttpRequest> {
-  const { config, message, stream } = attempt;
-  // Templates first: if one fails, no Secret is read.
-  const content = made("body", () => webhookBody(config, attempt));
-  const headers = made("headers", () => webhookHeaders(config, attempt));
-  const written = made("url", () => webhookUrl(config, attempt));
-  const { contentType } = content;
-  const body = await withBodyAuth(content, config, secrets);
-  const timestamp = String(Math.floor(now / 1_000));
-  const [url, authorization, signature, tls] = await Promise.all([
-    config.urlSecret === null ? written : secrets.read(config.urlSecret, usableUrl),
-    authHeaders(config.auth, secrets),
-    config.signing === null ? null : webhookSignature(config.signing, secrets, { id: message.id, timestamp, body }),
-    config.tls === null ? null : tlsIdentity(config.tls, secrets),
-  ]);
-  return {
-    method: config.method,
-    url,
-    receiver: receiverOf(config),
-    headers: {
-      "user-agent": "signalman",
-      ...headers,
-      ...(contentType !== null && { "content-type": contentType }),
-      ...authorization,
-      "webhook-id": message.id,
-      "webhook-timestamp": timestamp,
-      ...(signature !== null && { "webhook-signature": signature }),
-      "signalman-stream": headerText(streamName(message, stream)),
-      "signalman-sequence": String(message.sequence),
-    },
-    body,
-    ...(tls !== null && { tls }),
-    timeoutMs: config.timeoutMs,
-  };
+async function sendFirst(trying: WebhookTry): Promise<Exchanged> {
+  const { config, message } = trying.attempt;
+  return await exchange(trying, () => {
+    return { id: message.id, method: config.method, path: "", content: made("body", () => webhookBody(config, trying.attempt)) };
+  });
 }
 
-async function withBodyAuth(content: WebhookBody, { auth }: WebhookConfig, secrets: UsableSecrets): Promise<string> {
-  if (auth.kind !== "body") return content.body;
-  const value = await secrets.read(auth.secret, (text, refuse) => text || refuse("an empty value"));
-  const body = withField(content, { name: auth.field, value });
-  if (body !== null) return body;
-  throw new FieldError(
-    `webhook.auth.body cannot add "${auth.field}". Make webhook.body a JSON object or a form without that field.`,
+/** Sends the requests whose `when` is true, until one fails. "lost": the receiver no longer has the thread. */
+async function sendFollowUps(
+  trying: WebhookTry,
+  { followUp, remembered }: { followUp: FollowUp; remembered: Remembered },
+): Promise<Outcome | "lost"> {
+  const { config, message, stream } = trying.attempt;
+  for (const [index, request] of followUp.requests.entries()) {
+    const field = `followUp.requests[${index}]`;
+    const wanted = expressionOf(followUp, request.when).ask(eventDocument(message));
+    if (wanted.kind === "error")
+      return { kind: "park", code: "TemplateFailed", reason: `webhook.${field}.when cannot be evaluated: ${wanted.error}` };
+    if (wanted.kind === "no") continue;
+    const content = { request, message, stream, remembered };
+    const exchanged = await exchange(trying, () => ({
+      // A receiver that drops repeated ids must not drop the second request of a message.
+      id: `${message.id}-${index + 1}`,
+      method: request.method,
+      path: made(`${field}.path`, () => followUpPath(config, content)),
+      content: made(`${field}.body`, () => followUpBody(config, content)),
+    }));
+    const { outcome } = exchanged;
+    if (outcome.kind === "delivered") continue;
+    if (outcome.kind !== "park") return afterLateArrival(exchanged, trying.io.now());
+    return isLost(followUp, exchanged) ? "lost" : { ...outcome, reason: `webhook.${field}: ${outcome.reason}` };
+  }
+  return { kind: "delivered" };
+}
+
+function isLost(followUp: FollowUp, { response }: Exchanged): boolean {
+  if (response === null) return false;
+  return (
+    expressionOf(followUp, followUp.lostWhen).ask({ status: response.status, answer: answerIn(response.body) }).kind === "yes"
   );
 }
 
 /**
- * The receiver's name in error messages: only the host, because paths are often secret. A URL from a Secret is not shown at all.
+ * Delays the stream after an edit that may still be on its way: it had no answer, or a gateway gave up on it (504). If it arrived
+ * after the next edit, it would bring back an older state.
  */
-function receiverOf({ url, urlSecret }: WebhookConfig): string {
-  if (urlSecret !== null) return `the URL in Secret ${urlSecret.namespace}/${urlSecret.name}`;
-  return /^https?:\/\/([^/?#]+)/.exec(url)?.[1] ?? "the receiver";
-}
-
-function usableUrl(value: string, refuse: (why: string) => never): string {
-  const url = URL.parse(value);
-  if (url === null || !/^https?:\/\/[^/?#]/.test(value) || value.length > limits.urlMax) return refuse("no http or https URL");
-  if (url.username !== "" || url.password !== "")
-    return refuse("a URL with a user name or password in it, which belongs in auth.basic");
-  return value;
-}
-
-/** A template error, with the field that holds the template. */
-class FieldError extends Error {
-  override readonly name = "FieldError";
-}
-
-function made<Made>(field: string, make: () => Made): Made {
-  try {
-    return make();
-  } catch (error) {
-    if (!(error instanceof TemplateError)) throw error;
-    throw new FieldError(`The template of webhook.${field} failed at ${error.message}`, { cause: error });
-  }
-}
-
-/** The outcome for an error that happened before the request was sent. */
-function unsent(error: unknown): Outcome {
-  if (error instanceof FieldError) return { kind: "park", code: "TemplateFailed", reason: error.message };
-  if (error instanceof SecretMissingError || error instanceof UnusableSecretError) {
-    return { kind: "park", code: "SecretMissing", reason: error.message };
-  }
-  const reason = error instanceof Error ? error.message.slice(0, limits.conditionMessageMax) : "a Secret could not be read";
-  return { kind: "retry", reason, notBeforeMs: 0, endpointUntilMs: 0, endpoint: "unasked" };
-}
-
-function unanswered(error: unknown, receiver: string): Outcome {
-  if (error instanceof EgressRefusedError) return { kind: "park", code: "EgressRefused", reason: error.message };
-  if (!(error instanceof HttpError)) return { kind: "unknown", reason: `the request to ${receiver} failed` };
-  if (error.code === "InvalidRequest") return { kind: "park", code: "Refused", reason: error.message };
-  if (error.mayHaveArrived) return { kind: "unknown", reason: error.message };
-  return { kind: "retry", reason: error.message, notBeforeMs: 0, endpointUntilMs: 0 };
+function afterLateArrival({ outcome, response }: Exchanged, now: number): Outcome {
+  const settledMs = now + limits.lateFollowUpMs;
+  if (outcome.kind === "unknown" && response === null) return { ...outcome, settledMs };
+  if (outcome.kind !== "retry" || response?.status !== 504) return outcome;
+  return { ...outcome, notBeforeMs: Math.max(outcome.notBeforeMs, settledMs) };
 }

@@ -130,7 +130,7 @@ export class Actor {
   }
 
   async #apply(send: Send, rows: DestinationIo["rows"]): Promise<Outcome> {
-    const { stream, rule, message, verify } = send;
+    const { stream, rule, message, verify, thread } = send;
     const { clock, io, instance } = this.#ports;
     const attempt = {
       rule,
@@ -138,6 +138,7 @@ export class Actor {
       stream: writerOf(stream),
       instance,
       verify,
+      thread,
       repository: parseRepository(message.gitRepo.repo),
     };
     try {

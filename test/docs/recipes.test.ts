@@ -47,7 +47,8 @@ test.each(recipes)("%s names a named installation", async (file) => {
 
 test("each recipe's messages for a failure and for the recovery", async () => {
   const told: string[] = [];
-  for (const file of recipes) {
+  // The others are in recipes-one-message.test.ts.
+  for (const file of recipes.filter((it) => !/one-message|issue/.test(it))) {
     for (const event of ["GitRepoFailed", "GitRepoReady"]) {
       const [first] = await rendered(file, event);
       const { method, url, body } = first?.request ?? { method: "", url: "", body: "{}" };

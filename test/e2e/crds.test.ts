@@ -12,7 +12,7 @@ import { startControlPlane } from "../control-plane/start.ts";
 import type { ControlPlane } from "../control-plane/start.ts";
 import { badAccounts } from "../notifications/bad-accounts.ts";
 import { badDestinations, badNotifications } from "../notifications/bad-notifications.ts";
-import { badWebhooks } from "../notifications/bad-webhooks.ts";
+import { badFollowUps, badWebhooks } from "../notifications/bad-webhooks.ts";
 import { refusedByCheckAlone } from "../notifications/refused-by-check-alone.ts";
 import { problemsOf } from "../notifications/told-of.ts";
 
@@ -67,7 +67,7 @@ describe("the CRDs on a real API server", () => {
     return client.request("POST", `${path}?dryRun=All&fieldValidation=Strict`, { body: object });
   }
 
-  const bad = Object.entries({ ...badNotifications, ...badDestinations, ...badWebhooks, ...badAccounts }).filter(
+  const bad = Object.entries({ ...badNotifications, ...badDestinations, ...badWebhooks, ...badFollowUps, ...badAccounts }).filter(
     ([title]) => !unsendable.has(title),
   );
 

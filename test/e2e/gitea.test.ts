@@ -6,6 +6,7 @@ import type { MergeMethod } from "../../simulator/world/github-pull-request.ts";
 import type { GiteaRepository } from "../gitea/gitea-repository.ts";
 import { treeOfFiles } from "../../simulator/world/fleet-tree-of-files.ts";
 import { simulatedGitLab } from "../contract/host-under-test.ts";
+import { recipe } from "../samples/recipe.ts";
 import { GiteaStage } from "./gitea-stage.ts";
 
 let world: GiteaStage;
@@ -155,6 +156,23 @@ test("a rollback and a force-push are reported", async () => {
   await says(3, /History was rewritten/);
 });
 
+const issues = () => blog.call<{ number: number; title: string; state: string }[]>("GET", "/issues?type=issues&state=all");
+
+test("the issue recipe opens an issue for a failure", async () => {
+  const { webhook, ...destination } = recipe("issue");
+  const auth = { bearer: { secretRef: world.account().auth.tokenSecretRef } };
+  const url = `${world.gitea.url}/api/v1/repos/acme/blog/issues`;
+  await world.notify("issue", { ...specOf("blog"), destinations: [{ ...destination, webhook: { ...webhook, url, auth } }] });
+  await blog.git.commit({ "app/page.yaml": "kind: Nothing" });
+  await blog.push();
+  // A kill before the number is stored may open a second issue.
+  const deliveries = "/apis/signalman.dev/v1alpha1/namespaces/fleet-default/deliveries";
+  await expect
+    .poll(async () => JSON.stringify(await world.stage.client.request("GET", deliveries)), soon)
+    .toContain("remembered");
+  expect(await issues()).toMatchObject([{ title: "fleet-default/blog fails", state: "open" }]);
+});
+
 test("kill -9 and an outage of Gitea lose nothing", async () => {
   await shows(await merge("killed", "merge"), /^(pending|success)/);
   await product.kill();
@@ -167,6 +185,16 @@ test("kill -9 and an outage of Gitea lose nothing", async () => {
   await world.gitea.resume();
   await shows(sha, deployed);
   await says(7, /Deployed/);
+});
+
+test("the next process closes that issue on the recovery: one issue, closed once", async () => {
+  const { number } = (await issues())[0]!;
+  await blog.git.commit({ "app/page.yaml": "fixed" });
+  await blog.push();
+  await says(number, /deployed to 2\/2 clusters/, blog);
+  expect(await issues()).toMatchObject([{ number, state: "closed" }]);
+  const timeline = await blog.call<{ type: string }[]>("GET", `/issues/${number}/timeline`);
+  expect(timeline.map((it) => it.type)).toEqual(["close", "comment"]);
 });
 
 test("each report came once, and in order", async () => {

@@ -6,6 +6,40 @@ const bare = (fields: string) => `${head}spec: { destinations: [{ name: chat, we
 const webhook = (fields: string) => bare(`url: "https://hooks.example.com/x", ${fields}`);
 const to = (url: string) => bare(`url: "${url}"`);
 const secret = "{ name: hook, key: token }";
+const remembering = (values: string) => webhook(`remember: ${values}, followUp: { requests: [{}] }`);
+const following = (fields: string) => webhook(`remember: { id: answer.id }, followUp: { ${fields} }`);
+const requesting = (fields: string) => following(`requests: [{ ${fields} }]`);
+
+/** Bad values of `remember` and `followUp`. */
+export const badFollowUps: Readonly<Record<string, string>> = {
+  "remember without followUp": webhook("remember: { id: answer.id }"),
+  "followUp without remember": webhook("followUp: { requests: [{}] }"),
+  "remember with GET": webhook("method: GET, remember: { id: answer.id }, followUp: { requests: [{}] }"),
+  "remember nothing": remembering("{}"),
+  "remember six values": remembering("{ a: answer.a, b: answer.b, c: answer.c, d: answer.d, e: answer.e, f: answer.f }"),
+  "remember under a name with a dash": remembering("{ message-id: answer.id }"),
+  "remember a field by its name alone": remembering("{ id: id }"),
+  "remember a template": remembering('{ id: "{{answer.id}}" }'),
+  "remember a comparison": remembering("{ id: answer.id == 1 }"),
+  "follow-ups per cluster": following("per: cluster, requests: [{}]"),
+  "a follow-up outside of requests": following("path: edit, requests: [{}]"),
+  "no follow-ups": following("requests: []"),
+  "four follow-ups": following("requests: [{}, {}, {}, {}]"),
+  "lost by a status that is a text": following(`lostWhen: status == "404", requests: [{}]`),
+  "a follow-up with a url": requesting('url: "https://other.example.com/x"'),
+  "a follow-up with a host in its path": requesting('path: "https://other.example.com/x"'),
+  "a follow-up with a host without a scheme": requesting('path: "//{{remembered.id}}/x"'),
+  "a follow-up that goes up its path": requesting("path: ../chat.update"),
+  "a follow-up with a space in its path": requesting("path: a b"),
+  "a follow-up with a value that is not remembered": requesting('path: "{{remembered.ts}}"'),
+  "a follow-up with a value outside of quotes": requesting(`body: '{"id": {{remembered.id}} }'`),
+  "a follow-up that makes no JSON": requesting(`body: '{"id": "{{remembered.id}}",}'`),
+  "a follow-up with a body and GET": requesting('method: GET, body: "{}"'),
+  "a follow-up when a misspelt field": requesting("when: endsFailur"),
+  "a remembered value in the first request": webhook(
+    `format: template, body: '{"id": "{{remembered.id}}"}', remember: { id: answer.id }, followUp: { requests: [{}] }`,
+  ),
+};
 
 export const badWebhooks: Readonly<Record<string, string>> = {
   "a webhook that is its address": `${head}spec: { destinations: [{ name: chat, webhook: "https://hooks.example.com/T0/hush" }] }`,

@@ -39,6 +39,7 @@ export function streamPlayer(type: DestinationConfig["type"], knowledge: Knowled
   return {
     look,
     state: () => state,
+    now: () => now,
     answer: (stream: string, outcome: Outcome = { kind: "delivered" }) => feed({ kind: "sent", stream, outcome }),
     /** Writes what is due, such as an acknowledgement. */
     save: () => feed(null),

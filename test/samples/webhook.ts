@@ -14,5 +14,6 @@ export const sampleWebhook: WebhookConfig = {
   signing: null,
   tls: null,
   deliveredWhen: "",
+  followUp: null,
   timeoutMs: 10_000,
 };

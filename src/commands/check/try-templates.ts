@@ -2,15 +2,17 @@ import { eventDocument } from "../../core/message/event-document.ts";
 import type { Message } from "../../core/message/message.ts";
 import { sampleMessage } from "../../core/message/sample-message.ts";
 import { webhookBody } from "../../core/message/webhook-body.ts";
+import { followUpBody } from "../../core/message/webhook-follow-up.ts";
 import { compileCondition } from "../../core/notification/conditions/condition.ts";
 import { defaultEvents } from "../../core/notification/schema/destination-events.ts";
 import { incompletenessOf } from "../../core/notification/schema/incomplete.ts";
 import { makeWebhookConfig } from "../../core/notification/resolving/make-webhook-config.ts";
 import type { Notification } from "../../core/notification/schema/notification.ts";
-import type { EventType, Problem } from "../../core/notification/rule.ts";
+import type { EventType, Problem, WebhookConfig } from "../../core/notification/rule.ts";
 import { wholeDestination } from "../../core/notification/resolving/target-set.ts";
 import type { WrittenDestination } from "../../core/notification/schema/written-destination.ts";
 import type { WrittenSpec } from "../../core/notification/schema/written-target.ts";
+import type { WrittenWebhook } from "../../core/notification/schema/written-webhook.ts";
 import { TemplateError } from "../../core/template/template-problem.ts";
 
 /**
@@ -19,42 +21,64 @@ import { TemplateError } from "../../core/template/template-problem.ts";
  */
 export function tryTemplates({ spec }: Notification, above: Notification | null): readonly Problem[] {
   const levels = { spec, above: above?.spec ?? null };
-  return bodiesIn(spec).flatMap(({ destination, target, path }) => {
+  return webhooksIn(spec).flatMap(({ destination, target, path, written }) => {
     const whole = wholeDestination(levels, { target, destination });
-    const problem = whole === null || incompletenessOf(whole).length > 0 ? null : firstProblem(whole);
-    return problem === null ? [] : [{ ...problem, path: [...path, "webhook", "body"] }];
+    if (whole === null || incompletenessOf(whole).length > 0) return [];
+    return bodiesOf(written, makeWebhookConfig(whole.webhook ?? {}, "")).flatMap((body) => {
+      const problem = firstProblem(whole, body);
+      return problem === null ? [] : [{ ...problem, path: [...path, "webhook", ...body.path] }];
+    });
   });
 }
 
-interface WrittenBody {
+interface PlacedWebhook {
   readonly destination: string;
   readonly target: string;
   readonly path: Problem["path"];
+  readonly written: WrittenWebhook;
 }
 
-function bodiesIn({ destinations, targets = [] }: WrittenSpec): readonly WrittenBody[] {
-  const bodies = (written: readonly WrittenDestination[], place: Omit<WrittenBody, "destination">) =>
-    written.flatMap(({ name, webhook }, index) =>
-      webhook?.body === undefined ? [] : [{ ...place, destination: name, path: [...place.path, "destinations", index] }],
+function webhooksIn({ destinations, targets = [] }: WrittenSpec): readonly PlacedWebhook[] {
+  const webhooks = (all: readonly WrittenDestination[], place: Pick<PlacedWebhook, "target" | "path">) =>
+    all.flatMap(({ name, webhook: written }, index) =>
+      written === undefined ? [] : [{ ...place, written, destination: name, path: [...place.path, "destinations", index] }],
     );
   return [
-    ...bodies(destinations, { target: "", path: ["spec"] }),
-    ...targets.flatMap((it, index) => bodies(it.destinations ?? [], { target: it.name, path: ["spec", "targets", index] })),
+    ...webhooks(destinations, { target: "", path: ["spec"] }),
+    ...targets.flatMap((it, index) => webhooks(it.destinations ?? [], { target: it.name, path: ["spec", "targets", index] })),
   ];
 }
 
-function firstProblem({
-  events = defaultEvents.webhook,
-  when = "",
-  webhook = {},
-}: WrittenDestination): Omit<Problem, "path"> | null {
-  const config = makeWebhookConfig(webhook, "");
-  const condition = when === "" ? null : compileCondition(when);
+interface Body {
+  /** Below `webhook`. */
+  readonly path: Problem["path"];
+  /** A condition of its own, beside the destination's. */
+  readonly when: string;
+  readonly render: (message: Message) => unknown;
+}
+
+/** The bodies that are written at this level. `config` is the merge of all levels. */
+function bodiesOf(written: WrittenWebhook, config: WebhookConfig): readonly Body[] {
+  const first: Body = { path: ["body"], when: "", render: (message) => webhookBody(config, { message, stream: "" }) };
+  const requests = written.followUp === undefined ? [] : (config.followUp?.requests ?? []);
+  const remembered = Object.fromEntries(Object.keys(written.remember ?? {}).map((it) => [it, "1"]));
+  const later = requests.flatMap((request, index): Body[] => {
+    const render = (message: Message) => followUpBody(config, { request, message, stream: "", remembered });
+    return request.body === "" ? [] : [{ path: ["followUp", "requests", index, "body"], when: request.when, render }];
+  });
+  return written.body === undefined ? later : [first, ...later];
+}
+
+function firstProblem(
+  { events = defaultEvents.webhook, when = "" }: WrittenDestination,
+  body: Body,
+): Omit<Problem, "path"> | null {
+  const conditions = [when, body.when].filter((it) => it !== "").map(compileCondition);
   for (const event of events) {
     for (const { words, message } of samplesOf(event)) {
-      if (condition !== null && condition.ask(eventDocument(message)).kind !== "yes") continue;
+      if (conditions.some((it) => it.ask(eventDocument(message)).kind !== "yes")) continue;
       try {
-        webhookBody(config, { message, stream: "" });
+        body.render(message);
       } catch (error) {
         if (!(error instanceof TemplateError)) throw error;
         const { code, line, column, message: what } = error.problem;

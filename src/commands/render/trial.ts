@@ -3,6 +3,7 @@ import { streamKey } from "../../core/delivery/stream/stream.ts";
 import { parseRepository } from "../../core/history/parse-repository.ts";
 import { eventDocument } from "../../core/message/event-document.ts";
 import type { Message } from "../../core/message/message.ts";
+import type { Thread } from "../../core/message/webhook-thread.ts";
 import { nameOf } from "../../core/notification/resolving/context-conflicts.ts";
 import type { NotificationProblem } from "../../core/notification/schema/notification.ts";
 import type { Rule } from "../../core/notification/rule.ts";
@@ -16,6 +17,8 @@ export interface Trial {
   readonly stream: string;
   /** A reason not to send the message, apart from `events` and `when`; "" if there is none. */
   readonly unfit: string;
+  /** Set in the step that tries a webhook's follow-ups (trial-steps.ts). */
+  readonly thread?: Thread;
 }
 
 export interface Trials {
@@ -29,8 +32,8 @@ export interface Trials {
 }
 
 /** The attempt that `run` would make. */
-export function attemptOf({ rule, message, stream }: Trial, instance: Instance): Omit<Attempt, "config"> {
-  return { rule, message, stream, instance, repository: parseRepository(message.gitRepo.repo), verify: false };
+export function attemptOf({ rule, message, stream, thread }: Trial, instance: Instance): Omit<Attempt, "config"> {
+  return { rule, message, stream, instance, repository: parseRepository(message.gitRepo.repo), verify: false, thread };
 }
 
 /** The key of the stream that `run` would use. Assumes that a cluster's display name is its object name. */

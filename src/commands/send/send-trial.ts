@@ -8,8 +8,9 @@ import type { ShownRequest } from "../assumed-io.ts";
 import type { GitHubSettings } from "../assumed-site.ts";
 import type { Connections } from "../connections.ts";
 import { destinationIo } from "../destination-io.ts";
-import { renderTrial } from "../render/render-trial.ts";
+import { renderStep, renderTrial } from "../render/render-trial.ts";
 import { attemptOf, type Trial } from "../render/trial.ts";
+import { inSteps } from "../render/trial-steps.ts";
 
 /** A request that was sent, and the status of its answer; null if none came. */
 export interface SentRequest {
@@ -36,11 +37,11 @@ interface SendOptions {
  * never sees secrets. GitHub writes are shown as sent, because they depend on what GitHub already has.
  */
 export async function sendTrial(trial: Trial, { instance, settings, connections, signal }: SendOptions): Promise<SentTrial> {
-  const rendered = await renderTrial(trial, { instance, settings, signal });
-  const { silence, failure } = rendered;
+  const options = { instance, settings, signal };
+  const { silence, failure } = await renderTrial(trial, options);
   if (silence !== "" || failure !== null) return { requests: [], silence, outcome: failure ?? { kind: "delivered" } };
   const requests: SentRequest[] = [];
-  const webhooks = rendered.requests.values();
+  const rendered: ShownRequest[] = [];
   const { message } = trial;
   const io: DestinationIo = {
     ...(await wireIo({ connections, signal }))(trial.rule.account),
@@ -48,7 +49,7 @@ export async function sendTrial(trial: Trial, { instance, settings, connections,
     now: () => message.createdMs,
   };
   const http: DestinationIo["http"] = async (request, abort) => {
-    const { value } = webhooks.next();
+    const value = rendered.shift();
     if (value === undefined) throw new Error("the destination sends more requests than were rendered");
     try {
       const answer = await io.http(request, abort);
@@ -62,7 +63,11 @@ export async function sendTrial(trial: Trial, { instance, settings, connections,
   connections.onHostWrite = ({ method, url, headers, body, status }) => {
     requests.push({ request: { method, url, headers: shownHeaders(headers), body }, status });
   };
-  const outcome = await applyTo(attemptOf(trial, instance), { ...io, http }, signal);
+  const outcome = await inSteps(trial, async (step) => {
+    // A follow-up is rendered again, with the values that the receiver has really given.
+    await renderStep(step, options, rendered);
+    return await applyTo(attemptOf(step, instance), { ...io, http }, signal);
+  });
   const isSilent = outcome.kind === "delivered" && requests.length === 0;
   return { requests, outcome, silence: isSilent ? `${io.host.title} is already up to date` : "" };
 }

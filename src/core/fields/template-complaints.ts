@@ -5,7 +5,7 @@ import type { Complaint } from "./schema-parts.ts";
 /** Checks the template in the field at `path`. `contentType` chooses the escaping, and `shape` is the data that it may read. */
 export function templateComplaints(
   source: string,
-  { path = [], ...kind }: { readonly contentType: string; readonly shape?: Shape; readonly path?: readonly string[] },
+  { path = [], ...kind }: { readonly contentType: string; readonly shape?: Shape; readonly path?: readonly (string | number)[] },
 ): readonly Complaint[] {
   return checkTemplate(source, kind).map(({ code, line, column, message }): Complaint => {
     return { code, path, message: `Line ${line}, column ${column}: ${message}`, at: { line, column } };

@@ -62,6 +62,26 @@ export const webhookUrlSchema = text({
   cel: [hostCel, { rule: credentialsRule, message: "a URL may not have a user name or password in it; use auth" }],
 });
 
+/** The path of a webhook's follow-up. Its template is checked where the names of the remembered values are known. */
+export const webhookPathSchema = text({
+  max: limits.urlMax,
+  pattern: `^([${inUrl}]|\\{\\{[^{}]*\\}\\})+$`,
+  code: "InvalidUrl",
+  isSecret: true,
+  allowed: "a path. Percent-encode special characters (%20 for a space), as in messages/{{remembered.id}}",
+  complain: (value) => complainOfPath(value) ?? complainOfFragment(value),
+  cel: [{ rule: "!self.matches('^([a-zA-Z]+:)?//')", message: "a follow-up goes to the webhook's host; write only the path" }],
+});
+
+function complainOfPath(value: string): Complaint | null {
+  if (/^([a-z]+:)?\/\//i.test(value)) {
+    const message = "A follow-up always goes to the host of the webhook's URL. Write only the path, like /api/chat.update.";
+    return { code: "InvalidUrl", message };
+  }
+  if (!/^(?:[^?]*\/)?(?:\.|%2e){1,2}(?:[/?]|$)/i.test(value.replaceAll(inserted, "x"))) return null;
+  return { code: "InvalidUrl", message: 'A segment "." or ".." is not allowed. Write the whole path, beginning with "/".' };
+}
+
 function complainOfUrl(value: string, remedy: string): Complaint | null {
   if (/^https?:\/\/[^/?#]*@/u.test(value)) {
     return { code: "UrlCredentials", message: `A URL may not have a user name or password in it. ${remedy}` };

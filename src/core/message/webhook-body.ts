@@ -22,12 +22,15 @@ export function webhookBody(config: WebhookConfig, { message, stream }: { messag
       return { contentType: "application/json", body: eventBody(message, stream) };
     case "cloudevents":
       return { contentType: "application/cloudevents+json; charset=utf-8", body: cloudEvent(message, stream) };
-    case "template": {
-      const { body: source, contentType } = config;
-      const body = renderField(config, { source, contentType, context: templateContext(message, stream) });
-      return { contentType: withCharset(contentType), body };
-    }
+    case "template":
+      return templateBody(config, { source: config.body, context: templateContext(message, stream) });
   }
+}
+
+/** @throws TemplateError if the template is wrong or does not render. */
+export function templateBody(config: WebhookConfig, { source, context }: { source: string; context: object }): WebhookBody {
+  const { contentType } = config;
+  return { contentType: withCharset(contentType), body: renderField(config, { source, contentType, context }) };
 }
 
 /** Adds the charset to `text/*` types. JSON needs none: it is UTF-8 by definition. */

@@ -30,7 +30,7 @@ export function checkTemplate(
   const end = checker.nodes(template.nodes, { contexts: [shape], isInEach: 0 }, jsonStart);
   if (escapingOf(contentType) === "json" && problems.length === 0 && end.isInString)
     checker.add("TemplateJson", { line: 1, column: 1 }, "The body ends inside of a string: a quote is missing.");
-  const trial = escapingOf(contentType) === "json" && checker.problems.length === 0 ? jsonTrial(template) : null;
+  const trial = escapingOf(contentType) === "json" && checker.problems.length === 0 ? jsonTrial(template, shape) : null;
   if (trial !== null) checker.problems.push(trial);
   return checker.problems.toSorted((a, b) => a.line - b.line || a.column - b.column);
 }

@@ -1,21 +1,21 @@
 import { renderTemplate } from "./evaluate.ts";
 import { openRecord } from "./open-record.ts";
 import type { Template } from "./parse-template.ts";
-import { contextShape, type Shape } from "./shape.ts";
+import type { Shape } from "./shape.ts";
 import { TemplateError, type TemplateProblem } from "./template-problem.ts";
 
 /**
  * Renders a template with full and with empty sample data, and returns a problem only if both results are invalid JSON. Other
  * errors are ignored. A template that is invalid only for some events fails when such an event is sent.
  */
-export function jsonTrial(template: Template): TemplateProblem | null {
-  const full = problemOf(template, { isFull: true });
-  return full === null || problemOf(template, { isFull: false }) === null ? null : full;
+export function jsonTrial(template: Template, shape: Shape): TemplateProblem | null {
+  const full = problemOf(template, { shape, isFull: true });
+  return full === null || problemOf(template, { shape, isFull: false }) === null ? null : full;
 }
 
-function problemOf(template: Template, { isFull }: { isFull: boolean }): TemplateProblem | null {
+function problemOf(template: Template, { shape, isFull }: { shape: Shape; isFull: boolean }): TemplateProblem | null {
   try {
-    renderTemplate(template, { context: sampleOf(contextShape, isFull) as object, escaping: "json" });
+    renderTemplate(template, { context: sampleOf(shape, isFull) as object, escaping: "json" });
     return null;
   } catch (error) {
     const problem = error instanceof TemplateError ? error.problem : null;

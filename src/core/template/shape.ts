@@ -32,6 +32,15 @@ export const statusShape: Shape = shapeOf(z.toJSONSchema(statusContextSchema) as
 /** The data for the body of a pull request's comment. */
 export const commentShape: Shape = shapeOf(z.toJSONSchema(commentDataSchema) as JsonSchema);
 
+/** The data for the templates of a webhook's follow-up, which remembers values of these names. */
+export function followUpShape(names: readonly string[]): Shape {
+  const remembered: Shape = { kind: "object", fields: new Map(names.map((it) => [it, { kind: "text" }])) };
+  return {
+    kind: "object",
+    fields: new Map([...(contextShape.kind === "object" ? contextShape.fields : []), ["remembered", remembered]]),
+  };
+}
+
 /** The shape of a field, an item (`.[0]`) or a length; null if there is none of that name. */
 export function fieldOf(shape: Shape, name: string): Shape | null {
   if (shape.kind === "object") return shape.fields.get(name) ?? shape.others ?? null;

@@ -9,6 +9,7 @@ import type { StreamState } from "../stream/stream.ts";
 import { type ReceiverPosition, positionAfter } from "../stream/receiver-position.ts";
 import type { Pass } from "./pass.ts";
 import { amendLast } from "../stream/queue.ts";
+import { endThreadOfFailure } from "../stream/thread.ts";
 
 // Events that a receiver did not ask for still change its standing, and the next message is compared with that standing.
 
@@ -23,6 +24,7 @@ export function noteReady(state: DeliveryState, { stream, rule, rollout }: Pass,
   const isNoted = ((lastKeptMessage(stream, rule) ?? stream).runningUnreported ?? "") === running && !isRecovered;
   if (traitsOf(stream.destinationType).marksCommits || isNoted) return;
   endFailure(stream);
+  if (lastKeptMessage(stream, rule) === undefined) endThreadOfFailure(stream);
   noteRunningUnreported(stream, rule, running);
   if (isRecovered) endLast(stream, rule, "GitRepoReady");
   markUnsaved(state, stream, { isUrgent: false, now });

@@ -132,12 +132,8 @@ function send(state: DeliveryState, { stream, rule, message, address }: Due, now
   becomeSending(stream, now);
   // The destination chooses the budget by this flag.
   const { isUnchanged: _, ...urgent } = message;
-  return [
-    {
-      kind: "send",
-      send: { stream: stream.key, rule, message: hasOnlyUnchanged(stream) ? message : urgent, verify: front.verify },
-    },
-  ];
+  const sent = { stream: stream.key, rule, message: hasOnlyUnchanged(stream) ? message : urgent, verify: front.verify };
+  return [{ kind: "send", send: stream.thread === null ? sent : { ...sent, thread: stream.thread } }];
 }
 
 /** A lower value is sent first: what changed or failed before "No changes", and in each, outcomes before progress. */

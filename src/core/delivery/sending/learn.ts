@@ -18,6 +18,7 @@ import type { StreamState } from "../stream/stream.ts";
 import { positionOf } from "../stream/receiver-position.ts";
 import { recordJournal } from "../stream/observed.ts";
 import { acknowledgeRow } from "../stream/rows.ts";
+import { acknowledgeThread } from "../stream/thread.ts";
 
 /**
  * Applies the outcome of a try to its stream. After a failure the GitRepo is also judged again (`touchAfter` in core/step.ts),
@@ -38,6 +39,10 @@ export function learn(
   if (stream.orphanedFor === "moved") markUnsaved(state, stream, { isUrgent: true, now });
   const send = { stream: key, message, rule };
   if (outcome.kind !== "delivered") return [{ kind: "note", note: learnFailure(state, { stream, send, outcome }, now) }];
+  const hadThread = stream.thread !== null;
+  acknowledgeThread(stream, outcome.thread ?? null, message);
+  // Until a thread's values are stored, a crash repeats its first request.
+  if (hadThread || stream.thread !== null) markUnsaved(state, stream, { isUrgent: true, now });
   deliver(state, { stream, message }, now);
   return [{ kind: "note", note: { ...send, ...outcome } }];
 }

@@ -14,6 +14,7 @@ import { adoptPossible, adoptStanding } from "../stream/standing.ts";
 import { followGitRepo } from "../stream/attachment.ts";
 import { adoptObserved } from "../stream/observed.ts";
 import { adoptRows } from "../stream/rows.ts";
+import { adoptThread } from "../stream/thread.ts";
 
 /**
  * Merges a former Lease holder's late write of the Delivery. Receivers may have seen its positions, and its unsent messages must
@@ -73,6 +74,7 @@ function continueFrom(stream: StreamState, other: StreamState): void {
   adoptObserved(stream, other);
   adoptStanding(stream, other);
   adoptRows(stream, other);
+  adoptThread(stream, other);
   forgetUnanswered(stream);
 }
 

@@ -3,6 +3,7 @@ import { addressWithoutCredentials, withoutCredentials } from "../../fleet/witho
 import { gateSchema } from "../../gate/gate.ts";
 import { storedAccount } from "../../destination/account.ts";
 import { hostKindNames } from "../../destination/kinds.ts";
+import { followUpScopes } from "../../destination/kinds/webhook-config.ts";
 import type { Message } from "../../message/message.ts";
 import { meansFailed } from "../stream/event-meaning.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
@@ -26,6 +27,13 @@ const storedPosition = z.object({
   event: z.string(),
   attempt: z.string(),
   rolledBackFrom: z.string(),
+});
+
+const storedThread = z.object({
+  place: z.string(),
+  per: z.enum(followUpScopes),
+  commit: z.string(),
+  remembered: z.record(z.string(), z.string()),
 });
 
 /** A stream in a Delivery: all that a restart needs, nothing that can be derived. A field with a default may be absent. */
@@ -67,6 +75,7 @@ const storedStream = z.object({
   untouched: z.array(z.number()).default([]),
   missed: z.array(storedMissed).default([]),
   deployedRow: storedRow.nullable().default(null),
+  thread: storedThread.nullable().default(null),
   heldBack: z.object({ cause: z.string(), reason: z.string(), sinceMs: z.number() }).optional(),
   dropped: z.number(),
   lastSentMs: z.number(),
@@ -114,6 +123,7 @@ export function storeStream(stream: StreamState): string {
     untouched: stream.untouched.length === 0 ? undefined : stream.untouched,
     missed: stream.missed.length === 0 ? undefined : stream.missed,
     deployedRow: stream.deployedRow,
+    thread: stream.thread ?? undefined,
     heldBack: stream.heldBack,
     dropped: stream.dropped,
     lastSentMs: stream.lastSentMs,

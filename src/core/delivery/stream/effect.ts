@@ -1,4 +1,5 @@
 import type { Message } from "../../message/message.ts";
+import type { Thread } from "../../message/webhook-thread.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { DeliveryDocument } from "./delivery-document.ts";
 import type { OtherWriter, ParkCode } from "./outcome.ts";
@@ -28,6 +29,8 @@ interface AboutMessage {
 export interface Send extends AboutMessage {
   /** True if an earlier try may have arrived. */
   readonly verify: boolean;
+  /** What the last delivered message left for follow-ups. */
+  readonly thread?: Thread;
 }
 
 /** A decision with its reason. engine/notes.ts turns it into metrics, logs and Kubernetes events. */

@@ -3,6 +3,7 @@ import { type Outcome, isWaiting } from "./outcome.ts";
 import { limits } from "../../limits.ts";
 import { backoffMs } from "./backoff.ts";
 import type { Message } from "../../message/message.ts";
+import { otherRequestMs, type Threaded } from "./thread.ts";
 
 /** The longest pause before a retry. */
 export const retryMaxMs = 900_000;
@@ -137,8 +138,8 @@ export function noteClosedInFlight(stream: Tries): void {
 }
 
 /** Another process may have a request in flight. Waits for it to end, and verifies before the next write. */
-export function awaitOtherProcess(stream: Tries, now: number): void {
-  startWith(stream, { verify: true, leftMs: now, notBeforeMs: now + limits.unknownOutcomeMs });
+export function awaitOtherProcess(stream: Tries & Threaded, now: number): void {
+  startWith(stream, { verify: true, leftMs: now, notBeforeMs: now + otherRequestMs(stream) });
 }
 
 /** After a long break (no process ran, or a suspension), the front is tried for `triedAgainMs` before it is given up. */

@@ -1,7 +1,10 @@
+import type { Thread } from "../../message/webhook-thread.ts";
+
 /**
  * The result of one try to send a message. sending/learn.ts decides the next step.
  *
  * - delivered: the receiver has it. `remark` is set if it can never be shown: a locked conversation, a commit that is gone.
+ *   `thread` is set if later messages follow up on it.
  * - retry: it did not arrive. Retry from `notBeforeMs` (0: use the stream's backoff). The whole endpoint pauses until
  *   `endpointUntilMs` (a rate limit, Retry-After). `endpoint` is set if the endpoint is not at fault: it answered and only this
  *   message failed, or it was not called.
@@ -10,7 +13,7 @@
  *   the try began, or at `settledMs` if given (the request may have waited for its turn, or been one of several).
  */
 export type Outcome =
-  | { readonly kind: "delivered"; readonly remark?: string; readonly otherWriter?: OtherWriter }
+  | { readonly kind: "delivered"; readonly remark?: string; readonly otherWriter?: OtherWriter; readonly thread?: Thread }
   | {
       readonly kind: "retry";
       readonly reason: string;

@@ -1,4 +1,3 @@
-import { limits } from "../../limits.ts";
 import { type Address, Endpoints } from "./endpoint.ts";
 import { type Part, type PartGroup, hasSpace, newPart, partGroup } from "./part.ts";
 import { postponeGivingUp, becomeQueued } from "./front.ts";
@@ -8,6 +7,7 @@ import { Wakes } from "./wakes.ts";
 import { ActiveStreams } from "./active-streams.ts";
 import { repositoryKeyOf } from "../../history/parse-repository.ts";
 import { onChange, stopListening } from "./change.ts";
+import { otherRequestMs } from "./thread.ts";
 
 /**
  * Streams of one part. A message waits for the write of its whole part, and larger parts are slower (p50 from change to
@@ -126,7 +126,7 @@ export function streamsNamed(state: DeliveryState, name: string): StreamState[] 
 
 /** Adds a stored stream. If a request may have been in flight, the stream waits for it to end before it sends again. */
 export function addRestored(state: DeliveryState, { stream, part }: { stream: StreamState; part: Part }, now: number): void {
-  if (stream.front.verify) becomeQueued(stream, now + limits.unknownOutcomeMs);
+  if (stream.front.verify) becomeQueued(stream, now + otherRequestMs(stream));
   postponeGivingUp(stream, now);
   addStream(state, stream, part);
 }

@@ -9,6 +9,7 @@ import type { Obstacles } from "./obstacles.ts";
 import type { Queue } from "./queue.ts";
 import type { Saves } from "./saves.ts";
 import type { Rows } from "./rows.ts";
+import type { Threaded } from "./thread.ts";
 
 /** Names a stream: the ordered messages for one (Notification, destination, GitRepo, target, subject). */
 export interface StreamIdentity {
@@ -23,7 +24,7 @@ export interface StreamIdentity {
 }
 
 /** All fields are read-only. Each group has a file beside this one, and only the functions of that file change it. */
-export interface StreamState extends Attachment, Orphanhood, Observed, Obstacles, Queue, Tries, Saves, Standing, Rows {
+export interface StreamState extends Attachment, Orphanhood, Observed, Obstacles, Queue, Tries, Saves, Standing, Rows, Threaded {
   readonly key: string;
   readonly identity: StreamIdentity;
 }
@@ -85,6 +86,7 @@ export function newStream(identity: StreamIdentity): StreamState {
     reverts: [],
     copies: [],
     untouched: [],
+    thread: null,
     conditionError: "",
     staleCommit: "",
     awaitsHistorySinceMs: Infinity,

@@ -26,6 +26,28 @@ export interface WebhookTls {
   readonly client: { readonly certificate: SecretReference; readonly key: SecretReference } | null;
 }
 
+export const followUpScopes = ["commit", "failure"] as const;
+
+/** How later messages continue what a webhook's first request made (core/message/webhook-thread.ts). */
+export interface FollowUp {
+  readonly per: (typeof followUpScopes)[number];
+  /** CEL over `answer`, by the value's name. */
+  readonly remember: Readonly<Record<string, string>>;
+  /** CEL over `status` and `answer`. */
+  readonly lostWhen: string;
+  readonly requests: readonly FollowUpRequest[];
+}
+
+export interface FollowUpRequest {
+  /** CEL over the event. */
+  readonly when: string;
+  readonly method: WebhookMethod;
+  /** A template without a host; "" for the webhook's own URL. */
+  readonly path: string;
+  /** A template; "" for the webhook's own body. */
+  readonly body: string;
+}
+
 /** A webhook with every default filled in. Secrets are only named here, and read when a message is sent. */
 export interface WebhookConfig {
   readonly type: "webhook";
@@ -46,6 +68,7 @@ export interface WebhookConfig {
   readonly tls: WebhookTls | null;
   /** CEL over `answer`; "" if a status of 2xx is enough. */
   readonly deliveredWhen: string;
+  readonly followUp: FollowUp | null;
   readonly timeoutMs: number;
 }
 

@@ -4,6 +4,7 @@ import { aKind, operandComplaint } from "./check-operands.ts";
 import { hasFunction, parseCondition } from "./condition.ts";
 import { type Parsed, partsOf } from "./metered-environment.ts";
 import { isPattern, patternSize } from "./pattern-size.ts";
+import { type WantedResult, wantedResults } from "./wanted-results.ts";
 import type { ProblemCode } from "../../fields/problem-codes.ts";
 
 /** Steps of all patterns of one `when` together, as RE2 compiles them: typical patterns have 50. */
@@ -28,25 +29,34 @@ const eventRoot: Root = eventShape.kind === "object" ? eventShape.fields : new M
 /** The names for `webhook.deliveredWhen`. The shape is unknown, because a receiver may answer anything. */
 export const answerRoot: Root = new Map([["answer", null]]);
 
+/** The names for `followUp.lostWhen`. */
+export const responseRoot: Root = new Map([...answerRoot, ["status", { kind: "number" }]]);
+
 /**
  * Finds all problems of a condition; empty if it is valid. Unknown names are errors, as in templates. Types are checked as far as
  * possible without an event: comparing a string with a number is always a mistake.
  */
 export function checkCondition(source: string, root: Root = eventRoot): readonly ConditionProblem[] {
+  return check(source, root, wantedResults.condition);
+}
+
+/** Finds all problems of an expression that gives a value to keep. */
+export function checkValue(source: string, root: Root): readonly ConditionProblem[] {
+  return check(source, root, wantedResults.value);
+}
+
+function check(source: string, root: Root, { kinds, remedy, example }: WantedResult) {
   let parsed: Parsed;
   try {
     parsed = parseCondition(source);
   } catch (error) {
-    return [syntaxProblem(error instanceof Error ? error.message : "")];
+    return [syntaxProblem(error instanceof Error ? error.message : "", example)];
   }
   const checker = new Checker(parsed, { source, root });
   const result = checker.shape(parsed.expr, { names: new Map(), isInBody: false });
   const isCollection = ["listExpr", "structExpr"].includes(parsed.expr.exprKind.case ?? "");
-  if (isCollection)
-    checker.add("ConditionType", parsed.expr, "This is a list or an object, not true or false. Compare it with something.");
-  else if (result !== null && result.kind !== "boolean") {
-    checker.add("ConditionType", parsed.expr, `This is ${aKind(result)}, not true or false. Compare it with something.`);
-  }
+  const found = isCollection ? "a list or an object" : result === null || kinds.includes(result.kind) ? "" : aKind(result);
+  if (found !== "") checker.add("ConditionType", parsed.expr, `This is ${found}, ${remedy}`);
   return checker.problems.toSorted((one, other) => one.line - other.line || one.column - other.column);
 }
 
@@ -270,10 +280,10 @@ function nameOf({ exprKind }: Expression): string {
 }
 
 /** Reads the line and column from the start of CEL's error message. */
-function syntaxProblem(text: string): ConditionProblem {
+function syntaxProblem(text: string, example: string): ConditionProblem {
   const [, line = "1", column = "1", what = ""] = /<input>:(\d+):(\d+): ([^]*)$/.exec(text) ?? [];
   const detail = what === "" ? text : what;
-  const message = `This is not CEL: ${detail.split("\n", 1)[0] ?? ""}. Write a comparison, like rollout.clusters.total > 1.`;
+  const message = `This is not CEL: ${detail.split("\n", 1)[0] ?? ""}. Write ${example}.`;
   return { code: "ConditionSyntax", line: Number(line), column: Number(column), message };
 }
 

@@ -18,6 +18,12 @@ export interface Condition {
   ask(event: object): Answer;
 }
 
+/** An expression with any result, compiled. */
+export interface Expression extends Condition {
+  /** Its value, with whole numbers as BigInt; undefined if it cannot be evaluated. */
+  read(data: object): unknown;
+}
+
 /** True if CEL has a function or method of that name. */
 export function hasFunction(name: string): boolean {
   return environment.funcs.find(name) !== undefined;
@@ -37,31 +43,42 @@ export function parseCondition(source: string): Parsed {
   return parse(source);
 }
 
-/** Compiles an expression in which `checkCondition` finds nothing wrong. */
-export function compileCondition(source: string): Condition {
+/** Compiles an expression in which `checkCondition` or `checkValue` finds nothing wrong. */
+export function compileCondition(source: string): Expression {
   const meter = new ConditionMeter();
   const parsed = parseCondition(source);
   meterLoops(parsed.expr);
   const evaluate = plan(meteredEnvironment(environment, meter), parsed);
+  const resultOf = (data: object): unknown => {
+    // CEL's errors are values, and a list can make thousands. Their stack traces are never read, and would take ten times as
+    // long as the rest of the evaluation.
+    const { stackTraceLimit } = Error;
+    Error.stackTraceLimit = 0;
+    meter.restart();
+    try {
+      return evaluate(asInput(data) as Record<string, CelInput>);
+    } catch (error) {
+      return error instanceof Error ? error : new Error(String(error));
+    } finally {
+      Error.stackTraceLimit = stackTraceLimit;
+    }
+  };
   return {
     source,
     ask(event) {
-      // CEL's errors are values, and a list can make thousands. Their stack traces are never read, and would take ten times as
-      // long as the rest of the evaluation.
-      const { stackTraceLimit } = Error;
-      Error.stackTraceLimit = 0;
-      meter.restart();
-      try {
-        const result = evaluate(asInput(event) as Record<string, CelInput>);
-        if (typeof result === "boolean") return { kind: result ? "yes" : "no" };
-        return { kind: "error", error: isCelError(result) ? result.message : "the result is neither true nor false" };
-      } catch (error) {
-        return { kind: "error", error: error instanceof Error ? error.message : String(error) };
-      } finally {
-        Error.stackTraceLimit = stackTraceLimit;
-      }
+      const result = resultOf(event);
+      if (typeof result === "boolean") return { kind: result ? "yes" : "no" };
+      return { kind: "error", error: isError(result) ? result.message : "the result is neither true nor false" };
+    },
+    read(data) {
+      const result = resultOf(data);
+      return isError(result) ? undefined : result;
     },
   };
+}
+
+function isError(result: unknown): result is Error {
+  return isCelError(result) || result instanceof Error;
 }
 
 /** CEL's integers are BigInt. A JavaScript number would be a double, which changes the result of `5 / 2`. */

@@ -1,7 +1,7 @@
 import { webhookTimeoutDefaultMs } from "./defaults.ts";
 import { parseDuration } from "../../fields/duration.ts";
 import { secretOf } from "../../fields/secret-of.ts";
-import type { WebhookAuth, WebhookConfig, WebhookSigning, WebhookTls } from "../../destination/kinds/webhook-config.ts";
+import type { FollowUp, WebhookAuth, WebhookConfig, WebhookSigning, WebhookTls } from "../../destination/kinds/webhook-config.ts";
 import type { WrittenAuth, WrittenSigning, WrittenTls, WrittenWebhook } from "../schema/written-webhook.ts";
 
 /** Fills in every default of a webhook. `namespace` is the default for its Secrets. */
@@ -20,8 +20,21 @@ export function makeWebhookConfig(webhook: WrittenWebhook, namespace: string): W
     signing: signingOf(webhook.signing, namespace),
     tls: tlsOf(webhook.tls, namespace),
     deliveredWhen: webhook.deliveredWhen ?? "",
+    followUp: followUpOf(webhook),
     timeoutMs: (timeout === undefined ? null : parseDuration(timeout)) ?? webhookTimeoutDefaultMs,
   };
+}
+
+function followUpOf({ remember = {}, followUp, method: own = "POST" }: WrittenWebhook): FollowUp | null {
+  if (followUp === undefined) return null;
+  const { per = "commit", lostWhen = "status in [404, 410]" } = followUp;
+  const requests = followUp.requests.map(({ when = "true", method = own, path = "", body = "" }) => ({
+    when,
+    method,
+    path,
+    body,
+  }));
+  return { per, remember, lostWhen, requests };
 }
 
 function authOf(auth: WrittenAuth | undefined, namespace: string): WebhookAuth {

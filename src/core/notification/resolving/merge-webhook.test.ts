@@ -66,3 +66,24 @@ test.each<[WrittenWebhook, boolean]>([
   const paging: WrittenWebhook = { url: "https://platform.example", format: "template", body: "{}", auth };
   expect(mergeWebhook(paging, lower).auth).toEqual(isInherited ? auth : undefined);
 });
+
+describe("follow-ups", () => {
+  const following: WrittenWebhook = { remember: { id: "answer.id" }, followUp: { requests: [{ path: "{{remembered.id}}" }] } };
+
+  test.each<WrittenWebhook>([
+    { ...following, followUp: { requests: [{ method: "DELETE", path: "/users/1" }] } },
+    { ...following, remember: { id: "'17'" } },
+  ])("the override %j inherits no credentials, and no URL from a Secret", (lower) => {
+    expect(mergeWebhook({ ...upper, ...following }, lower)).toEqual({ url: upper.url, ...harmless, ...lower });
+    expect(mergeWebhook({ urlSecretRef: secret("url"), ...following }, lower)).toEqual(lower);
+  });
+
+  test("an override that repeats them inherits all, and one with its own URL inherits them", () => {
+    expect(mergeWebhook({ ...upper, ...following }, structuredClone(following))).toEqual({ ...upper, ...following });
+    expect(mergeWebhook({ ...upper, ...following }, { urlSecretRef: own })).toEqual({
+      ...harmless,
+      ...following,
+      urlSecretRef: own,
+    });
+  });
+});

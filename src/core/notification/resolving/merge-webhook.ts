@@ -1,16 +1,23 @@
+import { isSameValue } from "../../fleet/same-record.ts";
 import type { WrittenWebhook } from "../schema/written-webhook.ts";
 
 /**
  * Overrides a webhook with the lower level's fields. An override that changes the address (`url`, `urlSecretRef`) does not
  * inherit auth, headers, signing or tls. Otherwise a tenant could have the platform's token sent to the tenant's own server.
  * An override that changes the body does not inherit `auth.body`: that key is given for the platform's own text.
+ * Other follow-ups are other addresses on the same host, so they inherit no credentials either, nor a URL from a Secret.
  */
 export function mergeWebhook(upper: WrittenWebhook, lower: WrittenWebhook | undefined): WrittenWebhook {
   if (lower === undefined) return upper;
   const changes = Object.fromEntries(Object.entries(lower).filter(([, value]) => value !== undefined)) as WrittenWebhook;
-  if (!isMoved(upper, lower)) return { ...(isRewritten(upper, lower) ? withoutBodyAuth(upper) : upper), ...changes };
-  const { url: _url, urlSecretRef: _secret, auth: _auth, headers: _headers, signing: _signing, tls: _tls, ...harmless } = upper;
-  return { ...harmless, ...changes };
+  const { url, urlSecretRef: _secret, auth: _auth, headers: _headers, signing: _signing, tls: _tls, ...harmless } = upper;
+  if (isMoved(upper, lower)) return { ...harmless, ...changes };
+  if (followsOtherwise(upper, lower)) return { ...harmless, ...(url !== undefined && { url }), ...changes };
+  return { ...(isRewritten(upper, lower) ? withoutBodyAuth(upper) : upper), ...changes };
+}
+
+function followsOtherwise(upper: WrittenWebhook, lower: WrittenWebhook): boolean {
+  return (["remember", "followUp"] as const).some((it) => lower[it] !== undefined && !isSameValue(lower[it], upper[it]));
 }
 
 /** Any `urlSecretRef` in the override counts as a new address, because the author of the override chose that Secret. */

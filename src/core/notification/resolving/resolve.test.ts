@@ -62,6 +62,7 @@ describe("defaults", () => {
       signing: null,
       tls: null,
       deliveredWhen: "",
+      followUp: null,
       timeoutMs: 10_000,
     });
   });

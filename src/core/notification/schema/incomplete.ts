@@ -4,6 +4,7 @@ import { namesGitRepo } from "../../destination/kinds/commit-status.ts";
 import type { Complaint } from "../../fields/schema-parts.ts";
 import type { WrittenDestination } from "./written-destination.ts";
 import type { WrittenWebhook } from "./written-webhook.ts";
+import { complainOfMethod } from "./webhook-follow-up-schema.ts";
 import { type ChosenHost, chosenHost } from "../../destination/written-host.ts";
 import { hostNames } from "../../destination/hosts.ts";
 import { complainOfAccount } from "../../destination/host-schema.ts";
@@ -38,6 +39,8 @@ export function incompletenessOf(destination: WrittenDestination, origin: Origin
     const message = `A webhook needs a url. Add webhook.url, or webhook.urlSecretRef.${end}`;
     complaints.push({ code: "MissingField", path: ["webhook", "url"], message });
   }
+  if (webhook.remember !== undefined)
+    complaints.push(...complainOfMethod(webhook.method ?? "POST").map((it) => ({ ...it, path: ["webhook", "remember"] })));
   if (format === "template") {
     if (body !== undefined) return complaints;
     const message = `format template needs a body. Add webhook.body.${end}`;

@@ -9,6 +9,7 @@ import type { SecretSchema } from "../../fields/secret-schema.ts";
 import { templateComplaints } from "../../fields/template-complaints.ts";
 import { hasBody, webhookFormats, webhookMethods } from "../../destination/kinds/webhook-config.ts";
 import { authSchema, signingSchema, tlsSchema } from "./webhook-credentials-schema.ts";
+import { complainOfFollowUp, followUpCel, followUpSchema, rememberSchema } from "./webhook-follow-up-schema.ts";
 import { webhookUrlSchema } from "../../fields/url-schema.ts";
 import type { WrittenWebhook } from "./written-webhook.ts";
 import { durationText } from "../../fields/duration-schema.ts";
@@ -52,8 +53,10 @@ const fields = (secret: SecretSchema) => ({
   }).describe(
     "A CEL expression over `answer`, the body of the receiver's response as JSON or else as text. A message counts as delivered if the status is 2xx and the expression is true. Default: 2xx is enough.",
   ),
+  remember: rememberSchema,
+  followUp: followUpSchema,
   timeout: durationText({ minMs: webhookTimeoutMinMs, maxMs: webhookTimeoutMaxMs }).describe(
-    "How long one attempt may take. Default 10s.",
+    "How long one request may take. Default 10s.",
   ),
 });
 
@@ -66,6 +69,7 @@ function complainOfCombination(webhook: WrittenWebhook): readonly Complaint[] {
     ...complainOfHeader(webhook),
     ...complainOfBodyAuth(webhook),
     ...complainOfFormat(webhook),
+    ...complainOfFollowUp(webhook),
   ];
 }
 
@@ -157,6 +161,7 @@ const cel: readonly CelRule[] = [
     message: `${field} is used only with format template`,
     fieldPath: `.${field}`,
   })),
+  ...followUpCel,
 ];
 
 /** A webhook as a Notification may write it: every field may come from the ClusterNotification of the same name. */

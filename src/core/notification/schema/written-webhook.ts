@@ -1,4 +1,4 @@
-import type { WebhookFormat, WebhookMethod } from "../../destination/kinds/webhook-config.ts";
+import type { FollowUp, WebhookFormat, WebhookMethod } from "../../destination/kinds/webhook-config.ts";
 import type { WrittenSecret } from "../../fields/secret-reference.ts";
 
 export interface WrittenAuth {
@@ -18,6 +18,17 @@ export interface WrittenTls {
   readonly clientCertSecretRef?: Omit<WrittenSecret, "key"> | undefined;
 }
 
+export interface WrittenFollowUp {
+  readonly per?: FollowUp["per"] | undefined;
+  readonly lostWhen?: string | undefined;
+  readonly requests: readonly {
+    readonly when?: string | undefined;
+    readonly method?: WebhookMethod | undefined;
+    readonly path?: string | undefined;
+    readonly body?: string | undefined;
+  }[];
+}
+
 /** `spec.destinations[].webhook` as written. Absent fields come from the level above or are defaults. */
 export interface WrittenWebhook {
   readonly url?: string | undefined;
@@ -31,5 +42,7 @@ export interface WrittenWebhook {
   readonly signing?: WrittenSigning | undefined;
   readonly tls?: WrittenTls | undefined;
   readonly deliveredWhen?: string | undefined;
+  readonly remember?: Readonly<Record<string, string>> | undefined;
+  readonly followUp?: WrittenFollowUp | undefined;
   readonly timeout?: string | undefined;
 }

@@ -1,0 +1,29 @@
+# Discord: one message for each commit, edited as the rollout goes on. An edit notifies nobody, and a webhook cannot reply, so
+# a failure is also a message of its own.
+# The Secret "discord" has the webhook URL under the key "url". It must end with ?wait=true, or Discord does not answer with
+# the message's id. Discord requires a User-Agent of this form; use your own URL and version.
+# allowed_mentions disables all mentions.
+apiVersion: signalman.dev/v1alpha1
+kind: Notification
+metadata:
+  name: discord-one-message
+  namespace: fleet-default
+spec:
+  destinations:
+    - name: discord
+      events: [GitRepoDeploying, GitRepoWaiting, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded]
+      unchanged: skip
+      webhook:
+        urlSecretRef: { name: discord, key: url }
+        headers:
+          User-Agent: DiscordBot (https://github.com/YOUR-ORG/signalman, 1)
+        format: template
+        body: |
+          { "content": "{{#if installation}}{{md installation}}: {{/if}}{{md summary}}", "allowed_mentions": { "parse": [] } }
+        remember:
+          id: answer.id
+        followUp:
+          requests:
+            - method: PATCH
+              path: messages/{{remembered.id}}
+            - when: rollout.failure != null

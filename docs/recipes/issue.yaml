@@ -1,0 +1,37 @@
+# An issue that opens when a GitRepo or target fails, gets a comment for each further failure, and closes when the failure ends.
+# This is Gitea's URL. For GitHub, write https://api.github.com/repos/acme/operations/issues.
+# The Secret "issues" has a token that may write issues under the key "token".
+apiVersion: signalman.dev/v1alpha1
+kind: Notification
+metadata:
+  name: issue
+  namespace: fleet-default
+spec:
+  destinations:
+    - name: issue
+      events: [GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded, GitRepoRemoved]
+      when: rollout.failure != null || endsFailure
+      webhook:
+        url: https://gitea.example.com/api/v1/repos/acme/operations/issues
+        auth:
+          bearer:
+            secretRef: { name: issues, key: token }
+        format: template
+        body: |
+          {
+            "title": "{{#if installation}}{{installation}}: {{/if}}{{gitRepo.namespace}}/{{gitRepo.name}}{{#if target.name}} ({{target.name}}){{/if}} fails",
+            "body": "{{md summary}}"
+          }
+        remember:
+          number: answer.number
+        followUp:
+          per: failure
+          requests:
+            # A further failure reopens an issue that was closed too early.
+            - method: PATCH
+              path: "{{remembered.number}}"
+              body: |
+                { "state": "{{#if rollout.failure}}open{{else}}closed{{/if}}" }
+            - path: "{{remembered.number}}/comments"
+              body: |
+                { "body": "{{md summary}}" }

@@ -1,0 +1,39 @@
+# Mattermost: one message for each commit, edited as the rollout goes on. An edit notifies nobody, so a failure is also a reply.
+# An incoming webhook cannot edit, so this needs a bot. The Secret "mattermost" has its token under the key "token".
+# Add the bot to the channel, and write the channel's id below. Mattermost renders Markdown, so md escapes the text.
+apiVersion: signalman.dev/v1alpha1
+kind: Notification
+metadata:
+  name: mattermost-one-message
+  namespace: fleet-default
+spec:
+  destinations:
+    - name: mattermost
+      events: [GitRepoDeploying, GitRepoWaiting, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded]
+      unchanged: skip
+      webhook:
+        url: https://mattermost.example.com/api/v4/posts
+        auth:
+          bearer:
+            secretRef: { name: mattermost, key: token }
+        format: template
+        body: |
+          { "channel_id": "YOUR-CHANNEL-ID", "message": "{{#if installation}}{{md installation}}: {{/if}}{{md summary}}" }
+        remember:
+          id: answer.id
+          channel: answer.channel_id
+        followUp:
+          # Mattermost answers 403 for a deleted post.
+          lostWhen: status in [403, 404] || answer.id == "api.post.update_post.permissions_time_limit.app_error"
+          requests:
+            - method: PUT
+              path: "{{remembered.id}}/patch"
+              body: |
+                { "message": "{{#if installation}}{{md installation}}: {{/if}}{{md summary}}" }
+            - when: rollout.failure != null
+              body: |
+                {
+                  "channel_id": "{{remembered.channel}}",
+                  "root_id": "{{remembered.id}}",
+                  "message": "{{#if installation}}{{md installation}}: {{/if}}{{md summary}}"
+                }

@@ -1,0 +1,60 @@
+# Slack: one message for each commit, edited as the rollout goes on. An edit notifies nobody, so a failure is also a reply
+# that is shown in the channel.
+# The Secret "slack" has a bot's token (xoxb-…, with the scope chat:write) under the key "token". Invite the bot to the channel.
+# plain_text blocks stop text from commits and errors from becoming mentions, links or markup.
+apiVersion: signalman.dev/v1alpha1
+kind: Notification
+metadata:
+  name: slack-one-message
+  namespace: fleet-default
+spec:
+  destinations:
+    - name: slack
+      events: [GitRepoDeploying, GitRepoWaiting, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded]
+      unchanged: skip
+      webhook:
+        url: https://slack.com/api/chat.postMessage
+        deliveredWhen: answer.ok
+        auth:
+          bearer:
+            secretRef: { name: slack, key: token }
+        format: template
+        body: |
+          {
+            "channel": "#deploys",
+            "text": "Fleet: {{type}}",
+            "blocks": [
+              {"type": "section", "text": {"type": "plain_text", "emoji": false, "text": "{{#if installation}}{{installation}}: {{/if}}{{summary}}"}}
+            ]
+          }
+        # An edit needs the channel's id, not its name.
+        remember:
+          channel: answer.channel
+          ts: answer.ts
+        followUp:
+          lostWhen: >-
+            answer.error in ["message_not_found", "cant_update_message", "edit_window_closed", "cannot_reply_to_message",
+            "restricted_action_thread_locked", "restricted_action_non_threadable_channel",
+            "channel_not_found", "not_in_channel", "is_archived"]
+          requests:
+            - path: /api/chat.update
+              body: |
+                {
+                  "channel": "{{remembered.channel}}",
+                  "ts": "{{remembered.ts}}",
+                  "text": "Fleet: {{type}}",
+                  "blocks": [
+                    {"type": "section", "text": {"type": "plain_text", "emoji": false, "text": "{{#if installation}}{{installation}}: {{/if}}{{summary}}"}}
+                  ]
+                }
+            - when: rollout.failure != null
+              body: |
+                {
+                  "channel": "{{remembered.channel}}",
+                  "thread_ts": "{{remembered.ts}}",
+                  "reply_broadcast": true,
+                  "text": "Fleet: {{type}}",
+                  "blocks": [
+                    {"type": "section", "text": {"type": "plain_text", "emoji": false, "text": "{{#if installation}}{{installation}}: {{/if}}{{summary}}"}}
+                  ]
+                }

@@ -1,0 +1,28 @@
+import type { Outcome } from "../../core/delivery/stream/outcome.ts";
+import { isOnHost } from "../../core/destination/kinds.ts";
+import type { Message } from "../../core/message/message.ts";
+import { hasFollowUp, mayBegin } from "../../core/message/webhook-thread.ts";
+import type { Trial } from "./trial.ts";
+
+/**
+ * Performs a trial in one step, or a webhook with `followUp` in two: the first request, and then the follow-ups for the same event
+ * with what the first has remembered. Returns the outcome of the last step that was performed.
+ */
+export async function inSteps(trial: Trial, perform: (step: Trial) => Promise<Outcome>): Promise<Outcome> {
+  const { rule, message } = trial;
+  const { config } = rule;
+  if (isOnHost(config) || !hasFollowUp(config)) return await perform(trial);
+  const first = await perform({ ...trial, message: mayBegin(config.followUp, message) ? message : asFailure(message) });
+  if (first.kind !== "delivered") return first;
+  const { thread, remark } = first;
+  if (thread === undefined) return { kind: "park", code: "Refused", reason: `the first request was accepted, but ${remark}` };
+  // What was just made cannot be lost. A 404 means a wrong path here, and must not begin another thread.
+  const strict = { ...config, followUp: { ...config.followUp, lostWhen: "false" } };
+  return await perform({ ...trial, rule: { ...rule, config: strict }, thread });
+}
+
+/** The failure that comes before a recovery, which begins nothing itself. */
+function asFailure({ endsFailure: _endsFailure, ...message }: Message): Message {
+  const failure = { kind: "job", message: "This is only a trial.", clusters: [] } as const;
+  return { ...message, event: "GitRepoFailed", rolledBackTo: "", rollout: { ...message.rollout, phase: "failed", failure } };
+}

@@ -1,0 +1,32 @@
+import { limits } from "../../limits.ts";
+import type { Message } from "../../message/message.ts";
+import type { Thread } from "../../message/webhook-thread.ts";
+import { type Change, changeStream } from "./change.ts";
+
+/** What a webhook with `followUp` continues at its receiver. */
+export interface Threaded {
+  /** null if the next message begins a thread, and for all other destinations. */
+  readonly thread: Thread | null;
+}
+
+const change: Change<Threaded> = changeStream;
+
+/** Keeps the thread that a delivered message has left. Its failure may have ended unreported while the message was on its way. */
+export function acknowledgeThread(stream: Threaded, thread: Thread | null, { endedIn, runningUnreported }: Message): void {
+  if (stream.thread !== thread) change(stream, { thread });
+  if (endedIn !== undefined || Boolean(runningUnreported)) endThreadOfFailure(stream);
+}
+
+/** The failure has ended without a message, so the next failure begins a thread of its own. */
+export function endThreadOfFailure(stream: Threaded): void {
+  if (stream.thread?.per === "failure") change(stream, { thread: null });
+}
+
+export function adoptThread(stream: Threaded, { thread }: Threaded): void {
+  change(stream, { thread });
+}
+
+/** How long a stream waits for a request that another process may have sent. */
+export function otherRequestMs({ thread }: Threaded): number {
+  return thread === null ? limits.unknownOutcomeMs : limits.lateFollowUpMs;
+}

@@ -1,0 +1,23 @@
+import type { Shape } from "../../template/shape.ts";
+
+/** What an expression must give, and the words for one that does not. */
+export interface WantedResult {
+  readonly kinds: readonly Shape["kind"][];
+  /** Ends "This is a list, …". */
+  readonly remedy: string;
+  /** Ends "This is not CEL. Write …". */
+  readonly example: string;
+}
+
+export const wantedResults = {
+  condition: {
+    kinds: ["boolean"],
+    remedy: "not true or false. Compare it with something.",
+    example: "a comparison, like rollout.clusters.total > 1",
+  },
+  value: {
+    kinds: ["text", "number"],
+    remedy: "not a string or a number. Name one field, like answer.id.",
+    example: "a field of the answer without braces, like answer.id",
+  },
+} as const satisfies Readonly<Record<string, WantedResult>>;

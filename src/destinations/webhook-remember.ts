@@ -1,0 +1,41 @@
+import type { FollowUp } from "../core/destination/kinds/webhook-config.ts";
+import type { Remembered } from "../core/message/webhook-thread.ts";
+import type { HttpResponse } from "../http/request.ts";
+import { answerIn, expressionOf } from "./webhook-answer.ts";
+import { withoutSecrets } from "./without-secrets.ts";
+
+/** Ids and names of channels are short, and every value is stored with its stream. */
+const valueMax = 200;
+
+export type Remembering =
+  | { readonly kind: "remembered"; readonly remembered: Remembered }
+  /** `reason` never quotes the answer. */
+  | { readonly kind: "unusable"; readonly reason: string };
+
+/** Takes the values of `webhook.remember` from the answer to a first request. `secrets`: all that the request used. */
+export function rememberFrom(followUp: FollowUp, response: HttpResponse, secrets: Iterable<string>): Remembering {
+  const answer = answerIn(response.body);
+  const remembered: Record<string, string> = {};
+  for (const [name, source] of Object.entries(followUp.remember)) {
+    const value = response.isAssumed === true ? `remembered-${name}` : expressionOf(followUp, source).read({ answer });
+    const fault = value === undefined ? absenceIn(response) : faultOf(value, secrets);
+    if (fault !== "") return { kind: "unusable", reason: `webhook.remember.${name} (${source}) ${fault}` };
+    remembered[name] = String(value);
+  }
+  return { kind: "remembered", remembered };
+}
+
+function absenceIn({ body, isBrokenOff }: HttpResponse): string {
+  if (isBrokenOff === true) return "is missing, because the response body is incomplete";
+  return body === "" ? "is missing, because the response has no body" : "is not in the response";
+}
+
+/** Why a value cannot be kept; "" if it can. A value is never cut: half an id names another message. */
+function faultOf(value: unknown, secrets: Iterable<string>): string {
+  if (typeof value === "bigint") return Number.isSafeInteger(Number(value)) ? "" : "is a number too large to be read exactly";
+  if (typeof value !== "string") return "is neither a string nor a whole number";
+  if (/^\.{0,2}$/.test(value)) return "is empty, or only dots";
+  if (value.length > valueMax) return `has more than ${valueMax} characters`;
+  if (/\p{Cc}/u.test(value) || !value.isWellFormed()) return "has characters that cannot be printed";
+  return withoutSecrets(value, secrets) === value ? "" : "repeats a Secret, which is never stored";
+}

@@ -1,0 +1,86 @@
+import { join } from "node:path";
+import type { paths } from "@octokit/openapi-types";
+import type { ChatPostMessageArguments, ChatPostMessageResponse, ChatUpdateArguments } from "@slack/web-api";
+import type {
+  APIMessage,
+  RESTPatchAPIWebhookWithTokenMessageJSONBody,
+  RESTPostAPIWebhookWithTokenJSONBody,
+} from "discord-api-types/v10";
+import type { CreateIssueCommentOption, CreateIssueOption, EditIssueOption, Issue } from "gitea-js";
+import { expect, test } from "vitest";
+import { render } from "../../src/commands/render.ts";
+import { recipe } from "../samples/recipe.ts";
+import { root } from "./markdown.ts";
+import { runCommand } from "./run-command.ts";
+
+// Each expected body has the type that the receiver's maker publishes, so `npm run types` holds the recipes to those types.
+
+async function requestsOf(name: string, event: string): Promise<readonly unknown[]> {
+  const { stdout } = await runCommand(render, [join(root, `docs/recipes/${name}.yaml`), "--event", event, "--output", "json"]);
+  const lines = stdout.trim().split("\n");
+  const requests = lines.map((it) => (JSON.parse(it) as { request: { method: string; url: string; body: string } }).request);
+  return requests.map(({ method, url, body }) => [`${method} ${url}`, JSON.parse(body) as unknown]);
+}
+
+/** `remember` for these fields of the answer, each under its own name. */
+const fieldsOf = (names: readonly string[]) => Object.fromEntries(names.map((it) => [it, `answer.${it}`]));
+const failed = expect.stringMatching(/^fleet-default\/shop: 4f2a91c failed: /) as string;
+
+test("Slack: a post, an edit, and for a failure a reply in the channel", async () => {
+  const [channel, ts, text] = ["remembered-channel", "remembered-ts", "Fleet: GitRepoFailed"];
+  const blocks = [{ type: "section", text: { type: "plain_text", emoji: false, text: failed } } as const];
+  const reply = { channel, thread_ts: ts, reply_broadcast: true, text, blocks } satisfies ChatPostMessageArguments;
+  expect(await requestsOf("slack-one-message", "GitRepoFailed")).toEqual([
+    ["POST https://slack.com/api/chat.postMessage", { channel: "#deploys", text, blocks } satisfies ChatPostMessageArguments],
+    ["POST https://slack.com/api/chat.update", { channel, ts, text, blocks } satisfies ChatUpdateArguments],
+    ["POST https://slack.com/api/chat.postMessage", reply],
+  ]);
+  expect(await requestsOf("slack-one-message", "GitRepoReady")).toHaveLength(2);
+  expect(recipe("slack-one-message").webhook.remember).toEqual(
+    fieldsOf(["channel", "ts"] satisfies (keyof ChatPostMessageResponse)[]),
+  );
+});
+
+test("Discord: a post, an edit, and for a failure another post", async () => {
+  type Both = RESTPostAPIWebhookWithTokenJSONBody & RESTPatchAPIWebhookWithTokenMessageJSONBody;
+  const body = { content: failed, allowed_mentions: { parse: [] } } satisfies Both;
+  expect(await requestsOf("discord-one-message", "GitRepoFailed")).toEqual([
+    ["POST ***", body],
+    ["PATCH ***/messages/remembered-id", body],
+    ["POST ***", body],
+  ]);
+  expect(await requestsOf("discord-one-message", "GitRepoReady")).toHaveLength(2);
+  expect(recipe("discord-one-message").webhook.remember).toEqual(fieldsOf(["id"] satisfies (keyof APIMessage)[]));
+});
+
+// @mattermost/types cannot be installed beside TypeScript 7.
+test("Mattermost: a post, an edit, and for a failure a reply", async () => {
+  const posts = "https://mattermost.example.com/api/v4/posts";
+  expect(await requestsOf("mattermost-one-message", "GitRepoFailed")).toEqual([
+    [`POST ${posts}`, { channel_id: "YOUR-CHANNEL-ID", message: failed }],
+    [`PUT ${posts}/remembered-id/patch`, { message: failed }],
+    [`POST ${posts}`, { channel_id: "remembered-channel", root_id: "remembered-id", message: failed }],
+  ]);
+  expect(await requestsOf("mattermost-one-message", "GitRepoReady")).toHaveLength(2);
+});
+
+type Issues = "/repos/{owner}/{repo}/issues";
+type BodyOf<Operation extends { requestBody?: { content: { "application/json": unknown } } }> = NonNullable<
+  Operation["requestBody"]
+>["content"]["application/json"];
+type Opening = CreateIssueOption & BodyOf<paths[Issues]["post"]>;
+type Change = EditIssueOption & BodyOf<paths[`${Issues}/{issue_number}`]["patch"]>;
+type Comment = CreateIssueCommentOption & BodyOf<paths[`${Issues}/{issue_number}/comments`]["post"]>;
+
+test.each([
+  ["GitRepoFailed", "open", failed],
+  ["GitRepoReady", "closed", expect.stringContaining("deployed to 40/40 clusters") as string],
+] as const)("an issue on Gitea or GitHub: after %s it is %s", async (event, state, body) => {
+  const issues = "https://gitea.example.com/api/v1/repos/acme/operations/issues";
+  expect(await requestsOf("issue", event)).toEqual([
+    [`POST ${issues}`, { title: "fleet-default/shop fails", body: failed } satisfies Opening],
+    [`PATCH ${issues}/remembered-number`, { state } satisfies Change],
+    [`POST ${issues}/remembered-number/comments`, { body } satisfies Comment],
+  ]);
+  expect(recipe("issue").webhook.remember).toEqual(fieldsOf(["number"] satisfies (keyof Issue)[]));
+});
