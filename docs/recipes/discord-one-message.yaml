@@ -19,7 +19,10 @@ spec:
           User-Agent: DiscordBot (https://github.com/YOUR-ORG/signalman, 1)
         format: template
         body: |
-          { "content": "{{#if installation}}{{md installation}}: {{/if}}{{md summary}}", "allowed_mentions": { "parse": [] } }
+          {
+            "content": "{{#if installation}}{{md installation}}: {{/if}}{{md summary}}{{#if compareUrl}} · [Compare](<{{compareUrl}}>){{/if}}",
+            "allowed_mentions": { "parse": [] }
+          }
         remember:
           id: answer.id
         followUp:

@@ -20,7 +20,12 @@ spec:
         body: |
           {
             "title": "{{#if installation}}{{installation}}: {{/if}}{{gitRepo.namespace}}/{{gitRepo.name}}{{#if target.name}} ({{target.name}}){{/if}} fails",
-            "body": "{{md summary}}"
+            "body": "{{md summary}}\n
+            {{~#if commitUrl}}\n- Commit: [{{short commit}}]({{commitUrl}}){{/if}}
+            {{~#if compareUrl}}\n- Last deployed: {{short lastDeployedCommit}} ([compare]({{compareUrl}})){{/if}}
+            {{~#each rollout.changes.added}}\n- Added: {{md name}}{{/each}}
+            {{~#each rollout.changes.changed}}\n- Changed: {{md name}}{{/each}}
+            {{~#each rollout.changes.removed}}\n- Removed: {{md name}}{{/each}}"
           }
         remember:
           number: answer.number

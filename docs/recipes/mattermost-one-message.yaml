@@ -18,7 +18,10 @@ spec:
             secretRef: { name: mattermost, key: token }
         format: template
         body: |
-          { "channel_id": "YOUR-CHANNEL-ID", "message": "{{#if installation}}{{md installation}}: {{/if}}{{md summary}}" }
+          {
+            "channel_id": "YOUR-CHANNEL-ID",
+            "message": "{{#if installation}}{{md installation}}: {{/if}}{{md summary}}{{#if compareUrl}} · [Compare]({{compareUrl}}){{/if}}"
+          }
         remember:
           id: answer.id
           channel: answer.channel_id
@@ -29,7 +32,7 @@ spec:
             - method: PUT
               path: "{{remembered.id}}/patch"
               body: |
-                { "message": "{{#if installation}}{{md installation}}: {{/if}}{{md summary}}" }
+                { "message": "{{#if installation}}{{md installation}}: {{/if}}{{md summary}}{{#if compareUrl}} · [Compare]({{compareUrl}}){{/if}}" }
             - when: rollout.failure != null
               body: |
                 {

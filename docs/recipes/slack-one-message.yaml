@@ -25,6 +25,9 @@ spec:
             "text": "Fleet: {{type}}",
             "blocks": [
               {"type": "section", "text": {"type": "plain_text", "emoji": false, "text": "{{#if installation}}{{installation}}: {{/if}}{{summary}}"}}
+              {{#if compareUrl}},
+              {"type": "rich_text", "elements": [{"type": "rich_text_section", "elements": [{"type": "link", "url": "{{compareUrl}}", "text": "Compare"}]}]}
+              {{/if}}
             ]
           }
         # An edit needs the channel's id, not its name.
@@ -45,6 +48,9 @@ spec:
                   "text": "Fleet: {{type}}",
                   "blocks": [
                     {"type": "section", "text": {"type": "plain_text", "emoji": false, "text": "{{#if installation}}{{installation}}: {{/if}}{{summary}}"}}
+                    {{#if compareUrl}},
+                    {"type": "rich_text", "elements": [{"type": "rich_text_section", "elements": [{"type": "link", "url": "{{compareUrl}}", "text": "Compare"}]}]}
+                    {{/if}}
                   ]
                 }
             - when: rollout.failure != null

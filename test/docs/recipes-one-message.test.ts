@@ -1,6 +1,13 @@
 import { join } from "node:path";
 import type { paths } from "@octokit/openapi-types";
-import type { ChatPostMessageArguments, ChatPostMessageResponse, ChatUpdateArguments } from "@slack/web-api";
+import type {
+  ChatPostMessageArguments,
+  ChatPostMessageResponse,
+  ChatUpdateArguments,
+  RichTextBlock,
+  RichTextLink,
+  SectionBlock,
+} from "@slack/web-api";
 import type {
   APIMessage,
   RESTPatchAPIWebhookWithTokenMessageJSONBody,
@@ -9,6 +16,7 @@ import type {
 import type { CreateIssueCommentOption, CreateIssueOption, EditIssueOption, Issue } from "gitea-js";
 import { expect, test } from "vitest";
 import { render } from "../../src/commands/render.ts";
+import { sampleMessage } from "../../src/core/message/sample-message.ts";
 import { recipe } from "../samples/recipe.ts";
 import { root } from "./markdown.ts";
 import { runCommand } from "./run-command.ts";
@@ -22,14 +30,21 @@ async function requestsOf(name: string, event: string): Promise<readonly unknown
   return requests.map(({ method, url, body }) => [`${method} ${url}`, JSON.parse(body) as unknown]);
 }
 
+const sample = sampleMessage("GitRepoFailed");
 /** `remember` for these fields of the answer, each under its own name. */
 const fieldsOf = (names: readonly string[]) => Object.fromEntries(names.map((it) => [it, `answer.${it}`]));
+const compareUrl = `https://github.com/acme/shop/compare/${sample.lastDeployedCommit}...${sample.commit}`;
 const failed = expect.stringMatching(/^fleet-default\/shop: 4f2a91c failed: /) as string;
 
 test("Slack: a post, an edit, and for a failure a reply in the channel", async () => {
   const [channel, ts, text] = ["remembered-channel", "remembered-ts", "Fleet: GitRepoFailed"];
-  const blocks = [{ type: "section", text: { type: "plain_text", emoji: false, text: failed } } as const];
-  const reply = { channel, thread_ts: ts, reply_broadcast: true, text, blocks } satisfies ChatPostMessageArguments;
+  const section = { type: "section", text: { type: "plain_text", emoji: false, text: failed } } satisfies SectionBlock;
+  const link = { type: "link", url: compareUrl, text: "Compare" } satisfies RichTextLink;
+  const blocks = [
+    section,
+    { type: "rich_text", elements: [{ type: "rich_text_section", elements: [link] }] } satisfies RichTextBlock,
+  ];
+  const reply = { channel, thread_ts: ts, reply_broadcast: true, text, blocks: [section] } satisfies ChatPostMessageArguments;
   expect(await requestsOf("slack-one-message", "GitRepoFailed")).toEqual([
     ["POST https://slack.com/api/chat.postMessage", { channel: "#deploys", text, blocks } satisfies ChatPostMessageArguments],
     ["POST https://slack.com/api/chat.update", { channel, ts, text, blocks } satisfies ChatUpdateArguments],
@@ -83,4 +98,14 @@ test.each([
     [`POST ${issues}/remembered-number/comments`, { body } satisfies Comment],
   ]);
   expect(recipe("issue").webhook.remember).toEqual(fieldsOf(["number"] satisfies (keyof Issue)[]));
+});
+
+test("the issue says what changed", async () => {
+  const [[, { body }]] = (await requestsOf("issue", "GitRepoFailed")) as [[string, { body: string }]];
+  expect(body.split("\n").slice(1)).toEqual([
+    "",
+    `- Commit: [4f2a91c](https://github.com/acme/shop/commit/${sample.commit})`,
+    `- Last deployed: 1d0c3e2 ([compare](${compareUrl}))`,
+    "- Changed: shop-web",
+  ]);
 });
