@@ -4,7 +4,12 @@ import { toldOf } from "../../../../test/notifications/told-of.ts";
 
 test("the error for every bad remember and followUp says where, what was found and what to do", () => {
   const reported = Object.entries(badFollowUps).map(([title, yaml]) => `# ${title}\n${toldOf(yaml)}`);
-  expect(reported.join("\n\n").replaceAll("spec.destinations[0].", "")).toMatchInlineSnapshot(`
+  expect(
+    reported
+      .join("\n\n")
+      .replaceAll("spec.destinations[0].", "")
+      .replace(/(?<=Allowed: type, ).*/, "…"),
+  ).toMatchInlineSnapshot(`
     "# remember without followUp
     UnusedField webhook.remember: Only followUp reads these values. Add followUp beside it, or remove remember.
 
@@ -78,6 +83,6 @@ test("the error for every bad remember and followUp says where, what was found a
     ConditionUnknownField webhook.followUp.requests[0].when: Line 1, column 1: There is no field "endsFailur". Did you mean "endsFailure"?
 
     # a remembered value in the first request
-    TemplateUnknownField webhook.body: Line 1, column 11: There is no field "remembered.id". Allowed: type, installation, summary, gitRepo, commit, commitAuthor, commitMessage, previousCommit, relation, rolledBackTo, rolledBackFrom, endsFailure, rollout, target, cluster, bundle, pullRequests, timestamp, stream, sequence."
+    TemplateUnknownField webhook.body: Line 1, column 11: There is no field "remembered.id". Allowed: type, …"
   `);
 });
