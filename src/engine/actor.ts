@@ -131,7 +131,7 @@ export class Actor {
   }
 
   async #apply(send: Send, rows: DestinationIo["rows"]): Promise<Outcome> {
-    const { stream, rule, message, verify } = send;
+    const { stream, rule, message, verify, thread } = send;
     const { clock, io, instance } = this.#ports;
     const attempt = {
       rule,
@@ -139,6 +139,7 @@ export class Actor {
       stream: writerOf(stream),
       instance,
       verify,
+      thread,
       repository: parseRepository(message.gitRepo.repo),
     };
     try {
