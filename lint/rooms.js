@@ -175,7 +175,7 @@ function forbiddenInHosts(folder, target) {
 
 const gitHubPackages = /^(@octokit\/|probot$)/;
 const kindFields = new Set(["type", "destinationType"]);
-const kindNames = /^(webhook|commitStatus|checkRun|pullRequestComment|deployment|environment|repositoryDispatch)$/;
+const kindNames = /^(webhook|history|commitStatus|checkRun|pullRequestComment|deployment|environment|repositoryDispatch)$/;
 
 const oneDoor = {
   create(context) {

@@ -33,6 +33,10 @@ questions:
     group: Git host
     label: Mention a pull request's author in a new comment if its change fails
     type: boolean
+  - variable: clusterNotification.history
+    group: Git host
+    label: Keep a history of what runs where
+    type: boolean
   - variable: repositoryPolicy
     group: Git host
     label: Repositories that a workspace may report to

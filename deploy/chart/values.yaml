@@ -144,6 +144,8 @@ clusterNotification:
   unchanged: ""
   # `announceFailures` for each pullRequestComment that does not set it: a failure gets a new comment that mentions the author.
   announceFailures: false
+  # Adds the destination `history`, which keeps what runs where and the last rollouts, unless `spec` has one.
+  history: false
   # With gitea.apiUrl or gitlab.apiUrl, each git host destination without `apiUrl` and `auth` gets that server and its token.
   spec:
     destinations:

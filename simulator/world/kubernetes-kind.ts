@@ -67,6 +67,7 @@ export const kinds = {
   notification: custom(signalman, { kind: "Notification", plural: "notifications" }),
   clusterNotification: custom(signalman, { kind: "ClusterNotification", plural: "clusternotifications", namespaced: false }),
   delivery: custom(signalman, { kind: "Delivery", plural: "deliveries", statusSubresource: false }),
+  rolloutHistory: custom(signalman, { kind: "RolloutHistory", plural: "rollouthistories", statusSubresource: false }),
   job: builtIn({ group: "batch", kind: "Job", plural: "jobs", statusSubresource: true, generation: true }),
   lease: builtIn({
     group: "coordination.k8s.io",

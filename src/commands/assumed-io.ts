@@ -6,6 +6,11 @@ import type { SlotMemories } from "../engine/slot-memories.ts";
 import { shownHeaders } from "../hosts/github/assumed-github.ts";
 import { assumedSite, type GitHubSettings } from "./assumed-site.ts";
 import type { AssumedHosts } from "../hosts/assumed-hosts.ts";
+import { type KeptHistory, historyName } from "../core/rollout-history/kept-history.ts";
+import { resourcePath } from "../kubernetes/resource-path.ts";
+import { resources } from "../kubernetes/resources.ts";
+import { toHistoryObject } from "../kubernetes/rollout-history-object.ts";
+import type { HistoryStore } from "../ports/ports.ts";
 
 /** A request as `replay` and `render` show it. */
 export interface ShownRequest {
@@ -42,7 +47,31 @@ export function assumedIo({ slots, hosts, settings, account, onRequest }: Assume
       onRequest({ method, url, headers: shownHeaders(headers), body });
       return { status: 200, headers: {}, body: "", isAssumed: true };
     },
+    histories: assumedHistories(slots, onRequest),
     secret: async () => maskedSecret,
     inSlot: (slot, work) => slots.inSlot(slot, work),
+  };
+}
+
+/** Keeps each history in a slot. A write is shown with the newest rollout as it reads, in place of the compressed text of all. */
+function assumedHistories(slots: SlotMemories, onRequest: AssumedIoOptions["onRequest"]): HistoryStore {
+  return {
+    update: (place, change) => {
+      const address = { namespace: place.namespace, name: historyName(place) };
+      return slots.inSlot(resourcePath(resources.rolloutHistories, address), async (known) => {
+        const before = JSON.parse(known.get() ?? "null") as KeptHistory | null;
+        const kept = change(before);
+        if (kept === null) return;
+        known.set(JSON.stringify(kept));
+        const object = toHistoryObject(kept);
+        const path = resourcePath(resources.rolloutHistories, before === null ? { namespace: place.namespace } : address);
+        onRequest({
+          method: before === null ? "POST" : "PUT",
+          url: `https://kubernetes.default.svc${path}`,
+          headers: { "content-type": "application/json" },
+          body: JSON.stringify({ ...object, spec: { ...object.spec, rollouts: kept.history.rollouts.slice(0, 1) } }),
+        });
+      });
+    },
   };
 }

@@ -11,7 +11,7 @@ import { type Found, withTrials } from "./render/with-trials.ts";
 import { trialInstance } from "../settings/trial-instance.ts";
 import { apart } from "./send/apart.ts";
 import { type SentTrial, sendTrial } from "./send/send-trial.ts";
-import { isOnHost } from "../core/destination/kinds.ts";
+import { isOnHost, isWebhook } from "../core/destination/kinds.ts";
 import { hostTitleOf } from "../core/destination/account.ts";
 
 /**
@@ -46,7 +46,7 @@ function sampleOnHost(trials: readonly Trial[], { gitRepo, event }: Settings): s
   const sending = trials.filter((it) => silenceOf(it) === "");
   const onHost = namesOf(sending.filter((it) => isOnHost(it.rule.config)));
   if (onHost.length === 0) return "";
-  const elsewhere = namesOf(sending.filter((it) => !isOnHost(it.rule.config)));
+  const elsewhere = namesOf(sending.filter((it) => isWebhook(it.rule.config)));
   const remedies = [
     ...(event !== "" && isLiveEvent(event) ? ["send the state of a real GitRepo with --gitrepo NAMESPACE/NAME"] : []),
     ...(elsewhere.length === 0 ? [] : [`send only one webhook with --destination (${elsewhere.join(", ")})`]),

@@ -4,6 +4,13 @@ import type { GitRepoView } from "./fleet/inventory.ts";
 import { type WatchedSpan, sightOf } from "./gate/sight.ts";
 import type { Judgement } from "./rollout/judge.ts";
 import type { CoreState } from "./state/core-state.ts";
+import { streamKey } from "./delivery/stream/stream.ts";
+import { gateTimeOf } from "./gate/gate-time.ts";
+import { healthyForMsOf } from "./gate/gate-times.ts";
+import type { GateTime } from "./message/for-history.ts";
+import { isHistory } from "./notification/resolving/context-conflicts.ts";
+import type { Rule } from "./notification/rule.ts";
+import type { Rollout } from "./rollout/rollout.ts";
 
 type Judged = Parameters<typeof consider>[1] & { readonly judgement: Judgement; readonly view: GitRepoView };
 
@@ -25,6 +32,22 @@ export function decideGate(
   if (lookAtMs <= untilMs) return { wakeAtMs: Math.min(wakeAtMs, lookAtMs), effects, isReportDue: false };
   watched.wakes.setSooner(judged.view.gitRepo.uid, lookAtMs);
   return { wakeAtMs, effects, isReportDue: false };
+}
+
+/** For a history: the time of its target's gate, or of the longest if there are several. undefined for other rules, and without a gate. */
+export function gateTimeFor(
+  { delivery }: CoreState,
+  { rule, rules, rollout }: { rule: Rule; rules: readonly Rule[]; rollout: Rollout },
+): GateTime | undefined {
+  if (!isHistory(rule)) return undefined;
+  // The unnamed target has other clusters in a Notification with other targets.
+  const clustersOf = ({ target, targets }: Rule) => target || targets.targets.map((it) => `/${it.name}`).join("");
+  const gates = rules.filter((it) => healthyForMsOf(it) > 0 && clustersOf(it) === clustersOf(rule));
+  const [longest] = gates.sort((one, other) => healthyForMsOf(other) - healthyForMsOf(one));
+  if (longest === undefined) return undefined;
+  const { namespace: gitRepoNamespace, name: gitRepoName } = rollout.gitRepo;
+  const gate = delivery.streams.get(streamKey({ ...longest, gitRepoNamespace, gitRepoName, subject: "" }))?.gate;
+  return gate && gateTimeOf(gate, rollout, healthyForMsOf(longest));
 }
 
 export function takeWatched({ watched, toJudge }: CoreState, span: WatchedSpan): [] {

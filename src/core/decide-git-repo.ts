@@ -3,7 +3,7 @@ import { asksForBundles, forgetBundles, reportBundles } from "./news/bundle-news
 import type { CoreEffect } from "./state/core-effect.ts";
 import { type CoreState, recheckRules } from "./state/core-state.ts";
 import { considerConcerned } from "./follow/concerned.ts";
-import { decideGate } from "./decide-gate.ts";
+import { decideGate, gateTimeFor } from "./decide-gate.ts";
 import { healthyForMsOf } from "./gate/gate-times.ts";
 import { historyOf } from "./state/history-of.ts";
 import { knowledgeOf } from "./state/knowledge-of.ts";
@@ -14,6 +14,7 @@ import { isGrouping } from "./group/repository-group.ts";
 import type { JudgedMember } from "./group/repository-groups.ts";
 import { reportAdded } from "./news/git-repo-news.ts";
 import { parseRepository } from "./history/parse-repository.ts";
+import { isHistory } from "./notification/resolving/context-conflicts.ts";
 import { isMutedFor, type Rule, type TargetSet } from "./notification/rule.ts";
 import { noteConflicts, rulesOf } from "./notifications.ts";
 import { occupancyOf } from "./occupancy.ts";
@@ -60,6 +61,8 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
   state.decided.set(uid, now);
   state.references.forget(uid);
   const rules = rulesOf(state, gitRepo).filter((rule) => !isMutedFor(rule, gitRepo));
+  // Histories come last, because they show what the gates have found.
+  rules.sort((one, other) => Number(isHistory(one)) - Number(isHistory(other)));
   const memory = remember(state, gitRepo);
   track(memory, view, now);
   // Only one stream stores the memory. Otherwise each step of the rollout would write every Delivery.
@@ -88,7 +91,7 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
     }
     const { repo, branch, namespace, paths } = gitRepo;
     const knowledge = knowledgeOf(state, { repo, branch, namespace, paths, rule }, now);
-    const pass = { rule, rollout, memory: kept, knowledge, judgement, view };
+    const pass = { rule, rollout, memory: kept, knowledge, judgement, view, gate: gateTimeFor(state, { rule, rules, rollout }) };
     const considered =
       healthyForMsOf(rule) > 0 ? decideGate(state, pass, now) : considerConcerned(state, { ...pass, rules, division }, now);
     kept = "";

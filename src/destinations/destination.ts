@@ -5,6 +5,7 @@ import type { Message } from "../core/message/message.ts";
 import type { DestinationConfig, Rule, SecretReference } from "../core/notification/rule.ts";
 import type { HttpRequest, HttpResponse } from "../http/request.ts";
 import type { GitHost, HostedRepository } from "../ports/git-host.ts";
+import type { HistoryStore } from "../ports/ports.ts";
 import type { OtherWriters } from "./other-writers.ts";
 
 export type { CommentRow } from "../core/message/comment-row.ts";
@@ -22,6 +23,8 @@ export interface DestinationIo<Hosted extends HostedRepository = HostedRepositor
   inSlot<T>(slot: string, work: (known: SlotMemory) => Promise<T>): Promise<T>;
   /** Only `run` has it: other commands write too briefly to notice anything. */
   readonly otherWriters?: OtherWriters;
+  /** `send` has none, because a trial must not enter the record of what ran. */
+  readonly histories?: HistoryStore;
   /**
    * The rows for the pull request from all streams of this Notification × destination. null while the host is still being asked
    * which streams contain the pull request.

@@ -3,6 +3,7 @@ import type { HostName } from "../core/destination/hosts.ts";
 import type { DestinationConfig } from "../core/destination/kinds.ts";
 import { commitStatus } from "../destinations/commit-status.ts";
 import type { Attempt, Destination, DestinationIo } from "../destinations/destination.ts";
+import { history } from "../destinations/history.ts";
 import { pullRequestComment } from "../destinations/pull-request-comment.ts";
 import { webhook } from "../destinations/webhook.ts";
 import { gitea } from "./gitea/gitea.ts";
@@ -27,6 +28,7 @@ export const destinations: Destinations = {
   environment,
   repositoryDispatch,
   webhook,
+  history,
 };
 
 /** Sends a message to the destination of its rule. */

@@ -58,6 +58,7 @@ interface Call extends RequestOptions {
   readonly path: string;
   readonly body?: unknown;
   readonly contentType?: string;
+  readonly isList?: true;
 }
 
 type Answer = Dispatcher.ResponseData;
@@ -68,7 +69,7 @@ type Answer = Dispatcher.ResponseData;
  * this option per request, although its types omit it.
  */
 const protocol = { allowH2: false };
-const metadataOnly = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1";
+const metadataOnly = (kind: string) => `application/json;as=${kind};g=meta.k8s.io;v=v1, application/json`;
 
 /**
  * An HTTP and JSON client for one API server. Every call ends with a response, an abort or a timeout. Every failure is a
@@ -118,7 +119,7 @@ export class KubernetesClient {
 
   /** One page of a list (`limit`, `continue` and selectors go in `query`), object by object. */
   list(path: string, { onItem, onOversized, ...options }: ListOptions): Promise<ListPage> {
-    const call: Call = { timeoutMs: kubernetesPageMs, ...options, method: "GET", path };
+    const call: Call = { timeoutMs: kubernetesPageMs, ...options, method: "GET", path, isList: true };
     return this.#call(call, async ({ body }) => {
       const itemBytesMax = limits.kubernetesObjectBytesMax;
       const decoder = new ListDecoder({ itemBytesMax, onItem: (json) => onItem(parsed(json)), onOversized });
@@ -191,7 +192,10 @@ export class KubernetesClient {
       dispatcher,
       signal,
       headers: {
-        accept: call.isMetadataEnough === true ? `${metadataOnly}, application/json` : "application/json",
+        accept:
+          call.isMetadataEnough === true
+            ? metadataOnly(call.isList === true ? "PartialObjectMetadataList" : "PartialObjectMetadata")
+            : "application/json",
         "user-agent": "signalman",
         ...(body === undefined ? {} : { "content-type": contentType }),
         ...headers,

@@ -2,6 +2,7 @@ import type { DeliveryDocument } from "../core/delivery/stream/delivery-document
 import type { HostAccount } from "../core/destination/account.ts";
 import type { InquiryAnswer } from "../core/history/history.ts";
 import type { Repository } from "../core/history/relation.ts";
+import type { HistoryPlace, KeptHistory } from "../core/rollout-history/kept-history.ts";
 
 /** The answer of a git host (or of a recording's history) to one kind of question, or why there is none. */
 export type HostAnswer<Kind extends InquiryAnswer["kind"]> = Extract<
@@ -53,4 +54,13 @@ export interface DeliveryStore {
   loadOthers(signal: AbortSignal): Promise<readonly DeliveryDocument[]>;
   save(document: DeliveryDocument, signal: AbortSignal): Promise<SaveAnswer>;
   remove(identity: { namespace: string; name: string }, signal: AbortSignal): Promise<SaveAnswer>;
+}
+
+/** Stores RolloutHistories. */
+export interface HistoryStore {
+  /**
+   * Reads the history at `place`, and stores what `change` makes of it; null leaves it as it is. If another writer comes between,
+   * `change` is called again. Throws KubernetesError.
+   */
+  update(place: HistoryPlace, change: (kept: KeptHistory | null) => KeptHistory | null, signal: AbortSignal): Promise<void>;
 }

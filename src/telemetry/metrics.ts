@@ -3,6 +3,7 @@ import { hostEvents, webhookEvents } from "../core/notification/schema/destinati
 import { hostKindNames } from "../core/destination/kinds.ts";
 import { type MetricDefinition, metricDefinitions } from "./metric-definitions.ts";
 import { version } from "./version.ts";
+import { historyEvents } from "../core/destination/kinds/history-config.ts";
 
 type Definitions = typeof metricDefinitions;
 type NameOf<Type extends MetricDefinition["type"]> = {
@@ -70,7 +71,11 @@ export async function createMetrics(): Promise<Metrics> {
 
 /** Initialises the series used in alerts to 0, because Prometheus' `increase()` misses a series that starts at 1. */
 function startMessages(count: Metrics["count"]): void {
-  const destinations = [["webhook", webhookEvents], ...hostKindNames.map((it) => [it, hostEvents] as const)] as const;
+  const destinations = [
+    ["webhook", webhookEvents],
+    ["history", historyEvents],
+    ...hostKindNames.map((it) => [it, hostEvents] as const),
+  ] as const;
   for (const [destination, events] of destinations) {
     for (const event of events) {
       for (const outcome of ["parked", "abandoned"]) count("signalman_messages_total", { destination, event, outcome }, 0);

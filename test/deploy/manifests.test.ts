@@ -51,6 +51,7 @@ const needed: Readonly<Record<keyof typeof resources, Readonly<Record<string, re
     [`${nameOf(resources.clusterNotifications)}/status`]: ["patch"],
   },
   deliveries: { [nameOf(resources.deliveries)]: ["create", "delete", "get", "list", "update"] },
+  rolloutHistories: { [nameOf(resources.rolloutHistories)]: ["create", "delete", "get", "list", "update"] },
   leases: { [nameOf(resources.leases)]: ["create", "get", "update"] },
   kubernetesEvents: { [nameOf(resources.kubernetesEvents)]: ["create"] },
   secrets: { [nameOf(resources.secrets)]: ["get"] },

@@ -30,7 +30,7 @@ test("every type in src/core/destination/kinds/ is in the list, and has a schema
 
 test("every destination is in the list, and every type has one", () => {
   expect(performed.toSorted()).toEqual(Object.keys(destinations).toSorted());
-  expect(Object.keys(destinations).toSorted()).toEqual([...hostKindNames, "webhook"].toSorted());
+  expect(Object.keys(destinations).toSorted()).toEqual([...hostKindNames, "webhook", "history"].toSorted());
   for (const [name, { type }] of Object.entries(destinations)) expect(type).toBe(name);
 });
 

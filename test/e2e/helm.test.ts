@@ -52,6 +52,7 @@ test("the CRDs and the release's Notification survive an uninstall, and the next
     "CustomResourceDefinition clusternotifications.signalman.dev",
     "CustomResourceDefinition deliveries.signalman.dev",
     "CustomResourceDefinition notifications.signalman.dev",
+    "CustomResourceDefinition rollouthistories.signalman.dev",
   ]);
   await shell(install);
   expect(await uidOfKind()).toBe(uid);

@@ -5,6 +5,7 @@ import { undivided } from "../../src/core/notification/resolving/target-set.ts";
 import type { ClusterCounts, Rollout, RolloutPhase } from "../../src/core/rollout/rollout.ts";
 import { sampleCommitStatus } from "./commit-status.ts";
 import { sampleWebhook } from "./webhook.ts";
+import { historyEvents } from "../../src/core/destination/kinds/history-config.ts";
 
 export function sampleGitRepo(fields: Partial<GitRepoRecord> = {}): GitRepoRecord {
   return {
@@ -78,6 +79,7 @@ const defaults: Record<DestinationConfig["type"], readonly EventType[]> = {
   repositoryDispatch: ["GitRepoReady", "GitRepoFailed", "GitRepoRolledBack"],
   pullRequestComment: ["GitRepoReady", "GitRepoFailed", "GitRepoRolledBack"],
   webhook: ["GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded"],
+  history: historyEvents,
 };
 
 const configs: { [Type in DestinationConfig["type"]]: Extract<DestinationConfig, { type: Type }> } = {
@@ -88,6 +90,7 @@ const configs: { [Type in DestinationConfig["type"]]: Extract<DestinationConfig,
   repositoryDispatch: { type: "repositoryDispatch", eventType: "fleet" },
   pullRequestComment: { type: "pullRequestComment", body: "" },
   webhook: sampleWebhook,
+  history: { type: "history" },
 };
 
 export function sampleRule(type: DestinationConfig["type"], fields: Partial<Rule> = {}): Rule {

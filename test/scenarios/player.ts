@@ -8,6 +8,7 @@ import type { GitRepoOfWorld } from "../../simulator/simulation/world-setting.ts
 import type { NotificationReport } from "../../src/core/state/core-effect.ts";
 import { changeCluster } from "./change-cluster.ts";
 import { Commits } from "./commits.ts";
+import { KeptHistories } from "./kept-histories.ts";
 import { optionsOf } from "./options-of.ts";
 import { Places } from "./places.ts";
 import { byReceiver, received } from "./received.ts";
@@ -43,12 +44,15 @@ class Player {
   #shown = 0;
   readonly #places = new Places();
   readonly #written = new WrittenAnew();
+  readonly #histories = new KeptHistories();
+  readonly #startMs: number;
   readonly #setting: Scenario["setting"];
 
   constructor({ setting }: Scenario) {
     this.#setting = setting;
-    const seams = { ...noSeams, notification: (object: unknown) => this.#written.apply(object) };
+    const seams = { ...noSeams, ...this.#histories.seams, notification: (object: unknown) => this.#written.apply(object) };
     this.#world = new SimulatedWorld({ seed: 1, seams, setting: settingOf(setting, this.#faults) });
+    this.#startMs = this.#world.nowMs;
     this.#commits = new Commits(this.#world);
     // No checker reads the timeline of a scenario, and on a large fleet it would take most of the time.
     this.#world.lookAtTruth = () => {};
@@ -102,6 +106,9 @@ class Player {
         ? this.#world.fleet.stopPolling(name)
         : this.#world.fleet.changeGitRepo(name, { pollingIntervalMs: durationMs(interval) }),
     questions: () => void this.#printed.push(`${receivedMark}routine questions so far: ${this.#world.questions.routineCount}`),
+    rollouts: () =>
+      void this.#printed.push(...this.#histories.lines(this.#startMs).map((it) => receivedMark + this.#commits.named(it))),
+    writes: () => void this.#printed.push(`${receivedMark}${this.#histories.takeWrites()} writes for the history`),
     pause: ([name = ""]) => this.#world.fleet.setPaused(name, true),
     unpause: ([name = ""]) => this.#world.fleet.setPaused(name, false),
     forcesync: ([name = ""]) => this.#world.fleet.forceSync(name),

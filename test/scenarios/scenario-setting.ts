@@ -33,6 +33,9 @@ const destinations: Readonly<Record<string, object>> = {
     events: ["GitRepoBehind", "GitRepoCaughtUp"],
     webhook: { url: `https://${receivers.news}/hook` },
   },
+  history: { name: "history", history: {} },
+  /** Sends nothing in most stories. As the first destination it stores the GitRepo's memory, as a status does in real life. */
+  quiet: { name: "quiet", events: ["GitRepoUnreadable"], webhook: { url: `https://${receivers.news}/hook` } },
   comings: { name: "comings", events: ["GitRepoAdded", "GitRepoRemoved"], webhook: { url: `https://${receivers.news}/hook` } },
 };
 

@@ -19,7 +19,12 @@ metadata:
     {{- end }}
 {{- $spec := deepCopy .Values.clusterNotification.spec }}
 {{- with $unchanged := .Values.clusterNotification.unchanged }}
-{{- range $spec.destinations }}{{ $_ := merge . (dict "unchanged" $unchanged) }}{{ end }}
+{{- range $spec.destinations }}{{ if not (hasKey . "history") }}{{ $_ := merge . (dict "unchanged" $unchanged) }}{{ end }}{{ end }}
+{{- end }}
+{{- $lacksHistory := .Values.clusterNotification.history }}
+{{- range $spec.destinations }}{{ if hasKey . "history" }}{{ $lacksHistory = false }}{{ end }}{{ end }}
+{{- if $lacksHistory }}
+{{- $_ := set $spec "destinations" (append ($spec.destinations | default list) (dict "name" "history" "history" dict)) }}
 {{- end }}
 {{- if .Values.clusterNotification.announceFailures }}
 {{- range $destination := $spec.destinations }}

@@ -9,7 +9,7 @@ import { asGroup } from "./as-group.ts";
 import { type GitHubSettings, onItsHost } from "../assumed-site.ts";
 import { streamKeyOf, type Trials } from "./trial.ts";
 import { withNamespace } from "./with-namespace.ts";
-import { isOnHost } from "../../core/destination/kinds.ts";
+import { isWebhook } from "../../core/destination/kinds.ts";
 import { traitsOf } from "../../core/destination/traits.ts";
 
 /**
@@ -43,7 +43,7 @@ const defaultNamespace = "fleet-default";
 
 /** Such a receiver gets a success as a recovery, which resolves the alert that a trial of a failure has opened. */
 function mayReadEndsFailure({ config, when }: Rule): boolean {
-  const getsWholeEvent = isOnHost(config) ? traitsOf(config.type).repeatsMessage : config.format !== "template";
+  const getsWholeEvent = isWebhook(config) ? config.format !== "template" : traitsOf(config.type).repeatsMessage;
   return getsWholeEvent || JSON.stringify([config, when?.source]).includes("endsFailure");
 }
 

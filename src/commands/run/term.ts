@@ -35,6 +35,8 @@ import type { Metrics } from "../../telemetry/metrics.ts";
 import { watchMetrics } from "../../kubernetes/watch-metrics.ts";
 import { destinationIo } from "../destination-io.ts";
 import { Reporter } from "./reporter.ts";
+import { sweepHistories } from "./sweep-histories.ts";
+import { KubernetesHistoryStore } from "../../kubernetes/rollout-history-store.ts";
 import { gitHubHost } from "../../hosts/github/github-host.ts";
 import { connectHosts } from "../../hosts/connect-hosts.ts";
 import { type SiteSettings, ownSite } from "../../core/destination/hosts/github-site.ts";
@@ -67,6 +69,7 @@ export class Term {
   readonly #options: TermOptions;
   readonly #held: AbortSignal;
   readonly #store: KubernetesDeliveryStore;
+  readonly #histories: KubernetesHistoryStore;
   readonly #state: CoreState;
   #watch: FleetWatch | null = null;
   #ownIo!: Omit<DestinationIo, "rows" | "now">;
@@ -77,6 +80,7 @@ export class Term {
     const { clock, instance, settings, github, kubernetes: client } = options;
     const installation = new Installation(instance.cluster);
     this.#store = new KubernetesDeliveryStore({ client, shard: instance.shard, installation, nonce: randomUUID });
+    this.#histories = new KubernetesHistoryStore({ client, shard: instance.shard });
     this.#state = newCoreState({
       shard: instance.shard,
       installation: instance.name,
@@ -158,6 +162,7 @@ export class Term {
       onSpan: (span) => this.engine.feed({ kind: "watched", span }),
     });
     log.info("the caches are filled; reporting starts now");
+    await sweepHistories({ store: this.#histories, state: this.#state, clock, log }, this.#held);
   }
 
   #actor(installation: Installation): Actor {
@@ -199,7 +204,7 @@ export class Term {
       clock,
       store: this.#store,
       host: new HistoryReader({ hostOf, clock, log }),
-      io: ({ rule }) => ({ ...ioOf(rule.account), otherWriters }),
+      io: ({ rule }) => ({ ...ioOf(rule.account), otherWriters, histories: this.#histories }),
       slots: {
         forget() {
           slots.forget();

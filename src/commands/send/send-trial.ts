@@ -1,5 +1,6 @@
 import { rowOf } from "../../core/delivery/sending/comment-rows.ts";
 import type { Outcome } from "../../core/delivery/stream/outcome.ts";
+import { isHistory } from "../../core/notification/resolving/context-conflicts.ts";
 import type { DestinationIo, Instance } from "../../destinations/destination.ts";
 import { applyTo } from "../../hosts/index.ts";
 import { SlotMemories } from "../../engine/slot-memories.ts";
@@ -24,6 +25,8 @@ export interface SentTrial {
   readonly outcome: Outcome;
 }
 
+const onlyRunWrites = 'only run writes a history, so that it holds no trial; "signalman render" shows the write';
+
 interface SendOptions {
   readonly instance: Instance;
   readonly settings: GitHubSettings;
@@ -36,6 +39,7 @@ interface SendOptions {
  * never sees secrets. GitHub writes are shown as sent, because they depend on what GitHub already has.
  */
 export async function sendTrial(trial: Trial, { instance, settings, connections, signal }: SendOptions): Promise<SentTrial> {
+  if (isHistory(trial.rule)) return { requests: [], silence: onlyRunWrites, outcome: { kind: "delivered" } };
   const rendered = await renderTrial(trial, { instance, settings, signal });
   const { silence, failure } = rendered;
   if (silence !== "" || failure !== null) return { requests: [], silence, outcome: failure ?? { kind: "delivered" } };

@@ -14,9 +14,9 @@ export interface DestinationTraits {
   readonly announcesCommits: boolean;
   /**
    * The pace of updates if only the text changes, such as counts of clusters. "closely": as it happens. "loosely": now and then,
-   * for expensive updates such as a write for every pull request.
+   * for expensive updates such as a write for every pull request. "rarely": the text has no counts, so each change is sent.
    */
-  readonly followsText: "closely" | "loosely" | "never";
+  readonly followsText: "closely" | "loosely" | "rarely" | "never";
   /**
    * The receiver cannot be asked which messages it got. A retry sends the same bytes under the same id, so the whole message is
    * stored before it is sent. Other destinations store only the commit and the event, and a coarse intent covers the coming
@@ -29,4 +29,9 @@ export interface DestinationTraits {
   readonly namesPullRequests: boolean;
   /** The default for `unchanged` is "skip", because a report says that something was deployed. */
   readonly skipsUnchanged?: true;
+  /**
+   * The destination keeps a record of the rollouts. So it also hears of what runs at first sight, of the gate's time and of the
+   * end of each target. It ignores what it has had before, so an acknowledgement need not be stored soon.
+   */
+  readonly keepsRollouts?: true;
 }

@@ -3,6 +3,7 @@ import { checkRun } from "./kinds/check-run.ts";
 import { commitStatus } from "./kinds/commit-status.ts";
 import { deployment } from "./kinds/deployment.ts";
 import { environment } from "./kinds/environment.ts";
+import type { HistoryConfig } from "./kinds/history-config.ts";
 import { pullRequestComment } from "./kinds/pull-request-comment.ts";
 import { repositoryDispatch } from "./kinds/repository-dispatch.ts";
 import type { WebhookConfig } from "./kinds/webhook-config.ts";
@@ -12,7 +13,7 @@ export const hostKinds = { commitStatus, checkRun, pullRequestComment, deploymen
 
 export type HostKindName = keyof typeof hostKinds;
 export type HostConfig = ReturnType<(typeof hostKinds)[HostKindName]["config"]>;
-export type DestinationConfig = HostConfig | WebhookConfig;
+export type DestinationConfig = HostConfig | WebhookConfig | HistoryConfig;
 
 export const hostKindNames = Object.keys(hostKinds) as readonly HostKindName[];
 
@@ -23,6 +24,10 @@ export function isHostKind(type: string): type is HostKindName {
 /** True if the destination writes to the GitRepo's own repository. It then needs a commit, an account and a grant. */
 export function isOnHost(config: DestinationConfig): config is HostConfig {
   return isHostKind(config.type);
+}
+
+export function isWebhook(config: DestinationConfig): config is WebhookConfig {
+  return "url" in config;
 }
 
 /** The name of this configuration's mark on a commit; "" if its kind has no `place`. */

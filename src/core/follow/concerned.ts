@@ -7,6 +7,7 @@ import { finishByRule } from "../delivery/stream/attachment.ts";
 import { asksForOriginals, asksForPreviews, sourcesOf } from "../delivery/stream/followed.ts";
 import { streamsNamed } from "../delivery/stream/state.ts";
 import { parseRepository } from "../history/parse-repository.ts";
+import type { GateTime } from "../message/for-history.ts";
 import { shortSha } from "../message/names.ts";
 import { printable } from "../fields/found.ts";
 import type { CoreState } from "../state/core-state.ts";
@@ -30,12 +31,12 @@ import { sourceConcerns } from "./sources.ts";
  */
 export function considerConcerned(
   state: CoreState,
-  judged: JudgedRule & { readonly memory: string; readonly knowledge: Knowledge },
+  judged: JudgedRule & { readonly memory: string; readonly knowledge: Knowledge; readonly gate?: GateTime | undefined },
   now: number,
 ): Considered {
-  const { rule, rollout, memory, knowledge } = judged;
+  const { rule, rollout, memory, knowledge, gate } = judged;
   if (asksForOriginals(rule)) noteUnknownOriginals(state, judged);
-  const own = consider(state.delivery, { rule, rollout, memory, knowledge }, now);
+  const own = consider(state.delivery, { rule, rollout, memory, knowledge, gate }, now);
   if (!asksForPreviews(rule) && sourcesOf(rule).length === 0) return own;
   const followed = considerFollowed(state, judged, now);
   return {

@@ -135,6 +135,11 @@ export class History {
     return !this.#canAsk(repository.host) || this.#open.want(inquiry, now).hopeless ? [] : null;
   }
 
+  /** True if the host has answered for this range. Without that, an empty list only means that none can be known. */
+  isListed({ repository, ...range }: Range): boolean {
+    return repository !== null && this.#ranges.has(inquiryKey({ kind: "pullRequests", ...range, repository }));
+  }
+
   /** The reverts that came with the pull requests of this range. Records no question. */
   reverts({ repository, ...range }: Range): readonly Revert[] {
     return repository === null

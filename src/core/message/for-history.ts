@@ -1,3 +1,11 @@
+import { limits } from "../limits.ts";
+import type { Failure } from "../rollout/rollout.ts";
+import { errorBlock } from "./error-text.ts";
+import { listNames } from "./names.ts";
+
+/** Room for two of the longest messages that are kept of a Fleet object. */
+const errorMax = 2 * limits.conditionMessageMax + 400;
+
 /** What a message has only for the destination `history`. */
 export interface ForHistory {
   /** Whether the commit itself changed the target. Absent while Fleet has not shown that. */
@@ -7,6 +15,8 @@ export interface ForHistory {
   readonly author: string;
   /** Fleet's messages about the failure. The rest of the message has only their causes. */
   readonly error: string;
+  /** With a success: when the commit was first judged deployed. The message may have waited for the git host since. */
+  readonly readyMs?: number | undefined;
   /** Set if the git host could not name the pull requests. */
   readonly mayLackPullRequests?: true | undefined;
   readonly gate?: GateTime | undefined;
@@ -20,4 +30,21 @@ export interface GateTime {
   /** Both are absent while no time counts, and after the gate has passed. */
   readonly healthySinceMs?: number | undefined;
   readonly opensAtMs?: number | undefined;
+}
+
+/** All that a history is told again when it changes, although the event stays the same. */
+export function restatedText({ change, gate }: Pick<ForHistory, "change" | "gate"> = {}): string {
+  return JSON.stringify([change === "some", gate?.state, gate?.healthyForMs, gate?.opensAtMs]);
+}
+
+/** Each of Fleet's messages once, below the bundle and the clusters that it is about. */
+export function wholeError(failure: Failure | null): string {
+  if (failure === null) return "";
+  const alike = Map.groupBy(failure.clusters, ({ bundle, message }) => JSON.stringify([bundle, message]));
+  const blocks = [...alike.values()].map((same) => {
+    const { bundle = "", message = "" } = same[0] ?? {};
+    const clusters = same.map((it) => it.cluster);
+    return errorBlock(`${bundle} on ${listNames(clusters, clusters.length)}:\n${message}`, errorMax);
+  });
+  return errorBlock(blocks.join("\n\n") || failure.message, errorMax);
 }

@@ -7,10 +7,11 @@ import { asksFor, mayAskFor } from "../message/asks-for.ts";
 import type { Rule } from "../notification/rule.ts";
 import { isOnHost } from "../destination/kinds.ts";
 import { finishByRule } from "../delivery/stream/attachment.ts";
+import { isHistory } from "../notification/resolving/context-conflicts.ts";
 
 /**
  * Ends the failure of a GitRepo or target that is gone, so that no alert stays open. The message goes into the failure's own
- * stream, where it cannot overtake the failure. Calling this again is harmless.
+ * stream, where it cannot overtake the failure. A history is told of the end whatever came before. Calling this again is harmless.
  */
 export function reportFailureGone(
   state: DeliveryState,
@@ -19,12 +20,14 @@ export function reportFailureGone(
 ): void {
   if (rule === null || isOnHost(rule.config) || stream.identity.subject !== "") return;
   const last = stream.queue.at(-1);
-  const isOpen = standingOf(stream, rule).hasOpenFailure || last?.rollout.phase === "failed" || last?.event === "GitRepoRemoved";
+  const { hasOpenFailure, acknowledged } = standingOf(stream, rule);
+  const isOpenHistory = isHistory(rule) && acknowledged !== null && acknowledged.event !== "GitRepoRemoved";
+  const isOpen = hasOpenFailure || isOpenHistory || last?.rollout.phase === "failed" || last?.event === "GitRepoRemoved";
   // `when` has let the failure through. It is not asked about the GitRepo again, whose labels are gone with it.
   if (!isOpen || !mayAskFor(rule, { type: "GitRepoRemoved", endsFailure: true })) return;
   const message = closingMessage(stream, { fates: [], pullRequests: [] }, now);
   // A receiver that hears of every deletion gets this one from `reportRemoved`, and must not get it twice.
-  if (isDeleted && rule.target === "" && asksFor(rule, message).kind === "yes") return;
+  if (isDeleted && !isHistory(rule) && rule.target === "" && asksFor(rule, message).kind === "yes") return;
   finishByRule(stream, rule);
   state.active.add(stream);
   const { kind } = enqueue(stream, rule, { ...message, endsFailure: true });

@@ -14,6 +14,7 @@ import { keyOf } from "../state/notification-set.ts";
 import { restoredMemory } from "../state/restored-memory.ts";
 import { ruleForDeletedGitRepo } from "../state/rule-for-deleted-git-repo.ts";
 import { withAllRemoved } from "../delivery/deciding/change/since-last-run.ts";
+import { isHistory } from "../notification/resolving/context-conflicts.ts";
 
 /** A GitRepo that is older than this when it is first seen is not reported as added. */
 const addedMsMax = 86_400_000;
@@ -55,7 +56,8 @@ export function reportRemoved(state: CoreState, stream: StreamState, now: number
     identity.target === ""
       ? stream.rule
       : ruleForDeletedGitRepo(state, { ...stream, identity: { ...identity, target: "" }, rule: null });
-  if (rule === null || !mayAskFor(rule, { type: "GitRepoRemoved" })) return;
+  // A history hears of it in the stream of each target (`reportFailureGone`).
+  if (rule === null || isHistory(rule) || !mayAskFor(rule, { type: "GitRepoRemoved" })) return;
   if (rule.suspended && !state.notifications.known.has(keyOf(rule.notification))) return;
   const own = { uid: stream.gitRepoUid, ...named, repo: stream.repo };
   const last = restoredMemory(state, own);

@@ -20,6 +20,7 @@ export function knowledgeOf(state: CoreState, { repo, branch, namespace, paths, 
   return {
     relation: (base, head) => history.relation({ repository, base, head }, now),
     pullRequests: (base, head) => history.pullRequests({ ...wanted, base, head }, now),
+    isListed: (base, head) => history.isListed({ ...wanted, base, head }),
     reverts: (base, head) => history.reverts({ ...wanted, base, head }),
     layout: paths && { paths, otherPaths },
     commitText: (commit) => history.commitText({ repository, commit }),

@@ -24,6 +24,7 @@ describe.each(["gitea", "gitlab"])("the guide's install for %s", (host) => {
       destinations: [
         { name: "status", unchanged: "skip", [host]: { ...account, commitStatus: {} } },
         { name: "pr", unchanged: "skip", [host]: { ...account, pullRequestComment: { announceFailures: true } } },
+        { name: "history", history: {} },
       ],
     });
     expect(await runCommand(check, ["-"], JSON.stringify(notification))).toMatchObject({ exitCode: 0, stdout: "" });

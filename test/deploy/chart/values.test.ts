@@ -21,6 +21,7 @@ describe("what is installed", () => {
       "CustomResourceDefinition clusternotifications.signalman.dev",
       "CustomResourceDefinition deliveries.signalman.dev",
       "CustomResourceDefinition notifications.signalman.dev",
+      "CustomResourceDefinition rollouthistories.signalman.dev",
       "Deployment signalman",
       "PodDisruptionBudget signalman",
       "Role signalman",
@@ -164,6 +165,22 @@ test("clusterNotification.announceFailures applies to the comments that do not s
   expect(specWith("clusterNotification.announceFailures=true")).toEqual({
     destinations: [...others, ...comments({ announceFailures: true })],
   });
+});
+
+test("clusterNotification.history adds one history, which gets no `unchanged`", () => {
+  const set = ["enabled=true", "history=true", "unchanged=skip"].map((it) => `clusterNotification.${it}`);
+  const destinationsWith = (given: object[]) => {
+    const flags = [`--set-json=clusterNotification.spec.destinations=${JSON.stringify(given)}`];
+    return render({ flags, set }).get("ClusterNotification deployments")?.["spec"];
+  };
+  const status = { name: "a", github: { commitStatus: {} } };
+  expect(destinationsWith([status])).toEqual({
+    destinations: [
+      { ...status, unchanged: "skip" },
+      { name: "history", history: {} },
+    ],
+  });
+  expect(destinationsWith([{ name: "own", history: {} }])).toEqual({ destinations: [{ name: "own", history: {} }] });
 });
 
 test("each shard's Deployment has its own selector", () => {

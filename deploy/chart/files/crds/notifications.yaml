@@ -246,12 +246,12 @@ spec:
                     required:
                       - name
                     x-kubernetes-validations:
-                      - rule: "[has(self.github), has(self.gitea), has(self.gitlab), has(self.webhook)].filter(it, it).size() < 2"
-                        message: only one of github, gitea, gitlab, webhook may be set; make one destination for each
-                      - rule: "[has(self.github), has(self.gitea), has(self.gitlab), has(self.webhook)].filter(it, it).size() > 0 || has(self.events) ||
-                          has(self.on) || has(self.__true__) || has(self.when) || has(self.unchanged) || has(self.order) ||
-                          has(self.suspend)"
-                        message: a destination needs github, gitea, gitlab, webhook, or a field that overrides an inherited destination
+                      - rule: "[has(self.github), has(self.gitea), has(self.gitlab), has(self.webhook), has(self.history)].filter(it, it).size() < 2"
+                        message: only one of github, gitea, gitlab, webhook, history may be set; make one destination for each
+                      - rule: "[has(self.github), has(self.gitea), has(self.gitlab), has(self.webhook), has(self.history)].filter(it, it).size() > 0 ||
+                          has(self.events) || has(self.on) || has(self.__true__) || has(self.when) || has(self.unchanged) ||
+                          has(self.order) || has(self.suspend)"
+                        message: a destination needs github, gitea, gitlab, webhook, history, or a field that overrides an inherited destination
                       - rule: "!has(self.github) && !has(self.gitea) && !has(self.gitlab) || !has(self.events) || self.events.all(it, it in
                           ['GitRepoDeploying', 'GitRepoReady', 'GitRepoFailed', 'GitRepoRolledBack', 'GitRepoWaiting'])"
                         message: a destination on a git host can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack,
@@ -268,6 +268,8 @@ spec:
                           GitRepoWaiting
                       - rule: "[has(self.events), has(self.on), has(self.__true__)].filter(it, it).size() < 2"
                         message: events and its former name, on, are both set. Keep events
+                      - rule: "!has(self.history) || !has(self.events) && !has(self.when) && !has(self.unchanged) && !has(self.order)"
+                        message: a history gets every event in order, so it takes none of events, when, unchanged, order
                     properties:
                       name:
                         description: The destination's name, unique in the Notification. Its streams are stored under this name.
@@ -1275,6 +1277,10 @@ spec:
                               - rule: "[self.contains('d') ? duration(self.replace('d', 'h')) + (timestamp(int(self.split('d')[0]) * 82800) - timestamp(0)) :
                                   duration(self)].all(it, it >= duration('1s') && it <= duration('30s'))"
                                 message: expected 1s to 30s
+                      history:
+                        description: Keeps what each GitRepo runs on each target, and its last rollouts, in a RolloutHistory. It has no fields, and takes
+                          none of events, when, unchanged and order.
+                        type: object
                       "on":
                         description: The former name of events. Write events.
                         type: array
@@ -1495,12 +1501,12 @@ spec:
                           required:
                             - name
                           x-kubernetes-validations:
-                            - rule: "[has(self.github), has(self.gitea), has(self.gitlab), has(self.webhook)].filter(it, it).size() < 2"
-                              message: only one of github, gitea, gitlab, webhook may be set; make one destination for each
-                            - rule: "[has(self.github), has(self.gitea), has(self.gitlab), has(self.webhook)].filter(it, it).size() > 0 || has(self.events) ||
-                                has(self.on) || has(self.__true__) || has(self.when) || has(self.unchanged) || has(self.order) ||
-                                has(self.suspend)"
-                              message: a destination needs github, gitea, gitlab, webhook, or a field that overrides an inherited destination
+                            - rule: "[has(self.github), has(self.gitea), has(self.gitlab), has(self.webhook), has(self.history)].filter(it, it).size() < 2"
+                              message: only one of github, gitea, gitlab, webhook, history may be set; make one destination for each
+                            - rule: "[has(self.github), has(self.gitea), has(self.gitlab), has(self.webhook), has(self.history)].filter(it, it).size() > 0 ||
+                                has(self.events) || has(self.on) || has(self.__true__) || has(self.when) || has(self.unchanged) ||
+                                has(self.order) || has(self.suspend)"
+                              message: a destination needs github, gitea, gitlab, webhook, history, or a field that overrides an inherited destination
                             - rule: "!has(self.github) && !has(self.gitea) && !has(self.gitlab) || !has(self.events) || self.events.all(it, it in
                                 ['GitRepoDeploying', 'GitRepoReady', 'GitRepoFailed', 'GitRepoRolledBack', 'GitRepoWaiting'])"
                               message: a destination on a git host can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack,
@@ -1517,6 +1523,8 @@ spec:
                                 GitRepoWaiting
                             - rule: "[has(self.events), has(self.on), has(self.__true__)].filter(it, it).size() < 2"
                               message: events and its former name, on, are both set. Keep events
+                            - rule: "!has(self.history) || !has(self.events) && !has(self.when) && !has(self.unchanged) && !has(self.order)"
+                              message: a history gets every event in order, so it takes none of events, when, unchanged, order
                           properties:
                             name:
                               description: The destination's name, unique in the Notification. Its streams are stored under this name.
@@ -2524,6 +2532,10 @@ spec:
                                     - rule: "[self.contains('d') ? duration(self.replace('d', 'h')) + (timestamp(int(self.split('d')[0]) * 82800) - timestamp(0)) :
                                         duration(self)].all(it, it >= duration('1s') && it <= duration('30s'))"
                                       message: expected 1s to 30s
+                            history:
+                              description: Keeps what each GitRepo runs on each target, and its last rollouts, in a RolloutHistory. It has no fields, and takes
+                                none of events, when, unchanged and order.
+                              type: object
                             "on":
                               description: The former name of events. Write events.
                               type: array

@@ -15,7 +15,7 @@ import {
   shown,
   unmarkedSeenCommitsMax,
 } from "../stream/journal.ts";
-import { type DeliveryState, openStream, markUnsaved } from "../stream/state.ts";
+import { type DeliveryState, openStream, markUnsaved, markUnsavedInTime } from "../stream/state.ts";
 import { shownText } from "../stream/shown-text.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { attemptOf } from "../stream/receiver-position.ts";
@@ -23,7 +23,7 @@ import { waitingDueMs } from "./next-event.ts";
 import { withDrift, withVisits } from "./with-visits.ts";
 import { withdraw } from "./withdraw.ts";
 import { noteReady } from "./running-unreported.ts";
-import type { Pass } from "./pass.ts";
+import type { Draft, Pass } from "./pass.ts";
 import { rememberCopies, rememberReverts, rememberUntouched } from "../stream/rows.ts";
 import { stopAwaitingHistory, awaitHistory, noteConditionError, noteStaleCommit } from "../stream/obstacles.ts";
 import { countPullRequestsFrom, assumeDeployed } from "../stream/standing.ts";
@@ -37,6 +37,7 @@ interface Considered extends Omit<Pass, "stream"> {
   readonly isDeserted?: boolean;
   /** Set for the stream of a preview or an application. */
   readonly subject?: string;
+  readonly gate?: Draft["gate"];
 }
 
 /**
@@ -45,7 +46,7 @@ interface Considered extends Omit<Pass, "stream"> {
  */
 export function consider(
   state: DeliveryState,
-  { rule, rollout, memory, knowledge, isDeserted = false, subject = "" }: Considered,
+  { rule, rollout, memory, knowledge, isDeserted = false, subject = "", gate }: Considered,
   now: number,
 ): { wakeAtMs: number; isReportDue: boolean; effects: DeliveryEffect[] } {
   const { notification, destination } = rule;
@@ -64,7 +65,7 @@ export function consider(
   const commitsMax = traitsOf(rule.config.type).marksCommits ? seenCommitsMax : unmarkedSeenCommitsMax;
   const observed = withVisits(observe(stream.journal, rollout, { seenCommitsMax: commitsMax, now }), { stream, rollout });
   const journal = withLastRun(observed, { before: stream.journal, rollout });
-  const decision = decide({ stream, rule, rollout: withDrift(rollout, journal), journal }, known, now);
+  const decision = decide({ stream, rule, rollout: withDrift(rollout, journal), journal, gate }, known, now);
   const { conditionError } = stream;
   remember(state, { stream, rule, rollout, memory, decision }, now);
   // An unconfirmed commit may come from a late git webhook, so it is not added to the stream's journal.
@@ -93,7 +94,7 @@ function keepJournal(state: DeliveryState, { stream, journal }: { stream: Stream
   if (before !== undefined && isLeftOutSuccess(before) && before.commit !== journal.turns.at(-1)?.commit)
     countPullRequestsFrom(stream, before.commit);
   recordJournal(stream, journal);
-  markUnsaved(state, stream, { isUrgent: false, now });
+  markUnsavedInTime(state, stream, now);
 }
 
 interface Decided extends Pass {
@@ -105,7 +106,7 @@ function follow(state: DeliveryState, { stream, rule, rollout, decision }: Decid
   switch (decision.kind) {
     case "say": {
       const { kind, superseded, overflowed } = enqueue(stream, rule, decision.message);
-      if (kind === "enqueued") markUnsaved(state, stream, { isUrgent: false, now });
+      if (kind === "enqueued") markUnsavedInTime(state, stream, now);
       rememberReverts(stream, decision.message);
       rememberCopies(stream, decision.message);
       rememberUntouched(stream, decision.message);

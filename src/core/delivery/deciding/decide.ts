@@ -13,7 +13,7 @@ import { fatesToReport } from "./fates.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { nextEvent, restatedEvent } from "./next-event.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import type { Journal } from "../stream/journal.ts";
+import { restatedForHistory, withHistoryDetails } from "./for-history.ts";
 import { looksSettled } from "../stream/event-meaning.ts";
 import { shownText } from "../stream/shown-text.ts";
 import { standingOf } from "../stream/standing.ts";
@@ -59,7 +59,7 @@ const nothing = (reason: SilenceReason, wakeAtMs = Infinity): Decision => ({ kin
  * `knowledge` comes from `withHistoryDeadline`.
  */
 export function decide(
-  { stream, rule, rollout, journal }: Pass & { journal: Journal },
+  { stream, rule, rollout, journal, gate }: Pass & Pick<Draft, "journal" | "gate">,
   knowledge: Knowledge,
   now: number,
 ): Decision {
@@ -68,9 +68,10 @@ export function decide(
   if (commit === "") return nothing("firstSight");
   const standing = withRunningUnreported(standingOf(stream, rule), { commit, attempt: stream.journal.attempt }, knowledge);
   const positions = possiblePositions(standing);
+  const { marksCommits, keepsRollouts } = traitsOf(rule.config.type);
   // The stream of a preview or an application may begin after its rollout has ended.
   if (positions.length === 0 && stream.origin === "" && !isFollowed(stream.identity.subject) && !isNew(rollout, rule, now)) {
-    if (rollout.phase === "ready") return { kind: "settled" };
+    if (rollout.phase === "ready" && !keepsRollouts) return { kind: "settled" };
     if (rollout.phase === "deploying" && looksSettled(rollout)) return nothing("firstSight");
   }
   // Only a webhook continues without an answer. Other streams are decided again when the answer comes.
@@ -85,10 +86,12 @@ export function decide(
   if (back === null) return { kind: "awaitHistory", reason: "relation", wakeAtMs: historyDeadlineMs };
   const news = nextEvent({ stream, standing, rule, rollout, journal }, back, now);
   const isReady = rollout.phase === "ready";
-  const all = traitsOf(rule.config.type).marksCommits ? fatesToReport(journal, { isReady }, knowledge) : [];
+  const all = marksCommits ? fatesToReport(journal, { isReady }, knowledge) : [];
   // Mark no other commit as failed yet: the commit that the clusters run may count as deployed in a moment.
   const fates = rollout.former?.hasSettled === false ? all.filter(({ fate }) => fate !== "failed") : all;
-  const event = news ?? restatedEvent(positions, { rule, rollout, fates });
+  const event =
+    news ??
+    (keepsRollouts ? restatedForHistory({ standing, journal, gate }) : restatedEvent(positions, { rule, rollout, fates }));
   if (event === null) return nothing("said");
   if (!mayAskFor(rule, { type: event })) return nothing("notAsked");
   const isRestated = news === null;
@@ -103,6 +106,7 @@ export function decide(
     journal,
     fates,
     isRestated,
+    gate,
   };
   const pendingWakeAtMs = pendingDueMs(draft, now);
   if (pendingWakeAtMs > now) return nothing("tooSoon", pendingWakeAtMs);
@@ -124,9 +128,10 @@ function decideDraft(
   const bare = bareMessage(draft, now);
   if (isSkipped(draft, bare) || !mayAskWithHistory(rule, bare)) return nothing("notAsked");
   const { preview } = knowledge;
+  const complete = traitsOf(rule.config.type).keepsRollouts ? withHistoryDetails : withPullRequests;
   const message: Message | null = preview
     ? { ...bare, pullRequests: [{ ...preview, isPreview: true }] }
-    : withPullRequests(draft, bare, knowledge);
+    : complete(draft, bare, knowledge);
   if (message === null) return { kind: "awaitHistory", reason: "pullRequests", wakeAtMs: historyDeadlineMs };
   const answer = asksFor(rule, message);
   if (answer.kind === "error") return { kind: "undecided", message, error: answer.error };
@@ -147,11 +152,13 @@ function decideDraft(
 const restating = {
   closely: { pauseMs: limits.pendingUpdateMs, share: pendingUpdateShare, ofPullRequestMs: 0 },
   loosely: { pauseMs: looseUpdateMs, share: looseUpdateShare, ofPullRequestMs: commentUpdateMs },
+  rarely: { pauseMs: 0, share: 0, ofPullRequestMs: 0 },
   never: { pauseMs: Infinity, share: 0, ofPullRequestMs: 0 },
 } as const;
 
 /** The earliest time to show a commit as pending. A rollback, and any message that is not a pending mark, is due at once. */
 function pendingDueMs({ event, rule, rollout, rolledBackFrom }: Draft, now: number): number {
-  if (event !== "GitRepoDeploying" || !traitsOf(rule.config.type).marksCommits || rolledBackFrom !== "") return now;
+  const { marksCommits, keepsRollouts } = traitsOf(rule.config.type);
+  if (event !== "GitRepoDeploying" || !(marksCommits || keepsRollouts) || rolledBackFrom !== "") return now;
   return pendingFromMs(rollout);
 }

@@ -11,6 +11,8 @@ export interface Knowledge {
   relation(base: string, head: string): RelationOrUnknown;
   /** null: asked for, not known yet. */
   pullRequests(base: string, head: string): readonly PullRequest[] | null;
+  /** False if the list of `pullRequests` for this range is not the answer of the host. */
+  readonly isListed?: (base: string, head: string) => boolean;
   /** Known once `pullRequests` is known for the same range. */
   readonly reverts?: (base: string, head: string) => readonly Revert[];
   /** null if the text is not known. Records no question. */

@@ -1,4 +1,5 @@
 import type { Admitted } from "../../history/admit.ts";
+import type { GateTime } from "../../message/for-history.ts";
 import type { Fate } from "../../message/message.ts";
 import type { EventType, Rule } from "../../notification/rule.ts";
 import type { Rollout } from "../../rollout/rollout.ts";
@@ -25,4 +26,6 @@ export interface Draft extends Pass {
   readonly fates: readonly Fate[];
   /** True if the event was already reported, and only its text or another commit's fate may have changed. */
   readonly isRestated: boolean;
+  /** Only for a history: the gate of its target. */
+  readonly gate?: GateTime | undefined;
 }

@@ -6,7 +6,7 @@ import { intend, isCovered } from "../storage/intent.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { numberFront, renewFront, forgetUnanswered } from "../stream/queue.ts";
 import { meansUnsettled } from "../stream/event-meaning.ts";
-import { type DeliveryState, markUnsaved } from "../stream/state.ts";
+import { type DeliveryState, markUnsaved, markUnsavedInTime } from "../stream/state.ts";
 import { becomeQueued, becomeStoring, becomeStored, becomeSending } from "../stream/front.ts";
 import { type StreamState, isMuted } from "../stream/stream.ts";
 import { hasOnlyUnchanged, nextAddress } from "./next-address.ts";
@@ -114,7 +114,8 @@ function advance(state: DeliveryState, stream: StreamState, now: number): void {
     becomeStoring(stream, now);
     const isStored = isCovered(stream, placed);
     if (isStored) becomeStored(stream);
-    markUnsaved(state, stream, { isUrgent: !isStored, now });
+    if (isStored) markUnsavedInTime(state, stream, now);
+    else markUnsaved(state, stream, { isUrgent: true, now });
   } else if (stream.front.phase === "storing" && isCovered(stream, message)) becomeStored(stream);
 }
 

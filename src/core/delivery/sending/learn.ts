@@ -11,7 +11,7 @@ import { reportOthersAgain, reportAgain } from "./report-again.ts";
 import { type SeenCommit, shown } from "../stream/journal.ts";
 import { meansDeployed } from "../stream/event-meaning.ts";
 import { acknowledge } from "../stream/standing.ts";
-import { type DeliveryState, markUnsaved } from "../stream/state.ts";
+import { type DeliveryState, markUnsaved, markUnsavedInTime } from "../stream/state.ts";
 import { isLeftover } from "../stream/leftover-identity.ts";
 import { becomeParked, awaitRetry } from "../stream/front.ts";
 import type { StreamState } from "../stream/stream.ts";
@@ -81,6 +81,8 @@ function settleEndpoint(state: DeliveryState, { key, outcome }: { key: string; o
 }
 
 function deliver(state: DeliveryState, { stream, message }: { stream: StreamState; message: Message }, now: number): void {
+  // This comes first, while the stream still has the error that the Delivery shows.
+  markUnsavedInTime(state, stream, now);
   acknowledge(stream, message);
   const position = positionOf(message);
   recordJournal(stream, shown(stream.journal, shownAfter(message)));
@@ -96,7 +98,6 @@ function deliver(state: DeliveryState, { stream, message }: { stream: StreamStat
   }
   // The next message was made before this one arrived, so it may repeat fates that are settled now.
   if (stream.queue.some((it) => it.fates.length > 0)) state.toJudge.add(stream.gitRepoUid);
-  markUnsaved(state, stream, { isUrgent: false, now });
 }
 
 /** The state that each commit shows after the message. */

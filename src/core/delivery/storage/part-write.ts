@@ -3,7 +3,7 @@ import { backoffMs } from "../stream/backoff.ts";
 import type { DeliveryDocument } from "../stream/delivery-document.ts";
 import { failureOf } from "./reported-failure.ts";
 import { type Part, digest } from "../stream/part.ts";
-import { type StreamState, isPending } from "../stream/stream.ts";
+import { type StreamState, isPending, isUnhurried } from "../stream/stream.ts";
 import { storedNow, storeStream } from "./stored-stream.ts";
 import { raiseRevision, beginWrite, confirmWrite } from "../stream/saves.ts";
 
@@ -50,7 +50,8 @@ export function beginSave(part: Part, texts: readonly string[]): DeliveryDocumen
       shard: part.shard,
       part: part.part,
       streamCount: streams.length,
-      pending: streams.filter(isPending).length,
+      // The message of an unhurried stream will have arrived long before the next write.
+      pending: streams.filter((it) => isPending(it) && !isUnhurried(it)).length,
       failing: failures.length,
       abandoned: streams.reduce((sum, it) => sum + it.dropped, 0),
       lastSentTime: lastSentMs === 0 ? "" : new Date(lastSentMs).toISOString(),

@@ -4,7 +4,7 @@ import type { CommitText } from "../../history/relation.ts";
 import type { Revert } from "../../history/reverts.ts";
 import type { BundleChange, Changes } from "../../message/changes.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
-import type { GateTime } from "../../message/for-history.ts";
+import type { ForHistory, GateTime } from "../../message/for-history.ts";
 import type { Departed, Message, MessageGitRepo, MessageRollout, Missed, NamedPullRequest } from "../../message/message.ts";
 import { eventTypes } from "../../destination/event-types.ts";
 import type { ClusterCounts, Failure, GitRepoCounts, Reason, RolloutKey } from "../../rollout/rollout.ts";
@@ -172,6 +172,17 @@ export const storedMessage = z.looseObject({
   blamed: texts.optional(),
   fates: z.array(z.looseObject({ commit: text, fate: text })),
   commitText: z.looseObject({ author: text, firstLine: text } satisfies Shape<CommitText>).optional(),
+  forHistory: z
+    .object({
+      change: z.enum(["some", "none"]).optional(),
+      title: text,
+      author: text,
+      error: text,
+      readyMs: number.optional(),
+      mayLackPullRequests: z.literal(true).optional(),
+      gate: storedGateTime.optional(),
+    } satisfies Shape<ForHistory>)
+    .optional(),
   endedIn: event.optional(),
   unheard: text.optional(),
   endsFailure: z.literal(true).optional(),

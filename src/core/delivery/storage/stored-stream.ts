@@ -40,7 +40,7 @@ const storedStream = z.object({
   }),
   gitRepoUid: z.string(),
   repo: z.string(),
-  destinationType: z.enum([...hostKindNames, "webhook", ""]),
+  destinationType: z.enum([...hostKindNames, "webhook", "history", ""]),
   shownBy: z.object({ commit: z.string(), uids: z.array(z.string()) }).default({ commit: "", uids: [] }),
   markName: z.string().default(""),
   account: storedAccount.nullable().default(null),

@@ -6,7 +6,7 @@ import { backoffMs } from "./backoff.ts";
 import { type Outcome, noRequestCodes } from "./outcome.ts";
 import { type Patience, patienceAfter, widthOf } from "./patience.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import { isOnHost } from "../../destination/kinds.ts";
+import { isOnHost, isWebhook } from "../../destination/kinds.ts";
 
 /** The same for a URL in a Secret, whose host is not known: several of them may share the connections to one. */
 export const unknownHostInFlightMax = 16;
@@ -45,12 +45,15 @@ export interface Address {
  */
 export function addressOf(rule: Rule, repo: string, { isUnchanged = false } = {}): Address {
   const { config } = rule;
-  if (!isOnHost(config)) return addressOfWebhook(config);
+  if (!isOnHost(config)) return isWebhook(config) ? addressOfWebhook(config) : apiServer;
   const address = addressOnHost(rule, repo);
   if (!isUnchanged) return address;
   const lane = traitsOf(config.type).keepsRow ? "rows" : "marks";
   return { ...address, endpoint: `${address.endpoint} unchanged ${lane}`, isSideLane: true };
 }
+
+/** Histories are written to the API server, which also has to answer the writes of Deliveries and the Lease. */
+const apiServer: Address = { endpoint: "history", host: "Kubernetes", hostInFlightMax: 8, repository: "" };
 
 function addressOnHost({ account }: Rule, repo: string): Address {
   const repository = parseRepository(repo);

@@ -9,6 +9,8 @@ import type { StreamState } from "./stream.ts";
 export const deliveryBytesMax = 65_536;
 /** An acknowledgement that no other write carries is written after this quiet time. */
 export const acknowledgementFlushMs = 1_000;
+/** The same for a history, which ignores a message that it has had. */
+export const unhurriedFlushMs = 3_600_000;
 
 /**
  * One Delivery in memory.
@@ -29,6 +31,8 @@ export interface Part {
   readonly streams: Map<string, StreamState>;
   dirtySinceMs: number;
   isUrgent: boolean;
+  /** True if every change since the last write came by `markUnsavedInTime`. */
+  isUnhurried: boolean;
   /** Each stream's `stored` value in the write in flight; null if no write is in flight. */
   saving: ReadonlyMap<string, StreamState["stored"]> | null;
   notBeforeMs: number;
@@ -80,6 +84,7 @@ export function newPart(group: PartGroup, part: number): Omit<Part, "place"> {
     streams: new Map(),
     dirtySinceMs: Infinity,
     isUrgent: false,
+    isUnhurried: false,
     saving: null,
     notBeforeMs: 0,
     failures: 0,
@@ -113,6 +118,6 @@ export function hasSpace(part: Part): boolean {
 /** The time to write the part; Infinity if it is clean or must wait for a write. `isEnding` makes every write urgent. */
 export function saveDueMs(part: Part, { isEnding }: { isEnding: boolean }): number {
   if (part.saving !== null || part.dirtySinceMs === Infinity || part.after !== null) return Infinity;
-  const quietMs = part.isUrgent || isEnding ? 0 : acknowledgementFlushMs;
+  const quietMs = part.isUrgent || isEnding ? 0 : part.isUnhurried ? unhurriedFlushMs : acknowledgementFlushMs;
   return Math.max(part.dirtySinceMs + quietMs, part.notBeforeMs);
 }

@@ -2,7 +2,7 @@ import { limits } from "../../limits.ts";
 import { type Address, Endpoints } from "./endpoint.ts";
 import { type Part, type PartGroup, hasSpace, newPart, partGroup } from "./part.ts";
 import { postponeGivingUp, becomeQueued } from "./front.ts";
-import { type StreamIdentity, type StreamState, gitRepoNameOf, newStream, streamKey } from "./stream.ts";
+import { type StreamIdentity, type StreamState, gitRepoNameOf, isUnhurried, newStream, streamKey } from "./stream.ts";
 import { StreamIndex } from "./stream-index.ts";
 import { Wakes } from "./wakes.ts";
 import { ActiveStreams } from "./active-streams.ts";
@@ -164,9 +164,22 @@ export function markUnsaved(
   if (part !== undefined) markDirty(state, part, { isUrgent, now });
 }
 
+/**
+ * Notes a step of a rollout that needs no write of its own if the destination keeps the rollouts: the next intent takes it along.
+ * A process that dies before that is followed by one that sends the message again.
+ */
+export function markUnsavedInTime(state: DeliveryState, stream: StreamState, now: number): void {
+  const part = state.partOf.get(stream.key);
+  if (part === undefined) return;
+  const mayWait = isUnhurried(stream) && (part.isUnhurried || part.dirtySinceMs === Infinity);
+  markDirty(state, part, { isUrgent: false, now });
+  part.isUnhurried = mayWait;
+}
+
 export function markDirty(state: DeliveryState, part: Part, { isUrgent, now }: { isUrgent: boolean; now: number }): void {
   part.dirtySinceMs = Math.min(part.dirtySinceMs, now);
   part.isUrgent ||= isUrgent;
+  part.isUnhurried = false;
   state.unwritten.add(part);
 }
 

@@ -9,6 +9,7 @@ import type { Obstacles } from "./obstacles.ts";
 import type { Queue } from "./queue.ts";
 import type { Saves } from "./saves.ts";
 import type { Rows } from "./rows.ts";
+import { traitsOf } from "../../destination/traits.ts";
 
 /** Names a stream: the ordered messages for one (Notification, destination, GitRepo, target, subject). */
 export interface StreamIdentity {
@@ -31,6 +32,12 @@ export interface StreamState extends Attachment, Orphanhood, Observed, Obstacles
 /** True if the stream has messages to send. The messages of a moved stream are sent by another shard. */
 export function isPending({ queue, orphanedFor }: StreamState): boolean {
   return queue.length > 0 && orphanedFor !== "moved";
+}
+
+/** True for a history that is written without trouble, and whose stream does not store the GitRepo's memory for the others. */
+export function isUnhurried({ destinationType, rolloutMemory, lastError, heldBack, orphanedFor }: StreamState): boolean {
+  const isCalm = lastError === "" && heldBack === undefined && orphanedFor === "";
+  return traitsOf(destinationType).keepsRollouts === true && rolloutMemory === "" && isCalm;
 }
 
 /** True if the queued messages must not be sent. A vacant stream with `order: every` still sends its whole queue. */

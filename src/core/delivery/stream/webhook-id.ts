@@ -3,7 +3,7 @@ import type { Message } from "../../message/message.ts";
 import { streamName } from "../../message/stream-name.ts";
 import type { Rule } from "../../notification/rule.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import { isOnHost } from "../../destination/kinds.ts";
+import { isWebhook } from "../../destination/kinds.ts";
 
 /**
  * Sets the `webhook-id`, by which a receiver knows a repetition (Standard Webhooks 1.0). A retry or a restart sends the same id
@@ -18,7 +18,7 @@ export function withWebhookId(message: Message, stream: string, rule: Rule | nul
 
 function bodyKey(rule: Rule | null): string {
   if (rule === null || !traitsOf(rule.config.type).repeatsMessage) return "";
-  if (isOnHost(rule.config)) return JSON.stringify(rule.config);
+  if (!isWebhook(rule.config)) return JSON.stringify(rule.config);
   const { url, urlSecret, format, contentType, body } = rule.config;
   return JSON.stringify([urlSecret ?? url, format, contentType, body]);
 }

@@ -6,6 +6,7 @@ import type { NotificationProblem } from "../schema/notification.ts";
 import { contextKey } from "../../destination/status-context.ts";
 import type { NotificationIdentity, Origin, Rule, TargetSet } from "../rule.ts";
 import { type IsOwnHost, siteOf } from "../../destination/account.ts";
+import { traitsOf } from "../../destination/traits.ts";
 
 export interface Settled {
   readonly rules: readonly Rule[];
@@ -18,7 +19,7 @@ export interface RuleProblem extends NotificationProblem {
 }
 
 /**
- * Keeps one commit status or check run for each name. Two streams would overwrite each other, and a branch rule that requires one
+ * Keeps one history for each target, and one commit status or check run for each name. Two streams would overwrite each other, and a branch rule that requires one
  * would also wait for the other (github-facts §1.2). Names ignore case, as on GitHub.
  * A final destination wins, then the oldest Notification. Ties go by kind, namespace and name, then by the order of destinations. Suspended rules and rules
  * for another server do not compete.
@@ -28,14 +29,17 @@ export function settleContexts(
   gitRepo: SelectedGitRepo,
   { isOwnHost, installation }: { isOwnHost: IsOwnHost; installation: string },
 ): Settled {
-  const rivals = rules.filter((it) => claimedNameOf(it, gitRepo, isOwnHost) !== "").sort(byAge);
+  const rivals = rules
+    .filter((it) => (isHistory(it) && !it.suspended) || claimedNameOf(it, gitRepo, isOwnHost) !== "")
+    .sort(byAge);
   const winners = new Map<string, Rule>();
   const losers = new Set<Rule>();
   const problems: RuleProblem[] = [];
   for (const rule of rivals) {
     const place = markNameOf(rule, gitRepo);
-    const winner = winners.get(contextKey(installation, place));
-    if (winner === undefined) winners.set(contextKey(installation, place), rule);
+    const key = isHistory(rule) ? `history ${rule.target}` : `mark ${contextKey(installation, place)}`;
+    const winner = winners.get(key);
+    if (winner === undefined) winners.set(key, rule);
     else {
       losers.add(rule);
       problems.push(conflictOf(rule, { winner, gitRepo, place, other: null }));
@@ -62,6 +66,10 @@ export function nameOnHostOf(rule: Rule, gitRepo: SelectedGitRepo, isOwnHost: Is
   return isThere ? markNameOf(rule, gitRepo) : "";
 }
 
+export function isHistory({ config }: Rule): boolean {
+  return traitsOf(config.type).keepsRollouts === true;
+}
+
 export function isGate({ config }: Rule): boolean {
   return "healthyForMs" in config;
 }
@@ -72,7 +80,9 @@ export function placeOfProblem({ namedAt, notification }: Rule): Origin {
 }
 
 /** `the commit status "fleet/fleet-default/shop"` */
-function nameOfPlace({ config }: Rule, place: string): string {
+function nameOfPlace(rule: Rule, place: string): string {
+  const { config } = rule;
+  if (isHistory(rule)) return "the history";
   const noun = isOnHost(config) ? (hostKinds[config.type].place?.noun ?? "") : "";
   return `the ${noun} "${place}"`;
 }

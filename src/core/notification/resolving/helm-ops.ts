@@ -2,11 +2,11 @@ import { helmOpNameOf } from "../../fleet/helm-op.ts";
 import type { Notification } from "../schema/notification.ts";
 import type { Problem, Rule } from "../rule.ts";
 import type { WrittenSpec } from "../schema/written-target.ts";
-import { isOnHost } from "../../destination/kinds.ts";
+import { isWebhook } from "../../destination/kinds.ts";
 
 /** Only webhooks report HelmOps, because a chart has no commit. */
 export function canReport({ config }: Rule, gitRepo: { readonly name: string }): boolean {
-  return !isOnHost(config) || helmOpNameOf(gitRepo.name) === null;
+  return isWebhook(config) || helmOpNameOf(gitRepo.name) === null;
 }
 
 /** Reports a problem if a Notification selects HelmOps but has no webhook. */

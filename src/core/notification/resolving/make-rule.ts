@@ -27,9 +27,9 @@ export interface RuleFrame {
 
 /** A complete destination (see `incompletenessOf`) with every default filled in. */
 export function makeRule(frame: RuleFrame, destination: WrittenDestination): Rule {
-  const { events, order = "latest", suspend = false } = destination;
   const config = configOf(destination, frame.namespace);
-  const byDefault = isOnHost(config) ? hostKinds[config.type].onByDefault : defaultEvents.webhook;
+  const { events, order = traitsOf(config.type).keepsRollouts ? "every" : "latest", suspend = false } = destination;
+  const byDefault = isOnHost(config) ? hostKinds[config.type].onByDefault : defaultEvents[config.type];
   return {
     notification: frame.notification,
     generation: frame.generation,
@@ -64,7 +64,8 @@ export function mergeTiming(...levels: readonly (WrittenTiming | undefined)[]): 
   };
 }
 
-function configOf({ webhook, ...onHosts }: WrittenDestination, namespace: string): DestinationConfig {
+function configOf({ webhook, history, ...onHosts }: WrittenDestination, namespace: string): DestinationConfig {
+  if (history !== undefined) return { type: "history" };
   if (webhook !== undefined) return makeWebhookConfig(webhook, namespace);
   return hostConfig(onHosts);
 }

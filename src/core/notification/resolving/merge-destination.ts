@@ -21,7 +21,8 @@ export function mergeDestination(upper: WrittenDestination, lower: WrittenDestin
   };
 }
 
-function typeOf({ webhook, ...onHosts }: WrittenDestination): string | null {
+function typeOf({ webhook, history, ...onHosts }: WrittenDestination): string | null {
+  if (history !== undefined) return "history";
   if (webhook !== undefined) return "webhook";
   const host = chosenHost(onHosts);
   return host && `${host.name} ${host.kind}`;

@@ -5,7 +5,7 @@ import { wholeDestination } from "./target-set.ts";
 import type { WrittenDestination } from "../schema/written-destination.ts";
 import type { WrittenSpec } from "../schema/written-target.ts";
 import { hostNames } from "../../destination/hosts.ts";
-import { isOnHost } from "../../destination/kinds.ts";
+import { isOnHost, isWebhook } from "../../destination/kinds.ts";
 import { hostNameOf } from "../../destination/account.ts";
 import { chosenHost, kindField } from "../../destination/written-host.ts";
 
@@ -64,7 +64,19 @@ export function originOfName(rule: Rule, levels: Levels): Origin | undefined {
 
 const nameFields = new Set(["context", "environment"]);
 const addresses = new Set(["url", "urlSecretRef", "apiUrl"]);
-const order = ["match", "events", "when", "unchanged", "order", "webhook", ...hostNames, "timing", "modified", "maxOffline"];
+const order = [
+  "match",
+  "events",
+  "when",
+  "unchanged",
+  "order",
+  "webhook",
+  "history",
+  ...hostNames,
+  "timing",
+  "modified",
+  "maxOffline",
+];
 const rankOf = ({ field }: TracedField) => order.indexOf(String(field[0]));
 /** `suspend` is listed separately, in `suspendedBy`. */
 const isShown = ({ field }: TracedField) => field[0] !== "suspend";
@@ -137,6 +149,7 @@ function defaultsOf({ events, unchanged, order, config, account }: Rule): readon
     const configured = Object.entries(config).filter(([name, value]) => name !== "type" && value !== "");
     return [...both, ...configured.map(([name, value]) => byDefault([host, kindField(host, config), name], value))];
   }
+  if (!isWebhook(config)) return both;
   const { method, format, timeoutMs } = config;
   const webhook = Object.entries({ method, format, timeout: formatDuration(timeoutMs) });
   return [...both, ...webhook.map(([name, value]) => byDefault(["webhook", name], value))];

@@ -2,6 +2,7 @@ import { oneOf } from "../../fields/found.ts";
 import type { Complaint } from "../../fields/schema-parts.ts";
 import type { WrittenDestination } from "./written-destination.ts";
 import { type EventType, hostEvents } from "../../destination/event-types.ts";
+import { historyEvents } from "../../destination/kinds/history-config.ts";
 import { chosenHost } from "../../destination/written-host.ts";
 
 export { hostEvents } from "../../destination/event-types.ts";
@@ -35,6 +36,7 @@ export const webhookEvents = [
 /** The default for a destination's `events`. */
 export const defaultEvents = {
   webhook: ["GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded"] as const satisfies readonly EventType[],
+  history: historyEvents,
 };
 
 /** The entries of `events` that the destination cannot report. */

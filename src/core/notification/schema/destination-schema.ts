@@ -4,6 +4,8 @@ import { conditionComplaint } from "../conditions/condition-complaint.ts";
 import { foreignEvents, hostEvents, webhookEvents } from "./destination-events.ts";
 import { formerEventsNames } from "./former-events.ts";
 import { hostSchema, accountCel } from "../../destination/host-schema.ts";
+import { historySchema } from "../../destination/kinds/history-config.ts";
+import { historyCel, historyComplaints } from "./history-complaints.ts";
 import { incompletenessOf } from "./incomplete.ts";
 import { type CelRule, checked, type Complaint, dnsLabelPattern, setOf, text } from "../../fields/schema-parts.ts";
 import { clusterSecretSchema, type SecretSchema, secretSchema } from "../../fields/secret-schema.ts";
@@ -62,10 +64,14 @@ const finalField = {
 /** The fields that choose the type of a destination. */
 function types(secret: SecretSchema) {
   const onHosts = Object.fromEntries(hostNames.map((it) => [it, hostSchema(it, secret).optional()]));
-  return { ...(onHosts as Record<HostName, z.ZodOptional<z.ZodType<WrittenHost>>>), webhook: webhookSchema(secret).optional() };
+  return {
+    ...(onHosts as Record<HostName, z.ZodOptional<z.ZodType<WrittenHost>>>),
+    webhook: webhookSchema(secret).optional(),
+    history: historySchema.optional(),
+  };
 }
 
-const typeFields = [...hostNames, "webhook"] as const;
+const typeFields = [...hostNames, "webhook", "history"] as const;
 const typeCountCel = `[${typeFields.map((it) => `has(self.${it})`).join(", ")}].filter(it, it).size()`;
 
 function complainOfTypes(destination: WrittenDestination): Complaint[] {
@@ -91,7 +97,11 @@ const eventsCel: readonly CelRule[] = [
 /** A destination that may override another, and inherit every field except its name. `resolveRules` finds missing fields. */
 const overridingSchema = <Schema extends z.ZodType<WrittenDestination>>(fields: Schema) =>
   checked(fields, {
-    complain: (destination) => [...complainOfTypes(destination), ...foreignEvents(destination)],
+    complain: (destination) => [
+      ...complainOfTypes(destination),
+      ...foreignEvents(destination),
+      ...historyComplaints(destination),
+    ],
     cel: [
       {
         rule: `${typeCountCel} < 2`,
@@ -102,6 +112,7 @@ const overridingSchema = <Schema extends z.ZodType<WrittenDestination>>(fields: 
         message: `a destination needs ${typeFields.join(", ")}, or a field that overrides an inherited destination`,
       },
       ...eventsCel,
+      historyCel,
     ],
   });
 
@@ -135,5 +146,6 @@ export const clusterDestinationSchema = checked(z.strictObject({ ...common, ...f
     },
     ...hostNames.flatMap(accountCel),
     ...eventsCel,
+    historyCel,
   ],
 });

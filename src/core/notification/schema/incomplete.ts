@@ -1,5 +1,6 @@
 import { foreignEvents } from "./destination-events.ts";
 import { gateComplaints } from "./gate-complaints.ts";
+import { historyComplaints } from "./history-complaints.ts";
 import { namesGitRepo } from "../../destination/kinds/commit-status.ts";
 import type { Complaint } from "../../fields/schema-parts.ts";
 import type { WrittenDestination } from "./written-destination.ts";
@@ -20,6 +21,7 @@ export function incompletenessOf(destination: WrittenDestination, origin: Origin
   const { written = destination, remedy = "" } = origin;
   const { webhook } = destination;
   const end = remedy === "" ? "" : ` ${remedy}`;
+  if (destination.history !== undefined) return historyComplaints(destination);
   if (webhook === undefined) {
     const host = chosenHost(destination);
     if (host !== null)
@@ -29,7 +31,7 @@ export function incompletenessOf(destination: WrittenDestination, origin: Origin
         ...splitGroup(host),
         ...gateComplaints(destination, host),
       ];
-    const message = `A destination needs exactly one of ${hostNames.join(", ")} and webhook. Add one of them.${end}`;
+    const message = `A destination needs exactly one of ${hostNames.join(", ")}, webhook and history. Add one of them.${end}`;
     return [{ code: "DestinationType", message }];
   }
   const { url, urlSecretRef, format = "event", body } = webhook;

@@ -13,4 +13,5 @@ export interface WrittenDestination extends WrittenHosts {
   /** Only in a ClusterNotification. */
   readonly final?: boolean | undefined;
   readonly webhook?: WrittenWebhook | undefined;
+  readonly history?: object | undefined;
 }

@@ -35,16 +35,18 @@ interface RolloutRange extends Seen {
 export function movedPullRequests(outcome: RolloutRange, knowledge: Knowledge): MovedPullRequests | null {
   const { rule, event, commit, rolledBackFrom } = outcome;
   const isBack = event === "GitRepoRolledBack";
-  const { namesPullRequests, repeatsMessage, keepsRow } = traitsOf(rule.config.type);
+  const { namesPullRequests, repeatsMessage, keepsRow, keepsRollouts = false } = traitsOf(rule.config.type);
   // Other streams show this stream's row while it is in progress, so they must know early whom it does not concern.
   if (event === "GitRepoDeploying" && keepsRow && knowledge.layout !== undefined) {
     const coming = arrivals(outcome, knowledge);
     return coming && { ...noneMoved, untouched: coming.untouched };
   }
-  if (!namesPullRequests || !namingEvents.has(event)) return noneMoved;
+  const isNaming = namingEvents.has(event) || (keepsRollouts && event === "GitRepoDeploying");
+  if (!namesPullRequests || !isNaming) return noneMoved;
+  const hearsOfLosses = keepsRow || keepsRollouts;
   const moved = isBack ? departures({ base: commit, head: rolledBackFrom }, outcome, knowledge) : arrivals(outcome, knowledge);
   const arrived = isBack && !repeatsMessage ? arrivedWith(outcome, knowledge) : nobody;
-  const departed = isBack || (event === "GitRepoReady" && keepsRow) ? departedWith(outcome, knowledge) : noneDeparted;
+  const departed = isBack || (event === "GitRepoReady" && hearsOfLosses) ? departedWith(outcome, knowledge) : noneDeparted;
   if (moved === null || arrived === null || departed === null) return null;
   const untouched = [...moved.untouched, ...arrived.untouched];
   // A pull request can leave as a copy and arrive as itself, or the other way round.
@@ -53,7 +55,7 @@ export function movedPullRequests(outcome: RolloutRange, knowledge: Knowledge): 
   return {
     pullRequests: isBack ? [...without(moved.named, coming), ...lost] : moved.named,
     arrivedPullRequests: arrived.named,
-    departed: keepsRow ? { ...departed, pullRequests: lost } : noneDeparted,
+    departed: hearsOfLosses ? { ...departed, pullRequests: lost } : noneDeparted,
     untouched,
   };
 }

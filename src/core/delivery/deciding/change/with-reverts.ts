@@ -28,9 +28,10 @@ export function withReverts(message: Message, reading: Reading, knowledge: Knowl
 function withUndone(message: Message, reading: Reading, knowledge: Knowledge): Message | null {
   const { rule, base, journal } = reading;
   const { event, pullRequests, arrivedPullRequests, fates } = message;
-  const { repeatsMessage, keepsRow } = traitsOf(rule.config.type);
+  const { repeatsMessage, keepsRow, keepsRollouts } = traitsOf(rule.config.type);
   // A revert may run although its rollout fails or waits. The reverted pull request's row must not stay green meanwhile.
-  const head = keepsRow && (event === "GitRepoFailed" || event === "GitRepoWaiting") ? message.commit : journal.runs;
+  const isUnfinished = event === "GitRepoFailed" || event === "GitRepoWaiting" || (keepsRollouts && event === "GitRepoDeploying");
+  const head = (keepsRow || keepsRollouts) && isUnfinished ? message.commit : journal.runs;
   const hasSuccess =
     event === "GitRepoReady" || arrivedPullRequests !== undefined || fates.some((it) => isSuccess(it) && it.commit !== head);
   if (head === "" || (head === journal.runs && !hasSuccess)) return message;

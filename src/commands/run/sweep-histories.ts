@@ -1,0 +1,55 @@
+import type { Clock } from "../../clock/clock.ts";
+import { pause } from "../../clock/pause.ts";
+import type { StreamState } from "../../core/delivery/stream/stream.ts";
+import { traitsOf } from "../../core/destination/traits.ts";
+import { historyName } from "../../core/rollout-history/kept-history.ts";
+import type { CoreState } from "../../core/state/core-state.ts";
+import { KubernetesError } from "../../kubernetes/kubernetes-error.ts";
+import type { KubernetesHistoryStore } from "../../kubernetes/rollout-history-store.ts";
+import type { Log } from "../../telemetry/log.ts";
+
+/** How often the streams are compared with the last sweep. That costs no request. */
+const lookEveryMs = 30_000;
+const sweepEveryMs = 3_600_000;
+
+interface SweepOptions {
+  readonly store: Pick<KubernetesHistoryStore, "sweep">;
+  readonly state: Pick<CoreState, "delivery">;
+  readonly clock: Clock;
+  readonly log: Pick<Log, "warn">;
+}
+
+/** Sweeps the histories each hour, and soon after the set of those that are kept has changed. Never rejects. */
+export async function sweepHistories({ store, state, clock, log }: SweepOptions, signal: AbortSignal): Promise<void> {
+  let swept = { text: "", dueMs: 0 };
+  for (;;) {
+    await pause({ clock, ms: lookEveryMs, signal });
+    if (signal.aborted) return;
+    const kept = keptAddresses(state);
+    const text = [...kept].sort().join();
+    const now = clock.now();
+    if (text === swept.text && now < swept.dueMs) continue;
+    swept = { text, dueMs: now + sweepEveryMs };
+    try {
+      await store.sweep({ isKept: ({ namespace, name }) => kept.has(`${namespace}/${name}`), now }, signal);
+    } catch (error) {
+      // Without the CRD or the right, there is nothing to sweep. A Notification that wants a history says what is missing.
+      if (signal.aborted || (error instanceof KubernetesError && (error.status === 403 || error.status === 404))) continue;
+      log.warn({ error }, "the histories could not be swept; trying again");
+      swept.dueMs = 0;
+    }
+  }
+}
+
+function keptAddresses({ delivery }: SweepOptions["state"]): ReadonlySet<string> {
+  const addresses = [...delivery.streams.values()].filter(keepsHistory).map(({ identity }) => {
+    return `${identity.gitRepoNamespace}/${historyName({ gitRepo: identity.gitRepoName, target: identity.target })}`;
+  });
+  return new Set(addresses);
+}
+
+/** Another shard goes on with a stream that has moved. */
+function keepsHistory({ destinationType, orphanedFor, queue }: StreamState): boolean {
+  const isEnding = (orphanedFor === "removed" || orphanedFor === "vacant") && queue.length > 0;
+  return traitsOf(destinationType).keepsRollouts === true && (orphanedFor === "" || orphanedFor === "moved" || isEnding);
+}

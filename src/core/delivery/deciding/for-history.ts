@@ -1,0 +1,56 @@
+import { limits } from "../../limits.ts";
+import { reportedText } from "../../message/compose.ts";
+import { type ForHistory, restatedText, wholeError } from "../../message/for-history.ts";
+import type { Message } from "../../message/message.ts";
+import type { EventType } from "../../notification/rule.ts";
+import { withPullRequests } from "./draft.ts";
+import type { Knowledge } from "./knowledge.ts";
+import type { Draft } from "./pass.ts";
+
+/** Completes the bare message from git history, and adds `Message.forHistory`. null: an answer is missing. */
+export function withHistoryDetails(draft: Draft, bare: Message, knowledge: Knowledge): Message | null {
+  const { rollout, journal, gate, standing } = draft;
+  // Without a base, the range begins at the first commit that the stream has seen.
+  let isGuessed = standing.pullRequestBase === "";
+  const message = withPullRequests(draft, bare, {
+    ...knowledge,
+    relation: (base, head) => {
+      const relation = knowledge.relation(base, head);
+      isGuessed ||= relation === "unknownEver";
+      return relation;
+    },
+    pullRequests: (base, head) => {
+      isGuessed ||= base !== head && knowledge.isListed?.(base, head) === false;
+      return knowledge.pullRequests(base, head);
+    },
+  });
+  if (message === null) return null;
+  const { firstLine: title, author } = reportedText(knowledge.commitText?.(rollout.key.commit) ?? { firstLine: "", author: "" });
+  const forHistory: ForHistory = {
+    change: journal.turns.at(-1)?.change,
+    title,
+    author,
+    error: wholeError(rollout.failure),
+    readyMs: (rollout.phase === "ready" && journal.readyMs) || undefined,
+    mayLackPullRequests: isGuessed || isCut(message) || undefined,
+    gate,
+  };
+  return { ...message, forHistory };
+}
+
+/** Those of a range that are reverted have left its list. */
+function isCut({ pullRequests, arrivedPullRequests = [], departed, reverts = [] }: Message): boolean {
+  const lists = [pullRequests, arrivedPullRequests, departed?.pullRequests ?? []];
+  return lists.some((it) => it.length + reverts.length >= limits.pullRequestsMax);
+}
+
+/** The event to send again if the gate's time has changed, or the commit has turned out to be a change; else null. */
+export function restatedForHistory({
+  standing: { acknowledged, shownText },
+  journal,
+  gate,
+}: Pick<Draft, "standing" | "journal" | "gate">): EventType | null {
+  if (acknowledged === null || acknowledged.event === "any") return null;
+  if (shownText === restatedText({ change: journal.turns.at(-1)?.change, gate })) return null;
+  return acknowledged.event === "GitRepoRolledBack" ? "GitRepoReady" : acknowledged.event;
+}

@@ -1,0 +1,19 @@
+import type { CelRule, Complaint } from "../../fields/schema-parts.ts";
+import type { WrittenDestination } from "./written-destination.ts";
+
+/** These fields leave messages out. A history that lacks some would say that an old commit still runs. */
+const filters = ["events", "when", "unchanged", "order"] as const;
+
+export function historyComplaints(destination: WrittenDestination): Complaint[] {
+  if (destination.history === undefined) return [];
+  return filters.flatMap((field): Complaint[] => {
+    if (destination[field] === undefined) return [];
+    const message = `A history gets every event in order, so it takes no ${field}. Remove it; gitRepos chooses which GitRepos have a history.`;
+    return [{ code: "UnusedField", path: [field], message }];
+  });
+}
+
+export const historyCel: CelRule = {
+  rule: `!has(self.history) || ${filters.map((it) => `!has(self.${it})`).join(" && ")}`,
+  message: `a history gets every event in order, so it takes none of ${filters.join(", ")}`,
+};

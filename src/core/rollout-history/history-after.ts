@@ -1,0 +1,117 @@
+import { followedBranch } from "../fleet/followed-branch.ts";
+import { limits } from "../limits.ts";
+import type { Message } from "../message/message.ts";
+import { progress } from "../message/progress.ts";
+import { writeSentence } from "../message/sentence.ts";
+import type { Rule } from "../notification/rule.ts";
+import { bounded } from "./bounded.ts";
+import type { KeptHistory } from "./kept-history.ts";
+import type { CurrentCommit, PastRollout, RolloutHistory } from "./rollout-history.ts";
+import { detailsOf, left, rolloutsAfter } from "./rollouts-after.ts";
+
+interface Told {
+  readonly message: Message;
+  readonly rule: Pick<Rule, "target" | "targets">;
+  /** Differs between any two streams, also of two installations. */
+  readonly writer: string;
+}
+
+/** The history after a message; null if the message changes nothing. So a message that comes twice costs no write. */
+export function historyAfter(kept: KeptHistory | null, told: Told): KeptHistory | null {
+  const { message, writer } = told;
+  const { sequence, createdMs } = message;
+  if (kept !== null && isOutdated(kept.last, told)) return null;
+  const history = changed(kept?.history ?? null, told);
+  if (history === null || (kept !== null && kept.unkeptMs === undefined && textOf(history) === textOf(kept.history))) return null;
+  return { history: bounded(history), last: { writer, sequence, createdMs } };
+}
+
+/**
+ * Within a stream, neither sign is enough: the next process may use a number again for a newer message, and its clock may be
+ * behind. Between two streams only the time can say which is older.
+ */
+function isOutdated(last: KeptHistory["last"], { message, writer }: Told): boolean {
+  if (writer !== last.writer) return message.createdMs < last.createdMs;
+  return message.createdMs <= last.createdMs && message.sequence <= last.sequence;
+}
+
+function changed(before: RolloutHistory | null, { message, rule }: Told): RolloutHistory | null {
+  const { event, gitRepo, rollout, createdMs, isRestated } = message;
+  if (event === "GitRepoRemoved") return before && removed(before, message);
+  const { gate } = detailsOf(message);
+  // The event is old then, and may not be the rollout's phase. Only the gate is news.
+  if (isRestated === true && event !== "GitRepoDeploying" && event !== "GitRepoWaiting")
+    return before?.current.commit === rollout.key.commit ? { ...before, gate } : null;
+  const rollouts = rolloutsAfter(before ?? { rollouts: [] }, message);
+  const current = currentOf(message, { before: before?.current, rollouts });
+  return {
+    namespace: gitRepo.namespace,
+    gitRepo: gitRepo.name,
+    target: rule.target,
+    targetIndex: rule.targets.targets.findIndex((it) => it.name === rule.target),
+    repo: gitRepo.repo,
+    branch: followedBranch(gitRepo),
+    // A history whose rollouts cannot be read begins again.
+    knownSinceMs: before !== null && before.rollouts.length > 0 ? before.knownSinceMs : (rollouts[0]?.startedMs ?? createdMs),
+    current,
+    running: runningOf(before?.running, { current, rollouts }),
+    gate,
+    rollouts,
+  };
+}
+
+function currentOf(
+  message: Message,
+  { before, rollouts }: { before: CurrentCommit | undefined; rollouts: readonly PastRollout[] },
+): CurrentCommit {
+  const { event, rollout, createdMs } = message;
+  const { commit } = rollout.key;
+  const { total, ready, failed, offline } = rollout.clusters;
+  const isSame = before?.commit === commit;
+  const title = detailsOf(message).title || (isSame ? before.title : (rollouts.find((it) => it.commit === commit)?.title ?? ""));
+  const known = { commit, title, clusters: { total, ready, failed, offline } };
+  const { outcome, startedMs = createdMs, deployedMs = createdMs, failure } = rollouts[0] ?? {};
+  if (rollout.phase === "ready") return { ...known, state: "deployed", sinceMs: failure?.untilMs ?? deployedMs, cause: "" };
+  if (rollout.phase === "failed") {
+    const { sinceMs = createdMs, cause = "" } = failure ?? {};
+    return { ...known, state: outcome === "degraded" ? outcome : "failed", sinceMs, cause };
+  }
+  const isWaiting = event === "GitRepoWaiting";
+  // After a crash, a stream may begin a rollout again that has its outcome.
+  if (isSame && before.state !== "removed" && before.state !== "deploying") return before;
+  const sinceMs = outcome === "deploying" ? startedMs : Math.min(rollout.startedMs, createdMs);
+  const cause = isWaiting ? writeSentence(progress(rollout), limits.summaryMax) : "";
+  return { ...known, state: isWaiting ? "waiting" : "deploying", sinceMs, cause };
+}
+
+function runningOf(
+  before: RolloutHistory["running"],
+  { current, rollouts }: Pick<RolloutHistory, "current" | "rollouts">,
+): RolloutHistory["running"] {
+  const ran = rollouts.find((it) => (it.deployedMs ?? it.removedMs) !== undefined);
+  if (ran?.deployedMs === undefined || ran.removedMs !== undefined) return before;
+  const { commit, title } = current.state === "deployed" ? current : ran.deployedMs === before?.sinceMs ? before : ran;
+  return { commit, title, sinceMs: ran.deployedMs };
+}
+
+function removed(before: RolloutHistory, message: Message): RolloutHistory {
+  const { deletedMs = message.createdMs } = before;
+  const clusters = { total: 0, ready: 0, failed: 0, offline: 0 };
+  return {
+    ...before,
+    current: { ...before.current, state: "removed", sinceMs: deletedMs, clusters, cause: "" },
+    running: undefined,
+    gate: undefined,
+    deletedMs,
+    rollouts: left(before.rollouts, message).map((it, index) => (index === 0 ? { ...it, removedMs: deletedMs } : it)),
+  };
+}
+
+/** Equal for equal histories, whatever the order of their fields. Only the newest rollouts can have changed without the rest. */
+function textOf({ rollouts, ...fields }: RolloutHistory): string {
+  const sorted = (_key: string, value: unknown) =>
+    typeof value === "object" && value !== null && !Array.isArray(value)
+      ? Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)))
+      : value;
+  return JSON.stringify([fields, rollouts.length, rollouts[0]], sorted);
+}

@@ -1,0 +1,66 @@
+import type { PullRequest } from "../history/relation.ts";
+import type { Message, NamedPullRequest } from "../message/message.ts";
+import type { PastPullRequest, PastRollout, TakenAway } from "./rollout-history.ts";
+
+/** The pull requests that a rollout brings and takes away. */
+export type Moves = Pick<PastRollout, "pullRequests" | "takenAway">;
+
+/** No real address or login is longer, and a cut one would lead elsewhere. */
+const addressMax = 400;
+
+/**
+ * What a message moves, beside the `older` rollouts. A pull request that changed nothing here is left out, and so is one that
+ * runs already: after a crash, a message may begin at an older commit.
+ */
+export function movesOf(message: Message, older: readonly PastRollout[]): Moves {
+  const { event, pullRequests, arrivedPullRequests = [], departed, reverts = [] } = message;
+  const isBack = event === "GitRepoRolledBack";
+  const taken = (list: readonly NamedPullRequest[], by: TakenAway["by"]) =>
+    list.filter((it) => it.part !== "none" || runs(it, older)).map((it) => ({ ...past(it), by }));
+  const reverted = reverts.flatMap((it) => it.pullRequest ?? []);
+  const takenAway = once([
+    ...taken(isBack ? pullRequests : [], "rollback"),
+    ...taken(reverted, "revert"),
+    ...taken(departed?.pullRequests ?? [], "rewrite"),
+  ]);
+  const brought = (isBack ? arrivedPullRequests : pullRequests).filter((it) => it.part !== "none" && !runs(it, older));
+  return { pullRequests: brought.map(past), takenAway };
+}
+
+/** Adds what a later message about the same rollout names. A failure names only those that have not heard of it. */
+export function joinMoves(earlier: Moves, later: Moves): Moves {
+  const kept = earlier.pullRequests.filter((it) => !names(later.takenAway, it));
+  return { pullRequests: once([...kept, ...later.pullRequests]), takenAway: once([...later.takenAway, ...earlier.takenAway]) };
+}
+
+/** True if the message names each pull request of the rollout, as brought or as taken away. */
+export function accountsFor({ pullRequests, departed, reverts = [] }: Message, rollout: PastRollout): boolean {
+  const named = [...pullRequests, ...(departed?.pullRequests ?? []), ...reverts.flatMap((it) => it.pullRequest ?? [])];
+  return rollout.pullRequests.every((it) => names(named, it));
+}
+
+type Named = Pick<PullRequest, "number" | "mergeCommit">;
+
+export function names(list: readonly Named[], { number, mergeCommit }: Named): boolean {
+  return list.some((it) => it.number === number && it.mergeCommit === mergeCommit);
+}
+
+/** A rollout whose lists are incomplete may have taken it away, so the search ends there. */
+function runs(pullRequest: Named, rollouts: readonly PastRollout[]): boolean {
+  for (const it of rollouts) {
+    if (it.removedMs !== undefined) return false;
+    if (it.deployedMs === undefined) continue;
+    if (names(it.pullRequests, pullRequest)) return true;
+    if (names(it.takenAway, pullRequest) || it.mayLackPullRequests === true) return false;
+  }
+  return false;
+}
+
+function once<Listed extends Named>(list: readonly Listed[]): readonly Listed[] {
+  return list.filter((it, index) => !names(list.slice(0, index), it));
+}
+
+function past({ number, title, url, mergeCommit, author }: PullRequest): PastPullRequest {
+  const isSane = author !== undefined && author.length <= addressMax;
+  return { number, title, url: url.length <= addressMax ? url : "", mergeCommit, ...(isSane && { author }) };
+}

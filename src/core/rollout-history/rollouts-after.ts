@@ -1,0 +1,162 @@
+import { limits } from "../limits.ts";
+import { commitUrls } from "../message/commit-urls.ts";
+import { degradedSentence, failureSentence } from "../message/failure-sentence.ts";
+import { type ForHistory, wholeError } from "../message/for-history.ts";
+import type { Message } from "../message/message.ts";
+import { writeSentence } from "../message/sentence.ts";
+import { type Moves, accountsFor, joinMoves, movesOf, names } from "./moves.ts";
+import type { PastRollout, RolloutHistory } from "./rollout-history.ts";
+
+type Before = Pick<RolloutHistory, "rollouts" | "running">;
+
+/**
+ * The rollouts after a message about Fleet's current commit. The message either begins a rollout, or is about the newest one: a
+ * commit that changes nothing shares the fate of the change before it.
+ */
+export function rolloutsAfter(before: Before, message: Message): readonly PastRollout[] {
+  const known = withLateSuccess(before, message);
+  const [newest, ...older] = known.rollouts;
+  const moves = movesOf(message, known.rollouts);
+  const isBegun = newest === undefined || beginsRollout(message, { newest, moves });
+  const subject = isBegun ? begun(message, known.rollouts) : newest;
+  const rest = isBegun ? left(known.rollouts, message) : older;
+  const { phase, key } = message.rollout;
+  // A newer commit that has no outcome may yet turn out to be a rollout of its own.
+  const isDescribed = subject.deployedMs === undefined && (subject.commit === key.commit || phase !== "deploying");
+  const described = isDescribed ? withDetails(subject, { message, moves, known }) : subject;
+  const ended = withOutcome(described, message);
+  const rollouts = [ended, ...withRolledBack(rest, described)];
+  const healedMs = (isDescribed ? ended.deployedMs : undefined) ?? message.createdMs;
+  return phase === "ready" ? rollouts.map((it) => withFailureOver(it, healedMs)) : rollouts;
+}
+
+/** A sample and the message of `render --gitrepo` have no `forHistory`. */
+export function detailsOf({ forHistory, commitText, rollout }: Message): ForHistory {
+  const { firstLine: title = "", author = "" } = commitText ?? {};
+  return forHistory ?? { title, author, error: wholeError(rollout.failure), ...(rollout.changed && { change: "some" }) };
+}
+
+function beginsRollout(message: Message, { newest, moves }: { newest: PastRollout; moves: Moves }): boolean {
+  const { event, relation, rollout } = message;
+  if (newest.removedMs !== undefined) return true;
+  if (newest.commit === rollout.key.commit || event === "GitRepoDegraded") return false;
+  const { change } = detailsOf(message);
+  // A stream that begins anew has not seen what happened since the newest rollout.
+  if (change === "some" || relation === "first") return true;
+  if (change === undefined && rollout.changed && rollout.phase !== "deploying") return true;
+  // Only a descendant can finish a rollout. Otherwise a change that was taken back before it ran would count as deployed.
+  if (newest.deployedMs === undefined) return rolledBackFromOf(message) !== "" || (relation !== "ahead" && relation !== "same");
+  return rollout.phase === "ready" && moves.pullRequests.length + moves.takenAway.length > 0;
+}
+
+function rolledBackFromOf({ event, commit, rolledBackFrom }: Message): string {
+  return event === "GitRepoRolledBack" ? commit : rolledBackFrom;
+}
+
+function begun(message: Message, older: readonly PastRollout[]): PastRollout {
+  const { event, relation, rollout, createdMs } = message;
+  const { commit } = rollout.key;
+  const { title = "", author = "" } = older.find((it) => it.commit === commit) ?? {};
+  // A stream names the newer commit for as long as Fleet stays behind it, but only the step back is the rollback.
+  const isBack = event === "GitRepoRolledBack" || (relation !== "ahead" && message.rolledBackFrom !== "");
+  const rolledBackFrom = isBack ? rolledBackFromOf(message) : "";
+  const isUnseen = relation === "first" || (older.length === 0 && detailsOf(message).change !== "some");
+  const wasFound = event === "GitRepoDegraded" || (rollout.phase === "ready" && isUnseen);
+  // Fleet's start of an attempt can lie before the last thing that the history knows.
+  const earliestMs = older[0]?.removedMs ?? older[0]?.startedMs ?? 0;
+  return {
+    commit,
+    title,
+    author,
+    ...commitUrls({ ...message, commit, rolledBackTo: "", rolledBackFrom }),
+    outcome: "deploying",
+    startedMs: wasFound ? createdMs : Math.min(Math.max(rollout.startedMs, earliestMs), createdMs),
+    ...(wasFound && { wasFound, endedMs: createdMs, ...(event === "GitRepoDegraded" && { deployedMs: createdMs }) }),
+    ...(isBack && { rolledBackFrom }),
+    pullRequests: [],
+    takenAway: [],
+  };
+}
+
+/** Ends the newest rollout if it has no outcome, because another commit has come, or the GitRepo is gone. */
+export function left(rollouts: readonly PastRollout[], { createdMs }: Message): readonly PastRollout[] {
+  return rollouts.map((it) => (it.outcome === "deploying" ? { ...it, outcome: "replaced", endedMs: createdMs } : it));
+}
+
+/** A success names all that the rollout moves. Other messages may name only some. */
+function withDetails(
+  rollout: PastRollout,
+  { message, moves, known }: { message: Message; moves: Moves; known: Before },
+): PastRollout {
+  const { title, author, mayLackPullRequests } = detailsOf(message);
+  const isSuccess = message.rollout.phase === "ready";
+  const isWhole = isSuccess && mayLackPullRequests !== true && !skipsRunning(message, known);
+  const { changes = rollout.changes } = message.rollout;
+  return {
+    ...rollout,
+    ...(rollout.commit === message.rollout.key.commit && title !== "" && { title, author }),
+    ...(isWhole ? moves : joinMoves(rollout, moves)),
+    mayLackPullRequests: isSuccess ? !isWhole || undefined : mayLackPullRequests,
+    changes,
+  };
+}
+
+/**
+ * True if the message knows nothing of the pull requests that run. That is so if the process died before it stored their
+ * success, and a force-push took them away before the next one began.
+ */
+function skipsRunning(message: Message, { rollouts, running }: Before): boolean {
+  const ran = rollouts.find((it) => it.deployedMs !== undefined);
+  const isKnown = [message.lastDeployedCommit, message.commit].includes(running?.commit);
+  return ran !== undefined && running !== undefined && !isKnown && !accountsFor(message, ran);
+}
+
+function withOutcome(rollout: PastRollout, message: Message): PastRollout {
+  const { createdMs, rollout: judged } = message;
+  const { readyMs = createdMs } = detailsOf(message);
+  const atMs = Math.max(readyMs, rollout.failure?.sinceMs ?? rollout.startedMs);
+  const { endedMs = atMs, deployedMs, failure } = rollout;
+  if (judged.phase === "ready")
+    return { ...rollout, outcome: failure ? "recovered" : "deployed", endedMs, deployedMs: deployedMs ?? atMs };
+  if (judged.phase !== "failed") return rollout;
+  const sinceMs = failure !== undefined && failure.untilMs === undefined ? failure.sinceMs : createdMs;
+  const cause = writeSentence(deployedMs === undefined ? failureSentence(judged) : degradedSentence(judged), limits.summaryMax);
+  const outcome = deployedMs === undefined ? "failed" : "degraded";
+  return { ...rollout, outcome, endedMs, failure: { sinceMs, cause, error: detailsOf(message).error } };
+}
+
+function withFailureOver(rollout: PastRollout, untilMs: number): PastRollout {
+  const { failure } = rollout;
+  return failure === undefined || failure.untilMs !== undefined ? rollout : { ...rollout, failure: { ...failure, untilMs } };
+}
+
+/**
+ * Marks the rollouts that a rollback leaves: those since the last rollout of its commit. If that commit had changed nothing, they
+ * are known by what is taken away.
+ */
+function withRolledBack(
+  older: readonly PastRollout[],
+  { commit, rolledBackFrom, takenAway }: PastRollout,
+): readonly PastRollout[] {
+  if (rolledBackFrom === undefined) return older;
+  const target = older.findIndex((it) => it.commit === commit);
+  const losing = older.findIndex((it) => it.commit === rolledBackFrom);
+  const firstBringing = takenAway.map((taken) => older.findIndex((it) => names(it.pullRequests, taken)));
+  const count = target === -1 ? Math.max(losing, 0, ...firstBringing) + 1 : target;
+  return older.map((it, index) => {
+    const isLeft = index < count && (it.outcome !== "replaced" || index === 0);
+    return isLeft ? { ...it, outcome: "rolledBack" } : it;
+  });
+}
+
+/** A commit can prove to run on every cluster after a newer one, which fails, has replaced it. */
+function withLateSuccess(before: Before, { lastDeployedCommit, createdMs, rollout }: Message): Before {
+  if (lastDeployedCommit === rollout.key.commit) return before;
+  const { rollouts, running } = before;
+  const index = rollouts.findIndex((it) => it.commit === lastDeployedCommit || (it.deployedMs ?? it.removedMs) !== undefined);
+  const ran = rollouts[index];
+  if (ran === undefined || (ran.deployedMs ?? ran.removedMs) !== undefined || ran.commit === running?.commit) return before;
+  const outcome = ran.outcome === "rolledBack" ? ran.outcome : ran.failure ? "recovered" : "deployed";
+  const deployed = { ...ran, outcome, endedMs: ran.endedMs ?? createdMs, deployedMs: createdMs } as const;
+  return { rollouts: rollouts.with(index, deployed), running: { commit: ran.commit, title: ran.title, sinceMs: createdMs } };
+}

@@ -1,0 +1,129 @@
+import { type HistoryPlace, type KeptHistory, historyName } from "../core/rollout-history/kept-history.ts";
+import type { HistoryStore } from "../ports/ports.ts";
+import type { KubernetesClient } from "./client.ts";
+import { KubernetesError } from "./kubernetes-error.ts";
+import type { KubernetesObject } from "./kubernetes-object.ts";
+import { resourcePath } from "./resource-path.ts";
+import { resources } from "./resources.ts";
+import { fromHistoryObject, historyEndAnnotation, historyShardLabel, toHistoryObject } from "./rollout-history-object.ts";
+
+/** A history outlives its GitRepo, or its destination, by this time. */
+export const endedHistoryKeptMs = 30 * 86_400_000;
+/** Only another writer makes a conflict, and that is rare. After this many the stream's own retry takes over. */
+const triesMax = 3;
+/** Metadata alone is small. */
+const pageItemsMax = 500;
+
+type Change = (kept: KeptHistory | null) => KeptHistory | null;
+
+interface Address {
+  readonly namespace: string;
+  readonly name: string;
+}
+
+interface Sweep {
+  /** True if a stream writes the history at this address, or has still to write its end. */
+  readonly isKept: (address: Address) => boolean;
+  readonly now: number;
+}
+
+/** Remembers nothing: each write follows a read, and names the version that it replaces. So no write can undo another. */
+export class KubernetesHistoryStore implements HistoryStore {
+  readonly #client: KubernetesClient;
+  readonly #shard: string;
+
+  constructor({ client, shard }: { client: KubernetesClient; shard: string }) {
+    this.#client = client;
+    this.#shard = shard;
+  }
+
+  update(place: HistoryPlace, change: Change, signal: AbortSignal): Promise<void> {
+    return this.#update({ namespace: place.namespace, name: historyName(place) }, change, signal);
+  }
+
+  /**
+   * Does what no message can: it marks the histories of this shard that nobody keeps any more, takes that mark from those that
+   * are kept again, and deletes those that ended long ago. It looks at all of them, and then throws the first error.
+   */
+  async sweep({ isKept, now }: Sweep, signal: AbortSignal): Promise<void> {
+    const errors: unknown[] = [];
+    for (const { metadata } of await this.#listMetadata(signal)) {
+      const { namespace = "", name, resourceVersion, annotations } = metadata;
+      const address = { namespace, name };
+      const endedMs = Date.parse(annotations?.[historyEndAnnotation] ?? "");
+      const mark: Change = (kept) => {
+        const unkeptMs = isKept(address) || kept?.history.deletedMs !== undefined ? undefined : (kept?.unkeptMs ?? now);
+        return kept === null || kept.unkeptMs === unkeptMs ? null : { ...kept, unkeptMs };
+      };
+      try {
+        if (isKept(address) !== Number.isNaN(endedMs)) await this.#update(address, mark, signal);
+        else if (now - endedMs >= endedHistoryKeptMs)
+          await this.#client.delete(resourcePath(resources.rolloutHistories, address), {
+            signal,
+            preconditions: { resourceVersion },
+          });
+      } catch (error) {
+        errors.push(error);
+      }
+    }
+    if (errors.length > 0) throw errors[0];
+  }
+
+  async #listMetadata(signal: AbortSignal): Promise<readonly KubernetesObject[]> {
+    const objects: KubernetesObject[] = [];
+    const onItem = (object: unknown) => objects.push({ metadata: (object as KubernetesObject).metadata });
+    const options = { signal, isMetadataEnough: true, onItem, onOversized: () => {} };
+    const query = { limit: pageItemsMax, labelSelector: `${historyShardLabel}=${this.#shard}` };
+    let continueToken = "";
+    do {
+      const page = { ...options, query: continueToken === "" ? query : { ...query, continue: continueToken } };
+      ({ continueToken } = await this.#client.list(resourcePath(resources.rolloutHistories), page));
+    } while (continueToken !== "");
+    return objects;
+  }
+
+  async #update(address: Address, change: Change, signal: AbortSignal): Promise<void> {
+    for (let tries = 1; ; tries += 1) {
+      const stored = await this.#read(address, signal);
+      const kept = change(stored && fromHistoryObject(stored));
+      try {
+        if (kept !== null) await this.#write(kept, stored, signal);
+        return;
+      } catch (error) {
+        const isOvertaken = hasStatus(error, 409) || (stored !== null && hasStatus(error, 404));
+        if (!isOvertaken || tries >= triesMax) throw error;
+      }
+    }
+  }
+
+  async #read(address: Address, signal: AbortSignal): Promise<KubernetesObject | null> {
+    try {
+      return await this.#client.get(resourcePath(resources.rolloutHistories, address), { signal });
+    } catch (error) {
+      if (hasStatus(error, 404)) return null;
+      throw error;
+    }
+  }
+
+  /** Keeps the labels and annotations that others, such as a backup tool, have put on the object. */
+  async #write(kept: KeptHistory, stored: KubernetesObject | null, signal: AbortSignal): Promise<void> {
+    const object = toHistoryObject(kept, this.#shard);
+    const { namespace, name, labels, annotations } = object.metadata;
+    const options = { signal, isMetadataEnough: true };
+    if (stored === null) {
+      await this.#client.create(resourcePath(resources.rolloutHistories, { namespace }), object, options);
+      return;
+    }
+    const { [historyEndAnnotation]: _former, ...others } = stored.metadata.annotations ?? {};
+    const metadata = {
+      ...stored.metadata,
+      labels: { ...stored.metadata.labels, ...labels },
+      annotations: { ...others, ...annotations },
+    };
+    await this.#client.replace(resourcePath(resources.rolloutHistories, { namespace, name }), { ...object, metadata }, options);
+  }
+}
+
+function hasStatus(error: unknown, status: number): boolean {
+  return error instanceof KubernetesError && error.status === status;
+}

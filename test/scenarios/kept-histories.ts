@@ -1,0 +1,88 @@
+import type { Seams } from "../../simulator/simulation/seams.ts";
+import { historyName } from "../../src/core/rollout-history/kept-history.ts";
+import type { PastRollout, RolloutHistory } from "../../src/core/rollout-history/rollout-history.ts";
+import { fromHistoryObject, toHistoryObject } from "../../src/kubernetes/rollout-history-object.ts";
+import type { HistoryStore } from "../../src/ports/ports.ts";
+
+/** The RolloutHistories of a scenario, as JSON. They outlive every process. */
+export class KeptHistories {
+  readonly #objects = new Map<string, string>();
+  /** Of histories, and of the Deliveries of the destination `history`, since they were last printed. */
+  #writes = 0;
+
+  readonly #store: HistoryStore = {
+    update: async (place, change) => {
+      const kept = change(this.#read(historyName(place)));
+      if (kept === null) return;
+      this.#writes += 1;
+      this.#objects.set(historyName(place), JSON.stringify(toHistoryObject(kept)));
+    },
+  };
+
+  readonly seams: Pick<Seams, "io" | "store"> = {
+    io: (io) => ({ ...io, histories: this.#store }),
+    store: (store) => ({
+      ...store,
+      save: (document, signal) => {
+        if (document.spec.destination === "history") this.#writes += 1;
+        return store.save(document, signal);
+      },
+    }),
+  };
+
+  /** Each history, and below it its rollouts. Times count from `startMs`. */
+  lines(startMs: number): readonly string[] {
+    const time = (ms: number) => {
+      const seconds = Math.floor((ms - startMs) / 1_000);
+      return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
+    };
+    return [...this.#objects.keys()].sort().flatMap((name) => {
+      const { history } = this.#read(name)!;
+      return [`${name}: ${headOf(history, time)}`, ...history.rollouts.map((it) => `  ${lineOf(it, time)}`)];
+    });
+  }
+
+  takeWrites(): number {
+    const writes = this.#writes;
+    this.#writes = 0;
+    return writes;
+  }
+
+  #read(name: string) {
+    const json = this.#objects.get(name);
+    return json === undefined ? null : fromHistoryObject(JSON.parse(json));
+  }
+}
+
+type Time = (ms: number) => string;
+
+function headOf({ current, running, gate, knownSinceMs }: RolloutHistory, time: Time): string {
+  const { commit, state, clusters, sinceMs } = current;
+  return joined([
+    `${commit} ${state} ${clusters.ready}/${clusters.total} since ${time(sinceMs)}`,
+    running && `runs ${running.commit} since ${time(running.sinceMs)}`,
+    gate && `gate of ${gate.commit} ${gate.state}${gate.opensAtMs === undefined ? "" : ` until ${time(gate.opensAtMs)}`}`,
+    `known since ${time(knownSinceMs)}`,
+  ]);
+}
+
+function lineOf(rollout: PastRollout, time: Time): string {
+  const { commit, outcome, startedMs, endedMs, deployedMs, removedMs, failure, changes } = rollout;
+  return joined([
+    `${commit} ${outcome} ${time(startedMs)}-${endedMs === undefined ? "" : time(endedMs)}`,
+    rollout.wasFound && "found",
+    deployedMs !== undefined && deployedMs !== endedMs && `deployed ${time(deployedMs)}`,
+    removedMs !== undefined && `removed ${time(removedMs)}`,
+    rollout.rolledBackFrom && `back from ${rollout.rolledBackFrom}`,
+    ...rollout.pullRequests.map((it) => `+#${it.number}`),
+    ...rollout.takenAway.map((it) => `-#${it.number} by ${it.by}`),
+    rollout.mayLackPullRequests && "may lack some",
+    changes?.changed.map((it) => it.name).join(" "),
+    failure &&
+      `failing ${time(failure.sinceMs)}-${failure.untilMs === undefined ? "" : time(failure.untilMs)}: ${failure.cause.slice(0, 30)}`,
+  ]);
+}
+
+function joined(parts: readonly (string | false | undefined)[]): string {
+  return parts.filter(Boolean).join(", ");
+}
