@@ -34,6 +34,8 @@ const commands: Readonly<Record<Verb, () => Promise<Command>>> = {
   render: async () => (await import("./commands/render.ts")).render,
   send: async () => (await import("./commands/send.ts")).send,
   explain: async () => (await import("./commands/explain.ts")).explain,
+  status: async () => (await import("./commands/status.ts")).status,
+  history: async () => (await import("./commands/history.ts")).history,
   record: async () => (await import("./commands/record.ts")).record,
   replay: async () => (await import("./commands/replay.ts")).replay,
   wait: async () => (await import("./commands/wait.ts")).wait,

@@ -14,9 +14,9 @@ export function shownNamespace(
 /** What to say if `namespace` has no history; "" stands for all namespaces. */
 export function noHistory(namespace: string): string {
   const remedy =
-    'Add a destination with "history: {}" to a Notification, and check that "kubectl get notifications -A" shows it as ready.';
-  if (namespace === "") return `the cluster has no history of rollouts. ${remedy}`;
-  return `the namespace ${oneLine(namespace)} has no history of rollouts. Try -A, or -n with the namespace of your GitRepos. If it is that one: ${remedy}`;
+    'add a destination with "history: {}" to a Notification, and check that "kubectl get notifications -A" shows it as ready.';
+  if (namespace === "") return `the cluster has no history of rollouts. To keep one, ${remedy}`;
+  return `the namespace ${oneLine(namespace)} has no history of rollouts. If your GitRepos are in another one, use -n or -A. Otherwise, ${remedy}`;
 }
 
 /** As `clusterProblem`, with remedies for a reader who needs no other right than to read the history. */

@@ -1,8 +1,9 @@
+import { parseCommitAsTyped, parsePullRequest } from "./change-values.ts";
 import type { Setting, Verb } from "./setting.ts";
-import { parseName, parseText } from "./setting-values.ts";
+import { parseName, parseOneOf, parseText } from "./setting-values.ts";
 
 /** The verbs that read the history of rollouts with the user's kubeconfig. */
-export const historyReaders: readonly Verb[] = [];
+export const historyReaders: readonly Verb[] = ["status", "history", ];
 
 /** The part of `settingsTable` for those verbs. Its flags are spelled as kubectl spells them. */
 export const historySettings = {
@@ -34,5 +35,43 @@ export const historySettings = {
     fallback: false,
     usedBy: historyReaders,
     description: "Shows the GitRepos of all namespaces.",
+  },
+  historyOutput: {
+    flag: "output",
+    short: "o",
+    variable: null,
+    placeholder: "FORM",
+    parse: parseOneOf(["text", "wide", "json"] as const),
+    fallback: "text",
+    usedBy: ["status", "history"],
+    description: "Output format: text, wide (text in which nothing is cut) or json (one object). Default: text.",
+  },
+  askedPullRequest: {
+    flag: "pull-request",
+    variable: null,
+    placeholder: "NUMBER",
+    parse: parsePullRequest,
+    fallback: null,
+    usedBy: ["status"],
+    description: "Shows where this pull request is: 12, '#12', acme/shop#12 or its URL.",
+  },
+  askedCommit: {
+    flag: "commit",
+    variable: null,
+    placeholder: "SHA",
+    parse: parseCommitAsTyped,
+    fallback: null,
+    usedBy: ["status"],
+    description: "Shows where this commit is: at least 4 characters of its SHA, its URL, or the version of a HelmOp's chart.",
+  },
+  askedTime: {
+    flag: "at",
+    variable: null,
+    placeholder: "TIME",
+    parse: parseText,
+    fallback: "",
+    usedBy: ["history"],
+    description:
+      "Shows what ran at this time: '2h ago', 14:30, 'yesterday 14:30', '2026-11-23 14:30' or 2026-11-23T14:30:00Z. A time without a zone is local.",
   },
 } as const satisfies Readonly<Record<string, Setting>>;

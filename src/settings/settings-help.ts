@@ -37,6 +37,16 @@ export const verbTexts: Readonly<Record<Verb, { readonly operands: string; reado
       "If it can ask the git host, also shows a head of the branch that Fleet has not seen. " +
       "With --notifications, shows what is sent for the GitRepo, and by which Notification.",
   },
+  status: {
+    operands: "[NAMESPACE/GITREPO]",
+    does:
+      "Shows what runs where, and since when, as a table of apps and stages. With --pull-request or --commit, shows where " +
+      "that change is, and where not yet. Reads the history that a Notification keeps.",
+  },
+  history: {
+    operands: "[NAMESPACE/GITREPO]",
+    does: "Lists the rollouts of a GitRepo, or of all, newest first. With --at, shows what ran at that time.",
+  },
   wait: {
     operands: "",
     does:

@@ -19,7 +19,7 @@ export interface Stage {
   readonly history: RolloutHistory;
 }
 
-const worstFirst: readonly CurrentState[] = ["failed", "degraded", "waiting", "deploying", "deployed", "removed"];
+const worstFirst: readonly CurrentState[] = ["failed", "degraded", "waiting", "unknown", "deploying", "deployed", "removed"];
 
 /** Apps in trouble come first, and deleted ones last. Apps of the same state are sorted by namespace and name. */
 export function appsOf(histories: readonly RolloutHistory[]): readonly App[] {

@@ -1,3 +1,4 @@
+import { repositoryKeyOf } from "../../history/parse-repository.ts";
 import type { RolloutHistory } from "../rollout-history.ts";
 import { type Change, changeOfCommit, changeOfPullRequest } from "./change.ts";
 
@@ -19,6 +20,13 @@ export function findChanges(histories: readonly RolloutHistory[], asked: AskedCh
     if (!found.get(key)?.url) found.set(key, change);
   }
   return [...found].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, change]) => change);
+}
+
+/** A fork or a mirror has the same commits, so the repository must match too. `spec.repo` may spell it otherwise than its pages do. */
+export function isInRepositoryOf(history: RolloutHistory, change: Change): boolean {
+  if (repositoryKeyOf(history.repo) === change.repository) return true;
+  const { number, repository } = change;
+  return number !== undefined && pullRequestsIn(history, { number, repository }).length > 0;
 }
 
 function pullRequestsIn(history: RolloutHistory, { number, repository }: { number: number; repository: string }): Change[] {

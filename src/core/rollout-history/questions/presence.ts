@@ -33,7 +33,7 @@ export interface Presence {
   /** The rollout that brought about the state. With "unknown", the one that leaves the doubt. */
   readonly rollout?: PastRollout | undefined;
   /** Why it is "unknown". */
-  readonly doubt?: "beforeHistory" | "incompleteRollout" | "mayBeCopied" | "nothingRuns" | undefined;
+  readonly doubt?: "beforeHistory" | "incompleteRollout" | "mayBeCopied" | "createdAgain" | "notKept" | undefined;
 }
 
 const takenStates: Readonly<Record<TakenAway["by"], PresenceState>> = {
@@ -48,19 +48,25 @@ export function presenceIn(history: RolloutHistory, change: Change): Presence | 
   const reading = readingOf(history, change);
   const named = rollouts.find((it) => reading.brings(it) || reading.takes(it) !== undefined);
   if (named === undefined) return null;
-  if (current.state === "removed") return { state: "removed", sinceMs: history.deletedMs ?? current.sinceMs };
+  const ended = endedPresence(history);
+  if (ended !== null) return ended;
   const settled = settledPresence(history, change, reading);
   const underWay = rolloutsUnderWay(history);
   if (settled?.state === "runs" || settled?.state === "ran") {
-    // A GitRepo that was deleted and created again keeps its rollouts, but not what they had deployed.
-    if (history.running === undefined) return { state: "unknown", doubt: "nothingRuns" };
-    const leaving = underWay.find((it) => reading.takes(it) !== undefined || goesBackBefore(it, settled.rollout, history));
+    const arrival = { brought: settled.rollout ?? named, change, history };
+    const leaving = underWay.find((it) => reading.takes(it) !== undefined || rollsBack(it, arrival));
     if (leaving !== undefined) return { state: "leaving", sinceMs: leaving.startedMs, rollout: leaving };
     const isIll = settled.state === "runs" && current.state === "degraded";
     return isIll ? { ...settled, state: "degraded", sinceMs: current.sinceMs } : settled;
   }
   if (settled !== null && !(underWay.includes(named) && reading.brings(named))) return settled;
   return reading.brings(named) ? unfinishedPresence(history, named) : unfinishedRemoval(named, underWay);
+}
+
+/** The state of every change on a stage that is deleted, or whose history is not kept any more; null for any other stage. */
+export function endedPresence({ current, deletedMs }: RolloutHistory): Presence | null {
+  if (current.state === "unknown") return { state: "unknown", doubt: "notKept", sinceMs: current.sinceMs };
+  return current.state === "removed" ? { state: "removed", sinceMs: deletedMs ?? current.sinceMs } : null;
 }
 
 /** A change that is older than the history is named only by the rollout that takes it away, and that may not have succeeded. */
@@ -100,38 +106,44 @@ function settledPresence(history: RolloutHistory, change: Change, { brings, take
   const index = deployed.findIndex((it) => brings(it) || takes(it) !== undefined);
   const rollout = deployed[index];
   if (rollout === undefined) return null;
+  // A GitRepo that was deleted and created again keeps its rollouts, but not what they had deployed.
+  const fromIt = history.rollouts.slice(0, history.rollouts.indexOf(rollout) + 1);
+  if (fromIt.some((it) => it.removedMs !== undefined)) return { state: "unknown", doubt: "createdAgain" };
   const later = deployed.slice(0, index);
-  const taken = takes(rollout);
   const isCommit = change.number === undefined;
-  const back = later.findLast((it) => goesBackBefore(it, rollout, history)) ?? rollbackOf(rollout, later, isCommit);
-  const isBack = back !== undefined || (rollout.outcome === "rolledBack" && later.length === 0);
+  const back = later.findLast((it) => rollsBack(it, { brought: rollout, change, history }));
   // After a rollback, a newer commit usually has the change again. Only a complete list of pull requests shows that it does not.
   const since = back === undefined ? later : later.slice(0, later.indexOf(back));
-  const doubtful = since.findLast((it) => (isCommit ? isBack : it.mayLackPullRequests === true));
+  const doubtful = since.findLast((it) => (isCommit ? back !== undefined : it.mayLackPullRequests === true));
   if (doubtful !== undefined) return { state: "unknown", doubt: "incompleteRollout", rollout: doubtful };
+  const taken = takes(rollout);
   if (taken !== undefined) return { state: takenStates[taken.by], sinceMs: rollout.deployedMs, rollout };
-  if (isBack && (back !== undefined || !rolloutsUnderWay(history).some((it) => goesBackBefore(it, rollout, history))))
-    return { state: "rolledBack", sinceMs: back?.deployedMs, rollout: back };
+  if (back !== undefined) return { state: "rolledBack", sinceMs: back.deployedMs, rollout: back };
+  if (rollout.outcome === "rolledBack" && fromIt.every((it) => it === rollout || it.rolledBackFrom === undefined))
+    return { state: "rolledBack" };
   // A rollback to a pull request's own commit names it again, although it has run all the time.
   const older = deployed.slice(index + 1);
-  const end = older.findIndex((it) => isCommit || takes(it) !== undefined || it.mayLackPullRequests === true);
+  const end = older.findIndex(
+    (it) => isCommit || takes(it) !== undefined || it.outcome === "rolledBack" || it.removedMs !== undefined,
+  );
   const first = (end === -1 ? older : older.slice(0, end)).findLast(brings) ?? rollout;
   const sinceMs = first.wasFound === true ? undefined : first.deployedMs;
   return { state: isCommit && later.length > 0 ? "ran" : "runs", sinceMs, rollout: first };
 }
 
-/** True for a rollback that is known to end before the commit of `brought`. */
-function goesBackBefore(rollout: PastRollout, brought: PastRollout | undefined, { rollouts }: RolloutHistory): boolean {
-  if (rollout.rolledBackFrom === undefined || brought === undefined) return false;
-  if (rollout.rolledBackFrom === brought.commit && rollout.takenAway.length === 0) return true;
-  const placeOf = ({ commit }: PastRollout) => rollouts.findLastIndex((it) => it.commit === commit);
-  return placeOf(rollout) > placeOf(brought);
+interface Arrival {
+  readonly brought: PastRollout;
+  readonly change: Change;
+  readonly history: RolloutHistory;
 }
 
-/** The rollout that followed one that was rolled back. If it lists what it takes away, the other pull requests have stayed. */
-function rollbackOf(rollout: PastRollout, later: readonly PastRollout[], isCommit: boolean): PastRollout | undefined {
-  const next = rollout.outcome === "rolledBack" ? later.at(-1) : undefined;
-  return isCommit || next?.takenAway.length === 0 ? next : undefined;
+/** True if `rollout` is a rollback that ends before the change. This finds those that do not list it as taken away. */
+function rollsBack(rollout: PastRollout, { brought, change, history: { rollouts } }: Arrival): boolean {
+  const { rolledBackFrom, takenAway, mayLackPullRequests } = rollout;
+  const isListComplete = change.number !== undefined && takenAway.length > 0 && mayLackPullRequests !== true;
+  if (rolledBackFrom === undefined || isListComplete) return false;
+  const placeOf = ({ commit }: PastRollout) => rollouts.findLastIndex((it) => it.commit === commit);
+  return brought.outcome === "rolledBack" || rolledBackFrom === brought.commit || placeOf(rollout) > placeOf(brought);
 }
 
 /** What became of a change whose rollout never reached every cluster. */
@@ -141,7 +153,8 @@ function unfinishedPresence(history: RolloutHistory, rollout: PastRollout): Pres
   const later = rollouts.slice(0, rollouts.indexOf(rollout));
   const doubtful = later.findLast((it) => isDeployed(it) && it.mayLackPullRequests === true && it.rolledBackFrom === undefined);
   if (doubtful !== undefined) return { state: "unknown", doubt: "incompleteRollout", rollout: doubtful };
-  if (outcome === "rolledBack") return { state: "rolledBack", sinceMs: later.at(-1)?.deployedMs, rollout: later.at(-1) };
+  const back = later.findLast((it) => it.rolledBackFrom !== undefined);
+  if (outcome === "rolledBack") return { state: "rolledBack", sinceMs: back?.deployedMs, rollout: back };
   if (outcome === "failed") return { state: "failed", sinceMs: failure?.sinceMs ?? endedMs, rollout };
   if (outcome === "deploying" && current.state !== "deployed") return { state: "deploying", sinceMs: startedMs, rollout };
   return { state: "replaced", sinceMs: endedMs, rollout: later.at(-1) };

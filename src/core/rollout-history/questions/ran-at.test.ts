@@ -27,3 +27,14 @@ test.each([
 test("nothing is known before the history, even if its oldest rollout began earlier", () => {
   expect(ranAt({ ...history, knownSinceMs: at(1, 30) }, at(1, 29))).toEqual({ state: "unknown", cause: "" });
 });
+
+test("nothing is known after the history was last kept", () => {
+  const unkept = sampleHistory({ rollouts, current: { ...history.current, state: "unknown", sinceMs: at(5, 30) } });
+  expect([ranAt(unkept, at(5, 29)).state, ranAt(unkept, at(5, 30)).state]).toEqual(["deployed", "unknown"]);
+});
+
+test("nothing ran between a GitRepo's deletion and its next success", () => {
+  const again = sampleHistory({ rollouts: [rollout(2), rollout(1, { removedMs: at(1, 30) })] });
+  const moments = [at(1, 30), at(2, 0)].map((it) => ranAt(again, it));
+  expect(moments.map((it) => [it.state, it.ran])).toEqual([["removed", undefined], ["deploying", undefined]]);
+});

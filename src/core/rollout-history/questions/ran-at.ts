@@ -11,13 +11,16 @@ export interface Moment {
   readonly cause: string;
 }
 
-/** What ran on a stage at a time. It is "unknown" before the history. */
-export function ranAt({ rollouts, knownSinceMs, deletedMs = Infinity }: RolloutHistory, atMs: number): Moment {
-  if (atMs >= deletedMs) return { state: "removed", cause: "" };
+/** What ran on a stage at a time. It is "unknown" before the history, and after that was last kept. */
+export function ranAt({ rollouts, knownSinceMs, current, deletedMs = Infinity }: RolloutHistory, atMs: number): Moment {
+  const knownUntilMs = current.state === "unknown" ? current.sinceMs : Infinity;
+  if (atMs < knownSinceMs || atMs >= knownUntilMs) return { state: "unknown", cause: "" };
   const begun = rollouts.filter((it) => it.startedMs <= atMs);
+  const removed = begun.findIndex(({ removedMs = Infinity }) => removedMs <= atMs);
+  if (removed === 0 || atMs >= deletedMs) return { state: "removed", cause: "" };
   const [newest] = begun;
-  if (atMs < knownSinceMs || newest === undefined) return { state: "unknown", cause: "" };
-  const ran = begun.find(({ deployedMs = Infinity }) => deployedMs <= atMs);
+  if (newest === undefined) return { state: "unknown", cause: "" };
+  const ran = (removed === -1 ? begun : begun.slice(0, removed)).find(({ deployedMs = Infinity }) => deployedMs <= atMs);
   const { failure } = newest;
   const isFailing = failure !== undefined && failure.sinceMs <= atMs && atMs < (failure.untilMs ?? Infinity);
   const cause = isFailing ? failure.cause : "";

@@ -5,6 +5,7 @@ import {
   samplePastRollout as rollout,
   samplePullRequest as pullRequest,
 } from "../../../../test/samples/rollout-history.ts";
+import { shownHistory } from "../kept-history.ts";
 import type { PastRollout, RolloutHistory, TakenAway } from "../rollout-history.ts";
 import { type App, appsOf } from "./apps.ts";
 import { type AskedChange, findChanges } from "./find-changes.ts";
@@ -56,6 +57,7 @@ describe("a pull request on one stage", () => {
     ["is rolled back", [undone, back(3, { to: 1, from: 2 }, away(2, "rollback"))], "rolledBack"],
     ["is rolled back without the git host", [undone, back(3, { to: 1, from: 2 }, lacks)], "rolledBack"],
     ["is rolled back with a later one", [second, third, back(4, { to: 1, from: 3 }, lacks)], "rolledBack"],
+    ["is rolled back to a commit that had changed nothing", [undone, { ...third, outcome: "rolledBack" }, back(4, { to: 0, from: 3 }, lacks)], "rolledBack"],
     ["is being rolled back", [undone, back(3, { to: 1, from: 2 }, { outcome: "deploying" })], "leaving"],
     ["is rolled back, and comes again", [undone, back(3, { to: 1, from: 2 }), rollout(4, again)], "runs"],
     ["is rolled back, and may have come again", [undone, back(3, { to: 1, from: 2 }), rollout(4, lacks)], "incompleteRollout"],
@@ -74,7 +76,12 @@ describe("a pull request on one stage", () => {
   test("does not run on a GitRepo that was deleted, or created again", () => {
     const { current } = stage([second]);
     expect(states(two, stage([second], { running: undefined, current: { ...current, state: "removed" } }))).toBe("removed");
-    expect(states(two, stage([second, rollout(3, { outcome: "deploying" })], { running: undefined }))).toBe("nothingRuns");
+    expect(states(two, stage([{ ...second, removedMs: third.startedMs - 1 }, third]))).toBe("createdAgain");
+  });
+
+  test("is not known once the history is not kept any more", () => {
+    const history = shownHistory({ history: stage([second]), last: { writer: "", sequence: 1, createdMs: 0 }, unkeptMs: 1 });
+    expect(states(two, history)).toBe("notKept");
   });
 });
 

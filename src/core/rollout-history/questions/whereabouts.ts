@@ -1,7 +1,7 @@
 import type { PastRollout, RolloutHistory } from "../rollout-history.ts";
 import type { App, Stage } from "./apps.ts";
 import type { Change } from "./change.ts";
-import { type Presence, isDeployed, presenceIn, readingOf, rolloutsUnderWay } from "./presence.ts";
+import { type Presence, endedPresence, isDeployed, presenceIn, readingOf, rolloutsUnderWay } from "./presence.ts";
 
 export interface Whereabouts extends Presence {
   readonly stage: Stage;
@@ -32,23 +32,19 @@ function presenceAmong(history: RolloutHistory, commits: ReadonlySet<string>, if
       : { state: ifRunning };
   }
   if (!isCurrent || current.state === "deployed") return null;
-  const states = {
-    deploying: "deploying",
-    waiting: "deploying",
-    failed: "failed",
-    degraded: "failed",
-    removed: "removed",
-  } as const;
-  return { state: states[current.state], sinceMs: current.sinceMs, rollout: rollouts.find((it) => it.commit === current.commit) };
+  const state = current.state === "failed" || current.state === "degraded" ? "failed" : "deploying";
+  const rollout = rollouts.find((it) => it.commit === current.commit);
+  return endedPresence(history) ?? { state, sinceMs: current.sinceMs, rollout };
 }
 
 /** What the other stages show about a stage whose own rollouts do not name the change. */
 function presenceByOthers(history: RolloutHistory, change: Change, all: readonly RolloutHistory[]): Presence {
-  const { current, deletedMs, knownSinceMs, rollouts } = history;
-  if (current.state === "removed") return { state: "removed", sinceMs: deletedMs ?? current.sinceMs };
+  const { knownSinceMs, rollouts } = history;
+  const ended = endedPresence(history);
+  if (ended !== null) return ended;
   const arrivals = all.flatMap((it) => it.rollouts.findLast(readingOf(it, change).brings) ?? []);
   const firstSeenMs = Math.min(...arrivals.map((it) => (it.wasFound === true ? -Infinity : it.startedMs)));
-  const isWatched = arrivals.length > 0 && knownSinceMs <= firstSeenMs;
+  const isWatched = arrivals.length > 0 && rollouts.length > 0 && knownSinceMs <= firstSeenMs;
   const since = rollouts.filter((it) => (it.deployedMs ?? -Infinity) >= firstSeenMs);
   // A commit has no list that would name it, so any later rollout may have brought it.
   const incomplete = since.findLast((it) => it.wasFound || it.mayLackPullRequests || change.number === undefined);

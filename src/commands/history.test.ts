@@ -1,0 +1,114 @@
+import { expect, test, vi } from "vitest";
+import { historyTerminal } from "../../test/samples/history-terminal.ts";
+import { sampleCommit, sampleHistory, samplePastRollout as rollout, samplePullRequest } from "../../test/samples/rollout-history.ts";
+import { stagedHistories } from "../../test/samples/staged-histories.ts";
+import { history } from "./history.ts";
+
+const troubled = sampleHistory({
+  rollouts: [
+    rollout(6, { outcome: "deploying", pullRequests: [] }),
+    rollout(5, { outcome: "recovered", pullRequests: [5, 6, 7, 8, 9].map((it) => samplePullRequest(it)) }),
+    rollout(4, { commit: sampleCommit(1), rolledBackFrom: sampleCommit(3), pullRequests: [], takenAway: [{ ...samplePullRequest(3), by: "rollback" }] }),
+    rollout(3, { outcome: "rolledBack", author: "山田 太郎" }),
+    rollout(2, { outcome: "replaced", pullRequests: [], mayLackPullRequests: true }),
+    rollout(1, { wasFound: true, pullRequests: [] }),
+  ],
+});
+
+test("lists a GitRepo's rollouts, and says where the list ends", async () => {
+  const { shown } = await historyTerminal([troubled]);
+  expect(await shown(history, "fleet-default/shop")).toMatchInlineSnapshot(`
+    "STARTED                  COMMIT   OUTCOME      TOOK  BRINGS       AUTHOR       TITLE
+    2026-11-02 15:00:00 UTC  6eaf654  deploying    -     -            The Octocat  Change 6 (#6)
+    2026-11-02 14:00:00 UTC  3633d88  recovered    60 s  #5,#6,#7,+2  The Octocat  Change 5 (#5)
+      failed until 2026-11-02 14:11:00 UTC: 1/3 clusters failed: c1: shop-web: Deployment.apps "web": spec.selector: field is immutable
+    2026-11-02 13:00:00 UTC  0f98b1f  deployed     60 s  -            The Octocat  Change 4 (#4)
+      a rollback from 512572f
+      took away #3 (rollback)
+    2026-11-02 12:00:00 UTC  512572f  rolled back  60 s  #3           山田 太郎    Change 3 (#3)
+    2026-11-02 11:00:00 UTC  78b3ba1  replaced     60 s  ?            The Octocat  Change 2 (#2)
+    2026-11-02 10:00:00 UTC  0f98b1f  deployed     -     -            The Octocat  Change 1 (#1)
+      ran already when the history began
+    What ran before 2026-11-02 10:00:00 UTC is not known."
+  `);
+  expect(await shown(history, "shop", "-o", "wide")).toContain("#5,#6,#7,#8,#9");
+});
+
+test("without a name it lists every GitRepo, and with an object's name one target", async () => {
+  const { shown } = await historyTerminal(stagedHistories);
+  expect(await shown(history)).toMatchInlineSnapshot(`
+    "STARTED                  GITREPO  TARGET   COMMIT   OUTCOME   TOOK  BRINGS  AUTHOR       TITLE
+    2026-11-02 22:00:00 UTC  pay      -        3ae9238  failed    60 s  #13     The Octocat  Rename web
+      failed: 1/3 clusters failed: c1: spec.selector: field is immutable
+    2026-11-02 21:00:00 UTC  shop     staging  224f844  deployed  60 s  #12     The Octocat  Add wish lists
+    2026-11-02 19:00:00 UTC  shop     prod     6ee34ae  deployed  60 s  #10     The Octocat  Revert "Cache prices"
+      took away #9 (revert)
+    2026-11-02 19:00:00 UTC  shop     staging  6ee34ae  deployed  60 s  #10     The Octocat  Revert "Cache prices"
+      took away #9 (revert)
+    2026-11-02 18:00:00 UTC  shop     prod     64d7d56  deployed  60 s  #9      The Octocat  Cache prices
+    2026-11-02 18:00:00 UTC  shop     staging  64d7d56  deployed  60 s  #9      The Octocat  Cache prices
+    2026-11-02 11:00:00 UTC  pay      -        78b3ba1  deployed  60 s  #2      The Octocat  Take cards
+    2026-11-02 10:00:00 UTC  shop     prod     0f98b1f  deployed  60 s  #1      The Octocat  Add search
+    2026-11-02 10:00:00 UTC  shop     staging  0f98b1f  deployed  60 s  #1      The Octocat  Add search
+    What ran before 2026-11-02 10:00:00 UTC is not known, and for some stages before 2026-11-02 11:00:00 UTC."
+  `);
+  expect(await shown(history, "shop.prod")).not.toContain("staging");
+});
+
+test("--at says what ran then, and what was under way", async () => {
+  const { shown } = await historyTerminal(stagedHistories);
+  expect(await shown(history, "--at", "10m", "ago")).toMatchInlineSnapshot(`
+    "At 2026-11-02 22:20:00 UTC, 10 min ago:
+    GITREPO  TARGET   RAN      SINCE                    STATE     TITLE
+    pay      -        78b3ba1  2026-11-02 11:01:00 UTC  failed    Take cards
+      3ae9238 had failed, and some clusters may have run it: 1/3 clusters failed: c1: spec.selector: field is immutable
+    shop     staging  224f844  2026-11-02 21:01:00 UTC  deployed  Add wish lists
+    shop     prod     6ee34ae  2026-11-02 19:01:00 UTC  deployed  Revert "Cache prices""
+  `);
+  expect(await shown(history, "--at", "2026-11-02 10:30")).toMatchInlineSnapshot(`
+    "At 2026-11-02 10:30:00 UTC, 12 h ago:
+    GITREPO  TARGET   RAN        SINCE                    STATE     TITLE
+    pay      -        not known  -                        -
+      the history begins at 2026-11-02 11:00:00 UTC
+    shop     staging  0f98b1f    2026-11-02 10:01:00 UTC  deployed  Add search
+    shop     prod     0f98b1f    2026-11-02 10:01:00 UTC  deployed  Add search"
+  `);
+});
+
+test("times are read and shown in the reader's zone", async () => {
+  const { shown } = await historyTerminal(stagedHistories);
+  vi.stubEnv("TZ", "Asia/Kolkata");
+  expect(await shown(history, "shop.prod", "--at", "2026-11-03 00:00")).toMatchInlineSnapshot(`
+    "At 2026-11-03 00:00:00 +05:30, 4 h ago:
+    TARGET  RAN      SINCE                       STATE     TITLE
+    prod    64d7d56  2026-11-02 23:31:00 +05:30  deployed  Cache prices"
+  `);
+});
+
+test("as JSON", async () => {
+  const { run } = await historyTerminal([troubled]);
+  const json = async (...args: string[]) => JSON.parse((await run(history, "shop", "-o", "json", ...args)).stdout) as Record<string, unknown[]>;
+  const rollback = { gitRepo: "shop", rolledBackFrom: sampleCommit(3), deployedTime: "2026-11-02T13:01:00.000Z", takenAway: [{ number: 3 }] };
+  expect((await json())["rollouts"]?.[2]).toMatchObject(rollback);
+  expect(await json("--at=12:30")).toMatchObject({ stages: [{ state: "deployed", ran: { commit: sampleCommit(3) }, underWay: null }] });
+  expect(await json("--at=2026-11-01")).toMatchObject({ time: "2026-11-01T00:00:00.000Z", stages: [{ state: "unknown", ran: null }] });
+});
+
+test("a wrong time or name says what to write", async () => {
+  const { shown } = await historyTerminal(stagedHistories);
+  const calls = [["--at", "noonish"], ["--at", "2026-11-03"], ["shop", "--at", "2026-11-02", "14:30"], ["shpo"], ["fleet-default/nothing"]];
+  const answers = [];
+  for (const args of calls) answers.push(await shown(history, ...args));
+  expect(answers.join("\n")).toMatchInlineSnapshot(`
+    "signalman history: --at "noonish" is not a time. Write '2h ago', 14:30, 'yesterday 14:30', '2026-11-23 14:30' or 2026-11-23T14:30:00Z. A zone is Z, UTC, or an offset such as +01:00. [InvalidSetting]
+    exit 2
+    signalman history: --at "2026-11-03" is in the future: it is now 2026-11-02 22:30:00 UTC. Check the zone. [InvalidSetting]
+    exit 2
+    signalman history: takes one GitRepo, as NAMESPACE/NAME or NAME, and found "shop", "14:30". Put a time with spaces in quotes. [WrongArguments]
+    exit 2
+    signalman history: there is no history of fleet-default/shpo. Did you mean fleet-default/shop?
+    exit 1
+    signalman history: there is no history of fleet-default/nothing. "signalman status -A" lists the GitRepos that have one. Any other needs a Notification with "history: {}" that selects it.
+    exit 1"
+  `);
+});

@@ -1,0 +1,55 @@
+import { shortSha } from "../../core/message/names.ts";
+import { appsOf } from "../../core/rollout-history/questions/apps.ts";
+import { type Moment, ranAt } from "../../core/rollout-history/questions/ran-at.ts";
+import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
+import { table } from "../terminal/table.ts";
+import { type Answer, type View, agoText, placeJson, timeJson, timeText } from "../terminal/view.ts";
+import { placeCellsAmong, rolloutJson } from "./rollouts-answer.ts";
+
+/** What ran on each stage at a time. The first line shows how the time was understood. */
+export function momentAnswer(histories: readonly RolloutHistory[], atMs: number, view: View): Answer {
+  // Today's trouble says nothing about that time, so the apps are sorted by name.
+  const apps = appsOf(histories).toSorted((one, other) => (`${one.namespace} ${one.name}` < `${other.namespace} ${other.name}` ? -1 : 1));
+  const moments = apps.flatMap(({ stages }) => stages.map(({ history }) => ({ history, ...ranAt(history, atMs) })));
+  const placeCells = placeCellsAmong(histories, view);
+  return {
+    text: () => {
+      const rows = moments.map(({ history, ...moment }) => {
+        const { state, ran, underWay } = moment;
+        const since = ran?.deployedMs === undefined ? "" : `${ran.wasFound === true ? "before " : ""}${timeText(ran.deployedMs, view)}`;
+        const cells = {
+          ...placeCells(history),
+          RAN: ran === undefined ? (state === "removed" ? "nothing" : "not known") : shortSha(ran.commit),
+          SINCE: since,
+          STATE: state === "unknown" ? "" : `${state} ${shortSha(underWay?.commit ?? "")}`,
+          TITLE: ran?.title ?? "",
+        };
+        return { cells, notes: [state === "unknown" ? whyUnknown(history, atMs, view) : noteOf(moment)] };
+      });
+      return `At ${timeText(atMs, view)}, ${agoText(atMs, view)}:\n${table(rows, view.width)}`;
+    },
+    json: () => ({
+      time: timeJson(atMs),
+      stages: moments.map(({ history, state, ran, underWay, cause }) => ({
+        ...placeJson(history),
+        state,
+        cause,
+        ran: ran === undefined ? null : rolloutJson(ran),
+        underWay: underWay === undefined ? null : rolloutJson(underWay),
+        knownSinceTime: timeJson(history.knownSinceMs),
+      })),
+    }),
+  };
+}
+
+function noteOf({ underWay, cause }: Moment): string {
+  if (underWay === undefined) return cause;
+  const about = cause || underWay.title;
+  return `some clusters may have run ${shortSha(underWay.commit)}${about === "" ? "" : `: ${about}`}`;
+}
+
+function whyUnknown({ knownSinceMs, current }: RolloutHistory, atMs: number, view: View): string {
+  if (atMs < knownSinceMs) return `the history begins at ${timeText(knownSinceMs, view)}`;
+  if (current.state === "unknown" && atMs >= current.sinceMs) return `the history ends at ${timeText(current.sinceMs, view)}`;
+  return "the history has no rollout before that time";
+}

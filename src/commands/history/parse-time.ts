@@ -1,0 +1,63 @@
+import { type View, timeText } from "../terminal/view.ts";
+
+type Clock = Pick<View, "now" | "offsetAt">;
+
+const minuteMs = 60_000;
+const dayMs = 86_400_000;
+const unitsMs: Readonly<Record<string, number>> = { w: 7 * dayMs, d: dayMs, h: 3_600_000, m: minuteMs, s: 1_000 };
+const amount = /(\d+(?:\.\d+)?|an? )\s*(weeks?|w|days?|d|hours?|hrs?|h|minutes?|mins?|m|seconds?|secs?|s)(?![a-z])[ ,]*/g;
+const dayAndClock =
+  /^(\d{4}-\d\d-\d\d|today|yesterday)?(?:(?:^|t|,? |(?<=[a-z]) at )(\d\d?):(\d\d)(?::(\d\d)([.,]\d+)?)? ?(am|pm)?)? ?(z|utc|gmt)? ?(?:([+-])(\d\d?):?(\d\d)?)?$/;
+
+/** Reads a past time as people type it. Without a zone it is the reader's local time, and a day alone is its first moment. */
+export function parseTime(typed: string, clock: Clock): { readonly ms: number } | { readonly problem: string } {
+  const text = typed.trim().toLowerCase().replaceAll(/\s+/g, " ").slice(0, 100);
+  const ms = timeAgo(text, clock.now) ?? unixTime(text) ?? calendarTime(text, clock) ?? printedTime(text);
+  if (ms === null || !(ms >= 0)) {
+    const forms = "'2h ago', 14:30, 'yesterday 14:30', '2026-11-23 14:30' or 2026-11-23T14:30:00Z";
+    return { problem: `is not a time. Write ${forms}. A zone is Z, UTC, or an offset such as +01:00.` };
+  }
+  return ms > clock.now ? { problem: `is in the future: it is now ${timeText(clock.now, clock)}. Check the zone.` } : { ms };
+}
+
+/** `2h ago`, `1 hour 30 minutes ago`, and `2h` as in `kubectl logs --since`. */
+function timeAgo(text: string, now: number): number | null {
+  if (text === "now") return now;
+  const span = text.replace(/^(now)?-| ago$/, "");
+  if (span === "" || span.replaceAll(amount, "") !== "") return null;
+  const parts = [...span.matchAll(amount)];
+  return parts.reduce((ms, [, count = "", unit = ""]) => ms - (count.startsWith("a") ? 1 : Number(count)) * (unitsMs[unit[0] ?? ""] ?? 0), now);
+}
+
+/** Seconds as `date +%s` prints them, or milliseconds as in the address of a Grafana page. */
+function unixTime(text: string): number | null {
+  const [, seconds, milliseconds = "000"] = /^@?(\d{10})(\d{3})?$/.exec(text) ?? [];
+  return seconds === undefined ? null : Number(seconds + milliseconds);
+}
+
+function calendarTime(text: string, { now, offsetAt }: Clock): number | null {
+  const [, day, hours, minutes = "00", seconds = "00", fraction = "", half, utc, sign, zoneHours = "0", zoneMinutes = "0"] =
+    dayAndClock.exec(text) ?? [];
+  if (day === undefined && hours === undefined) return null;
+  if ((half !== undefined && Number(hours) > 12) || Number(zoneHours) > 14 || Number(zoneMinutes) > 59) return null;
+  const written = (sign === "-" ? -1 : 1) * (Number(zoneHours) * 60 + Number(zoneMinutes));
+  const offsetMs = (ms: number) => (utc === undefined && sign === undefined ? offsetAt(ms) : written) * minuteMs;
+  const hour = half === undefined ? Number(hours ?? 0) : (Number(hours) % 12) + (half === "pm" ? 12 : 0);
+  const on = (date: string) => {
+    const wall = `${date}T${String(hour).padStart(2, "0")}:${minutes}:${seconds}`;
+    const wallMs = Date.parse(`${wall}${fraction.replace(",", ".")}Z`);
+    // Date.parse takes February 30 for a day in March.
+    if (Number.isNaN(wallMs) || !new Date(wallMs).toISOString().startsWith(wall)) return null;
+    return wallMs - offsetMs(wallMs - offsetMs(wallMs));
+  };
+  const daysAgo = (days: number) => on(new Date(now + offsetMs(now) - days * dayMs).toISOString().slice(0, 10));
+  if (day !== undefined) return day === "today" ? daysAgo(0) : day === "yesterday" ? daysAgo(1) : on(day);
+  // A clock time alone is the last time that the clock showed it.
+  return (daysAgo(0) ?? now) > now ? daysAgo(1) : daysAgo(0);
+}
+
+/** What `git log`, `date -u` and mail headers print. Date.parse makes a time of almost any text, so the form is checked first. */
+function printedTime(text: string): number | null {
+  const isPrinted = /^[a-z]{3},? ([a-z]{3} \d\d?|\d\d? [a-z]{3} \d{4}) \d\d:\d\d:\d\d (utc \d{4}|(\d{4} )?(gmt|utc|[+-]\d{4}))$/.test(text);
+  return isPrinted ? Date.parse(text) : null;
+}

@@ -1,0 +1,191 @@
+import { describe, expect, test } from "vitest";
+import { historyTerminal } from "../../test/samples/history-terminal.ts";
+import { sampleCommit, sampleHistory, samplePastRollout as rollout, samplePullRequest } from "../../test/samples/rollout-history.ts";
+import { stagedHistories, stagedNowMs } from "../../test/samples/staged-histories.ts";
+import { appsOf } from "../core/rollout-history/questions/apps.ts";
+import { status } from "./status.ts";
+import { appsAnswer } from "./status/apps-answer.ts";
+
+const ofTeam = sampleHistory({
+  namespace: "team-a",
+  gitRepo: "blog",
+  repo: "git@gitlab.example.com:team/web/blog.git",
+  rollouts: [rollout(20, { pullRequests: [samplePullRequest(12, { title: "Blog", mergeCommit: sampleCommit(20), url: "https://gitlab.example.com/team/web/blog/-/merge_requests/12" })] })].map(
+    (it) => ({ ...it, startedMs: 1_000, deployedMs: stagedNowMs - 600_000 }),
+  ),
+});
+const everything = [...stagedHistories, ofTeam];
+
+describe("the table of apps and stages", () => {
+  test("has trouble first, and needs only one list of histories", async () => {
+    const { shown, api } = await historyTerminal(everything);
+    expect(await shown(status)).toMatchInlineSnapshot(`
+      "APP   STAGE    RUNS     SINCE       STATE     CLUSTERS  GATE         TITLE
+      pay   -        78b3ba1  11 h ago    failed    2/3       -            Take cards
+        3ae9238 failed 29 min ago: 1/3 clusters failed: c1: spec.selector: field is immutable
+      shop  staging  224f844  89 min ago  deployed  3/3       31 min left  Add wish lists
+      shop  prod     6ee34ae  3 h ago     deployed  3/3       -            Revert "Cache prices""
+    `);
+    expect(api.requests.map((it) => `${it.verb} ${it.namespace} ${it.plural}`)).toEqual(["list fleet-default rollouthistories"]);
+  });
+
+  test("shows the other states, and GitRepos of two branches as one app", async () => {
+    const { current } = sampleHistory();
+    const { shown } = await historyTerminal([
+      sampleHistory({ gitRepo: "cart-staging", repo: "https://github.com/acme/cart", branch: "next", rollouts: [rollout(13, { outcome: "deploying" }), rollout(2), rollout(1)] }),
+      sampleHistory({ gitRepo: "cart-prod", repo: "https://github.com/acme/cart", rollouts: [rollout(1, { wasFound: true, endedMs: 1 })], knownSinceMs: rollout(1).deployedMs ?? 0 }),
+      sampleHistory({ gitRepo: "new", rollouts: [rollout(13, { outcome: "failed" })] }),
+      sampleHistory({ gitRepo: "old", running: undefined, current: { ...current, state: "removed" } }),
+    ]);
+    expect(await shown(status)).toMatchInlineSnapshot(`
+      "APP   STAGE         RUNS       SINCE          STATE      CLUSTERS  TITLE
+      new   -             not known  -              failed     2/3
+        3ae9238 failed 29 min ago: 1/3 clusters failed: c1: shop-web: Deployment.apps "web": spec.selector: field is immutable
+      cart  cart-staging  78b3ba1    11 h ago       deploying  ?/3       Change 2 (#2)
+        3ae9238 began to deploy 30 min ago: Change 13 (#13)
+      cart  cart-prod     0f98b1f    over 12 h ago  deployed   3/3       Change 1 (#1)
+      old   -             nothing    -              removed    -
+        removed 11 h ago"
+    `);
+    expect(await shown(status, "cart-prod")).toMatchInlineSnapshot(`
+      "APP   STAGE         RUNS     SINCE          STATE      CLUSTERS  TITLE
+      cart  cart-staging  78b3ba1  11 h ago       deploying  ?/3       Change 2 (#2)
+        3ae9238 began to deploy 30 min ago: Change 13 (#13)
+      cart  cart-prod     0f98b1f  over 12 h ago  deployed   3/3       Change 1 (#1)
+
+      cart-staging has, and cart-prod lacks:
+        #2 Change 2"
+    `);
+  });
+
+  test("as JSON", async () => {
+    const { run } = await historyTerminal(everything);
+    const { apps } = JSON.parse((await run(status, "fleet-default/shop", "-o", "json")).stdout) as { apps: unknown };
+    const running = { commit: sampleCommit(12), title: "Add wish lists", sinceTime: "2026-11-02T21:01:00.000Z" };
+    const stages = [{ target: "staging", running, gate: { state: "pending" } }, { target: "prod", gate: null }];
+    expect(apps).toMatchObject([{ name: "shop", stages, lacking: [{ from: "staging", to: "prod", changes: [{ pullRequest: 12 }] }] }]);
+  });
+
+  test("unpacks no rollouts, so their number does not slow it", () => {
+    const packed = everything.map((it) => Object.defineProperty({ ...it }, "rollouts", { get: () => expect.unreachable() }));
+    const view = { now: stagedNowMs, offsetAt: () => 0, width: 100, showsNamespaces: true };
+    const { text, json } = appsAnswer(appsOf(packed), { showsLacking: false }, view);
+    expect([text(), JSON.stringify(json())]).toEqual([expect.stringContaining("blog"), expect.stringContaining("blog")]);
+  });
+});
+
+test.each([
+  [[], "pay shop"],
+  [["-n", "team-a"], "blog"],
+  [["-nteam-a"], "blog"],
+  [["-n=team-a"], "blog"],
+  [["--namespace=team-a"], "blog"],
+  [["--context", "team"], "blog"],
+  [["--context", "team", "-n", "fleet-default"], "pay shop"],
+  [["-A"], "pay shop blog"],
+  [["--all-namespaces", "-n", "team-a"], "pay shop blog"],
+  [["team-a/blog"], "blog"],
+  [["blog", "-A"], "blog"],
+  [["gitrepo/pay"], "pay"],
+])("as in kubectl, %j shows %s", async (args, names) => {
+  const { run } = await historyTerminal(everything);
+  const { apps } = JSON.parse((await run(status, ...args, "-ojson")).stdout) as { apps: readonly { name: string }[] };
+  expect(apps.map((it) => it.name).join(" ")).toBe(names);
+});
+
+describe("where a change is", () => {
+  test("the same number in two repositories gets two tables", async () => {
+    const { shown } = await historyTerminal(everything);
+    expect(await shown(status, "-A", "--pull-request", "12")).toMatchInlineSnapshot(`
+      "github.com/acme/shop #12 Add wish lists
+      NAMESPACE      APP   STAGE    STATE    SINCE       DETAIL
+      fleet-default  shop  staging  runs     89 min ago  came with 224f844
+      fleet-default  shop  prod     not yet  -           the stage runs 6ee34ae
+      No rollout of this repository's other app names it.
+
+      gitlab.example.com/team/web/blog !12 Blog
+      NAMESPACE  APP   STATE  SINCE       DETAIL
+      team-a     blog  runs   10 min ago  came with e1107ea"
+    `);
+  });
+
+  test("a reverted or failed one does not run, and one before the history is not known", async () => {
+    const { shown } = await historyTerminal(everything);
+    const answers = [];
+    for (const number of ["9", "13", "7"]) answers.push(await shown(status, "--pull-request", number));
+    answers.push(await shown(status, "--commit", "abcdef0"));
+    expect(answers.join("\n\n")).toMatchInlineSnapshot(`
+      "github.com/acme/shop #9 Cache prices
+      APP   STAGE    STATE     SINCE    DETAIL
+      shop  staging  reverted  3 h ago  with 6ee34ae
+      shop  prod     reverted  3 h ago  with 6ee34ae
+      No rollout of this repository's other app names it.
+
+      github.com/acme/shop #13 Rename web
+      APP  STATE   SINCE       DETAIL
+      pay  failed  29 min ago  with 3ae9238; 1/3 clusters failed: c1: spec.selector: field is immutable
+      No rollout of this repository's other app names it.
+
+      Where #7 is, is not known: no rollout since 2026-11-02 10:00:00 UTC names it.
+      It may be older than the history, not have reached Fleet yet, or have changed nothing.
+
+      Where abcdef0 is, is not known: no rollout since 2026-11-02 10:00:00 UTC names it.
+      It may be older than the history, not have reached Fleet yet, have changed nothing, or have come with a later commit. For a commit of a pull request, use --pull-request."
+    `);
+  });
+
+  test("is found however it is typed", async () => {
+    const { run } = await historyTerminal(everything);
+    const [shop, blog] = ["github.com/acme/shop", "gitlab.example.com/team/web/blog"];
+    const typed = {
+      "--pull-request=#12": [shop, blog],
+      "--pull-request= !12 ": [shop, blog],
+      "--pull-request=Acme/Shop#12": [shop],
+      "--pull-request=blog!12": [blog],
+      "--pull-request=https://github.com/acme/shop/pull/12/files?w=1#diff-1": [shop],
+      "--pull-request=github.com/acme/shop/pulls/12": [shop],
+      "--pull-request=https://gitlab.example.com/team/web/blog/-/merge_requests/12#note_3": [blog],
+      "--pull-request=https://github.com/acme/other/pull/12": [],
+      [`--commit=${sampleCommit(12).slice(0, 7).toUpperCase()}`]: [shop],
+      [`--commit=https://github.com/acme/shop/commit/${sampleCommit(12)}`]: [shop],
+    };
+    for (const [flag, repositories] of Object.entries(typed)) {
+      const { changes } = JSON.parse((await run(status, "-A", flag, "-o=json")).stdout) as { changes: unknown };
+      expect(changes, flag).toMatchObject(repositories.map((repository) => ({ repository, pullRequest: 12 })));
+    }
+  });
+
+  test("a HelmOp's version is followed like a commit", async () => {
+    const versions = ["1.2.10", "1.2.1"].map((commit, index) => rollout(2 - index, { commit, title: "", pullRequests: [] }));
+    const { shown } = await historyTerminal([sampleHistory({ gitRepo: "helmop/db", repo: "oci://example.com/db", rollouts: versions })]);
+    expect(await shown(status, "helmop/db", "--commit", "1.2.1")).toMatchInlineSnapshot(`
+      "oci://example.com/db 1.2.1
+      APP        STATE  SINCE     DETAIL
+      helmop/db  ran    12 h ago  a later commit may have undone it; the stage runs 1.2.10"
+    `);
+  });
+});
+
+test("wrong usage says what is allowed, and asks no cluster", async () => {
+  const { shown, api } = await historyTerminal(everything);
+  const calls = [["--pull-request", "twelve"], ["--commit", "main"], ["--commit=abcd", "--pull-request=1"], ["-o", "yaml"], ["a", "b"], ["team-a/blog", "-n", "team-b"], ["--context", "taem"]];
+  const answers = [];
+  for (const args of calls) answers.push(await shown(status, ...args));
+  expect(answers.join("\n")).toMatchInlineSnapshot(`
+    "signalman status: --pull-request "twelve" is not a pull request. Write 12, '#12', acme/shop#12, or its URL. [InvalidSetting]
+    exit 2
+    signalman status: --commit "main" is neither 4 to 64 characters of a SHA, the URL of a commit, nor the version of a chart. Use "git rev-parse" to resolve a branch or a tag. [InvalidSetting]
+    exit 2
+    signalman status: --pull-request and --commit are both given. Keep one. [SettingConflict]
+    exit 2
+    signalman status: --output "yaml" is not one of text, wide, json. [InvalidSetting]
+    exit 2
+    signalman status: takes one GitRepo, as NAMESPACE/NAME or NAME, and found "a", "b". [WrongArguments]
+    exit 2
+    signalman status: team-a/blog is not in the namespace team-b. Leave out -n. [SettingConflict]
+    exit 2
+    signalman status: the kubeconfig has no context "taem". Did you mean team? [ClusterCredentials]
+    exit 1"
+  `);
+  expect(api.requests).toEqual([]);
+});

@@ -1,0 +1,114 @@
+import { shortSha } from "../../core/message/names.ts";
+import type { App } from "../../core/rollout-history/questions/apps.ts";
+import type { Change } from "../../core/rollout-history/questions/change.ts";
+import { type AskedChange, findChanges, isInRepositoryOf } from "../../core/rollout-history/questions/find-changes.ts";
+import type { PresenceState } from "../../core/rollout-history/questions/presence.ts";
+import { type Whereabouts, whereaboutsIn } from "../../core/rollout-history/questions/whereabouts.ts";
+import { line, table } from "../terminal/table.ts";
+import { type Answer, type View, agoText, placeJson, timeJson, timeText } from "../terminal/view.ts";
+import { changeJson, changeName, stageCells } from "./apps-answer.ts";
+
+interface Followed {
+  readonly change: Change;
+  readonly places: readonly (Whereabouts & { readonly app: App })[];
+  /** The number of the repository's apps whose rollouts do not name the change. */
+  readonly otherApps: number;
+}
+
+/** Where a pull request or a commit is. If several may be meant, each gets its own table. */
+export function changeAnswer(apps: readonly App[], asked: AskedChange, view: View): Answer {
+  const histories = apps.flatMap(({ stages }) => stages.map((it) => it.history));
+  const followed = findChanges(histories, asked).map((change): Followed => {
+    const ofRepository = apps.filter(({ stages }) => stages.some((it) => isInRepositoryOf(it.history, change)));
+    const places = ofRepository.map((app) => whereaboutsIn(app, change).map((it) => ({ ...it, app })));
+    return { change, places: places.flat(), otherApps: places.filter((it) => it.length === 0).length };
+  });
+  const knownSinceMs = histories.reduce((min, it) => Math.min(min, it.knownSinceMs), view.now);
+  return {
+    text: () => followed.map((it) => followedText(it, view)).join("\n") || notKnownText(asked, timeText(knownSinceMs, view)),
+    json: () => ({
+      changes: followed.map(({ change, places }) => ({ ...changeJson(change), stages: places.map((it) => placeJsonOf(it, view)) })),
+    }),
+  };
+}
+
+function notKnownText(asked: AskedChange, since: string): string {
+  const name = "number" in asked ? `${asked.repository}#${asked.number}` : asked.commit;
+  const causes =
+    "number" in asked
+      ? "It may be older than the history, not be deployed yet, or have changed nothing."
+      : "It may be older than the history, not be deployed yet, have changed nothing, or have come with a later commit.\nFor a commit of a pull request, use --pull-request.";
+  return `${line(`${name}: not known. No rollout since ${since} names it.`)}${causes}\n`;
+}
+
+function followedText({ change, places, otherApps }: Followed, view: View): string {
+  const rows = places.map((it) => ({
+    cells: {
+      ...stageCells(it.app, it.stage, view),
+      STATE: stateWords[it.state],
+      SINCE: agoText(it.sinceMs, view),
+      DETAIL: detailOf(it, view),
+    },
+  }));
+  const others = `No rollout of this repository's ${otherApps === 1 ? "other app" : `${otherApps} other apps`} names it.\n`;
+  const heading = line(`${change.repository} ${changeName(change)} ${change.title}`, view.width);
+  return `${heading}${table(rows, view.width)}${otherApps === 0 ? "" : others}`;
+}
+
+const stateWords: Readonly<Record<PresenceState, string>> = {
+  runs: "runs",
+  degraded: "degraded",
+  ran: "ran",
+  unchanged: "no change",
+  leaving: "leaving",
+  deploying: "deploying",
+  failed: "failed",
+  replaced: "replaced",
+  rolledBack: "rolled back",
+  reverted: "reverted",
+  rewritten: "rewritten",
+  removed: "removed",
+  notYet: "not yet",
+  unknown: "not known",
+};
+
+function detailOf(place: Whereabouts, view: View): string {
+  const { history } = place.stage;
+  const { running, current } = history;
+  const commit = shortSha(place.rollout?.commit ?? "");
+  const named = (words: string) => (commit === "" ? "" : `${words} ${commit}`);
+  const now = current.state === "deployed" ? "" : `${shortSha(current.commit)} ${current.state === "failed" ? "has" : "is"} ${current.state}`;
+  const runs = running === undefined ? "" : `the stage runs ${shortSha(running.commit)}`;
+  const details: Readonly<Record<PresenceState, readonly string[]>> = {
+    runs: [place.sinceMs === undefined ? `in ${shortSha(running?.commit ?? "")}` : named("came with"), now],
+    degraded: [current.cause],
+    ran: ["a later commit may have undone it", runs],
+    unchanged: [`it changed nothing here`, runs, now],
+    leaving: [`${commit} takes it away, and has not reached every cluster`],
+    deploying: [named("with"), current.cause],
+    failed: [named("with"), place.rollout?.failure?.cause ?? current.cause],
+    replaced: [named("by"), now],
+    rolledBack: [named("to")],
+    reverted: [named("with")],
+    rewritten: [`${commit} is of a history without it`],
+    removed: ["the GitRepo was deleted, or the target has no cluster"],
+    notYet: [runs, now],
+    unknown: [doubtOf(place, view)],
+  };
+  return details[place.state].filter((it) => it !== "").join("; ");
+}
+
+function doubtOf({ doubt, rollout, stage: { history } }: Whereabouts, view: View): string {
+  const commit = shortSha(rollout?.commit ?? "");
+  if (doubt === "notKept") return history.current.cause;
+  if (doubt === "createdAgain") return "the GitRepo was deleted and created again";
+  if (doubt === "mayBeCopied") return `${commit} may have brought a copy of it`;
+  if (doubt === "incompleteRollout") return `the history does not show whether ${commit} has it`;
+  return `it may have come before the history began, at ${timeText(history.knownSinceMs, view)}`;
+}
+
+function placeJsonOf(place: Followed["places"][number], view: View): object {
+  const { app, stage, state, sinceMs, rollout } = place;
+  const detail = detailOf(place, view);
+  return { app: app.name, name: stage.name, ...placeJson(stage.history), state, sinceTime: timeJson(sinceMs), commit: rollout?.commit ?? null, detail };
+}

@@ -1,0 +1,45 @@
+import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
+import { duration } from "../explain/duration.ts";
+
+/** How an answer is shown. */
+export interface View {
+  readonly now: number;
+  /** The minutes by which the reader's clock was ahead of UTC at a time. */
+  readonly offsetAt: (ms: number) => number;
+  /** Lines are cut near this many characters. */
+  readonly width: number;
+  readonly showsNamespaces: boolean;
+}
+
+/** An answer in both forms. Only the one that is printed is made. */
+export interface Answer {
+  readonly text: () => string;
+  readonly json: () => object;
+}
+
+/** `2026-11-23 14:30:05 +01:00`. Each time has its zone, so that it can be given to `--at`, or to a colleague elsewhere. */
+export function timeText(ms: number, { offsetAt }: Pick<View, "offsetAt">): string {
+  const offset = offsetAt(ms);
+  const clock = (minutes: number) => new Date(minutes * 60_000).toISOString().slice(11, 16);
+  const zone = offset === 0 ? "UTC" : `${offset < 0 ? "-" : "+"}${clock(Math.abs(offset))}`;
+  return `${new Date(ms + offset * 60_000).toISOString().slice(0, 19).replace("T", " ")} ${zone}`;
+}
+
+/** `5 h ago`; "" if the time is not known. */
+export function agoText(ms: number | undefined, { now }: View): string {
+  return ms === undefined ? "" : `${duration(now - ms)} ago`;
+}
+
+/** A time for JSON; null if there is none. */
+export function timeJson(ms: number | undefined): string | null {
+  return ms === undefined ? null : new Date(ms).toISOString();
+}
+
+export function placeJson({ namespace, gitRepo, target }: RolloutHistory): object {
+  return { namespace, gitRepo, target };
+}
+
+/** `#12`, or `!12` on GitLab. */
+export function numberText({ number, url }: { readonly number?: number | undefined; readonly url: string }): string {
+  return `${url.includes("/merge_requests/") ? "!" : "#"}${number}`;
+}
