@@ -1,6 +1,11 @@
 import { expect, test, vi } from "vitest";
 import { historyTerminal } from "../../test/samples/history-terminal.ts";
-import { sampleCommit, sampleHistory, samplePastRollout as rollout, samplePullRequest } from "../../test/samples/rollout-history.ts";
+import {
+  sampleCommit,
+  sampleHistory,
+  samplePastRollout as rollout,
+  samplePullRequest,
+} from "../../test/samples/rollout-history.ts";
 import { stagedHistories } from "../../test/samples/staged-histories.ts";
 import { history } from "./history.ts";
 
@@ -8,7 +13,12 @@ const troubled = sampleHistory({
   rollouts: [
     rollout(6, { outcome: "deploying", pullRequests: [] }),
     rollout(5, { outcome: "recovered", pullRequests: [5, 6, 7, 8, 9].map((it) => samplePullRequest(it)) }),
-    rollout(4, { commit: sampleCommit(1), rolledBackFrom: sampleCommit(3), pullRequests: [], takenAway: [{ ...samplePullRequest(3), by: "rollback" }] }),
+    rollout(4, {
+      commit: sampleCommit(1),
+      rolledBackFrom: sampleCommit(3),
+      pullRequests: [],
+      takenAway: [{ ...samplePullRequest(3), by: "rollback" }],
+    }),
     rollout(3, { outcome: "rolledBack", author: "山田 太郎" }),
     rollout(2, { outcome: "replaced", pullRequests: [], mayLackPullRequests: true }),
     rollout(1, { wasFound: true, pullRequests: [] }),
@@ -59,11 +69,11 @@ test("--at says what ran then, and what was under way", async () => {
   const { shown } = await historyTerminal(stagedHistories);
   expect(await shown(history, "--at", "10m", "ago")).toMatchInlineSnapshot(`
     "At 2026-11-02 22:20:00 UTC, 10 min ago:
-    GITREPO  TARGET   RAN      SINCE                    STATE     TITLE
-    pay      -        78b3ba1  2026-11-02 11:01:00 UTC  failed    Take cards
-      3ae9238 had failed, and some clusters may have run it: 1/3 clusters failed: c1: spec.selector: field is immutable
-    shop     staging  224f844  2026-11-02 21:01:00 UTC  deployed  Add wish lists
-    shop     prod     6ee34ae  2026-11-02 19:01:00 UTC  deployed  Revert "Cache prices""
+    GITREPO  TARGET   RAN      SINCE                    STATE           TITLE
+    pay      -        78b3ba1  2026-11-02 11:01:00 UTC  failed 3ae9238  Take cards
+      some clusters may have run 3ae9238: 1/3 clusters failed: c1: spec.selector: field is immutable
+    shop     staging  224f844  2026-11-02 21:01:00 UTC  deployed        Add wish lists
+    shop     prod     6ee34ae  2026-11-02 19:01:00 UTC  deployed        Revert "Cache prices""
   `);
   expect(await shown(history, "--at", "2026-11-02 10:30")).toMatchInlineSnapshot(`
     "At 2026-11-02 10:30:00 UTC, 12 h ago:
@@ -87,16 +97,33 @@ test("times are read and shown in the reader's zone", async () => {
 
 test("as JSON", async () => {
   const { run } = await historyTerminal([troubled]);
-  const json = async (...args: string[]) => JSON.parse((await run(history, "shop", "-o", "json", ...args)).stdout) as Record<string, unknown[]>;
-  const rollback = { gitRepo: "shop", rolledBackFrom: sampleCommit(3), deployedTime: "2026-11-02T13:01:00.000Z", takenAway: [{ number: 3 }] };
+  const json = async (...args: string[]) =>
+    JSON.parse((await run(history, "shop", "-o", "json", ...args)).stdout) as Record<string, unknown[]>;
+  const rollback = {
+    gitRepo: "shop",
+    rolledBackFrom: sampleCommit(3),
+    deployedTime: "2026-11-02T13:01:00.000Z",
+    takenAway: [{ number: 3 }],
+  };
   expect((await json())["rollouts"]?.[2]).toMatchObject(rollback);
-  expect(await json("--at=12:30")).toMatchObject({ stages: [{ state: "deployed", ran: { commit: sampleCommit(3) }, underWay: null }] });
-  expect(await json("--at=2026-11-01")).toMatchObject({ time: "2026-11-01T00:00:00.000Z", stages: [{ state: "unknown", ran: null }] });
+  expect(await json("--at=12:30")).toMatchObject({
+    stages: [{ state: "deployed", ran: { commit: sampleCommit(3) }, underWay: null }],
+  });
+  expect(await json("--at=2026-11-01")).toMatchObject({
+    time: "2026-11-01T00:00:00.000Z",
+    stages: [{ state: "unknown", ran: null }],
+  });
 });
 
 test("a wrong time or name says what to write", async () => {
   const { shown } = await historyTerminal(stagedHistories);
-  const calls = [["--at", "noonish"], ["--at", "2026-11-03"], ["shop", "--at", "2026-11-02", "14:30"], ["shpo"], ["fleet-default/nothing"]];
+  const calls = [
+    ["--at", "noonish"],
+    ["--at", "2026-11-03"],
+    ["shop", "--at", "2026-11-02", "14:30"],
+    ["shpo"],
+    ["fleet-default/nothing"],
+  ];
   const answers = [];
   for (const args of calls) answers.push(await shown(history, ...args));
   expect(answers.join("\n")).toMatchInlineSnapshot(`

@@ -9,7 +9,8 @@ export function history(invocation: Invocation): Promise<number> {
   return answerFromHistory("history", invocation, ({ askedTime }, view) => {
     if (askedTime === "") return ({ all, named }) => rolloutsAnswer(named ?? all, view);
     const time = parseTime(askedTime, view);
-    if ("problem" in time) return { code: "InvalidSetting", message: `--at ${JSON.stringify(askedTime.slice(0, 100))} ${time.problem}` };
+    if ("problem" in time)
+      return { code: "InvalidSetting", message: `--at ${JSON.stringify(askedTime.slice(0, 100))} ${time.problem}` };
     return ({ all, named }) => momentAnswer(named ?? all, time.ms, view);
   });
 }

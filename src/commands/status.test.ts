@@ -1,6 +1,11 @@
 import { describe, expect, test } from "vitest";
 import { historyTerminal } from "../../test/samples/history-terminal.ts";
-import { sampleCommit, sampleHistory, samplePastRollout as rollout, samplePullRequest } from "../../test/samples/rollout-history.ts";
+import {
+  sampleCommit,
+  sampleHistory,
+  samplePastRollout as rollout,
+  samplePullRequest,
+} from "../../test/samples/rollout-history.ts";
 import { stagedHistories, stagedNowMs } from "../../test/samples/staged-histories.ts";
 import { appsOf } from "../core/rollout-history/questions/apps.ts";
 import { status } from "./status.ts";
@@ -10,9 +15,17 @@ const ofTeam = sampleHistory({
   namespace: "team-a",
   gitRepo: "blog",
   repo: "git@gitlab.example.com:team/web/blog.git",
-  rollouts: [rollout(20, { pullRequests: [samplePullRequest(12, { title: "Blog", mergeCommit: sampleCommit(20), url: "https://gitlab.example.com/team/web/blog/-/merge_requests/12" })] })].map(
-    (it) => ({ ...it, startedMs: 1_000, deployedMs: stagedNowMs - 600_000 }),
-  ),
+  rollouts: [
+    rollout(20, {
+      pullRequests: [
+        samplePullRequest(12, {
+          title: "Blog",
+          mergeCommit: sampleCommit(20),
+          url: "https://gitlab.example.com/team/web/blog/-/merge_requests/12",
+        }),
+      ],
+    }),
+  ].map((it) => ({ ...it, startedMs: 1_000, deployedMs: stagedNowMs - 600_000 })),
 });
 const everything = [...stagedHistories, ofTeam];
 
@@ -20,11 +33,11 @@ describe("the table of apps and stages", () => {
   test("has trouble first, and needs only one list of histories", async () => {
     const { shown, api } = await historyTerminal(everything);
     expect(await shown(status)).toMatchInlineSnapshot(`
-      "APP   STAGE    RUNS     SINCE       STATE     CLUSTERS  GATE         TITLE
-      pay   -        78b3ba1  11 h ago    failed    2/3       -            Take cards
-        3ae9238 failed 29 min ago: 1/3 clusters failed: c1: spec.selector: field is immutable
-      shop  staging  224f844  89 min ago  deployed  3/3       31 min left  Add wish lists
-      shop  prod     6ee34ae  3 h ago     deployed  3/3       -            Revert "Cache prices""
+      "APP   STAGE    RUNS     SINCE       STATE           CLUSTERS  GATE         TITLE
+      pay   -        78b3ba1  11 h ago    failed 3ae9238  2/3       -            Take cards
+        for 29 min: 1/3 clusters failed: c1: spec.selector: field is immutable
+      shop  staging  224f844  89 min ago  deployed        3/3       31 min left  Add wish lists
+      shop  prod     6ee34ae  3 h ago     deployed        3/3       -            Revert "Cache prices""
     `);
     expect(api.requests.map((it) => `${it.verb} ${it.namespace} ${it.plural}`)).toEqual(["list fleet-default rollouthistories"]);
   });
@@ -32,26 +45,36 @@ describe("the table of apps and stages", () => {
   test("shows the other states, and GitRepos of two branches as one app", async () => {
     const { current } = sampleHistory();
     const { shown } = await historyTerminal([
-      sampleHistory({ gitRepo: "cart-staging", repo: "https://github.com/acme/cart", branch: "next", rollouts: [rollout(13, { outcome: "deploying" }), rollout(2), rollout(1)] }),
-      sampleHistory({ gitRepo: "cart-prod", repo: "https://github.com/acme/cart", rollouts: [rollout(1, { wasFound: true, endedMs: 1 })], knownSinceMs: rollout(1).deployedMs ?? 0 }),
+      sampleHistory({
+        gitRepo: "cart-staging",
+        repo: "https://github.com/acme/cart",
+        branch: "next",
+        rollouts: [rollout(13, { outcome: "deploying" }), rollout(2), rollout(1)],
+      }),
+      sampleHistory({
+        gitRepo: "cart-prod",
+        repo: "https://github.com/acme/cart",
+        rollouts: [rollout(1, { wasFound: true, endedMs: 1 })],
+        knownSinceMs: rollout(1).deployedMs ?? 0,
+      }),
       sampleHistory({ gitRepo: "new", rollouts: [rollout(13, { outcome: "failed" })] }),
       sampleHistory({ gitRepo: "old", running: undefined, current: { ...current, state: "removed" } }),
     ]);
     expect(await shown(status)).toMatchInlineSnapshot(`
-      "APP   STAGE         RUNS       SINCE          STATE      CLUSTERS  TITLE
-      new   -             not known  -              failed     2/3
-        3ae9238 failed 29 min ago: 1/3 clusters failed: c1: shop-web: Deployment.apps "web": spec.selector: field is immutable
-      cart  cart-staging  78b3ba1    11 h ago       deploying  ?/3       Change 2 (#2)
-        3ae9238 began to deploy 30 min ago: Change 13 (#13)
-      cart  cart-prod     0f98b1f    over 12 h ago  deployed   3/3       Change 1 (#1)
-      old   -             nothing    -              removed    -
-        removed 11 h ago"
+      "APP   STAGE         RUNS       SINCE          STATE              CLUSTERS  TITLE
+      new   -             not known  -              failed 3ae9238     2/3
+        for 29 min: 1/3 clusters failed: c1: shop-web: Deployment.apps "web": spec.selector: field is immutable
+      cart  cart-staging  78b3ba1    11 h ago       deploying 3ae9238  ?/3       Change 2 (#2)
+        for 30 min: Change 13 (#13)
+      cart  cart-prod     0f98b1f    over 12 h ago  deployed           3/3       Change 1 (#1)
+      old   -             nothing    -              removed            -
+        for 11 h"
     `);
     expect(await shown(status, "cart-prod")).toMatchInlineSnapshot(`
-      "APP   STAGE         RUNS     SINCE          STATE      CLUSTERS  TITLE
-      cart  cart-staging  78b3ba1  11 h ago       deploying  ?/3       Change 2 (#2)
-        3ae9238 began to deploy 30 min ago: Change 13 (#13)
-      cart  cart-prod     0f98b1f  over 12 h ago  deployed   3/3       Change 1 (#1)
+      "APP   STAGE         RUNS     SINCE          STATE              CLUSTERS  TITLE
+      cart  cart-staging  78b3ba1  11 h ago       deploying 3ae9238  ?/3       Change 2 (#2)
+        for 30 min: Change 13 (#13)
+      cart  cart-prod     0f98b1f  over 12 h ago  deployed           3/3       Change 1 (#1)
 
       cart-staging has, and cart-prod lacks:
         #2 Change 2"
@@ -62,8 +85,13 @@ describe("the table of apps and stages", () => {
     const { run } = await historyTerminal(everything);
     const { apps } = JSON.parse((await run(status, "fleet-default/shop", "-o", "json")).stdout) as { apps: unknown };
     const running = { commit: sampleCommit(12), title: "Add wish lists", sinceTime: "2026-11-02T21:01:00.000Z" };
-    const stages = [{ target: "staging", running, gate: { state: "pending" } }, { target: "prod", gate: null }];
-    expect(apps).toMatchObject([{ name: "shop", stages, lacking: [{ from: "staging", to: "prod", changes: [{ pullRequest: 12 }] }] }]);
+    const stages = [
+      { target: "staging", running, gate: { state: "pending" } },
+      { target: "prod", gate: null },
+    ];
+    expect(apps).toMatchObject([
+      { name: "shop", stages, lacking: [{ from: "staging", to: "prod", changes: [{ pullRequest: 12 }] }] },
+    ]);
   });
 
   test("unpacks no rollouts, so their number does not slow it", () => {
@@ -126,11 +154,12 @@ describe("where a change is", () => {
       pay  failed  29 min ago  with 3ae9238; 1/3 clusters failed: c1: spec.selector: field is immutable
       No rollout of this repository's other app names it.
 
-      Where #7 is, is not known: no rollout since 2026-11-02 10:00:00 UTC names it.
-      It may be older than the history, not have reached Fleet yet, or have changed nothing.
+      #7: not known. No rollout since 2026-11-02 10:00:00 UTC names it.
+      It may be older than the history, not be deployed yet, or have changed nothing.
 
-      Where abcdef0 is, is not known: no rollout since 2026-11-02 10:00:00 UTC names it.
-      It may be older than the history, not have reached Fleet yet, have changed nothing, or have come with a later commit. For a commit of a pull request, use --pull-request."
+      abcdef0: not known. No rollout since 2026-11-02 10:00:00 UTC names it.
+      It may be older than the history, not be deployed yet, have changed nothing, or have come with a later commit.
+      For a commit of a pull request, use --pull-request."
     `);
   });
 
@@ -157,7 +186,9 @@ describe("where a change is", () => {
 
   test("a HelmOp's version is followed like a commit", async () => {
     const versions = ["1.2.10", "1.2.1"].map((commit, index) => rollout(2 - index, { commit, title: "", pullRequests: [] }));
-    const { shown } = await historyTerminal([sampleHistory({ gitRepo: "helmop/db", repo: "oci://example.com/db", rollouts: versions })]);
+    const { shown } = await historyTerminal([
+      sampleHistory({ gitRepo: "helmop/db", repo: "oci://example.com/db", rollouts: versions }),
+    ]);
     expect(await shown(status, "helmop/db", "--commit", "1.2.1")).toMatchInlineSnapshot(`
       "oci://example.com/db 1.2.1
       APP        STATE  SINCE     DETAIL
@@ -168,7 +199,15 @@ describe("where a change is", () => {
 
 test("wrong usage says what is allowed, and asks no cluster", async () => {
   const { shown, api } = await historyTerminal(everything);
-  const calls = [["--pull-request", "twelve"], ["--commit", "main"], ["--commit=abcd", "--pull-request=1"], ["-o", "yaml"], ["a", "b"], ["team-a/blog", "-n", "team-b"], ["--context", "taem"]];
+  const calls = [
+    ["--pull-request", "twelve"],
+    ["--commit", "main"],
+    ["--commit=abcd", "--pull-request=1"],
+    ["-o", "yaml"],
+    ["a", "b"],
+    ["team-a/blog", "-n", "team-b"],
+    ["--context", "taem"],
+  ];
   const answers = [];
   for (const args of calls) answers.push(await shown(status, ...args));
   expect(answers.join("\n")).toMatchInlineSnapshot(`

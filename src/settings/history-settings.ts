@@ -3,7 +3,7 @@ import type { Setting, Verb } from "./setting.ts";
 import { parseName, parseOneOf, parseText } from "./setting-values.ts";
 
 /** The verbs that read the history of rollouts with the user's kubeconfig. */
-export const historyReaders: readonly Verb[] = ["status", "history", ];
+export const historyReaders: readonly Verb[] = ["status", "history"];
 
 /** The part of `settingsTable` for those verbs. Its flags are spelled as kubectl spells them. */
 export const historySettings = {

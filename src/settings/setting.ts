@@ -1,4 +1,17 @@
-export const verbs = ["run", "demo", "check", "render", "send", "explain", "status", "history", "wait", "record", "replay", "setup"] as const;
+export const verbs = [
+  "run",
+  "demo",
+  "check",
+  "render",
+  "send",
+  "explain",
+  "status",
+  "history",
+  "wait",
+  "record",
+  "replay",
+  "setup",
+] as const;
 export type Verb = (typeof verbs)[number];
 
 /** One setting of a command, given by a flag, an environment variable, or both (the flag wins). */

@@ -17,6 +17,7 @@ import { shownJson as pretty } from "../../scripts/generate/shown-json.ts";
 import { alertRules } from "../deploy/alert-rules.ts";
 import { runCommand } from "./run-command.ts";
 import { streamMemory } from "./stream-memory.ts";
+import { terminalExamples } from "./terminal-examples.ts";
 
 /** As it stands in a Notification's messages: Notification/NAMESPACE/NAME/DESTINATION:GITREPO:TARGET. */
 const stream = "Notification/fleet-default/deployments/chat:fleet-default/shop:";
@@ -36,6 +37,7 @@ export const made: Readonly<Record<string, () => string | Promise<string>>> = {
   memory: () => table(["what happens", "`acknowledged`", "`possible`", "`journal`: seen, shown"], streamMemory()),
   metrics: () => table(["metric", "type", "labels", ""], metricRows()),
   alerts: () => table(["alert", "after", "what is wrong", "what to do"], alertRows()),
+  ...Object.fromEntries(Object.entries(terminalExamples).map(([name, make]) => [name, () => fenced("text", make())])),
 };
 
 const marks = /<!-- made: (\w+) -->\n([\s\S]*?)\n?<!-- \/made -->/g;

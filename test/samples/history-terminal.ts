@@ -20,11 +20,15 @@ const kind = { ...kinds.delivery, kind: "RolloutHistory", plural: "rollouthistor
  */
 export async function historyTerminal(histories: readonly RolloutHistory[] | null) {
   const objects = new KubernetesObjects({ nowMs: 0, kinds: histories === null ? [kinds.namespace] : [kinds.namespace, kind] });
-  for (const name of new Set(histories?.map((it) => it.namespace))) objects.create(kinds.namespace, { metadata: { name } }, { nowMs: 0 });
+  for (const name of new Set(histories?.map((it) => it.namespace)))
+    objects.create(kinds.namespace, { metadata: { name } }, { nowMs: 0 });
   for (const it of histories ?? []) objects.create(kind, sampleHistoryObject(it), { nowMs: 0, namespace: it.namespace });
   const api = await startKubernetesApi(objects);
   const folder = await mkdtemp(join(tmpdir(), "signalman-terminal-"));
-  const context = (name: string, namespace: string) => ({ name, context: { cluster: "simulated", user: "simulated", namespace } });
+  const context = (name: string, namespace: string) => ({
+    name,
+    context: { cluster: "simulated", user: "simulated", namespace },
+  });
   const contexts = [context("simulated", "fleet-default"), context("team", "team-a")];
   const env = { KUBECONFIG: join(folder, "kubeconfig") };
   await writeFile(env.KUBECONFIG, JSON.stringify({ ...JSON.parse(api.kubeconfig), contexts }));
@@ -44,7 +48,9 @@ export async function historyTerminal(histories: readonly RolloutHistory[] | nul
   /** Everything that the user sees, with the exit code if it is not 0. */
   const shown = async (command: Command, ...args: readonly string[]) => {
     const { exitCode, stdout, stderr } = await run(command, ...args);
-    return `${stdout}${stderr}${exitCode === 0 ? "" : `exit ${exitCode}`}`.replaceAll(new URL(api.url).host, "127.0.0.1:6443").trimEnd();
+    return `${stdout}${stderr}${exitCode === 0 ? "" : `exit ${exitCode}`}`
+      .replaceAll(new URL(api.url).host, "127.0.0.1:6443")
+      .trimEnd();
   };
   return { api, env, run, shown };
 }

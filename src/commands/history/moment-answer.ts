@@ -9,14 +9,17 @@ import { placeCellsAmong, rolloutJson } from "./rollouts-answer.ts";
 /** What ran on each stage at a time. The first line shows how the time was understood. */
 export function momentAnswer(histories: readonly RolloutHistory[], atMs: number, view: View): Answer {
   // Today's trouble says nothing about that time, so the apps are sorted by name.
-  const apps = appsOf(histories).toSorted((one, other) => (`${one.namespace} ${one.name}` < `${other.namespace} ${other.name}` ? -1 : 1));
+  const apps = appsOf(histories).toSorted((one, other) =>
+    `${one.namespace} ${one.name}` < `${other.namespace} ${other.name}` ? -1 : 1,
+  );
   const moments = apps.flatMap(({ stages }) => stages.map(({ history }) => ({ history, ...ranAt(history, atMs) })));
   const placeCells = placeCellsAmong(histories, view);
   return {
     text: () => {
       const rows = moments.map(({ history, ...moment }) => {
         const { state, ran, underWay } = moment;
-        const since = ran?.deployedMs === undefined ? "" : `${ran.wasFound === true ? "before " : ""}${timeText(ran.deployedMs, view)}`;
+        const since =
+          ran?.deployedMs === undefined ? "" : `${ran.wasFound === true ? "before " : ""}${timeText(ran.deployedMs, view)}`;
         const cells = {
           ...placeCells(history),
           RAN: ran === undefined ? (state === "removed" ? "nothing" : "not known") : shortSha(ran.commit),

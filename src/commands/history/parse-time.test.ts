@@ -3,7 +3,10 @@ import { timeText } from "../terminal/view.ts";
 import { parseTime } from "./parse-time.ts";
 
 /** Berlin, where summer time ended on October 25 at 01:00 UTC. It is 13:00 there. */
-const clock = { now: Date.parse("2026-11-23T12:00Z"), offsetAt: (ms: number) => (ms < Date.parse("2026-10-25T01:00Z") ? 120 : 60) };
+const clock = {
+  now: Date.parse("2026-11-23T12:00Z"),
+  offsetAt: (ms: number) => (ms < Date.parse("2026-10-25T01:00Z") ? 120 : 60),
+};
 
 test.each([
   ["now", "2026-11-23T12:00Z"],
@@ -39,12 +42,22 @@ test.each([
   expect(parseTime(typed, clock)).toEqual({ ms: Date.parse(meant) });
 });
 
-test.each([" ", "12", "ago", "2 months ago", "5ms", "2026-02-30", "25:00", "13:00 pm", "02/11/2026", "14:30 CET", "99999999999w", "14:30 +99"])(
-  "%j is refused, and not guessed",
-  (typed) => {
-    expect(parseTime(typed, clock)).toEqual({ problem: expect.stringMatching(/^is not a time\. Write/) as string });
-  },
-);
+test.each([
+  " ",
+  "12",
+  "ago",
+  "2 months ago",
+  "5ms",
+  "2026-02-30",
+  "25:00",
+  "13:00 pm",
+  "02/11/2026",
+  "14:30 CET",
+  "99999999999w",
+  "14:30 +99",
+])("%j is refused, and not guessed", (typed) => {
+  expect(parseTime(typed, clock)).toEqual({ problem: expect.stringMatching(/^is not a time\. Write/) as string });
+});
 
 test.each([0, 60, -210, 345])("a time that was printed %i minutes from UTC means the same anywhere", (offset) => {
   const ms = Date.parse("2026-11-02T23:59:58Z");

@@ -26,7 +26,10 @@ function timeAgo(text: string, now: number): number | null {
   const span = text.replace(/^(now)?-| ago$/, "");
   if (span === "" || span.replaceAll(amount, "") !== "") return null;
   const parts = [...span.matchAll(amount)];
-  return parts.reduce((ms, [, count = "", unit = ""]) => ms - (count.startsWith("a") ? 1 : Number(count)) * (unitsMs[unit[0] ?? ""] ?? 0), now);
+  return parts.reduce(
+    (ms, [, count = "", unit = ""]) => ms - (count.startsWith("a") ? 1 : Number(count)) * (unitsMs[unit[0] ?? ""] ?? 0),
+    now,
+  );
 }
 
 /** Seconds as `date +%s` prints them, or milliseconds as in the address of a Grafana page. */
@@ -58,6 +61,7 @@ function calendarTime(text: string, { now, offsetAt }: Clock): number | null {
 
 /** What `git log`, `date -u` and mail headers print. Date.parse makes a time of almost any text, so the form is checked first. */
 function printedTime(text: string): number | null {
-  const isPrinted = /^[a-z]{3},? ([a-z]{3} \d\d?|\d\d? [a-z]{3} \d{4}) \d\d:\d\d:\d\d (utc \d{4}|(\d{4} )?(gmt|utc|[+-]\d{4}))$/.test(text);
+  const isPrinted =
+    /^[a-z]{3},? ([a-z]{3} \d\d?|\d\d? [a-z]{3} \d{4}) \d\d:\d\d:\d\d (utc \d{4}|(\d{4} )?(gmt|utc|[+-]\d{4}))$/.test(text);
   return isPrinted ? Date.parse(text) : null;
 }

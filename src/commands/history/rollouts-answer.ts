@@ -26,7 +26,11 @@ export function rolloutsAnswer(histories: readonly RolloutHistory[], view: View)
     },
     json: () => ({
       rollouts: listed.map(({ history, rollout }) => ({ ...placeJson(history), ...rolloutJson(rollout) })),
-      histories: histories.map((it) => ({ ...placeJson(it), state: it.current.state, knownSinceTime: timeJson(it.knownSinceMs) })),
+      histories: histories.map((it) => ({
+        ...placeJson(it),
+        state: it.current.state,
+        knownSinceTime: timeJson(it.knownSinceMs),
+      })),
     }),
   };
 }
@@ -55,7 +59,10 @@ function rolloutCells(rollout: PastRollout, { width }: View): Row["cells"] {
   };
 }
 
-function notesOf({ wasFound, rolledBackFrom, takenAway, failure, removedMs, deployedMs }: PastRollout, view: View): readonly string[] {
+function notesOf(
+  { wasFound, rolledBackFrom, takenAway, failure, removedMs, deployedMs }: PastRollout,
+  view: View,
+): readonly string[] {
   const until = failure?.untilMs === undefined ? "" : ` until ${timeText(failure.untilMs, view)}`;
   const taken = takenAway.map((it) => `${numberText(it)} (${it.by})`).join(", ");
   return [
@@ -96,7 +103,12 @@ export function rolloutJson(rollout: PastRollout): object {
     failure:
       failure === undefined
         ? null
-        : { cause: failure.cause, error: failure.error, sinceTime: timeJson(failure.sinceMs), untilTime: timeJson(failure.untilMs) },
+        : {
+            cause: failure.cause,
+            error: failure.error,
+            sinceTime: timeJson(failure.sinceMs),
+            untilTime: timeJson(failure.untilMs),
+          },
     pullRequests,
     takenAway,
     mayLackPullRequests: rollout.mayLackPullRequests ?? false,

@@ -51,7 +51,11 @@ function rowOf(app: App, stage: Stage, view: View): Row {
       GATE: gateText(history, view),
       TITLE: running?.title ?? "",
     },
-    notes: [current.state === "deployed" ? current.cause : `for ${duration(view.now - current.sinceMs)}${about === "" ? "" : `: ${about}`}`],
+    notes: [
+      current.state === "deployed"
+        ? current.cause
+        : `for ${duration(view.now - current.sinceMs)}${about === "" ? "" : `: ${about}`}`,
+    ],
   };
 }
 
@@ -89,7 +93,8 @@ function stageJson({ name, history }: Stage): object {
     ...placeJson(history),
     repo,
     branch,
-    running: running === undefined ? null : { commit: running.commit, title: running.title, sinceTime: timeJson(running.sinceMs) },
+    running:
+      running === undefined ? null : { commit: running.commit, title: running.title, sinceTime: timeJson(running.sinceMs) },
     current: { state, commit, title, clusters, cause, sinceTime: timeJson(sinceMs) },
     gate: gate === undefined ? null : { commit: gate.commit, state: gate.state, opensTime: timeJson(gate.opensAtMs) },
     knownSinceTime: timeJson(knownSinceMs),

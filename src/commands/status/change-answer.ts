@@ -27,7 +27,10 @@ export function changeAnswer(apps: readonly App[], asked: AskedChange, view: Vie
   return {
     text: () => followed.map((it) => followedText(it, view)).join("\n") || notKnownText(asked, timeText(knownSinceMs, view)),
     json: () => ({
-      changes: followed.map(({ change, places }) => ({ ...changeJson(change), stages: places.map((it) => placeJsonOf(it, view)) })),
+      changes: followed.map(({ change, places }) => ({
+        ...changeJson(change),
+        stages: places.map((it) => placeJsonOf(it, view)),
+      })),
     }),
   };
 }
@@ -77,7 +80,10 @@ function detailOf(place: Whereabouts, view: View): string {
   const { running, current } = history;
   const commit = shortSha(place.rollout?.commit ?? "");
   const named = (words: string) => (commit === "" ? "" : `${words} ${commit}`);
-  const now = current.state === "deployed" ? "" : `${shortSha(current.commit)} ${current.state === "failed" ? "has" : "is"} ${current.state}`;
+  const now =
+    current.state === "deployed"
+      ? ""
+      : `${shortSha(current.commit)} ${current.state === "failed" ? "has" : "is"} ${current.state}`;
   const runs = running === undefined ? "" : `the stage runs ${shortSha(running.commit)}`;
   const details: Readonly<Record<PresenceState, readonly string[]>> = {
     runs: [place.sinceMs === undefined ? `in ${shortSha(running?.commit ?? "")}` : named("came with"), now],
@@ -110,5 +116,13 @@ function doubtOf({ doubt, rollout, stage: { history } }: Whereabouts, view: View
 function placeJsonOf(place: Followed["places"][number], view: View): object {
   const { app, stage, state, sinceMs, rollout } = place;
   const detail = detailOf(place, view);
-  return { app: app.name, name: stage.name, ...placeJson(stage.history), state, sinceTime: timeJson(sinceMs), commit: rollout?.commit ?? null, detail };
+  return {
+    app: app.name,
+    name: stage.name,
+    ...placeJson(stage.history),
+    state,
+    sinceTime: timeJson(sinceMs),
+    commit: rollout?.commit ?? null,
+    detail,
+  };
 }

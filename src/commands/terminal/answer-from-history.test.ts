@@ -11,9 +11,11 @@ import { status } from "../status.ts";
 describe("each of these gives a message with the remedy", () => {
   test("an empty cluster", async () => {
     const { shown, run } = await historyTerminal([]);
-    expect(await shown(status, "-A")).toMatchInlineSnapshot(`"signalman status: the cluster has no history of rollouts. Add a destination with "history: {}" to a Notification, and check that "kubectl get notifications -A" shows it as ready."`);
+    expect(await shown(status, "-A")).toMatchInlineSnapshot(
+      `"signalman status: the cluster has no history of rollouts. To keep one, add a destination with "history: {}" to a Notification, and check that "kubectl get notifications -A" shows it as ready."`,
+    );
     expect(await shown(history, "team-a/shop")).toMatchInlineSnapshot(`
-      "signalman history: the namespace team-a has no history of rollouts. Try -A, or -n with the namespace of your GitRepos. If it is that one: Add a destination with "history: {}" to a Notification, and check that "kubectl get notifications -A" shows it as ready.
+      "signalman history: the namespace team-a has no history of rollouts. If your GitRepos are in another one, use -n or -A. Otherwise, add a destination with "history: {}" to a Notification, and check that "kubectl get notifications -A" shows it as ready.
       exit 1"
     `);
     expect(await run(status, "-o", "json")).toMatchObject({ exitCode: 0, stdout: '{\n  "apps": []\n}\n' });
@@ -30,7 +32,10 @@ describe("each of these gives a message with the remedy", () => {
   test("a missing right", async () => {
     const { shown, api } = await historyTerminal(stagedHistories);
     const message = 'rollouthistories.signalman.dev is forbidden: User "tenant" cannot list resource "rollouthistories"';
-    api.faults.add({ fault: { kind: "status", code: 403, reason: "Forbidden", message }, when: (it) => it.namespace !== "fleet-default" });
+    api.faults.add({
+      fault: { kind: "status", code: 403, reason: "Forbidden", message },
+      when: (it) => it.namespace !== "fleet-default",
+    });
     expect(await shown(status, "-A")).toMatchInlineSnapshot(`
       "signalman status: rollouthistories.signalman.dev is forbidden: User "tenant" cannot list resource "rollouthistories". If you may read only some namespaces, name one with -n, or ask the cluster admin for the role signalman-viewer. [ClusterForbidden]
       exit 1"
@@ -58,10 +63,14 @@ test("no text of a history can control the terminal, or forge a row", async () =
   const failure = { sinceMs: 0, cause: text, error: text };
   const texts = { title: text, author: text, pullRequests, failure, rolledBackFrom: text };
   const rollouts = [rollout(2, { ...texts, commit: text, outcome: "failed" }), rollout(1, texts)];
-  const { run } = await historyTerminal([
-    sampleHistory({ gitRepo: text, target: text, repo: text, rollouts }),
-    sampleHistory({ gitRepo: text, target: "prod", targetIndex: 1, rollouts: [rollout(0)] }),
-  ].map((it) => ({ ...it, gitRepo: "shop" })).concat(sampleHistory({ gitRepo: text })));
+  const { run } = await historyTerminal(
+    [
+      sampleHistory({ gitRepo: text, target: text, repo: text, rollouts }),
+      sampleHistory({ gitRepo: text, target: "prod", targetIndex: 1, rollouts: [rollout(0)] }),
+    ]
+      .map((it) => ({ ...it, gitRepo: "shop" }))
+      .concat(sampleHistory({ gitRepo: text })),
+  );
   const calls = [[status], [status, "shop"], [status, "--pull-request=1"], [history], [history, "--at=now"]] as const;
   for (const [command, ...args] of calls) {
     for (const output of ["text", "wide", "json"]) {
@@ -83,5 +92,7 @@ test("status loads no library for git hosts, templates, conditions, metrics or l
   const { stdout, stderr } = await promisify(execFile)(process.execPath, args, { env });
   const packages = new Set(stderr.match(/(?<=node_modules\/)(@[\w-]+\/)?[\w.-]+/g));
   expect(stdout).toContain("staging");
-  expect([...packages].sort().join(" ")).toMatchInlineSnapshot(`"@kubernetes/client-node agent-base debug handlebars hpagent ip-address ipaddr.js jose js-yaml jsonpath-plus ms oauth4webapi openid-client rfc4648 smart-buffer socks socks-proxy-agent undici zod"`);
+  expect([...packages].sort().join(" ")).toMatchInlineSnapshot(
+    `"@kubernetes/client-node agent-base debug handlebars hpagent ip-address ipaddr.js jose js-yaml jsonpath-plus ms oauth4webapi openid-client rfc4648 smart-buffer socks socks-proxy-agent undici zod"`,
+  );
 }, 60_000);

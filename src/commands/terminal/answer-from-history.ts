@@ -80,7 +80,10 @@ interface AskedGitRepo {
 }
 
 /** Reads `NAMESPACE/NAME` as `explain` does, and `NAME` or `KIND/NAME` as kubectl does. */
-function askedGitRepo(operands: readonly string[], { shownNamespace: given, askedTime }: Settings): AskedGitRepo | SettingProblem {
+function askedGitRepo(
+  operands: readonly string[],
+  { shownNamespace: given, askedTime }: Settings,
+): AskedGitRepo | SettingProblem {
   // A shell splits `--at 2h ago`, and the duration alone means the same.
   const words = operands.filter((it) => askedTime === "" || it !== "ago");
   const [text] = words;

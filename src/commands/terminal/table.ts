@@ -18,7 +18,9 @@ const lastColumnMin = 40;
 export function table(rows: readonly Row[], width: number): string {
   const names = Object.keys(rows[0]?.cells ?? {}).filter((name) => rows.some((it) => it.cells[name]));
   const lines = [names, ...rows.map(({ cells }) => names.map((name) => oneLine(cells[name] ?? "")))];
-  const widths = names.slice(0, -1).map((_, column) => lines.reduce((max, it) => Math.max(max, widthOf(it[column] ?? "")), 0) + 2);
+  const widths = names
+    .slice(0, -1)
+    .map((_, column) => lines.reduce((max, it) => Math.max(max, widthOf(it[column] ?? "")), 0) + 2);
   const lastWidth = Math.max(lastColumnMin, width - widths.reduce((sum, it) => sum + it, 0));
   const texts = lines.map((cells, index) => {
     const padded = widths.map((columnWidth, column) => pad(cells[column] || "-", columnWidth));
@@ -35,7 +37,11 @@ export function line(text: string, width = Infinity): string {
 
 /** JSON.stringify leaves characters that a terminal obeys, such as U+009B and those that reverse text. They are escaped too. */
 export function printableJson(value: unknown): string {
-  const escaped = (text: string) => text.split("").map((it) => `\\u${it.charCodeAt(0).toString(16).padStart(4, "0")}`).join("");
+  const escaped = (text: string) =>
+    text
+      .split("")
+      .map((it) => `\\u${it.charCodeAt(0).toString(16).padStart(4, "0")}`)
+      .join("");
   return `${JSON.stringify(value, null, 2).replaceAll(/[\u007f-\u009f\u2028\u2029\p{Cf}]/gu, escaped)}\n`;
 }
 

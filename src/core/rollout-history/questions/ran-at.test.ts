@@ -36,5 +36,8 @@ test("nothing is known after the history was last kept", () => {
 test("nothing ran between a GitRepo's deletion and its next success", () => {
   const again = sampleHistory({ rollouts: [rollout(2), rollout(1, { removedMs: at(1, 30) })] });
   const moments = [at(1, 30), at(2, 0)].map((it) => ranAt(again, it));
-  expect(moments.map((it) => [it.state, it.ran])).toEqual([["removed", undefined], ["deploying", undefined]]);
+  expect(moments.map((it) => [it.state, it.ran])).toEqual([
+    ["removed", undefined],
+    ["deploying", undefined],
+  ]);
 });

@@ -57,7 +57,11 @@ describe("a pull request on one stage", () => {
     ["is rolled back", [undone, back(3, { to: 1, from: 2 }, away(2, "rollback"))], "rolledBack"],
     ["is rolled back without the git host", [undone, back(3, { to: 1, from: 2 }, lacks)], "rolledBack"],
     ["is rolled back with a later one", [second, third, back(4, { to: 1, from: 3 }, lacks)], "rolledBack"],
-    ["is rolled back to a commit that had changed nothing", [undone, { ...third, outcome: "rolledBack" }, back(4, { to: 0, from: 3 }, lacks)], "rolledBack"],
+    [
+      "is rolled back to a commit that had changed nothing",
+      [undone, { ...third, outcome: "rolledBack" }, back(4, { to: 0, from: 3 }, lacks)],
+      "rolledBack",
+    ],
     ["is being rolled back", [undone, back(3, { to: 1, from: 2 }, { outcome: "deploying" })], "leaving"],
     ["is rolled back, and comes again", [undone, back(3, { to: 1, from: 2 }), rollout(4, again)], "runs"],
     ["is rolled back, and may have come again", [undone, back(3, { to: 1, from: 2 }), rollout(4, lacks)], "incompleteRollout"],

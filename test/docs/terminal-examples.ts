@@ -1,0 +1,28 @@
+import { momentAnswer } from "../../src/commands/history/moment-answer.ts";
+import { parseTime } from "../../src/commands/history/parse-time.ts";
+import { rolloutsAnswer } from "../../src/commands/history/rollouts-answer.ts";
+import { appsAnswer } from "../../src/commands/status/apps-answer.ts";
+import { changeAnswer } from "../../src/commands/status/change-answer.ts";
+import type { Answer } from "../../src/commands/terminal/view.ts";
+import { appsOf } from "../../src/core/rollout-history/questions/apps.ts";
+import { stagedHistories, stagedNowMs } from "../samples/staged-histories.ts";
+
+const view = { now: stagedNowMs, offsetAt: () => 0, width: 120, showsNamespaces: false };
+const shop = stagedHistories.filter((it) => it.gitRepo === "shop");
+const shown = (call: string, answer: Answer) => `$ bin/signalman ${call}\n${answer.text()}`.trimEnd();
+
+/** Calls of `status` and `history`, each with what it prints for the sample histories. */
+export const terminalExamples = {
+  whatRunsWhere: () => shown("status shop --pull-request 12", changeAnswer(appsOf(shop), { number: 12, repository: "" }, view)),
+  appsAndStages: () =>
+    [
+      shown("status", appsAnswer(appsOf(stagedHistories), { showsLacking: false }, view)),
+      shown("status shop", appsAnswer(appsOf(shop), { showsLacking: true }, view)),
+    ].join("\n\n"),
+  rollouts: () => shown("history shop.staging", rolloutsAnswer(shop.slice(0, 1), view)),
+  ranAt: () => {
+    const time = parseTime("10:30", view);
+    if ("problem" in time) throw new Error(time.problem);
+    return shown("history --at 10:30", momentAnswer(stagedHistories, time.ms, view));
+  },
+};
