@@ -6,6 +6,7 @@ import { burst, largeBurst } from "./figures/burst.ts";
 import { deadReceiver } from "./figures/dead-receiver.ts";
 import { latency } from "./figures/latency.ts";
 import { growth } from "./figures/growth.ts";
+import { history } from "./figures/history.ts";
 import { monorepo } from "./figures/monorepo.ts";
 import { scale } from "./figures/scale.ts";
 import { simulate } from "./figures/simulate.ts";
@@ -29,6 +30,7 @@ const figures: readonly Figure[] = [
   slowReceivers,
   deadReceiver,
   monorepo,
+  history,
   scale,
   growth,
   start,

@@ -15,6 +15,7 @@ const plurals: Readonly<Record<string, string>> = {
   Cluster: "clusters",
   Job: "jobs",
   Notification: "notifications",
+  RolloutHistory: "rollouthistories",
 };
 /** Concurrent requests: more make a real API server no faster on two cores. */
 const atOnce = 16;
@@ -64,7 +65,7 @@ function collectionOf({ apiVersion, kind, metadata }: Written): string {
   return `/apis/${apiVersion}/namespaces/${metadata.namespace}/${plurals[kind]}`;
 }
 
-async function inParallel<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {
+export async function inParallel<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {
   const waiting = items.values();
   const worker = async () => {
     for (const item of waiting) await work(item);

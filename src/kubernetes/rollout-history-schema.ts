@@ -15,6 +15,7 @@ export const rolloutHistorySpecSchema = z
     targetIndex: z.number().describe("The target's place in its Notification, from 0."),
     repo: text.describe("spec.repo of the GitRepo, without credentials."),
     branch: text.describe("The branch that the GitRepo follows, or the revision that it is pinned to."),
+    paths: z.array(text).optional().describe("The first folders that the GitRepo reads. Absent for the whole repository."),
     summary: z
       .object({ runs: text, state: text, clusters: text, since: text, cause: text })
       .describe("The columns of kubectl get."),

@@ -20,6 +20,8 @@ export interface ForHistory {
   /** Set if the git host could not name the pull requests. */
   readonly mayLackPullRequests?: true | undefined;
   readonly gate?: GateTime | undefined;
+  /** See `GitRepoRecord.paths`. */
+  readonly paths?: readonly string[] | undefined;
 }
 
 export interface GateTime {

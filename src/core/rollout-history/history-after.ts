@@ -38,7 +38,7 @@ function isOutdated(last: KeptHistory["last"], { message, writer }: Told): boole
 function changed(before: RolloutHistory | null, { message, rule }: Told): RolloutHistory | null {
   const { event, gitRepo, rollout, createdMs, isRestated } = message;
   if (event === "GitRepoRemoved") return before && removed(before, message);
-  const { gate } = detailsOf(message);
+  const { gate, paths } = detailsOf(message);
   // The event is old then, and may not be the rollout's phase. Only the gate is news.
   if (isRestated === true && event !== "GitRepoDeploying" && event !== "GitRepoWaiting")
     return before?.current.commit === rollout.key.commit ? { ...before, gate } : null;
@@ -51,6 +51,7 @@ function changed(before: RolloutHistory | null, { message, rule }: Told): Rollou
     targetIndex: rule.targets.targets.findIndex((it) => it.name === rule.target),
     repo: gitRepo.repo,
     branch: followedBranch(gitRepo),
+    paths,
     // A history whose rollouts cannot be read begins again.
     knownSinceMs: before !== null && before.rollouts.length > 0 ? before.knownSinceMs : (rollouts[0]?.startedMs ?? createdMs),
     current,

@@ -60,6 +60,11 @@ spec:
                 branch:
                   description: The branch that the GitRepo follows, or the revision that it is pinned to.
                   type: string
+                paths:
+                  description: The first folders that the GitRepo reads. Absent for the whole repository.
+                  type: array
+                  items:
+                    type: string
                 summary:
                   description: The columns of kubectl get.
                   type: object

@@ -3,9 +3,14 @@ import { reportedText } from "../../message/compose.ts";
 import { type ForHistory, restatedText, wholeError } from "../../message/for-history.ts";
 import type { Message } from "../../message/message.ts";
 import type { EventType } from "../../notification/rule.ts";
+import { cut } from "../../template/cut.ts";
 import { withPullRequests } from "./draft.ts";
 import type { Knowledge } from "./knowledge.ts";
 import type { Draft } from "./pass.ts";
+
+/** The folders only serve to tell apps apart, and each waiting message has them. */
+const pathsMax = 10;
+const pathMax = 200;
 
 /** Completes the bare message from git history, and adds `Message.forHistory`. null: an answer is missing. */
 export function withHistoryDetails(draft: Draft, bare: Message, knowledge: Knowledge): Message | null {
@@ -34,6 +39,7 @@ export function withHistoryDetails(draft: Draft, bare: Message, knowledge: Knowl
     readyMs: (rollout.phase === "ready" && journal.readyMs) || undefined,
     mayLackPullRequests: isGuessed || isCut(message) || undefined,
     gate,
+    paths: rollout.gitRepo.paths?.slice(0, pathsMax).map((it) => cut(it, pathMax)),
   };
   return { ...message, forHistory };
 }

@@ -181,6 +181,7 @@ export const storedMessage = z.looseObject({
       readyMs: number.optional(),
       mayLackPullRequests: z.literal(true).optional(),
       gate: storedGateTime.optional(),
+      paths: texts.optional(),
     } satisfies Shape<ForHistory>)
     .optional(),
   endedIn: event.optional(),

@@ -72,7 +72,7 @@ test("the error for every bad destination says where, what was found, what is al
     InvalidName spec.destinations[0].name: "a.b" is not a valid name. Use lowercase letters, digits and "-", with a letter or digit at both ends.
 
     # a destination without a type
-    DestinationType spec.destinations[0]: A destination needs exactly one of github, gitea, gitlab and webhook. Add one of them. No ClusterNotification "deployments" has a destination "chat" to inherit from.
+    DestinationType spec.destinations[0]: A destination needs exactly one of github, gitea, gitlab, webhook and history. Add one of them. No ClusterNotification "deployments" has a destination "chat" to inherit from.
 
     # github without a type
     DestinationType spec.destinations[0].github: github has none of commitStatus, checkRun, pullRequestComment, deployment and repositoryDispatch. Add one of them.

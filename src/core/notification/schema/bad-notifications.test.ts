@@ -187,7 +187,7 @@ test("the error for every bad Notification says where, what was found, what is a
     InvalidUrl spec.targets[0].destinations[0].webhook.url: This is not a URL. Begin with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
 
     # a target's destination that is nowhere else and has no type
-    DestinationType spec.targets[0].destinations[0]: A destination needs exactly one of github, gitea, gitlab and webhook. Add one of them. No ClusterNotification "deployments" has a destination "chat" to inherit from.
+    DestinationType spec.targets[0].destinations[0]: A destination needs exactly one of github, gitea, gitlab, webhook and history. Add one of them. No ClusterNotification "deployments" has a destination "chat" to inherit from.
 
     # a target of a ClusterNotification without a match
     MissingField spec.targets[0].match: "match" is required. Add it: an object.
@@ -206,7 +206,7 @@ test("the error for every bad Notification says where, what was found, what is a
     MissingField spec.destinations[0].webhook.url: A webhook needs a url. Add webhook.url, or webhook.urlSecretRef.
 
     # a ClusterNotification's destination without a type
-    DestinationType spec.destinations[0]: A destination needs exactly one of github, gitea, gitlab and webhook. Add one of them.
+    DestinationType spec.destinations[0]: A destination needs exactly one of github, gitea, gitlab, webhook and history. Add one of them.
 
     # a ClusterNotification's Secret without a namespace
     MissingField spec.destinations[0].webhook.auth.bearer.secretRef.namespace: "namespace" is required. Add it: a string."

@@ -1,0 +1,128 @@
+import { execFile, spawn } from "node:child_process";
+import { once } from "node:events";
+import { resolve } from "node:path";
+import { createInterface } from "node:readline";
+import { setTimeout as delay } from "node:timers/promises";
+import { promisify } from "node:util";
+import { until } from "../../test/e2e/until.ts";
+import { atMost, type Figure } from "../figure.ts";
+import { fullHistory } from "../full-history.ts";
+import { bundle, bundleDeployment, gitRepo, job, notification, type Rollout, shaOf, workspace } from "../rollout-objects.ts";
+import { withWorld, type World } from "../world.ts";
+import { accepted, create, createRollouts, inParallel, pathOf, writeStatus } from "../write-objects.ts";
+
+const program = resolve(import.meta.dirname, "../../bin/signalman");
+const group = `/apis/signalman.dev/v1alpha1/namespaces/${workspace}`;
+/** Longer than the product delays a write that is not urgent. */
+const quietMs = 1_500;
+
+/** What it costs to read full histories, and to add a rollout to one. */
+export const history: Figure = {
+  name: "history",
+  title: "The history of 500 GitRepos with 100 rollouts each",
+  async run({ isQuick, server }) {
+    const [count, tries, rollouts] = isQuick ? [4, 1, 1] : [500, 3, 5];
+    return withWorld(server, async (world) => {
+      const { client, kubeconfigPath } = world.api;
+      const indexes = Array.from({ length: count }, (_, index) => index);
+      await inParallel(indexes, async (index) => void (await create(client, fullHistory(index))));
+      const best = async (measure: () => Promise<unknown>) => {
+        const times: number[] = [];
+        for (let left = tries; left > 0; left -= 1) {
+          const begunMs = performance.now();
+          await measure();
+          times.push(performance.now() - begunMs);
+        }
+        return Math.min(...times);
+      };
+      const scope = ["-A", `--kubeconfig=${kubeconfigPath}`];
+      const floor = await best(async () => accepted(await client.get(`${group}/rollouthistories`)));
+      const timed = async (what: string, measure: () => Promise<unknown>) => {
+        const value = await best(measure);
+        return { what, value, unit: "ms", floor, aim: atMost(value, 2_000, "2,000") };
+      };
+      const measures = [
+        await timed("`status`", () => status(scope)),
+        await timed("`status --pull-request`", () => status([...scope, "--pull-request=50"])),
+        await timed("`board`, from its start to the data of the first view", () => firstView(scope)),
+      ];
+      const writes = await writesOfRollouts(world, rollouts);
+      return {
+        setting: `${count} GitRepos as ${count / 2} apps of two stages, the best of ${tries}, ${server} API server; the floor lists and parses in a running process`,
+        measures: [
+          ...measures,
+          { what: "more writes a rollout", value: writes, unit: "", floor: null, aim: atMost(writes, 3, "3") },
+        ],
+      };
+    });
+  },
+};
+
+function status(args: readonly string[]): Promise<unknown> {
+  return promisify(execFile)(program, ["status", ...args], { maxBuffer: Infinity, timeout: 120_000 });
+}
+
+async function firstView(args: readonly string[]): Promise<void> {
+  const board = spawn(program, ["board", "--port=0", ...args], { stdio: ["ignore", "pipe", "inherit"] });
+  try {
+    const signal = AbortSignal.timeout(120_000);
+    const [line] = (await once(createInterface(board.stdout), "line", { signal })) as [string];
+    const address = new URL("view.json", /http:\S+/.exec(line)?.[0]);
+    const hasView = async () => ((await (await fetch(address, { signal })).json()) as { view: unknown }).view !== null;
+    await until("the board has a view", hasView);
+  } finally {
+    board.kill();
+  }
+}
+
+/** Rollouts come one at a time, so that none shares a write of a Delivery with another. */
+async function writesOfRollouts(world: World, count: number): Promise<number> {
+  const { client } = world.api;
+  const { gitRepo: name, repo } = fullHistory(0).spec;
+  const rolloutOf = (round: number): Rollout => ({ gitRepo: name, commit: shaOf(`round ${round}`), repo, clusters: ["c0"] });
+  const shows = ({ commit }: Rollout, state: string) =>
+    until(`${commit} is ${state}`, async () => {
+      const { current } = (await client.get(`${group}/rollouthistories/${name}`)).body.spec;
+      return current.commit === commit && current.state === state;
+    }).then(() => delay(quietMs));
+  // Each write of these objects changes their spec, and so their generation.
+  const written = async () => {
+    const { items } = (await client.get(`${group}/deliveries`)).body as { items: readonly Counted[] };
+    const own = (await client.get(`${group}/rollouthistories/${name}`)).body as Counted;
+    return [own, ...items.filter((it) => it.spec.destination === "history")].reduce((sum, it) => sum + it.metadata.generation, 0);
+  };
+  await createRollouts(client, [rolloutOf(0)], "ready");
+  const destinations = [
+    { name: "hook", webhook: { url: world.receiver.url } },
+    { name: "history", history: {} },
+  ];
+  await create(client, notification(destinations));
+  await world.startProduct();
+  await shows(rolloutOf(0), "deployed");
+  const before = await written();
+  for (let round = 1; round <= count; round += 1) {
+    await begin(world, rolloutOf(round));
+    await shows(rolloutOf(round), "deploying");
+    await writeStatus(client, bundleDeployment(rolloutOf(round), "c0", "ready"));
+    await shows(rolloutOf(round), "deployed");
+  }
+  return ((await written()) - before) / count;
+}
+
+interface Counted {
+  readonly metadata: { readonly generation: number };
+  readonly spec: { readonly destination?: string };
+}
+
+/** Does what Fleet does for a new commit, up to the agent's part. */
+async function begin({ api: { client } }: World, rollout: Rollout): Promise<void> {
+  const { commit } = rollout;
+  const { body } = accepted(await client.patch(pathOf(gitRepo(rollout)), { spec: { revision: commit } }));
+  const { metadata } = body as { metadata: { uid: string; generation: number } };
+  const status = { commit, pollingCommit: commit, observedGeneration: metadata.generation };
+  accepted(await client.patch(`${pathOf(gitRepo(rollout))}/status`, { status }));
+  await create(client, job(rollout, metadata));
+  accepted(await client.patch(pathOf(bundle(rollout)), { metadata: bundle(rollout).metadata }));
+  const { status: _status, ...deployment } = bundleDeployment(rollout, "c0", "staged");
+  accepted(await client.patch(pathOf(deployment), deployment));
+}

@@ -1,0 +1,33 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { expect, test } from "vitest";
+import { VirtualClock } from "../../clock/virtual-clock.ts";
+import { followRule } from "../../core/delivery/stream/attachment.ts";
+import { beginOrphanhood } from "../../core/delivery/stream/orphanhood.ts";
+import { openStream } from "../../core/delivery/stream/state.ts";
+import { anyRepository } from "../../core/notification/resolving/repository-policy.ts";
+import { newCoreState } from "../../core/state/core-state.ts";
+import { sampleRule } from "../../../test/samples/rollout.ts";
+import { sweepHistories } from "./sweep-histories.ts";
+
+test("sweeps each hour, and within half a minute after a history has lost its stream", async () => {
+  const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
+  const rule = sampleRule("history");
+  const stream = openStream(state.delivery, { ...rule, gitRepoNamespace: "team", gitRepoName: "shop", subject: "" });
+  followRule(stream, rule);
+  const clock = new VirtualClock(0);
+  const stopping = new AbortController();
+  const sweeps: string[] = [];
+  const store: Parameters<typeof sweepHistories>[0]["store"] = {
+    sweep: async ({ isKept, now }) => void sweeps.push(`${now / 1_000} ${isKept({ namespace: "team", name: "shop" })}`),
+  };
+  const ended = sweepHistories({ store, state, clock, log: { warn: () => {} } }, stopping.signal);
+  const passTo = async (seconds: number) => {
+    while (clock.nextMs() <= seconds * 1_000 && clock.moveTo(clock.nextMs())) await nextTurn();
+  };
+  await passTo(3_700);
+  beginOrphanhood(stream, "unreported", clock.now());
+  await passTo(3_800);
+  stopping.abort();
+  await ended;
+  expect(sweeps).toEqual(["30 true", "3630 true", "3720 false"]);
+});

@@ -1,0 +1,78 @@
+import { expect, test } from "vitest";
+import { kinds } from "../../simulator/world/kubernetes-kind.ts";
+import { startMs, useSimulatedCluster, write } from "../../test/kubernetes/simulated-cluster.ts";
+import { sampleHistory, sampleHistoryObject } from "../../test/samples/rollout-history.ts";
+import type { KeptHistory } from "../core/rollout-history/kept-history.ts";
+import type { RolloutHistory } from "../core/rollout-history/rollout-history.ts";
+import { listRolloutHistories } from "./rollout-histories.ts";
+import { KubernetesHistoryStore, endedHistoryKeptMs } from "./rollout-history-store.ts";
+
+const cluster = useSimulatedCluster();
+const { signal } = new AbortController();
+const namespace = "default";
+const place = { namespace, gitRepo: "shop", target: "" };
+const last = { writer: "", sequence: 0, createdMs: 0 };
+
+const newStore = (shard = "") => new KubernetesHistoryStore({ client: cluster().client, shard });
+const listed = () => listRolloutHistories(cluster().client, {}, signal);
+const states = async () => (await listed()).map((it) => `${it.gitRepo} ${it.current.state} ${it.running ? "runs" : "-"}`);
+
+function put(changes: Partial<RolloutHistory>, shard = ""): Promise<void> {
+  const history = sampleHistory({ namespace, ...changes });
+  return newStore(shard).update(history, () => ({ history, last }), signal);
+}
+
+test("what is written is read back whole", async () => {
+  await put({ paths: ["web"] });
+  expect(await listed()).toEqual([sampleHistory({ namespace, paths: ["web"] })]);
+});
+
+test("two writers that create and change one history at once lose nothing", async () => {
+  const adding = (letter: string) => (kept: KeptHistory | null) => ({
+    history: sampleHistory({ namespace, branch: (kept?.history.branch ?? "") + letter }),
+    last,
+  });
+  for (const letters of ["ab", "cd"])
+    await Promise.all(letters.split("").map((it) => newStore().update(place, adding(it), signal)));
+  expect((await listed())[0]?.branch).toMatch(/^(ab|ba)(cd|dc)$/);
+});
+
+test("a write keeps the labels of others", async () => {
+  const object = sampleHistoryObject(sampleHistory({ namespace }));
+  write(cluster().objects, kinds.rolloutHistory, { ...object, metadata: { ...object.metadata, labels: { backup: "yes" } } });
+  await put({ branch: "next" });
+  expect(cluster().objects.find(kinds.rolloutHistory, { namespace, name: "shop" })?.metadata.labels).toMatchObject({
+    backup: "yes",
+  });
+});
+
+test("an object that was edited by hand hides no other, and is written anew", async () => {
+  const { spec } = sampleHistoryObject();
+  write(cluster().objects, kinds.rolloutHistory, { metadata: { namespace, name: "shop" }, spec: { gitRepo: 7 } });
+  write(cluster().objects, kinds.rolloutHistory, { metadata: { namespace, name: "pay" }, spec: { ...spec, rollouts: "oops" } });
+  expect((await listed()).map((it) => it.rollouts)).toEqual([[]]);
+  await put({});
+  expect(await listed()).toHaveLength(2);
+});
+
+test("a history that nobody keeps says nothing of what runs, until it is kept again", async () => {
+  await put({});
+  await put({ gitRepo: "theirs" }, "eu");
+  await newStore().sweep({ isKept: () => false, now: startMs }, signal);
+  expect(await states()).toEqual(["shop unknown -", "theirs deployed runs"]);
+  await newStore().sweep({ isKept: () => true, now: startMs + endedHistoryKeptMs }, signal);
+  expect(await states()).toEqual(["shop deployed runs", "theirs deployed runs"]);
+});
+
+test("a history is deleted 30 days after its GitRepo or its destination, and no other is", async () => {
+  await put({ gitRepo: "deleted", deletedMs: startMs });
+  await put({ gitRepo: "kept" });
+  await put({ gitRepo: "unkept" });
+  const namesAt = async (now: number) => {
+    await newStore().sweep({ isKept: ({ name }) => name === "kept", now }, signal);
+    return (await listed()).map((it) => it.gitRepo);
+  };
+  await namesAt(startMs);
+  expect(await namesAt(startMs + 30 * 86_400_000 - 1)).toEqual(["deleted", "kept", "unkept"]);
+  expect(await namesAt(startMs + 30 * 86_400_000)).toEqual(["kept"]);
+});
