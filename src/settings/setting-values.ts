@@ -3,7 +3,7 @@ import { parseSourceName } from "../core/fleet/helm-op.ts";
 import { parseRepository } from "../core/history/parse-repository.ts";
 import type { RepositoryGrant } from "../core/notification/resolving/repository-policy.ts";
 import { nearest } from "../core/template/suggest.ts";
-import { type HostName, hostNames } from "../core/destination/hosts.ts";
+import { type HostName, hostNames } from "../core/destination/host-names.ts";
 
 /** Parsers of setting values. Each throws an Error whose message completes a sentence such as `PORT "x" …`. */
 

@@ -12,7 +12,7 @@ import {
   parseUrl,
   parseGitHost,
 } from "./setting-values.ts";
-import { hostNames } from "../core/destination/hosts.ts";
+import { hostNames } from "../core/destination/host-names.ts";
 
 /** GitHub ends a job on its hosted runners after 6 h; on a self-hosted runner a job may run for days. */
 const waitMaxMs = 86_400_000;

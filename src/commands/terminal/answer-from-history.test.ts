@@ -92,7 +92,8 @@ test("status loads no library for git hosts, templates, conditions, metrics or l
   const { stdout, stderr } = await promisify(execFile)(process.execPath, args, { env });
   const packages = new Set(stderr.match(/(?<=node_modules\/)(@[\w-]+\/)?[\w.-]+/g));
   expect(stdout).toContain("staging");
-  expect([...packages].sort().join(" ")).toMatchInlineSnapshot(
-    `"@kubernetes/client-node agent-base debug handlebars hpagent ip-address ipaddr.js jose js-yaml jsonpath-plus ms oauth4webapi openid-client rfc4648 smart-buffer socks socks-proxy-agent undici zod"`,
-  );
+  // zod checks the objects, undici fetches them, and ipaddr.js comes with the table of settings. The rest is the kubeconfig's reader.
+  const reader =
+    /^(@kubernetes\/client-node|js-yaml|jsonpath-plus|openid-client|oauth4webapi|jose|rfc4648|hpagent|socks.*|smart-buffer|ip-address|agent-base|debug|ms)$/;
+  expect([...packages].filter((it) => !reader.test(it)).sort()).toEqual(["ipaddr.js", "undici", "zod"]);
 }, 60_000);

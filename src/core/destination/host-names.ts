@@ -1,0 +1,7 @@
+/**
+ * Every kind of git host, by its field in a destination (docs/internals/adding-a-host.md). The names stand apart from hosts.ts,
+ * because each command reads them, and few need the hosts' schemas and Handlebars.
+ */
+export const hostNames = ["github", "gitea", "gitlab"] as const;
+
+export type HostName = (typeof hostNames)[number];
