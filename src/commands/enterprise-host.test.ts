@@ -84,6 +84,8 @@ const kubeconfig = () => `--kubeconfig=${join(folder, "kubeconfig")}`;
 const calls: Readonly<Record<Verb, (() => Promise<readonly string[]>) | null>> = {
   run: addressesOfRun,
   demo: null,
+  status: null,
+  history: null,
   check: null,
   render: () => addressesOf(render, [notification, "--event=GitRepoReady"]),
   send: () => addressesOf(send, [notification, "--event=GitRepoDeploying", "--gitrepo=fleet-default/shop", kubeconfig()]),

@@ -184,6 +184,13 @@ describe("where a change is", () => {
     }
   });
 
+  test("an app that only runs the commit is listed if no other app was changed by it", async () => {
+    const running = { commit: sampleCommit(12), title: "", sinceMs: 0 };
+    const { shown } = await historyTerminal([...stagedHistories, sampleHistory({ gitRepo: "idle", running })]);
+    expect(await shown(status, "--pull-request=12")).not.toContain("idle");
+    expect(await shown(status, "idle", `--commit=${running.commit}`)).toMatch(/^idle +no change/m);
+  });
+
   test("a HelmOp's version is followed like a commit", async () => {
     const versions = ["1.2.10", "1.2.1"].map((commit, index) => rollout(2 - index, { commit, title: "", pullRequests: [] }));
     const { shown } = await historyTerminal([

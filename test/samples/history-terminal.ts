@@ -12,7 +12,7 @@ import { runCommand } from "../docs/run-command.ts";
 import { sampleHistoryObject } from "./rollout-history.ts";
 import { stagedNowMs } from "./staged-histories.ts";
 
-const kind = { ...kinds.delivery, kind: "RolloutHistory", plural: "rollouthistories" };
+const kind = kinds.rolloutHistory;
 
 /**
  * A terminal in UTC at `stagedNowMs`, until the test ends. Its cluster has these histories and none of Fleet's kinds; with null it

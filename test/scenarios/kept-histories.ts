@@ -1,5 +1,9 @@
 import type { Seams } from "../../simulator/simulation/seams.ts";
 import { historyName } from "../../src/core/rollout-history/kept-history.ts";
+import { appsOf } from "../../src/core/rollout-history/questions/apps.ts";
+import { findChanges } from "../../src/core/rollout-history/questions/find-changes.ts";
+import { lackingIn } from "../../src/core/rollout-history/questions/lacking.ts";
+import { whereaboutsIn } from "../../src/core/rollout-history/questions/whereabouts.ts";
 import type { PastRollout, RolloutHistory } from "../../src/core/rollout-history/rollout-history.ts";
 import { fromHistoryObject, toHistoryObject } from "../../src/kubernetes/rollout-history-object.ts";
 import type { HistoryStore } from "../../src/ports/ports.ts";
@@ -40,6 +44,19 @@ export class KeptHistories {
       const { history } = this.#read(name)!;
       return [`${name}: ${headOf(history, time)}`, ...history.rollouts.map((it) => `  ${lineOf(it, time)}`)];
     });
+  }
+
+  /** What `status --pull-request` says about each stage, and what `status` says that a stage lacks. */
+  whereabouts(numbers: readonly string[]): readonly string[] {
+    const histories = [...this.#objects.keys()].map((name) => this.#read(name)!.history);
+    const apps = appsOf(histories);
+    const places = numbers.map((number) => {
+      const changes = findChanges(histories, { number: Number(number), repository: "" });
+      const found = changes.flatMap((change) => apps.flatMap((app) => whereaboutsIn(app, change)));
+      return `#${number}: ${joined(found.map((it) => `${historyName(it.stage.history)} ${it.doubt ?? it.state}`)) || "not known"}`;
+    });
+    const lacking = apps.flatMap(lackingIn).filter((it) => it.changes.length > 0);
+    return [...places, ...lacking.map((it) => `${it.to.name} lacks ${it.changes.map(({ number }) => `#${number}`).join(" ")}`)];
   }
 
   takeWrites(): number {

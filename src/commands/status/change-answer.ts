@@ -21,7 +21,10 @@ export function changeAnswer(apps: readonly App[], asked: AskedChange, view: Vie
   const followed = findChanges(histories, asked).map((change): Followed => {
     const ofRepository = apps.filter(({ stages }) => stages.some((it) => isInRepositoryOf(it.history, change)));
     const places = ofRepository.map((app) => whereaboutsIn(app, change).map((it) => ({ ...it, app })));
-    return { change, places: places.flat(), otherApps: places.filter((it) => it.length === 0).length };
+    // In a monorepo every app runs the newest commit, so those that it did not change are only counted.
+    const changed = places.filter((ofApp) => ofApp.some((it) => it.state !== "unchanged"));
+    const shown = changed.length > 0 ? changed : places.filter((it) => it.length > 0);
+    return { change, places: shown.flat(), otherApps: places.length - shown.length };
   });
   const knownSinceMs = histories.reduce((min, it) => Math.min(min, it.knownSinceMs), view.now);
   return {
