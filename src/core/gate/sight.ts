@@ -1,7 +1,7 @@
 import { hash } from "node:crypto";
 import type { GitRepoView } from "../fleet/inventory.ts";
 import { clusterKeyOf } from "../fleet/record-key.ts";
-import type { Judged } from "../rollout/judge-deployment.ts";
+import type { JudgedDeployment } from "../rollout/judged.ts";
 import type { Judgement } from "../rollout/judge.ts";
 import type { Reason } from "../rollout/rollout.ts";
 import type { Standards } from "../rollout/scope.ts";
@@ -82,7 +82,7 @@ export function sightOf(
 }
 
 /** "NotReady" is the first thing that is wrong, so what would be checked after it is checked here. */
-function isOnlyUnready({ deployment, assignment, verdict }: Judged, modified: Standards["modified"]): boolean {
+function isOnlyUnready({ deployment, assignment, verdict }: JudgedDeployment, modified: Standards["modified"]): boolean {
   const { resourceError, nonModified, deployed, monitored } = deployment;
   const hasError = resourceError || deployed?.status !== "True" || monitored?.status !== "True";
   return (

@@ -1,28 +1,21 @@
-import { clusterKeyOf } from "../fleet/record-key.ts";
 import { limits } from "../limits.ts";
-import { type Judged, isLabelled } from "./judge-deployment.ts";
+import { type Judged, isLabelled } from "./judged.ts";
 import type { ClusterCounts } from "./rollout.ts";
 
 type Status = keyof typeof severity;
 /** A cluster has the status of its worst bundle. */
 const severity = { ready: 0, updating: 1, paused: 2, offline: 3, failed: 4 } as const;
 
-/** `heldBack`: by `clusterKeyOf`, the names of the clusters that still wait for a BundleDeployment. */
-export function countClusters(
-  judged: readonly Judged[],
-  failing: ReadonlySet<Judged>,
-  heldBack: ReadonlyMap<string, string>,
-): ClusterCounts {
-  const clusters = new Map<string, { readonly name: string; readonly status: Status }>();
-  for (const [key, name] of heldBack) clusters.set(key, { name, status: "updating" });
+export function countClusters(judged: readonly Judged[], failing: ReadonlySet<Judged>): ClusterCounts {
+  const statusOf = (it: Judged): Status => (failing.has(it) ? "failed" : isLabelled(it) ? it.verdict.status : "updating");
+  const clusters = new Map<string, Judged>();
   for (const it of judged) {
-    const key = clusterKeyOf(it.deployment);
-    const status = isLabelled(it) ? (failing.has(it) ? "failed" : it.verdict.status) : "updating";
-    const known = clusters.get(key);
-    if (known === undefined || severity[status] > severity[known.status]) clusters.set(key, { name: it.cluster, status });
+    const known = clusters.get(it.clusterId);
+    if (known === undefined || severity[statusOf(it)] > severity[statusOf(known)]) clusters.set(it.clusterId, it);
   }
+  clusters.delete("");
   const names: Record<Status, string[]> = { ready: [], updating: [], paused: [], offline: [], failed: [] };
-  for (const { name, status } of clusters.values()) names[status].push(name);
+  for (const it of clusters.values()) names[statusOf(it)].push(it.cluster);
   const listed = (status: Status) => names[status].sort().slice(0, limits.listedClustersMax);
   return {
     total: clusters.size,

@@ -3,19 +3,20 @@ import { limits } from "../limits.ts";
 import type { Alarm } from "./alarm.ts";
 import { type Findings, bundlesWithError } from "./find-reasons.ts";
 import { healthMessage } from "./health-message.ts";
-import { waitsForOthers } from "./blockers.ts";
 import { isUnreadable, jobFailure } from "./job-failure.ts";
-import type { Judged } from "./judge-deployment.ts";
+import type { JudgedDeployment } from "./judged.ts";
 import { graceEndMs } from "./verdict-of.ts";
 import type { Scope } from "./scope.ts";
 import { overdueSentence } from "./reason-sentence.ts";
 import { reasonCodes } from "./reason-codes.ts";
 import type { Failure, Reason } from "./rollout.ts";
 import type { Tally } from "./tally-clusters.ts";
+import { reasonsOf } from "./waits.ts";
 
 /**
  * Finds a problem that Fleet will not fix by itself, or has not fixed within its grace (fleet-facts §2.3); null if there is none.
- * The order is: the Job, a refusal, a bundle, clusters, and last any work that is overdue without an error. A failure of the commit's own goes before one that it found.
+ * The order is: the Job, a refusal, a bundle, clusters, and last any work that is overdue without an error.
+ * A failure that the commit caused goes before a standing one.
  */
 export function findFailure(scope: Scope, found: { tally: Tally; findings: Findings }, alarm: Alarm): Failure | null {
   const { tally, findings } = found;
@@ -61,7 +62,7 @@ function clusterFailure(scope: Scope, { failing }: Tally): Failure | null {
 
 /** The oldest problem gives the time. The newest gives the cause, because the older ones have been reported. */
 function standingOf(
-  failing: readonly Pick<Judged, "standingSinceMs" | "changedBy">[],
+  failing: readonly Pick<JudgedDeployment, "standingSinceMs" | "changedBy">[],
 ): Pick<Failure, "standingSinceMs" | "causeCommit"> {
   const sorted = failing.toSorted((one, other) => one.standingSinceMs - other.standingSinceMs);
   const causeCommit = sorted.findLast((it) => it.changedBy !== "")?.changedBy;
@@ -95,16 +96,13 @@ function bundleFailures({ view, memory, timing }: Scope, alarm: Alarm): readonly
 function overdue(scope: Scope, { tally, findings }: { tally: Tally; findings: Findings }, alarm: Alarm): Reason | null {
   const { memory, timing } = scope;
   const broken = bundlesWithError(findings);
-  const ofClusters = [...tally.reasons, ...tally.standingReasons].filter((it) => it.code !== "ClusterMissing");
-  const candidates = [...findings.ofRollout, ...ofClusters];
+  const ofClusters = [...tally.waiting, ...tally.standing].filter(({ waitsFor }) => waitsFor === null || waitsFor.on === "fleet");
+  const candidates = [...findings.ofRollout, ...reasonsOf(ofClusters)];
   const isLabelled = !candidates.some((it) => it.code === "BundleCommit" || it.code === "NoBundles");
   let found: Reason | null = null;
   for (const candidate of candidates) {
     const { code, sinceMs, bundle } = candidate;
     if (reasonCodes[code].deadline !== "rollout" || broken.has(bundle)) continue;
-    // Fleet is right to wait for a cluster that has failed or is excused.
-    if (waitsForOthers(candidate) && (tally.isExcused || tally.blockers.has(bundle))) continue;
-    if (code === "ClusterMissing" && (tally.blockers.size > 0 || (tally.isExcused && tally.missingCause !== undefined))) continue;
     if (code === "GenerationNotObserved" && isUnreadable(scope)) continue;
     // Not failures: a missed Job with all bundles labelled (a poll will confirm it), and a commit with nothing to deploy.
     if (code === "JobNotSeen" && isLabelled) continue;

@@ -7,6 +7,7 @@ import { type ReasonCode, reasonCodes } from "./reason-codes.ts";
 import type { Reason } from "./rollout.ts";
 import { confirmedSubject, appliedSubject } from "./subjects.ts";
 import type { Tally } from "./tally-clusters.ts";
+import { reasonsOf } from "./waits.ts";
 
 /** Why a scope is not deployed yet. */
 export interface Findings {
@@ -31,18 +32,16 @@ export function findReasons(scope: Scope, tally: Tally, now: number): Findings {
   const ofRollout = [...applied, ...confirmed].map((it) => ofGitRepo(scope, it));
   const bundles = bundlesOf(scope);
   ofRollout.push(...bundles.reasons);
-  if (tally.countsMs === Infinity && view.bundles.size > 0)
-    ofRollout.push({ ...reasonOf("ClusterMissing", memory.countsBrokenMs), message: tally.missingCause?.message ?? "" });
   if (view.bundles.size === 0) ofRollout.push(reasonOf(whereBundlesAre(scope, now), memory.startedMs));
-  else if (tally.counts.total === 0 && tally.countsMs !== Infinity) ofRollout.push(reasonOf("NoTargets", memory.startedMs));
+  else if (tally.counts.total === 0 && tally.missing === undefined) ofRollout.push(reasonOf("NoTargets", memory.startedMs));
   // An app that stays broken must not hide what the commit itself waits for.
-  const reasons = [[...ofRollout, ...tally.reasons], tally.standingReasons].flatMap((some) =>
+  const reasons = [[...ofRollout, ...reasonsOf(tally.waiting)], reasonsOf(tally.standing)].flatMap((some) =>
     some.toSorted((one, other) => reasonCodes[one.code].rank - reasonCodes[other.code].rank),
   );
   // A commit that is cloned by its SHA needs no poll, so a poll does not restart the settle time.
   const isConfirmedByPoll = memory.confirmedMs !== Infinity && !isSha(view.gitRepo.revision);
   const confirmedMs = Math.max(memory.appliedMs, isConfirmedByPoll ? memory.confirmedMs : memory.firstAppliedMs);
-  const settlingSinceMs = Math.max(confirmedMs, tally.countsMs, bundles.okMs, tally.okMs);
+  const settlingSinceMs = Math.max(confirmedMs, bundles.okMs, tally.okMs);
   return {
     reasons: reasons.slice(0, limits.reasonsMax),
     ofRollout,

@@ -1,7 +1,7 @@
 import { limits } from "../limits.ts";
 import { Alarm } from "./alarm.ts";
 import { findFailure } from "./find-failure.ts";
-import type { Judged } from "./judge-deployment.ts";
+import type { JudgedDeployment } from "./judged.ts";
 import { withOwnVersion } from "./helm-op-version.ts";
 import { afterOwnChanges } from "./standing-failure.ts";
 import { stillRunning } from "./former-commit.ts";
@@ -15,7 +15,7 @@ import { withUnappliedChange } from "./whose-change.ts";
 export interface Judgement {
   readonly rollout: Rollout;
   /** The verdicts on the BundleDeployments that `rollout` sums up. */
-  readonly judged: readonly Judged[];
+  readonly judged: readonly JudgedDeployment[];
   /** When the verdict may change though no object does; Infinity if never. */
   readonly wakeAtMs: number;
   /** The verdict needs the branch's head, requested at or after this time (`answerBranchHead`); null if it does not. */

@@ -66,9 +66,10 @@ export interface RolloutMemory {
   refused: { readonly commit: string; readonly sinceMs: number } | null;
   /** Since when each part of rule A does not hold. */
   readonly waits: Map<ReasonCode, number>;
-  /** The time since which the number of BundleDeployments matches the Bundles, and the time since which it does not. */
-  countsMs: number;
-  countsBrokenMs: number;
+  /** True if there are as many BundleDeployments as the Bundles count. */
+  hasAllDeployments: boolean;
+  /** Since when `hasAllDeployments` has its value. */
+  countedMs: number;
 
   /** By uid. */
   readonly bundles: Map<string, Assignment>;
@@ -135,8 +136,8 @@ export function newMemory(rule: ReadyRule = readyRule): RolloutMemory {
     behindMs: Infinity,
     refused: null,
     waits: new Map(),
-    countsMs: Infinity,
-    countsBrokenMs: Infinity,
+    hasAllDeployments: false,
+    countedMs: Infinity,
     bundles: new Map(),
     deployments: new Map(),
     unanswered: new Map(),

@@ -1,14 +1,13 @@
 import type { Alarm } from "./alarm.ts";
-import { waitsForOthers } from "./blockers.ts";
 import { type Findings, bundlesWithError } from "./find-reasons.ts";
-import { type Judged, isLabelled } from "./judge-deployment.ts";
+import { type JudgedDeployment, isLabelled, okMsOf } from "./judged.ts";
 import type { Failure } from "./rollout.ts";
 import type { Scope } from "./scope.ts";
-import { type Tally, okMsOf } from "./tally-clusters.ts";
+import type { Tally } from "./tally-clusters.ts";
 
 /**
  * Decides when a failure from before the commit is the rollout's outcome: once the commit's own changes have run for `settle`, so
- * that one report says what they did. A change that this failure holds back is not waited for: it cannot run before a fix.
+ * that one report says what they did. A change that Fleet withholds because of this failure is not waited for: it cannot run before a fix.
  * `isConfirming`: they run, and only that time or a poll is missing.
  */
 export function afterOwnChanges(
@@ -23,11 +22,10 @@ export function afterOwnChanges(
     isLabelled(it) ? it.changedBy === memory.key?.commit : !broken.has(it.deployment.bundleName),
   );
   const failed = new Set(tally.failing.map((it) => it.deployment.bundleName));
-  const mayRun = own.filter((it) => !isHeldBack(it, failed));
+  const mayRun = own.filter((it) => !isWithheldBy(it, failed));
   // Behind a failed partition, clusters may never get a BundleDeployment.
-  const isMissing = (code: string) =>
-    code === "ClusterMissing" && (tally.change !== "own" || tally.missingCause?.kind === "failure");
-  const isHandedOver = findings.ofRollout.every(({ code }) => code === "BundleError" || isMissing(code));
+  const awaitsMissing = tally.missing !== undefined && tally.missing.waitsFor?.on !== "failure" && tally.change === "own";
+  const isHandedOver = !awaitsMissing && findings.ofRollout.every(({ code }) => code === "BundleError");
   const isStaged = mayRun.length < own.length || [...failed].some((it) => memory.bundlesByName.get(it)?.withheld);
   const ahead = isStaged ? workAhead(scope, { tally, failed }) : [];
   const ownOkMs = Math.max(okMsOf(mayRun), okMsOf(ahead), findings.ownBundlesOkMs);
@@ -44,13 +42,16 @@ export function afterOwnChanges(
 }
 
 /** The commit's work on the failed bundles, in any target. Until it ends, the commit may be a fix that is still on its way. */
-function workAhead({ memory }: Scope, { tally, failed }: { tally: Tally; failed: ReadonlySet<string> }): readonly Judged[] {
+function workAhead(
+  { memory }: Scope,
+  { tally, failed }: { tally: Tally; failed: ReadonlySet<string> },
+): readonly JudgedDeployment[] {
   return tally.ofAllScopes
     .flat()
     .filter((it) => failed.has(it.deployment.bundleName) && it.changedBy === memory.key?.commit)
-    .filter((it) => it.verdict.status !== "failed" && it.verdict.status !== "offline" && !isHeldBack(it, failed));
+    .filter((it) => it.verdict.status !== "failed" && it.verdict.status !== "offline" && !isWithheldBy(it, failed));
 }
 
-function isHeldBack({ reason, deployment }: Judged, failedBundles: ReadonlySet<string>): boolean {
-  return waitsForOthers(reason) && failedBundles.has(deployment.bundleName);
+function isWithheldBy({ waitsFor, deployment }: JudgedDeployment, failedBundles: ReadonlySet<string>): boolean {
+  return waitsFor !== null && failedBundles.has(deployment.bundleName);
 }

@@ -1,46 +1,33 @@
-import { clusterKeyOf } from "../fleet/record-key.ts";
 import { limits } from "../limits.ts";
 import type { Alarm } from "./alarm.ts";
 import { countClusters } from "./count-clusters.ts";
-import {
-  type Blockers,
-  type MissingCause,
-  blockersFor,
-  blockersOf,
-  waitsForOthers,
-  whyMissing,
-  withBlocker,
-} from "./blockers.ts";
-import { type Judged, isLabelled, judgeDeployment } from "./judge-deployment.ts";
+import { type Judged, type JudgedDeployment, isLabelled, judgeAbsent, judgeDeployment, okMsOf } from "./judged.ts";
 import { leaveOutOffline } from "./leave-out-offline.ts";
-import { incompleteBundles, isMissingElsewhere } from "./missing-deployments.ts";
+import { MissingDeployments } from "./missing-deployments.ts";
+import type { ReasonCode } from "./reason-codes.ts";
+import type { ClusterCounts } from "./rollout.ts";
 import type { Division, Scope } from "./scope.ts";
-import type { ClusterCounts, Reason } from "./rollout.ts";
+import { blockersOf, withWaits } from "./waits.ts";
 import { type WhoseChange, changeByIds } from "./whose-change.ts";
 
-/** The summary of a scope's BundleDeployments. */
+/** The summary of a scope's clusters. */
 export interface Tally {
   readonly counts: ClusterCounts;
   /** The BundleDeployments that an outcome waits for. */
-  readonly judged: readonly Judged[];
+  readonly judged: readonly JudgedDeployment[];
+  /** Stands for all BundleDeployments that the scope may still get; undefined if it has them all. */
+  readonly missing: Judged | undefined;
   /** Those that count as failed, sorted by cluster and bundle; empty until one has outlasted its grace. */
-  readonly failing: readonly Judged[];
-  /** One for each BundleDeployment that breaks rule C; at most `limits.reasonsMax` for each code. */
-  readonly reasons: readonly Reason[];
-  /** The same for the problems that the commit found and did not touch. They are not in `reasons`. */
-  readonly standingReasons: readonly Reason[];
-  /** Since when rule C holds for all of the scope; Infinity if it does not. */
+  readonly failing: readonly JudgedDeployment[];
+  /** Those that break rule C, missing ones too; at most `limits.reasonsMax` for each code. */
+  readonly waiting: readonly Judged[];
+  /** The same for the problems that the commit found and did not touch. They are not in `waiting`. */
+  readonly standing: readonly Judged[];
+  /** Since when the scope has all of its BundleDeployments, and rule C holds for them; Infinity if not. */
   readonly okMs: number;
-  /** Since when no BundleDeployment of the scope is missing; Infinity if one may be. */
-  readonly countsMs: number;
-  /** Why a BundleDeployment is missing, in any scope. */
-  readonly missingCause: MissingCause | undefined;
   readonly change: WhoseChange;
-  /** True if some cluster, in any scope, has an excused wait: other clusters may have to wait for it. */
-  readonly isExcused: boolean;
-  readonly blockers: Blockers;
   /** The BundleDeployments of every scope. */
-  readonly ofAllScopes: readonly (readonly Judged[])[];
+  readonly ofAllScopes: readonly (readonly JudgedDeployment[])[];
 }
 
 /** A scope that is being tallied, with its deadlines. */
@@ -49,116 +36,92 @@ interface Counted {
   readonly alarm: Alarm;
 }
 
-/** The part of a GitRepo that belongs to one scope. */
-interface Share extends Counted {
-  readonly judged: Judged[];
-  /** As in `countClusters`. */
-  readonly heldBack: Map<string, string>;
-  /** When a cluster last came from another target, or went to one. */
-  movedMs: number;
-}
-
 /**
  * Counts each BundleDeployment of one GitRepo in the scope of its target. Targets without a scope are skipped. A cluster whose
  * target is unknown (`Division.claimOn`) keeps all targets from being ready, but is not a failure.
  */
 export function tallyClusters(
   scopes: readonly Counted[],
-  { view, memory, claimOn }: Omit<Division, "targets">,
+  division: Omit<Division, "targets">,
 ): readonly (Counted & { readonly tally: Tally })[] {
-  const shares = scopes.map((it): Share => ({ ...it, judged: [], heldBack: new Map(), movedMs: -Infinity }));
+  const { memory, claimOn } = division;
+  const { shares, unclaimed } = divide(scopes, division);
+  const blockers = blockersOf(shares);
+  const missingDeployments = new MissingDeployments(division, blockers);
+  const explained = shares.map((it) => ({ ...it, judged: withWaits(it, blockers) }));
+  const ofAllScopes = explained.map((it) => it.judged);
+  const emptied = new Set([...memory.removed.clusters.values()].map((it) => claimOn(it)?.target));
+  return explained.map(({ scope, alarm, judged: all, movedMs }) => {
+    const failing = failingOf(all, { scope, alarm });
+    const lacking = missingDeployments.judge(scope.target);
+    const counts = countClusters([...lacking, ...all], new Set(failing));
+    const judged = leaveOutOffline(all, counts, scope);
+    const presentOkMs = Math.max(movedMs, okMsOf(judged), okMsOf(unclaimed));
+    const isElsewhere = all.length > 0 && missingDeployments.areElsewhere(scope.target, { isRunning: presentOkMs !== Infinity });
+    const missing = isElsewhere ? [] : lacking.slice(0, 1);
+    const tally: Tally = {
+      counts,
+      judged,
+      missing: missing[0],
+      failing,
+      waiting: someOfEachCode([...missing, ...unclaimed, ...judged.filter((it) => it.standingSinceMs === Infinity)]),
+      standing: someOfEachCode(judged.filter((it) => it.standingSinceMs !== Infinity)),
+      okMs: Math.max(presentOkMs, okMsOf(missing), memory.countedMs),
+      change: memory.isChangedEverywhere || emptied.has(scope.target) ? "own" : changeByIds(judged, scope),
+      ofAllScopes,
+    };
+    return { scope, alarm, tally };
+  });
+}
+
+/** Judges each BundleDeployment in its scope. `movedMs`: when a cluster last came from another target, or went to one. */
+function divide(scopes: readonly Counted[], { view, memory, claimOn }: Omit<Division, "targets">) {
+  const shares = scopes.map(({ scope, alarm }) => ({ scope, alarm, judged: [] as JudgedDeployment[], movedMs: -Infinity }));
   const byTarget = new Map(shares.map((it) => [it.scope.target, it]));
-  const unknown: Reason[] = [];
+  const unclaimed: Judged[] = [];
   for (const deployment of view.bundleDeployments.values()) {
     const assignment = memory.deployments.get(deployment.uid);
     if (assignment === undefined) continue;
     const claim = claimOn(deployment);
     if (claim === null) {
-      const { bundleName: bundle, clusterName: cluster } = deployment;
-      unknown.push({ code: "ClusterMissing", bundle, cluster, message: "", sinceMs: assignment.health.codeMs });
+      const about = { bundle: deployment.bundleName, cluster: deployment.clusterName, sinceMs: assignment.health.codeMs };
+      unclaimed.push(judgeAbsent(about, { on: "excused", message: "" }));
       continue;
     }
     const share = byTarget.get(claim.target);
     share?.judged.push(judgeDeployment({ deployment, assignment, scope: share.scope }, share.alarm));
+    if (claim.movedMs === -Infinity) continue;
     for (const it of [share, byTarget.get(claim.from)]) if (it !== undefined) it.movedMs = Math.max(it.movedMs, claim.movedMs);
   }
-  const emptied = new Set([...memory.removed.clusters.values()].map((it) => claimOn(it)?.target));
-  // A cluster that Fleet holds back can still owe an answer to earlier work, and so keep the others waiting.
-  const isSilent = ({ reason, deployment }: Judged) => waitsForOthers(reason) && memory.unanswered.has(deployment.uid);
-  const isExcused = shares.some(({ judged }) => judged.some((it) => it.verdict.isExcused || isSilent(it)));
-  const blockers = blockersOf(shares);
-  const ofAllScopes = shares.map((it) => it.judged);
-  // The first rollout to a large fleet is incomplete in every pass, and mostly has no use for the list.
-  const isStopped = blockers.size > 0 || [...view.bundles.values()].some((it) => it.withheld !== null);
-  const stopped = memory.countsMs === Infinity && isStopped ? incompleteBundles(view) : undefined;
-  for (const place of stopped?.flatMap((it) => it.heldBack) ?? []) {
-    const claim = claimOn(place);
-    const name = view.clusterOf(place)?.displayName ?? place.clusterName;
-    if (claim !== null) byTarget.get(claim.target)?.heldBack.set(clusterKeyOf(place), name);
-  }
-  let incomplete = stopped;
-  return shares.map((share) => {
-    const { scope, alarm, judged, heldBack } = share;
-    const tally = tallyOf(share, { unknown, blockers });
-    const change = memory.isChangedEverywhere || emptied.has(scope.target) ? "own" : tally.change;
-    const isOnlyWaiting = memory.countsMs === Infinity && Number.isFinite(tally.okMs) && judged.length > 0;
-    const isAsked = isOnlyWaiting || (stopped !== undefined && judged.length > 0);
-    const isElsewhere = isAsked && isMissingElsewhere((incomplete ??= incompleteBundles(view)), scope.target, claimOn);
-    const countsMs = isElsewhere ? memory.countsBrokenMs : memory.countsMs;
-    const missingCause = whyMissing(stopped ?? [], { target: scope.target, isCounted: heldBack.size > 0 }, blockers);
-    return { scope, alarm, tally: { ...tally, countsMs, missingCause, change, isExcused, ofAllScopes } };
+  return { shares, unclaimed };
+}
+
+function someOfEachCode(judged: readonly Judged[]): readonly Judged[] {
+  const counts = new Map<ReasonCode, number>();
+  return judged.filter(({ reason }) => {
+    if (reason === null) return false;
+    const count = (counts.get(reason.code) ?? 0) + 1;
+    counts.set(reason.code, count);
+    return count <= limits.reasonsMax;
   });
-}
-
-function tallyOf(
-  share: Share,
-  { unknown, blockers }: { unknown: readonly Reason[]; blockers: Blockers },
-): Omit<Tally, "isExcused" | "countsMs" | "missingCause" | "ofAllScopes"> {
-  const { scope } = share;
-  const failing = failingOf(share);
-  const counts = countClusters(share.judged, new Set(failing), share.heldBack);
-  const judged = leaveOutOffline(share.judged, counts, scope);
-  const explaining = blockersFor(share, blockers);
-  const { own = [], standing = [] } = Object.groupBy(judged, (it) => (it.standingSinceMs === Infinity ? "own" : "standing"));
-  const reasonsOf = (some: readonly Judged[]) =>
-    someOfEachCode(some.flatMap((it) => it.reason ?? [])).map((it) => withBlocker(it, scope, explaining));
-  return {
-    counts,
-    judged,
-    failing,
-    reasons: [...someOfEachCode(unknown), ...reasonsOf(own)],
-    standingReasons: reasonsOf(standing),
-    okMs: unknown.length > 0 ? Infinity : Math.max(share.movedMs, okMsOf(judged)),
-    change: changeByIds(judged, scope),
-    blockers,
-  };
-}
-
-function someOfEachCode(reasons: readonly Reason[]): readonly Reason[] {
-  return [...Map.groupBy(reasons, (it) => it.code).values()].flatMap((it) => it.slice(0, limits.reasonsMax));
-}
-
-/** Since when all of them run the commit; Infinity if one does not. */
-export function okMsOf(judged: readonly Judged[]): number {
-  return judged.reduce((ms, { verdict, assignment }) => Math.max(ms, verdict.okMs, assignment.labelledMs), -Infinity);
 }
 
 /** Pods that are not ready for this long are not just starting, if the same Pods have failed on another cluster. */
 const notStartingMs = 30_000;
 
 /** Once one cluster has failed, every cluster that shows an error counts: a webhook is not corrected a second later. */
-function failingOf({ judged, scope, alarm }: Share): readonly Judged[] {
-  const labelled = judged.filter(isLabelled);
-  const failed = labelled.filter((it) => it.verdict.status === "failed");
+function failingOf(judged: readonly JudgedDeployment[], { scope, alarm }: Counted): readonly JudgedDeployment[] {
+  const failed = judged.filter((it) => it.verdict.status === "failed").filter(isLabelled);
   if (failed.length === 0) return [];
-  const isUnready = (it: Judged) => it.assignment.health.code === "NotReady";
+  const isUnready = (it: JudgedDeployment) => it.assignment.health.code === "NotReady";
   const unready = new Set(failed.filter(isUnready).map((it) => it.deployment.bundleName));
   const longMs = Math.min(notStartingMs, scope.timing.notReadyDeadlineMs / 2);
-  const failsAlike = (it: Judged) =>
+  const failsAlike = (it: JudgedDeployment) =>
     isUnready(it) && unready.has(it.deployment.bundleName) && alarm.passed(it.assignment.health.brokenMs + longMs);
   // An old failure does not take the grace from the commit's own work.
   const isOnlyStanding = failed.every((it) => it.standingSinceMs !== Infinity);
-  const alike = labelled
+  const alike = judged
+    .filter(isLabelled)
     .filter((it) => it.verdict.status === "updating" && (!isOnlyStanding || it.standingSinceMs !== Infinity))
     .filter((it) => it.verdict.showsError || failsAlike(it));
   return [...failed, ...alike].sort(

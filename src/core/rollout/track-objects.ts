@@ -52,7 +52,7 @@ function forget(memory: RolloutMemory, uid: string): void {
     removed.bundles.add(place.bundleName);
   }
   // A removal restarts the settle time, also while other BundleDeployments are missing (missing-deployments.ts).
-  if (deployments.delete(uid)) memory.countsBrokenMs = Infinity;
+  if (deployments.delete(uid) && !memory.hasAllDeployments) memory.countedMs = Infinity;
   memory.unanswered.delete(uid);
   if (bundles.delete(uid)) for (const [name, it] of bundlesByName) if (it.uid === uid) bundlesByName.delete(name);
 }
@@ -174,6 +174,6 @@ function followCounts(memory: RolloutMemory, view: GitRepoView, now: number): vo
   let desired = 0;
   for (const { desiredReady } of view.bundles.values()) desired += desiredReady;
   const isEqual = desired === view.bundleDeployments.size;
-  memory.countsMs = isEqual ? Math.min(memory.countsMs, now) : Infinity;
-  memory.countsBrokenMs = isEqual ? Infinity : Math.min(memory.countsBrokenMs, now);
+  memory.countedMs = isEqual === memory.hasAllDeployments ? Math.min(memory.countedMs, now) : now;
+  memory.hasAllDeployments = isEqual;
 }

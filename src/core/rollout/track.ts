@@ -134,8 +134,7 @@ function begin(memory: RolloutMemory, { key, gitRepo }: { key: RolloutKey; gitRe
   memory.branchHead = null;
   memory.behindMs = Infinity;
   memory.waits.clear();
-  memory.countsMs = Infinity;
-  memory.countsBrokenMs = Infinity;
+  memory.countedMs = Infinity;
   memory.appliedMs = Infinity;
   forgetApplied(memory);
   memory.version = -1;
@@ -197,7 +196,7 @@ function followApplied(memory: RolloutMemory, view: GitRepoView, now: number): v
 
 /** True if all conditions of `ReadyRule` are met on all clusters, even if `timing.settle` has not passed. */
 function meetsReadyRule(memory: RolloutMemory, view: GitRepoView, now: number): boolean {
-  if (memory.appliedMs === Infinity || memory.countsMs === Infinity || view.bundleDeployments.size === 0) return false;
+  if (memory.appliedMs === Infinity || !memory.hasAllDeployments || view.bundleDeployments.size === 0) return false;
   if (whyNotConfirmed(confirmedSubject(memory, view.gitRepo, now), memory.rule.confirmed).length > 0) return false;
   for (const assignments of [memory.bundles, memory.deployments])
     for (const { health, labelledMs } of assignments.values()) if (health.code !== null || labelledMs === Infinity) return false;

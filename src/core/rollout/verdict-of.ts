@@ -22,7 +22,7 @@ export interface Verdict {
   readonly failedMs: number;
 }
 
-const updating: Verdict = {
+export const updating: Verdict = {
   status: "updating",
   okMs: Infinity,
   isOverdue: false,

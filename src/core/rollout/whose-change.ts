@@ -1,4 +1,4 @@
-import type { Judged } from "./judge-deployment.ts";
+import type { JudgedDeployment } from "./judged.ts";
 import type { Failure } from "./rollout.ts";
 import type { Scope } from "./scope.ts";
 
@@ -11,12 +11,12 @@ export type WhoseChange = "own" | "inherited" | "none";
  * An earlier commit's change that has not run yet arrives with this rollout, and so counts for it. It does not if it has had its
  * own outcome: it failed, or `maxOffline` left its cluster out.
  */
-export function changeByIds(judged: readonly Judged[], { memory, view, maxOffline = 0 }: Scope): WhoseChange {
+export function changeByIds(judged: readonly JudgedDeployment[], { memory, view, maxOffline = 0 }: Scope): WhoseChange {
   // For a target whose clusters have all just joined, everything is new.
   if (judged.some((it) => it.changedBy === memory.key?.commit) || judged.every((it) => it.assignment.staged !== "no"))
     return "own";
   if (judged.some((it) => it.verdict.status === "failed" && it.standingSinceMs !== Infinity)) return "none";
-  const wasAway = ({ verdict, deployment }: Judged) =>
+  const wasAway = ({ verdict, deployment }: JudgedDeployment) =>
     verdict.status === "offline" || (view.clusterOf(deployment)?.backMs ?? 0) >= memory.commitMs;
   return judged.some((it) => it.changedBy !== "" && (maxOffline === 0 || !wasAway(it))) ? "inherited" : "none";
 }
