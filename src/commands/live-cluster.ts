@@ -3,7 +3,7 @@ import { attemptOf } from "../core/delivery/stream/receiver-position.ts";
 import type { StreamState } from "../core/delivery/stream/stream.ts";
 import { type GitRepoView, Inventory } from "../core/fleet/inventory.ts";
 import { project } from "../core/fleet/project.ts";
-import type { RolloutMemory } from "../core/rollout/memory.ts";
+import { type RolloutMemory, confirm } from "../core/rollout/memory.ts";
 import { memoryAmong } from "../core/state/restored-memory.ts";
 import { newMemory, track } from "../core/rollout/track.ts";
 import type { KubernetesClient } from "../kubernetes/client.ts";
@@ -74,8 +74,7 @@ export class LiveCluster {
     track(memory, view, now);
     // An attempt that `run` saw ready was confirmed, even if the restored memory does not show that.
     const attempt = memory.key === null ? null : attemptOf(memory.key);
-    if (this.streams.some((it) => it.gitRepoUid === view.gitRepo.uid && it.journal.attempt === attempt))
-      memory.confirmedMs = Math.min(memory.confirmedMs, now);
+    if (this.streams.some((it) => it.gitRepoUid === view.gitRepo.uid && it.journal.attempt === attempt)) confirm(memory, now);
     return { view, memory, isRemembered: stored !== null };
   }
 

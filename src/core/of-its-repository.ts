@@ -1,6 +1,6 @@
 import { repositoryKeyOf } from "./history/parse-repository.ts";
 import type { Rollout } from "./rollout/rollout.ts";
-import type { RolloutMemory, ShownCommit } from "./rollout/memory.ts";
+import { type RolloutMemory, type ShownCommit, noteShown } from "./rollout/memory.ts";
 
 /**
  * Hides the rollout's commit until it is known to belong to the GitRepo's current repository. After `spec.repo` changes, Fleet
@@ -11,10 +11,10 @@ export function ofItsRepository(memory: RolloutMemory, rollout: Rollout): Rollou
   const { shown } = memory;
   const repository = repositoryKeyOf(gitRepo.repo);
   if (shown?.repository !== repository && mayBeOfAnother(rollout, shown)) {
-    if (shown !== null) memory.shown = { ...shown, repository: null };
+    if (shown !== null) noteShown(memory, { ...shown, repository: null });
     return { ...rollout, key: { ...key, commit: "" } };
   }
-  memory.shown = { commit: key.commit, repository };
+  noteShown(memory, { commit: key.commit, repository });
   return rollout;
 }
 

@@ -40,19 +40,19 @@ describe("random stories in the simulated Fleet: commits good and bad, reverts, 
   });
 
   test("counter-test: without B and C, which Fleet's Job knows nothing of, clusters that have nothing yet are called ready", () => {
-    const rule = { ...readyRule, bundle: [], cluster: [] };
+    const rule = { ...readyRule, bundle: {}, cluster: {} };
     expect(liars(play({ isSlow: true, rule }, 20)).length).toBeGreaterThan(10);
   });
 
   test("counter-test: without C, a false success needs a stale Bundle status, which is rare", () => {
-    const rule = { ...readyRule, cluster: [] };
+    const rule = { ...readyRule, cluster: {} };
     const rare = [19, 41, 46];
     for (const seed of rare) expect(playTruthStory({ seed, isSlow: true, rule }).lies).not.toEqual([]);
     for (const seed of rare) expect(playTruthStory({ seed, isSlow: true }).lies).toEqual([]);
   });
 
   test("counter-test: trusting Fleet's commit gives a false success in nearly every story", () => {
-    const rule = { applied: [], confirmed: [], bundle: [], cluster: [] };
+    const rule = { applied: [], confirmed: [], bundle: {}, cluster: {} };
     expect(liars(play({ isSlow: true, rule }, 50)).length).toBeGreaterThan(40);
   });
 });

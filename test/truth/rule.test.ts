@@ -44,7 +44,8 @@ type Part = keyof ReadyRule;
 
 /** The rule without one clause. */
 function without(part: Part, name: string): ReadyRule {
-  return { ...readyRule, [part]: readyRule[part].filter((it) => it.name !== name) };
+  const { [name]: _omitted, ...others } = readyRule[part];
+  return { ...readyRule, [part]: others };
 }
 
 /**
@@ -52,7 +53,9 @@ function without(part: Part, name: string): ReadyRule {
  * window shows. "none" means that the other clauses cover it in all recordings.
  */
 describe("each part of the rule, left out", () => {
-  const clauses = (Object.keys(readyRule) as Part[]).flatMap((part) => readyRule[part].map(({ name }) => [part, name] as const));
+  const clauses = (Object.keys(readyRule) as Part[]).flatMap((part) =>
+    Object.keys(readyRule[part]).map((name) => [part, name] as const),
+  );
 
   test("the recordings that go wrong without it", () => {
     const plain = new Map(recordings.map((it) => [it.name, falseWords(it, { settleMs: 0 })]));

@@ -29,8 +29,7 @@ function failedEverywhere(clusters: number) {
     };
     return { kind: "BundleDeployment", uid: `uid-${index}`, ...place } as BundleDeploymentRecord;
   });
-  const memory = newMemory();
-  memory.key = { gitRepoUid: "u", commit: "a".repeat(40), generation: 1, forceSyncGeneration: 0 };
+  const memory = { ...newMemory(), key: { gitRepoUid: "u", commit: "a".repeat(40), generation: 1, forceSyncGeneration: 0 } };
   const broken: Partial<Health> = { code: "ErrApplied", errorMs: 0, brokenMs: 0, codeMs: 0, message: "no" };
   for (const { uid } of deployments) memory.deployments.set(uid, assigned(broken));
   const bundleDeployments = new Map(deployments.map((it) => [it.uid, it]));
@@ -111,7 +110,7 @@ test("a failed bundle that is removed and returns healthy is reported, even if i
   // A new process knows only from the streams which events were reported.
   state.reportedBundles.clear();
   const well = assigned({ code: null, okMs: 0 });
-  const settled = { appliedMs: 0, rule: { ...readyRule, applied: [], confirmed: [] } };
+  const settled = { appliedMs: 0, rule: { ...readyRule, applied: {}, confirmed: {} } };
   const healed = { ...division.memory, ...settled, deployments: new Map([["uid-0", well]]) };
   report({ ...division, memory: healed }, now + 2_000);
   report({ ...division, memory: healed }, now + 3_000);
@@ -138,7 +137,7 @@ test("a bundle event that a former holder stored late is sent, even if the bundl
 function assigned(health: Partial<Health>) {
   const place = { clusterNamespace: "fleet-default", clusterName: "c0", bundleName: "web" };
   return {
-    ...newAssignment({ wantedId: "", givenId: "", key: "" }),
+    ...newAssignment(),
     place,
     labelledMs: 0,
     health: { ...newHealth(), ...health },

@@ -2,19 +2,23 @@ import type { BundleDeploymentRecord } from "../fleet/record.ts";
 import { clusterKeyOf } from "../fleet/record-key.ts";
 import type { Withheld } from "../fleet/withheld.ts";
 import { limits } from "../limits.ts";
-import { type Health, type Trouble, newHealth } from "./health.ts";
+import { type Finding, type Health, type Trouble, awaitFirstOk, follow, newHealth } from "./health.ts";
+import { reasonCodes } from "./reason-codes.ts";
 
 /**
  * One bundle on one cluster: what it should run, how that runs, and which commit changed it. Verdicts, counts and `changed` all
- * derive from this value. It outlives a rollout, so a commit that leaves it alone restarts no deadline and gets no blame.
+ * derive from this value. It outlives a rollout, so a commit that leaves it alone restarts no deadline and gets no blame. Only the
+ * transitions in this file change it.
  *
  * A Bundle as a whole has one too. Its ids are its generation.
  */
-export interface Assignment {
-  /** What the cluster should run: the staged id, which covers content and options. */
-  wantedId: string;
+export type Assignment = Readonly<Fields>;
+
+interface Fields {
+  /** What the cluster should run: the staged id, which covers content and options. null until the object is first seen. */
+  wantedId: string | null;
   /** What Fleet has told the agent to run. */
-  givenId: string;
+  givenId: string | null;
   /** Whether the cluster runs the wanted id well and, if not, why and since when. */
   readonly health: Health;
   /** The commit that last changed the wanted id; "" if that change ran before the rollout began. */
@@ -28,8 +32,12 @@ export interface Assignment {
    * earlier attempt at this commit, whose Job may have cloned another commit.
    */
   staged: "no" | "withLabel" | "later" | "unconfirmed";
-  /** True if the given id changed in this rollout. Only the first change is progress, so that progress cannot repeat for ever. */
+  /** True if the given id changed in this rollout. */
   hasMoved: boolean;
+  /** True if the agent had work, or failed at it, since the rollout began or this process first saw the object. */
+  hasWorked: boolean;
+  /** The time of the agent's last report that was seen. */
+  reportedMs: number;
   /** Identifies the object and its ids in storage (stored-assignments.ts). */
   key: string;
   /** Identifies the object and its last report of an error in storage; "" if it had none. Unlike `key`, it survives new ids. */
@@ -41,22 +49,78 @@ export interface Recalled extends Pick<Assignment, "changedBy" | "staged" | "has
   readonly trouble: Trouble | undefined;
 }
 
-export function newAssignment(ids: Pick<Assignment, "wantedId" | "givenId" | "key">): Assignment {
+type Ids = Pick<Assignment, "wantedId" | "givenId" | "key">;
+
+export function newAssignment(): Assignment {
   return {
-    ...ids,
+    wantedId: null,
+    givenId: null,
     health: newHealth(),
     changedBy: "",
     hasRun: false,
     labelledMs: Infinity,
     staged: "no",
     hasMoved: false,
+    hasWorked: false,
+    reportedMs: 0,
+    key: "",
     errorKey: "",
   };
 }
 
-/** Call before the health changes: the time for which it was sound is lost afterwards. */
-export function noteRun(assignment: Assignment, now: number): void {
+/** Takes the ids of an object at a process's first look. They were there before, so they are neither new work nor progress. */
+export function recall(assignment: Fields, known: Ids & Partial<Omit<Recalled, "trouble">>): void {
+  Object.assign(assignment, known);
+}
+
+/**
+ * Takes new ids. Another wanted id is a change that has not run yet, and `changedBy` answers for it. The exception is a staged
+ * change that is taken back before the agent got it: the cluster never ran anything else, so nobody has changed it.
+ *
+ * Returns true if that is progress. Only the first new work of a rollout is, so that progress cannot repeat for ever.
+ */
+export function reassign(
+  assignment: Fields,
+  ids: Ids,
+  { changedBy, isCurrent }: { changedBy: string; isCurrent: boolean },
+): boolean {
+  if (assignment.wantedId !== ids.wantedId) {
+    const isTakenBack = assignment.givenId === ids.wantedId;
+    assignment.changedBy = isTakenBack ? "" : changedBy;
+    assignment.hasRun = false;
+    if (isCurrent && !isTakenBack) assignment.staged = assignment.labelledMs === Infinity ? "withLabel" : "later";
+  }
+  const isProgress = assignment.givenId !== ids.givenId && !assignment.hasMoved;
+  if (isProgress) {
+    awaitFirstOk(assignment.health);
+    assignment.hasMoved = assignment.givenId !== null;
+  }
+  Object.assign(assignment, ids);
+  return isProgress;
+}
+
+/** Notes that the wanted id has run. This comes before the other transitions, which lose the time for which it was sound. */
+export function noteRun(assignment: Fields, now: number): void {
   assignment.hasRun ||= now - assignment.health.soundMs >= limits.steadyMinMs;
+}
+
+/** Notes the agent's report, and returns true if it is a new one. `errorKey` stays when the error ends. */
+export function noteReport(assignment: Fields, reportedMs: number, errorKey = assignment.errorKey): boolean {
+  const isNew = reportedMs !== assignment.reportedMs;
+  assignment.reportedMs = reportedMs;
+  assignment.errorKey = errorKey;
+  return isNew;
+}
+
+/** Takes what an object shows now. Returns true if that is progress: it has just got the commit's label, or is ok for the first time. */
+export function observe(assignment: Fields, finding: Finding & { readonly isLabelled: boolean }, now: number): boolean {
+  const { health, labelledMs } = assignment;
+  const { found, isLabelled } = finding;
+  const isProgress = (isLabelled && labelledMs === Infinity) || (found === null && !health.hasBeenOk);
+  assignment.labelledMs = isLabelled ? Math.min(labelledMs, now) : Infinity;
+  assignment.hasWorked ||= found !== null && reasonCodes[found.code].isWork === true;
+  follow(health, finding, now);
+  return isProgress;
 }
 
 export interface Succession {
@@ -70,8 +134,14 @@ export interface Succession {
   readonly isUnseen: boolean;
 }
 
-/** Takes an assignment into the next rollout. A change that has not run yet stays open, under the commit that made it. */
-export function carryOver(assignment: Assignment, { from, to, isConfirmed, isRepeat, isUnseen }: Succession): void {
+/**
+ * Takes an assignment into the next rollout. A change that has run is closed. One that has not stays open, under the commit that
+ * made it.
+ *
+ * A Job clones the branch's head, so an unconfirmed Job of `from` may have brought the changes of `to`. They pass to `to`, and so
+ * do ids that came while no process watched. A change that had run before a further attempt at `from` is not that Job's work.
+ */
+export function carryOver(assignment: Fields, { from, to, isConfirmed, isRepeat, isUnseen }: Succession): void {
   const { changedBy, hasRun, health } = assignment;
   // The watch of BundleDeployments can be ahead of the watch of GitRepos.
   const isAhead = changedBy === to && to !== from;
@@ -79,11 +149,11 @@ export function carryOver(assignment: Assignment, { from, to, isConfirmed, isRep
   const mayBeNext = changedBy === from ? !isConfirmed && !ranBefore : changedBy === "" && isUnseen;
   if (mayBeNext) assignment.changedBy = to;
   else if (changedBy !== to && (hasRun || health.soundMs !== Infinity)) assignment.changedBy = "";
-  assignment.labelledMs = Infinity;
   if (mayBeNext && to === from) assignment.staged = "unconfirmed";
   else assignment.staged = isAhead && !hasRun ? "withLabel" : "no";
+  assignment.labelledMs = Infinity;
   assignment.hasMoved = false;
-  health.hasWorked = false;
+  assignment.hasWorked = false;
 }
 
 /** Behind the stop of a rollout, an earlier commit's id can stay staged on a cluster that has what Fleet wants (fleet-facts §1.4). */

@@ -1,14 +1,11 @@
 import type { BundleDeploymentRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
 import { Alarm } from "./alarm.ts";
-import { whyNotApplied } from "./is-applied.ts";
-import { whyNotConfirmed } from "./is-confirmed.ts";
 import type { Division, Scope } from "./scope.ts";
 import type { Assignment } from "./assignment.ts";
-import { steadySinceMs } from "./health.ts";
-import { appliedSubject, confirmedSubject } from "./subjects.ts";
+import { healthMessage, steadySinceMs } from "./health.ts";
 import { graceEndMs, verdictOf } from "./verdict-of.ts";
-import { healthMessage } from "./health-message.ts";
+import { whyNotApplied, whyNotConfirmed } from "./why-not-applied.ts";
 
 /**
  * The state of one bundle on one cluster, for bundle events.
@@ -35,8 +32,8 @@ export function bundleStates(
   const alarm = new Alarm(now);
   const isSettled =
     memory.appliedMs !== Infinity &&
-    whyNotApplied(appliedSubject(memory, view, now), memory.rule.applied).length === 0 &&
-    whyNotConfirmed(confirmedSubject(memory, view.gitRepo, now), memory.rule.confirmed).length === 0;
+    whyNotApplied(memory, view, now).length === 0 &&
+    whyNotConfirmed(memory, view, now).length === 0;
   const correcting = new Set([...view.bundles.values()].filter((it) => it.correctsDrift).map((it) => it.name));
   const scopes = new Map(targets.map((it): [string, Scope] => [it.target, { view, memory, ...it, modified: "failure" }]));
   const states = new Map(targets.map((it): [string, BundleState[]] => [it.target, []]));
@@ -45,11 +42,11 @@ export function bundleStates(
     const target = claimOn(deployment)?.target;
     const scope = target === undefined ? undefined : scopes.get(target);
     if (assignment === undefined || scope === undefined) continue;
-    const { health, hasMoved } = assignment;
+    const { health, hasMoved, hasWorked } = assignment;
     const isCorrected = correcting.has(deployment.bundleName);
     const state = stateOf({ deployment, assignment, scope }, { isSettled, isCorrected, alarm });
     const message = healthMessage(health);
-    states.get(scope.target)?.push({ deployment, state, isNew: hasMoved || health.hasWorked, message });
+    states.get(scope.target)?.push({ deployment, state, isNew: hasMoved || hasWorked, message });
   }
   return { states, wakeAtMs: alarm.nextMs };
 }

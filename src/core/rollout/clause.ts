@@ -1,15 +1,10 @@
 import type { ReasonCode } from "./reason-codes.ts";
 
 /**
- * One clause of the rule that decides when a commit is deployed (fleet-facts §1.3). The rule is a list of clauses, so that a test
- * can omit one and show why it is needed.
+ * A part of the rule that decides when a commit is deployed: its clauses in order, by their names in fleet-facts §1.3. A clause
+ * returns null if it holds, and else why not. They have names so that a test can omit one and show why it is needed.
  */
-export interface Clause<Subject> {
-  /** The name in fleet-facts: "job", "nonModified", … Unique in its list. */
-  readonly name: string;
-  /** null if the clause holds; else why not. */
-  broken(subject: Subject): Broken | null;
-}
+export type Clauses<Subject> = Readonly<Record<string, (subject: Subject) => Broken | null>>;
 
 export interface Broken {
   readonly code: ReasonCode;
@@ -23,19 +18,16 @@ export function broken(code: ReasonCode, message = ""): Broken {
 }
 
 /** The first clause that does not hold; null if all do. */
-export function firstBroken<Subject>(clauses: readonly Clause<Subject>[], subject: Subject): Broken | null {
-  for (const clause of clauses) {
-    const found = clause.broken(subject);
+export function firstBroken<Subject>(clauses: Clauses<Subject>, subject: Subject): Broken | null {
+  for (const clause of Object.values(clauses)) {
+    const found = clause(subject);
     if (found !== null) return found;
   }
   return null;
 }
 
-export function allBroken<Subject>(clauses: readonly Clause<Subject>[], subject: Subject): Broken[] {
-  const found: Broken[] = [];
-  for (const clause of clauses) {
-    const one = clause.broken(subject);
-    if (one !== null) found.push(one);
-  }
-  return found;
+export function allBroken<Subject>(clauses: Clauses<Subject>, subject: Subject): Broken[] {
+  return Object.values(clauses)
+    .map((clause) => clause(subject))
+    .filter((it) => it !== null);
 }

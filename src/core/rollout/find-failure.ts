@@ -2,7 +2,7 @@ import { rewordForHelmOp } from "../fleet/helm-op.ts";
 import { limits } from "../limits.ts";
 import type { Alarm } from "./alarm.ts";
 import { type Findings, bundlesWithError } from "./find-reasons.ts";
-import { healthMessage } from "./health-message.ts";
+import { healthMessage } from "./health.ts";
 import { isUnreadable, jobFailure } from "./job-failure.ts";
 import type { JudgedDeployment } from "./judged.ts";
 import { graceEndMs } from "./verdict-of.ts";

@@ -1,13 +1,12 @@
 import { limits } from "../limits.ts";
 import type { Broken } from "./clause.ts";
-import { whyNotApplied } from "./is-applied.ts";
-import { whyNotConfirmed, isSha } from "./is-confirmed.ts";
+import { isSha } from "./is-confirmed.ts";
 import type { Scope } from "./scope.ts";
 import { type ReasonCode, reasonCodes } from "./reason-codes.ts";
 import type { Reason } from "./rollout.ts";
-import { confirmedSubject, appliedSubject } from "./subjects.ts";
 import type { Tally } from "./tally-clusters.ts";
 import { reasonsOf } from "./waits.ts";
+import { whyNotApplied, whyNotConfirmed } from "./why-not-applied.ts";
 
 /** Why a scope is not deployed yet. */
 export interface Findings {
@@ -27,8 +26,8 @@ export interface Findings {
 export function findReasons(scope: Scope, tally: Tally, now: number): Findings {
   const { view, memory } = scope;
   const isAppliedNow = memory.appliedMs !== Infinity;
-  const applied = whyNotApplied(appliedSubject(memory, view, now), memory.rule.applied);
-  const confirmed = isAppliedNow ? whyNotConfirmed(confirmedSubject(memory, view.gitRepo, now), memory.rule.confirmed) : [];
+  const applied = whyNotApplied(memory, view, now);
+  const confirmed = isAppliedNow ? whyNotConfirmed(memory, view, now) : [];
   const ofRollout = [...applied, ...confirmed].map((it) => ofGitRepo(scope, it));
   const bundles = bundlesOf(scope);
   ofRollout.push(...bundles.reasons);

@@ -1,5 +1,5 @@
 import type { Alarm } from "./alarm.ts";
-import { whyNotDeployed } from "./is-deployed-on-cluster.ts";
+import { firstBroken } from "./clause.ts";
 import type { RolloutMemory } from "./memory.ts";
 import type { FormerCommit } from "./rollout.ts";
 import type { Scope } from "./scope.ts";
@@ -20,6 +20,6 @@ export function stillRunning({ view, memory, timing }: Scope, alarm: Alarm): For
   if (former === null || former.commit === key?.commit || memory.removed.bundles.size > 0) return undefined;
   const { commit, sinceMs } = former;
   for (const deployment of view.bundleDeployments.values())
-    if (whyNotDeployed({ deployment, commit, reach: "reached" }, rule.cluster) !== null) return undefined;
+    if (firstBroken(rule.cluster, { deployment, commit, reach: "reached" }) !== null) return undefined;
   return { commit, hasSettled: alarm.passed(sinceMs + timing.settleMs) };
 }

@@ -6,8 +6,8 @@ import { type ReasonCode, reasonCodes } from "./reason-codes.ts";
 const relapseMinMs = 60_000;
 
 /**
- * The state of one Bundle or BundleDeployment, whichever commit it names: **ok** (`code` null) or **broken** for a reason. `follow`
- * makes the transitions.
+ * The state of one Bundle or BundleDeployment, whichever commit it names: **ok** (`code` null) or **broken** for a reason. Only
+ * this file changes it.
  *
  * - `okMs`: the time when the object last became ok. The settle time counts from here.
  * - `brokenMs`: the time when it broke. Deadlines count from here. A recovery of seconds does not reset this time; new work (a
@@ -17,7 +17,9 @@ const relapseMinMs = 60_000;
  * - `errorMs`: the time when applying began to fail. The agent's retries hide the error briefly and do not reset this time;
  *   success, a wait for a dependency and new work do.
  */
-export interface Health {
+export type Health = Readonly<Fields>;
+
+interface Fields {
   code: ReasonCode | null;
   message: string;
   /** The time at which `code` last changed. */
@@ -39,12 +41,8 @@ export interface Health {
   permanentMs: number;
   /** A resource has failed and is not progressing (`nonReadyStatus[].summary.error`). */
   isResourceError: boolean;
-  /** BundleDeployments only: the last `reportedMs` seen. */
-  reportedMs: number;
   /** Only the first ok counts as progress, so that progress cannot repeat for ever. */
   hasBeenOk: boolean;
-  /** BundleDeployments only: the agent had work, or failed at it, since the rollout began or this process first saw it. */
-  hasWorked: boolean;
 }
 
 /** The stored times of a Bundle or BundleDeployment that was broken when an earlier process ended. */
@@ -55,28 +53,30 @@ export interface Trouble extends Readonly<Pick<Health, "brokenMs" | "codeMs" | "
   readonly givenMs: number;
 }
 
+/** The past of work that has only just begun. */
+const noPast = {
+  codeMs: Infinity,
+  okMs: Infinity,
+  soundMs: Infinity,
+  brokenMs: Infinity,
+  unhealthyMs: 0,
+  hasRelapsed: false,
+  errorMs: Infinity,
+  errorMessage: "",
+  permanentMs: Infinity,
+};
+
 export function newHealth(): Health {
-  return {
-    code: "ClusterMissing",
-    message: "",
-    codeMs: Infinity,
-    okMs: Infinity,
-    soundMs: Infinity,
-    brokenMs: Infinity,
-    unhealthyMs: 0,
-    hasRelapsed: false,
-    errorMs: Infinity,
-    permanentMs: Infinity,
-    errorMessage: "",
-    isResourceError: false,
-    reportedMs: 0,
-    hasBeenOk: false,
-    hasWorked: false,
-  };
+  return { code: "ClusterMissing", message: "", isResourceError: false, hasBeenOk: false, ...noPast };
+}
+
+/** Lets the next ok count as progress again. */
+export function awaitFirstOk(health: Fields): void {
+  health.hasBeenOk = false;
 }
 
 /** Continues the deadlines of an earlier process, for the problems that still show. */
-export function backdate(health: Health, trouble: Trouble): void {
+export function backdate(health: Fields, trouble: Trouble): void {
   health.unhealthyMs = trouble.unhealthyMs;
   health.hasRelapsed = trouble.unhealthyMs > 0;
   health.hasBeenOk ||= health.hasRelapsed;
@@ -94,52 +94,40 @@ export interface Finding {
   /** What the agent has to deploy has changed, so earlier problems do not count. */
   readonly isNewWork: boolean;
   readonly isPermanent: boolean;
+  readonly isResourceError: boolean;
+  /** The agent was away and has only just begun, so its deadline starts now. */
+  readonly isBack: boolean;
 }
 
-/** Updates the health with the current finding. */
-export function follow(health: Health, { found, isSound, isNewWork, isPermanent }: Finding, now: number): void {
-  const code = found?.code ?? null;
-  if (isNewWork) {
-    health.okMs = Infinity;
-    health.soundMs = Infinity;
-    health.codeMs = Infinity;
-    health.permanentMs = Infinity;
-    health.brokenMs = Infinity;
-    health.errorMs = Infinity;
-    health.errorMessage = "";
-    health.unhealthyMs = 0;
-    health.hasRelapsed = false;
-  } else if (health.code !== code) endCode(health, now);
-  if (code === null) {
-    if (health.okMs === Infinity) health.okMs = now;
-    health.errorMs = Infinity;
-    health.errorMessage = "";
-    health.hasBeenOk = true;
-  } else {
-    const hasRecovered = health.okMs !== Infinity && now - health.okMs >= limits.steadyMinMs;
+/** Updates the health with the current finding. Afterwards `okMs` is finite if `code` is null, and otherwise `brokenMs` is. */
+export function follow(health: Fields, finding: Finding, now: number): void {
+  const { code = null, message = "" } = finding.found ?? {};
+  if (finding.isBack) health.brokenMs = Infinity;
+  if (finding.isNewWork) Object.assign(health, noPast);
+  else if (health.code !== code) endCode(health, now);
+  if (code === null) health.hasBeenOk = true;
+  else {
+    const hasRecovered = now - health.okMs >= limits.steadyMinMs;
     if (health.brokenMs === Infinity || hasRecovered) health.brokenMs = now;
     if (code === "NotReady" && health.okMs !== Infinity) followRelapse(health, now);
-    health.okMs = Infinity;
-    health.hasWorked ||= reasonCodes[code].isWork === true;
-    followError(health, { code, message: found?.message ?? "" }, now);
   }
-  if (isPermanent) health.permanentMs = Math.min(health.permanentMs, now);
-  else if (code === null || reasonCodes[code].error !== "kept") health.permanentMs = Infinity;
   if (health.code !== code || health.codeMs === Infinity) health.codeMs = now;
   health.code = code;
-  health.message = found?.message ?? "";
-  if (!isSound) health.soundMs = Infinity;
-  else if (health.soundMs === Infinity) health.soundMs = now;
+  health.message = message;
+  health.isResourceError = finding.isResourceError;
+  health.okMs = code === null ? Math.min(health.okMs, now) : Infinity;
+  health.soundMs = finding.isSound ? Math.min(health.soundMs, now) : Infinity;
+  followError(health, finding, now);
 }
 
 /** Ends the period of the current code, before another code replaces it. */
-function endCode(health: Health, now: number): void {
+function endCode(health: Fields, now: number): void {
   const { code, codeMs, hasBeenOk } = health;
   if (code !== null && reasonCodes[code].deadline === "suspended") health.brokenMs = Infinity;
   if (code === "NotReady" && hasBeenOk) health.unhealthyMs += now - codeMs;
 }
 
-function followRelapse(health: Health, now: number): void {
+function followRelapse(health: Fields, now: number): void {
   const { unhealthyMs, okMs } = health;
   health.hasRelapsed = unhealthyMs > 0 && now - okMs < Math.max(limits.steadyMinMs, Math.min(unhealthyMs, limits.steadyMaxMs));
   if (!health.hasRelapsed) health.unhealthyMs = 0;
@@ -158,12 +146,22 @@ export function relapseDueMs({ codeMs, unhealthyMs, hasRelapsed }: Health, deadl
   return hasRelapsed ? codeMs + Math.max(relapseMinMs, deadlineMs - unhealthyMs) : Infinity;
 }
 
-function followError(health: Health, { code, message }: { code: ReasonCode; message: string }, now: number): void {
-  if (reasonCodes[code].error === "shown") {
-    health.errorMs = Math.min(health.errorMs, now);
-    health.errorMessage = message;
-  } else if (reasonCodes[code].error !== "kept") {
-    health.errorMs = Infinity;
-    health.errorMessage = "";
-  }
+/** An error counts from its first showing. It ends with any other code, except those that the agent's retries pass through. */
+function followError(health: Fields, { isPermanent }: Finding, now: number): void {
+  const error = health.code === null ? undefined : reasonCodes[health.code].error;
+  if (isPermanent) health.permanentMs = Math.min(health.permanentMs, now);
+  else if (error !== "kept") health.permanentMs = Infinity;
+  if (error === "kept") return;
+  health.errorMs = error === "shown" ? Math.min(health.errorMs, now) : Infinity;
+  health.errorMessage = error === "shown" ? health.message : "";
+}
+
+/**
+ * Fleet's message about the problem, with "not ready since" if the message shows only progress. Uses a time and not a duration,
+ * so that the text stays the same while the problem lasts.
+ */
+export function healthMessage({ code, message, errorMessage, brokenMs, isResourceError }: Health): string {
+  if (errorMessage !== "") return errorMessage;
+  const isProgress = code === "NotReady" && !isResourceError && message !== "" && Number.isFinite(brokenMs);
+  return isProgress ? `not ready since ${new Date(brokenMs).toISOString().slice(11, 16)} UTC: ${message}` : message;
 }

@@ -1,5 +1,5 @@
 import type { GitRepoRecord } from "../fleet/record.ts";
-import { type Broken, type Clause, allBroken, broken } from "./clause.ts";
+import { type Clauses, broken } from "./clause.ts";
 
 /** The last seen state of the Job that writes the commit's bundles. */
 export type JobOutcome = "notSeen" | "unfinished" | "complete" | "failed";
@@ -21,44 +21,23 @@ export interface AppliedSubject {
  * a missed Job (a restart, a gap in the watch). They never replace a Job that was seen to fail: on Fleet 0.13 a deleted failed
  * Job leaves no trace.
  */
-export const appliedClauses: readonly Clause<AppliedSubject>[] = [
-  {
-    name: "commit",
-    broken: ({ gitRepo, commit }) => {
-      if (commit === "") return broken("NoCommit", gitRepo.gitPolling?.status === "False" ? gitRepo.gitPolling.message : "");
-      return gitRepo.commit === commit ? null : broken("NotAccepted", gitRepo.accepted?.message ?? "");
-    },
+export const appliedClauses: Clauses<AppliedSubject> = {
+  commit: ({ gitRepo, commit }) => {
+    if (commit === "") return broken("NoCommit", gitRepo.gitPolling?.status === "False" ? gitRepo.gitPolling.message : "");
+    return gitRepo.commit === commit ? null : broken("NotAccepted", gitRepo.accepted?.message ?? "");
   },
-  {
-    name: "accepted",
-    broken: ({ gitRepo }) => (gitRepo.accepted?.status === "False" ? broken("NotAccepted", gitRepo.accepted.message) : null),
+  accepted: ({ gitRepo }) => (gitRepo.accepted?.status === "False" ? broken("NotAccepted", gitRepo.accepted.message) : null),
+  observedGeneration: ({ gitRepo }) =>
+    gitRepo.observedGeneration === gitRepo.generation ? null : broken("GenerationNotObserved"),
+  updateGeneration: ({ gitRepo }) =>
+    gitRepo.updateGeneration === gitRepo.forceSyncGeneration ? null : broken("ForceSyncNotObserved"),
+  job: ({ jobOutcome, jobMessage, isAppliedWithoutJob }) => {
+    if (jobOutcome === "failed") return broken("JobFailed", jobMessage);
+    if (jobOutcome === "unfinished") return broken("JobUnfinished");
+    return jobOutcome === "complete" || isAppliedWithoutJob ? null : broken("JobNotSeen");
   },
-  {
-    name: "observedGeneration",
-    broken: ({ gitRepo }) => (gitRepo.observedGeneration === gitRepo.generation ? null : broken("GenerationNotObserved")),
-  },
-  {
-    name: "updateGeneration",
-    broken: ({ gitRepo }) => (gitRepo.updateGeneration === gitRepo.forceSyncGeneration ? null : broken("ForceSyncNotObserved")),
-  },
-  {
-    name: "job",
-    broken: ({ jobOutcome, jobMessage, isAppliedWithoutJob }) => {
-      if (jobOutcome === "failed") return broken("JobFailed", jobMessage);
-      if (jobOutcome === "unfinished") return broken("JobUnfinished");
-      return jobOutcome === "complete" || isAppliedWithoutJob ? null : broken("JobNotSeen");
-    },
-  },
-  {
-    // Do not test `Stalled`: one failed poll sets it too, until Fleet's next reconcile, which can be much later
-    // (fleet-facts §2.2).
-    name: "gitJobStatus",
-    broken: ({ gitRepo, jobMessage }) =>
-      gitRepo.gitJobStatus === "Failed" ? broken("JobFailed", gitRepo.stalled?.message || jobMessage) : null,
-  },
-];
-
-/** The broken clauses of rule A; empty if the commit's bundles are in the API. */
-export function whyNotApplied(subject: AppliedSubject, clauses = appliedClauses): readonly Broken[] {
-  return allBroken(clauses, subject);
-}
+  // Do not test `Stalled`: one failed poll sets it too, until Fleet's next reconcile, which can be much later
+  // (fleet-facts §2.2).
+  gitJobStatus: ({ gitRepo, jobMessage }) =>
+    gitRepo.gitJobStatus === "Failed" ? broken("JobFailed", gitRepo.stalled?.message || jobMessage) : null,
+};

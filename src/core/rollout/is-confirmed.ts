@@ -1,5 +1,5 @@
 import type { GitRepoRecord } from "../fleet/record.ts";
-import { type Broken, type Clause, allBroken, broken } from "./clause.ts";
+import { type Clauses, broken } from "./clause.ts";
 
 /** fleet-facts §1.3: with a longer polling interval a confirming poll would never come in time. */
 const confirmingPollMaxMs = 60_000;
@@ -17,33 +17,16 @@ export interface ConfirmedSubject {
  * Confirmation: the Job clones the branch's head, not the commit that it is named after. So the deployed content is that commit
  * only if the commit was still the head afterwards (fleet-facts §1.3).
  */
-export const confirmedClauses: readonly Clause<ConfirmedSubject>[] = [
-  {
-    // A commit that is cloned by its SHA needs no confirmation.
-    name: "poll",
-    broken: ({ gitRepo, confirmedMs }) =>
-      confirmedMs !== Infinity || isPollTooLate(gitRepo) || isSha(gitRepo.revision) ? null : broken("AwaitingPoll"),
-  },
-  {
-    name: "branchHead",
-    broken: ({ confirmedMs, isHeadMoved }) => (confirmedMs === Infinity && isHeadMoved ? broken("AwaitingBranchHead") : null),
-  },
-  {
-    // With both set, Fleet always labels with the revision but deploys the branch's head.
-    name: "branchAndRevision",
-    broken: ({ gitRepo }) => (gitRepo.branch !== "" && gitRepo.revision !== "" ? broken("BranchAndRevision") : null),
-  },
-  {
-    // After a revision changes, a Job may be named after the old commit until the next poll (fleet-facts §1.5).
-    name: "revision",
-    broken: ({ gitRepo, commit }) => (isSha(gitRepo.revision) && gitRepo.revision !== commit ? broken("AwaitingPoll") : null),
-  },
-];
-
-/** The clauses that keep an applied commit from being confirmed; empty if it is confirmed. */
-export function whyNotConfirmed(subject: ConfirmedSubject, clauses = confirmedClauses): readonly Broken[] {
-  return allBroken(clauses, subject);
-}
+export const confirmedClauses: Clauses<ConfirmedSubject> = {
+  // A commit that is cloned by its SHA needs no confirmation.
+  poll: ({ gitRepo, confirmedMs }) =>
+    confirmedMs !== Infinity || isPollTooLate(gitRepo) || isSha(gitRepo.revision) ? null : broken("AwaitingPoll"),
+  branchHead: ({ confirmedMs, isHeadMoved }) => (confirmedMs === Infinity && isHeadMoved ? broken("AwaitingBranchHead") : null),
+  // With both set, Fleet always labels with the revision but deploys the branch's head.
+  branchAndRevision: ({ gitRepo }) => (gitRepo.branch !== "" && gitRepo.revision !== "" ? broken("BranchAndRevision") : null),
+  // After a revision changes, a Job may be named after the old commit until the next poll (fleet-facts §1.5).
+  revision: ({ gitRepo, commit }) => (isSha(gitRepo.revision) && gitRepo.revision !== commit ? broken("AwaitingPoll") : null),
+};
 
 /** True if polling is off or slow (hourly with a webhook). No confirming poll would come in time, so only the settle time protects. */
 export function isPollTooLate({ pollingDisabled, pollingIntervalMs }: GitRepoRecord): boolean {

@@ -1,6 +1,6 @@
 import type { BundleDeploymentRecord } from "../fleet/record.ts";
 import type { Reach } from "./assignment.ts";
-import { type Broken, type Clause, broken, firstBroken } from "./clause.ts";
+import { type Broken, type Clauses, broken, firstBroken } from "./clause.ts";
 
 export interface ClusterSubject {
   readonly deployment: BundleDeploymentRecord;
@@ -13,85 +13,37 @@ export interface ClusterSubject {
  * `GetDeploymentState` do not help: they are one update behind, or Ready while all three ids are old (W4). The order matters,
  * because the first broken clause is reported.
  */
-export const clusterClauses: readonly Clause<ClusterSubject>[] = [
-  {
-    name: "notDeleting",
-    broken: ({ deployment }) => (deployment.deleting ? broken("BundleDeleting") : null),
+export const clusterClauses: Clauses<ClusterSubject> = {
+  notDeleting: ({ deployment }) => (deployment.deleting ? broken("BundleDeleting") : null),
+  commit: ({ deployment, commit }) => ((deployment.commit ?? commit) === commit ? null : broken("ClusterCommit")),
+  notPaused: ({ deployment }) => (deployment.paused && !isIdle(deployment) ? broken("Paused") : null),
+  notOffSchedule: ({ deployment }) => (deployment.offSchedule && !isIdle(deployment) ? broken("OffSchedule") : null),
+  notWaitingForValues: ({ deployment }) => (deployment.waitingForValues ? broken("WaitingForValues") : null),
+  staged: ({ deployment }) => (deployment.deploymentId === deployment.stagedDeploymentId ? null : broken("OutOfSync")),
+  // W4: later partitions get the labels at once and keep all three ids.
+  content: ({ deployment }) =>
+    !namesContent(deployment) || deployment.deploymentId.split(":", 1)[0] === deployment.contentName
+      ? null
+      : broken("ContentNotCurrent"),
+  // W4 again: no label names the options. An agent that still has other work reports on that first.
+  options: ({ deployment, reach }) =>
+    reach === "withheld" && deployment.appliedDeploymentId === deployment.deploymentId ? broken("ContentNotCurrent") : null,
+  applied: ({ deployment }) => {
+    const { deploymentId, appliedDeploymentId } = deployment;
+    return deploymentId !== "" && deploymentId === appliedDeploymentId ? null : notApplied(deployment);
   },
-  {
-    name: "commit",
-    broken: ({ deployment, commit }) => ((deployment.commit ?? commit) === commit ? null : broken("ClusterCommit")),
-  },
-  {
-    name: "notPaused",
-    broken: ({ deployment }) => (deployment.paused && !isIdle(deployment) ? broken("Paused") : null),
-  },
-  {
-    name: "notOffSchedule",
-    broken: ({ deployment }) => (deployment.offSchedule && !isIdle(deployment) ? broken("OffSchedule") : null),
-  },
-  {
-    name: "notWaitingForValues",
-    broken: ({ deployment }) => (deployment.waitingForValues ? broken("WaitingForValues") : null),
-  },
-  {
-    name: "staged",
-    broken: ({ deployment }) => (deployment.deploymentId === deployment.stagedDeploymentId ? null : broken("OutOfSync")),
-  },
-  {
-    // W4: later partitions get the labels at once and keep all three ids.
-    name: "content",
-    broken: ({ deployment }) =>
-      !namesContent(deployment) || deployment.deploymentId.split(":", 1)[0] === deployment.contentName
-        ? null
-        : broken("ContentNotCurrent"),
-  },
-  {
-    // W4 again: no label names the options. An agent that still has other work reports on that first.
-    name: "options",
-    broken: ({ deployment, reach }) =>
-      reach === "withheld" && deployment.appliedDeploymentId === deployment.deploymentId ? broken("ContentNotCurrent") : null,
-  },
-  {
-    name: "applied",
-    broken: ({ deployment }) => {
-      const { deploymentId, appliedDeploymentId } = deployment;
-      return deploymentId !== "" && deploymentId === appliedDeploymentId ? null : notApplied(deployment);
-    },
-  },
-  {
-    // Helm errors that are not retried: applied, not ready, Installed=False, Deployed=True (fleet-facts §2.1).
-    name: "installed",
-    broken: ({ deployment }) =>
-      deployment.installed?.status === "False" ? broken("NotInstalled", deployment.installed.message) : null,
-  },
-  {
-    name: "ready",
-    broken: ({ deployment }) => (deployment.isReady ? null : broken("NotReady", resourceText(deployment))),
-  },
-  {
-    name: "reached",
-    broken: ({ reach }) => (reach === "unknown" ? broken("BundlePartitions") : null),
-  },
-  {
-    name: "nonModified",
-    broken: ({ deployment }) => (deployment.nonModified ? null : broken("Modified", resourceText(deployment))),
-  },
-  {
-    name: "readyCondition",
-    broken: ({ deployment }) => (deployment.ready?.status === "True" ? null : broken("NotReady", resourceText(deployment))),
-  },
-  {
-    name: "deployedCondition",
-    broken: ({ deployment }) => (deployment.deployed?.status === "True" ? null : notApplied(deployment)),
-  },
-  {
-    // W7: the agent could not read the resources, so its report on them is stale.
-    name: "monitoredCondition",
-    broken: ({ deployment }) =>
-      deployment.monitored?.status === "True" ? null : broken("NotMonitored", deployment.monitored?.message ?? ""),
-  },
-];
+  // Helm errors that are not retried: applied, not ready, Installed=False, Deployed=True (fleet-facts §2.1).
+  installed: ({ deployment }) =>
+    deployment.installed?.status === "False" ? broken("NotInstalled", deployment.installed.message) : null,
+  ready: ({ deployment }) => (deployment.isReady ? null : broken("NotReady", resourceText(deployment))),
+  reached: ({ reach }) => (reach === "unknown" ? broken("BundlePartitions") : null),
+  nonModified: ({ deployment }) => (deployment.nonModified ? null : broken("Modified", resourceText(deployment))),
+  readyCondition: ({ deployment }) => (deployment.ready?.status === "True" ? null : broken("NotReady", resourceText(deployment))),
+  deployedCondition: ({ deployment }) => (deployment.deployed?.status === "True" ? null : notApplied(deployment)),
+  // W7: the agent could not read the resources, so its report on them is stale.
+  monitoredCondition: ({ deployment }) =>
+    deployment.monitored?.status === "True" ? null : broken("NotMonitored", deployment.monitored?.message ?? ""),
+};
 
 /** True if the agent has nothing to do, so that a pause or a schedule holds nothing back. */
 function isIdle({
@@ -104,20 +56,10 @@ function isIdle({
   return stagedDeploymentId === deploymentId && deploymentId === appliedDeploymentId && isReady && nonModified;
 }
 
-/** The clauses that break if only live resources differ. Fleet then also reports Ready=False. */
-const modifiedClauseNames: ReadonlySet<string> = new Set(["nonModified", "readyCondition"]);
-
-/** The first thing that keeps the content from running there; null if nothing does. */
-export function whyNotDeployed(subject: ClusterSubject, clauses = clusterClauses): Broken | null {
-  return firstBroken(clauses, subject);
-}
-
-/** True if the whole of rule C holds except for live resources that differ from the commit. */
-export function isOnlyModified(subject: ClusterSubject, clauses = clusterClauses): boolean {
-  return (
-    !subject.deployment.nonModified &&
-    clauses.every((clause) => modifiedClauseNames.has(clause.name) || clause.broken(subject) === null)
-  );
+/** True if the whole of rule C holds except for live resources that differ from the commit. Fleet then also reports Ready=False. */
+export function isOnlyModified(subject: ClusterSubject, clauses: Clauses<ClusterSubject>): boolean {
+  const { nonModified: _nonModified, readyCondition: _readyCondition, ...others } = clauses;
+  return !subject.deployment.nonModified && firstBroken(others, subject) === null;
 }
 
 /** True if the label `content-name` shows which content the cluster has: Fleet ≥ 0.14, not OCI, not HelmOps. */

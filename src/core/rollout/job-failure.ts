@@ -3,13 +3,7 @@ import { limits } from "../limits.ts";
 import type { RolloutMemory } from "./memory.ts";
 import type { Failure, Reason } from "./rollout.ts";
 import type { Subject } from "./scope.ts";
-
-/** The errors of Fleet's cloner, and of a poll for a revision or branch that does not exist. */
-export function isCloneError(message: string): boolean {
-  return /failed to (?:clone (?:main )?repo|reset clone dir|resolve revision)|commit not found for (?:revision|branch)/.test(
-    message,
-  );
-}
+import { isCloneError } from "./track-jobs.ts";
 
 /**
  * True if Fleet cannot read the repository, and the bundles have the commit from an earlier attempt. After a mistyped `revision`

@@ -1,10 +1,13 @@
-import type { BundleRecord, Place } from "../fleet/record.ts";
-import type { Assignment, Recalled } from "./assignment.ts";
-import type { JobOutcome } from "./is-applied.ts";
+import type { BundleRecord, GitRepoRecord, Place } from "../fleet/record.ts";
+import { clusterKeyOf } from "../fleet/record-key.ts";
+import { limits } from "../limits.ts";
+import { type Assignment, type Recalled, carryOver } from "./assignment.ts";
+import type { Trouble } from "./health.ts";
 import { type ReadyRule, readyRule } from "./ready-rule.ts";
 import type { ReasonCode } from "./reason-codes.ts";
 import type { RolloutKey } from "./rollout.ts";
-import type { Trouble } from "./health.ts";
+import { type JobMemory, noJob } from "./track-jobs.ts";
+import type { PollMemory } from "./track-polls.ts";
 
 /** A branch's head as its host reported it. `askedMs`: when the request was sent, to order the answer among other facts. */
 export interface BranchHead {
@@ -20,10 +23,12 @@ export interface ShownCommit {
 
 /**
  * The memory of a GitRepo's current rollout: times and observations that cannot be read again. It is independent of any
- * Notification's settings. Only track.ts and `ofItsRepository` update it. Times are milliseconds since the epoch; Infinity means
+ * Notification's settings. Only the transitions in this file set its fields. Times are milliseconds since the epoch; Infinity means
  * that the condition is not true.
  */
-export interface RolloutMemory {
+export type RolloutMemory = Readonly<Fields>;
+
+interface Fields {
   readonly rule: ReadyRule;
   key: RolloutKey | null;
   /** The last commit that was healthy on every cluster when the next rollout began, and since when; null if none was. */
@@ -48,8 +53,8 @@ export interface RolloutMemory {
   /** The time of the rollout's last progress. A repeated step does not count. */
   progressMs: number;
 
-  readonly job: JobMemory;
-  readonly polls: PollMemory;
+  job: JobMemory;
+  polls: PollMemory;
   /** Since when rule A holds without a break, and when it first held for the Job that was seen last. */
   appliedMs: number;
   firstAppliedMs: number;
@@ -65,7 +70,7 @@ export interface RolloutMemory {
   /** A commit that Fleet polled but refuses (Accepted=False), and since when. */
   refused: { readonly commit: string; readonly sinceMs: number } | null;
   /** Since when each part of rule A does not hold. */
-  readonly waits: Map<ReasonCode, number>;
+  waits: ReadonlyMap<ReasonCode, number>;
   /** True if there are as many BundleDeployments as the Bundles count. */
   hasAllDeployments: boolean;
   /** Since when `hasAllDeployments` has its value. */
@@ -77,38 +82,38 @@ export interface RolloutMemory {
   readonly bundlesByName: Map<string, BundleRecord>;
   /** Uid of a BundleDeployment with unanswered work → its cluster's last check-in when the work was given (track-answers.ts). */
   readonly unanswered: Map<string, number>;
-  /** What an earlier process stored, by `assignmentKey`; empty after the first look at the objects. */
-  recalled: ReadonlyMap<string, Recalled>;
-  /** The `errorKey`s that an earlier process stored; empty after the first look too. */
-  recalledErrors: ReadonlySet<string>;
-  /** `recalled` in the format of 0.1.0, by `troubleKey`. */
-  troubles: ReadonlyMap<string, Trouble>;
+  /** Empty after the first look at the objects. */
+  recalled: Recollection;
   /** The version of the view's change log that was seen; -1: all objects must be read. */
   version: number;
   trackedMs: number;
 }
 
-export interface JobMemory {
-  outcome: JobOutcome;
-  message: string;
-  /** `status.completionTime`; 0 if it was not seen. */
-  completedMs: number;
-  uid: string;
-  /** The number of the view's ended Jobs that were already processed. */
-  endedCount: number;
-  /** `status.lastPollingTriggered` when a Job was last missed: a later poll can replace that Job. */
-  missedPollMs: number;
+/** What an earlier process stored about the objects. */
+interface Recollection {
+  /** By `assignmentKey`. */
+  readonly assignments: ReadonlyMap<string, Recalled>;
+  readonly errorKeys: ReadonlySet<string>;
+  /** `assignments` in the format of 0.1.0, by the first eight characters of the uid. */
+  readonly troubles: ReadonlyMap<string, Trouble>;
 }
 
-export interface PollMemory {
-  /** The newest `status.lastPollingTriggered` seen. A write of the whole status was observed to set it back. */
-  newestMs: number;
-  pollingCommit: string;
-  /** Since when polls were seen to fail; Infinity if they do not. */
-  failingMs: number;
-  /** Polls since the rollout started that still show its commit. */
-  later: number;
-}
+const nothingRecalled: Recollection = { assignments: new Map(), errorKeys: new Set(), troubles: new Map() };
+
+/** What every attempt has to find out anew. */
+const unproven = {
+  hasMetRule: false,
+  appliedMs: Infinity,
+  firstAppliedMs: Infinity,
+  firstAppliedPollMs: Infinity,
+  confirmedMs: Infinity,
+  branchHead: null,
+  behindMs: Infinity,
+  waits: new Map(),
+  hasAllDeployments: false,
+  countedMs: Infinity,
+  version: -1,
+} satisfies Partial<Fields>;
 
 /** An empty memory. `rule` is for tests that leave a clause out. */
 export function newMemory(rule: ReadyRule = readyRule): RolloutMemory {
@@ -124,42 +129,150 @@ export function newMemory(rule: ReadyRule = readyRule): RolloutMemory {
     isChangedEverywhere: false,
     mayHaveComeEarlier: false,
     failedJob: null,
-    hasMetRule: false,
     progressMs: 0,
-    job: { outcome: "notSeen", message: "", completedMs: 0, uid: "", endedCount: 0, missedPollMs: 0 },
+    job: { ...noJob },
     polls: { newestMs: 0, pollingCommit: "", failingMs: Infinity, later: 0 },
-    appliedMs: Infinity,
-    firstAppliedMs: Infinity,
-    firstAppliedPollMs: Infinity,
-    confirmedMs: Infinity,
-    branchHead: null,
-    behindMs: Infinity,
     refused: null,
-    waits: new Map(),
-    hasAllDeployments: false,
-    countedMs: Infinity,
     bundles: new Map(),
     deployments: new Map(),
     unanswered: new Map(),
     bundlesByName: new Map(),
-    recalled: new Map(),
-    recalledErrors: new Set(),
-    troubles: new Map(),
-    version: -1,
+    recalled: nothingRecalled,
     trackedMs: 0,
+    ...unproven,
   };
 }
 
-export function isSameKey(one: RolloutKey, other: RolloutKey): boolean {
-  return (
-    one.commit === other.commit &&
-    one.generation === other.generation &&
-    one.forceSyncGeneration === other.forceSyncGeneration &&
-    one.gitRepoUid === other.gitRepoUid
-  );
+/**
+ * Begins an attempt. Nothing that the last one proved counts for it, but the assignments go on. `isConfirmed`: the last Job is known
+ * to have cloned its own commit. If not, it may have cloned this one, and so the clusters that it changed stay changed.
+ */
+export function beginAttempt(
+  memory: Fields,
+  { isConfirmed, ...next }: Pick<Fields, "former" | "failedJob"> & { key: RolloutKey; isConfirmed: boolean },
+  now: number,
+): void {
+  const {
+    job,
+    polls,
+    recalled: { assignments },
+  } = memory;
+  const from = memory.key?.commit ?? "";
+  const succession = { from, to: next.key.commit, isConfirmed, isRepeat: memory.commitMs < memory.startedMs };
+  for (const it of [...memory.bundles.values(), ...memory.deployments.values()])
+    carryOver(it, { ...succession, isUnseen: assignments.size > 0 && !assignments.has(it.key) });
+  if (from !== next.key.commit) {
+    if (isConfirmed) memory.removed.clusters.clear();
+    memory.removed.bundles.clear();
+    memory.isChangedEverywhere &&= !isConfirmed;
+    memory.mayHaveComeEarlier = !isConfirmed && from !== "";
+    memory.commitMs = now;
+  }
+  Object.assign(memory, unproven, next, { startedMs: now, progressMs: now });
+  memory.job = { ...noJob, endedCount: job.endedCount, missedPollMs: polls.newestMs };
+  memory.polls = { ...polls, later: 0 };
 }
 
-/** The key under which 0.1.0 stored a trouble. */
-export function troubleKey(uid: string): string {
-  return uid.slice(0, 8);
+/**
+ * Ends a restart, once the objects were compared with what was stored. If some have vanished, nobody knows from which clusters, so
+ * all count as changed. A rollout that was not stuck has no stored time of progress, and gets its full deadline again.
+ */
+export function forgetRecalled(memory: Fields, now: number): void {
+  const hasLostObjects = memory.recalled.assignments.size > memory.bundles.size + memory.deployments.size;
+  memory.isChangedEverywhere ||= hasLostObjects && !memory.hasMetRule;
+  if (memory.progressMs === Infinity) memory.progressMs = now;
+  memory.recalled = nothingRecalled;
+}
+
+/**
+ * Follows a commit that Fleet refuses (a restriction, a secret, a Job that cannot be made). It is only in `pollingCommit`
+ * (fleet-facts §1.1, step 3). After a restart a known refusal is due at once: the older commit must not be reported in between.
+ */
+export function followRefusal(memory: Fields, { pollingCommit, commit, accepted }: GitRepoRecord, now: number): void {
+  const isRefused = accepted?.status === "False" && pollingCommit !== "" && pollingCommit !== commit;
+  const sinceMs = memory.key?.commit === pollingCommit ? now - limits.refusedMs : now;
+  if (!isRefused) memory.refused = null;
+  else if (memory.refused?.commit !== pollingCommit) memory.refused = { commit: pollingCommit, sinceMs };
+}
+
+/** Notes which clauses of rule A are broken; each keeps its time. The first moment with none is the one that a poll must follow. */
+export function noteApplied(memory: Fields, codes: readonly ReasonCode[], now: number): void {
+  const lasting = [...memory.waits].filter(([code]) => codes.includes(code));
+  memory.waits = new Map([...lasting, ...codes.filter((it) => !memory.waits.has(it)).map((it) => [it, now] as const)]);
+  memory.appliedMs = codes.length > 0 ? Infinity : Math.min(memory.appliedMs, now);
+  if (codes.length > 0 || memory.firstAppliedMs !== Infinity) return;
+  memory.firstAppliedMs = now;
+  memory.firstAppliedPollMs = Math.max(memory.polls.newestMs, memory.job.completedMs);
+  memory.progressMs = now;
+}
+
+/** A new Job for the same commit clones again, so the earlier confirmation no longer counts. */
+export function forgetApplied(memory: Fields): void {
+  memory.firstAppliedMs = Infinity;
+  memory.firstAppliedPollMs = Infinity;
+  memory.confirmedMs = Infinity;
+}
+
+/** Notes that the commit was still the branch's head at `atMs`, after it was applied. The earliest proof counts. */
+export function confirm(memory: Fields, atMs: number): void {
+  memory.confirmedMs = Math.min(memory.confirmedMs, atMs);
+}
+
+/** Records the branch's head that `judge` asked for (`wantsBranchHeadAfterMs`), unless a later request was answered first. */
+export function answerBranchHead(memory: Fields, head: BranchHead): void {
+  if (memory.branchHead !== null && memory.branchHead.askedMs > head.askedMs) return;
+  memory.branchHead = head;
+  if (head.sha === memory.key?.commit && head.askedMs >= memory.firstAppliedMs) confirm(memory, head.askedMs);
+}
+
+/** Records whether Fleet is behind its branch. Returns true if that changes the memory. */
+export function noteBehind(memory: Fields, isBehind: boolean, now: number): boolean {
+  const before = memory.behindMs;
+  memory.behindMs = isBehind ? Math.min(before, now) : Infinity;
+  return memory.behindMs !== before;
+}
+
+export function noteShown(memory: Fields, shown: ShownCommit): void {
+  memory.shown = shown;
+}
+
+/** Starts the deadline of Fleet's controllers again. */
+export function noteProgress(memory: Fields, now: number): void {
+  memory.progressMs = now;
+}
+
+/**
+ * Forgets a deleted object. Until the whole rule has held, a lost BundleDeployment is a change of this rollout; later it is a
+ * cluster that leaves. The loss restarts the settle time also if the count was wrong before, because a target may not wait for the
+ * count (missing-deployments.ts).
+ */
+export function forgetObject(memory: Fields, uid: string): void {
+  const { bundles, bundlesByName, deployments, removed } = memory;
+  if (bundles.delete(uid)) for (const [name, it] of bundlesByName) if (it.uid === uid) bundlesByName.delete(name);
+  const place = deployments.get(uid)?.place;
+  if (place === undefined) return;
+  deployments.delete(uid);
+  memory.unanswered.delete(uid);
+  if (!memory.hasAllDeployments) memory.countedMs = Infinity;
+  if (memory.hasMetRule) return;
+  removed.clusters.set(clusterKeyOf(place), place);
+  removed.bundles.add(place.bundleName);
+}
+
+/** Notes that the objects were read up to `version` of the change log, and whether the BundleDeployments are all there. */
+export function noteCounted(memory: Fields, { version, hasAll }: { version: number; hasAll: boolean }, now: number): void {
+  memory.countedMs = hasAll === memory.hasAllDeployments ? Math.min(memory.countedMs, now) : now;
+  memory.hasAllDeployments = hasAll;
+  memory.version = version;
+}
+
+/** Ends a look at the GitRepo. */
+export function noteTracked(
+  memory: Fields,
+  { gitRepo, hasMetRule }: { gitRepo: GitRepoRecord; hasMetRule: boolean },
+  now: number,
+): void {
+  memory.followed = { branch: gitRepo.branch, revision: gitRepo.revision };
+  memory.hasMetRule = hasMetRule;
+  memory.trackedMs = now;
 }

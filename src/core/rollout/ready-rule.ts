@@ -1,4 +1,4 @@
-import type { Clause } from "./clause.ts";
+import type { Clauses } from "./clause.ts";
 import { type AppliedSubject, appliedClauses } from "./is-applied.ts";
 import { type BundleSubject, bundleClauses } from "./is-bundle-current.ts";
 import { type ConfirmedSubject, confirmedClauses } from "./is-confirmed.ts";
@@ -13,10 +13,10 @@ import { type ClusterSubject, clusterClauses } from "./is-deployed-on-cluster.ts
  * - `cluster` (rule C): each cluster runs that content, and its resources are ready.
  */
 export interface ReadyRule {
-  readonly applied: readonly Clause<AppliedSubject>[];
-  readonly confirmed: readonly Clause<ConfirmedSubject>[];
-  readonly bundle: readonly Clause<BundleSubject>[];
-  readonly cluster: readonly Clause<ClusterSubject>[];
+  readonly applied: Clauses<AppliedSubject>;
+  readonly confirmed: Clauses<ConfirmedSubject>;
+  readonly bundle: Clauses<BundleSubject>;
+  readonly cluster: Clauses<ClusterSubject>;
 }
 
 export const readyRule: ReadyRule = {

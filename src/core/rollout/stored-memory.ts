@@ -4,6 +4,7 @@ import { limits } from "../limits.ts";
 import { Alarm } from "./alarm.ts";
 import { type RolloutMemory, newMemory } from "./memory.ts";
 import type { Trouble } from "./health.ts";
+import type { ReasonCode } from "./reason-codes.ts";
 import { recallAssignments, splitKeys, storeAssignments, storedAssignments } from "./stored-assignments.ts";
 
 /** The stored length of a failed Job's message. */
@@ -45,11 +46,11 @@ const stored = z.object({
       failedJob: z.object({ commit: z.string(), cause: z.string(), sinceMs: z.number() }).optional(),
     })
     .optional(),
-  /** By `troubleKey`: [brokenMs, errorMs or null]. Written empty, because 0.1.0 requires the field. */
+  /** By the first eight characters of a uid: [brokenMs, errorMs or null]. Written empty, because 0.1.0 requires the field. */
   troubles: z.record(z.string(), z.tuple([z.number(), z.number().nullable()])),
-  /** By `troubleKey`: `Health.unhealthyMs` of relapsed BundleDeployments. */
+  /** By the same keys: `Health.unhealthyMs` of relapsed BundleDeployments. */
   relapses: z.record(z.string(), z.number()).default({}),
-  /** By `troubleKey`: entries of `RolloutMemory.unanswered`. */
+  /** By the same keys: entries of `RolloutMemory.unanswered`. */
   unanswered: z.record(z.string(), z.number()).default({}),
 });
 
@@ -102,33 +103,37 @@ export function restoreMemory(text: string): RolloutMemory | null {
   const parsed = stored.safeParse(parseJson(text));
   if (!parsed.success) return null;
   const value = parsed.data;
-  const memory = newMemory();
-  memory.key = value.key;
-  memory.followed = { branch: value.branch, revision: value.revision };
-  memory.startedMs = value.startedMs;
-  memory.hasMetRule = value.held;
-  memory.progressMs = value.stuckSinceMs ?? Infinity;
-  memory.behindMs = value.behindMs ?? Infinity;
-  memory.job.outcome = value.job;
-  memory.job.message = value.jobMessage;
-  if (value.applied !== null) {
-    memory.firstAppliedMs = value.applied.ms;
-    memory.firstAppliedPollMs = value.applied.pollMs;
-    memory.polls.newestMs = value.applied.pollMs;
-    if (value.confirmed) memory.confirmedMs = value.applied.ms;
-  }
-  memory.polls.later = value.wanted ? 2 : 0;
-  for (const [code, sinceMs] of Object.entries(value.waits)) memory.waits.set(code as never, sinceMs);
-  const { objects } = value;
-  memory.commitMs = objects?.commitMs ?? value.startedMs;
-  memory.isChangedEverywhere = objects?.everywhere ?? value.changed;
-  memory.failedJob = objects?.failedJob ?? null;
-  for (const it of objects?.removed ?? []) memory.removed.clusters.set(clusterKeyOf(it), it);
-  for (const it of objects?.removedBundles ?? []) memory.removed.bundles.add(it);
-  if (objects === undefined) memory.troubles = formerTroubles(value);
-  else memory.recalled = recallAssignments(objects, value.startedMs);
-  memory.recalledErrors = new Set(splitKeys(objects?.errors ?? ""));
-  return memory;
+  const { objects, applied, startedMs } = value;
+  const { commitMs = startedMs, everywhere = value.changed, failedJob = null, errors = "" } = objects ?? {};
+  const { ms: firstAppliedMs = Infinity, pollMs } = applied ?? {};
+  const empty = newMemory();
+  return {
+    ...empty,
+    key: value.key,
+    followed: { branch: value.branch, revision: value.revision },
+    startedMs,
+    commitMs,
+    removed: {
+      clusters: new Map(objects?.removed?.map((it) => [clusterKeyOf(it), it])),
+      bundles: new Set(objects?.removedBundles),
+    },
+    isChangedEverywhere: everywhere,
+    failedJob,
+    hasMetRule: value.held,
+    progressMs: value.stuckSinceMs ?? Infinity,
+    behindMs: value.behindMs ?? Infinity,
+    job: { ...empty.job, outcome: value.job, message: value.jobMessage },
+    polls: { ...empty.polls, newestMs: pollMs ?? 0, later: value.wanted ? 2 : 0 },
+    firstAppliedMs,
+    firstAppliedPollMs: pollMs ?? Infinity,
+    confirmedMs: value.confirmed ? firstAppliedMs : Infinity,
+    waits: new Map(Object.entries(value.waits) as [ReasonCode, number][]),
+    recalled: {
+      assignments: objects === undefined ? new Map() : recallAssignments(objects, startedMs),
+      errorKeys: new Set(splitKeys(errors)),
+      troubles: formerTroubles(value),
+    },
+  };
 }
 
 function formerTroubles({ troubles, relapses, unanswered }: z.infer<typeof stored>): ReadonlyMap<string, Trouble> {

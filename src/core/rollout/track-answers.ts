@@ -1,9 +1,8 @@
 import type { GitRepoView } from "../fleet/inventory.ts";
-import type { BundleDeploymentRecord, ClusterRecord } from "../fleet/record.ts";
+import type { ClusterRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
 import { type Broken, broken } from "./clause.ts";
-import type { Health } from "./health.ts";
-import type { RolloutMemory } from "./memory.ts";
+import { type RolloutMemory, noteProgress } from "./memory.ts";
 import { reasonCodes } from "./reason-codes.ts";
 
 /** An agent checks in while Helm works. So a check-in confirms an older error only after the agent has had this long. */
@@ -17,13 +16,10 @@ export const agentWorkMs = 60_000;
  */
 export function followAnswer(
   memory: RolloutMemory,
-  { health, deployment, cluster, isGiven, workSinceMs }: Followed,
+  { uid, cluster, isGiven, hasReported, workSinceMs }: Followed,
   now: number,
 ): Answer {
   const { unanswered } = memory;
-  const { uid, reportedMs } = deployment;
-  const hasReported = reportedMs !== health.reportedMs;
-  health.reportedMs = reportedMs;
   if (isGiven && !hasReported) unanswered.set(uid, cluster?.lastSeenMs ?? 0);
   const givenMs = unanswered.get(uid);
   if (givenMs === undefined) return { isOpen: false, isBack: false };
@@ -34,9 +30,10 @@ export function followAnswer(
   if (!isOpen) {
     unanswered.delete(uid);
     // An answer is progress: the clusters that waited for this one get their full deadline.
-    memory.progressMs = now;
+    noteProgress(memory, now);
   } else if (hasCheckedIn) {
-    // The entry moves to just before the check-in: that still counts as a check-in, and no longer as a return.
+    // The agent is there, but may still be busy. The next pass must see the check-in again, so the entry stays before it. It must
+    // not see the long gap again, or it would restart the deadline each time. An entry just before the check-in does both.
     unanswered.set(uid, cluster.lastSeenMs - 1);
   }
   return { isOpen, isBack };
@@ -50,21 +47,24 @@ interface Answer {
 }
 
 interface Followed {
-  readonly health: Health;
-  readonly deployment: BundleDeploymentRecord;
+  readonly uid: string;
   readonly cluster: ClusterRecord | null;
   /** The BundleDeployment is new, or its deploymentID has changed. */
   readonly isGiven: boolean;
+  /** The agent has changed the status since the last look. */
+  readonly hasReported: boolean;
   /** Since when the agent has had the work; Infinity if it has none. */
   readonly workSinceMs: number;
 }
 
 /** Unanswered BundleDeployments whose cluster has checked in. The change log misses them, because they did not change. */
 export function newlyCheckedIn({ unanswered }: RolloutMemory, view: GitRepoView): readonly string[] {
-  return [...unanswered].flatMap(([uid, givenMs]) => {
+  const uids: string[] = [];
+  unanswered.forEach((givenMs, uid) => {
     const deployment = view.bundleDeployments.get(uid);
-    return deployment !== undefined && (view.clusterOf(deployment)?.lastSeenMs ?? 0) > givenMs ? [uid] : [];
+    if (deployment !== undefined && (view.clusterOf(deployment)?.lastSeenMs ?? 0) > givenMs) uids.push(uid);
   });
+  return uids;
 }
 
 /** True if the problem comes from the agent's own report in the BundleDeployment. */

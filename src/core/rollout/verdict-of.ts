@@ -48,19 +48,19 @@ export function verdictOf(
   const { work, deadline } = reasonCodes[code];
   if (work === "settings") return waiting;
   if (deadline !== "grace" && deadline !== "cluster") return updating;
-  // A cluster that was offline gets the full deadline once it is back.
-  const brokenMs = Math.max(health.brokenMs, cluster?.backMs ?? 0);
   const isError = deadline === "grace" || health.errorMs !== Infinity || (code === "NotReady" && health.isResourceError);
-  const { atMs, isOverdue, needsCheckin } = isError ? errorDeadline(health, scope) : workDeadline(health, scope, brokenMs);
-  // An agent that has not checked in since may be offline, which shows only after 45 min, and its resources may be ready by now.
-  // A check-in has the GitRepo judged again.
-  const isUnproven = needsCheckin && cluster !== null && cluster.lastSeenMs < health.brokenMs;
+  // Without an error the status says only "not done". An agent that has not checked in since may be offline, which shows only
+  // after 45 min, and its resources may be ready by now. In a crash loop it reports each round, which shows that it is online.
+  const isLooping = code === "NotReady" && health.hasRelapsed;
+  const isUnproven = !isError && !isLooping && cluster !== null && cluster.lastSeenMs < health.brokenMs;
   if (isOffline(cluster, alarm)) return { ...waiting, status: "offline", showsError: !isUnproven };
   // No object changes when the agent has had its time (track-answers.ts).
   if (code === "AwaitingAgent") alarm.passed(health.brokenMs + agentWorkMs);
+  // A check-in has the GitRepo judged again.
   if (isUnproven) return waiting;
+  const atMs = isError ? errorDueMs(health, scope) : workDueMs(health, cluster, scope);
   if (!alarm.passed(atMs)) return { ...updating, showsError: isError };
-  return { ...updating, status: "failed", isOverdue, showsError: isError, failedMs: atMs };
+  return { ...updating, status: "failed", isOverdue: !isError && code !== "NotReady", showsError: isError, failedMs: atMs };
 }
 
 function readySince(okMs: number): Verdict {
@@ -79,29 +79,17 @@ export function graceEndMs(
   return timing.isErrorGraceChosen === true || isInDoubt ? endMs : Math.min(endMs, permanentMs + limits.errorGraceMinMs);
 }
 
-/** When a problem on a cluster becomes a failure if nothing changes. */
-interface Deadline {
-  readonly atMs: number;
-  readonly isOverdue: boolean;
-  /** The status says only "not done", and is stale if the agent has gone silent. A failure then needs a later check-in. */
-  readonly needsCheckin: boolean;
-}
-
-function errorDeadline(health: Health, scope: Scope): Deadline {
+function errorDueMs(health: Health, scope: Scope): number {
   const { code, codeMs, errorMs } = health;
-  const sinceMs = errorMs === Infinity ? codeMs : errorMs;
   // Helm's errors of this kind are not tried again (fleet-facts §2.1).
-  const atMs = code === "NotInstalled" ? codeMs + limits.errorGraceMinMs : graceEndMs(health, sinceMs, scope);
-  return { atMs, isOverdue: false, needsCheckin: false };
+  if (code === "NotInstalled") return codeMs + limits.errorGraceMinMs;
+  return graceEndMs(health, errorMs === Infinity ? codeMs : errorMs, scope);
 }
 
-/** `brokenMs`: the time from which the deadline counts. */
-function workDeadline(health: Health, { timing }: Scope, brokenMs: number): Deadline {
-  const atMs = brokenMs + timing.notReadyDeadlineMs;
-  if (health.code !== "NotReady") return { atMs, isOverdue: true, needsCheckin: true };
-  // The agent reports each round of a crash loop, which shows that it is online.
-  const needsCheckin = !health.hasRelapsed;
-  return { atMs: Math.min(atMs, relapseDueMs(health, timing.notReadyDeadlineMs)), isOverdue: false, needsCheckin };
+/** A cluster that was offline gets the full deadline once it is back. */
+function workDueMs(health: Health, cluster: ClusterRecord | null, { timing }: Scope): number {
+  const dueMs = Math.max(health.brokenMs, cluster?.backMs ?? 0) + timing.notReadyDeadlineMs;
+  return health.code === "NotReady" ? Math.min(dueMs, relapseDueMs(health, timing.notReadyDeadlineMs)) : dueMs;
 }
 
 /**

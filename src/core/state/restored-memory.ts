@@ -4,8 +4,8 @@ import type { GitRepoRecord } from "../fleet/record.ts";
 import { memoryIn } from "../group/member-memories.ts";
 import { isOfGroup } from "../group/repository-group.ts";
 import { repositoryKeyOf } from "../history/parse-repository.ts";
+import { type RolloutMemory, noteShown } from "../rollout/memory.ts";
 import { restoreMemory } from "../rollout/stored-memory.ts";
-import type { RolloutMemory } from "../rollout/track.ts";
 import { streamsOf } from "./streams-of.ts";
 
 /** The stored memory of a GitRepo's rollout, even of a deleted GitRepo. */
@@ -28,6 +28,6 @@ export function memoryAmong(all: readonly StreamState[], uid: string): RolloutMe
   const kept = found.find((it) => it.isAttached) ?? found[0];
   if (kept === undefined) return null;
   const { memory, repo } = kept;
-  memory.shown = { commit: memory.key?.commit ?? "", repository: repositoryKeyOf(repo) };
+  noteShown(memory, { commit: memory.key?.commit ?? "", repository: repositoryKeyOf(repo) });
   return memory;
 }

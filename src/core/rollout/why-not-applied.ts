@@ -1,34 +1,33 @@
 import type { GitRepoView } from "../fleet/inventory.ts";
-import type { GitRepoRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
-import type { AppliedSubject } from "./is-applied.ts";
-import { type ConfirmedSubject, isPollTooLate } from "./is-confirmed.ts";
+import { type Broken, allBroken } from "./clause.ts";
+import { isPollTooLate } from "./is-confirmed.ts";
 import type { RolloutMemory } from "./memory.ts";
 
 /** The wait for Fleet to follow, after the host showed another branch head than the commit that was just deployed. */
 const branchHeadMovedMs = 60_000;
 
-/** The input of rule A: the current GitRepo and the last seen state of the commit's Job. */
-export function appliedSubject(memory: RolloutMemory, view: GitRepoView, now: number): AppliedSubject {
+/** The broken clauses of rule A; empty if the commit's bundles are in the API. */
+export function whyNotApplied(memory: RolloutMemory, view: GitRepoView, now: number): readonly Broken[] {
   const { job, key } = memory;
-  const commit = key?.commit ?? "";
-  return {
+  return allBroken(memory.rule.applied, {
     gitRepo: view.gitRepo,
-    commit,
+    commit: key?.commit ?? "",
     jobOutcome: job.outcome,
     jobMessage: job.message,
     isAppliedWithoutJob: job.outcome === "notSeen" && isAppliedWithoutJob(memory, view, now),
-  };
+  });
 }
 
-export function confirmedSubject(memory: RolloutMemory, gitRepo: GitRepoRecord, now: number): ConfirmedSubject {
+/** The clauses that keep an applied commit from being confirmed; empty if it is confirmed. */
+export function whyNotConfirmed(memory: RolloutMemory, { gitRepo }: GitRepoView, now: number): readonly Broken[] {
   const { branchHead, confirmedMs, firstAppliedMs, key } = memory;
   const isHeadMoved =
     branchHead !== null &&
     branchHead.sha !== key?.commit &&
     branchHead.askedMs >= firstAppliedMs &&
     now < branchHead.askedMs + branchHeadMovedMs;
-  return { gitRepo, commit: key?.commit ?? "", confirmedMs, isHeadMoved };
+  return allBroken(memory.rule.confirmed, { gitRepo, commit: key?.commit ?? "", confirmedMs, isHeadMoved });
 }
 
 /** If a Job was missed (a restart, a watch gap), a later poll and the labels of all bundles replace it (fleet-facts §1.3). */
