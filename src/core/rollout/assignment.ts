@@ -42,6 +42,14 @@ interface Fields {
   key: string;
   /** Identifies the object and its last report of an error in storage; "" if it had none. Unlike `key`, it survives new ids. */
   errorKey: string;
+  /** The stored form of its trouble, so that only what has changed is worked out again. Every look at the object drops it. */
+  troubleRow: TroubleRow | undefined;
+}
+
+/** Troubles with the same `group` share a row in storage. */
+export interface TroubleRow {
+  readonly group: string;
+  readonly numbers: readonly number[];
 }
 
 /** What an earlier process knew about an object. */
@@ -65,6 +73,7 @@ export function newAssignment(): Assignment {
     reportedMs: 0,
     key: "",
     errorKey: "",
+    troubleRow: undefined,
   };
 }
 
@@ -119,8 +128,14 @@ export function observe(assignment: Fields, finding: Finding & { readonly isLabe
   const isProgress = (isLabelled && labelledMs === Infinity) || (found === null && !health.hasBeenOk);
   assignment.labelledMs = isLabelled ? Math.min(labelledMs, now) : Infinity;
   assignment.hasWorked ||= found !== null && reasonCodes[found.code].isWork === true;
+  assignment.troubleRow = undefined;
   follow(health, finding, now);
   return isProgress;
+}
+
+export function keepTroubleRow(assignment: Fields, row: TroubleRow): TroubleRow {
+  assignment.troubleRow = row;
+  return row;
 }
 
 export interface Succession {

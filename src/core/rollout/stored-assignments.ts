@@ -2,7 +2,7 @@ import { hash } from "node:crypto";
 import { z } from "zod";
 import { limits } from "../limits.ts";
 import type { Alarm } from "./alarm.ts";
-import type { Assignment, Recalled } from "./assignment.ts";
+import { type Assignment, type Recalled, type TroubleRow, keepTroubleRow } from "./assignment.ts";
 import type { RolloutMemory } from "./memory.ts";
 
 /** 36 bits: among 1,000 objects, a changed one takes an old key once in 70 million times. */
@@ -19,7 +19,7 @@ const stagings = ["no", "withLabel", "later", "unconfirmed"] as const;
 
 /**
  * Objects in the same state share a row: `KEYS,COMMIT,STAGED`, with indexes into `commits` and `stagings`. A trouble adds
- * `hasRun`, `unhealthyMs` and the times of `timesOf`, counted from the rollout's start. Numbers are in base 36; Infinity is empty.
+ * `hasRun`, `unhealthyMs` and the times of `troubleRowOf`, counted from the rollout's start. Numbers are in base 36; Infinity is empty.
  * `errors` joins the `errorKey`s of the troubles, and is absent if there are none.
  */
 export const storedAssignments = z.object({
@@ -32,7 +32,8 @@ type Stored = z.infer<typeof storedAssignments>;
 interface Row {
   readonly keys: string[];
   readonly brokenMs: number;
-  numbers: readonly number[];
+  readonly commit: number;
+  readonly numbers: number[];
 }
 
 /** Troubles come first, the oldest on top. An object that does not fit counts as changed after a restart. */
@@ -41,33 +42,32 @@ export function storeAssignments(memory: RolloutMemory, alarm: Alarm): Stored {
   const rows = new Map<number | string, Row>();
   const errorKeys: string[] = [];
   const add = (assignment: Assignment, uid: string) => {
-    const { key, changedBy, hasRun, health } = assignment;
+    const { key, changedBy, errorKey, troubleRow } = assignment;
     if (!commits.includes(changedBy)) commits.push(changedBy);
     const commit = commits.indexOf(changedBy);
     const staged = stagings.indexOf(assignment.staged);
-    if (!hasTrouble(assignment, alarm)) {
-      const group = commit * stagings.length + staged;
-      if (!rows.has(group)) rows.set(group, { keys: [], brokenMs: Number.MAX_VALUE, numbers: [commit, staged] });
-      rows.get(group)?.keys.push(key);
-      return;
+    const trouble = hasTrouble(assignment, alarm) ? (troubleRow ?? troubleRowOf(assignment, uid, memory)) : undefined;
+    const group = trouble?.group ?? commit * stagings.length + staged;
+    let row = rows.get(group);
+    if (row === undefined) {
+      const numbers = [...(trouble?.numbers ?? [staged])];
+      row = { keys: [], brokenMs: trouble === undefined ? Number.MAX_VALUE : (numbers[3] ?? 0), commit, numbers };
+      rows.set(group, row);
     }
-    errorKeys.push(assignment.errorKey);
-    const state = [commit, staged, Number(hasRun), health.hasRelapsed ? health.unhealthyMs : 0];
-    const times = timesOf(assignment, memory.unanswered.get(uid)).map((it) => it - memory.startedMs);
-    // Troubles of the same second share the times of the oldest, which is the one that fails the rollout.
-    const group = [...state, ...times.map((it) => Math.floor(it / 1_000))].join();
-    const row = rows.get(group) ?? { keys: [], brokenMs: times[0] ?? 0, numbers: [] };
-    row.numbers = [...state, ...times].map((it, index) => Math.min(it, row.numbers[index] ?? it));
     row.keys.push(key);
-    rows.set(group, row);
+    if (trouble === undefined) return;
+    errorKeys.push(errorKey);
+    // Troubles of the same second share the times of the oldest, which is the one that fails the rollout.
+    const { numbers } = row;
+    trouble.numbers.forEach((it, index) => (numbers[index] = Math.min(it, numbers[index] ?? it)));
   };
   memory.bundles.forEach(add);
   memory.deployments.forEach(add);
   let freeBytes = rowsBytesMax;
   const texts = [...rows.values()]
     .sort((one, other) => one.brokenMs - other.brokenMs)
-    .flatMap(({ keys, numbers }) => {
-      const state = numbers.map((it) => (it === Infinity ? "" : Math.floor(it).toString(36))).join();
+    .flatMap(({ keys, commit, numbers }) => {
+      const state = [commit, ...numbers].map((it) => (it === Infinity ? "" : Math.floor(it).toString(36))).join();
       const fitting = keys.slice(0, Math.max(0, (freeBytes - state.length) / keyLength)).join("");
       freeBytes -= fitting.length + state.length;
       return fitting === "" ? [] : [`${fitting},${state}`];
@@ -84,10 +84,15 @@ function hasTrouble({ health }: Assignment, alarm: Alarm): boolean {
   return showsError || hasRelapsed || alarm.passed(brokenMs + limits.storedSinceMs);
 }
 
-function timesOf({ health }: Assignment, givenMs = Infinity): readonly number[] {
-  if (health.code === null) return [];
+function troubleRowOf(assignment: Assignment, uid: string, { unanswered, startedMs }: RolloutMemory): TroubleRow {
+  const { changedBy, staged, hasRun, health } = assignment;
+  const { code, brokenMs, codeMs, errorMs, permanentMs } = health;
+  const state = [stagings.indexOf(staged), Number(hasRun), health.hasRelapsed ? health.unhealthyMs : 0];
   // Each retry after an error changes the code, but no deadline.
-  return [health.brokenMs, health.errorMs === Infinity ? health.codeMs : Infinity, health.errorMs, health.permanentMs, givenMs];
+  const since = [brokenMs, errorMs === Infinity ? codeMs : Infinity, errorMs, permanentMs, unanswered.get(uid) ?? Infinity];
+  const times = code === null ? [] : since.map((it) => it - startedMs);
+  const group = [changedBy, ...state, ...times.map((it) => Math.floor(it / 1_000))].join();
+  return keepTroubleRow(assignment, { group, numbers: [...state, ...times] });
 }
 
 /** By `assignmentKey`. */
