@@ -52,7 +52,7 @@ describe("random stories in the simulated Fleet: commits good and bad, reverts, 
   });
 
   test("counter-test: trusting Fleet's commit gives a false success in nearly every story", () => {
-    const rule = { applied: [], confirmed: [], bundle: {}, cluster: {} };
+    const rule = { applied: {}, confirmed: {}, bundle: {}, cluster: {} };
     expect(liars(play({ isSlow: true, rule }, 50)).length).toBeGreaterThan(40);
   });
 });

@@ -75,8 +75,10 @@ test.each(readdirSync(folder))("every rollout that %s remembered is read, with i
     const memory = restoreMemory(text);
     const isChangedEverywhere = objects === undefined ? changed : objects.everywhere === true;
     expect(memory).toMatchObject({ key, startedMs, isChangedEverywhere, hasMetRule: held });
-    expect([...(memory?.recalled.keys() ?? [])].join("")).toBe((objects?.rows ?? []).map((it) => it.split(",")[0]).join(""));
+    expect([...(memory?.recalled.assignments.keys() ?? [])].join("")).toBe(
+      (objects?.rows ?? []).map((it) => it.split(",")[0]).join(""),
+    );
     for (const [uid, [brokenMs, errorMs]] of Object.entries(troubles as Record<string, (number | null)[]>))
-      expect(memory?.troubles.get(uid)).toMatchObject({ brokenMs, errorMs: errorMs ?? Infinity });
+      expect(memory?.recalled.troubles.get(uid)).toMatchObject({ brokenMs, errorMs: errorMs ?? Infinity });
   }
 });

@@ -1,0 +1,23 @@
+import { expect, test } from "vitest";
+import { type ReasonCode, isConfirmation, reasonCodes } from "./reason-codes.ts";
+import { overdueSentence } from "./reason-sentence.ts";
+
+const codes = Object.keys(reasonCodes) as ReasonCode[];
+
+test("only these reasons let a commit look deployed, and a poll or the settle time ranks last", () => {
+  expect(codes.filter((code) => isConfirmation({ code }))).toEqual([
+    "JobNotSeen",
+    "AwaitingPoll",
+    "AwaitingBranchHead",
+    "Settling",
+  ]);
+  const lastOfClusters = Math.max(...codes.filter((it) => reasonCodes[it].part === "C").map((it) => reasonCodes[it].rank));
+  expect(codes.filter((it) => reasonCodes[it].rank > lastOfClusters)).toEqual(["AwaitingPoll", "AwaitingBranchHead", "Settling"]);
+});
+
+test.each<[ReasonCode, string]>([
+  ["BundleCommit", "the bundle still has another commit (bundle web): why"],
+  ["OutOfSync", "the rolloutStrategy holds the change back (bundle web): why"],
+])("after its deadline, %s says: %s", (code, expected) => {
+  expect(overdueSentence({ code, bundle: "web", cluster: "", message: "why", sinceMs: 0 })).toBe(expected);
+});
