@@ -140,6 +140,8 @@ function forbidden(path, target) {
   if (target.startsWith("simulator/") && path.startsWith("src/") && !path.startsWith("src/commands/demo")) {
     return "only commands/demo, tests and bench import simulator/";
   }
+  if (path.startsWith("simulator/") && target.startsWith("src/commands/"))
+    return "simulator/ comes before commands/, which imports it; move the shared part to the room that owns it";
   if (!path.startsWith("src/") || !target.startsWith("src/")) return null;
   if (targetRoom === "commands" && room !== "commands" && room !== "main.ts")
     return "nothing imports commands/; move the shared part to the room that owns it";

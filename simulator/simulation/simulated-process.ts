@@ -1,12 +1,11 @@
 import { newCoreState, type CoreState } from "../../src/core/state/core-state.ts";
-import { shutdownMs } from "../../src/commands/run/term.ts";
 import { anyRepository } from "../../src/core/notification/resolving/repository-policy.ts";
 import { accountKey } from "../../src/core/destination/account.ts";
 import type { Send } from "../../src/core/delivery/stream/effect.ts";
 import { runningCommit } from "../../src/destinations/commit-marks.ts";
 import type { DestinationIo } from "../../src/destinations/destination.ts";
 import { Actor } from "../../src/engine/actor.ts";
-import { Engine } from "../../src/engine/engine.ts";
+import { Engine, shutdownMs } from "../../src/engine/engine.ts";
 import { RateLimits } from "../../src/hosts/github/rate-limits.ts";
 import type { Clock } from "../../src/clock/clock.ts";
 import { SlotMemories } from "../../src/engine/slot-memories.ts";

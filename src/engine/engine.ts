@@ -6,6 +6,9 @@ import { type CoreInput, dueMs, step } from "../core/step.ts";
 import type { Actor } from "./actor.ts";
 import type { Clock } from "../clock/clock.ts";
 
+/** The longest wait for `idle` after `drain`: from SIGTERM to exit 0. Kubernetes kills after 30 s. */
+export const shutdownMs = 10_000;
+
 /**
  * The loop: takes inputs, lets the core decide, performs the effects, and feeds their results back. The core never awaits.
  * A turn runs as soon as the event loop is free and takes all waiting inputs, so a burst of changes is judged once.

@@ -9,7 +9,7 @@ import { queuedMessagesMax, queuedBytesMax } from "../../src/core/delivery/strea
 import { deliveryBytesMax } from "../../src/core/delivery/stream/part.ts";
 import { retryMaxMs } from "../../src/core/delivery/stream/front.ts";
 import { unknownHostInFlightMax, breakerFailures } from "../../src/core/delivery/stream/endpoint.ts";
-import { shutdownMs } from "../../src/commands/run/term.ts";
+import { shutdownMs } from "../../src/engine/engine.ts";
 import { orphanKeptMs } from "../../src/core/delivery/deciding/orphan.ts";
 import { savesInFlightMax } from "../../src/core/delivery/storage/storage.ts";
 import { templateStepsMax, templateOutputMax } from "../../src/core/template/evaluate-limits.ts";

@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import type { ProductProcess } from "../../simulator/product-process.ts";
-import { shutdownMs } from "../../src/commands/run/term.ts";
+import { shutdownMs } from "../../src/engine/engine.ts";
 import { type Followed, follow } from "./follow.ts";
 import { MirroredObjects } from "./mirrored-objects.ts";
 import { PlayedFleet } from "./played-fleet.ts";

@@ -63,6 +63,7 @@ describe("lint keeps the core pure, and gives the remedy", () => {
     ["src/core/attic/sample.ts", 'import "../step.ts";', "is in no room of the core"],
     ["src/engine/sample.ts", 'import { x } from "../commands/run.ts";\nexport const y = x;', "nothing imports commands/"],
     ["src/engine/sample.ts", 'import { x } from "../../simulator/world/git.ts";\nexport const y = x;', "import simulator/"],
+    ["simulator/world/sample.ts", 'import "../../src/commands/run/term.ts";', "simulator/ comes before commands/"],
   ])("rooms: %s", async (path, source, reason) => {
     expect(await lint(path, source)).toContain(reason);
   });

@@ -7,7 +7,7 @@ import type { Repository } from "../../core/history/relation.ts";
 import type { DestinationIo, Instance } from "../../destinations/destination.ts";
 import { rerunChecks } from "../../hosts/github/rerun-checks.ts";
 import { Actor } from "../../engine/actor.ts";
-import { Engine } from "../../engine/engine.ts";
+import { Engine, shutdownMs } from "../../engine/engine.ts";
 import { createNotes } from "../../engine/notes.ts";
 import { SlotMemories } from "../../engine/slot-memories.ts";
 import { withinDeadline } from "../../clock/within-deadline.ts";
@@ -37,9 +37,6 @@ import { destinationIo } from "../destination-io.ts";
 import { Reporter } from "./reporter.ts";
 import { gitHubHost } from "../../hosts/github/github-host.ts";
 import { connectHosts } from "../../hosts/connect-hosts.ts";
-
-/** SIGTERM to exit 0. Kubernetes kills after 30 s. */
-export const shutdownMs = 10_000;
 
 export interface TermOptions {
   readonly clock: Clock;
