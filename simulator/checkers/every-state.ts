@@ -175,7 +175,7 @@ function beginning(world: SimulatedWorld, { gitRepo, by }: Listener, wanted: Wan
   const seenMs = pollMaxMs(world) + rolloutMs;
   // A resource that was changed by hand makes the next commit fail, even a good commit.
   const isDrifted = world.truth
-    .standings({ gitRepo: gitRepo.name, tree })
+    .spells({ gitRepo: gitRepo.name, tree })
     .some((it) => it.kind === "drifted" && it.fromMs < toMs && it.toMs > fromMs);
   // If an earlier commit's Job cloned this one, its error has had its grace already.
   const isCloned = world.fleet.strayClones.some((it) => it.gitRepo === gitRepo.name && it.sha === commit);
@@ -194,20 +194,18 @@ function outcomes(world: SimulatedWorld, listener: Listener, { sha: commit, ...w
   const { gitRepo, by } = listener;
   // Two later polls confirm a step back if GitHub does not (core/rollout/is-wanted.ts).
   const confirmedMs = isForward(world, gitRepo, { ...wanted, sha: commit }) ? 0 : 2 * pollMaxMs(world);
-  const standings = world.truth.standings({ gitRepo: gitRepo.name, tree: repositoryWith(gitRepo, commit).commit(commit).tree });
-  return standings.flatMap((standing): State[] => {
-    const span = { fromMs: Math.max(standing.fromMs, wanted.fromMs), toMs: Math.min(standing.toMs, wanted.toMs) };
-    if (span.fromMs >= span.toMs || standing.kind === "unknown") return [];
+  const spells = world.truth.spells({ gitRepo: gitRepo.name, tree: repositoryWith(gitRepo, commit).commit(commit).tree });
+  return spells.flatMap((spell): State[] => {
+    const span = { fromMs: Math.max(spell.fromMs, wanted.fromMs), toMs: Math.min(spell.toMs, wanted.toMs) };
+    if (span.fromMs >= span.toMs || spell.kind === "unknown") return [];
     const seenMs = pollMaxMs(world) + rolloutMs + confirmedMs + world.questions.waitedMs(commit, [span.fromMs, span.toMs]);
     // While the GitRepo is paused, a commit neither runs nor fails, whatever the clusters hold.
     if (gitRepo.pauses?.some((it) => it.fromMs < span.toMs && it.toMs > span.fromMs) === true) return [];
-    if (standing.kind !== "held") {
-      if (
-        fellIllUntold(listener, { commit, ranBefore: standings.some((it) => it.kind === "held" && it.toMs <= standing.fromMs) })
-      )
+    if (spell.kind !== "held") {
+      if (fellIllUntold(listener, { commit, ranBefore: spells.some((it) => it.kind === "held" && it.toMs <= spell.fromMs) }))
         return [];
       // A problem that was there before counts only after the agent has checked in.
-      const graceMs = seenMs + checkinMs + timeOf(by, standing.kind === "drifted" ? "errorGrace" : "notReadyDeadline");
+      const graceMs = seenMs + checkinMs + timeOf(by, spell.kind === "drifted" ? "errorGrace" : "notReadyDeadline");
       return [{ ...span, commit, what: "fails", saidBy: failed, graceMs }];
     }
     if (!isKnown(world, listener, { ...span, begunMs: wanted.begunMs })) return [];

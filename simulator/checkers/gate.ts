@@ -60,7 +60,7 @@ function earnedIn(world: SimulatedWorld, { context, sha, sinceMs, ms: lastMs }: 
   let mostMs = 0;
   let deniedMs = 0;
   let isDip = true;
-  for (const { fromMs, toMs, kind } of world.truth.standings({ gitRepo, tree })) {
+  for (const { fromMs, toMs, kind } of world.truth.spells({ gitRepo, tree })) {
     if (fromMs > lastMs) break;
     const untilMs = Math.min(toMs, lastMs);
     if (world.truth.wasTrue({ gitRepo, tree, target }, [fromMs, fromMs])) {

@@ -131,15 +131,15 @@ export interface PromisesView {
   /** How often "deployed" was reported, and how often that was wrong. */
   readonly naive: { readonly said: number; readonly wrong: number };
   readonly signalman: { readonly said: number; readonly wrong: number };
-  readonly heldBackCount: number;
-  /** The newest commit that was held back. */
-  readonly heldBack: HeldBackView | null;
+  readonly overtakenCount: number;
+  /** The newest commit that was overtaken by a newer one. */
+  readonly overtaken: OvertakenView | null;
   readonly delivered: { readonly count: number; readonly twice: number; readonly outOfOrder: number };
   readonly crashes: readonly CrashView[];
 }
 
 /** A commit that a newer one overtook before it reached all clusters. Signalman never announced it separately. */
-export interface HeldBackView {
+export interface OvertakenView {
   readonly commit: string;
   readonly subject: string;
   readonly description: string;

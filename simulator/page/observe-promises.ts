@@ -1,7 +1,7 @@
 import { demoNames } from "../demo-world.ts";
 import { eventOf } from "../story/expectation.ts";
 import type { Said } from "./chronicle.ts";
-import type { HeldBackView, PromisesView, SaidView, WordView } from "./demo-view.ts";
+import type { OvertakenView, PromisesView, SaidView, WordView } from "./demo-view.ts";
 import { gateContext } from "../story/gate-step.ts";
 import { statusesOf, subjectOf, type Observed } from "./observed.ts";
 
@@ -41,7 +41,7 @@ export function observePromises(observed: Observed): PromisesView {
   const merged = new Set(world.commits());
   const successes = chronicle.signalman.filter(({ state, commit }) => state === "success" && merged.has(commit));
   const wrong = (list: readonly Said[]) => list.filter((it) => !it.isBorneOut).length;
-  const overtaken = heldBack(observed);
+  const overtaken = overtakenCommits(observed);
   const accepted = world.receiver.accepted();
   const ids = accepted.map(({ headers }) => headers["webhook-id"] ?? "");
   const sequences = accepted.map(({ body }) => eventOf(body)?.sequence ?? 0);
@@ -49,8 +49,8 @@ export function observePromises(observed: Observed): PromisesView {
     clusterCount,
     naive: { said: chronicle.naive.length, wrong: wrong(chronicle.naive) },
     signalman: { said: successes.length, wrong: wrong(successes) },
-    heldBackCount: overtaken.length,
-    heldBack: overtaken.at(-1) ?? null,
+    overtakenCount: overtaken.length,
+    overtaken: overtaken.at(-1) ?? null,
     delivered: {
       count: accepted.length,
       twice: ids.length - new Set(ids).size,
@@ -69,7 +69,7 @@ export function observePromises(observed: Observed): PromisesView {
   };
 }
 
-function heldBack({ world, chronicle, startMs }: Observed): readonly HeldBackView[] {
+function overtakenCommits({ world, chronicle, startMs }: Observed): readonly OvertakenView[] {
   return world.commits().flatMap((commit) => {
     const description = statusesOf(world, commit).find((it) => it.context !== gateContext)?.description ?? "";
     if (!/^(?:Deployed with|Replaced by)/.test(description)) return [];

@@ -11,7 +11,7 @@ interface Held {
 }
 
 /** The state of a tree on a GitRepo's clusters, during one time span. */
-export interface Standing {
+export interface Spell {
   readonly fromMs: number;
   /** Infinity while the state lasts. */
   readonly toMs: number;
@@ -92,11 +92,11 @@ export class TruthTimeline {
   }
 
   /** The states of a tree on the clusters while the GitRepo existed, oldest first. */
-  standings({ gitRepo, tree }: { gitRepo: string; tree: FleetTree }): readonly Standing[] {
+  spells({ gitRepo, tree }: { gitRepo: string; tree: FleetTree }): readonly Spell[] {
     const held = this.#held.get(gitRepo) ?? [];
     return held.flatMap((it, index) => {
       if (it.signature === null) return [];
-      return [{ fromMs: it.fromMs, toMs: held[index + 1]?.fromMs ?? Infinity, kind: standingOf(linesOf(it, tree)) }];
+      return [{ fromMs: it.fromMs, toMs: held[index + 1]?.fromMs ?? Infinity, kind: spellKindOf(linesOf(it, tree)) }];
     });
   }
 
@@ -126,7 +126,7 @@ interface Line {
   readonly wanted: string;
 }
 
-function standingOf(lines: readonly Line[]): Standing["kind"] {
+function spellKindOf(lines: readonly Line[]): Spell["kind"] {
   if (lines.some((it) => it.runs.startsWith(offlineMark))) return "unknown";
   if (clustersHold(lines)) return "held";
   const unchanged = lines.map(({ runs, wanted }) => ({ runs: runs.replaceAll(changedMark, ""), wanted }));

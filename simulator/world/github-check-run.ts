@@ -41,7 +41,7 @@ export class CheckRuns {
       startedMs: stamp.nowMs,
       title: draft.title ?? null,
       summary: draft.summary ?? null,
-      ...standing(draft, stamp.nowMs),
+      ...statusFields(draft, stamp.nowMs),
     });
   }
 
@@ -55,7 +55,7 @@ export class CheckRuns {
     const given = Object.fromEntries(Object.entries(draft).filter(([, value]) => value !== undefined));
     const says = draft.conclusion !== undefined || (draft.status !== undefined && before.status !== "completed");
     if (!says) return this.#keep({ ...before, ...given, status: before.status });
-    return this.#keep({ ...before, ...given, ...standing(draft, nowMs) });
+    return this.#keep({ ...before, ...given, ...statusFields(draft, nowMs) });
   }
 
   get(id: number): CheckRun {
@@ -83,7 +83,7 @@ export class CheckRuns {
 }
 
 /** A run is completed exactly if it has a conclusion. */
-function standing(
+function statusFields(
   { status, conclusion = null }: CheckRunDraft,
   nowMs: number,
 ): Pick<CheckRun, "status" | "conclusion" | "completedMs"> {

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { intend } from "../../src/core/delivery/storage/intent.ts";
-import { standingAfter } from "../../src/core/delivery/stream/standing.ts";
+import { receivedAfter } from "../../src/core/delivery/stream/received.ts";
 import { type StreamState, newStream } from "../../src/core/delivery/stream/stream.ts";
 import { possiblePositions } from "../../src/core/delivery/stream/receiver-position.ts";
 import { admit } from "../../src/core/history/admit.ts";
@@ -45,7 +45,7 @@ function play(history: readonly CommitNode[], shows: readonly Show[], cursor: Cu
       rolledBackFrom: told.relation === "behind" ? told.base : "",
     };
     intend(stream, message);
-    if (outcome === "delivered") Object.assign(stream, standingAfter(stream, message));
+    if (outcome === "delivered") Object.assign(stream, receivedAfter(stream, message));
     sent.push({ commit, relation: told.relation });
   }
   return sent;

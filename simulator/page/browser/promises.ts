@@ -1,4 +1,4 @@
-import type { CrashView, DemoView, HeldBackView, PromisesView } from "../demo-view.ts";
+import type { CrashView, DemoView, OvertakenView, PromisesView } from "../demo-view.ts";
 import { element, sha, time } from "./element.ts";
 
 /** The "True" card: the wrong reports of a naive reader of Fleet's `Ready`, and those of Signalman. */
@@ -28,7 +28,7 @@ function figure({ wrong, of, who }: { readonly wrong: number; readonly of: numbe
 /** The "In git order" card: the order of the webhooks, and the newest commit that was overtaken. */
 export function order({ promises }: DemoView): readonly HTMLElement[] {
   const { count, outOfOrder } = promises.delivered;
-  const { heldBack: newest, heldBackCount } = promises;
+  const { overtaken: newest, overtakenCount } = promises;
   return [
     element("h2", {}, "In git order"),
     element(
@@ -37,18 +37,18 @@ export function order({ promises }: DemoView): readonly HTMLElement[] {
       element(
         "p",
         { class: outOfOrder === 0 ? "figure good" : "figure bad" },
-        element("strong", {}, String(heldBackCount)),
-        element("span", {}, heldBackCount === 1 ? " older commit held back" : " older commits held back"),
+        element("strong", {}, String(overtakenCount)),
+        element("span", {}, overtakenCount === 1 ? " older commit held back" : " older commits held back"),
         element("em", {}, `${outOfOrder} of ${count} webhooks out of order`),
       ),
     ),
     newest === null
       ? element("p", { class: "note" }, "Merge two pull requests quickly: the first one is overtaken.")
-      : heldBack(newest, promises),
+      : overtaken(newest, promises),
   ];
 }
 
-function heldBack({ commit, subject, description, naive }: HeldBackView, { clusterCount }: PromisesView): HTMLElement {
+function overtaken({ commit, subject, description, naive }: OvertakenView, { clusterCount }: PromisesView): HTMLElement {
   const claim =
     naive === null ? null : `Fleet’s Ready had it deployed at ${time(naive.atMs)}, really on ${naive.held} of ${clusterCount}. `;
   return element("p", { class: "note" }, sha(commit), ` “${subject}”. `, claim, `Its status: “${description}”.`);

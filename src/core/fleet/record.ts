@@ -102,7 +102,7 @@ export interface BundleRecord {
   readonly generation: number;
   readonly observedGeneration: number;
   readonly paused: boolean;
-  /** null if the rollout strategy holds no cluster back. */
+  /** null if the rollout strategy withholds the change from no cluster. */
   readonly withheld: Withheld | null;
   readonly desiredReady: number;
   /** `spec.correctDrift.enabled`. */

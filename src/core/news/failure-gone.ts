@@ -1,6 +1,6 @@
 import { closingMessage } from "../delivery/deciding/orphan.ts";
 import { enqueue } from "../delivery/stream/queue.ts";
-import { standingOf } from "../delivery/stream/standing.ts";
+import { receivedBy } from "../delivery/stream/received.ts";
 import { type DeliveryState, markUnsaved } from "../delivery/stream/state.ts";
 import type { StreamState } from "../delivery/stream/stream.ts";
 import { asksFor, mayAskFor } from "../message/asks-for.ts";
@@ -19,7 +19,7 @@ export function reportFailureGone(
 ): void {
   if (rule === null || isOnHost(rule.config) || stream.identity.subject !== "") return;
   const last = stream.queue.at(-1);
-  const isOpen = standingOf(stream, rule).hasOpenFailure || last?.rollout.phase === "failed" || last?.event === "GitRepoRemoved";
+  const isOpen = receivedBy(stream, rule).hasOpenFailure || last?.rollout.phase === "failed" || last?.event === "GitRepoRemoved";
   // `when` has let the failure through. It is not asked about the GitRepo again, whose labels are gone with it.
   if (!isOpen || !mayAskFor(rule, { type: "GitRepoRemoved", endsFailure: true })) return;
   const message = closingMessage(stream, { fates: [], pullRequests: [] }, now);

@@ -2,7 +2,7 @@ import type { CoreState } from "../state/core-state.ts";
 import type { DeliveryEffect } from "../delivery/stream/effect.ts";
 import { takeRule, reportNews } from "./news.ts";
 import { gitRepoIdentity, gitRepoSubject } from "./news-identity.ts";
-import { standingOf } from "../delivery/stream/standing.ts";
+import { receivedBy } from "../delivery/stream/received.ts";
 import { type StreamState, streamKey } from "../delivery/stream/stream.ts";
 import { withdraw } from "../delivery/deciding/withdraw.ts";
 import { possiblePositions } from "../delivery/stream/receiver-position.ts";
@@ -62,7 +62,7 @@ export function reportRemoved(state: CoreState, stream: StreamState, now: number
   const existing = state.delivery.streams.get(streamKey(gitRepoIdentity(rule, gitRepo)));
   if (existing?.gitRepoUid === gitRepo.uid && (existing.queue.at(-1) ?? existing.acknowledged)?.event === "GitRepoRemoved")
     return;
-  const commit = last?.key?.commit ?? possiblePositions(standingOf(stream, rule)).at(-1)?.commit ?? "";
+  const commit = last?.key?.commit ?? possiblePositions(receivedBy(stream, rule)).at(-1)?.commit ?? "";
   const key = { gitRepoUid: stream.gitRepoUid, commit, generation: 0, forceSyncGeneration: 0 };
   const message = composeNews({ event: "GitRepoRemoved", target: "", gitRepo, key, startedMs: 0, failure: "" }, now);
   reportNews(state.delivery, { identity: gitRepoIdentity(rule, gitRepo), rule, message, isQuiet: false }, now);

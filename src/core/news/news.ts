@@ -1,6 +1,6 @@
 import type { Message } from "../message/message.ts";
 import { asksFor } from "../message/asks-for.ts";
-import { standingOf, assumeReceived, forgetPositions } from "../delivery/stream/standing.ts";
+import { receivedBy, assumeReceived, forgetPositions } from "../delivery/stream/received.ts";
 import type { Rule } from "../notification/rule.ts";
 import type { DeliveryEffect } from "../delivery/stream/effect.ts";
 import { resume } from "../delivery/deciding/orphan.ts";
@@ -34,7 +34,7 @@ export function reportNews(state: DeliveryState, news: News, now: number): { isO
   const known = state.streams.get(streamKey(identity));
   if (known !== undefined) takeRule(state, { stream: known, rule }, now);
   if (news.message === null) return { isOpen: known !== undefined, effects: [] };
-  const endsFailure = isQuiet && known !== undefined && standingOf(known, rule).hasOpenFailure;
+  const endsFailure = isQuiet && known !== undefined && receivedBy(known, rule).hasOpenFailure;
   const message: Message = { ...news.message, ...(endsFailure && { endsFailure }) };
   if (known !== undefined && known.gitRepoUid !== message.gitRepo.uid) forgetFormer(known, message);
   if (known !== undefined && isReported(known, { rule, message })) return settle(state, { stream: known, rule, isQuiet }, now);

@@ -45,7 +45,7 @@ export const clusterClauses: Clauses<ClusterSubject> = {
     deployment.monitored?.status === "True" ? null : broken("NotMonitored", deployment.monitored?.message ?? ""),
 };
 
-/** True if the agent has nothing to do, so that a pause or a schedule holds nothing back. */
+/** True if the agent has nothing to do, so that a pause or a schedule delays nothing. */
 function isIdle({
   stagedDeploymentId,
   deploymentId,

@@ -41,7 +41,7 @@ export interface CoreState {
   readonly references: References;
   readonly delivery: DeliveryState;
   readonly handover: Handover;
-  /** Uids of the GitRepos still to be judged. The same set as `delivery.toJudge`, which holds back their messages. */
+  /** Uids of the GitRepos still to be judged. The same set as `delivery.toJudge`, which makes their messages wait. */
   readonly toJudge: Set<string>;
   readonly wakes: Wakes;
   readonly watched: Watched;

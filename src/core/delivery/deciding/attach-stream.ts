@@ -12,7 +12,7 @@ import { isOnHost } from "../../destination/kinds.ts";
 import { recordJournal, observeRepository, observeRecreation } from "../stream/observed.ts";
 import { followRule, followGitRepo } from "../stream/attachment.ts";
 import { dropQueue, dropUnplaced } from "../stream/queue.ts";
-import { forgetCommits, renewEpochs } from "../stream/standing.ts";
+import { forgetCommits, renewEpochs } from "../stream/received.ts";
 import { forgetStoredIntents } from "../stream/saves.ts";
 import { forgetRows } from "../stream/rows.ts";
 

@@ -26,7 +26,7 @@ import { noneMoved } from "./change/moved-pull-requests.ts";
 import { withDrift, withVisits } from "./with-visits.ts";
 import { withdraw } from "./withdraw.ts";
 import { recordJournal, recordGate, recordMemory } from "../stream/observed.ts";
-import { doubtShownText } from "../stream/standing.ts";
+import { doubtShownText } from "../stream/received.ts";
 
 interface Considered extends GateLook {
   readonly memory: string;

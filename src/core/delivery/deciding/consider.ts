@@ -26,7 +26,7 @@ import { noteReady } from "./running-unreported.ts";
 import type { Pass } from "./pass.ts";
 import { rememberCopies, rememberReverts, rememberUntouched } from "../stream/rows.ts";
 import { stopAwaitingHistory, awaitHistory, noteConditionError, noteStaleCommit } from "../stream/obstacles.ts";
-import { countPullRequestsFrom, assumeDeployed } from "../stream/standing.ts";
+import { countPullRequestsFrom, assumeDeployed } from "../stream/received.ts";
 import { recordJournal, beginAt, recordMemory } from "../stream/observed.ts";
 
 interface Considered extends Omit<Pass, "stream"> {

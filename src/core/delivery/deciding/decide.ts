@@ -16,7 +16,7 @@ import { traitsOf } from "../../destination/traits.ts";
 import type { Journal } from "../stream/journal.ts";
 import { looksSettled } from "../stream/event-meaning.ts";
 import { shownText } from "../stream/shown-text.ts";
-import { standingOf } from "../stream/standing.ts";
+import { receivedBy } from "../stream/received.ts";
 import { stepBack } from "./step-back.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 import { withRunningUnreported } from "./running-unreported.ts";
@@ -60,7 +60,7 @@ type SilenceReason = "said" | "notAsked" | "suspended" | "firstSight" | "tooSoon
 const nothing = (reason: SilenceReason, wakeAtMs = Infinity): Decision => ({ kind: "nothing", reason, wakeAtMs });
 
 /**
- * Compares a rollout with the receiver's standing, and does not change the stream. `journal` already includes this rollout.
+ * Compares a rollout with what the receiver has, and does not change the stream. `journal` already includes this rollout.
  * `knowledge` comes from `withHistoryDeadline`.
  */
 export function decide(
@@ -71,8 +71,8 @@ export function decide(
   if (isMutedFor(rule, rollout.gitRepo)) return nothing("suspended");
   const { commit } = rollout.key;
   if (commit === "") return nothing("firstSight");
-  const standing = withRunningUnreported(standingOf(stream, rule), { commit, attempt: stream.journal.attempt }, knowledge);
-  const positions = possiblePositions(standing);
+  const received = withRunningUnreported(receivedBy(stream, rule), { commit, attempt: stream.journal.attempt }, knowledge);
+  const positions = possiblePositions(received);
   // The stream of a preview or an application may begin after its rollout has ended.
   if (positions.length === 0 && stream.origin === "" && !isFollowed(stream.identity.subject) && !isNew(rollout, rule, now)) {
     if (rollout.phase === "ready") return { kind: "settled" };
@@ -86,9 +86,9 @@ export function decide(
   if (admission.kind === "awaitHistory" || stream.unplaced.length > 0)
     return { kind: "awaitHistory", reason: "relation", wakeAtMs: historyDeadlineMs };
   if (admission.kind === "unconfirmed") return admission;
-  const back = stepBack(standing, { ...admission, commit }, { relation });
+  const back = stepBack(received, { ...admission, commit }, { relation });
   if (back === null) return { kind: "awaitHistory", reason: "relation", wakeAtMs: historyDeadlineMs };
-  const news = nextEvent({ stream, standing, rule, rollout, journal }, back, now);
+  const news = nextEvent({ stream, received, rule, rollout, journal }, back, now);
   const isReady = rollout.phase === "ready";
   const all = traitsOf(rule.config.type).marksCommits ? fatesToReport(journal, { isReady }, knowledge) : [];
   // Mark no other commit as failed yet: the commit that the clusters run may count as deployed in a moment.
@@ -99,7 +99,7 @@ export function decide(
   const isRestated = news === null;
   const draft: Draft = {
     stream,
-    standing,
+    received,
     rule,
     rollout,
     admission,
@@ -125,7 +125,7 @@ function decideDraft(
   { knowledge, historyDeadlineMs }: { knowledge: Knowledge; historyDeadlineMs: number },
   now: number,
 ): Decision {
-  const { stream, standing, rule, rollout } = draft;
+  const { stream, received, rule, rollout } = draft;
   const bare = bareMessage(draft, now);
   if (isSkipped(draft, bare) || !mayAskWithHistory(rule, bare)) return nothing("notAsked");
   const { preview } = knowledge;
@@ -137,11 +137,11 @@ function decideDraft(
   if (answer.kind === "error") return { kind: "undecided", message, error: answer.error };
   if (answer.kind === "no") return nothing("notAsked");
   // After a try with an unknown outcome, the text at the receiver is unknown.
-  const isShown = !stream.front.verify && shownText(rule.config.type, message) === standing.shownText;
+  const isShown = !stream.front.verify && shownText(rule.config.type, message) === received.shownText;
   if (draft.isRestated && isShown && draft.fates.length === 0) return nothing("said");
   // A destination that has shown nothing of this rollout yet uses the shorter pauses of a status.
   const { pauseMs, share, ofPullRequestMs } =
-    restating[standing.shownText === "" ? "closely" : traitsOf(rule.config.type).followsText];
+    restating[received.shownText === "" ? "closely" : traitsOf(rule.config.type).followsText];
   const ofPullRequestsMs = message.pullRequests.length * ofPullRequestMs;
   const soonestMs = stream.lastSentMs + Math.max(pauseMs, (now - rollout.startedMs) * share, ofPullRequestsMs);
   if (draft.isRestated && soonestMs > now) return nothing("tooSoon", soonestMs);

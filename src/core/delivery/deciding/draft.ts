@@ -13,12 +13,12 @@ import type { Draft } from "./pass.ts";
 
 /** The message without the parts that the host must be asked for. */
 export function bareMessage(draft: Draft, now: number): Message {
-  const { standing, rollout, admission, event, rolledBackFrom, journal, isRestated } = draft;
+  const { received, rollout, admission, event, rolledBackFrom, journal, isRestated } = draft;
   const { epoch, relation, base: previousCommit } = admission;
   const { changed, isOwed, isUnchanged } = commitChangeOf(draft);
   const isStanding = rollout.failure?.standingSinceMs !== undefined;
-  const endsFailure = rollout.phase === "ready" && (standing.hasOpenFailure || journal.turns.at(-1)?.isRecovery === true);
-  const missed = event === "GitRepoReady" ? missedAfter(standing, rollout) : [];
+  const endsFailure = rollout.phase === "ready" && (received.hasOpenFailure || journal.turns.at(-1)?.isRecovery === true);
+  const missed = event === "GitRepoReady" ? missedAfter(received, rollout) : [];
   // GitRepoRolledBack itself reports the fate of the commit that was rolled back.
   const fates = draft.fates.filter((it) => event !== "GitRepoRolledBack" || it.commit !== rolledBackFrom);
   const content = {
@@ -67,11 +67,11 @@ export function withPullRequests(draft: Draft, bare: Message, knowledge: Knowled
 
 /** The commits that ran and were deployed before `commit`. A webhook continues from its last message, a git host from the journal. */
 function rangeBefore(
-  { standing, rule, rollout, journal }: Draft,
+  { received, rule, rollout, journal }: Draft,
   commit: string,
 ): { runs: string; pullRequestBase: string; isReportedAgain?: true } {
-  const { pullRequestBase } = standing;
-  const since = missedSince(standing, rollout);
+  const { pullRequestBase } = received;
+  const since = missedSince(received, rollout);
   if (since !== undefined) return { runs: since, pullRequestBase: since, isReportedAgain: true };
   if (traitsOf(rule.config.type).repeatsMessage) return { runs: journal.runs === commit ? "" : journal.runs, pullRequestBase };
   // A repeated outcome names the same pull requests as the first outcome.
@@ -80,6 +80,6 @@ function rangeBefore(
 }
 
 /** True if the receiver may know the commit, and so perhaps its outcome, even from a message that arrived only in part. */
-function mayBeKnown({ standing, rollout }: Draft): boolean {
-  return possiblePositions(standing).some((it) => it.commit === rollout.key.commit);
+function mayBeKnown({ received, rollout }: Draft): boolean {
+  return possiblePositions(received).some((it) => it.commit === rollout.key.commit);
 }

@@ -18,7 +18,7 @@ const found = new WeakMap<Journal, Found>();
 
 /**
  * Returns the changed fates of all commits except Fleet's current one. Without `isReady` (the running commit is tried again, or
- * fails for a moment), "deployed" and "rolledBack" are held back.
+ * fails for a moment), "deployed" and "rolledBack" have to wait.
  */
 export function fatesToReport(
   journal: Journal,

@@ -7,7 +7,7 @@ import { leftoverOf, writerOf } from "../stream/leftover-identity.ts";
 import { becomeQueued } from "../stream/front.ts";
 import { type StreamState, streamKey } from "../stream/stream.ts";
 import { recordJournal } from "../stream/observed.ts";
-import { closePositions } from "../stream/standing.ts";
+import { closePositions } from "../stream/received.ts";
 import { replaceAccount } from "../stream/attachment.ts";
 
 /**

@@ -17,18 +17,18 @@ const unhealthyAfterSuccessMs = 3_600_000;
 
 /** The event that brings the receiver to the rollout's state; null if it is there already. */
 export function nextEvent(
-  { stream, standing, rule, rollout, journal }: Pass & Pick<Draft, "standing" | "journal">,
+  { stream, received, rule, rollout, journal }: Pass & Pick<Draft, "received" | "journal">,
   back: StepBack,
   now: number,
 ): EventType | null {
-  const positions = possiblePositions(standing);
-  const { acknowledged } = standing;
+  const positions = possiblePositions(received);
+  const { acknowledged } = received;
   const { phase, key } = rollout;
   // Without an acknowledged position the receiver may know nothing, so every phase is news.
   const isKnown = acknowledged !== null && !positions.some((it) => isNews(rollout, it));
   if ((!isKnown || acknowledged.event === "GitRepoDeploying") && waitingDueMs({ rule, rollout, journal }) <= now)
     return "GitRepoWaiting";
-  const hasClusterReturned = missedSince(standing, rollout) !== undefined;
+  const hasClusterReturned = missedSince(received, rollout) !== undefined;
   if (isKnown) return hasClusterReturned && phase === "ready" ? "GitRepoReady" : null;
   if (phase === "deploying") return "GitRepoDeploying";
   if (phase === "ready") return back.isOpen ? "GitRepoRolledBack" : "GitRepoReady";

@@ -3,7 +3,7 @@ import type { Fate } from "../../message/message.ts";
 import type { EventType, Rule } from "../../notification/rule.ts";
 import type { Rollout } from "../../rollout/rollout.ts";
 import type { Journal } from "../stream/journal.ts";
-import type { Standing } from "../stream/standing.ts";
+import type { Received } from "../stream/received.ts";
 import type { StreamState } from "../stream/stream.ts";
 
 /** The subject of one call of `consider`: a stream, the rule that it follows now, and its current rollout. */
@@ -15,7 +15,7 @@ export interface Pass {
 
 /** An event that was chosen for a stream, with all that its message is made from. */
 export interface Draft extends Pass {
-  readonly standing: Standing;
+  readonly received: Received;
   readonly admission: Admitted;
   readonly event: EventType;
   readonly rolledBackFrom: string;

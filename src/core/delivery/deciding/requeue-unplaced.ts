@@ -5,7 +5,7 @@ import type { Rule } from "../../notification/rule.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { movedPullRequests } from "./change/moved-pull-requests.ts";
 import { enqueue, dropUnplaced } from "../stream/queue.ts";
-import { standingOf } from "../stream/standing.ts";
+import { receivedBy } from "../stream/received.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { possiblePositions, positionOf } from "../stream/receiver-position.ts";
 
@@ -20,13 +20,13 @@ export function requeueUnplaced({ stream, rule }: { stream: StreamState; rule: R
   let overflowed = 0;
   for (let [message] = stream.unplaced; message !== undefined; [message] = stream.unplaced) {
     const { commit, rolledBackFrom } = positionOf(message);
-    const standing = standingOf(stream, rule);
-    const admission = admit({ seen: possiblePositions(standing), candidate: { commit, wanted: true } }, (base) =>
+    const received = receivedBy(stream, rule);
+    const admission = admit({ seen: possiblePositions(received), candidate: { commit, wanted: true } }, (base) =>
       order(base, commit),
     );
     if (admission.kind !== "admit") break;
     const { event } = message;
-    const { pullRequestBase } = standing;
+    const { pullRequestBase } = received;
     const moved = movedPullRequests(
       { runs: "", pullRequestBase, origin: stream.origin, turns, visits, rule, event, commit, rolledBackFrom },
       knowledge,

@@ -3,14 +3,14 @@ import type { EventType, Rule } from "../../notification/rule.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { meansDeployed } from "../stream/event-meaning.ts";
-import { type Standing, endFailure, endAcknowledged, runUnreported } from "../stream/standing.ts";
+import { type Received, endFailure, endAcknowledged, runUnreported } from "../stream/received.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { type ReceiverPosition, positionAfter } from "../stream/receiver-position.ts";
 import type { Pass } from "./pass.ts";
 import { amendLast } from "../stream/queue.ts";
 
-// Events that a receiver did not ask for still change its standing, and the next message is compared with that standing.
+// Events that a receiver did not ask for still change its position, and the next message is compared with that position.
 
 /**
  * Counts a success that the receiver did not ask for as reported, so that the next failure is news again. If the receiver got no
@@ -33,13 +33,13 @@ export function noteReady(state: DeliveryState, { stream, rule, rollout }: Pass,
  * the attempt that was last seen ready.
  */
 export function withRunningUnreported(
-  standing: Standing,
+  received: Received,
   { commit, attempt }: { commit: string; attempt: string },
   knowledge: Knowledge,
-): Standing {
-  const { runningUnreported, acknowledged } = standing;
+): Received {
+  const { runningUnreported, acknowledged } = received;
   if (runningUnreported === "" || runningUnreported === commit || knowledge.relation(runningUnreported, commit) === "ahead")
-    return standing;
+    return received;
   const position = {
     epoch: acknowledged?.epoch ?? 0,
     commit: runningUnreported,
@@ -48,7 +48,7 @@ export function withRunningUnreported(
     rolledBackFrom: "",
   } as const;
   // The possible positions are from before that commit ran, so they are dropped.
-  return { ...standing, acknowledged: position, possible: [] };
+  return { ...received, acknowledged: position, possible: [] };
 }
 
 /** The last queued message that will not be withdrawn, if any. Under `latest`, waiting messages are withdrawn. */

@@ -2,7 +2,7 @@ import type { Admitted } from "../../history/admit.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { meansDeployed, wasDeployed } from "../stream/event-meaning.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import { type Standing, countPullRequestsFrom } from "../stream/standing.ts";
+import { type Received, countPullRequestsFrom } from "../stream/received.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 
 /** A rollout of an older commit than the receiver saw. */
@@ -19,12 +19,12 @@ export interface StepBack {
  * "behind" (`withReturns`). null: not known yet.
  */
 export function stepBack(
-  standing: Standing,
+  received: Received,
   admission: Admitted & { commit: string },
   knowledge: Pick<Knowledge, "relation">,
 ): StepBack | null {
-  const positions = possiblePositions(standing);
-  const { acknowledged } = standing;
+  const positions = possiblePositions(received);
+  const { acknowledged } = received;
   const hasEnded = (from: string) => acknowledged?.rolledBackFrom === from && wasDeployed(acknowledged.event);
   if (admission.relation === "behind") {
     // If an unfinished step back goes further back, report it from its first start, so that it covers all removed commits.
@@ -45,7 +45,7 @@ export function stepBack(
  * Moves `pullRequestBase` back if the end of a rollback may have been reported, so that the next commit names the removed pull
  * requests again. Must run before the next intent, which may overwrite the rollback's position.
  */
-export function rewindPullRequestBase(stream: Standing, commit: string, knowledge: Knowledge): void {
+export function rewindPullRequestBase(stream: Received, commit: string, knowledge: Knowledge): void {
   if (!traitsOf(stream.destinationType).namesPullRequests) return;
   const last = stream.possible.at(-1);
   if (last === undefined || last.rolledBackFrom === "" || (last.event !== "any" && !meansDeployed(last.event))) return;

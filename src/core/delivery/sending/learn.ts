@@ -10,7 +10,7 @@ import { dropFront, giveUp, shiftFront, noteTextOutdated } from "../stream/queue
 import { reportOthersAgain, reportAgain } from "./report-again.ts";
 import { type SeenCommit, shown } from "../stream/journal.ts";
 import { meansDeployed } from "../stream/event-meaning.ts";
-import { acknowledge } from "../stream/standing.ts";
+import { acknowledge } from "../stream/received.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
 import { isLeftover } from "../stream/leftover-identity.ts";
 import { becomeParked, awaitRetry } from "../stream/front.ts";

@@ -6,7 +6,7 @@ import type { StreamState } from "../stream/stream.ts";
 import { positionOf } from "../stream/receiver-position.ts";
 import { noteClosedInFlight } from "../stream/front.ts";
 import { beginAt } from "../stream/observed.ts";
-import { endAcknowledged } from "../stream/standing.ts";
+import { endAcknowledged } from "../stream/received.ts";
 
 /** Closing marks may overwrite those that another stream wrote, or is writing, to the same slot. That stream reports again. */
 export function reportOthersAgain(

@@ -5,7 +5,7 @@ import type { StreamState } from "../stream/stream.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { deferUntil } from "../stream/front.ts";
 import { recordJournal } from "../stream/observed.ts";
-import { countPullRequestsFrom } from "../stream/standing.ts";
+import { countPullRequestsFrom } from "../stream/received.ts";
 
 /** Enough to keep a lane busy while the next intents are written. */
 const preparedMax = 2;

@@ -10,7 +10,7 @@ import { awaitOtherProcess } from "../stream/front.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { type ReceiverPosition, possiblePositions } from "../stream/receiver-position.ts";
 import { raiseRevision, noteStoredSequence } from "../stream/saves.ts";
-import { adoptPossible, adoptStanding } from "../stream/standing.ts";
+import { adoptPossible, adoptReceived } from "../stream/received.ts";
 import { followGitRepo } from "../stream/attachment.ts";
 import { adoptObserved } from "../stream/observed.ts";
 import { adoptRows } from "../stream/rows.ts";
@@ -71,7 +71,7 @@ function lastFinishedSequence({ queue, sequence, stored }: StreamState): number 
 function continueFrom(stream: StreamState, other: StreamState): void {
   followGitRepo(stream, { uid: stream.gitRepoUid, repo: other.repo });
   adoptObserved(stream, other);
-  adoptStanding(stream, other);
+  adoptReceived(stream, other);
   adoptRows(stream, other);
   forgetUnanswered(stream);
 }

@@ -4,7 +4,7 @@ import { deployedBefore, intended, openCommits } from "../stream/journal.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { isSamePosition, positionOf } from "../stream/receiver-position.ts";
 import { recordJournal } from "../stream/observed.ts";
-import { makePossible, countPullRequestsFrom } from "../stream/standing.ts";
+import { makePossible, countPullRequestsFrom } from "../stream/received.ts";
 
 /**
  * Notes, for the next write, that the receiver may soon see the message. Within an epoch each commit descends from the one

@@ -4,7 +4,7 @@ import { type Change, changeStream } from "./change.ts";
 export interface Obstacles {
   /** The error from the last evaluation of the rule's `when`, or "". */
   readonly conditionError: string;
-  /** The commit that is held back because it is behind a reported commit or diverged from it, or "". */
+  /** The commit that is not admitted because it is behind a reported commit or diverged from it, or "". */
   readonly staleCommit: string;
   /** The time when the stream began to wait for git history; Infinity if it does not wait. A webhook waits at most `maxHold`. */
   readonly awaitsHistorySinceMs: number;

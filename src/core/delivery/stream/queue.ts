@@ -7,7 +7,7 @@ import { resetFront, type Tries, resetFrontKeepingPause, becomeQueued, succeed }
 import { isSamePosition, positionOf } from "./receiver-position.ts";
 import { withWebhookId } from "./webhook-id.ts";
 import type { Attachment } from "./attachment.ts";
-import type { Standing } from "./standing.ts";
+import type { Received } from "./received.ts";
 import { type Change, changeStream } from "./change.ts";
 
 /** `order: every`, for each stream. */
@@ -42,7 +42,7 @@ export interface Queue {
   readonly dropped: number;
 }
 
-type Queuing = Queue & Tries & Attachment & Pick<Standing, "hasOpenFailure"> & { readonly key: string };
+type Queuing = Queue & Tries & Attachment & Pick<Received, "hasOpenFailure"> & { readonly key: string };
 
 const change: Change<Queue> = changeStream;
 
@@ -112,7 +112,7 @@ export function appendUnnumbered(stream: Queue, message: Message): void {
   change(stream, { queue: [...stream.queue, message] });
 }
 
-/** Notes on the last message what has happened since, unreported. That becomes the receiver's standing when it arrives. */
+/** Notes on the last message what has happened since, unreported. That counts as received when the message arrives. */
 export function amendLast(stream: Queue, since: Pick<Message, "endedIn" | "runningUnreported">): void {
   const last = stream.queue.at(-1);
   if (last !== undefined) change(stream, { queue: [...stream.queue.slice(0, -1), { ...last, ...since }] });

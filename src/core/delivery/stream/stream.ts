@@ -1,7 +1,7 @@
 import type { NotificationIdentity } from "../../notification/rule.ts";
 import { newFront, type Tries } from "./front.ts";
 import { emptyJournal } from "./journal.ts";
-import type { Standing } from "./standing.ts";
+import type { Received } from "./received.ts";
 import type { Attachment } from "./attachment.ts";
 import type { Orphanhood } from "./orphanhood.ts";
 import type { Observed } from "./observed.ts";
@@ -23,7 +23,7 @@ export interface StreamIdentity {
 }
 
 /** All fields are read-only. Each group has a file beside this one, and only the functions of that file change it. */
-export interface StreamState extends Attachment, Orphanhood, Observed, Obstacles, Queue, Tries, Saves, Standing, Rows {
+export interface StreamState extends Attachment, Orphanhood, Observed, Obstacles, Queue, Tries, Saves, Received, Rows {
   readonly key: string;
   readonly identity: StreamIdentity;
 }

@@ -20,26 +20,26 @@ export interface CommitChange {
 }
 
 export function commitChangeOf(draft: Draft): CommitChange {
-  const { standing, rule, rollout, admission, event, rolledBackFrom, journal } = draft;
+  const { received, rule, rollout, admission, event, rolledBackFrom, journal } = draft;
   const turns = turnsAfterQueue(draft, journal.turns);
   const isOwed = owedChanges(turns, event).length > 0;
   const isSuccess = event === "GitRepoReady";
   const arrivesNow =
     rollout.changed ||
-    missedSince(standing, rollout) !== undefined ||
+    missedSince(received, rollout) !== undefined ||
     (isSuccess && (hasHealedChanges(journal.turns) || hasUnheardChange(turns)));
   // The outcome of a change that was replaced too soon comes with this commit's outcome, unless an earlier mark shows it.
   const isMarkedEarlier = isSuccess && traitsOf(rule.config.type).marksCommits && haveMarkedRun(journal.turns);
   const changed = arrivesNow || (isOwed && event !== "GitRepoDeploying" && !isMarkedEarlier);
   const isForwards = rolledBackFrom === "" && admission.relation !== "diverged";
-  const wasFailing = standing.hasOpenFailure && rollout.failure?.standingSinceMs !== undefined;
-  const isAsBefore = { deploying: true, ready: !standing.hasOpenFailure, failed: wasFailing }[rollout.phase];
+  const wasFailing = received.hasOpenFailure && rollout.failure?.standingSinceMs !== undefined;
+  const isAsBefore = { deploying: true, ready: !received.hasOpenFailure, failed: wasFailing }[rollout.phase];
   return { changed, isOwed, isUnchanged: !changed && !isOwed && isForwards && isAsBefore };
 }
 
 /** True if `unchanged: skip` leaves the message out. An outcome is still sent if the receiver waits for one. */
 export function isSkipped(
-  { rule, standing, journal, event, isRestated }: Draft,
+  { rule, received, journal, event, isRestated }: Draft,
   { rollout, fates, isUnchanged }: Message,
 ): boolean {
   if (rule.unchanged !== "skip" || isRestated) return false;
@@ -47,7 +47,7 @@ export function isSkipped(
   if (event === "GitRepoDeploying") return !isOwn;
   if (event === "GitRepoWaiting") return !isOwn && owedChanges(journal.turns, event).length === 0;
   const isShown = rollout.phase === "ready" ? meansDeployed : meansFailed;
-  return isUnchanged === true && fates.length === 0 && possiblePositions(standing).every((it) => isShown(it.event));
+  return isUnchanged === true && fates.length === 0 && possiblePositions(received).every((it) => isShown(it.event));
 }
 
 /** The commits of the journal, as if the messages that wait under `order: every` had arrived. */
@@ -77,8 +77,9 @@ function hasUnheardChange(turns: readonly SeenCommit[]): boolean {
 }
 
 /**
- * True if the replaced changes all ran under an earlier commit that has a mark, or is about to get one. That mark says
- * "Deployed" for them, so the current commit, which changed nothing, says "No changes".
+ * True if an earlier commit's mark already tells that the replaced changes ran. For example, A changes the app, and has run
+ * when B replaces it. A has a mark, which says "Deployed" or is about to. If neither B nor a commit in between changed anything,
+ * B says "No changes", and does not report A's change a second time.
  */
 function haveMarkedRun(turns: readonly SeenCommit[]): boolean {
   const ran = turns.slice(0, -1).findLast(hasRun);

@@ -2,12 +2,12 @@ import { limits } from "../../../limits.ts";
 import type { Missed } from "../../../message/message.ts";
 import type { Rollout } from "../../../rollout/rollout.ts";
 import { traitsOf } from "../../../destination/traits.ts";
-import type { Standing } from "../../stream/standing.ts";
+import type { Received } from "../../stream/received.ts";
 
 // A cluster that `maxOffline` left out gets all that it missed when it returns. Those pull requests then hear how that went.
 
-/** The value of `Standing.missed` after this rollout's success. A webhook cannot correct a message, and keeps none. */
-export function missedAfter({ missed, pullRequestBase, destinationType }: Standing, rollout: Rollout): readonly Missed[] {
+/** The value of `Received.missed` after this rollout's success. A webhook cannot correct a message, and keeps none. */
+export function missedAfter({ missed, pullRequestBase, destinationType }: Received, rollout: Rollout): readonly Missed[] {
   const { namesPullRequests, repeatsMessage } = traitsOf(destinationType);
   if (!namesPullRequests || repeatsMessage) return [];
   const still = missed.filter((it) => isAway(it, rollout));
@@ -16,7 +16,7 @@ export function missedAfter({ missed, pullRequestBase, destinationType }: Standi
 }
 
 /** The commit after which the changes begin that returned clusters now run, or fail with. undefined if none has returned. */
-export function missedSince({ missed }: Standing, rollout: Rollout): string | undefined {
+export function missedSince({ missed }: Received, rollout: Rollout): string | undefined {
   const { phase, clusters } = rollout;
   const hasOutcome = (it: Missed) => (phase === "ready" ? !isAway(it, rollout) : clusters.failedNames.includes(it.cluster));
   return phase === "deploying" ? undefined : missed.find(hasOutcome)?.after;

@@ -16,7 +16,7 @@ export interface MovedPullRequests {
   readonly untouched: readonly PullRequest[];
 }
 
-/** The ends of a range of pull requests. See `Journal.runs`, `Standing.pullRequestBase` and `StreamState.origin`. */
+/** The ends of a range of pull requests. See `Journal.runs`, `Received.pullRequestBase` and `StreamState.origin`. */
 interface RolloutRange extends Seen {
   readonly runs: string;
   readonly pullRequestBase: string;

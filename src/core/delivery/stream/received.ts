@@ -10,7 +10,7 @@ import { type Change, changeStream } from "./change.ts";
 export const possibleMax = 20;
 
 /** The receiver's acknowledged and possible positions. The next message is compared with them and continues from them. */
-interface Received {
+interface Fields {
   /** The last position that the receiver is known to have seen; null before the first sight. */
   readonly acknowledged: ReceiverPosition | null;
   /** Later positions that the receiver may have seen, oldest first. Only the latest of each epoch is kept. */
@@ -30,14 +30,14 @@ interface Received {
   readonly shownText: string;
 }
 
-export type Standing = Received & Pick<Attachment, "destinationType">;
+export type Received = Fields & Pick<Attachment, "destinationType">;
 
-const change: Change<Received> = changeStream;
+const change: Change<Fields> = changeStream;
 
-export function standingAfter(
-  { destinationType, possible, pullRequestBase, hasOpenFailure, missed }: Standing,
+export function receivedAfter(
+  { destinationType, possible, pullRequestBase, hasOpenFailure, missed }: Received,
   message: Message,
-): Standing {
+): Received {
   const position = positionOf(message);
   const isDeployed = meansDeployed(position.event);
   // Keep the coarse intent of a deploying commit: it is still stored, and covers the coming outcome.
@@ -57,90 +57,90 @@ export function standingAfter(
 }
 
 /**
- * The standing that the receiver will have when the next message arrives. Under `every`, all queued messages are sent first, so
+ * What the receiver will have when the next message arrives. Under `every`, all queued messages are sent first, so
  * they count as arrived. Messages that fell off the queue or were given up do not count.
  */
-export function standingOf(stream: Standing & { readonly queue: readonly Message[] }, rule: Rule): Standing {
-  return rule.order === "every" ? stream.queue.reduce<Standing>(standingAfter, stream) : stream;
+export function receivedBy(stream: Received & { readonly queue: readonly Message[] }, rule: Rule): Received {
+  return rule.order === "every" ? stream.queue.reduce<Received>(receivedAfter, stream) : stream;
 }
 
 /** The receiver may get `message` from now on. `position` replaces the possible one of its epoch. */
-export function makePossible(stream: Standing, position: ReceiverPosition, message: Message): void {
+export function makePossible(stream: Received, position: ReceiverPosition, message: Message): void {
   const possible = [...stream.possible.filter((it) => it.epoch !== position.epoch), position].slice(-possibleMax);
   change(stream, { possible, hasOpenFailure: stream.hasOpenFailure || message.rollout.failure !== null });
 }
 
-export function acknowledge(stream: Standing, message: Message): void {
-  change(stream, standingAfter(stream, message));
+export function acknowledge(stream: Received, message: Message): void {
+  change(stream, receivedAfter(stream, message));
 }
 
 /** Takes a commit that was already deployed at first sight as known to the receiver. */
-export function assumeDeployed(stream: Standing, { commit, attempt }: Pick<ReceiverPosition, "commit" | "attempt">): void {
+export function assumeDeployed(stream: Received, { commit, attempt }: Pick<ReceiverPosition, "commit" | "attempt">): void {
   const acknowledged = { epoch: 0, commit, event: "GitRepoReady", attempt, rolledBackFrom: "" } as const;
   change(stream, { acknowledged, pullRequestBase: commit });
 }
 
 /** Takes a message as known to the receiver, without sending it. */
-export function assumeReceived(stream: Standing, message: Message): void {
+export function assumeReceived(stream: Received, message: Message): void {
   change(stream, { acknowledged: positionOf(message), hasOpenFailure: message.rollout.failure !== null });
 }
 
 /** The acknowledged state has ended in `event` without a message. If it begins again, it is news. */
-export function endAcknowledged(stream: Standing, event: ReceiverPosition["event"]): void {
+export function endAcknowledged(stream: Received, event: ReceiverPosition["event"]): void {
   if (stream.acknowledged !== null) change(stream, { acknowledged: { ...stream.acknowledged, event } });
 }
 
-export function endFailure(stream: Standing): void {
+export function endFailure(stream: Received): void {
   change(stream, { hasOpenFailure: false });
 }
 
-export function runUnreported(stream: Standing, commit: string): void {
+export function runUnreported(stream: Received, commit: string): void {
   change(stream, { runningUnreported: commit });
 }
 
-export function countPullRequestsFrom(stream: Standing, commit: string): void {
+export function countPullRequestsFrom(stream: Received, commit: string): void {
   change(stream, { pullRequestBase: commit });
 }
 
-export function doubtShownText(stream: Standing): void {
+export function doubtShownText(stream: Received): void {
   change(stream, { shownText: "" });
 }
 
 /** Another stream closes all that the receiver may have seen. The last commit still counts for the order. */
-export function closePositions(stream: Standing): void {
+export function closePositions(stream: Received): void {
   const last = possiblePositions(stream).at(-1);
   change(stream, { acknowledged: last === undefined ? null : { ...last, event: "GitRepoRemoved" }, possible: [] });
 }
 
 /** An open failure stays, because the receiver still waits for its end. */
-export function forgetPositions(stream: Standing): void {
+export function forgetPositions(stream: Received): void {
   change(stream, { acknowledged: null, possible: [] });
 }
 
 /** Forgets every commit of a former repository. */
-export function forgetCommits(stream: Standing): void {
+export function forgetCommits(stream: Received): void {
   forgetPositions(stream);
   change(stream, { pullRequestBase: "", runningUnreported: "", missed: [] });
 }
 
 /** Moves all positions to unused epochs, so that Fleet's current state is trusted. Possible ones stay unacknowledged. */
-export function renewEpochs(stream: Standing): void {
+export function renewEpochs(stream: Received): void {
   const epochs = possiblePositions(stream).map((it) => it.epoch);
   const laterBy = 1 + Math.max(...epochs) - Math.min(...epochs);
   const later = (it: ReceiverPosition): ReceiverPosition => ({ ...it, epoch: it.epoch + laterBy });
   change(stream, { acknowledged: stream.acknowledged && later(stream.acknowledged), possible: stream.possible.map(later) });
 }
 
-/** Takes the standing from a process that has sent more than this one. */
-export function adoptStanding(stream: Standing, other: Standing): void {
+/** Takes what was received from a process that has sent more than this one. */
+export function adoptReceived(stream: Received, other: Received): void {
   const { acknowledged, possible, pullRequestBase, runningUnreported, hasOpenFailure, missed, shownText } = other;
   change(stream, { acknowledged, possible, pullRequestBase, runningUnreported, hasOpenFailure, missed, shownText });
 }
 
 /** Adds what another process may have sent before this one. */
 export function adoptPossible(
-  stream: Standing,
-  { possible, hasOpenFailure }: Pick<Standing, "possible" | "hasOpenFailure">,
+  stream: Received,
+  { possible, hasOpenFailure }: Pick<Received, "possible" | "hasOpenFailure">,
 ): void {
   change(stream, { possible: [...possible, ...stream.possible], hasOpenFailure: hasOpenFailure || stream.hasOpenFailure });
 }
