@@ -7,10 +7,11 @@ import type { Repository } from "../../core/history/relation.ts";
 import type { DestinationIo, Instance } from "../../destinations/destination.ts";
 import { rerunChecks } from "../../hosts/github/rerun-checks.ts";
 import { Actor } from "../../engine/actor.ts";
-import { Engine } from "../../engine/engine.ts";
+import { Engine, shutdownMs } from "../../engine/engine.ts";
 import { createNotes } from "../../engine/notes.ts";
 import { SlotMemories } from "../../engine/slot-memories.ts";
-import { effectMs, slotsUntil, withinDeadline } from "../../engine/within-deadline.ts";
+import { withinDeadline } from "../../clock/within-deadline.ts";
+import { effectMs, slotsUntil } from "../../engine/effect-deadlines.ts";
 import type { SecretReference } from "../../core/notification/rule.ts";
 import type { Clock } from "../../clock/clock.ts";
 import { AccountClients } from "../../hosts/github/account-clients.ts";
@@ -37,9 +38,6 @@ import { Reporter } from "./reporter.ts";
 import { gitHubHost } from "../../hosts/github/github-host.ts";
 import { connectHosts } from "../../hosts/connect-hosts.ts";
 import { type SiteSettings, ownSite } from "../../core/destination/hosts/github-site.ts";
-
-/** SIGTERM to exit 0. Kubernetes kills after 30 s. */
-export const shutdownMs = 10_000;
 
 export interface TermOptions {
   readonly clock: Clock;

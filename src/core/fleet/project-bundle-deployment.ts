@@ -29,8 +29,6 @@ export function projectBundleDeployment(object: RawObject): BundleDeploymentReco
     clusterName: nameOf(labels["fleet.cattle.io/cluster"]),
     // A target may have another version of the chart than its HelmOp.
     commit: isOfHelmOp ? null : nameOf(labels["fleet.cattle.io/commit"]),
-    ...(isOfHelmOp ? clusterVersionOf(spec) : stagedVersionOf(spec)),
-    ...(flagOf(objectOf(spec["options"])["keepResources"]) && { keepsResources: true }),
     contentName: nameOf(labels["fleet.cattle.io/content-name"]),
     contentIsManifest:
       !isOfHelmOp && !flagOf(spec["ociContents"]) && Object.keys(objectOf(spec["helmChartOptions"])).length === 0,
@@ -55,6 +53,8 @@ export function projectBundleDeployment(object: RawObject): BundleDeploymentReco
     resourceMessage: nonReadyMessage(nonReady) || modifiedMessage(listOf(status["modifiedStatus"]).map(objectOf)),
     resourceError: nonReady.some(hasFailed),
     shard: metadata.shard,
+    ...(isOfHelmOp ? clusterVersionOf(spec) : stagedVersionOf(spec)),
+    ...(flagOf(objectOf(spec["options"])["keepResources"]) && { keepsResources: true }),
   };
 }
 

@@ -1,12 +1,12 @@
 import { limits } from "../limits.ts";
 import { Alarm } from "./alarm.ts";
 import { findFailure } from "./find-failure.ts";
-import type { Judged } from "./judge-deployment.ts";
+import type { JudgedDeployment } from "./judged.ts";
 import { withOwnVersion } from "./helm-op-version.ts";
 import { afterOwnChanges } from "./standing-failure.ts";
 import { stillRunning } from "./former-commit.ts";
-import { type Findings, findReasons } from "./find-reasons.ts";
-import type { Reason, ReasonCode, Rollout, RolloutPhase } from "./rollout.ts";
+import { type Findings, findReasons, reasonOf } from "./find-reasons.ts";
+import type { Reason, Rollout, RolloutPhase } from "./rollout.ts";
 import { type Tally, tallyClusters } from "./tally-clusters.ts";
 import { isWanted, wantsBranchHead } from "./is-wanted.ts";
 import { type Division, type Scope, type Standards, type Subject, type TargetStandards, wholeClaim } from "./scope.ts";
@@ -16,7 +16,7 @@ import { targetBundlesOf } from "./target-bundles.ts";
 export interface Judgement {
   readonly rollout: Rollout;
   /** The verdicts on the BundleDeployments that `rollout` sums up. */
-  readonly judged: readonly Judged[];
+  readonly judged: readonly JudgedDeployment[];
   /** When the verdict may change though no object does; Infinity if never. */
   readonly wakeAtMs: number;
   /** The verdict needs the branch's head, requested at or after this time (`answerBranchHead`); null if it does not. */
@@ -105,6 +105,5 @@ function phaseOf(
 }
 
 function settling({ settlingSinceMs, confirmedMs }: Findings): Reason {
-  const code: ReasonCode = "Settling";
-  return { code, bundle: "", cluster: "", message: "", sinceMs: settlingSinceMs === Infinity ? confirmedMs : settlingSinceMs };
+  return reasonOf("Settling", settlingSinceMs === Infinity ? confirmedMs : settlingSinceMs);
 }

@@ -1,6 +1,6 @@
 import type { BundleRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
-import { type Judged, isLabelled } from "./judge-deployment.ts";
+import { type JudgedDeployment, isLabelled } from "./judged.ts";
 import type { BundleFacts, TargetBundle, TargetBundles } from "./rollout.ts";
 import type { Scope } from "./scope.ts";
 import { bringsChange } from "./whose-change.ts";
@@ -14,7 +14,7 @@ interface Sum {
 }
 
 /** Sums up a target's BundleDeployments by bundle. `judged` has all of them, also those that `maxOffline` leaves out. */
-export function targetBundlesOf(judged: readonly Judged[], scope: Scope): TargetBundles {
+export function targetBundlesOf(judged: readonly JudgedDeployment[], scope: Scope): TargetBundles {
   const sums = new Map<string, Sum>();
   let areLabelled = true;
   for (const it of judged) {
