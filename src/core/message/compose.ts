@@ -61,7 +61,7 @@ export function compose(rollout: Rollout, content: MessageContent, now: number):
       ...reportedMetadata(gitRepo),
     },
     target: rollout.target,
-    rollout: reportedRollout(rollout),
+    rollout: reportedRollout(rollout, content.event),
     ...reportedMoves(content),
     fates: content.fates,
     ...(content.commitText && { commitText: reportedText(content.commitText) }),
@@ -106,7 +106,7 @@ function reportedPullRequests(pullRequests: readonly PullRequest[]): readonly Pu
     .map((it) => ({ ...it, title: cut(it.title, titleMax), folders: undefined }));
 }
 
-function reportedRollout(rollout: Rollout): MessageRollout {
+function reportedRollout(rollout: Rollout, event: EventType): MessageRollout {
   const { clusters, failure, gitRepos } = rollout;
   const names = (list: readonly string[]) => list.slice(0, limits.namesInDescriptionMax);
   return {
@@ -131,9 +131,12 @@ function reportedRollout(rollout: Rollout): MessageRollout {
         .slice(0, limits.namesInDescriptionMax)
         .map((it) => ({ ...it, message: shortenError(it.message, messageTextMax / 2) })),
     },
-    waitingFor: rollout.waitingFor
-      .slice(0, reasonsInMessage)
-      .map((it) => ({ ...it, message: shortenError(it.message, messageTextMax / 2) })),
+    waitingFor: rollout.waitingFor.slice(0, reasonsInMessage).map(({ checkinMs, ...reason }) => ({
+      ...reason,
+      message: shortenError(reason.message, messageTextMax / 2),
+      // Agents check in only every 15 minutes, so a silence says something only in a long wait.
+      ...(event === "GitRepoWaiting" && checkinMs !== undefined && { checkinMs }),
+    })),
     ...(gitRepos !== undefined && {
       gitRepos: { ...gitRepos, failedNames: names(gitRepos.failedNames), waitingNames: names(gitRepos.waitingNames) },
     }),

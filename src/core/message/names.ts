@@ -21,3 +21,10 @@ export function shortSha(sha: string): string {
 export function moreNotShown(count: number, what: string): string {
   return count === 1 ? `1 more ${what} is not shown.` : `${count} more ${what}s are not shown.`;
 }
+
+/** `12:03 UTC on 23 Nov`. */
+export function dayMinute(ms: number): string {
+  // "Mon, 23 Nov 2026 12:03:05 GMT"
+  const time = new Date(ms).toUTCString();
+  return `${time.slice(17, 22)} UTC on ${time.slice(5, 11)}`;
+}

@@ -4,7 +4,7 @@ import type { MessageRollout } from "./message.ts";
 import { limits } from "../limits.ts";
 import { oneLine } from "../template/one-line.ts";
 import { bundleErrorLine, errorLine } from "./error-text.ts";
-import { listNames } from "./names.ts";
+import { dayMinute, listNames } from "./names.ts";
 import type { Sentence } from "./sentence.ts";
 
 export function isConfirming({ confirming, waitingFor }: Pick<MessageRollout, "confirming" | "waitingFor">): boolean {
@@ -32,7 +32,8 @@ export function progress(rollout: MessageRollout): Sentence {
   if (clusters.paused > 0 && clusters.ready + clusters.paused === clusters.total) return { opening: paused(clusters.paused) };
   // The names of offline, paused or failing clusters would seem to belong to another cluster's error.
   const namesOthers = clusters.offline + clusters.paused > 0 || clusters.failedNames.some((it) => it !== cause?.cluster);
-  const isMixed = cause !== undefined && cause.cluster !== "" && namesOthers;
+  const isAmbiguous = cause?.checkinMs === undefined ? namesOthers : clusters.total - clusters.ready > 1;
+  const isMixed = cause !== undefined && cause.cluster !== "" && isAmbiguous;
   return { ...clusterGroups(rollout), ...why, ...(isMixed && { reason: `on ${oneLine(cause.cluster)}, ${causeOf(cause)}` }) };
 }
 
@@ -70,7 +71,9 @@ function clusterGroups(rollout: MessageRollout): Sentence {
 
 /** Tells a reader without access to the clusters what a pending commit waits for; "" if the counts say it all. */
 function causeOf(reason: Reason): string {
-  const { code, message } = reason;
+  const { code, message, checkinMs } = reason;
+  if (checkinMs !== undefined)
+    return checkinMs === 0 ? "its agent has never checked in" : `last check-in at ${dayMinute(checkinMs)}`;
   switch (code) {
     case "NotAccepted":
     case "BundleError":

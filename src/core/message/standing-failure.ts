@@ -1,12 +1,11 @@
 import type { Message } from "./message.ts";
 import type { Sentence } from "./sentence.ts";
+import { dayMinute } from "./names.ts";
 
 /** `No changes; failing since 12:03 UTC on 23 Nov, before this commit`. "" unless the failure is older than the commit. */
 export function standingOpening({ rollout: { failure, changed, applied }, blamed }: Message): string {
   if (failure?.standingSinceMs === undefined) return "";
-  // "Mon, 23 Nov 2026 12:03:05 GMT"
-  const time = new Date(failure.standingSinceMs).toUTCString();
-  const since = `since ${time.slice(17, 22)} UTC on ${time.slice(5, 11)}, before this commit`;
+  const since = `since ${dayMinute(failure.standingSinceMs)}, before this commit`;
   // While Fleet cannot apply the repository, nothing is known of the commit's own changes.
   if (!applied || failure.kind === "bundle" || blamed !== undefined) return `Failing ${since}`;
   if (failure.holdsChangeBack === true) return `Held back; failing ${since}`;

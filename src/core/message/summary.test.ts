@@ -58,3 +58,11 @@ test("whatever the names and errors hold, it is one line of at most 300 code poi
     }),
   );
 });
+
+test.each([
+  [Date.UTC(2026, 10, 23, 11, 48), "on c1, last check-in at 11:48 UTC on 23 Nov"],
+  [0, "on c1, its agent has never checked in"],
+])("a long wait for several clusters says whose check-in it names", (checkinMs, words) => {
+  const waitingFor = [{ code: "WaitApplied", bundle: "shop-web", cluster: "c1", message: "", sinceMs: 0, checkinMs }] as const;
+  expect(summary(sampleMessage("GitRepoWaiting", { rollout: { waitingFor } }))).toContain(`2 offline: c7, c9: ${words}`);
+});

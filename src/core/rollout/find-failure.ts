@@ -50,10 +50,10 @@ function clusterFailure(scope: Scope, { failing }: Tally): Failure | null {
   const clusters = ordered
     .filter((it) => !it.verdict.isOverdue)
     .slice(0, limits.listedClustersMax)
-    .map(({ cluster, deployment, assignment }) => ({
+    .map(({ cluster, deployment, assignment: { health }, reason: own }) => ({
       cluster,
       bundle: deployment.bundleName,
-      message: healthMessage(assignment.health),
+      message: healthMessage({ ...health, message: own?.message ?? health.message }),
     }));
   const message = clusters.find((it) => it.message !== "")?.message ?? "";
   const isOnlyModified = failing.every(({ assignment: { health } }) => health.code === "Modified" && health.soundMs !== Infinity);

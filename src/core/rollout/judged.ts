@@ -5,6 +5,7 @@ import type { Assignment } from "./assignment.ts";
 import type { Reason } from "./rollout.ts";
 import type { Scope } from "./scope.ts";
 import { type Verdict, updating, verdictOf } from "./verdict-of.ts";
+import { explainWait } from "./explain-wait.ts";
 
 /** What the rollout's commit did to one bundle on one cluster, by the standards of one scope. */
 export interface Judged {
@@ -80,6 +81,7 @@ export function judgeDeployment(
   else if (verdict.status === "offline") reason = { bundle, cluster, message: "", code: "Offline", sinceMs: lastSeenMs };
   else if (verdict.status !== "ready" && health.code !== null)
     reason = { bundle, cluster, message: health.errorMessage || health.message, code: health.code, sinceMs: health.codeMs };
+  reason &&= explainWait(reason, { deployment, assignment, verdict, lastSeenMs });
   return { cluster, clusterId, labelledMs, verdict, reason, waitsFor: null, deployment, assignment, changedBy, standingSinceMs };
 }
 

@@ -25,6 +25,8 @@ export interface Reason {
   /** Fleet's message, or "". Cut and untrusted. */
   readonly message: string;
   readonly sinceMs: number;
+  /** Set if the cluster's agent is silent: its last check-in; 0 if it never had one. */
+  readonly checkinMs?: number | undefined;
 }
 
 /** The cause of a failed rollout. `clusters` is empty unless `kind` is "cluster". */

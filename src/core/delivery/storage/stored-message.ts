@@ -106,7 +106,14 @@ const rollout = z.looseObject({
     } satisfies Shape<Failure>)
     .nullable(),
   waitingFor: z.array(
-    z.looseObject({ code: text, bundle: text, cluster: text, message: text, sinceMs: number } satisfies Shape<Reason>),
+    z.looseObject({
+      code: text,
+      bundle: text,
+      cluster: text,
+      message: text,
+      sinceMs: number,
+      checkinMs: number.optional(),
+    } satisfies Shape<Reason>),
   ),
   gitRepos: z
     .looseObject({

@@ -1,0 +1,37 @@
+import type { BundleDeploymentRecord } from "../fleet/record.ts";
+import type { Assignment } from "./assignment.ts";
+import { reasonCodes } from "./reason-codes.ts";
+import type { Reason } from "./rollout.ts";
+import type { Verdict } from "./verdict-of.ts";
+
+interface Waiting {
+  readonly deployment: BundleDeploymentRecord;
+  readonly assignment: Assignment;
+  readonly verdict: Verdict;
+  /** The last check-in of the cluster's agent. */
+  readonly lastSeenMs: number;
+}
+
+/** Adds to a cluster's reason what Fleet's own message leaves out: a Pod that blocks the fix, or an agent that is silent. */
+export function explainWait(reason: Reason, waiting: Waiting): Reason {
+  const statefulSet = blockedStatefulSet(reason, waiting);
+  if (statefulSet !== undefined)
+    return { ...reason, code: "NotReady", message: `${statefulSet}: the fix may wait behind a broken Pod; delete the Pod` };
+  // A wait that no person chose is excused only while the agent has not checked in (verdict-of.ts).
+  const isSilent = waiting.verdict.isExcused && reasonCodes[waiting.assignment.health.code ?? reason.code].work !== "settings";
+  return isSilent ? { ...reason, checkinMs: waiting.lastSeenMs } : reason;
+}
+
+/** A report that is this much older than the new work is about a Pod that is not just starting, even if the clocks differ a little. */
+const brokenBeforeMs = 60_000;
+
+/**
+ * A StatefulSet replaces no Pod while one is not ready, not even that one. So a fix is applied, and the agent's report stays as it
+ * was. It also stays if the fix fails in the same way under `podManagementPolicy: Parallel`, which Fleet does not show.
+ */
+function blockedStatefulSet({ code, message }: Reason, { deployment, assignment }: Waiting): string | undefined {
+  if (code !== "AwaitingAgent" && code !== "NotReady") return undefined;
+  const isChangeApplied = assignment.staged !== "no" && deployment.appliedDeploymentId === deployment.deploymentId;
+  if (!isChangeApplied || deployment.reportedMs + brokenBeforeMs > assignment.health.brokenMs) return undefined;
+  return /^(StatefulSet \S+): (?:Ready|Replicas): \d+\/\d+$/.exec(message)?.[1];
+}

@@ -1,0 +1,33 @@
+import { expect, test } from "vitest";
+import type { EventData } from "../../src/core/template/event-data.ts";
+import { type BesideGitea, besideGitea } from "./beside-gitea.ts";
+
+const statusesOf = ({ requests }: BesideGitea, commit: string) =>
+  requests
+    .filter((it) => it.request.url.includes(`/statuses/${commit}`))
+    .map((it) => (it.request.body as { description: string }).description);
+
+test("sts: the fix of a StatefulSet says that it waits behind the broken Pod, and the commit that broke it does not", async () => {
+  const played = await besideGitea("sts");
+  const advice = "StatefulSet sts-stg/web: the fix may wait behind a broken Pod; delete the Pod";
+  expect(statusesOf(played, "ddf7c00")).toEqual([
+    "Waiting for Fleet to apply this commit",
+    `0/1 clusters ready, 1 updating: stg: sts-app: ${advice}`,
+    `1/1 clusters failed: stg: sts-app: not ready since 04:31 UTC: ${advice}`,
+    "Deployed to 1/1 clusters",
+  ]);
+  expect(statusesOf(played, "b4f5e47")).toContain(
+    "0/1 clusters ready, 1 updating: stg: sts-app: StatefulSet sts-stg/web: Pods are not ready",
+  );
+});
+
+test("shops: the long wait for edge names its last check-in, and costs no further status", async () => {
+  const played = await besideGitea("shops", "audit");
+  const wait = "2/3 clusters ready, 1 updating: edge: last check-in at 04:23 UTC on 26 Dec";
+  const waiting = played.requests.filter((it) => it.event === "GitRepoWaiting").map((it) => it.request.body);
+  expect(waiting).toContainEqual({ body: expect.stringContaining(wait) as unknown });
+  expect(waiting.flatMap((it) => (it as { data?: EventData }).data?.summary ?? [])).toEqual([
+    `fleet-default/shops: 3fb88f4 is still waiting: ${wait}`,
+  ]);
+  expect(statusesOf(played, "3fb88f4").filter((it) => it.includes("updating"))).toEqual(["2/3 clusters ready, 1 updating: edge"]);
+});
