@@ -102,7 +102,7 @@ test("the error for every bad destination says where, what was found, what is al
     TemplateUnknownField spec.destinations[0].github.pullRequestComment.body: Line 1, column 3: There is no field "commit". Allowed: installation, pullRequest, rows.
 
     # a comment with a field that a row has not
-    TemplateUnknownField spec.destinations[0].github.pullRequestComment.body: Line 1, column 17: There is no field "name". Allowed: gitRepo, target, state, label, commit, rolledBackTo, ready, total, offline, failed, failedNames, failureMessage, changed, updatedTime.
+    TemplateUnknownField spec.destinations[0].github.pullRequestComment.body: Line 1, column 17: There is no field "name". Allowed: gitRepo, target, state, label, commit, rolledBackTo, ready, total, offline, failed, failedNames, failureMessage, changed, changes, updatedTime.
 
     # a comment that inserts Markdown
     TemplateUnsupported spec.destinations[0].github.pullRequestComment.body: Line 1, column 1: {{{x}}} is not allowed in Markdown that GitHub shows: write {{x}}.
