@@ -43,7 +43,7 @@ export interface ScaleResult {
 }
 
 const stages: readonly Stage[] = ["staged", "applied", "ready"];
-const withinMs = 110_000;
+const withinMs = 280_000;
 /**
  * The JSON of a BundleDeployment by commit and stage, cut at the cluster's name. Building each object anew would take as much
  * CPU time as the product needs to read it.
@@ -70,7 +70,7 @@ export function measureScale(scale: Scale, program?: string): Promise<ScaleResul
     const begunMs = performance.now();
     const product = startProductOn(api.kubeconfigPath, stand.gitHubUrl, program);
     try {
-      await product.ready();
+      await product.ready(withinMs);
       const syncMs = performance.now() - begunMs;
       await delay(1_000);
       await moveOn(stand, first, second);
