@@ -12,12 +12,13 @@ export function isSameRecord(one: FleetRecord, other: FleetRecord): boolean {
 export function isSameValue(one: unknown, other: unknown): boolean {
   if (Object.is(one, other)) return true;
   if (typeof one !== "object" || typeof other !== "object" || one === null || other === null) return false;
-  const fields = one as Record<string, unknown>;
-  const others = other as Record<string, unknown>;
-  let count = 0;
-  for (const name in fields) {
-    if (!isSameValue(fields[name], others[name])) return false;
-    count += 1;
-  }
-  return count === Object.keys(others).length;
+  const names = Object.keys(one);
+  const otherNames = Object.keys(other);
+  if (names.length !== otherNames.length) return false;
+  const values = Object.values(one);
+  const otherValues = Object.values(other);
+  // The fields nearly always have the same order, and reading them by place takes half the time of reading them by name.
+  return names.every((name, place) =>
+    isSameValue(values[place], name === otherNames[place] ? otherValues[place] : (other as Record<string, unknown>)[name]),
+  );
 }
