@@ -26,8 +26,11 @@ import type { Division } from "./rollout/scope.ts";
 import { storeMemory } from "./rollout/stored-memory.ts";
 import { type RolloutMemory, answerBranchHead, newMemory, track } from "./rollout/track.ts";
 
-/** The pause between two verdicts on a GitRepo, per BundleDeployment: 10 ms for 1,000 clusters, 250 ms for 25,000. */
-const judgePauseMs = 0.01;
+/**
+ * The pause between two verdicts on a GitRepo, for each full hundred of its BundleDeployments: 50 ms for 1,000 clusters. A verdict
+ * on those takes some 7 ms, so a GitRepo whose clusters keep changing takes a seventh of the time at most.
+ */
+const judgePauseMs = 5;
 
 /**
  * Judges one touched GitRepo and passes the result to its streams. Costs O(its objects + its rules). The pause between two
@@ -52,7 +55,7 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
     return [];
   }
   const decidedMs = state.decided.get(uid) ?? -Infinity;
-  const soonestMs = decidedMs + Math.floor(view.bundleDeployments.size * judgePauseMs);
+  const soonestMs = decidedMs + Math.floor(view.bundleDeployments.size / 100) * judgePauseMs;
   if (soonestMs > now) {
     state.wakes.set(uid, soonestMs);
     return [];

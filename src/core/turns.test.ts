@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { cluster, notification, type Rollout, shaOf } from "../../bench/rollout-objects.ts";
+import { bundleDeployment, cluster, notification, type Rollout, shaOf } from "../../bench/rollout-objects.ts";
 import { CorePlayer } from "../../test/samples/core-player.ts";
 import { modifiedRollout, put } from "../../test/samples/rollout-inputs.ts";
 import type { Outcome } from "./delivery/stream/outcome.ts";
@@ -45,4 +45,21 @@ describe("a change that touches every GitRepo", () => {
     player.rest(noticed("https://hooks.example.com/right", "ignore", 3));
     expect(new Set(player.sent.map((it) => it.url))).toEqual(new Set(["https://hooks.example.com/right"]));
   });
+});
+
+test("a GitRepo on 1,000 clusters is judged at once after a quiet time, and then once for all changes of 50 ms", () => {
+  const rollout = { ...rolloutOf(0), clusters: Array.from({ length: 1_000 }, (_, index) => `c${index}`) };
+  const reportOf = (name: string, stage: "applied" | "ready") => put(bundleDeployment(rollout, name, stage), `on-${name}`);
+  const player = new CorePlayer(
+    noticed("https://hooks.example.com/a", "failure", 1),
+    ...modifiedRollout(rollout).slice(0, -1),
+    ...rollout.clusters.flatMap((name) => [...put(cluster(name), name), ...reportOf(name, "applied")]),
+  );
+  const beganMs = player.now;
+  const judgedMs = () => (player.state.decided.get(rollout.gitRepo) ?? Number.NaN) - beganMs;
+  player.pass(49, ...reportOf("c0", "ready"));
+  player.turn(...rollout.clusters.flatMap((name) => reportOf(name, "ready")));
+  expect({ judgedMs: judgedMs(), dueMs: dueMs(player.state) - beganMs }).toEqual({ judgedMs: 0, dueMs: 50 });
+  player.pass(100);
+  expect(player.sent).toEqual([{ url: "https://hooks.example.com/a", gitRepo: rollout.gitRepo }]);
 });
