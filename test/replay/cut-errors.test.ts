@@ -12,7 +12,7 @@ const texts = new Set(
     const found = gunzipSync(readFileSync(file))
       .toString()
       .matchAll(/"message": ?\[?("(?:[^"\\]|\\.)+")/g);
-    return [...new Set(found.map((it) => it[1] ?? ""))].map((it) => JSON.parse(it) as string);
+    return [...new Set(Array.from(found, (it) => it[1] ?? ""))].map((it) => JSON.parse(it) as string);
   }),
 );
 

@@ -21,9 +21,9 @@ function changesIn({ ledger, repositories }: SimulatedWorld) {
       about: `${hook.stream} ${lastDeployedCommit}...${commit}`,
       told: { added: added.map((it) => it.name), changed: changed.map((it) => it.name), removed: removed.map((it) => it.name) },
       truth: {
-        added: names(new Set(after?.keys()).difference(new Set(kept))),
+        added: names([...(after?.keys() ?? [])].filter((it) => !kept.includes(it))),
         changed: names(kept.filter((it) => before?.get(it)?.manifest !== after?.get(it)?.manifest)),
-        removed: names(new Set(before?.keys()).difference(new Set(kept))),
+        removed: names([...(before?.keys() ?? [])].filter((it) => !kept.includes(it))),
       },
     };
   });

@@ -1,6 +1,6 @@
 import { closingMessage } from "../delivery/deciding/orphan.ts";
 import { enqueue } from "../delivery/stream/queue.ts";
-import { standingOf } from "../delivery/stream/standing.ts";
+import { receivedBy } from "../delivery/stream/received.ts";
 import { type DeliveryState, markUnsaved } from "../delivery/stream/state.ts";
 import type { StreamState } from "../delivery/stream/stream.ts";
 import { asksFor, mayAskFor } from "../message/asks-for.ts";
@@ -20,7 +20,7 @@ export function reportFailureGone(
 ): void {
   if (rule === null || isOnHost(rule.config) || stream.identity.subject !== "") return;
   const last = stream.queue.at(-1);
-  const { hasOpenFailure, acknowledged } = standingOf(stream, rule);
+  const { hasOpenFailure, acknowledged } = receivedBy(stream, rule);
   const isOpenHistory = isHistory(rule) && acknowledged !== null && acknowledged.event !== "GitRepoRemoved";
   const isOpen = hasOpenFailure || isOpenHistory || last?.rollout.phase === "failed" || last?.event === "GitRepoRemoved";
   // `when` has let the failure through. It is not asked about the GitRepo again, whose labels are gone with it.

@@ -1,4 +1,4 @@
-import type { Judged } from "./judge-deployment.ts";
+import type { JudgedDeployment } from "./judged.ts";
 import type { Failure } from "./rollout.ts";
 import type { Scope } from "./scope.ts";
 
@@ -11,7 +11,7 @@ export type WhoseChange = "own" | "inherited" | "none";
  * An earlier commit's change that has not run yet arrives with this rollout, and so counts for it. It does not if it has had its
  * own outcome: it failed, or `maxOffline` left its cluster out.
  */
-export function changeByIds(judged: readonly Judged[], scope: Scope): WhoseChange {
+export function changeByIds(judged: readonly JudgedDeployment[], scope: Scope): WhoseChange {
   const { memory } = scope;
   // For a target whose clusters have all just joined, everything is new.
   if (judged.some((it) => it.changedBy === memory.key?.commit) || judged.every((it) => it.assignment.staged !== "no"))
@@ -21,7 +21,10 @@ export function changeByIds(judged: readonly Judged[], scope: Scope): WhoseChang
 }
 
 /** True if a cluster gets a change of the bundle with this rollout: the commit's own, or an earlier one that did not leave it out. */
-export function bringsChange({ changedBy, verdict, deployment }: Judged, { memory, view, maxOffline = 0 }: Scope): boolean {
+export function bringsChange(
+  { changedBy, verdict, deployment }: JudgedDeployment,
+  { memory, view, maxOffline = 0 }: Scope,
+): boolean {
   if (changedBy === "") return false;
   if (changedBy === memory.key?.commit || maxOffline === 0) return true;
   return verdict.status !== "offline" && (view.clusterOf(deployment)?.backMs ?? 0) < memory.commitMs;

@@ -14,9 +14,9 @@ const pathMax = 200;
 
 /** Completes the bare message from git history, and adds `Message.forHistory`. null: an answer is missing. */
 export function withHistoryDetails(draft: Draft, bare: Message, knowledge: Knowledge): Message | null {
-  const { rollout, journal, gate, standing } = draft;
+  const { rollout, journal, gate, received } = draft;
   // Without a base, the range begins at the first commit that the stream has seen.
-  let isGuessed = standing.pullRequestBase === "";
+  let isGuessed = received.pullRequestBase === "";
   const message = withPullRequests(draft, bare, {
     ...knowledge,
     relation: (base, head) => {
@@ -52,10 +52,10 @@ function isCut({ pullRequests, arrivedPullRequests = [], departed, reverts = [] 
 
 /** The event to send again if the gate's time has changed, or the commit has turned out to be a change; else null. */
 export function restatedForHistory({
-  standing: { acknowledged, shownText },
+  received: { acknowledged, shownText },
   journal,
   gate,
-}: Pick<Draft, "standing" | "journal" | "gate">): EventType | null {
+}: Pick<Draft, "received" | "journal" | "gate">): EventType | null {
   if (acknowledged === null || acknowledged.event === "any") return null;
   if (shownText === restatedText({ change: journal.turns.at(-1)?.change, gate })) return null;
   return acknowledged.event === "GitRepoRolledBack" ? "GitRepoReady" : acknowledged.event;
