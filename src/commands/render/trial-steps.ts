@@ -1,5 +1,5 @@
 import type { Outcome } from "../../core/delivery/stream/outcome.ts";
-import { isOnHost } from "../../core/destination/kinds.ts";
+import { isWebhook } from "../../core/destination/kinds.ts";
 import type { Message } from "../../core/message/message.ts";
 import { hasFollowUp, mayBegin } from "../../core/message/webhook-thread.ts";
 import type { Trial } from "./trial.ts";
@@ -11,7 +11,7 @@ import type { Trial } from "./trial.ts";
 export async function inSteps(trial: Trial, perform: (step: Trial) => Promise<Outcome>): Promise<Outcome> {
   const { rule, message } = trial;
   const { config } = rule;
-  if (isOnHost(config) || !hasFollowUp(config)) return await perform(trial);
+  if (!isWebhook(config) || !hasFollowUp(config)) return await perform(trial);
   const first = await perform({ ...trial, message: mayBegin(config.followUp, message) ? message : asFailure(message) });
   if (first.kind !== "delivered") return first;
   const { thread, remark } = first;
