@@ -137,6 +137,25 @@ const now: readonly Panel[] = [
   ),
 ];
 
+const rollouts: readonly Panel[] = [
+  course(
+    {
+      title: "Rollouts",
+      description: "Outcomes of the GitRepos and targets that have the destination `history`.",
+      expression: counted("outcome", of("signalman_rollouts_total")),
+      legend: "{{outcome}}",
+    },
+    GraphDrawStyle.Bars,
+  ),
+  course({
+    title: "Duration of a rollout (median)",
+    description: "Time from its start to its first outcome, with the settle time: median of the last 6 hours.",
+    expression: `histogram_quantile(0.5, sum by (outcome, le) (increase(${of("signalman_rollout_seconds_bucket")}[6h])))`,
+    legend: "{{outcome}}",
+    unit: "s",
+  }),
+];
+
 const messages: readonly Panel[] = [
   course(
     {
@@ -217,8 +236,9 @@ function row(panels: readonly Panel[], { top, width, height }: { top: number; wi
 export function dashboard(): string {
   const panels = [
     ...row(now, { top: 0, width: 4, height: 4 }),
-    ...row(messages, { top: 4, width: 12, height: 8 }),
-    ...row(surroundings, { top: 20, width: 12, height: 8 }),
+    ...row(rollouts, { top: 4, width: 12, height: 8 }),
+    ...row(messages, { top: 12, width: 12, height: 8 }),
+    ...row(surroundings, { top: 28, width: 12, height: 8 }),
   ];
   const made: Dashboard = {
     uid: "signalman",

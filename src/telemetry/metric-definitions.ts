@@ -67,6 +67,18 @@ export const metricDefinitions = {
     help: "Writes of Delivery resources, by outcome: saved, conflict or failed.",
     labels: ["outcome"],
   },
+  // -- rollouts
+  signalman_rollouts_total: {
+    type: "counter",
+    help: "Rollouts in a history that reached an outcome: deployed, failed or replaced, and later degraded, recovered or rolledBack.",
+    labels: ["outcome"],
+  },
+  signalman_rollout_seconds: {
+    type: "histogram",
+    help: "Time from the start of a rollout in a history to its first outcome, in seconds.",
+    labels: ["outcome"],
+    buckets: [15, 30, 60, 120, 300, 600, 1_200, 3_600, 14_400, 86_400],
+  },
   // -- the world outside
   signalman_github_requests_total: { type: "counter", help: "Requests to GitHub, by status class.", labels: ["status"] },
   signalman_github_rate_remaining: { type: "gauge", help: "Requests left in GitHub's primary limit.", labels: ["installation"] },
