@@ -125,12 +125,6 @@ spec:
       serviceAccountName: signalman
       # SIGTERM: work in flight is finished or abandoned within 10 s, then the cursors are written and the Lease released.
       terminationGracePeriodSeconds: 30
-      securityContext:
-        runAsNonRoot: true
-        runAsGroup: 65532
-        runAsUser: 65532
-        seccompProfile:
-          type: RuntimeDefault
       # Replicas are spread so that one failed node does not stop them all.
       topologySpreadConstraints:
         - maxSkew: 1
@@ -140,6 +134,12 @@ spec:
             matchLabels:
               app.kubernetes.io/name: signalman
           matchLabelKeys: [pod-template-hash]
+      securityContext:
+        runAsNonRoot: true
+        runAsGroup: 65532
+        runAsUser: 65532
+        seccompProfile:
+          type: RuntimeDefault
       containers:
         - name: signalman
           image: "signalman:0.1.0"

@@ -47,6 +47,16 @@ questions:
     label: Public URL
     description: Creates an Ingress for GitHub's webhooks. Signalman also works without them.
     type: string
+  - variable: board.enabled
+    group: Board
+    label: Run the board, with an entry in Rancher's menu
+    description: It has no login of its own, and shows the rollouts of all workspaces.
+    type: boolean
+  - variable: board.url
+    group: Board
+    label: Address of the board
+    description: Statuses and comments then link to their rollout.
+    type: string
   - variable: rancherBackup.enabled
     group: Backup and monitoring
     label: Create a ResourceSet for backups

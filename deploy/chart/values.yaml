@@ -108,6 +108,21 @@ logLevel: info
 # More environment variables for `run`, by name: docs/reference/settings.md.
 env: {}
 
+board:
+  # Runs the board as a Deployment of its own, for all namespaces. It has no login and no Ingress: docs/guide/security.md.
+  enabled: false
+  # The address at which people open the board. Statuses, check runs and comments then link to their rollout. Through Rancher:
+  # https://rancher.example.com/k8s/clusters/local/api/v1/namespaces/signalman/services/http:signalman-board:80/proxy/
+  url: ""
+  # The only sources that may reach it, as a NetworkPolicy's `from`: the API server, or your proxy. Empty: every Pod may.
+  from: []
+  resources:
+    requests:
+      cpu: 20m
+      memory: 150Mi
+    limits:
+      memory: 512Mi
+
 networkPolicy:
   # Allows inbound GitHub webhooks and metrics requests, and all outbound traffic.
   enabled: false

@@ -54,12 +54,12 @@ export function noteWorkspace(state: CoreState, namespace: string): void {
 
 /** Replaces all rules, and has every GitRepo judged by them. Returns the valid Notifications. */
 function resolveAgain(state: CoreState): readonly Notification[] {
-  const { notifications, repositoryPolicy: policy, isOwnHost, ownSite, installation } = state;
+  const { notifications, repositoryPolicy: policy, isOwnHost, ownSite, boardUrl, installation } = state;
   const all = [...notifications.known.values()];
   const valid = all.flatMap((it) => it.notification ?? []);
   const invalid = all.filter((it) => it.notification === null).map((it) => it.identity);
   const isWorkspace = (namespace: string) => notifications.workspaces.has(namespace);
-  notifications.resolution = resolveRules(valid, { policy, isOwnHost, ownSite, installation, isWorkspace }, invalid);
+  notifications.resolution = resolveRules(valid, { policy, isOwnHost, ownSite, boardUrl, installation, isWorkspace }, invalid);
   notifications.contextOwners.clear();
   state.clusterClaims.forget();
   state.checksAllForOrphans = true;

@@ -1,3 +1,5 @@
+import { isGrouping } from "../core/group/repository-group.ts";
+import { boardLink } from "../core/message/board-link.ts";
 import { isWaiting, type Outcome } from "../core/delivery/stream/outcome.ts";
 import { siteOf } from "../core/destination/account.ts";
 import { repositoryKey } from "../core/history/parse-repository.ts";
@@ -124,6 +126,12 @@ function notBefore(outcome: Outcome, ms: number): Outcome {
 /** The commit that the message reports as running or deploying. */
 export function runningCommit({ rolledBackTo, commit }: Message): string {
   return rolledBackTo || commit;
+}
+
+/** The default link of a message's marks: its rollout on the board. A group of GitRepos has no page of its own. */
+export function rolloutLink({ rule, message }: Attempt): string {
+  const gitRepo = `${message.gitRepo.namespace}/${message.gitRepo.name}`;
+  return boardLink(rule, isGrouping(rule) ? undefined : { gitRepo, target: message.target, commit: runningCommit(message) });
 }
 
 /** The slot of a mark on a commit. */

@@ -10,7 +10,7 @@ import { cut } from "../core/template/cut.ts";
 import type { StatusTemplateContext } from "../core/template/event-data.ts";
 import { oneLine } from "../core/template/one-line.ts";
 import { renderField } from "../core/template/render-field.ts";
-import { type CommitMark, markCommits, nothingShown, type MarkContent, type Marking } from "./commit-marks.ts";
+import { type CommitMark, markCommits, nothingShown, rolloutLink, type MarkContent, type Marking } from "./commit-marks.ts";
 import { statusContext } from "../core/destination/status-context.ts";
 import { type StatusWrite, statusWrites } from "./commit-status-writes.ts";
 import type { Destination } from "./destination.ts";
@@ -26,7 +26,7 @@ export const commitStatus: Destination<CommitStatusConfig> = {
     if (statusName === "") return templateFailed("commitStatus.context", "produces an empty name");
     const templateData = templateContext(message, stream);
     const targetUrl = rendered("commitStatus.targetUrl", () =>
-      renderUrl(config, { source: config.targetUrl, context: templateData }),
+      config.targetUrl === "" ? rolloutLink(attempt) : renderUrl(config, { source: config.targetUrl, context: templateData }),
     );
     if (typeof targetUrl !== "string") return targetUrl;
     const writes: StatusWrite[] = [];

@@ -1,12 +1,21 @@
 import { parseCommitAsTyped, parsePullRequest } from "./change-values.ts";
 import type { Setting, Verb } from "./setting.ts";
-import { parseName, parseOneOf, parseText } from "./setting-values.ts";
+import { parseName, parseOneOf, parseText, parseUrl } from "./setting-values.ts";
 
 /** The verbs that read the history of rollouts with the user's kubeconfig. */
 export const historyReaders: readonly Verb[] = ["status", "history"];
 
-/** The part of `settingsTable` for those verbs. Its flags are spelled as kubectl spells them. */
+/** The part of `settingsTable` for those verbs, and for links to the board. Its flags are spelled as kubectl spells them. */
 export const historySettings = {
+  boardUrl: {
+    flag: "board-url",
+    variable: "SIGNALMAN_BOARD_URL",
+    placeholder: "URL",
+    parse: parseUrl,
+    fallback: "",
+    usedBy: ["run"],
+    description: "Address at which people open the board. Statuses, check runs and comments then link to their rollout there.",
+  },
   kubeContext: {
     flag: "context",
     variable: null,

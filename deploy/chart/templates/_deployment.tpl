@@ -21,23 +21,8 @@ spec:
         {{- include "signalman.selector" .shard | nindent 8 }}
     spec:
       serviceAccountName: signalman
-      {{- with $values.image.pullSecrets }}
-      imagePullSecrets:
-        {{- range . }}
-        - name: {{ . }}
-        {{- end }}
-      {{- end }}
       # SIGTERM: work in flight is finished or abandoned within 10 s, then the cursors are written and the Lease released.
       terminationGracePeriodSeconds: 30
-      securityContext:
-        runAsNonRoot: true
-        {{- range $field, $id := $values.podSecurityContext }}
-        {{- if not (kindIs "invalid" $id) }}
-        {{ $field }}: {{ int64 $id }}
-        {{- end }}
-        {{- end }}
-        seccompProfile:
-          type: RuntimeDefault
       {{- with $values.spreadOverNodes }}
       # Replicas are spread so that one failed node does not stop them all.
       topologySpreadConstraints:
@@ -49,17 +34,7 @@ spec:
               {{- include "signalman.selector" $.shard | nindent 14 }}
           matchLabelKeys: [pod-template-hash]
       {{- end }}
-      {{- with $values.nodeSelector }}
-      nodeSelector:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with $values.tolerations }}
-      tolerations:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with $values.priorityClassName }}
-      priorityClassName: {{ . }}
-      {{- end }}
+      {{- include "signalman.podSettings" .root | nindent 6 }}
       containers:
         - name: signalman
           image: {{ include "signalman.image" .root | quote }}
@@ -126,11 +101,7 @@ spec:
             timeoutSeconds: 5
           resources:
             {{- toYaml $values.resources | nindent 12 }}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: [ALL]
+          {{- include "signalman.containerSecurity" . | nindent 10 }}
           {{- if or $hasGitHub $values.certificateAuthorities.configMapName }}
           volumeMounts:
             {{- if $hasGitHub }}

@@ -49,6 +49,7 @@ matchExpressions:
 {{- $variables := dict "PORT" "3000" "OPS_PORT" "9090" "LOG_LEVEL" $values.logLevel -}}
 {{- with .shard }}{{ $_ := set $variables "SIGNALMAN_SHARD_ID" . }}{{ end -}}
 {{- with $values.name }}{{ $_ := set $variables "SIGNALMAN_NAME" . }}{{ end -}}
+{{- with ($values.board).url }}{{ $_ := set $variables "SIGNALMAN_BOARD_URL" . }}{{ end -}}
 {{- with $values.repositoryPolicy }}{{ $_ := set $variables "REPOSITORY_POLICY" (join "," .) }}{{ end -}}
 {{- with $values.proxy.https }}{{ $_ := set $variables "HTTPS_PROXY" . }}{{ end -}}
 {{- with $values.proxy.http }}{{ $_ := set $variables "HTTP_PROXY" . }}{{ end -}}

@@ -26,7 +26,7 @@ async function startTerm() {
       github: { clients: noClients, isOwnHost: () => false, connect: async () => noClients },
       http,
       instance: { name: "", cluster: "c", shard: "" },
-      settings: { repositoryPolicy: [], agentCheckinIntervalMs: 900_000, gheHost: "", gitHubApiUrl: "" },
+      settings: { repositoryPolicy: [], agentCheckinIntervalMs: 900_000, boardUrl: "", gheHost: "", gitHubApiUrl: "" },
       identity: "one",
     },
     held.signal,

@@ -34,6 +34,7 @@ import type { Log } from "../../telemetry/log.ts";
 import type { Metrics } from "../../telemetry/metrics.ts";
 import { watchMetrics } from "../../kubernetes/watch-metrics.ts";
 import { destinationIo } from "../destination-io.ts";
+import { countedHistories } from "./counted-histories.ts";
 import { Reporter } from "./reporter.ts";
 import { sweepHistories } from "./sweep-histories.ts";
 import { KubernetesHistoryStore } from "../../kubernetes/rollout-history-store.ts";
@@ -52,7 +53,7 @@ export interface TermOptions {
   readonly onDeparture?: () => void;
   readonly http: HttpClient;
   readonly instance: Instance;
-  readonly settings: Pick<Settings, "repositoryPolicy" | "agentCheckinIntervalMs"> & SiteSettings;
+  readonly settings: Pick<Settings, "repositoryPolicy" | "agentCheckinIntervalMs" | "boardUrl"> & SiteSettings;
   /** Which process this is. */
   readonly identity: string;
 }
@@ -81,6 +82,7 @@ export class Term {
     this.#state = newCoreState({
       shard: instance.shard,
       installation: instance.name,
+      boardUrl: settings.boardUrl,
       repositoryPolicy: repositoryPolicy(settings.repositoryPolicy),
       isOwnHost: github.isOwnHost,
       ownSite: ownSite(settings),
@@ -197,11 +199,12 @@ export class Term {
     const ioOf = destinationIo({ hostOf, http, secrets: async () => secrets, slots });
     this.#ownIo = ioOf(null);
     const otherWriters = new OtherWriters();
+    const histories = countedHistories(this.#histories, metrics);
     return new Actor({
       clock,
       store: this.#store,
       host: new HistoryReader({ hostOf, clock, log }),
-      io: ({ rule }) => ({ ...ioOf(rule.account), otherWriters, histories: this.#histories }),
+      io: ({ rule }) => ({ ...ioOf(rule.account), otherWriters, histories }),
       slots: {
         forget() {
           slots.forget();

@@ -49,5 +49,7 @@ export interface CommentRow {
   readonly changed: boolean;
   /** Set in the row of one pull request if `changed` speaks only of a later commit. Never stored. */
   readonly mayHaveChangedEarlier?: true;
+  /** Set in the row of one pull request if the board shows its rollout. Never stored. */
+  readonly link?: string;
   readonly updatedMs: number;
 }

@@ -133,6 +133,7 @@ const columns: Readonly<Record<string, (row: CommentRow) => string>> = {
   Commit: (row) => commitText(row.commit),
   Clusters: clusters,
   "Updated (UTC)": (row) => minute(row.updatedMs),
+  Details: ({ link }) => (link === undefined ? "" : `[rollout](${link})`),
 };
 
 /** The lines of a table without its empty columns. */

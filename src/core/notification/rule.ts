@@ -86,6 +86,8 @@ export interface Rule {
   readonly account: HostAccount | null;
   /** The web pages of the GitRepo's server. Absent if they are not known, and for a public server. */
   readonly pages?: Pages;
+  /** The board's address. Absent if there is none, or the GitRepo's target has no history. */
+  readonly boardUrl?: string;
   /** `SIGNALMAN_NAME`; absent if there is none. */
   readonly installation?: string;
 }

@@ -32,6 +32,8 @@ export interface CoreState {
   readonly isOwnHost: IsOwnHost;
   /** The GitHub in Signalman's settings, for links to its pages. */
   readonly ownSite: Site;
+  /** `SIGNALMAN_BOARD_URL`; "" by default. */
+  readonly boardUrl: string;
   /** `SIGNALMAN_NAME`; "" by default. */
   readonly installation: string;
   /** True if a host's history can be read without a Notification's account. A recording has it for any host. */
@@ -83,9 +85,12 @@ export function newCoreState({
   installation = "",
   isOwnHost = () => true,
   ownSite = gitHubCom,
+  boardUrl = "",
   hasHistoryOf = () => true,
 }: Pick<CoreState, "repositoryPolicy"> &
-  Partial<Pick<CoreState, "installation" | "isOwnHost" | "ownSite" | "hasHistoryOf">> & { readonly shard: string }): CoreState {
+  Partial<Pick<CoreState, "installation" | "isOwnHost" | "ownSite" | "boardUrl" | "hasHistoryOf">> & {
+    readonly shard: string;
+  }): CoreState {
   const delivery = newDeliveryState(shard);
   return {
     inventory: new Inventory(),
@@ -96,6 +101,7 @@ export function newCoreState({
     repositoryPolicy,
     isOwnHost,
     ownSite,
+    boardUrl,
     installation,
     hasHistoryOf,
     clusterClaims: new ClusterClaims(),

@@ -12,6 +12,7 @@ import {
   type CommitMark,
   markCommits,
   nothingShown,
+  rolloutLink,
   runningCommit,
   type Shown,
   type MarkContent,
@@ -36,7 +37,9 @@ export const checkRun: Destination<CheckRunConfig, GitHubRepository> = {
   async apply(attempt, io, signal): Promise<Outcome> {
     const { message, stream, config } = attempt;
     const context = templateContext(message, stream);
-    const detailsUrl = rendered("checkRun.detailsUrl", () => renderUrl(config, { source: config.detailsUrl, context }));
+    const detailsUrl = rendered("checkRun.detailsUrl", () =>
+      config.detailsUrl === "" ? rolloutLink(attempt) : renderUrl(config, { source: config.detailsUrl, context }),
+    );
     if (typeof detailsUrl !== "string") return detailsUrl;
     const writes = statusWrites(message, { type: "checkRun", pullRequestHeads: false });
     return await markCommits(checkRunMark(attempt, detailsUrl), { attempt, io, writes }, signal);

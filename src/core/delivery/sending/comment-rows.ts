@@ -1,5 +1,6 @@
 import { isPreview, sourceNameIn } from "../stream/followed.ts";
 import type { Copy } from "../../history/copies.ts";
+import { boardLink } from "../../message/board-link.ts";
 import { byName } from "../../message/comment.ts";
 import { repositoryKeyOf } from "../../history/parse-repository.ts";
 import type { RelationOrUnknown } from "../../history/relation.ts";
@@ -73,7 +74,7 @@ export function commentRows(
   // Each push changes an open pull request, so only the newest commit of its branch counts.
   if (isPreview(stream.identity.subject)) {
     const previewed = (row: CommentRow | null, of: StreamState) =>
-      row === null ? [] : [withOwnChange(runningRow(row), of, number)];
+      row === null ? [] : [withLink(withOwnChange(runningRow(row), of, number), of)];
     return [...previewed(rowOf(message), stream), ...siblings.flatMap((it) => previewed(shownRow(it), it))].sort(byName);
   }
   let isKnown = true;
@@ -93,7 +94,8 @@ export function commentRows(
     const sharedWith = row.named?.find((it) => it.number === number)?.sharedWith;
     const own = rowOnPullRequest(row, of, { ...arrival, message });
     const isShared = sharedWith !== undefined && own.state === row.state;
-    return withOwnChange({ ...own, ...(deployedAs && { deployedAs }), ...(isShared && { sharedWith }) }, of, number);
+    const named = { ...own, ...(deployedAs && { deployedAs }), ...(isShared && { sharedWith }) };
+    return withLink(withOwnChange(named, of, number), of);
   };
   const others = siblings.flatMap((other) => {
     const has = (part: string) => [shownRow(other), other.deployedRow].some((row) => row !== null && contains(row.commit, part));
@@ -106,6 +108,13 @@ export function commentRows(
   const { changed } = asSeenByPullRequest(pullRequest, message).rollout;
   const own = finished(adaptRow({ ...rowOf(message), changed }, arrival), stream, arrival);
   return isKnown ? [own, ...others].sort(byName) : null;
+}
+
+/** The row of an application's pull request names a commit of the application, which the board does not know. */
+function withLink(row: CommentRow, { rule, identity }: StreamState): CommentRow {
+  const commit = sourceNameIn(identity.subject) === undefined ? row.commit : "";
+  const link = boardLink(rule ?? {}, { ...row, commit });
+  return link === "" ? row : { ...row, link };
 }
 
 /**

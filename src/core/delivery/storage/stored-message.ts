@@ -232,4 +232,4 @@ export const storedRow = z.looseObject({
   failureMessage: text,
   changed: z.boolean(),
   updatedMs: number,
-} satisfies Shape<Omit<CommentRow, "deployedAs" | "sharedWith" | "isAlarming" | "mayHaveChangedEarlier">>);
+} satisfies Shape<Omit<CommentRow, "deployedAs" | "sharedWith" | "isAlarming" | "mayHaveChangedEarlier" | "link">>);

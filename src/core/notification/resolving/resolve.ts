@@ -14,6 +14,7 @@ import type { NotificationIdentity, Rule } from "../rule.ts";
 import type { IsOwnHost } from "../../destination/account.ts";
 import type { Site } from "../../destination/host.ts";
 import { gitHubCom } from "../../destination/hosts/github-site.ts";
+import { withBoard } from "./with-board.ts";
 import { withPages } from "./with-pages.ts";
 
 export interface Resolution {
@@ -41,6 +42,8 @@ interface HostAccess extends Omit<Reservations, "finalRulesOf"> {
   readonly isOwnHost: IsOwnHost;
   /** The GitHub in Signalman's settings, with or without an account there. */
   readonly ownSite: Site;
+  /** `SIGNALMAN_BOARD_URL`; "" if there is none. */
+  readonly boardUrl: string;
 }
 
 interface Level {
@@ -92,6 +95,7 @@ export function resolveRules(
     policy: anyRepository,
     isOwnHost: () => true,
     ownSite: gitHubCom,
+    boardUrl: "",
     installation: "",
     isWorkspace: () => false,
   };
@@ -159,7 +163,8 @@ function resolve(
         const above = over.find((it) => it.notification.identity.name === notification.identity.name);
         return above === undefined ? [] : attemptsOnFinal(above.notification, notification);
       });
-      return { rules: settled.rules, problems: [...allowed.problems, ...unreserved.problems, ...settled.problems, ...attempts] };
+      const problems = [...allowed.problems, ...unreserved.problems, ...settled.problems, ...attempts];
+      return { rules: withBoard(settled.rules, access.boardUrl), problems };
     }),
   };
 }

@@ -1,0 +1,107 @@
+{{- /* An upgrade with --reuse-values has no defaults for values that the earlier chart lacked. */ -}}
+{{- $board := .Values.board | default dict -}}
+{{- if $board.enabled }}
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: signalman-board
+  namespace: {{ .Release.Namespace }}
+  labels:
+    {{- include "signalman.labels" . | nindent 4 }}
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: signalman-board
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: signalman-board
+    spec:
+      serviceAccountName: signalman-board
+      {{- include "signalman.podSettings" . | nindent 6 }}
+      containers:
+        - name: board
+          image: {{ include "signalman.image" . | quote }}
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          args: [board, --host=0.0.0.0, --port=8080, --all-namespaces]
+          {{- with .Values.env.AGENT_CHECKIN_INTERVAL }}
+          env:
+            - name: AGENT_CHECKIN_INTERVAL
+              value: {{ . | quote }}
+          {{- end }}
+          terminationMessagePolicy: FallbackToLogsOnError
+          ports:
+            - name: page
+              containerPort: 8080
+          readinessProbe:
+            httpGet:
+              path: /healthz
+              port: page
+            initialDelaySeconds: 5
+            periodSeconds: 5
+            timeoutSeconds: 5
+          {{- with $board.resources }}
+          resources:
+            {{- toYaml . | nindent 12 }}
+          {{- end }}
+          {{- include "signalman.containerSecurity" . | nindent 10 }}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: signalman-board
+  namespace: {{ .Release.Namespace }}
+  labels:
+    {{- include "signalman.labels" . | nindent 4 }}
+spec:
+  selector:
+    app.kubernetes.io/name: signalman-board
+  ports:
+    - name: page
+      port: 80
+      targetPort: page
+{{- with $board.from }}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: signalman-board
+  namespace: {{ $.Release.Namespace }}
+  labels:
+    {{- include "signalman.labels" $ | nindent 4 }}
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: signalman-board
+  policyTypes: [Ingress]
+  ingress:
+    - ports:
+        - port: page
+      from:
+        {{- toYaml . | nindent 8 }}
+{{- end }}
+{{- if .Capabilities.APIVersions.Has "ui.cattle.io/v1/NavLink" }}
+---
+# An entry in Rancher's menu. Without board.url, Rancher opens it through the service proxy, with the user's own rights.
+apiVersion: ui.cattle.io/v1
+kind: NavLink
+metadata:
+  name: signalman-board
+  labels:
+    {{- include "signalman.labels" . | nindent 4 }}
+spec:
+  label: Signalman
+  description: What runs where, and what happened before
+  target: _blank
+  {{- if $board.url }}
+  toURL: {{ $board.url | quote }}
+  {{- else }}
+  toService:
+    namespace: {{ .Release.Namespace }}
+    name: signalman-board
+    scheme: http
+    port: "80"
+  {{- end }}
+{{- end }}
+{{- end }}
