@@ -8,6 +8,8 @@ import { PlayedFleet } from "./played-fleet.ts";
 import { Stage } from "./stage.ts";
 import { until } from "./until.ts";
 
+/** A refused write is tried again after about as long as it has been refused. */
+const patienceMs = 120_000;
 const root = join(import.meta.dirname, "../..");
 const group = "/apis/signalman.dev/v1alpha1/namespaces/fleet-default";
 const path = `${group}/rollouthistories/shop`;
@@ -43,14 +45,20 @@ async function startWithoutHistories() {
 test("run keeps a history through a missing right and CRD, a kill -9 and the GitRepo's deletion", async () => {
   const { stage, fleet } = await startWithoutHistories();
   const { client, github } = stage;
-  let product = stage.startProduct("pod-1");
+  let product = stage.startProduct("pod-1", stage.withOwnRights);
   onTestFinished(() => product.kill());
   const read = async () => fromHistoryObject((await client.get(path)).body)!.history;
   const is = (commit: string, state: string) =>
-    until(`${commit} is ${state}`, () => read().then(({ current }) => current.commit === commit && current.state === state));
+    until(
+      `${commit} is ${state}`,
+      () => read().then(({ current }) => current.commit === commit && current.state === state),
+      patienceMs,
+    );
   const says = (text: string) =>
-    until(text, async () =>
-      JSON.stringify((await client.get(`${group}/notifications/all`)).body.status.conditions).includes(text),
+    until(
+      text,
+      async () => JSON.stringify((await client.get(`${group}/notifications/all`)).body.status.conditions).includes(text),
+      patienceMs,
     );
   await product.ready();
 
@@ -80,7 +88,7 @@ test("run keeps a history through a missing right and CRD, a kill -9 and the Git
   await product.kill();
   const message = `Deployment.apps "web" is invalid: ${"a long reason, ".repeat(60)}and its end`;
   const third = await fleet.commit("shop", { kind: "applyFails", message });
-  product = stage.startProduct("pod-1");
+  product = stage.startProduct("pod-1", stage.withOwnRights);
   await is(third, "failed");
   const [failed, ...older] = (await read()).rollouts;
   expect(older).toEqual(before.rollouts);
@@ -97,7 +105,7 @@ test("run keeps a history through a missing right and CRD, a kill -9 and the Git
   await is(third, "removed");
   expect((await read()).rollouts).toHaveLength(3);
   expect(await product.stop()).toBe(0);
-}, 240_000);
+}, 400_000);
 
 /** The row that `kubectl get` prints. The server makes it. */
 async function columns({ controlPlane: { url, token, certificateAuthority } }: Stage): Promise<object> {

@@ -81,7 +81,12 @@ export class Stage {
     await rm(this.#folder, { recursive: true, force: true });
   }
 
-  /** With the rights that deploy/ grants, and no others. */
+  /** The variables that give the product the rights that deploy/ grants, and no others. */
+  get withOwnRights(): Readonly<Record<string, string>> {
+    return { KUBECONFIG: join(this.#folder, "kubeconfig") };
+  }
+
+  /** With the administrator's rights, unless `env` has `withOwnRights`. */
   startProduct(podUid = "", env: Readonly<Record<string, string>> = {}, more: Pick<ProductOptions, "app"> = {}): ProductProcess {
     return startProduct({
       ...more,
