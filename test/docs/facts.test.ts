@@ -177,7 +177,7 @@ describe("code-map.md", () => {
   test("lists the core's folders in the order that lint enforces", () => {
     const [, list = ""] = /const coreRooms = \[([^\]]*)\]/.exec(readFileSync(join(root, "lint/rooms.js"), "utf8")) ?? [];
     const told = [...textOf("docs/internals/code-map.md").matchAll(/^\| `core\/([^`]+)` \|/gm)].map(([, room]) => room);
-    expect(told).toEqual(list.match(/[\w./]+/g));
+    expect(told).toEqual(list.match(/[\w./-]+/g));
   });
 });
 

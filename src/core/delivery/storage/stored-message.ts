@@ -8,7 +8,7 @@ import type { ForHistory, GateTime } from "../../message/for-history.ts";
 import type { Departed, Message, MessageGitRepo, MessageRollout, Missed, NamedPullRequest } from "../../message/message.ts";
 import { eventTypes } from "../../destination/event-types.ts";
 import type { ClusterCounts, Failure, GitRepoCounts, Reason, RolloutKey } from "../../rollout/rollout.ts";
-import { hostNames } from "../../destination/hosts.ts";
+import { hostNames } from "../../destination/host-names.ts";
 
 /** Requires a schema for every field, so none is forgotten. A field that an earlier version did not store must be optional. */
 type Shape<Stored> = Readonly<Record<keyof Stored, z.ZodType>>;
