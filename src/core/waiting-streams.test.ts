@@ -27,8 +27,9 @@ test("a message visits no stream, orphan or Delivery that waits for a dead recei
   const parts = [...new Set(partOf.values())].filter((it) => ![...it.streams.keys()].some((key) => key.includes("/busy:")));
   const waiting = parts.flatMap((it) => [...it.streams.values()]).filter((it) => it.queue.length > 0);
   expect([waiting.length, waiting.filter((it) => it.orphanedFor === "removed").length]).toEqual([80, 40]);
-  // The first step makes the periodic report on Notifications, which reads every stream.
-  player.deploy(1, 1);
+  // The first step makes the periodic report on Notifications, which reads every stream. The next ones let the busy streams grow:
+  // if that splits their Delivery, the numbers of the others are read.
+  player.deploy(20, 1);
   const visited = visitsTo([...waiting, ...parts]);
   expect(player.deploy(20, 1)).toBe(20);
   expect(visited.size).toBe(0);
