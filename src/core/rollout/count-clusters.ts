@@ -1,12 +1,31 @@
 import { limits } from "../limits.ts";
 import { type Judged, isLabelled } from "./judged.ts";
-import type { ClusterCounts } from "./rollout.ts";
+import type { ClusterCounts, Reason } from "./rollout.ts";
+import { reasonsOf } from "./waits.ts";
 
 type Status = keyof typeof severity;
 /** A cluster has the status of its worst bundle. */
 const severity = { ready: 0, updating: 1, paused: 2, offline: 3, failed: 4 } as const;
 
-export function countClusters(judged: readonly Judged[], failing: ReadonlySet<Judged>): ClusterCounts {
+/** One cluster of a target, with all that it waits for. */
+export interface ClusterVerdict {
+  readonly name: string;
+  readonly status: Status;
+  readonly reasons: readonly Reason[];
+}
+
+/** The clusters that `countClusters` counts, without a limit. */
+export function listClusters(judged: readonly Judged[], failing: ReadonlySet<Judged>): readonly ClusterVerdict[] {
+  const { clusters, statusOf } = worstByCluster(judged, failing);
+  const byCluster = Map.groupBy(judged, (it) => it.clusterId);
+  return [...clusters].map(([id, it]) => ({
+    name: it.cluster,
+    status: statusOf(it),
+    reasons: reasonsOf(byCluster.get(id) ?? []),
+  }));
+}
+
+function worstByCluster(judged: readonly Judged[], failing: ReadonlySet<Judged>) {
   const statusOf = (it: Judged): Status => (failing.has(it) ? "failed" : isLabelled(it) ? it.verdict.status : "updating");
   const clusters = new Map<string, Judged>();
   for (const it of judged) {
@@ -14,6 +33,11 @@ export function countClusters(judged: readonly Judged[], failing: ReadonlySet<Ju
     if (known === undefined || severity[statusOf(it)] > severity[statusOf(known)]) clusters.set(it.clusterId, it);
   }
   clusters.delete("");
+  return { clusters, statusOf };
+}
+
+export function countClusters(judged: readonly Judged[], failing: ReadonlySet<Judged>): ClusterCounts {
+  const { clusters, statusOf } = worstByCluster(judged, failing);
   const names: Record<Status, string[]> = { ready: [], updating: [], paused: [], offline: [], failed: [] };
   for (const it of clusters.values()) names[statusOf(it)].push(it.cluster);
   const listed = (status: Status) => names[status].sort().slice(0, limits.listedClustersMax);

@@ -17,6 +17,7 @@ export interface Judgement {
   readonly rollout: Rollout;
   /** The verdicts on the BundleDeployments that `rollout` sums up. */
   readonly judged: readonly JudgedDeployment[];
+  readonly eachCluster: Tally["eachCluster"];
   /** When the verdict may change though no object does; Infinity if never. */
   readonly wakeAtMs: number;
   /** The verdict needs the branch's head, requested at or after this time (`answerBranchHead`); null if it does not. */
@@ -89,6 +90,7 @@ function judgeScope(scope: Scope, tally: Tally, alarm: Alarm): Judgement {
       ...(former !== undefined && { former }),
     },
     judged: tally.judged,
+    eachCluster: tally.eachCluster,
     wakeAtMs: alarm.nextMs,
     wantsBranchHeadAfterMs,
   };

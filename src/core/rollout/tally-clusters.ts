@@ -1,6 +1,6 @@
 import { limits } from "../limits.ts";
 import type { Alarm } from "./alarm.ts";
-import { countClusters } from "./count-clusters.ts";
+import { type ClusterVerdict, countClusters, listClusters } from "./count-clusters.ts";
 import { type Judged, type JudgedDeployment, isLabelled, judgeAbsent, judgeDeployment, okMsOf } from "./judged.ts";
 import { leaveOutOffline } from "./leave-out-offline.ts";
 import { MissingDeployments } from "./missing-deployments.ts";
@@ -13,6 +13,8 @@ import { type WhoseChange, changeByIds } from "./whose-change.ts";
 /** The summary of a scope's clusters. */
 export interface Tally {
   readonly counts: ClusterCounts;
+  /** Every cluster of `counts`. The list is made on request, because no message needs it. */
+  readonly eachCluster: () => readonly ClusterVerdict[];
   /** The BundleDeployments that an outcome waits for. */
   readonly judged: readonly JudgedDeployment[];
   /** Stands for all BundleDeployments that the scope may still get; undefined if it has them all. */
@@ -61,6 +63,7 @@ export function tallyClusters(
     const missing = isElsewhere ? [] : lacking.slice(0, 1);
     const tally: Tally = {
       counts,
+      eachCluster: () => listClusters([...lacking, ...all], new Set(failing)),
       judged,
       missing: missing[0],
       failing,
