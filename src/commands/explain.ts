@@ -1,6 +1,4 @@
 import { parseSourceName } from "../core/fleet/helm-op.ts";
-import type { Rule } from "../core/notification/rule.ts";
-import { KubernetesError } from "../kubernetes/kubernetes-error.ts";
 import { systemClock } from "../clock/system-clock.ts";
 import type { Settings } from "../settings/settings.ts";
 import { printSettings } from "../settings/print-settings.ts";
@@ -10,6 +8,7 @@ import { explainRules } from "./explain/explain-rules.ts";
 import { explanations, rolloutJson } from "./explain/explanation.ts";
 import { heldBackReports, heldBackText } from "./explain/held-back-reports.ts";
 import { readExplainSettings } from "./explain/read-explain-settings.ts";
+import { rulesInForce } from "./explain/rules-in-force.ts";
 import { rulesJson, rulesText } from "./explain/rules-text.ts";
 import { unseenHead, unseenHeadJson, unseenHeadText } from "./explain/unseen-head.ts";
 import { overall, verdictsOf } from "./explain/verdicts.ts";
@@ -70,7 +69,7 @@ async function deployment(asked: Asked, signal: AbortSignal): Promise<Answer> {
   const cluster = await LiveCluster.look(client, { checkinIntervalMs: settings.agentCheckinIntervalMs, signal });
   const now = systemClock.now();
   const live = cluster.gitRepo({ namespace, name }, now);
-  const { rules, remarks } = await rulesInForce(asked, signal);
+  const { rules, remarks } = await rulesInForce(client, { namespace, name, grants: settings.repositoryPolicy }, signal);
   const verdicts = verdictsOf(rules, { cluster, live, now });
   const whole = overall(verdicts, { cluster, live, now });
   const heldBack = heldBackReports(cluster.streams, live.view.gitRepo.uid);
@@ -88,25 +87,6 @@ async function deployment(asked: Asked, signal: AbortSignal): Promise<Answer> {
   const text = explanations(verdicts, { now, isRemembered: live.isRemembered });
   const behind = unseenHeadText(unseen, live.view.gitRepo, now);
   return { text: [text, behind, heldBackText(heldBack), ...remarks.map((it) => `${it}\n`)].join(""), isOk };
-}
-
-/** The rules by which `run` judges the GitRepo. There are none before Signalman is installed. */
-async function rulesInForce(
-  { namespace, name, settings, connections }: Asked,
-  signal: AbortSignal,
-): Promise<{ rules: readonly Rule[]; remarks: readonly string[] }> {
-  try {
-    const { rules } = await explainRules(
-      await connections.kubernetes(),
-      { namespace, name, grants: settings.repositoryPolicy },
-      signal,
-    );
-    return { rules: rules.map((it) => it.rule).filter((it) => !it.suspended), remarks: [] };
-  } catch (error) {
-    if (!(error instanceof KubernetesError)) throw error;
-    const remark = `This is judged without targets and with the default settings, because the Notifications cannot be read: ${clusterProblem(error)}`;
-    return { rules: [], remarks: error.reason === "KindMissing" ? [] : [remark] };
-  }
 }
 
 /** Explains which messages are sent for the GitRepo. */

@@ -1,6 +1,7 @@
 import { restoreStream } from "../core/delivery/storage/stored-stream.ts";
 import { attemptOf } from "../core/delivery/stream/receiver-position.ts";
 import type { StreamState } from "../core/delivery/stream/stream.ts";
+import { sourceSelectorOf } from "../core/fleet/helm-op.ts";
 import { type GitRepoView, Inventory } from "../core/fleet/inventory.ts";
 import { project } from "../core/fleet/project.ts";
 import { type RolloutMemory, confirm } from "../core/rollout/memory.ts";
@@ -13,8 +14,8 @@ import type { KubernetesObject } from "../kubernetes/kubernetes-object.ts";
 import { listEach } from "../kubernetes/list-each.ts";
 import { missingKinds } from "../kubernetes/missing-kinds.ts";
 import { resources } from "../kubernetes/resources.ts";
-import { kindsWithout } from "../kubernetes/watch-fleet.ts";
-import { MissingGitRepoError } from "./missing-git-repo-error.ts";
+import { type fleetKinds, kindsWithout } from "../kubernetes/watch-fleet.ts";
+import { type GitRepoName, MissingGitRepoError } from "./missing-git-repo-error.ts";
 
 /** A GitRepo's current state, and the rollout memory that `run` stored, updated with that state. */
 export interface LiveGitRepo {
@@ -40,10 +41,10 @@ export class LiveCluster {
     this.#streams = new Map(streams.map((it) => [it.key, it]));
   }
 
-  /** Throws KubernetesError if anything cannot be read. */
+  /** With `only`, reads no more than the verdict on that GitRepo needs. Throws KubernetesError if anything cannot be read. */
   static async look(
     client: KubernetesClient,
-    { checkinIntervalMs, signal }: { checkinIntervalMs: number; signal: AbortSignal },
+    { checkinIntervalMs, signal, only }: { checkinIntervalMs: number; signal: AbortSignal; only?: GitRepoName },
   ): Promise<LiveCluster> {
     const inventory = new Inventory();
     const deliveries: KubernetesObject[] = [];
@@ -53,10 +54,14 @@ export class LiveCluster {
         const record = project(object, { kind, checkinIntervalMs });
         if (record !== null) inventory.apply({ kind: "put", record });
       };
-      return listEach(client, { resource, onItem }, signal);
+      return listEach(client, { resource, onItem, ...(only && narrowed(kind, only)) }, signal);
     });
     const onDelivery = (object: unknown) => deliveries.push(object as KubernetesObject);
-    const stored = listEach(client, { resource: resources.deliveries, onItem: onDelivery }, signal).catch((error: unknown) => {
+    const stored = listEach(
+      client,
+      { resource: resources.deliveries, namespace: only?.namespace ?? "", onItem: onDelivery },
+      signal,
+    ).catch((error: unknown) => {
       // Before Signalman is installed nothing is stored.
       if (!(error instanceof KubernetesError) || error.reason !== "KindMissing") throw error;
     });
@@ -65,7 +70,7 @@ export class LiveCluster {
   }
 
   /** Throws MissingGitRepoError. */
-  gitRepo({ namespace, name }: { namespace: string; name: string }, now: number): LiveGitRepo {
+  gitRepo({ namespace, name }: GitRepoName, now: number): LiveGitRepo {
     const gitRepo = this.inventory.gitRepo(namespace, name);
     const view = gitRepo === null ? null : this.inventory.view(gitRepo.uid);
     if (view === null) throw new MissingGitRepoError({ namespace, name }, this.inventory.gitRepos());
@@ -86,4 +91,15 @@ export class LiveCluster {
   get streams(): readonly StreamState[] {
     return [...this.#streams.values()];
   }
+}
+
+/** BundleDeployments are in their clusters' namespaces, and a cluster may be in any namespace (BundleNamespaceMapping). */
+function narrowed(
+  kind: keyof typeof fleetKinds,
+  { namespace, name }: GitRepoName,
+): { namespace?: string; labelSelector?: string } {
+  if (kind === "Cluster" || kind === "ClusterGroup") return {};
+  if (kind === "BundleDeployment")
+    return { labelSelector: `${sourceSelectorOf(name)},fleet.cattle.io/bundle-namespace=${namespace}` };
+  return { namespace, ...(kind === "Bundle" && { labelSelector: sourceSelectorOf(name) }) };
 }

@@ -2,7 +2,7 @@ import type { SeenCommit } from "../core/delivery/stream/journal.ts";
 import { streamKey } from "../core/delivery/stream/stream.ts";
 import { limits } from "../core/limits.ts";
 import type { Rule } from "../core/notification/rule.ts";
-import { judgeTargets } from "../core/rollout/judge.ts";
+import { type Judgement, judgeTargets } from "../core/rollout/judge.ts";
 import type { Rollout } from "../core/rollout/rollout.ts";
 import type { Division } from "../core/rollout/scope.ts";
 import { ClusterClaims } from "../core/state/cluster-claims.ts";
@@ -19,14 +19,15 @@ export interface Snapshot {
  * The verdict of `run` for one rule: its judge, with the rule's targets and settings. `run` does not store when the settle time began,
  * or when a young problem began. The outcome in the rule's stream stands in for these times.
  */
-export function liveRollout(rule: Rule, snapshot: Snapshot): Rollout {
-  const rollout = judged(rule, snapshot, { holds: false });
+export function liveJudgement(rule: Rule, snapshot: Snapshot): Judgement {
+  const judgement = judged(rule, snapshot, { holds: false });
+  const { rollout } = judgement;
   const outcome = storedOutcome(rule, rollout, snapshot.cluster);
   if (rollout.phase === "ready" && outcome === "open" && snapshot.now < lastChangeMs(rule, snapshot) + rule.timing.settleMs)
     return judged(rule, snapshot, { holds: true });
-  if (rollout.phase !== "deploying" || (outcome !== "failed" && outcome !== "ill")) return rollout;
+  if (rollout.phase !== "deploying" || (outcome !== "failed" && outcome !== "ill")) return judgement;
   const aged = judged(rule, { ...snapshot, now: snapshot.now + limits.storedSinceMs }, { holds: false });
-  return aged.phase === "failed" ? aged : rollout;
+  return aged.rollout.phase === "failed" ? aged : judgement;
 }
 
 /** What `run` last stored about the rollout's commit for this rule; null if nothing. */
@@ -38,7 +39,7 @@ export function storedOutcome(rule: Rule, { gitRepo, key }: Rollout, cluster: Li
   return turn?.commit === key.commit ? turn.outcome : null;
 }
 
-function judged(rule: Rule, snapshot: Snapshot, { holds }: { holds: boolean }): Rollout {
+function judged(rule: Rule, snapshot: Snapshot, { holds }: { holds: boolean }): Judgement {
   const targets = rule.targets.targets.map((it) => ({
     ...it,
     target: it.name,
@@ -46,7 +47,7 @@ function judged(rule: Rule, snapshot: Snapshot, { holds }: { holds: boolean }): 
   }));
   const judgement = judgeTargets({ ...snapshot.live, targets, claimOn: claimsOf(rule, snapshot) }, snapshot.now).get(rule.target);
   if (judgement === undefined) throw new Error(`target "${rule.target}" is not in the rule's target set`);
-  return judgement.rollout;
+  return judgement;
 }
 
 /** The settle time cannot have begun before the rollout, or before the target's agents last reported. */

@@ -1,7 +1,7 @@
 import { helmOpNameOf, sourceKindOf } from "../core/fleet/helm-op.ts";
 import { nearest } from "../core/template/suggest.ts";
 
-interface GitRepoName {
+export interface GitRepoName {
   readonly namespace: string;
   readonly name: string;
 }

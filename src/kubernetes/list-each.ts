@@ -40,12 +40,17 @@ export async function listEach(
 /** Requests one object. Throws like `listEach` if the collection is forbidden or does not exist. */
 export async function tryList(
   client: Pick<KubernetesClient, "list">,
-  resource: KubernetesResource,
+  { namespace = "", ...resource }: KubernetesResource & Pick<Collection, "namespace">,
   signal: AbortSignal,
 ): Promise<void> {
   const ignore = () => {};
   try {
-    await client.list(resourcePath(resource), { signal, query: { limit: 1 }, onItem: ignore, onOversized: ignore });
+    await client.list(resourcePath(resource, { namespace }), {
+      signal,
+      query: { limit: 1 },
+      onItem: ignore,
+      onOversized: ignore,
+    });
   } catch (error) {
     throw asKindMissing(error, resource);
   }

@@ -56,14 +56,14 @@ export function explanation(rollout: Rollout, explained: Explained): string {
 }
 
 /** Reports a polling error. Without new commits, everything else can look healthy for ever. */
-function unreadable({ gitRepo: { name, gitPolling, gitPollingMs } }: Rollout, now: number): readonly string[] {
+export function unreadable({ gitRepo: { name, gitPolling, gitPollingMs } }: Rollout, now: number): readonly string[] {
   if (gitPolling?.status !== "False") return [];
   const since = gitPollingMs === 0 ? "" : ` (for ${duration(now - gitPollingMs)})`;
   const detail = rewordForHelmOp(name, "Fleet cannot read the repository, and sees no new commits");
   return [`  ${detail}: ${errorLine(gitPolling.message)}${since}`];
 }
 
-function verdict({ phase, waitingFor }: Rollout, { hasRun }: Explained): string {
+export function verdict({ phase, waitingFor }: Rollout, { hasRun }: Explained): string {
   if (phase === "ready") return "deployed";
   const hasDrifted = waitingFor.length > 0 && waitingFor.every((it) => it.code === "Modified");
   if (hasDrifted && (hasRun ?? phase !== "failed")) return "deployed, and changed on the clusters since";
@@ -71,18 +71,18 @@ function verdict({ phase, waitingFor }: Rollout, { hasRun }: Explained): string 
   return phase === "failed" ? "failed" : "not deployed yet";
 }
 
-function countsOf({ clusters }: Rollout): string {
+export function countsOf({ clusters }: Rollout): string {
   const others = (["updating", "failed", "offline", "paused"] as const).filter((it) => clusters[it] > 0);
   return [`${clusters.ready}/${clusters.total} ready`, ...others.map((it) => `${clusters[it]} ${it}`)].join(", ");
 }
 
-function isInFailure({ bundle, cluster, message }: Reason, failure: Rollout["failure"]): boolean {
+export function isInFailure({ bundle, cluster, message }: Reason, failure: Rollout["failure"]): boolean {
   if (failure === null) return false;
   if (failure.clusters.length > 0) return failure.clusters.some((it) => it.bundle === bundle && it.cluster === cluster);
   return message !== "" && failure.message.includes(message);
 }
 
-function reasonLine(reason: Reason, { name }: { readonly name: string }, now: number): string {
+export function reasonLine(reason: Reason, { name }: { readonly name: string }, now: number): string {
   const { code, message, sinceMs } = reason;
   const sentence = rewordForHelmOp(name, reasonSentence(reason));
   const ago = duration(now - sinceMs);

@@ -1,9 +1,9 @@
 import { nameOf } from "../../core/notification/resolving/context-conflicts.ts";
 import { timingDefaults } from "../../core/notification/resolving/defaults.ts";
 import type { Rule } from "../../core/notification/rule.ts";
-import { judge } from "../../core/rollout/judge.ts";
+import { judge, type Judgement } from "../../core/rollout/judge.ts";
 import type { Rollout } from "../../core/rollout/rollout.ts";
-import { liveRollout, type Snapshot, storedOutcome } from "../live-rollout.ts";
+import { liveJudgement, type Snapshot, storedOutcome } from "../live-rollout.ts";
 
 /** The verdict on the clusters of one target. */
 export interface Verdict {
@@ -14,17 +14,20 @@ export interface Verdict {
   readonly hasRun: boolean | null;
 }
 
+type Detailed = Verdict & Pick<Judgement, "eachCluster">;
+
 /** One verdict for each target that has clusters. Notifications with the same targets and settings share their verdicts. */
-export function verdictsOf(rules: readonly Rule[], snapshot: Snapshot): readonly Verdict[] {
+export function verdictsOf(rules: readonly Rule[], snapshot: Snapshot): readonly Detailed[] {
   const { live, cluster } = snapshot;
-  if (rules.length === 0) return [{ rollout: byDefaults(snapshot), notifications: [], hasRun: null }];
+  if (rules.length === 0) return [{ ...byDefaults(snapshot), notifications: [], hasRun: null }];
   const alike = Map.groupBy(rules, (it) => JSON.stringify([it.targets.key, it.target]));
-  const verdicts = [...alike.values()].map((same): Verdict => {
+  const verdicts = [...alike.values()].map((same): Detailed => {
     // A destination that has sent nothing about the commit may have stored nothing about it.
-    const rollout = worstOf(same.map((it) => liveRollout(it, snapshot)));
+    const { rollout, eachCluster } = worstOf(same.map((it) => liveJudgement(it, snapshot)));
     const outcomes = same.flatMap((it) => storedOutcome(it, rollout, cluster) ?? []);
     const notifications = [...new Set(same.map((it) => nameOf(it.notification)))];
-    return { rollout, notifications, hasRun: outcomes.length === 0 ? null : outcomes.some((it) => it === "ran" || it === "ill") };
+    const hasRun = outcomes.length === 0 ? null : outcomes.some((it) => it === "ran" || it === "ill");
+    return { rollout, eachCluster, notifications, hasRun };
   });
   const occupied = verdicts.filter(({ rollout }) =>
     live.view.bundleDeployments.size === 0 ? rollout.target === "" : rollout.clusters.total > 0,
@@ -34,18 +37,18 @@ export function verdictsOf(rules: readonly Rule[], snapshot: Snapshot): readonly
 
 /** The GitRepo as a whole: the worst verdict, with the counts of all clusters. */
 export function overall(verdicts: readonly Verdict[], snapshot: Snapshot): Rollout {
-  const worst = worstOf(verdicts.map((it) => it.rollout));
-  const { clusters } = byDefaults(snapshot);
+  const worst = worstOf(verdicts).rollout;
+  const { clusters } = byDefaults(snapshot).rollout;
   return worst.clusters.total === clusters.total ? worst : { ...worst, clusters };
 }
 
 const badness = { ready: 0, deploying: 1, failed: 2 } as const;
 
-function worstOf(rollouts: readonly Rollout[]): Rollout {
-  return rollouts.reduce((worst, it) => (badness[it.phase] > badness[worst.phase] ? it : worst));
+export function worstOf<Judged extends { readonly rollout: Rollout }>(all: readonly Judged[]): Judged {
+  return all.reduce((worst, it) => (badness[it.rollout.phase] > badness[worst.rollout.phase] ? it : worst));
 }
 
 /** Nobody has watched the settle time, so a rollout that only waits for it counts as deployed. */
-function byDefaults({ live, now }: Snapshot): Rollout {
-  return judge({ ...live, timing: { ...timingDefaults, settleMs: 0 }, modified: "failure" }, now).rollout;
+function byDefaults({ live, now }: Snapshot): Judgement {
+  return judge({ ...live, timing: { ...timingDefaults, settleMs: 0 }, modified: "failure" }, now);
 }

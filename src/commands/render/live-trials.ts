@@ -11,7 +11,7 @@ import type { Settings } from "../../settings/settings.ts";
 import { assumedSite } from "../assumed-site.ts";
 import type { Connections } from "../connections.ts";
 import { LiveCluster } from "../live-cluster.ts";
-import { liveRollout } from "../live-rollout.ts";
+import { liveJudgement } from "../live-rollout.ts";
 import { isGrouping } from "../../core/group/repository-group.ts";
 import { asGroup } from "./as-group.ts";
 import { type LiveEvent, phaseOfEvent } from "./live-events.ts";
@@ -61,7 +61,7 @@ export async function liveTrials(
   );
   const trials: Trial[] = [];
   for (const rule of rules) {
-    const rollout = liveRollout(rule, { live, cluster, now });
+    const { rollout } = liveJudgement(rule, { live, cluster, now });
     const key = streamKeyOf(rule, { event, gitRepo });
     const single = await liveMessage({ rule, rollout, event, stream: cluster.stream(key), host, now }, signal);
     if (single.unknown !== "") remarks.add(`history and pull requests are left out: ${single.unknown}`);

@@ -61,6 +61,12 @@ export function sourceNameOf(labels: RawObject): string {
   return gitRepo === "" && helmOp !== "" ? helmOpRecordName(helmOp) : gitRepo;
 }
 
+/** The label selector for the Bundles and BundleDeployments of which `sourceNameOf` gives this name. */
+export function sourceSelectorOf(recordName: string): string {
+  const helmOp = helmOpNameOf(recordName);
+  return helmOp === null ? `fleet.cattle.io/repo-name=${recordName}` : `fleet.cattle.io/fleet-helm-name=${helmOp}`;
+}
+
 export interface Chart {
   /** `oci://registry.example.com/charts/shop`, or address and chart: `https://charts.example.com shop`. Never a git address. */
   readonly name: string;

@@ -1,0 +1,47 @@
+import { errorLine } from "../../core/message/error-text.ts";
+import type { ClusterVerdict } from "../../core/rollout/count-clusters.ts";
+import type { Judgement } from "../../core/rollout/judge.ts";
+import type { Reason } from "../../core/rollout/rollout.ts";
+import { countsOf, type Explained, isInFailure, reasonLine, unreadable, verdict } from "./explanation.ts";
+import type { Verdict } from "./verdicts.ts";
+
+export interface ExplanationByCluster {
+  readonly commit: string;
+  readonly verdict: string;
+  /** What concerns no single cluster. */
+  readonly notes: readonly string[];
+  /** Trouble first. */
+  readonly clusters: readonly (Omit<ClusterVerdict, "reasons"> & { readonly waitsFor: readonly string[] })[];
+}
+
+const troubleFirst: readonly ClusterVerdict["status"][] = ["failed", "offline", "updating", "paused", "ready"];
+
+/** What `explain` prints, for a page: with every cluster, and without the letters of the rule's parts. */
+export function explanationByCluster(
+  { rollout, hasRun, eachCluster }: Verdict & Pick<Judgement, "eachCluster">,
+  known: Omit<Explained, "hasRun">,
+): ExplanationByCluster {
+  const { failure, gitRepo, key, waitingFor } = rollout;
+  const { now } = known;
+  const textOf = (reason: Reason) => reasonLine(reason, gitRepo, now).replace(/^\S+ +/, "");
+  const clusters = eachCluster()
+    .map(({ name, status, reasons }) => ({ name, status, waitsFor: reasons.map((it) => textOf({ ...it, cluster: "" })) }))
+    .sort(
+      (one, other) =>
+        troubleFirst.indexOf(one.status) - troubleFirst.indexOf(other.status) ||
+        one.name.localeCompare(other.name, "en", { numeric: true }),
+    );
+  const names = new Set(clusters.map((it) => it.name));
+  const others = waitingFor.filter((it) => !names.has(it.cluster) && !isInFailure(it, failure));
+  const notes = [
+    ...unreadable(rollout, now).map((it) => it.trim()),
+    ...(failure?.clusters.length === 0 ? [`Because: ${errorLine(failure.message)}`] : []),
+    ...others.map((it) => `Waits: ${textOf(it)}`),
+  ];
+  return {
+    commit: key.commit,
+    verdict: `${verdict(rollout, { ...known, hasRun })}; clusters: ${countsOf(rollout)}`,
+    notes,
+    clusters,
+  };
+}
