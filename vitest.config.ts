@@ -72,7 +72,7 @@ export default defineConfig({
         test: { name: "package", include: ["test/package/**/*.test.ts"], testTimeout: 400_000, hookTimeout: 200_000 },
       },
       {
-        // The demo's page in a real Chromium.
+        // The demo's page and the board in a real Chromium.
         test: {
           name: "page",
           include: ["test/page/**/*.test.ts"],

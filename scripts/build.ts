@@ -7,12 +7,14 @@ import { dirname, join, relative } from "node:path";
 import { build, type Plugin } from "rolldown";
 import manifest from "../package.json" with { type: "json" };
 import { loadPageAssets } from "../simulator/page/page-assets.ts";
+import { loadPageFiles } from "../src/commands/board/page-files.ts";
 import { generatedApi, notLoaded } from "../src/kubernetes/load-kube-config.ts";
 import { billOf, bundledPackages, licencesOf } from "./build/bundled-packages.ts";
 
 const root = dirname(import.meta.dirname);
 const dist = join(root, "dist");
 
+const board = await loadPageFiles();
 const onlyInTests = 'throw new Error("The simulated GitHub holds requests against GitHub\'s schemas in a clone alone.");';
 /** Modules that are replaced in `dist/`, by path suffix. */
 const replaced: Readonly<Record<string, () => Promise<string> | string>> = {
@@ -25,6 +27,8 @@ const replaced: Readonly<Record<string, () => Promise<string> | string>> = {
     const assets = JSON.stringify([...(await loadPageAssets())]);
     return `const assets = new Map(${assets}); export const loadPageAssets = async () => assets;`;
   },
+  "/src/commands/board/page-files.ts": () =>
+    `export const loadPageFiles = async () => (${JSON.stringify({ texts: board.texts, sources: [] })});`,
   // 8 MB of schemas.
   "/simulator/faces/github-api-schema.ts": () => `${onlyInTests} export const loadGitHubSchema = null;`,
   "/simulator/faces/github-graphql-schema.ts": () => `${onlyInTests} export const loadGitHubGraphqlSchema = null;`,
@@ -62,7 +66,7 @@ const { output } = await build({
   checks: { eval: false },
   output: { dir: "dist/src", format: "esm", comments: false },
 });
-const packages = await bundledPackages(output.flatMap((it) => (it.type === "chunk" ? it.moduleIds : [])));
+const packages = await bundledPackages([...output.flatMap((it) => (it.type === "chunk" ? it.moduleIds : [])), ...board.sources]);
 for (const file of ["app.yml", "bin/node-flags"]) await cp(join(root, file), join(dist, file));
 await writeFile(join(dist, "THIRD-PARTY-LICENSES.txt"), licencesOf(packages));
 await writeFile(join(dist, "signalman.cdx.json"), billOf(manifest, packages));

@@ -36,6 +36,7 @@ const commands: Readonly<Record<Verb, () => Promise<Command>>> = {
   explain: async () => (await import("./commands/explain.ts")).explain,
   status: async () => (await import("./commands/status.ts")).status,
   history: async () => (await import("./commands/history.ts")).history,
+  board: async () => (await import("./commands/board.ts")).board,
   record: async () => (await import("./commands/record.ts")).record,
   replay: async () => (await import("./commands/replay.ts")).replay,
   wait: async () => (await import("./commands/wait.ts")).wait,

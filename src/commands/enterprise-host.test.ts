@@ -92,6 +92,7 @@ const calls: Readonly<Record<Verb, (() => Promise<readonly string[]>) | null>> =
   explain: () => addressesOf(explain, ["fleet-default/shop", kubeconfig()]),
   wait: () => addressesOf(wait, waited),
   record: null,
+  board: null,
   replay: async () => addressesOf(replay, [await recordingOnHost(), `--notification=${notification}`]),
   setup: () => addressesOf(setup, [kubeconfig()]),
 };

@@ -1,9 +1,9 @@
 import { parseCommitAsTyped, parsePullRequest } from "./change-values.ts";
 import type { Setting, Verb } from "./setting.ts";
-import { parseName, parseOneOf, parseText, parseUrl } from "./setting-values.ts";
+import { parseInteger, parseName, parseOneOf, parseText, parseUrl } from "./setting-values.ts";
 
 /** The verbs that read the history of rollouts with the user's kubeconfig. */
-export const historyReaders: readonly Verb[] = ["status", "history"];
+export const historyReaders: readonly Verb[] = ["status", "history", "board"];
 
 /** The part of `settingsTable` for those verbs, and for links to the board. Its flags are spelled as kubectl spells them. */
 export const historySettings = {
@@ -82,5 +82,25 @@ export const historySettings = {
     usedBy: ["history"],
     description:
       "Shows what ran at this time: '2h ago', 14:30, 'yesterday 14:30', '2026-11-23 14:30' or 2026-11-23T14:30:00Z. A time without a zone is local.",
+  },
+  // These two have no variable: many shells set HOST, which would open the board to the network.
+  boardHost: {
+    flag: "host",
+    variable: null,
+    placeholder: "ADDRESS",
+    parse: parseText,
+    fallback: "127.0.0.1",
+    usedBy: ["board"],
+    description:
+      "Address to listen on. Default: 127.0.0.1. On any other than a local one, whoever reaches it sees the board without a login.",
+  },
+  boardPort: {
+    flag: "port",
+    variable: null,
+    placeholder: "NUMBER",
+    parse: parseInteger({ min: 0, max: 65_535 }),
+    fallback: 3100,
+    usedBy: ["board"],
+    description: "Port of the page. 0 picks a free port. Default: 3100.",
   },
 } as const satisfies Readonly<Record<string, Setting>>;

@@ -7,6 +7,7 @@ export const verbs = [
   "explain",
   "status",
   "history",
+  "board",
   "wait",
   "record",
   "replay",

@@ -47,6 +47,10 @@ export const verbTexts: Readonly<Record<Verb, { readonly operands: string; reado
     operands: "[NAMESPACE/GITREPO]",
     does: "Lists the rollouts of a GitRepo, or of all, newest first. With --at, shows what ran at that time.",
   },
+  board: {
+    operands: "",
+    does: "Serves a page that shows what runs where, each app's timeline, and each rollout. It only reads, with your kubeconfig.",
+  },
   wait: {
     operands: "",
     does:

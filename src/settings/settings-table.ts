@@ -195,7 +195,7 @@ export const settingsTable = {
     placeholder: "DURATION",
     parse: parseDurationWithin({ minMs: 1_000, maxMs: checkinIntervalMaxMs }),
     fallback: limits.checkinIntervalDefaultMs,
-    usedBy: ["run", "render", "send", "explain"],
+    usedBy: ["run", "render", "send", "explain", "board"],
     description:
       "Fleet's agentCheckinInterval, if it is not 15m. A cluster is offline after three intervals without a check-in, but at least 45 min.",
   },

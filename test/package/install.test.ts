@@ -1,7 +1,11 @@
-import { copyFileSync } from "node:fs";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { copyFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, test } from "vitest";
 import manifest from "../../package.json" with { type: "json" };
+import { startKubernetesApi } from "../../simulator/faces/kubernetes-api.ts";
+import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
 import { emptyFolder, installNode, released } from "./files.ts";
 import { root, type, typeWell } from "./terminal.ts";
 
@@ -14,7 +18,7 @@ beforeAll(async () => {
 test.concurrent.for([
   ["the packed file", released("signalman-VERSION.tgz")],
   ["a git URL", `git+file://${root}`],
-] as const)("from %s, the oldest Node runs check, render, replay and the demo", async ([, source], { expect }) => {
+] as const)("from %s, the oldest Node runs check, render, replay, the board and the demo", async ([, source], { expect }) => {
   const folder = emptyFolder();
   const surroundings = { folder, path: [oldestNode] };
   await typeWell(["npm", "install", "--prefer-offline", "--no-audit", "--no-fund", source], surroundings);
@@ -38,6 +42,23 @@ test.concurrent.for([
   expect(withoutNode(replayed.stdout)).toBe(withoutNode(fromTheClone));
   expect(fromTheClone).toContain("Deployed to");
 
+  expect(await servedScript(folder)).toContain("What runs where");
+
   const ending = expect.stringContaining("every promise was kept") as string;
   expect(await signalman("demo", "--once")).toEqual({ status: 0, stdout: ending, stderr: "" });
 });
+
+/** The page's script, as the installed board serves it. */
+async function servedScript(folder: string): Promise<string> {
+  const kubernetes = await startKubernetesApi(new KubernetesObjects({ nowMs: 0 }));
+  writeFileSync(join(folder, "kubeconfig"), kubernetes.kubeconfig);
+  const args = ["node_modules/.bin/signalman", "board", "--kubeconfig=kubeconfig", "--port=0"];
+  const board = spawn(join(oldestNode, "node"), args, { cwd: folder, stdio: ["ignore", "pipe", "inherit"] });
+  try {
+    const [line] = (await Promise.race([once(board.stdout, "data"), once(board, "exit")])) as [unknown];
+    return await (await fetch(`${/http\S+/.exec(String(line))?.[0]}board.js`)).text();
+  } finally {
+    board.kill();
+    await kubernetes.close();
+  }
+}

@@ -1,0 +1,31 @@
+/**
+ * Updates the pictures of the board: `node scripts/take-board-picture.ts`. They show the real board over sample histories. Needs
+ * Chromium (`CHROMIUM`, or /usr/bin/chromium).
+ */
+import { join } from "node:path";
+import { startDemoWorld } from "../simulator/demo-world.ts";
+import { startChromium } from "../test/page/chromium.ts";
+import { startSampleBoard, writeHistories } from "../test/samples/board.ts";
+import { busyWeeks } from "../test/samples/busy-weeks.ts";
+
+const world = await startDemoWorld();
+writeHistories(world.objects, busyWeeks(Date.now()));
+const board = await startSampleBoard(world.kubeconfig);
+const browser = await startChromium({ colorScheme: "light", viewport: { width: 1_280, height: 600 } });
+try {
+  const page = await browser.context.newPage();
+  for (const [name, query, last] of [
+    ["board", "", ".apps"],
+    ["board-app", "?app=fleet-default/shop", "#figures"],
+  ] as const) {
+    await page.goto(board.url + query);
+    await page.locator(".stage").first().waitFor();
+    const { y = 0, height = 0 } = (await page.locator(last).boundingBox()) ?? {};
+    const path = join(import.meta.dirname, `../docs/pictures/${name}.png`);
+    await page.screenshot({ path, fullPage: true, clip: { x: 0, y: 0, width: 1_280, height: y + height + 14 } });
+    console.log(path);
+  }
+} finally {
+  await Promise.all([browser.close(), board.close()]);
+  await world.close();
+}

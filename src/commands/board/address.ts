@@ -1,0 +1,34 @@
+/** The periods that an app's view can show, in milliseconds. */
+export const periods = { "24h": 86_400_000, "7d": 604_800_000, "30d": 2_592_000_000 } as const;
+
+/** The address of a view. All of it is in the query, so that it works below any path. */
+export interface Address {
+  /** NAMESPACE/GITREPO. Without it, the address is that of the board. */
+  readonly app?: string;
+  /** With `app`: one rollout. */
+  readonly commit?: string;
+  readonly target?: string;
+  /** With `commit`: the start of the rollout in milliseconds, if the commit had several. Default: the newest. */
+  readonly started?: string;
+  /** One of `periods`. Default: all that is known. */
+  readonly period?: string;
+  /** The board's filter, and its page from 1. */
+  readonly find?: string;
+  readonly page?: string;
+}
+
+const names = ["app", "target", "commit", "started", "period", "find", "page"] as const;
+
+export function readAddress(query: URLSearchParams): Address {
+  return Object.fromEntries(names.map((name) => [name, query.get(name)?.trim() ?? ""]).filter(([, value]) => value !== ""));
+}
+
+/** `?app=fleet-default/shop`, or "" for the board. */
+export function queryOf(address: Address): string {
+  const pairs = names.map((name): [string, string] => [name, address[name] ?? ""]).filter(([, value]) => value !== "");
+  return pairs.length === 0 ? "" : `?${new URLSearchParams(pairs).toString().replaceAll("%2F", "/")}`;
+}
+
+export function linkTo(address: Address): string {
+  return `./${queryOf(address)}`;
+}

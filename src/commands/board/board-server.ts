@@ -1,0 +1,116 @@
+import { hash } from "node:crypto";
+import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
+import { promisify } from "node:util";
+import { gzip } from "node:zlib";
+import { closed, listen, urlOf } from "../../http/listening.ts";
+
+export interface BoardServerOptions {
+  readonly host: string;
+  /** 0 picks a free port. */
+  readonly port: number;
+  /** The page's files, by name. */
+  readonly files: Readonly<Record<string, string>>;
+  /** What the page may ask for, by name. Each result is sent as JSON. */
+  readonly questions: Readonly<Record<string, (query: URLSearchParams) => Promise<unknown>>>;
+  readonly onError: (error: unknown) => void;
+}
+
+export interface BoardServer {
+  readonly url: string;
+  /** True if only this machine can reach it. */
+  readonly isLocal: boolean;
+  close(): Promise<void>;
+}
+
+/** These headers forbid other origins, inline scripts and styles, and turning strings into HTML or code. */
+const securityHeaders = {
+  "content-security-policy": [
+    "default-src 'none'",
+    "script-src 'self'",
+    "style-src 'self'",
+    "img-src 'self'",
+    "connect-src 'self'",
+    "base-uri 'none'",
+    "form-action 'none'",
+    "frame-ancestors 'none'",
+    "require-trusted-types-for 'script'",
+    "trusted-types 'none'",
+  ].join("; "),
+  "x-content-type-options": "nosniff",
+  "referrer-policy": "no-referrer",
+  "cross-origin-resource-policy": "same-origin",
+  "cache-control": "private, no-cache",
+};
+
+const contentTypes: Readonly<Record<string, string>> = {
+  html: "text/html; charset=utf-8",
+  css: "text/css; charset=utf-8",
+  js: "text/javascript; charset=utf-8",
+  svg: "image/svg+xml",
+  json: "application/json",
+};
+
+/** Any port is allowed, because a tunnel may change it. */
+const localHost = /^(localhost|127(\.\d{1,3}){3}|\[::1\])(:\d+)?$/i;
+const compressFromBytes = 2_048;
+
+/**
+ * Serves the board. Only the last segment of a path counts, so it works below any prefix, whether or not a proxy strips it.
+ * Every answer is whole and short, because a proxy may hold back a stream.
+ */
+export async function startBoardServer(options: BoardServerOptions): Promise<BoardServer> {
+  const { host, port } = options;
+  const server = await listen(createServer(), options).catch((error: NodeJS.ErrnoException) => {
+    const isOfPort = error.code === "EADDRINUSE" || error.code === "EACCES";
+    const remedy = isOfPort ? "Name another port with --port; 0 takes a free one." : "Give --host an address of this machine.";
+    throw new Error(`cannot listen on port ${port} of ${host} (${error.code ?? error.message}). ${remedy}`, { cause: error });
+  });
+  const { address } = server.address() as { address: string };
+  const isLocal = /^((::ffff:)?127\.|::1$)/.test(address);
+  server.on("request", (request: IncomingMessage, response: ServerResponse) => {
+    answer(request, response, { ...options, isLocal }).catch((error: unknown) => {
+      options.onError(error);
+      end(response, 500, "The board failed to answer. Its log says why.");
+    });
+  });
+  return { url: `${urlOf(server)}/`, isLocal, close: () => closed(server) };
+}
+
+async function answer(
+  request: IncomingMessage,
+  response: ServerResponse,
+  { files, questions, isLocal }: BoardServerOptions & { readonly isLocal: boolean },
+): Promise<void> {
+  for (const [name, value] of Object.entries(securityHeaders)) response.setHeader(name, value);
+  // Another host name may belong to another site (DNS rebinding), whose pages must not read with the user's kubeconfig.
+  if (isLocal && !localHost.test(request.headers.host ?? ""))
+    return end(response, 421, "This board answers only to the names localhost and 127.0.0.1. Open it by one of them.");
+  if (request.method !== "GET" && request.method !== "HEAD")
+    return end(response.setHeader("allow", "GET, HEAD"), 405, "The board only reads.");
+  const [, path = "", query = ""] = /^([^?]*)(.*)$/s.exec(request.url ?? "") ?? [];
+  const name = path.slice(path.lastIndexOf("/") + 1) || "index.html";
+  if (name === "healthz") return end(response, 200, "ok");
+  const file = Object.hasOwn(files, name) ? files[name] : undefined;
+  if (file !== undefined) return await send(request, response, { name, text: file });
+  const question = Object.hasOwn(questions, name) ? questions[name] : undefined;
+  if (question !== undefined)
+    return await send(request, response, { name, text: JSON.stringify(await question(new URLSearchParams(query))) });
+  // A prefix needs its last slash, or the page's relative addresses would leave it.
+  if (/^[\w-]+$/.test(name)) return end(response.setHeader("location", `./${name}/${query}`), 302, "");
+  end(response, 404, "There is nothing here.");
+}
+
+/** The page asks every few seconds, so an answer that it has already is not sent again. */
+async function send({ headers }: IncomingMessage, response: ServerResponse, { name, text }: { name: string; text: string }) {
+  const tag = `W/"${hash("sha1", text)}"`;
+  response.setHeader("etag", tag).setHeader("vary", "accept-encoding");
+  if (headers["if-none-match"] === tag) return void response.writeHead(304).end();
+  response.setHeader("content-type", contentTypes[name.split(".").at(-1) ?? ""] ?? "text/plain");
+  if (text.length < compressFromBytes || !/\bgzip\b/.test(headers["accept-encoding"] ?? "")) return void response.end(text);
+  const compressed = await promisify(gzip)(text);
+  response.setHeader("content-encoding", "gzip").end(compressed);
+}
+
+function end(response: ServerResponse, status: number, text: string): void {
+  response.writeHead(status, { "content-type": "text/plain; charset=utf-8" }).end(text);
+}

@@ -1,0 +1,141 @@
+import { duration } from "../../explain/duration.ts";
+import { type Address, linkTo, periods } from "../address.ts";
+import type { AppStage, AppView } from "../views.ts";
+import { Mark } from "./marks.tsx";
+import { Stages } from "./stage.tsx";
+import { counted, Outside, Section, Sha, Time } from "./texts.tsx";
+import { Timeline } from "./timeline.tsx";
+
+export function App({ view, address }: { view: AppView; address: Address }) {
+  const { name, namespace, repo, stages } = view;
+  const choices = (
+    <nav class="periods" aria-label="Period">
+      {[...Object.keys(periods), ""].map((period) => (
+        <a key={period} href={linkTo({ ...address, period })} aria-current={period === (address.period ?? "")}>
+          {period.replace("h", " hours").replace("d", " days") || "All"}
+        </a>
+      ))}
+    </nav>
+  );
+  return (
+    <>
+      <div class="heading">
+        <div>
+          <nav class="soft" aria-label="Path">
+            <a href={linkTo({})}>All apps</a> / {namespace}
+          </nav>
+          <h1>{name}</h1>
+          <p class="row soft">
+            <Outside url={repo}>{repo.replace(/^https:\/\//, "")}</Outside>
+            <code>{[...new Set(stages.map((it) => it.branch))].join(", ")}</code>
+          </p>
+        </div>
+      </div>
+      <div class="card app">
+        <Stages stages={stages} />
+      </div>
+      <Section id="timeline" title="Timeline" aside={choices}>
+        <Timeline view={view} />
+      </Section>
+      <Section id="figures" title="Figures" aside={<span class="soft">of the last 30 days; times are medians</span>}>
+        <table>
+          <thead>
+            <tr>
+              {["Stage", ...figureNames].map((it) => (
+                <th key={it}>{it}</th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {stages.map((it) => (
+              <Figures key={it.name} stage={it} />
+            ))}
+          </tbody>
+        </table>
+      </Section>
+      <Rollouts stages={stages} />
+    </>
+  );
+}
+
+const figureNames = ["Deploys", "Takes", "Fails", "Recovers in"] as const;
+
+function Figures({ stage: { name, figures } }: { stage: AppStage }) {
+  const { deployments, deploymentsPerDay, durationMs, failureRate, failures, finished, recoveryMs, fromMs } = figures;
+  const total = `${deployments} in ${duration(Date.now() - fromMs)}`;
+  const cells = [
+    deploymentsPerDay === null
+      ? [counted(deployments, "time"), `in ${duration(Date.now() - fromMs)}`]
+      : [rate(deploymentsPerDay), total],
+    durationMs === null ? ["–", "no clean rollout"] : [duration(durationMs), "to reach every cluster"],
+    failureRate === null
+      ? ["–", "no result yet"]
+      : [`${Math.max(Math.sign(failures), Math.round(failureRate * 100))} %`, `${failures} of ${counted(finished, "rollout")}`],
+    recoveryMs === null ? ["–", failures === 0 ? "no failure" : "not recovered yet"] : [duration(recoveryMs), "after a failure"],
+  ];
+  return (
+    <tr>
+      <th scope="row" class="wide">
+        {name}
+      </th>
+      {cells.map(([figure, words], index) => (
+        <td key={index} data-label={figureNames[index]}>
+          <strong>{figure}</strong> <span class="soft">{words}</span>
+        </td>
+      ))}
+    </tr>
+  );
+}
+
+function rate(perDay: number): string {
+  return perDay >= 1 ? `${Number(perDay.toFixed(1))} a day` : `${Number((perDay * 7).toFixed(1))} a week`;
+}
+
+function Rollouts({ stages }: { stages: readonly AppStage[] }) {
+  const rows = stages
+    .flatMap(({ name, rollouts }) => rollouts.map((rollout) => ({ name, ...rollout })))
+    .toSorted((one, other) => other.startedMs - one.startedMs);
+  const knownSinceMs = Math.max(...stages.map((it) => it.knownSinceMs));
+  const known = (
+    <span class="soft">
+      complete since <Time ms={knownSinceMs} />
+    </span>
+  );
+  return (
+    <Section id="rollouts" title={counted(rows.length, "rollout")} aside={known}>
+      <table>
+        <thead>
+          <tr>
+            {["Outcome", "Stage", "Commit", "Author", "Began", "Took"].map((it) => (
+              <th key={it}>{it}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((it) => (
+            <tr key={`${it.name} ${it.startedMs} ${it.commit}`}>
+              <td class="tight">
+                <Mark state={it.outcome} />
+              </td>
+              <td class="tight">{it.name}</td>
+              <td class="wide">
+                <a class="commit" href={linkTo(it.address)}>
+                  <Sha commit={it.commit} /> {it.rolledBackFrom !== undefined && "Back to: "}
+                  <bdi>{it.title}</bdi>
+                </a>
+                {it.failure && <p class="cause bad">{it.failure.cause}</p>}
+              </td>
+              <td class="soft author">{it.author}</td>
+              <td class="tight soft">
+                <Time ms={it.startedMs} />
+              </td>
+              <td class="tight soft">
+                {it.wasFound === true ? "ran already" : it.endedMs !== undefined && duration(it.endedMs - it.startedMs)}
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </Section>
+  );
+}

@@ -1,0 +1,71 @@
+import type { ExplanationByCluster } from "../../explain/explanation-by-cluster.ts";
+import { queryOf } from "../address.ts";
+import type { ClustersAnswer, StageNow } from "../views.ts";
+import { Mark } from "./marks.tsx";
+import { Section, Sha } from "./texts.tsx";
+import { useAnswer } from "./use-answer.ts";
+
+/** Every cluster of the stage. It is asked for separately, because it needs other rights and more time than the history. */
+export function Clusters({ stage: { app, target }, commit }: { stage: StageNow; commit: string }) {
+  const { answer, failure } = useAnswer<ClustersAnswer>(`clusters.json${queryOf({ app, target })}`);
+  const shown = failure === "" ? (answer ?? { problem: "Reading Fleet's objects…" }) : { problem: failure };
+  return (
+    <Section id="clusters" title="Clusters now" aside={<code class="soft">signalman explain {app}</code>}>
+      {"problem" in shown ? <p class="soft">{shown.problem}</p> : <Verdict view={shown} commit={commit} />}
+    </Section>
+  );
+}
+
+function Verdict({ view, commit }: { view: ExplanationByCluster; commit: string }) {
+  const waiting = view.clusters.filter((it) => it.status !== "ready");
+  const ready = view.clusters.filter((it) => it.status === "ready");
+  return (
+    <div class="list">
+      <p>
+        {view.commit !== commit && "Fleet is at another commit. "}
+        <Sha commit={view.commit} /> <strong>{view.verdict}</strong>
+      </p>
+      {view.notes.map((it) => (
+        <p key={it}>{it}</p>
+      ))}
+      {waiting.length > 0 && (
+        <table>
+          <thead>
+            <tr>
+              <th>State</th>
+              <th>Cluster</th>
+              <th>Waits for</th>
+            </tr>
+          </thead>
+          <tbody>
+            {waiting.map(({ name, status, waitsFor }) => (
+              <tr key={name}>
+                <td class="tight">
+                  <Mark state={status} />
+                </td>
+                <th scope="row" class="tight">
+                  {name}
+                </th>
+                <td class="wide">
+                  {waitsFor.map((it) => (
+                    <p key={it}>{it}</p>
+                  ))}
+                </td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+      {ready.length > 0 && (
+        <div class="ready">
+          <Mark state="ready" />
+          <ul>
+            {ready.map(({ name }) => (
+              <li key={name}>{name}</li>
+            ))}
+          </ul>
+        </div>
+      )}
+    </div>
+  );
+}

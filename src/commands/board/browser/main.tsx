@@ -1,0 +1,76 @@
+import { render } from "preact";
+import { useEffect, useRef } from "preact/hooks";
+import { shortSha } from "../../../core/message/names.ts";
+import { type Address, linkTo, queryOf } from "../address.ts";
+import type { Answer, View } from "../views.ts";
+import { App } from "./app.tsx";
+import { Board } from "./board.tsx";
+import { Mark } from "./marks.tsx";
+import { useAddress } from "./navigation.ts";
+import { Rollout } from "./rollout.tsx";
+import { Time } from "./texts.tsx";
+import { useAnswer } from "./use-answer.ts";
+
+function Page() {
+  const address = useAddress();
+  const { answer, question, answeredMs, failure } = useAnswer<Answer>(`view.json${queryOf(address)}`);
+  const problem = failure || (answer?.problem ?? "");
+  const currentAtMs = answer?.lastHeardMs ?? answeredMs;
+  const main = useRef<HTMLElement>(null);
+  // The former view stays until the next has come, so titles and the focus follow the answer and not the address.
+  const shown = new URLSearchParams(question.split("?")[1]);
+  const [app, commit] = [shown.get("app") ?? "", shown.get("commit") ?? ""];
+  const place = [app, commit, shown.get("target"), shown.get("started"), shown.get("page")].join(" ");
+  const isFirst = useRef(true);
+  useEffect(() => {
+    if (answer === null) return;
+    document.title = [shortSha(commit), app, "Signalman"].filter((it) => it !== "").join(" · ");
+    if (!isFirst.current && !(document.activeElement instanceof HTMLInputElement)) {
+      main.current?.focus({ preventScroll: true });
+      scrollTo(0, 0);
+    }
+    isFirst.current = false;
+  }, [place, answer === null]);
+  return (
+    <>
+      <header class="top">
+        <a class="brand" href={linkTo({})}>
+          <img src="icon.svg" alt="" width="28" height="28" />
+          Signalman
+        </a>
+        <span class="scope">{answer?.scope}</span>
+        <span id="currency" role="status">
+          {problem !== "" ? <Mark state="stale" /> : answer === null ? "Loading" : <Mark state="live" />}
+        </span>
+      </header>
+      {problem !== "" && (
+        <div class="problem" role="alert">
+          {answer?.view && currentAtMs > 0 && (
+            <strong>
+              This is the state of <Time ms={currentAtMs} />, and it may have changed.{" "}
+            </strong>
+          )}
+          {problem}
+        </div>
+      )}
+      <main ref={main} tabIndex={-1} class={problem === "" ? "" : "stale"}>
+        {answer?.view && <Shown view={answer.view} address={address} />}
+      </main>
+    </>
+  );
+}
+
+function Shown({ view, address }: { view: View; address: Address }) {
+  if (view.kind === "board") return <Board view={view} address={address} />;
+  if (view.kind === "app") return <App view={view} address={address} />;
+  if (view.kind === "rollout") return <Rollout view={view} />;
+  return (
+    <div class="card nothing">
+      <h1>{view.title}</h1>
+      <p>{view.text}</p>
+      {view.link && <a href={linkTo(view.link.address)}>{view.link.text}</a>}
+    </div>
+  );
+}
+
+render(<Page />, document.querySelector("#page") ?? document.body);

@@ -1,0 +1,183 @@
+import type { ComponentChildren } from "preact";
+import type { BeforeAndAfter, Changes } from "../../../core/message/changes.ts";
+import type { PastPullRequest, PastRollout } from "../../../core/rollout-history/rollout-history.ts";
+import { duration } from "../../explain/duration.ts";
+import { linkTo } from "../address.ts";
+import type { RolloutView } from "../views.ts";
+import { Clusters } from "./clusters.tsx";
+import { Mark } from "./marks.tsx";
+import { counted, Outside, Section, Sha, Time } from "./texts.tsx";
+
+export function Rollout({ view }: { view: RolloutView }) {
+  const { appName, stage, rollout, older, newer } = view;
+  const { commit, title } = rollout ?? stage.current;
+  return (
+    <>
+      <div class="heading">
+        <div>
+          <nav class="soft" aria-label="Path">
+            <a href={linkTo({})}>All apps</a> / <a href={linkTo({ app: stage.app })}>{appName}</a> / {stage.name}
+          </nav>
+          <h1>{title || <Sha commit={commit} />}</h1>
+          <p class="row" id="outcome">
+            <Mark state={rollout?.outcome ?? stage.current.state} />
+            <Outside url={rollout?.commitUrl ?? ""}>
+              <Sha commit={commit} />
+            </Outside>
+            {rollout?.author && <bdi>{rollout.author}</bdi>}
+            {rollout?.compareUrl && <Outside url={rollout.compareUrl}>Compare</Outside>}
+          </p>
+        </div>
+        <nav class="row" aria-label="Other rollouts">
+          {older && <a href={linkTo(older)}>← Older</a>}
+          {newer && <a href={linkTo(newer)}>Newer →</a>}
+        </nav>
+      </div>
+      <Remarks view={view} />
+      {rollout && <Times rollout={rollout} ranUntilMs={view.ranUntilMs} />}
+      {rollout?.failure && (
+        <Section id="error" title="Error">
+          <p>{rollout.failure.cause}</p>
+          {rollout.failure.error !== "" && <pre>{rollout.failure.error}</pre>}
+        </Section>
+      )}
+      {rollout && (
+        <div class="halves">
+          <PullRequests rollout={rollout} />
+          <Section id="changes" title="Changes">
+            {rollout.changes ? <Bundles changes={rollout.changes} /> : <p class="soft">Not known.</p>}
+          </Section>
+        </div>
+      )}
+      {view.isCurrent && <Clusters key={`${stage.app} ${stage.target}`} stage={stage} commit={commit} />}
+    </>
+  );
+}
+
+function Remarks({ view: { rollout, stage, commit, newer, older } }: { view: RolloutView }) {
+  const { state, cause, sinceMs } = stage.current;
+  const left = rollout?.rolledBackFrom;
+  const remarks = [
+    rollout === null && (
+      <>
+        This commit has changed nothing here, so it has no rollout of its own. The state is that of the stage
+        {older && (
+          <>
+            , after <a href={linkTo(older)}>its last rollout</a>
+          </>
+        )}
+        .
+      </>
+    ),
+    rollout !== null && rollout.commit !== commit && (
+      <>
+        <Sha commit={commit} /> has no rollout of its own. It is part of this one.
+      </>
+    ),
+    left !== undefined && (
+      <>
+        This is a rollback from{" "}
+        <a href={linkTo({ app: stage.app, target: stage.target, commit: left })}>
+          <Sha commit={left} />
+        </a>
+        .
+      </>
+    ),
+    rollout?.wasFound === true && "It was running already when the history began, so its times are those of that first look.",
+    newer === undefined && rollout?.failure === undefined && cause,
+    newer === undefined && state === "unknown" && (
+      <>
+        No Notification keeps this history any more. Nothing is known after <Time ms={sinceMs} />.
+      </>
+    ),
+  ].filter((it) => it !== false && it !== "");
+  if (remarks.length === 0) return null;
+  return (
+    <ul class="card list" id="remarks">
+      {remarks.map((it, index) => (
+        <li key={index}>{it}</li>
+      ))}
+    </ul>
+  );
+}
+
+function Times({ rollout, ranUntilMs }: { rollout: PastRollout; ranUntilMs: number | undefined }) {
+  const { startedMs, endedMs, deployedMs, failure, outcome } = rollout;
+  const steps = [
+    ["Began", startedMs],
+    ["Ran on every cluster", deployedMs],
+    ["Failed", failure?.sinceMs],
+    ["Ran well again", failure?.untilMs],
+    ["Replaced", outcome === "replaced" ? endedMs : undefined],
+    ["Ran until", ranUntilMs],
+  ] as const;
+  const known = steps
+    .flatMap(([name, ms]) => (ms === undefined ? [] : [{ name, ms }]))
+    .toSorted((one, other) => one.ms - other.ms);
+  return (
+    <dl class="card facts" id="times">
+      {known.map(({ name, ms }, index) => (
+        <div key={name}>
+          <dt class="soft">{name}</dt>
+          <dd>
+            <Time ms={ms} /> {index > 0 && <span class="soft">after {duration(ms - startedMs)}</span>}
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+const takenBy = { rollback: "a rollback", revert: "a revert", rewrite: "rewritten history" } as const;
+
+function PullRequests({ rollout: { pullRequests, takenAway, mayLackPullRequests } }: { rollout: PastRollout }) {
+  const item = ({ number, url, title, author }: PastPullRequest, remark: ComponentChildren = author) => (
+    <li key={number}>
+      <Outside url={url}>#{number}</Outside> <bdi>{title}</bdi> <bdi class="soft">{remark}</bdi>
+    </li>
+  );
+  return (
+    <Section id="pull-requests" title="Pull requests">
+      <ul class="list">
+        {pullRequests.map((it) => item(it))}
+        {takenAway.map((it) => item(it, <strong>taken away by {takenBy[it.by]}</strong>))}
+        {mayLackPullRequests === true ? (
+          <li class="soft">Some may be missing: the git host could not be asked, or there were too many.</li>
+        ) : (
+          pullRequests.length + takenAway.length === 0 && <li class="soft">None.</li>
+        )}
+      </ul>
+    </Section>
+  );
+}
+
+function Bundles({ changes }: { changes: Changes }) {
+  const kinds = ["added", "changed", "removed"] as const;
+  const rows = kinds.flatMap((kind) => changes[kind].map((it) => ({ kind, ...it })));
+  const moreCount = changes.addedCount + changes.changedCount + changes.removedCount - rows.length;
+  return (
+    <ul class="list">
+      {rows.map(({ kind, name, chartVersion, sources = [], keepsResources }) => (
+        <li key={name} class="row">
+          <span>
+            <strong>{name}</strong> {keepsResources === true ? "is no longer managed, and keeps its resources" : kind}
+          </span>
+          {chartVersion && <Values name="chart" {...chartVersion} />}
+          {sources.map((it) => (
+            <Values key={it.name} {...it} />
+          ))}
+        </li>
+      ))}
+      {moreCount > 0 && <li class="soft">and {counted(moreCount, "more bundle")}</li>}
+      {rows.length === 0 && <li class="soft">No bundle has changed.</li>}
+    </ul>
+  );
+}
+
+function Values({ name, before, after }: BeforeAndAfter & { name: string }) {
+  return (
+    <span class="soft">
+      {name} <code>{[...new Set([before, after])].filter((it) => it !== "").join(" → ")}</code>
+    </span>
+  );
+}

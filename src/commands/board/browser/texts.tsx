@@ -1,0 +1,57 @@
+import type { ComponentChildren } from "preact";
+import { shortSha } from "../../../core/message/names.ts";
+import { duration } from "../../explain/duration.ts";
+
+const dayAndTime = new Intl.DateTimeFormat(undefined, { month: "short", day: "numeric", hour: "2-digit", minute: "2-digit" });
+const inFull = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "long" });
+
+export const timeText = (ms: number) => dayAndTime.format(ms);
+export const counted = (count: number, what: string) => `${count} ${what}${count === 1 ? "" : "s"}`;
+
+/** A time in the reader's zone. */
+export function Time({ ms, children }: { ms: number; children?: ComponentChildren }) {
+  return (
+    <time dateTime={new Date(ms).toISOString()} title={inFull.format(ms)}>
+      {children ?? timeText(ms)}
+    </time>
+  );
+}
+
+/** "for 12 min". */
+export function Since({ ms }: { ms: number }) {
+  return <Time ms={ms}>for {duration(Date.now() - ms)}</Time>;
+}
+
+export function Sha({ commit }: { commit: string }) {
+  return <code class="sha">{shortSha(commit)}</code>;
+}
+
+/** A link to the git host. The address is untrusted, so anything but a web address gives plain text. */
+export function Outside({ url, children }: { url: string; children: ComponentChildren }) {
+  if (!/^https?:\/\//i.test(url)) return <span>{children}</span>;
+  return (
+    <a href={url} rel="noreferrer">
+      {children}
+    </a>
+  );
+}
+
+/** A card with a heading. */
+export function Section({ id, title, aside, children }: SectionProps) {
+  return (
+    <section class="card" id={id} aria-labelledby={`${id}-title`}>
+      <header>
+        <h2 id={`${id}-title`}>{title}</h2>
+        {aside}
+      </header>
+      {children}
+    </section>
+  );
+}
+
+interface SectionProps {
+  readonly id: string;
+  readonly title: string;
+  readonly aside?: ComponentChildren;
+  readonly children: ComponentChildren;
+}

@@ -1,0 +1,177 @@
+import { type ScaleTime, scaleTime } from "d3-scale";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { shortSha } from "../../../core/message/names.ts";
+import { linkTo } from "../address.ts";
+import type { AppStage, AppView, ListedRollout } from "../views.ts";
+import { Glyph, Mark, wordOf } from "./marks.tsx";
+import { counted, timeText } from "./texts.tsx";
+
+/** Pixels. A lane has the stage's name, a row of symbols, and a band. */
+const lane = { height: 84, symbolsAt: 22, bandAt: 44, bandHeight: 26 };
+const margin = 10;
+const axisHeight = 24;
+const shaWidth = 64;
+
+type Scale = ScaleTime<number, number>;
+
+/** One lane for each stage. The table of rollouts says the same in words, and is the way for keyboards and screen readers. */
+export function Timeline({ view }: { view: AppView }) {
+  const frame = useRef<HTMLDivElement>(null);
+  const [width, setWidth] = useState(0);
+  useLayoutEffect(() => {
+    const observer = new ResizeObserver(([entry]) => setWidth(entry?.contentRect.width ?? 0));
+    if (frame.current !== null) observer.observe(frame.current);
+    return () => observer.disconnect();
+  }, []);
+  const { stages, fromMs } = view;
+  const x = scaleTime([fromMs, Date.now()], [margin, width - margin]).clamp(true);
+  const height = stages.length * lane.height;
+  const label = `Timeline of ${counted(stages.flatMap((it) => it.rollouts).length, "rollout")}. The table below lists them.`;
+  return (
+    <div ref={frame} class="timeline">
+      {width > 0 && (
+        <svg width={width} height={height + axisHeight} role="img" aria-label={label}>
+          <Patterns />
+          <Axis x={x} width={width} height={height} />
+          {stages.map((stage, index) => (
+            <g key={stage.name} class="lane" transform={`translate(0 ${index * lane.height})`}>
+              <text class="name" x={margin} y={14}>
+                {stage.name}
+              </text>
+              <Bands stage={stage} x={x} />
+              <Symbols stage={stage} x={x} />
+            </g>
+          ))}
+        </svg>
+      )}
+      <Legend stages={stages} />
+    </div>
+  );
+}
+
+function Patterns() {
+  return (
+    <defs>
+      <pattern id="failing" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+        <rect width="6" height="6" class="ground" />
+        <rect width="2.5" height="6" class="figure" />
+      </pattern>
+      <pattern id="deploying" width="5" height="5" patternUnits="userSpaceOnUse">
+        <rect width="5" height="5" class="ground" />
+        <circle cx="2.5" cy="2.5" r="1.2" class="figure" />
+      </pattern>
+    </defs>
+  );
+}
+
+function Axis({ x, width, height }: { x: Scale; width: number; height: number }) {
+  const ticks = x.ticks(Math.max(4, width / 130));
+  const stepMs = Number(ticks[1] ?? Infinity) - Number(ticks[0] ?? 0);
+  const text = (tick: Date) =>
+    tick.getHours() + tick.getMinutes() + tick.getSeconds() === 0
+      ? tick.toLocaleDateString(undefined, { month: "short", day: "numeric" })
+      : tick.toLocaleTimeString(undefined, { timeStyle: stepMs < 60_000 ? "medium" : "short" });
+  const labelled = ticks.filter((it) => x(it) > 40 && x(it) < width - 72);
+  return (
+    <g class="axis">
+      {labelled.map((tick) => (
+        <g key={Number(tick)} transform={`translate(${x(tick)} 0)`}>
+          <line y1={lane.symbolsAt} y2={height} />
+          <text y={height + 16}>{text(tick)}</text>
+        </g>
+      ))}
+      <text class="now" x={width - margin} y={height + 16}>
+        now
+      </text>
+    </g>
+  );
+}
+
+interface LaneProps {
+  readonly stage: AppStage;
+  readonly x: Scale;
+}
+
+/** What ran lies below. Times of deploying and of failure cover it, because then not every cluster ran it well. */
+function Bands({ stage, x }: LaneProps) {
+  const [firstMs = 0, now = 0] = x.domain().map(Number);
+  const { state, sinceMs } = stage.current;
+  const endMs = state === "removed" || state === "unknown" ? sinceMs : now;
+  const band = (kind: string, [fromMs, toMs]: readonly [number, number], text = "") => {
+    if (toMs < firstMs || toMs <= fromMs) return null;
+    const width = Math.max(1.5, x(toMs) - x(fromMs));
+    return (
+      <g class={`band ${kind} ${width < 6 ? "narrow" : ""}`} transform={`translate(${x(fromMs)} ${lane.bandAt})`}>
+        <rect width={width} height={lane.bandHeight} />
+        {width > Math.max(shaWidth, text.length * 8) && (
+          <text x={6} y={17}>
+            {text}
+          </text>
+        )}
+      </g>
+    );
+  };
+  const rollouts = [...stage.rollouts, ...stage.before];
+  const ran = rollouts.filter((it) => it.deployedMs !== undefined);
+  /** A label must end where the next band begins, or it would show from under that. */
+  const clearUntil = (ms: number) =>
+    Math.min(endMs, ...rollouts.flatMap((it) => [it.startedMs, it.failure?.sinceMs ?? endMs]).filter((it) => it > ms));
+  const removedAfter = (ms: number) => Math.min(endMs, ...rollouts.flatMap((it) => it.removedMs ?? []).filter((it) => it >= ms));
+  return (
+    <>
+      {band("unknown", [firstMs, stage.knownSinceMs], "not known")}
+      {band("unknown", [endMs, now], wordOf(state).toLowerCase())}
+      {ran.map(({ deployedMs = 0, commit }, index) => {
+        const hasRoom = x(clearUntil(deployedMs)) - x(deployedMs) > shaWidth;
+        return band(
+          "ran",
+          [deployedMs, Math.min(ran[index - 1]?.deployedMs ?? endMs, removedAfter(deployedMs))],
+          hasRoom ? shortSha(commit) : "",
+        );
+      })}
+      {rollouts.map((it) => band("deploying", [it.startedMs, it.endedMs ?? removedAfter(it.startedMs)]))}
+      {rollouts.map(
+        ({ failure }) => failure && band("failing", [failure.sinceMs, failure.untilMs ?? removedAfter(failure.sinceMs)]),
+      )}
+    </>
+  );
+}
+
+/** Where rollouts crowd, those that went well shrink, and the others lie on top. */
+function Symbols({ stage, x }: LaneProps) {
+  const isPlain = (it: ListedRollout) => it.outcome === "deployed";
+  const places = stage.rollouts.map((it) => x(it.startedMs));
+  const isCrowded = places.filter((at, index) => (places[index - 1] ?? Infinity) - at < 16).length > places.length / 3;
+  const sorted = stage.rollouts.toReversed().toSorted((one, other) => Number(isPlain(other)) - Number(isPlain(one)));
+  return sorted.map((it) => (
+    <a key={it.startedMs} href={linkTo(it.address)} tabindex={-1}>
+      <title>{`${wordOf(it.outcome)}: ${shortSha(it.commit)} ${it.title}\n${timeText(it.startedMs)}`}</title>
+      <g transform={`translate(${x(it.startedMs) - 8} ${lane.symbolsAt})`}>
+        <line class="stem" x1={8} x2={8} y1={12} y2={lane.bandAt - lane.symbolsAt} />
+        {isCrowded && isPlain(it) ? <circle class="small" cx={8} cy={11} r={3.5} /> : <Glyph state={it.outcome} />}
+      </g>
+    </a>
+  ));
+}
+
+function Legend({ stages }: { stages: readonly AppStage[] }) {
+  const outcomes = new Set(stages.flatMap((stage) => stage.rollouts.map((it) => it.outcome)));
+  const bands = { ran: "ran on every cluster", deploying: "on its way", failing: "failing" };
+  return (
+    <ul class="legend">
+      {[...outcomes].toSorted().map((it) => (
+        <li key={it}>
+          <Mark state={it} />
+        </li>
+      ))}
+      {Object.entries(bands).map(([kind, text]) => (
+        <li key={kind}>
+          <svg class={`band ${kind}`} width="24" height="12" aria-hidden="true">
+            <rect width="24" height="12" />
+          </svg>
+          {text}
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,120 @@
+import type { Clock } from "../../clock/clock.ts";
+import { pause } from "../../clock/pause.ts";
+import { type App, appsOf } from "../../core/rollout-history/questions/apps.ts";
+import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
+import type { KubernetesClient } from "../../kubernetes/client.ts";
+import { tryList } from "../../kubernetes/list-each.ts";
+import type { Reflector, ReflectorProblem } from "../../kubernetes/reflector.ts";
+import { resources } from "../../kubernetes/resources.ts";
+import { watchRolloutHistories } from "../../kubernetes/rollout-histories.ts";
+import { historyProblem } from "../history-scope.ts";
+
+/** A half-open connection looks like a quiet one. So a watch that was quiet for this long is opened again before it is believed. */
+const quietMs = 5_000;
+const patienceMs = 3_000;
+const lookEveryMs = 20;
+
+export interface Reading {
+  /** null before the first list. */
+  readonly apps: readonly App[] | null;
+  /** Why they are missing or may be old, with the remedy; "" if they are current, or still being read for the first time. */
+  readonly problem: string;
+  readonly lastHeardMs: number;
+}
+
+interface Options {
+  readonly client: KubernetesClient;
+  /** "" for all. */
+  readonly namespace: string;
+  readonly clock: Clock;
+  readonly warn: (text: string) => void;
+}
+
+/** The histories of a namespace, kept current by one watch, however many pages ask. */
+export class FollowedHistories {
+  readonly #options: Options;
+  readonly #byUid = new Map<string, RolloutHistory>();
+  readonly #reflector: Reflector<RolloutHistory>;
+  readonly #stopping = new AbortController();
+  #apps: readonly App[] | null = null;
+  #reading: Promise<Reading> | null = null;
+  /** The histories count as current once the server was heard at or after this time. */
+  #doubtMs: number;
+  #failures = 0;
+  #watchProblem: ReflectorProblem | null = null;
+  #warned = "";
+
+  constructor(options: Options) {
+    const { client, clock, namespace } = options;
+    this.#options = options;
+    this.#doubtMs = clock.now();
+    this.#reflector = watchRolloutHistories({
+      client,
+      clock,
+      namespace,
+      random: Math.random,
+      onChange: (change) => {
+        if (change.kind === "put") this.#byUid.set(change.uid, change.record);
+        else this.#byUid.delete(change.uid);
+        this.#apps = null;
+      },
+      onProblem: (problem) => (this.#watchProblem = problem),
+      onRecovered: () => (this.#watchProblem = null),
+    });
+  }
+
+  get all(): readonly RolloutHistory[] {
+    return [...this.#byUid.values()];
+  }
+
+  /** Takes a few seconds only if the server is silent. */
+  read(): Promise<Reading> {
+    return (this.#reading ??= this.#read().finally(() => (this.#reading = null)));
+  }
+
+  async stop(): Promise<void> {
+    this.#stopping.abort();
+    await this.#reflector.stop();
+  }
+
+  async #read(): Promise<Reading> {
+    const { stats } = this.#reflector;
+    const isHeard = await this.#hears();
+    const problem = isHeard ? "" : await this.#problem();
+    if (problem !== "" && problem !== this.#warned && !this.#stopping.signal.aborted) this.#options.warn(problem);
+    this.#warned = problem;
+    const apps = stats.lists === 0 ? null : (this.#apps ??= appsOf(this.all));
+    return { apps, problem, lastHeardMs: stats.lastHeardMs };
+  }
+
+  async #hears(): Promise<boolean> {
+    const { clock } = this.#options;
+    const { stats } = this.#reflector;
+    const { signal } = this.#stopping;
+    const isHeard = () => stats.lastHeardMs >= this.#doubtMs;
+    if (isHeard() && (stats.failures > this.#failures || clock.now() > stats.lastHeardMs + quietMs)) {
+      this.#doubtMs = Math.max(clock.now(), stats.lastHeardMs + 1);
+      this.#reflector.reopen();
+    }
+    this.#failures = stats.failures;
+    const mayCome = () => stats.failures === this.#failures && clock.now() < this.#doubtMs + patienceMs && !signal.aborted;
+    while (!isHeard() && mayCome()) await pause({ clock, ms: lookEveryMs, signal });
+    return isHeard();
+  }
+
+  /** The watch advises for the service account of `run`. A request of its own gives the error that `status` would get. */
+  async #problem(): Promise<string> {
+    const { client, namespace } = this.#options;
+    const list: KubernetesClient["list"] = (path, options) => client.list(path, { ...options, timeoutMs: patienceMs });
+    try {
+      await tryList({ list }, { ...resources.rolloutHistories, namespace }, this.#stopping.signal);
+    } catch (error) {
+      return historyProblem(error, namespace);
+    }
+    const { lists, lastHeardMs } = this.#reflector.stats;
+    if (lists === 0 || lastHeardMs >= this.#doubtMs) return "";
+    return this.#watchProblem?.code === "KubernetesForbidden"
+      ? "the kubeconfig may list rollouthistories, but not watch them. Ask the cluster admin for the role signalman-viewer."
+      : "the connection to the cluster was lost. The cluster answers again, and the board catches up within 30 s.";
+  }
+}

@@ -1,0 +1,62 @@
+import { systemClock } from "../../clock/system-clock.ts";
+import { gitRepoOf } from "../../core/rollout-history/questions/apps.ts";
+import type { Settings } from "../../settings/settings.ts";
+import { Connections } from "../connections.ts";
+import { noHistory, shownNamespace } from "../history-scope.ts";
+import { readAddress } from "./address.ts";
+import { type BoardServer, startBoardServer } from "./board-server.ts";
+import { FollowedHistories } from "./followed-histories.ts";
+import { LiveClusters } from "./live-clusters.ts";
+import { loadPageFiles } from "./page-files.ts";
+import { viewAt } from "./view-at.ts";
+import type { Answer, ClustersAnswer, View } from "./views.ts";
+
+export interface Board extends BoardServer {
+  /** What it reads, in words. */
+  readonly scope: string;
+}
+
+/** Follows the histories and serves the page. Rejects without a kubeconfig or a port. `warn` gets each new problem once. */
+export async function startBoard(settings: Settings, warn: (text: string) => void): Promise<Board> {
+  const connections = new Connections(settings);
+  const client = await connections.kubernetes();
+  const namespace = shownNamespace(settings, client);
+  const scope = namespace === "" ? "all namespaces" : `namespace ${namespace}`;
+  const histories = new FollowedHistories({ client, namespace, clock: systemClock, warn });
+  const clusters = new LiveClusters({ client, clock: systemClock, checkinIntervalMs: settings.agentCheckinIntervalMs });
+  const stop = async () => {
+    clusters.stop();
+    await histories.stop();
+    await connections.close();
+  };
+  const empty: View = { kind: "nothing", title: "No rollouts yet", text: asSentence(noHistory(namespace)) };
+  const questions = {
+    "view.json": async (query: URLSearchParams): Promise<Answer> => {
+      const { apps, problem, lastHeardMs } = await histories.read();
+      const view = apps && (apps.length === 0 ? empty : viewAt(readAddress(query), { apps, now: systemClock.now() }));
+      return { scope, view, problem: asSentence(problem), ...(problem !== "" && { lastHeardMs }) };
+    },
+    "clusters.json": async (query: URLSearchParams): Promise<ClustersAnswer> => {
+      const { app, target = "" } = readAddress(query);
+      // The board shows nothing outside of its namespace, even if the kubeconfig may read more.
+      const history = histories.all.find((it) => gitRepoOf(it) === app && it.target === target);
+      return history === undefined ? { problem: "The board has no history of this stage." } : await clusters.of(history);
+    },
+  };
+  try {
+    const { texts: files } = await loadPageFiles();
+    const onError = (error: unknown) => warn(error instanceof Error ? (error.stack ?? error.message) : String(error));
+    const server = await startBoardServer({ host: settings.boardHost, port: settings.boardPort, files, questions, onError });
+    // The terminal names a problem before anybody opens the page.
+    void histories.read().then(({ apps }) => apps?.length === 0 && warn(noHistory(namespace)), onError);
+    return { ...server, scope, close: async () => void (await Promise.all([server.close(), stop()])) };
+  } catch (error) {
+    await stop();
+    throw error;
+  }
+}
+
+/** Messages for the terminal follow the command's name, so they begin in lower case. */
+function asSentence(text: string): string {
+  return text.replace(/^the /, "The ");
+}

@@ -1,0 +1,105 @@
+import { describe, expect, test } from "vitest";
+import {
+  firstRolloutMs,
+  sampleCommit,
+  sampleHistory,
+  samplePastRollout as rollout,
+  samplePullRequest,
+} from "../../../test/samples/rollout-history.ts";
+import { appsOf } from "../../core/rollout-history/questions/apps.ts";
+import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
+import { type Address, queryOf, readAddress } from "./address.ts";
+import { viewAt } from "./view-at.ts";
+import type { AppView, BoardView } from "./views.ts";
+
+const hourMs = 3_600_000;
+const app = "fleet-default/shop";
+const shown = (address: Address, ...histories: readonly RolloutHistory[]) =>
+  viewAt(address, { apps: appsOf(histories), now: firstRolloutMs + 50 * hourMs });
+
+test("an address survives its query, whatever is in it", () => {
+  const address = { app: "a/helmop/b", target: "eu & us#1", commit: "1.2.3+x" };
+  expect(readAddress(new URLSearchParams(queryOf(address)))).toEqual(address);
+  expect(queryOf({ app, target: "", commit: "abc" })).toBe("?app=fleet-default/shop&commit=abc");
+});
+
+describe("the board of 500 GitRepos", () => {
+  const rollouts = [rollout(2), rollout(1)];
+  let reads = 0;
+  const histories = Array.from({ length: 500 }, (_, index) => ({
+    ...sampleHistory({ gitRepo: `app-${index}`, rollouts: index === 499 ? [rollout(3, { outcome: "failed" })] : rollouts }),
+    get rollouts() {
+      reads += 1;
+      return rollouts;
+    },
+  }));
+  const board = (address: Address) => shown(address, ...histories) as BoardView;
+
+  test("is one page with trouble first, counts all, and unpacks no rollouts", () => {
+    const view = board({});
+    const counts = [
+      { state: "failed", count: 1 },
+      { state: "deployed", count: 499 },
+    ];
+    expect([view.apps[0]?.name, view.apps.length, view.pages, view.counts, reads]).toEqual(["app-499", 50, 10, counts, 0]);
+    expect(JSON.stringify(view).length).toBeLessThan(30_000);
+  });
+
+  test("has every app on one of its pages", () => {
+    const pages = Array.from({ length: 10 }, (_, index) => board({ page: String(index + 1) }));
+    expect(new Set(pages.flatMap(({ apps }) => apps.map((it) => it.name))).size).toBe(500);
+    expect(["0", "x", "99"].map((page) => board({ page }).page)).toEqual([1, 1, 10]);
+  });
+
+  test("is filtered by every word", () => {
+    expect(board({ find: "APP-49 failed" }).apps.map((it) => it.name)).toEqual(["app-499"]);
+  });
+});
+
+test("a period lists its own rollouts, and draws what ran at its beginning", () => {
+  const rollouts = [rollout(40), rollout(3, { outcome: "failed" }), rollout(2), rollout(1)];
+  const [stage] = (shown({ app, period: "24h" }, sampleHistory({ rollouts })) as AppView).stages;
+  expect([stage?.rollouts, stage?.before].map((some) => some?.map((it) => it.title))).toEqual([
+    ["Change 40 (#40)"],
+    ["Change 3 (#3)", "Change 2 (#2)"],
+  ]);
+});
+
+describe("the link of a status", () => {
+  const rollouts = [
+    rollout(5, { commit: sampleCommit(1), rolledBackFrom: sampleCommit(3), pullRequests: [] }),
+    rollout(3, { outcome: "rolledBack", pullRequests: [samplePullRequest(2), samplePullRequest(3)] }),
+    rollout(1),
+  ];
+  const base = sampleHistory({ rollouts });
+  const history = { ...base, current: { ...base.current, commit: sampleCommit(9) } };
+  const at = (number: number) => shown({ app, commit: sampleCommit(number) }, history);
+
+  test("leads to the newest rollout of its commit, and an earlier one has an address of its own", () => {
+    expect(at(1)).toMatchObject({ rollout: rollouts[0], isCurrent: true, ranUntilMs: undefined });
+    const { older = {} } = at(3) as { older?: Address };
+    expect(shown(older, history)).toMatchObject({ rollout: rollouts[2], isCurrent: false, ranUntilMs: rollouts[1]?.deployedMs });
+  });
+
+  test("leads to the rollout that brought a commit which Fleet skipped", () => {
+    expect(at(2)).toMatchObject({ commit: sampleCommit(2), rollout: rollouts[1] });
+  });
+
+  test("leads to the stage if the commit changed nothing", () => {
+    expect(at(9)).toMatchObject({ rollout: null, isCurrent: true, older: { commit: sampleCommit(1) } });
+  });
+
+  test("may be shortened", () => {
+    expect(shown({ app, commit: sampleCommit(3).slice(0, 7).toUpperCase() }, history)).toMatchObject({ rollout: rollouts[1] });
+  });
+
+  test.each([
+    [{ app, commit: sampleCommit(7) }, /^No rollout of \w{7} is known$/, { app }],
+    [{ app, target: "prod", commit: sampleCommit(1) }, /target is not known/, { app }],
+    [{ app: "fleet-default/shpo" }, /^No history of/, { app }],
+    [{ app: "???" }, /^No history of/, {}],
+  ])("says what is not known, and where to go on: %j", (address, title, onward) => {
+    const view = shown(address, history);
+    expect(view.kind === "nothing" && [view.title, view.link?.address]).toEqual([expect.stringMatching(title), onward]);
+  });
+});

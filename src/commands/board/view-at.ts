@@ -1,0 +1,84 @@
+import { parseSourceName } from "../../core/fleet/helm-op.ts";
+import { type App, gitRepoOf, type Stage } from "../../core/rollout-history/questions/apps.ts";
+import { figuresOf } from "../../core/rollout-history/questions/figures.ts";
+import type { PastRollout, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
+import { nearest } from "../../core/template/suggest.ts";
+import { type Address, periods } from "./address.ts";
+import { rolloutView } from "./rollout-view.ts";
+import { addressOf, stagesNow } from "./stages-now.ts";
+import type { AppView, BoardView, ListedRollout, NothingView, View } from "./views.ts";
+
+const appsOnPage = 50;
+/** The board has room for this many of the changes that a stage lacks. An app's view lists more. */
+const lackingListed = { board: 3, app: 20 };
+
+/** The view that an address names. `apps` are sorted, trouble first. */
+export function viewAt(address: Address, { apps, now }: { apps: readonly App[]; now: number }): View {
+  if (address.app === undefined) return boardView(apps, address);
+  const named = parseSourceName(address.app);
+  const isNamed = ({ history }: Stage) => history.namespace === named?.namespace && history.gitRepo === named.name;
+  const app = apps.find((it) => it.stages.some(isNamed));
+  if (app === undefined) return noApp(address.app, apps);
+  if (address.commit === undefined) return appView(app, { period: address.period ?? "", now });
+  const stage = app.stages.find((it) => isNamed(it) && it.history.target === (address.target ?? ""));
+  if (stage !== undefined) return rolloutView({ app, stage }, address);
+  const target = address.target === undefined ? "the clusters outside of its targets" : `a target named ${address.target}`;
+  const link = { text: `All rollouts of ${app.name}`, address: { app: address.app } };
+  return { kind: "nothing", title: "This target is not known", text: `${address.app} has no history of ${target}.`, link };
+}
+
+function boardView(all: readonly App[], address: Address): BoardView {
+  const words = (address.find ?? "").toLowerCase().split(/\s+/);
+  const matching = all.filter(({ stages }) => {
+    const text = stages.map(({ history }) => `${gitRepoOf(history)} ${history.target} ${history.current.state}`).join(" ");
+    return words.every((word) => text.toLowerCase().includes(word));
+  });
+  const pages = Math.max(1, Math.ceil(matching.length / appsOnPage));
+  const page = Math.min(pages, Math.max(1, Number.parseInt(address.page ?? "", 10) || 1));
+  const apps = matching
+    .slice((page - 1) * appsOnPage, page * appsOnPage)
+    .map((app) => ({ namespace: app.namespace, name: app.name, stages: stagesNow(app, lackingListed.board) }));
+  const counts = [...Map.groupBy(matching, (it) => it.state)].map(([state, { length }]) => ({ state, count: length }));
+  return { kind: "board", apps, page, pages, counts };
+}
+
+function appView(app: App, { period, now }: { period: string; now: number }): AppView {
+  const histories = app.stages.map((it) => it.history);
+  const fromMs = Object.hasOwn(periods, period)
+    ? now - periods[period as keyof typeof periods]
+    : Math.min(...histories.map((it) => Math.min(it.knownSinceMs, it.rollouts.at(-1)?.startedMs ?? now)));
+  const stages = stagesNow(app, lackingListed.app).map((stage, index) => {
+    const history = histories[index] as RolloutHistory;
+    const { rollouts, branch, knownSinceMs } = history;
+    const older = rollouts.filter((it) => it.startedMs < fromMs);
+    const ranBefore = older.findIndex(({ deployedMs = Infinity }) => deployedMs < fromMs);
+    return {
+      ...stage,
+      branch,
+      knownSinceMs,
+      figures: figuresOf(history, now),
+      rollouts: rollouts.filter((it) => it.startedMs >= fromMs).map((it) => listed(it, history)),
+      before: (ranBefore === -1 ? older : older.slice(0, ranBefore + 1)).map((it) => listed(it, history)),
+    };
+  });
+  return { kind: "app", namespace: app.namespace, name: app.name, repo: histories[0]?.repo ?? "", fromMs, stages };
+}
+
+function listed(rollout: PastRollout, history: RolloutHistory): ListedRollout {
+  const { commit, title, author, outcome, startedMs, endedMs, deployedMs, removedMs, wasFound, rolledBackFrom } = rollout;
+  const { failure: whole } = rollout;
+  const failure = whole && { sinceMs: whole.sinceMs, untilMs: whole.untilMs, cause: whole.cause };
+  const times = { startedMs, endedMs, deployedMs, removedMs };
+  return { commit, title, author, outcome, ...times, wasFound, rolledBackFrom, failure, address: addressOf(history, rollout) };
+}
+
+function noApp(asked: string, apps: readonly App[]): NothingView {
+  const known = apps.flatMap((app) => app.stages.map((it) => gitRepoOf(it.history)));
+  const meant = nearest(asked.slice(0, 400), known);
+  return {
+    kind: "nothing",
+    title: `No history of ${asked}`,
+    text: "The board may read another namespace (start it with -n or -A), or no Notification keeps a history of this GitRepo.",
+    link: meant === null ? { text: "All apps", address: {} } : { text: `Did you mean ${meant}?`, address: { app: meant } },
+  };
+}

@@ -1,0 +1,103 @@
+import type { Change } from "../../core/rollout-history/questions/change.ts";
+import type { Figures } from "../../core/rollout-history/questions/figures.ts";
+import type { CurrentState, PastFailure, PastRollout, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
+import type { ExplanationByCluster } from "../explain/explanation-by-cluster.ts";
+import type { Address } from "./address.ts";
+
+/** What the page gets from `view.json`. A view holds only what it shows, because all histories together are many megabytes. */
+export interface Answer {
+  /** The namespace that the board reads, in words. */
+  readonly scope: string;
+  /** Why the view is missing or not current, with the remedy; "" if it is current. */
+  readonly problem: string;
+  /** With a problem: when the cluster was last heard. */
+  readonly lastHeardMs?: number;
+  /** null before the histories were read. */
+  readonly view: View | null;
+}
+
+export type View = BoardView | AppView | RolloutView | NothingView;
+
+export interface BoardView {
+  readonly kind: "board";
+  /** One page of the apps that match the filter. */
+  readonly apps: readonly BoardApp[];
+  readonly page: number;
+  readonly pages: number;
+  /** How many apps match, by their worst state. Trouble comes first. */
+  readonly counts: readonly { readonly state: CurrentState; readonly count: number }[];
+}
+
+export interface BoardApp {
+  readonly namespace: string;
+  readonly name: string;
+  readonly stages: readonly StageNow[];
+}
+
+/** A stage as it is now. */
+export interface StageNow extends Pick<RolloutHistory, "target" | "current" | "running" | "gate"> {
+  readonly name: string;
+  /** NAMESPACE/GITREPO. */
+  readonly app: string;
+  /** What the stage before runs and this one does not. Absent if that is known to be nothing. */
+  readonly lacks?: {
+    readonly from: string;
+    readonly count: number;
+    /** The newest few. */
+    readonly changes: readonly Change[];
+    readonly isComplete: boolean;
+  };
+}
+
+export interface AppView {
+  readonly kind: "app";
+  readonly namespace: string;
+  readonly name: string;
+  readonly repo: string;
+  /** Where the timeline begins. It ends now. */
+  readonly fromMs: number;
+  readonly stages: readonly AppStage[];
+}
+
+export interface AppStage extends StageNow, Pick<RolloutHistory, "branch" | "knownSinceMs"> {
+  readonly figures: Figures;
+  /** Those that began in the period, newest first. */
+  readonly rollouts: readonly ListedRollout[];
+  /** Older ones that reach into the period. */
+  readonly before: readonly ListedRollout[];
+}
+
+export interface ListedRollout extends Omit<
+  PastRollout,
+  "commitUrl" | "compareUrl" | "failure" | "pullRequests" | "takenAway" | "changes"
+> {
+  readonly address: Address;
+  readonly failure?: Omit<PastFailure, "error"> | undefined;
+}
+
+export interface RolloutView {
+  readonly kind: "rollout";
+  readonly appName: string;
+  readonly stage: StageNow;
+  /** The commit that was asked for. It differs from the rollout's if it came with a later commit. */
+  readonly commit: string;
+  /** null for Fleet's current commit if that has changed nothing. */
+  readonly rollout: PastRollout | null;
+  /** When another rollout took its place on every cluster, or the GitRepo was deleted. */
+  readonly ranUntilMs?: number | undefined;
+  /** True if Fleet's objects are about this rollout. */
+  readonly isCurrent: boolean;
+  readonly older?: Address | undefined;
+  readonly newer?: Address | undefined;
+}
+
+/** There is nothing to show, and the text says what to do about it. */
+export interface NothingView {
+  readonly kind: "nothing";
+  readonly title: string;
+  readonly text: string;
+  readonly link?: { readonly text: string; readonly address: Address };
+}
+
+/** What the page gets from `clusters.json`: the verdict of `explain`, or why there is none. */
+export type ClustersAnswer = { readonly problem: string } | ExplanationByCluster;

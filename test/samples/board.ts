@@ -1,0 +1,42 @@
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { kinds } from "../../simulator/world/kubernetes-kind.ts";
+import type { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
+import { type Board, startBoard } from "../../src/commands/board/start-board.ts";
+import type { RolloutHistory } from "../../src/core/rollout-history/rollout-history.ts";
+import { toHistoryObject } from "../../src/kubernetes/rollout-history-object.ts";
+import type { Settings } from "../../src/settings/settings.ts";
+import { sampleSettings } from "./settings.ts";
+
+/** Stores histories as Signalman would, in place of those with the same names. */
+export function writeHistories(objects: KubernetesObjects, histories: readonly RolloutHistory[]): void {
+  const options = { nowMs: Date.now() };
+  for (const history of histories) {
+    const object = toHistoryObject({ history, last: { writer: "sample", sequence: 1, createdMs: 0 } });
+    const { namespace } = object.metadata;
+    if (objects.find(kinds.namespace, { namespace: "", name: namespace }) === undefined)
+      objects.create(kinds.namespace, { metadata: { name: namespace } }, options);
+    const stored = objects.find(kinds.rolloutHistory, object.metadata);
+    const written = JSON.parse(JSON.stringify(object)) as typeof object;
+    if (stored === undefined) objects.create(kinds.rolloutHistory, written, options);
+    else objects.replace(kinds.rolloutHistory, { ...stored, spec: written.spec }, options);
+  }
+}
+
+/** A board of all namespaces on a free port. `warnings` has what it would print. */
+export async function startSampleBoard(
+  kubeconfigText: string,
+  fields: Partial<Settings> = {},
+): Promise<Board & { warnings: string[] }> {
+  const folder = await mkdtemp(join(tmpdir(), "signalman-board-"));
+  const kubeconfig = join(folder, "kubeconfig");
+  await writeFile(kubeconfig, kubeconfigText);
+  const warnings: string[] = [];
+  try {
+    const settings = sampleSettings({ kubeconfig, boardPort: 0, allNamespaces: true, ...fields });
+    return { ...(await startBoard(settings, (text) => warnings.push(text))), warnings };
+  } finally {
+    await rm(folder, { recursive: true });
+  }
+}
