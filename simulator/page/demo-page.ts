@@ -12,6 +12,7 @@ export interface DemoPageOptions {
   readonly port: number;
   /** Returns the current output of `signalman explain`. */
   readonly explain: () => Promise<string>;
+  readonly boardUrl: string;
   /** Called when the user presses a button. */
   readonly onAct: () => void;
 }
@@ -29,7 +30,7 @@ export interface DemoPage {
 const explainEveryMs = 500;
 
 /** The demo's page: watches the world from now on and serves what it sees. */
-export async function startDemoPage({ world, product, port, explain, onAct }: DemoPageOptions): Promise<DemoPage> {
+export async function startDemoPage({ world, product, port, explain, boardUrl, onAct }: DemoPageOptions): Promise<DemoPage> {
   const chronicle = new Chronicle(world, product);
   const startMs = world.gitHub.now();
   let step: string | null = null;
@@ -37,7 +38,7 @@ export async function startDemoPage({ world, product, port, explain, onAct }: De
   let explaining: Promise<void> = Promise.resolve();
   const server = await startPageServer({
     port,
-    view: () => observeDemo({ world, chronicle, product, startMs, step, explanation }),
+    view: () => observeDemo({ world, chronicle, product, startMs, step, explanation, boardUrl }),
     acts: demoActs({ world, product }),
     onAct,
   });

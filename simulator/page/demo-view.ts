@@ -6,6 +6,8 @@ export interface DemoView {
   readonly atMs: number;
   /** The story's current step; null after the story has ended or the user has taken over. */
   readonly step: string | null;
+  /** The address of `signalman board`, which reads the simulated cluster. */
+  readonly boardUrl: string;
   /** The commits of the default branch, newest first, including those that a force-push removed. */
   readonly commits: readonly CommitView[];
   readonly fleet: FleetView;

@@ -26,6 +26,7 @@ export function observeDemo(observed: Observed): DemoView {
   return {
     atMs: world.gitHub.now() - startMs,
     step,
+    boardUrl: observed.boardUrl,
     commits: commits(observed),
     fleet: fleet(world),
     clusters: demoNames.clusters.map((name) => cluster(world, name)),

@@ -13,6 +13,7 @@ export interface Observed {
   readonly startMs: number;
   readonly step: string | null;
   readonly explanation: string;
+  readonly boardUrl: string;
 }
 
 export function headOf({ repository }: DemoWorld): string {

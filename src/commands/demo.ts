@@ -55,7 +55,7 @@ interface Narration {
 }
 
 async function narrate(stage: Stage, narration: Narration): Promise<number> {
-  const { world } = stage;
+  const { world, board } = stage;
   const { print, stdout, signal, once } = narration;
   const colours = (stdout as { isTTY?: boolean }).isTTY === true;
   const narrator = new Narrator(world, { print, colours, now: Date.now });
@@ -71,6 +71,7 @@ async function narrate(stage: Stage, narration: Narration): Promise<number> {
   print(ending(problems));
   if (once) return problems?.length === 0 ? 0 : 1;
   print("The demo runs until you press Ctrl-C. Use the page's buttons, or explore with kubectl and curl.");
+  if (board !== null) print(`The board shows what runs now, and what happened before: ${board.url}`);
   await new Promise<void>((resolve) => {
     if (signal.aborted) resolve();
     signal.addEventListener("abort", () => resolve(), { once: true });

@@ -107,6 +107,18 @@ describe("the page of demo, in a browser", { timeout: 60_000 }, () => {
     await headIsDeployed();
   });
 
+  test("the link to the board leads to the demo's own history, and to the clusters of its newest rollout", async () => {
+    await page.getByRole("link", { name: "open the board" }).click();
+    await shows(".stage", /Deployed.*3\/3 ready/s);
+    await page.getByRole("link", { name: "shop", exact: true }).click();
+    await shows("#rollouts tr", /Deployed.*Set the price of tea to 11/s);
+    await shows("#rollouts tr", /Failed.*no matches for kind/s);
+    await page.locator("#rollouts tbody a").first().click();
+    await shows("#clusters", /deployed; clusters: 3\/3 ready.*berlin.*lisbon.*tokyo/s);
+    await page.goto(stage.page?.url ?? "");
+    await headIsDeployed();
+  });
+
   test("`Roll back` pins the GitRepo to an older commit; `Follow main again` takes the pin away", async () => {
     await press("Merge a pull request");
     await headIsDeployed();
@@ -221,9 +233,10 @@ describe("accessibility of the demo's page", () => {
 
   test("the keyboard reaches every button in the order of the page, and shows where it is", async () => {
     await page.setViewportSize({ width: 1_280, height: 900 });
-    const stops = await tabThrough(page, 11);
+    const stops = await tabThrough(page, 12);
     expect(stops.map(({ name }) => name)).toEqual([
       "To the buttons",
+      "open the board",
       "Merge a pull request",
       "Break a bundle",
       "Roll back",

@@ -14,7 +14,7 @@ function show(view: DemoView): void {
   latest = view;
   draw("story", { step: view.step, isLost: false }, () => [
     view.step === null
-      ? "It is yours now: press a button."
+      ? element("span", {}, "It is yours now: press a button, or ", element("a", { href: view.boardUrl }, "open the board"), ".")
       : element("span", {}, element("b", {}, "The story plays. "), view.step),
   ]);
   const { promises } = view;

@@ -6,11 +6,12 @@ import { demoNames, type DemoWorld, startDemoWorld } from "../../../simulator/de
 import { type DemoPage, startDemoPage } from "../../../simulator/page/demo-page.ts";
 import { ProductProcess, type ProductProcessOptions } from "../../../simulator/product-process.ts";
 import { demoNotification } from "../../../simulator/story/demo-notification.ts";
-import type { Settings } from "../../settings/settings.ts";
+import { readSettings, type Settings } from "../../settings/settings.ts";
+import { type Board, startBoard } from "../board/start-board.ts";
 import { explain } from "../explain.ts";
 
 export interface StageOptions {
-  /** The port of the page. 0 picks a free port; null serves no page. */
+  /** The port of the page. 0 picks a free port; null serves no page and no board. */
   readonly port: number | null;
   /** The level of the product's log that is written to `stderr`; "info" shows errors alone. */
   readonly logLevel: Settings["logLevel"];
@@ -23,6 +24,7 @@ export interface Stage {
   readonly world: DemoWorld;
   readonly product: ProductProcess;
   readonly page: DemoPage | null;
+  readonly board: Board | null;
   /** The kubeconfig's file. */
   readonly kubeconfig: string;
   /** Aborted when the user presses a button on the page, which ends the story. */
@@ -30,7 +32,7 @@ export interface Stage {
   close(): Promise<void>;
 }
 
-/** Starts the simulators, Signalman as a child process, and the page. If one cannot start, cleans up and rejects. */
+/** Starts the simulators, Signalman as a child process, the page and the board. If one cannot start, cleans up and rejects. */
 export async function startStage({ port, logLevel, stderr, signal }: StageOptions): Promise<Stage> {
   const world = await startDemoWorld();
   const directory = await mkdtemp(join(tmpdir(), "signalman-demo-"));
@@ -38,8 +40,9 @@ export async function startStage({ port, logLevel, stderr, signal }: StageOption
   const product = new ProductProcess(productOptions({ world, kubeconfig, logLevel, stderr }));
   const takenOver = new AbortController();
   let page: DemoPage | null = null;
+  let board: Board | null = null;
   const close = async () => {
-    await page?.close();
+    await Promise.all([page?.close(), board?.close()]);
     await product.stop();
     await world.close();
     await rm(directory, { recursive: true, force: true });
@@ -49,13 +52,23 @@ export async function startStage({ port, logLevel, stderr, signal }: StageOption
     demoNotification(world);
     const onAct = () => takenOver.abort(new Error("the user has taken over"));
     const explaining = () => explainNow(kubeconfig, signal);
-    if (port !== null) page = await startDemoPage({ world, product, port, explain: explaining, onAct });
+    if (port !== null) {
+      board = await startDemoBoard(kubeconfig);
+      page = await startDemoPage({ world, product, port, explain: explaining, onAct, boardUrl: board.url });
+    }
     await product.start();
   } catch (error) {
     await close();
     throw error;
   }
-  return { world, product, page, kubeconfig, takenOver: takenOver.signal, close };
+  return { world, product, page, board, kubeconfig, takenOver: takenOver.signal, close };
+}
+
+/** The board starts before the first rollout, so its warning of an empty history is not printed. */
+function startDemoBoard(kubeconfig: string): Promise<Board> {
+  const read = readSettings("board", { args: [`--kubeconfig=${kubeconfig}`, "--all-namespaces", "--port=0"], env: {} });
+  if (read.kind !== "settings") throw new Error("the board refuses the demo's flags");
+  return startBoard(read.settings, () => {});
 }
 
 /** The output of `signalman explain` for the demo's GitRepo, whatever its exit code is. */
