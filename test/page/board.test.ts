@@ -60,7 +60,7 @@ beforeAll(async () => {
       async (answer) => {
         const kept = ["content-type", "content-security-policy"].map((name) => [name, answer.headers.get(name) ?? ""]);
         const text = await answer.text();
-        response.writeHead(answer.status, kept.flat()).end(text);
+        return response.writeHead(answer.status, kept.flat()).end(text);
       },
       () => response.destroy(),
     );

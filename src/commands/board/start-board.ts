@@ -19,7 +19,7 @@ export interface Board extends BoardServer {
 /** Follows the histories and serves the page. Rejects without a kubeconfig or a port. `warn` gets each new problem once. */
 export async function startBoard(settings: Settings, warn: (text: string) => void): Promise<Board> {
   const connections = new Connections(settings);
-  const client = await connections.kubernetes();
+  const [client, { texts: files }] = await Promise.all([connections.kubernetes(), loadPageFiles()]);
   const namespace = shownNamespace(settings, client);
   const scope = namespace === "" ? "all namespaces" : `namespace ${namespace}`;
   const histories = new FollowedHistories({ client, namespace, clock: systemClock, warn });
@@ -44,7 +44,6 @@ export async function startBoard(settings: Settings, warn: (text: string) => voi
     },
   };
   try {
-    const { texts: files } = await loadPageFiles();
     const onError = (error: unknown) => warn(error instanceof Error ? (error.stack ?? error.message) : String(error));
     const server = await startBoardServer({ host: settings.boardHost, port: settings.boardPort, files, questions, onError });
     // The terminal names a problem before anybody opens the page.

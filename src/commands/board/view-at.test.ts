@@ -41,14 +41,14 @@ describe("the board of 500 GitRepos", () => {
       { state: "failed", count: 1 },
       { state: "deployed", count: 499 },
     ];
-    expect([view.apps[0]?.name, view.apps.length, view.pages, view.counts, reads]).toEqual(["app-499", 50, 10, counts, 0]);
-    expect(JSON.stringify(view).length).toBeLessThan(30_000);
+    expect([view.apps[0]?.name, view.apps.length, view.pages, view.counts, reads]).toEqual(["app-499", 25, 20, counts, 0]);
+    expect(JSON.stringify(view).length).toBeLessThan(15_000);
   });
 
   test("has every app on one of its pages", () => {
-    const pages = Array.from({ length: 10 }, (_, index) => board({ page: String(index + 1) }));
+    const pages = Array.from({ length: 20 }, (_, index) => board({ page: String(index + 1) }));
     expect(new Set(pages.flatMap(({ apps }) => apps.map((it) => it.name))).size).toBe(500);
-    expect(["0", "x", "99"].map((page) => board({ page }).page)).toEqual([1, 1, 10]);
+    expect(["0", "x", "99"].map((page) => board({ page }).page)).toEqual([1, 1, 20]);
   });
 
   test("is filtered by every word", () => {

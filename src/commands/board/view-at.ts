@@ -8,7 +8,8 @@ import { rolloutView } from "./rollout-view.ts";
 import { addressOf, stagesNow } from "./stages-now.ts";
 import type { AppView, BoardView, ListedRollout, NothingView, View } from "./views.ts";
 
-const appsOnPage = 50;
+/** What a stage lacks is read from its rollouts, which take about 10 ms for each app to unpack. */
+const appsOnPage = 25;
 /** The board has room for this many of the changes that a stage lacks. An app's view lists more. */
 const lackingListed = { board: 3, app: 20 };
 
