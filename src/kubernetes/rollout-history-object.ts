@@ -1,12 +1,9 @@
-import { gunzipSync, gzipSync } from "node:zlib";
 import { shortSha } from "../core/message/names.ts";
 import { type KeptHistory, historyName, shownHistory } from "../core/rollout-history/kept-history.ts";
 import type { PastRollout } from "../core/rollout-history/rollout-history.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
-import { pastRolloutsSchema, rolloutHistorySpecSchema } from "./rollout-history-schema.ts";
-
-/** Far above what Signalman writes (core/rollout-history/bounded.ts). A small text must not unpack to any size. */
-const unpackedBytesMax = 4_194_304;
+import { packRollouts, unpackRollouts } from "./packed-rollouts.ts";
+import { rolloutHistorySpecSchema } from "./rollout-history-schema.ts";
 
 /** These two let a list of metadata alone say which histories a shard must look at. */
 export const historyShardLabel = "signalman.dev/shard";
@@ -37,7 +34,7 @@ export function toHistoryObject(kept: KeptHistory, shard = "") {
       labels: { [historyShardLabel]: shard },
       annotations: endedMs === undefined ? {} : { [historyEndAnnotation]: isoSecond(endedMs) },
     },
-    spec: { ...fields, summary, last, unkeptMs, rollouts: gzipSync(JSON.stringify(rollouts)).toString("base64") },
+    spec: { ...fields, summary, last, unkeptMs, rollouts: packRollouts(rollouts) },
   };
 }
 
@@ -58,7 +55,7 @@ export function fromHistoryObject({ metadata, spec }: Pick<KubernetesObject, "sp
     namespace: metadata.namespace ?? "",
     ...fields,
     get rollouts() {
-      return (rollouts ??= unpacked(packed));
+      return (rollouts ??= unpackRollouts(packed));
     },
   };
   return { history, last, unkeptMs };
@@ -66,13 +63,4 @@ export function fromHistoryObject({ metadata, spec }: Pick<KubernetesObject, "sp
 
 interface Named {
   readonly metadata: { readonly namespace?: string };
-}
-
-function unpacked(packed: string): readonly PastRollout[] {
-  try {
-    const json = gunzipSync(Buffer.from(packed, "base64"), { maxOutputLength: unpackedBytesMax }).toString();
-    return pastRolloutsSchema.parse(JSON.parse(json));
-  } catch {
-    return [];
-  }
 }

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { storedChanges, storedGateTime } from "../core/delivery/storage/stored-message.ts";
-import { currentStates, outcomes } from "../core/rollout-history/rollout-history.ts";
+import { storedGateTime } from "../core/delivery/storage/stored-message.ts";
+import { currentStates } from "../core/rollout-history/rollout-history.ts";
 
 const text = z.string();
 /** Bounded, because no date can be made of a greater number. */
@@ -42,31 +42,18 @@ export const rolloutHistorySpecSchema = z
     last: z
       .object({ writer: text, sequence: z.number(), createdMs: time })
       .describe("The last message that changed the history."),
-    rollouts: text.describe("The rollouts, newest first: JSON, compressed with gzip, in base64. signalman history prints them."),
+    rollouts: text.describe("The rollouts, compressed. signalman history prints them, also as JSON."),
   })
   .describe("Times are milliseconds since 1970.");
 
 const pullRequest = z.object({ number: z.number(), title: text, url: text, mergeCommit: text, author: text.optional() });
 
-/** The content of `spec.rollouts`. */
-export const pastRolloutsSchema = z.array(
-  z.object({
-    commit: text,
-    title: text,
-    author: text,
-    commitUrl: text,
-    compareUrl: text,
-    outcome: z.enum(outcomes),
-    startedMs: time,
-    endedMs: time.optional(),
-    deployedMs: time.optional(),
-    removedMs: time.optional(),
-    wasFound: flag,
-    rolledBackFrom: text.optional(),
-    failure: z.object({ sinceMs: time, untilMs: time.optional(), cause: text, error: text }).optional(),
-    pullRequests: z.array(pullRequest),
-    takenAway: z.array(pullRequest.extend({ by: z.enum(["rollback", "revert", "rewrite"]) })),
-    mayLackPullRequests: flag,
-    changes: storedChanges.optional(),
-  }),
-);
+/** The fields that most rollouts lack (packed-rollouts.ts). */
+export const rareFieldsSchema = z.object({
+  removedMs: time.optional(),
+  wasFound: flag,
+  rolledBackFrom: text.optional(),
+  failure: z.object({ sinceMs: time, untilMs: time.optional(), cause: text, error: text }).optional(),
+  takenAway: z.array(pullRequest.extend({ by: z.enum(["rollback", "revert", "rewrite"]) })).optional(),
+  mayLackPullRequests: flag,
+});

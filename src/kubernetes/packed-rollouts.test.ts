@@ -1,0 +1,46 @@
+import { gzipSync } from "node:zlib";
+import { expect, test } from "vitest";
+import { sampleCommit, samplePastRollout, samplePullRequest } from "../../test/samples/rollout-history.ts";
+import type { PastRollout } from "../core/rollout-history/rollout-history.ts";
+import { packRollouts, unpackRollouts } from "./packed-rollouts.ts";
+
+const bundle = { name: "db", sources: [{ name: "cart", before: "a", after: "b" }], keepsResources: true } as const;
+
+/** Does not compile if a rollout gets a field that is not tried here. */
+const whole: Required<PastRollout> = {
+  ...samplePastRollout(9),
+  title: '"}], <b>\u2028',
+  compareUrl: "https://example.com/elsewhere",
+  endedMs: 0,
+  deployedMs: 2,
+  removedMs: 3,
+  wasFound: true,
+  rolledBackFrom: sampleCommit(10),
+  failure: { sinceMs: 4, untilMs: 5, cause: "one line", error: "two\nlines" },
+  pullRequests: [samplePullRequest(9), samplePullRequest(8, { url: "", author: undefined })],
+  takenAway: [{ ...samplePullRequest(10), by: "rollback" }],
+  mayLackPullRequests: true,
+  changes: { added: [{ name: "web" }], changed: [], removed: [bundle], addedCount: 11, changedCount: 0, removedCount: 1 },
+};
+
+test("every field comes back", () => {
+  const bare = samplePastRollout(3, {
+    outcome: "deploying",
+    commitUrl: "",
+    compareUrl: "",
+    pullRequests: [],
+    changes: undefined,
+  });
+  const rollouts = [whole, bare, samplePastRollout(2), samplePastRollout(1)];
+  expect(unpackRollouts(packRollouts(rollouts))).toEqual(rollouts);
+});
+
+test.each([
+  ["no gzip", "oops"],
+  ["another shape", gzipSync('{"a":1}').toString("base64")],
+  ["a number for a title", packRollouts([{ ...whole, title: 7 as never }])],
+  ["a time that is no date", packRollouts([{ ...whole, startedMs: 1e300 }])],
+  ["too much", packRollouts([{ ...whole, title: "a".repeat(5_000_000) }])],
+])("a text with %s has no rollouts", (_name, packed) => {
+  expect(unpackRollouts(packed)).toEqual([]);
+});

@@ -1,0 +1,158 @@
+import { gunzipSync, gzipSync } from "node:zlib";
+import type { BundleChange, Changes } from "../core/message/changes.ts";
+import { type PastPullRequest, type PastRollout, outcomes } from "../core/rollout-history/rollout-history.ts";
+import { rareFieldsSchema } from "./rollout-history-schema.ts";
+
+/*
+ * The text of `spec.rollouts` is the JSON `[stems, rows]`, compressed with gzip, in base64. A search for a pull request may
+ * read 50,000 rollouts, and rows without field names and repeated addresses take half the time. A new field goes at the end of
+ * its row, or among the rare fields, so that an earlier version can still read the rest.
+ */
+
+/** Far above what Signalman writes (core/rollout-history/bounded.ts). A small text must not unpack to any size. */
+const unpackedBytesMax = 4_194_304;
+
+type Row = readonly unknown[];
+
+export function packRollouts(rollouts: readonly PastRollout[]): string {
+  const stems: string[] = [];
+  // An address that has the expected end is stored as the place of its beginning among the stems.
+  const address = (url: string, end: string) => {
+    if (!url.endsWith(end)) return url;
+    const stem = url.slice(0, url.length - end.length);
+    return stems.includes(stem) ? stems.indexOf(stem) : stems.push(stem) - 1;
+  };
+  const rows = rollouts.map((rollout, index): Row => {
+    const { commit, title, author, commitUrl, compareUrl, outcome, startedMs, endedMs, deployedMs, ...more } = rollout;
+    const { pullRequests, changes, takenAway, ...others } = more;
+    const rare = { ...others, ...(takenAway.length > 0 && { takenAway }) };
+    const listed = pullRequests.map((it) => {
+      return [
+        it.number,
+        it.title,
+        address(it.url, String(it.number)),
+        it.mergeCommit === commit ? null : it.mergeCommit,
+        it.author,
+      ];
+    });
+    const addresses = [address(commitUrl, commit), address(compareUrl, `${rollouts[index + 1]?.commit}...${commit}`)];
+    const row = [
+      commit,
+      title,
+      author,
+      ...addresses,
+      outcome,
+      startedMs,
+      endedMs,
+      deployedMs,
+      listed,
+      changes && changesRow(changes),
+    ];
+    return Object.values(rare).some((it) => it !== undefined) ? [...row, rare] : row;
+  });
+  return gzipSync(JSON.stringify([stems, rows])).toString("base64");
+}
+
+function changesRow({ addedCount, changedCount, removedCount, added, changed, removed }: Changes): Row {
+  const bundleRow = ({ name, chartVersion, sources, keepsResources }: BundleChange) => [
+    name,
+    chartVersion && [chartVersion.before, chartVersion.after],
+    sources?.map((it) => [it.name, it.before, it.after]),
+    keepsResources,
+  ];
+  return [addedCount, changedCount, removedCount, added.map(bundleRow), changed.map(bundleRow), removed.map(bundleRow)];
+}
+
+/** Returns no rollouts if the text is not one of `packRollouts`, for example after a manual edit. */
+export function unpackRollouts(packed: string): readonly PastRollout[] {
+  try {
+    const json = gunzipSync(Buffer.from(packed, "base64"), { maxOutputLength: unpackedBytesMax }).toString();
+    const [stems, all] = row(JSON.parse(json));
+    const address = (value: unknown, end: string) => (typeof value === "number" ? text(row(stems)[value]) + end : text(value));
+    return row(all).map((it, index, rows) =>
+      rolloutOf(row(it), { olderCommit: (rows[index + 1] as Row | undefined)?.[0], address }),
+    );
+  } catch {
+    return [];
+  }
+}
+
+interface Surroundings {
+  readonly olderCommit: unknown;
+  readonly address: (value: unknown, end: string) => string;
+}
+
+function rolloutOf(cells: Row, { olderCommit, address }: Surroundings): PastRollout {
+  const commit = text(cells[0]);
+  const outcome = outcomes.find((it) => it === cells[5]) ?? refuse();
+  const pullRequests = row(cells[9]).map((listed): PastPullRequest => {
+    const it = row(listed);
+    const number = count(it[0]);
+    const url = address(it[2], String(number));
+    return { number, title: text(it[1]), url, mergeCommit: text(it[3] ?? commit), author: optional(it[4], text) };
+  });
+  const rollout = {
+    commit,
+    title: text(cells[1]),
+    author: text(cells[2]),
+    commitUrl: address(cells[3], commit),
+    compareUrl: address(cells[4], `${String(olderCommit)}...${commit}`),
+    outcome,
+    startedMs: count(cells[6]),
+    endedMs: optional(cells[7], count),
+    deployedMs: optional(cells[8], count),
+    pullRequests,
+    takenAway: [],
+    changes: optional(cells[10], changesOf),
+  };
+  if (cells[11] === undefined) return rollout;
+  const { takenAway = [], ...rare } = rareFieldsSchema.parse(cells[11]);
+  return { ...rollout, ...rare, takenAway };
+}
+
+function changesOf(value: unknown): Changes {
+  const cells = row(value);
+  return {
+    addedCount: count(cells[0]),
+    changedCount: count(cells[1]),
+    removedCount: count(cells[2]),
+    added: row(cells[3]).map(bundleOf),
+    changed: row(cells[4]).map(bundleOf),
+    removed: row(cells[5]).map(bundleOf),
+  };
+}
+
+function bundleOf(value: unknown): BundleChange {
+  const cells = row(value);
+  return {
+    name: text(cells[0]),
+    chartVersion: optional(cells[1], (it) => ({ before: text(row(it)[0]), after: text(row(it)[1]) })),
+    sources: optional(cells[2], row)?.map((it) => ({
+      name: text(row(it)[0]),
+      before: text(row(it)[1]),
+      after: text(row(it)[2]),
+    })),
+    keepsResources: cells[3] === true || undefined,
+  };
+}
+
+function optional<Value>(value: unknown, read: (value: unknown) => Value): Value | undefined {
+  return value === null || value === undefined ? undefined : read(value);
+}
+
+function row(value: unknown): Row {
+  return Array.isArray(value) ? value : refuse();
+}
+
+function text(value: unknown): string {
+  return typeof value === "string" ? value : refuse();
+}
+
+/** A count or a time. No date can be made of a greater number. */
+function count(value: unknown): number {
+  return typeof value === "number" && value >= 0 && value <= 8.64e15 ? value : refuse();
+}
+
+function refuse(): never {
+  throw new Error("these are no packed rollouts");
+}
