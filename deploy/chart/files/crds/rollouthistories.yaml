@@ -202,7 +202,7 @@ spec:
                       minimum: 0
                       maximum: 8640000000000000
                 rollouts:
-                  description: "The rollouts, newest first: JSON, compressed with gzip, in base64. signalman history prints them."
+                  description: The rollouts, compressed. signalman history prints them, also as JSON.
                   type: string
       additionalPrinterColumns:
         - name: GitRepo
