@@ -3,6 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseDocument } from "yaml";
+import { startBoard } from "../../src/commands/board/start-board.ts";
+import { readSettings } from "../../src/settings/settings.ts";
 import { readDocuments } from "../docs/markdown.ts";
 import { until } from "../e2e/until.ts";
 import { namespace, refusal, shell, workspace } from "./cluster.ts";
@@ -111,3 +113,47 @@ test("restored into a cluster with new uids, it edits its comments and repeats n
   expect(chat().slice(1)).toEqual([expect.stringContaining("GitRepoRolledBack")]);
   expect(stage.github.violations).toEqual([]);
 });
+
+test("the board opens through the service proxy, with all namespaces, and its account may read no Secret", async () => {
+  await shell(`kubectl create namespace team-b
+    kubectl get rollouthistory shop --namespace=${workspace} --output=yaml |
+      sed 's/^  namespace: .*/  namespace: team-b/; /^  resourceVersion:/d; /^  uid:/d' | kubectl create --filename=-`);
+  const guide = new Reader("docs/guide/board-in-cluster.md", "The board in the cluster");
+  await guide.runs("board.enabled=true");
+  guide.isDone();
+  const proxy = `/api/v1/namespaces/${namespace}/services/http:signalman-board:80/proxy/`;
+  const visit = (path: string) => `kubectl get --as=visitor --as-group=developers --raw='${proxy}${path}'`;
+  await until("the page opens", async () => (await shell(visit(""))).includes("<title>"));
+  expect(namespacesIn(await shell(visit("view.json")))).toEqual([workspace, "team-b"]);
+  expect(JSON.parse(await shell(visit(`clusters.json?app=${workspace}/shop`)))).not.toHaveProperty("problem");
+  expect(await refusal(`kubectl get --as=tenant --as-group=shop-team --raw=${proxy}`)).toContain("Forbidden");
+  const account = `--as=system:serviceaccount:${namespace}:signalman-board --namespace=${namespace}`;
+  expect(await refusal(`kubectl get secret signalman-github-app ${account}`)).toContain("Forbidden");
+});
+
+test("with a tenant's kubeconfig, the board shows only the tenant's namespace", async () => {
+  const token = await shell(`kubectl create serviceaccount tenant --namespace=team-b >/dev/null
+    kubectl create rolebinding viewer --namespace=team-b --clusterrole=signalman-viewer --serviceaccount=team-b:tenant >/dev/null
+    kubectl create token tenant --namespace=team-b`);
+  const kubeconfig = parseDocument(await readFile(tenant, "utf8"));
+  kubeconfig.setIn(["users", 0, "user"], { token: token.trim() });
+  kubeconfig.setIn(["contexts", 0, "context", "namespace"], "team-b");
+  await writeFile(tenant, String(kubeconfig));
+  const viewWith = async (...args: string[]) => {
+    const read = readSettings("board", { args: ["--port=0", ...args], env: { KUBECONFIG: tenant } });
+    if (read.kind !== "settings") throw new Error(JSON.stringify(read));
+    const board = await startBoard(read.settings, () => {});
+    return await (await fetch(`${board.url}view.json`)).text().finally(() => board.close());
+  };
+  expect(namespacesIn(await viewWith())).toEqual(["team-b"]);
+  for (const args of [["-A"], ["-n", workspace]]) {
+    const view = await viewWith(...args);
+    expect(namespacesIn(view)).toEqual([]);
+    expect(view).toContain("signalman-viewer");
+  }
+});
+
+function namespacesIn(answer: string): readonly string[] {
+  const { view } = JSON.parse(answer) as { view?: { apps?: readonly { namespace: string }[] } | null };
+  return (view?.apps ?? []).map((it) => it.namespace).toSorted();
+}
