@@ -32,9 +32,9 @@ test("a chart's failure and fix are reported like a commit's, but only by webhoo
       "hook GitRepoFailed · fleet-default/helmop/s05: 1.2.3 failed: 2/2 clusters failed: display-d1, display-d2: s05-a: no matches for kind "Nothing" in version "nosuch.example.test/v1"",
       "hook BundleFailed · fleet-default/helmop/s05: bundle s05-a on display-d1 failed: no matches for kind "Nothing" in version "nosuch.example.test/v1"",
       "hook BundleFailed · fleet-default/helmop/s05: bundle s05-a on display-d2 failed: no matches for kind "Nothing" in version "nosuch.example.test/v1"",
-      "hook BundleDeployed · fleet-default/helmop/s05: bundle s05-a on display-d1 runs 1.2.3",
-      "hook GitRepoReady · fleet-default/helmop/s05: 1.2.3 deployed to 2/2 clusters",
-      "hook BundleDeployed · fleet-default/helmop/s05: bundle s05-a on display-d2 runs 1.2.3",
+      "hook BundleDeployed · fleet-default/helmop/s05: recovered: bundle s05-a on display-d1 runs 1.2.3",
+      "hook GitRepoReady · fleet-default/helmop/s05: recovered: 1.2.3 deployed to 2/2 clusters",
+      "hook BundleDeployed · fleet-default/helmop/s05: recovered: bundle s05-a on display-d2 runs 1.2.3",
     ]
   `);
 });

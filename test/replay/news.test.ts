@@ -40,7 +40,7 @@ describe("events about one bundle on one cluster", () => {
         "BundleDeployed · fleet-default/s14: bundle s14-b on display-d1 runs 646406e",
         "BundleDeployed · fleet-default/s14: bundle s14-a on display-d2 runs 646406e",
         "BundleDeployed · fleet-default/s14: bundle s14-b on display-d1 runs ae29b96",
-        "BundleDeployed · fleet-default/s14: bundle s14-b on display-d2 runs ae29b96",
+        "BundleDeployed · fleet-default/s14: recovered: bundle s14-b on display-d2 runs ae29b96",
       ]
     `);
   });
@@ -51,7 +51,7 @@ describe("events about one bundle on one cluster", () => {
         "BundleDeployed · fleet-default/s12: bundle s12-a on display-d1 runs 212dcf4",
         "BundleDeployed · fleet-default/s12: bundle s12-a on display-d2 runs 212dcf4",
         "BundleDrifted · fleet-default/s12: bundle s12-a on display-d1 was modified: ConfigMap s12/cm-a differs in data.value",
-        "BundleDeployed · fleet-default/s12: bundle s12-a on display-d1 runs 212dcf4",
+        "BundleDeployed · fleet-default/s12: recovered: bundle s12-a on display-d1 runs 212dcf4",
       ]
     `);
   });
