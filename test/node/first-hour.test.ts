@@ -143,7 +143,9 @@ test("with a tenant's kubeconfig, the board shows only the tenant's namespace", 
     const read = readSettings("board", { args: ["--port=0", ...args], env: { KUBECONFIG: tenant } });
     if (read.kind !== "settings") throw new Error(JSON.stringify(read));
     const board = await startBoard(read.settings, () => {});
-    return await (await fetch(`${board.url}view.json`)).text().finally(() => board.close());
+    const view = await (await fetch(`${board.url}view.json`)).text();
+    await board.close();
+    return view;
   };
   expect(namespacesIn(await viewWith())).toEqual(["team-b"]);
   for (const args of [["-A"], ["-n", workspace]]) {

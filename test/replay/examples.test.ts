@@ -5,6 +5,7 @@ import { examples, type Played, playBesideInstall, textOf } from "../docs/beside
 import { runCommand } from "../docs/run-command.ts";
 
 interface Body {
+  readonly body?: string;
   readonly context?: string;
   readonly state?: string;
   readonly event_type?: string;
@@ -18,7 +19,9 @@ const greenContexts = ({ requests }: Played) =>
 
 /** What a reader who copied the example would not want. */
 function faultsOf({ requests, problems }: Played): readonly string[] {
-  const commented = requests.map((it) => it.request.url).filter((it) => it.endsWith("/comments"));
+  // A webhook may comment on an issue of its own as often as it likes.
+  const marked = requests.filter((it) => bodyOf(it).body?.startsWith("<!-- signalman:"));
+  const commented = marked.map((it) => it.request.url).filter((it) => it.endsWith("/comments"));
   const deployed = requests.filter((it) => bodyOf(it).event_type === "deployed");
   return [
     ...problems,
