@@ -67,7 +67,7 @@ function Figures({ stage: { name, figures } }: { stage: AppStage }) {
     deploymentsPerDay === null
       ? [counted(deployments, "time"), `in ${duration(Date.now() - fromMs)}`]
       : [rate(deploymentsPerDay), total],
-    durationMs === null ? ["–", "no clean rollout"] : [duration(durationMs), "to reach every cluster"],
+    durationMs === null ? ["–", "no clean rollout"] : [duration(durationMs), "from start to success"],
     failureRate === null
       ? ["–", "no result yet"]
       : [`${Math.max(Math.sign(failures), Math.round(failureRate * 100))} %`, `${failures} of ${counted(finished, "rollout")}`],
@@ -106,7 +106,7 @@ function Rollouts({ stages }: { stages: readonly AppStage[] }) {
       <table>
         <thead>
           <tr>
-            {["Outcome", "Stage", "Commit", "Author", "Began", "Took"].map((it) => (
+            {["Outcome", ...(stages.length > 1 ? ["Stage"] : []), "Commit", "Author", "Began", "Took"].map((it) => (
               <th key={it}>{it}</th>
             ))}
           </tr>
@@ -117,7 +117,7 @@ function Rollouts({ stages }: { stages: readonly AppStage[] }) {
               <td class="tight">
                 <Mark state={it.outcome} />
               </td>
-              <td class="tight">{it.name}</td>
+              {stages.length > 1 && <td class="tight">{it.name}</td>}
               <td class="wide">
                 <a class="commit" href={linkTo(it.address)}>
                   <Sha commit={it.commit} /> {it.rolledBackFrom !== undefined && "Back to: "}

@@ -105,7 +105,7 @@ function Times({ rollout, ranUntilMs }: { rollout: PastRollout; ranUntilMs: numb
   const { startedMs, endedMs, deployedMs, failure, outcome } = rollout;
   const steps = [
     ["Began", startedMs],
-    ["Ran on every cluster", deployedMs],
+    ["Deployed", deployedMs],
     ["Failed", failure?.sinceMs],
     ["Ran well again", failure?.untilMs],
     ["Replaced", outcome === "replaced" ? endedMs : undefined],

@@ -37,7 +37,7 @@ function Stage({ stage }: { stage: StageNow }) {
       {cause !== "" && <p class="cause">{cause}</p>}
       {running !== undefined && running.commit !== commit && (
         <p class="commit soft">
-          Last on every cluster:{" "}
+          Last deployed:{" "}
           <a href={linkTo({ app, target, commit: running.commit })} title={running.title}>
             <Sha commit={running.commit} />
           </a>

@@ -71,7 +71,9 @@ function Axis({ x, width, height }: { x: Scale; width: number; height: number })
     tick.getHours() + tick.getMinutes() + tick.getSeconds() === 0
       ? tick.toLocaleDateString(undefined, { month: "short", day: "numeric" })
       : tick.toLocaleTimeString(undefined, { timeStyle: stepMs < 60_000 ? "medium" : "short" });
-  const labelled = ticks.filter((it) => x(it) > 40 && x(it) < width - 72);
+  const labelWidth = stepMs < 60_000 ? 100 : 70;
+  const every = Math.ceil(labelWidth / (x(Number(ticks[0]) + stepMs) - x(Number(ticks[0])))) || 1;
+  const labelled = ticks.filter((it, index) => index % every === 0 && x(it) > 40 && x(it) < width - 72);
   return (
     <g class="axis">
       {labelled.map((tick) => (
@@ -156,7 +158,7 @@ function Symbols({ stage, x }: LaneProps) {
 
 function Legend({ stages }: { stages: readonly AppStage[] }) {
   const outcomes = new Set(stages.flatMap((stage) => stage.rollouts.map((it) => it.outcome)));
-  const bands = { ran: "ran on every cluster", deploying: "on its way", failing: "failing" };
+  const bands = { ran: "running", deploying: "on its way", failing: "failing" };
   return (
     <ul class="legend">
       {[...outcomes].toSorted().map((it) => (
