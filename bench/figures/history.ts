@@ -1,5 +1,4 @@
 import { execFile, spawn } from "node:child_process";
-import { once } from "node:events";
 import { resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as delay } from "node:timers/promises";
@@ -66,7 +65,8 @@ async function firstView(args: readonly string[]): Promise<void> {
   const board = spawn(program, ["board", "--port=0", ...args], { stdio: ["ignore", "pipe", "inherit"] });
   try {
     const signal = AbortSignal.timeout(120_000);
-    const [line] = (await once(createInterface(board.stdout), "line", { signal })) as [string];
+    const { value: line } = await createInterface({ input: board.stdout, signal })[Symbol.asyncIterator]().next();
+    if (line === undefined) throw new Error("the board did not start");
     const address = new URL("view.json", /http:\S+/.exec(line)?.[0]);
     const hasView = async () => ((await (await fetch(address, { signal })).json()) as { view: unknown }).view !== null;
     await until("the board has a view", hasView);
