@@ -163,6 +163,7 @@ describe("KubernetesApi", () => {
       "clusternotifications",
       "clusternotifications/status",
       "deliveries",
+      "rollouthistories",
     ]);
     expect((await client.get("/apis")).body.groups.map(({ name }: { name: string }) => name)).toContain("fleet.cattle.io");
   });

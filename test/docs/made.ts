@@ -95,7 +95,7 @@ function comment(): string {
   const deployed: CommentRow = rowOf(
     sampleMessage("GitRepoReady", { gitRepo: pay, rollout: { clusters: { total: 3, ready: 3 } } }),
   );
-  return commentBody({ marker, rows: [failed, deployed] });
+  return commentBody({ marker, rows: [failed, { ...deployed, changes: undefined }] });
 }
 
 function rendered(template: string): string {

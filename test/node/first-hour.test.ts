@@ -118,7 +118,7 @@ test("the board opens through the service proxy, with all namespaces, and its ac
   await shell(`kubectl create namespace team-b
     kubectl get rollouthistory shop --namespace=${workspace} --output=yaml |
       sed 's/^  namespace: .*/  namespace: team-b/; /^  resourceVersion:/d; /^  uid:/d' | kubectl create --filename=-`);
-  const guide = new Reader("docs/guide/board-in-cluster.md", "The board in the cluster");
+  const guide = new Reader("docs/reference/board-in-cluster.md", "The board in the cluster");
   await guide.runs("board.enabled=true");
   guide.isDone();
   const proxy = `/api/v1/namespaces/${namespace}/services/http:signalman-board:80/proxy/`;
