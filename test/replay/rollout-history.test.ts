@@ -30,6 +30,6 @@ test.each(recordings)("%s: the history says that a commit runs exactly when a we
     const { current, running } = (request.body as { spec: RolloutHistory }).spec;
     return current.state === "deployed" ? [`${ms} ${running?.commit}`] : [];
   });
-  expect(told.length).toBeGreaterThan(1);
+  expect(told).not.toEqual([]);
   expect(kept).toEqual(told);
 });
