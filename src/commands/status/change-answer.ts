@@ -1,7 +1,7 @@
 import { shortSha } from "../../core/message/names.ts";
 import type { App } from "../../core/rollout-history/questions/apps.ts";
 import type { Change } from "../../core/rollout-history/questions/change.ts";
-import { type AskedChange, findChanges, isInRepositoryOf } from "../../core/rollout-history/questions/find-changes.ts";
+import { type AskedChange, appsOfChange, findChanges } from "../../core/rollout-history/questions/find-changes.ts";
 import type { PresenceState } from "../../core/rollout-history/questions/presence.ts";
 import { type Whereabouts, whereaboutsIn } from "../../core/rollout-history/questions/whereabouts.ts";
 import { line, table } from "../terminal/table.ts";
@@ -18,9 +18,9 @@ interface Followed {
 /** Where a pull request or a commit is. If several may be meant, each gets its own table. */
 export function changeAnswer(apps: readonly App[], asked: AskedChange, view: View): Answer {
   const histories = apps.flatMap(({ stages }) => stages.map((it) => it.history));
+  const appsOf = appsOfChange(apps);
   const followed = findChanges(histories, asked).map((change): Followed => {
-    const ofRepository = apps.filter(({ stages }) => stages.some((it) => isInRepositoryOf(it.history, change)));
-    const places = ofRepository.map((app) => whereaboutsIn(app, change).map((it) => ({ ...it, app })));
+    const places = appsOf(change).map((app) => whereaboutsIn(app, change).map((it) => ({ ...it, app })));
     // In a monorepo every app runs the newest commit, so those that it did not change are only counted.
     const changed = places.filter((ofApp) => ofApp.some((it) => it.state !== "unchanged"));
     const shown = changed.length > 0 ? changed : places.filter((it) => it.length > 0);

@@ -1,5 +1,6 @@
 import { repositoryKeyOf } from "../../history/parse-repository.ts";
 import type { RolloutHistory } from "../rollout-history.ts";
+import type { App } from "./apps.ts";
 import { type Change, changeOfCommit, changeOfPullRequest } from "./change.ts";
 
 /** A change as a person names it. `repository` is the end of a repository's address in lower case, such as `acme/shop`, or "". */
@@ -22,11 +23,28 @@ export function findChanges(histories: readonly RolloutHistory[], asked: AskedCh
   return [...found].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, change]) => change);
 }
 
-/** A fork or a mirror has the same commits, so the repository must match too. `spec.repo` may spell it otherwise than its pages do. */
-export function isInRepositoryOf(history: RolloutHistory, change: Change): boolean {
-  if (repositoryKeyOf(history.repo) === change.repository) return true;
-  const { number, repository } = change;
-  return number !== undefined && pullRequestsIn(history, { number, repository }).length > 0;
+/**
+ * Returns a function that finds the apps of a change's repository. A fork or a mirror has the same commits, so the repository must
+ * match too. `spec.repo` may spell it otherwise than its pages do. Many repositories have a pull request of one number, so the
+ * histories are read once for each number.
+ */
+export function appsOfChange(apps: readonly App[]): (change: Change) => readonly App[] {
+  const known = new Map<number | undefined, ReadonlyMap<string, readonly { app: App }[]>>();
+  return ({ number, repository }) => {
+    const placesOf = (app: App) =>
+      [...new Set(app.stages.flatMap(({ history }) => repositoriesOf(history, number)))].map((key) => ({ key, app }));
+    if (!known.has(number))
+      known.set(
+        number,
+        Map.groupBy(apps.flatMap(placesOf), (it) => it.key),
+      );
+    return (known.get(number)?.get(repository) ?? []).map((it) => it.app);
+  };
+}
+
+function repositoriesOf(history: RolloutHistory, number: number | undefined): readonly string[] {
+  const named = number === undefined ? [] : pullRequestsIn(history, { number, repository: "" });
+  return [repositoryKeyOf(history.repo), ...named.map((it) => it.repository)];
 }
 
 function pullRequestsIn(history: RolloutHistory, { number, repository }: { number: number; repository: string }): Change[] {
