@@ -6,7 +6,7 @@ RUN apt-get update -qq && apt-get download -qq git && dpkg-deb --extract git_*.d
 COPY package.json package-lock.json ./
 # Install scripts stay off: they would fetch the npm package `node`'s own copy of Node, and the image has one.
 RUN npm ci --ignore-scripts --no-audit --no-fund
-COPY app.yml ./
+COPY app.yml tsconfig.json ./
 COPY bin/node-flags bin/
 COPY scripts/ scripts/
 COPY src/ src/
