@@ -11,7 +11,7 @@ const withNock = [
 
 /** Random inputs, worlds, replays and other slow tests: minutes of computing, which `.ci/run` has and `npm test` has not. */
 const histories = [
-  "simulator/world/git-history.test.ts",
+  "simulator/{main,story/demo-story,world/git-history}.test.ts",
   "src/core/template/{fuzz,handlebars-oracle}.test.ts",
   "src/core/delivery/storage/packing.test.ts",
   "src/{main,commands/render/render-trial,hosts/github/authorities}.test.ts",

@@ -1,7 +1,8 @@
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 
-/** The files that take minutes, longest first. */
+/** The slowest files of each suite, longest first. */
 const slowest = [
+  "test/scenarios/scenarios.test.ts",
   "test/simulation/everyday-fleet.test.ts",
   "test/faults/github-app.test.ts",
   "test/pull-requests/histories.test.ts",
