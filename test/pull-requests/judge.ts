@@ -65,7 +65,8 @@ function* premature({ hasRun, onOwnHead, onCommit, exitCode, rows, touches }: Ca
   if (!touches && rows.some(isGreen)) yield ["false green", `it never arrived, but ${shown(rows)}`];
 }
 
-function* untrue({ runs, hasRun, holdsIn, rows, now, request, isHealthy, isWanted, hasArrived }: Case): Complaints {
+function* untrue(it: Case): Complaints {
+  const { runs, hasRun, holdsIn, rows, now, request, isHealthy, isWanted, hasArrived, owedSince, isOwedAsCopy } = it;
   if (!runs && rows.some(isGreen)) yield ["false green", `it does not run, but ${shown(rows)}`];
   for (const { markers, commit } of listing(now, request, "GitRepoReady")) {
     if (!hasRun || (request.kind !== "promote" && !holdsIn(markers)))
@@ -73,8 +74,10 @@ function* untrue({ runs, hasRun, holdsIn, rows, now, request, isHealthy, isWante
   }
   if (runs && isWanted && hasArrived && isHealthy && rows.length > 0 && !rows.some(isGreen))
     yield ["false red", `it runs, but ${shown(rows)}`];
-  if (runs && isWanted && hasArrived && rows.some(isUnchanged)) yield ["silence", `its change runs, but ${shown(rows)}`];
-  if (isHealthy && rows.some((it) => it.words.startsWith("⏳"))) yield ["silence", `the rollout is over, but ${shown(rows)}`];
+  // A revert that arrives together with what it reverts does change nothing.
+  const hasChanged = owedSince !== null || isOwedAsCopy;
+  if (runs && hasChanged && rows.some(isUnchanged)) yield ["silence", `its change runs, but ${shown(rows)}`];
+  if (isHealthy && rows.some(({ words }) => words.startsWith("⏳"))) yield ["silence", `the rollout is over, but ${shown(rows)}`];
 }
 
 function* untold(it: Case): Complaints {
@@ -154,7 +157,10 @@ function* uninvolved({ record, request, rows, onOwnHead, now }: Case): Complaint
 /** A pin that returns to a commit that ran before is a rollback, on whichever branch that commit is. */
 function* rolledBack({ rests }: GitRepoRecord): Complaints {
   const [before, now] = rests.slice(-2) as [Rest, Rest];
-  const ranBefore = rests.slice(0, -1).some((it) => it.commit === now.commit);
+  // A release that was itself taken back is no older than those after it: to try it again is no rollback.
+  const last = rests.slice(0, -1).findLastIndex((it) => it.commit === now.commit);
+  const firstOf = (rest: Rest | undefined) => rests.findIndex((it) => it.commit === rest?.commit);
+  const ranBefore = last !== -1 && firstOf(rests[last + 1]) > firstOf(now);
   if (now.left === undefined || !ranBefore || areSame(before.wanted, now.wanted) || isBroken(now.wanted)) return;
   const types = now.webhooks.map((it) => it.type);
   if (!types.includes("GitRepoRolledBack"))

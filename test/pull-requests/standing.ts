@@ -25,7 +25,10 @@ export function standingOf({ app, merged, rests }: GitRepoRecord, request: Merge
   const now = rests.at(-1)!;
   const hasArrived = now.arrived.has(request.name);
   const copies = merged.filter((it) => it.original === request.name).map((it) => it.name);
-  const hasEverArrived = rests.some((rest) => [request.name, ...copies].some((it) => rest.arrived.has(it)));
+  // A later promotion brings its files, also if a squash leaves its commit behind.
+  const later = merged.slice(merged.indexOf(request) + 1);
+  const carriers = later.filter((it) => it.kind === "promote").map((it) => it.name);
+  const hasEverArrived = rests.some((rest) => [request.name, ...copies, ...carriers].some((it) => rest.arrived.has(it)));
   // Only a change has a marker of its own. For the others, the same files can be there without them.
   const isOwn = touches && request.kind === "change";
   const hasRun = (isOwn || hasEverArrived) && now.ran.some(holdsIn);
