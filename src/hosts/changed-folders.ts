@@ -1,4 +1,5 @@
 import { posix } from "node:path";
+import type { MergedRange } from "../core/history/originals.ts";
 import type { PullRequest } from "../core/history/relation.ts";
 import type { HostFailure, HostHistory, Recall } from "../ports/git-host.ts";
 
@@ -9,15 +10,22 @@ interface Source {
   readonly failureOf: (error: unknown) => HostFailure;
 }
 
-/** Adds `folders`. A pull request that is alone in its range needs none. A copy can differ from its original, so it gets none. */
-export async function addFolders(pullRequests: readonly PullRequest[], source: Source): Promise<readonly PullRequest[]> {
-  if (pullRequests.length < 2) return pullRequests;
-  const all: PullRequest[] = [];
-  for (const it of pullRequests) {
+/**
+ * Adds `folders` to the pull requests that a range brings or reverts. One that is alone needs none. A copy can differ from its
+ * original, so it gets none.
+ */
+export async function addFolders({ pullRequests, reverts }: MergedRange, source: Source): Promise<MergedRange> {
+  const all = [...pullRequests, ...reverts.flatMap((it) => it.pullRequest ?? [])];
+  if (all.length < 2) return { pullRequests, reverts };
+  const placed = new Map<PullRequest | undefined, PullRequest>();
+  for (const it of all) {
     const folders = it.copy ? null : await foldersOf(it, source);
-    all.push(folders === null ? it : { ...it, folders });
+    if (folders !== null) placed.set(it, { ...it, folders });
   }
-  return all;
+  return {
+    pullRequests: pullRequests.map((it) => placed.get(it) ?? it),
+    reverts: reverts.map((it) => (placed.has(it.pullRequest) ? { ...it, pullRequest: placed.get(it.pullRequest) } : it)),
+  };
 }
 
 async function foldersOf({ number, mergeCommit }: PullRequest, source: Source): Promise<readonly string[] | null> {

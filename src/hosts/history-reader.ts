@@ -78,8 +78,7 @@ export class HistoryReader implements RepositoryHost {
       const found = await pullRequestsOf(history, commits, { branch, picks, isUnknownCommit, isHeadAlone: base === "" });
       const nodes = commits.flatMap(({ sha, parents }) => (parents.length > 0 ? [{ sha, parents }] : []));
       const source = { history, recall, signal, failureOf };
-      const pullRequests = withFolders ? await addFolders(found.pullRequests, source) : found.pullRequests;
-      return { kind: "pullRequests", ...found, pullRequests, commits: nodes };
+      return { kind: "pullRequests", ...found, ...(withFolders && (await addFolders(found, source))), commits: nodes };
     });
   }
 

@@ -5,7 +5,10 @@ import { complaintLines } from "./play.ts";
 import { playVirtually, simulatedHosts } from "./play-virtually.ts";
 
 const stories = { github: { ...knownStories, ...timedStories }, gitlab: knownStories };
-const seeds: Readonly<Record<"github" | "gitlab", readonly number[]>> = { github: [4], gitlab: [] };
+const seeds: Readonly<Record<"github" | "gitlab", readonly number[]>> = {
+  github: [1, 4, 5, 24, 31, 33, 50, 69, 78, 80, 84, 94],
+  gitlab: [],
+};
 
 describe.each(["github", "gitlab"] as const)(
   "every pull request on %s is told what the files say",

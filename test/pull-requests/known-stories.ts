@@ -109,6 +109,16 @@ export const timedStories: Readonly<Record<string, Story>> = {
       [revert("one", "git", "merge"), { kind: "pause", ms: 8_000 }, change("broken-cart", "cart", "squash")],
     ],
   },
+  // The promotion's last commit is that of a pull request for another app.
+  "pushed-revert-fast-forwarded": {
+    ...trunk,
+    flow: "promotion",
+    rounds: [
+      [change("one", "pay", "squash"), { kind: "promote", name: "first", method: "fast-forward" }],
+      [revert("one", "git", "push")],
+      [change("two", "cart", "squash"), { kind: "promote", name: "second", method: "fast-forward" }],
+    ],
+  },
   "pin-back-over-revert": {
     ...trunk,
     flow: "release",

@@ -44,7 +44,7 @@ export interface PullRequest {
   readonly isByApp?: true | undefined;
   /**
    * The folders of the files that it added, changed, moved or removed, each once; "" is the repository's root. Set only in an answer
-   * to `withFolders` with several pull requests, and only if the host listed every file. A message never has them.
+   * to `withFolders` that brings or reverts several pull requests, and only if the host listed every file. A message never has them.
    */
   readonly folders?: readonly string[] | undefined;
   /** Set if the range has only a copy of the pull request. `mergeCommit` is then the copy's commit. */

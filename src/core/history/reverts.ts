@@ -76,22 +76,23 @@ export function revertedIn(
 ): { readonly reverts: readonly Revert[]; readonly restored: readonly PullRequest[] } {
   const changes = changesOf(range, earlier);
   const undoneBy = new Map<Change, Change>();
-  const spared = new Set<Change>();
+  const sparedBy = new Map<Change, Change>();
   const undoerOf = (change: Change): Change | undefined => {
     const isUndone = (whole: readonly Change[]) => whole.length > 0 && whole.every((it) => undoneBy.has(it));
     const last = change.wholes().find(isUndone)?.at(-1);
     return last && undoneBy.get(last);
   };
-  // Newest first: a revert that is itself undone undoes nothing.
+  // Newest first: a revert that is itself undone undoes nothing. In a chain of reverts, the last one is named as the cause,
+  // because a commit that has only a part of the chain may run the change.
   for (const change of changes.toReversed()) {
     if (change.named.length === 0) continue;
-    const isUndone = undoneBy.has(change) || undoerOf(change) !== undefined;
+    const undoer = undoneBy.get(change) ?? undoerOf(change);
     for (const target of change.named.flatMap((it) => targetsOf(it, change, changes))) {
-      if (isUndone) spared.add(target);
-      else undoneBy.set(target, change);
+      if (undoer === undefined) undoneBy.set(target, sparedBy.get(change) ?? change);
+      else sparedBy.set(target, undoer);
     }
   }
-  const landed = undoneBy.size + spared.size === 0 ? [] : changes.filter(({ commit }) => commit.sha === mergeOf(commit));
+  const landed = undoneBy.size + sparedBy.size === 0 ? [] : changes.filter(({ commit }) => commit.sha === mergeOf(commit));
   const reverts = landed.flatMap((change): readonly Revert[] => {
     const { sha, pullRequest } = change.commit;
     const by = undoerOf(change)?.commit;
@@ -100,7 +101,7 @@ export function revertedIn(
     return [{ commit: sha, by: mergeOf(by), byName, ...(pullRequest && { pullRequest }) }];
   });
   const isBack = (it: Change) =>
-    undoerOf(it) === undefined && it.wholes().some((whole) => whole.length > 0 && whole.every((part) => spared.has(part)));
+    undoerOf(it) === undefined && it.wholes().some((whole) => whole.length > 0 && whole.every((part) => sparedBy.has(part)));
   return { reverts, restored: landed.filter((it) => it.isEarlier && isBack(it)).flatMap((it) => it.commit.pullRequest ?? []) };
 }
 

@@ -55,7 +55,7 @@ export function partsIn(question: Question, knowledge: Knowledge): Parts | null 
   const batches = found.flatMap(({ span, pullRequests }) =>
     batchesOf(pullRequests ?? [], span, question).map((batch) => judged(batch, { change: span.change, sign }, knowledge)),
   );
-  const all = lastOfEach(batches.flatMap((it) => it.pullRequests));
+  const all = clearedWithCopies(lastOfEach(batches.flatMap((it) => it.pullRequests)), sign);
   const { untouched = [], touched = [] } = Object.groupBy(all, (it) => (it.part === "none" ? "untouched" : "touched"));
   const isBlame = event === "GitRepoFailed" && !isStandingFailure && found.some(({ span }) => span.change !== "none");
   // Any change of the rollout may be the cause of its failure, so each hears of the others.
@@ -93,7 +93,10 @@ function partBy(change: Span["change"]): NamedPullRequest["part"] {
 function batchesOf(pullRequests: readonly PullRequest[], span: Span, { rule, turns }: Seen): Batch[] {
   const isApart = (turn: SeenCommit, next?: SeenCommit) => turn.change !== undefined && next?.mayHaveComeEarlier !== true;
   const isEnd = (it: SeenCommit, index: number) => it.change !== "none" && (isTold(it, rule) || isApart(it, turns[index + 1]));
-  const ends = new Set(turns.filter(isEnd).map((it) => it.commit));
+  // Commits from before the span say nothing about it, also if a revert or a rollback lets their pull requests come again.
+  const [base = -1, head = -1] = [span.base, span.head].map((commit) => turns.findIndex((it) => it.commit === commit));
+  const start = base < head ? base + 1 : 0;
+  const ends = new Set(turns.filter((it, index) => index >= start && isEnd(it, index)).map((it) => it.commit));
   const batches: Batch[] = [];
   let open: PullRequest[] = [];
   for (const [index, it] of pullRequests.entries()) {
@@ -134,6 +137,12 @@ function withOthers(pullRequest: NamedPullRequest, { pullRequests, pushed }: Bat
   const others = pullRequests.filter((it) => it.number !== pullRequest.number && it.copy === undefined);
   const names = [...others.map((it) => `${sign}${it.number}`), ...pushed.map(shortSha)];
   return { ...pullRequest, sharedWith: names.length === 0 ? undefined : listNames(names, names.length) };
+}
+
+/** A cherry-picked original changed nothing here if the pull request that brought its copy changed nothing. */
+function clearedWithCopies(pullRequests: readonly NamedPullRequest[], sign: string): readonly NamedPullRequest[] {
+  const cleared = new Set(pullRequests.filter((it) => it.part === "none").map((it) => `${sign}${it.number}`));
+  return pullRequests.map((it) => (it.copy !== undefined && cleared.has(it.copy.name) ? { ...it, part: "none" } : it));
 }
 
 /** A pull request that a revert of its revert has restored is in two spans. */

@@ -1,3 +1,4 @@
+import type { MergedRange } from "../../../history/originals.ts";
 import type { PullRequest } from "../../../history/relation.ts";
 import type { Revert } from "../../../history/reverts.ts";
 import type { Fate, Message } from "../../../message/message.ts";
@@ -6,6 +7,7 @@ import type { Rule } from "../../../notification/rule.ts";
 import { traitsOf } from "../../../destination/traits.ts";
 import type { Journal } from "../../stream/journal.ts";
 import type { Knowledge } from "../knowledge.ts";
+import { placing } from "./folders.ts";
 
 // Does a pull request's change still run? Git says that every later commit contains it, so only its reverts tell.
 
@@ -35,23 +37,41 @@ function withUndone(message: Message, reading: Reading, knowledge: Knowledge): M
   const hasSuccess =
     event === "GitRepoReady" || arrivedPullRequests !== undefined || fates.some((it) => isSuccess(it) && it.commit !== head);
   if (head === "" || (head === journal.runs && !hasSuccess)) return message;
-  if (knowledge.pullRequests(base, head) === null) return null;
+  const merged = knowledge.pullRequests(base, head);
+  if (merged === null) return null;
   const named = new Set([...pullRequests.map((it) => it.mergeCommit), ...fates.map((it) => it.commit)]);
   const inRange = journal.turns.slice(journal.turns.findIndex((it) => it.commit === base) + 1);
-  const isHere = changesHere(inRange, reading.untouched);
+  const isHere = changesHere(inRange, reading.untouched, pullRequests);
   // A pull request that was deployed earlier hears of its revert only from the GitRepos that the revert changes.
   const isTold = (it: Revert) => named.has(it.commit) || (message.isUnchanged !== true && isHere(it));
   const reverts = (knowledge.reverts?.(base, head) ?? []).filter(isTold);
   if (reverts.length === 0) return message;
   const undone = new Set(reverts.map((it) => it.commit));
   const isLeft = (it: PullRequest) => !undone.has(it.mergeCommit);
+  const isBystander = bystanderTest(message, { pullRequests: merged, reverts }, knowledge);
+  const told = reverts.map(({ pullRequest, ...it }) =>
+    pullRequest === undefined || isBystander(pullRequest) ? it : { ...it, pullRequest: { ...pullRequest, folders: undefined } },
+  );
   return {
     ...message,
     pullRequests: pullRequests.filter(isLeft),
     arrivedPullRequests: arrivedPullRequests?.filter(isLeft),
     fates: fates.map((it): Fate => (isSuccess(it) && undone.has(it.commit) ? { ...it, fate: "reverted" } : it)),
-    ...(!repeatsMessage && { reverts }),
+    ...(!repeatsMessage && { reverts: told }),
   };
+}
+
+/**
+ * Returns a test for a reverted pull request that belongs to another app. As in parts.ts, its files clear it only while other files
+ * explain the rollout. One that the message names may have been told of a failure or a wait, and must hear how that ended.
+ */
+function bystanderTest(message: Message, range: MergedRange, { layout }: Knowledge): (pullRequest: PullRequest) => boolean {
+  if (layout === undefined) return () => false;
+  const place = placing(layout);
+  const all = [...range.pullRequests, ...range.reverts.map((it) => it.pullRequest)];
+  const isExplained = message.isUnchanged === true || all.some((it) => place(it?.folders) === "inside");
+  const named = new Set([...message.pullRequests, ...(message.arrivedPullRequests ?? [])].map((it) => it.number));
+  return ({ number, folders }) => isExplained && !named.has(number) && place(folders) === "elsewhere";
 }
 
 /** A rollback to before a revert brings back what that had undone, and takes away what it had restored. */
@@ -59,7 +79,8 @@ function withRevertsRolledBack(message: Message, reading: Reading, knowledge: Kn
   const { commit, rolledBackTo, pullRequests, arrivedPullRequests = [], reverts = [] } = message;
   if (traitsOf(reading.rule.config.type).repeatsMessage) return message;
   if (knowledge.pullRequests(rolledBackTo, commit) === null) return null;
-  const gone = (knowledge.reverts?.(rolledBackTo, commit) ?? []).filter(changesHere(reading.journal.turns, reading.untouched));
+  const isHere = changesHere(reading.journal.turns, reading.untouched, pullRequests);
+  const gone = (knowledge.reverts?.(rolledBackTo, commit) ?? []).filter(isHere);
   if (gone.length === 0) return message;
   const all = [...gone.flatMap((it) => it.pullRequest ?? []), ...pullRequests];
   const relations = new Map(all.map((it) => [it, knowledge.relation(it.mergeCommit, rolledBackTo)]));
@@ -78,9 +99,15 @@ function withRevertsRolledBack(message: Message, reading: Reading, knowledge: Kn
 }
 
 /** Returns a test that is false for a revert that is known to have changed nothing here. */
-function changesHere(turns: Journal["turns"], untouched: Reading["untouched"]): (revert: Revert) => boolean {
+function changesHere(
+  turns: Journal["turns"],
+  untouched: Reading["untouched"],
+  named: Message["pullRequests"],
+): (revert: Revert) => boolean {
   const unchanged = turns.filter((it) => it.change === "none").map((it) => it.commit);
   const idle = new Set([...untouched.map((it) => it.mergeCommit), ...unchanged]);
+  // A promotion by fast-forward has the same last commit as the last pull request that it carries.
+  for (const it of named) if (it.part === "own") idle.delete(it.mergeCommit);
   return ({ by }) => !idle.has(by);
 }
 
