@@ -52,7 +52,13 @@ async function withPullRequest(named: Named, head: string, source: Source): Prom
     typeof named === "string" ? named : (await history.mergedPullRequest(named))?.mergeCommit,
   );
   if (commit === undefined) return [];
-  const last = (await lastWith(commit, head, source)) ?? commit;
+  const commits = await endingWith((await lastWith(commit, head, source)) ?? commit, source);
+  // A host assigns a pushed commit to the promotion that carried it on, whose last commit may be that of another pull request.
+  return commits.some((it) => it.sha === commit.sha) ? commits : [{ ...commit, pullRequest: null }];
+}
+
+async function endingWith(last: DescribedCommit, source: Source): Promise<readonly DescribedCommit[]> {
+  const { history } = source;
   const [firstParent = "", ...merged] = last.parents;
   if (merged.length === 0) return await partsEndingWith(last, history);
   const side = (await rangeOf(firstParent, last.sha, source)).filter((it) => it.sha !== last.sha);

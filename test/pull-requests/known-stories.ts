@@ -119,6 +119,15 @@ export const timedStories: Readonly<Record<string, Story>> = {
       [change("two", "cart", "squash"), { kind: "promote", name: "second", method: "fast-forward" }],
     ],
   },
+  // The broken commit is reverted before it has an outcome, and then comes back.
+  "broken-restored": {
+    ...trunk,
+    webhookMs: 3_000,
+    rounds: [
+      [change("broken-cart", "cart", "merge"), { kind: "pause", ms: 5_000 }, revert("broken-cart", "git", "push")],
+      [revert("undo-broken-cart", "git", "squash")],
+    ],
+  },
   "pin-back-over-revert": {
     ...trunk,
     flow: "release",

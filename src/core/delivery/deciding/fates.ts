@@ -109,9 +109,11 @@ export function fatesOfMerges(
   { pullRequests, arrivedPullRequests }: Pick<MovedPullRequests, "pullRequests" | "arrivedPullRequests">,
   { event, journal }: { readonly event: EventType; readonly journal: Journal },
 ): readonly Fate[] {
-  const known = new Set(journal.turns.filter((it) => it.shows !== "reverted").map((it) => it.commit));
+  const shown = new Map(journal.turns.map((it) => [it.commit, it.shows]));
+  // Only a success ends "reverted". The running commit contains such a commit, so with any other fate it would count as deployed.
+  const isNew = ({ commit, fate }: Fate) => !shown.has(commit) || (shown.get(commit) === "reverted" && fate === "deployed");
   const sharing = (fate: Fate["fate"]) => (it: PullRequest) => ({ commit: it.mergeCommit, fate, isRevised: true }) as const;
   const shared = { GitRepoReady: "deployed", GitRepoFailed: "failed", GitRepoRolledBack: "rolledBack" } as const;
   const moved = event in shared ? pullRequests.map(sharing(shared[event as keyof typeof shared])) : [];
-  return [...moved, ...arrivedPullRequests.map(sharing("deployed"))].filter((it) => !known.has(it.commit));
+  return [...moved, ...arrivedPullRequests.map(sharing("deployed"))].filter(isNew);
 }

@@ -92,7 +92,7 @@ export function commentRows(
     const name = sourceNameIn(of.identity.subject);
     const deployedAs = arrival.copy ?? (name === undefined ? undefined : { name });
     const sharedWith = row.named?.find((it) => it.number === number)?.sharedWith;
-    const own = rowOnPullRequest(row, of, { ...arrival, message });
+    const own = rowOnPullRequest(row, of, { ...arrival, message, number });
     const isShared = sharedWith !== undefined && own.state === row.state;
     // A pull request changes nothing where its copy has run before it.
     const cameAsCopy = of.copies.some((it) => it.of === original) && { mayHaveChangedEarlier: true as const };

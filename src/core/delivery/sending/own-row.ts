@@ -86,15 +86,19 @@ export interface Arrival {
   readonly isIn: IsIn;
 }
 
-/** `message` is the one that is being sent. It may know of a revert that the row's stream has forgotten. */
+/**
+ * `message` is the one that is being sent. It may know of a revert that the row's stream has forgotten. But a row that names the
+ * pull request as deployed knows better: its commit has undone that revert.
+ */
 export function rowOnPullRequest(
   row: CommentRow,
   { reverts, journal }: StreamState,
-  { mergeCommit, copy, message, isIn }: Arrival & { message: Message },
+  { mergeCommit, copy, message, number, isIn }: Arrival & { message: Message; number: number },
 ): CommentRow {
   // A cherry-picked revert names the original.
   const undoes = ({ commit, by }: Revert) => commit === mergeCommit || (commit === copy?.of && isIn(by));
-  const known = row.state === "deployed" ? [...reverts, ...(message.reverts ?? [])] : isOpen(row) ? reverts : [];
+  const heard = row.owners?.includes(number) === true ? [] : (message.reverts ?? []);
+  const known = row.state === "deployed" ? [...reverts, ...heard] : isOpen(row) ? reverts : [];
   const revert = known.find((it) => undoes(it) && isIn(row.commit, it.by));
   if (revert !== undefined) {
     // A change and its revert together may change nothing. The row that said "failed" or "waiting" must not be folded then.
