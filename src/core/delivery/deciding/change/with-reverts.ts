@@ -50,7 +50,7 @@ function withUndone(message: Message, reading: Reading, knowledge: Knowledge): M
   const isLeft = (it: PullRequest) => !undone.has(it.mergeCommit);
   const isBystander = bystanderTest(message, { pullRequests: merged, reverts }, knowledge);
   const told = reverts.map(({ pullRequest, ...it }) =>
-    pullRequest === undefined || isBystander(pullRequest) ? it : { ...it, pullRequest: { ...pullRequest, folders: undefined } },
+    pullRequest === undefined || isBystander(pullRequest) ? it : { ...it, pullRequest: withoutFolders(pullRequest) },
   );
   return {
     ...message,
@@ -93,7 +93,13 @@ function withRevertsRolledBack(message: Message, reading: Reading, knowledge: Kn
   return {
     ...message,
     pullRequests: pullRequests.filter((it) => !isOlder(it)),
-    arrivedPullRequests: [...arrivedPullRequests, ...gone.flatMap((it) => it.pullRequest ?? []).filter(isOlder)],
+    arrivedPullRequests: [
+      ...arrivedPullRequests,
+      ...gone
+        .flatMap((it) => it.pullRequest ?? [])
+        .filter(isOlder)
+        .map(withoutFolders),
+    ],
     reverts: [...reverts, ...undoneAgain],
   };
 }
@@ -109,6 +115,10 @@ function changesHere(
   // A promotion by fast-forward has the same last commit as the last pull request that it carries.
   for (const it of named) if (it.part === "own") idle.delete(it.mergeCommit);
   return ({ by }) => !idle.has(by);
+}
+
+function withoutFolders(pullRequest: PullRequest): PullRequest {
+  return { ...pullRequest, folders: undefined };
 }
 
 function isSuccess({ fate }: Fate): boolean {
