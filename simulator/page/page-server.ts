@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
+import { pageHeaders } from "../../src/http/page-headers.ts";
 import { startHttpFace } from "../faces/http-face.ts";
 import type { DemoAct } from "./demo-acts.ts";
 import type { DemoView } from "./demo-view.ts";
@@ -24,26 +25,7 @@ export interface PageServer {
   close(): Promise<void>;
 }
 
-/** These headers forbid other origins, inline scripts and styles, and turning strings into HTML or code. */
-const securityHeaders = {
-  "content-security-policy": [
-    "default-src 'none'",
-    "script-src 'self'",
-    "style-src 'self'",
-    "img-src 'self'",
-    "connect-src 'self'",
-    "base-uri 'none'",
-    "form-action 'none'",
-    "frame-ancestors 'none'",
-    "require-trusted-types-for 'script'",
-    "trusted-types 'none'",
-  ].join("; "),
-  "x-content-type-options": "nosniff",
-  "referrer-policy": "no-referrer",
-  "cross-origin-opener-policy": "same-origin",
-  "cross-origin-resource-policy": "same-origin",
-  "cache-control": "no-store",
-};
+const securityHeaders = { ...pageHeaders, "cross-origin-opener-policy": "same-origin", "cache-control": "no-store" };
 
 /** About ten updates a second are enough for a viewer, and Fleet writes in bursts. */
 const sendEveryMs = 100;

@@ -2,6 +2,7 @@ import { hash } from "node:crypto";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import { promisify } from "node:util";
 import { gzip } from "node:zlib";
+import { pageHeaders } from "../../http/page-headers.ts";
 import { closed, listen, urlOf } from "../../http/listening.ts";
 
 export interface BoardServerOptions {
@@ -22,25 +23,7 @@ export interface BoardServer {
   close(): Promise<void>;
 }
 
-/** These headers forbid other origins, inline scripts and styles, and turning strings into HTML or code. */
-const securityHeaders = {
-  "content-security-policy": [
-    "default-src 'none'",
-    "script-src 'self'",
-    "style-src 'self'",
-    "img-src 'self'",
-    "connect-src 'self'",
-    "base-uri 'none'",
-    "form-action 'none'",
-    "frame-ancestors 'none'",
-    "require-trusted-types-for 'script'",
-    "trusted-types 'none'",
-  ].join("; "),
-  "x-content-type-options": "nosniff",
-  "referrer-policy": "no-referrer",
-  "cross-origin-resource-policy": "same-origin",
-  "cache-control": "private, no-cache",
-};
+const securityHeaders = { ...pageHeaders, "cache-control": "private, no-cache" };
 
 const contentTypes: Readonly<Record<string, string>> = {
   html: "text/html; charset=utf-8",
