@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { type Assignment, type Succession, carryOver, newAssignment, reassign } from "./assignment.ts";
+import { newHealth } from "./health.ts";
 
 type Some = Partial<Assignment>;
 
@@ -24,6 +25,8 @@ test.each<[string, Some, Partial<Succession>, changedBy: string, Assignment["sta
   ["a change that has not run stays open", {}, {}, "a", "no"],
   ["an unconfirmed Job's change passes on", { hasRun: true }, unconfirmed, "b", "no"],
   ["unless it ran before a further attempt", { hasRun: true }, { ...unconfirmed, isRepeat: true }, "", "no"],
+  ["however short it ran", { health: { ...newHealth(), soundMs: 1 } }, { ...unconfirmed, isRepeat: true }, "", "no"],
+  ["but an unconfirmed one passes through it", { staged: "unconfirmed" }, { ...unconfirmed, isRepeat: true }, "b", "no"],
   ["an older commit's change does not pass on", { changedBy: "older" }, unconfirmed, "older", "no"],
   ["a further attempt keeps an unconfirmed change", {}, { ...unconfirmed, to: "a" }, "a", "unconfirmed"],
   ["ids that came unseen are the new commit's", { changedBy: "" }, { isUnseen: true }, "b", "no"],

@@ -154,14 +154,14 @@ export interface Succession {
  * made it.
  *
  * A Job clones the branch's head, so an unconfirmed Job of `from` may have brought the changes of `to`. They pass to `to`, and so
- * do ids that came while no process watched. A change that had run before a further attempt at `from` is not that Job's work.
+ * do ids that came while no process watched. A change that was confirmed before a further attempt is not that attempt's work.
  */
 export function carryOver(assignment: Fields, { from, to, isConfirmed, isRepeat, isUnseen }: Succession): void {
   const { changedBy, hasRun, health } = assignment;
   // The watch of BundleDeployments can be ahead of the watch of GitRepos.
   const isAhead = changedBy === to && to !== from;
-  const ranBefore = isRepeat && hasRun && assignment.staged === "no";
-  const mayBeNext = changedBy === from ? !isConfirmed && !ranBefore : changedBy === "" && isUnseen;
+  const cameBefore = isRepeat && assignment.staged === "no";
+  const mayBeNext = changedBy === from ? !isConfirmed && !cameBefore : changedBy === "" && isUnseen;
   if (mayBeNext) assignment.changedBy = to;
   else if (changedBy !== to && (hasRun || health.soundMs !== Infinity)) assignment.changedBy = "";
   if (mayBeNext && to === from) assignment.staged = "unconfirmed";
