@@ -64,6 +64,8 @@ interface Fields {
    */
   firstAppliedPollMs: number;
   confirmedMs: number;
+  /** True if an earlier Job of this attempt is known to have cloned the commit. */
+  wasConfirmed: boolean;
   branchHead: BranchHead | null;
   /** Since when the host is known to have another head than the rollout's commit. Known only if a rule asks for `GitRepoBehind`. */
   behindMs: number;
@@ -107,6 +109,7 @@ const unproven = {
   firstAppliedMs: Infinity,
   firstAppliedPollMs: Infinity,
   confirmedMs: Infinity,
+  wasConfirmed: false,
   branchHead: null,
   behindMs: Infinity,
   waits: new Map(),
@@ -206,8 +209,12 @@ export function noteApplied(memory: Fields, codes: readonly ReasonCode[], now: n
   memory.progressMs = now;
 }
 
-/** A new Job for the same commit clones again, so the earlier confirmation no longer counts. */
-export function forgetApplied(memory: Fields): void {
+/**
+ * A new Job for the same commit clones again, so the earlier confirmation no longer counts for a success. It still says whose the
+ * changes are: the Job of a new revision can be seen before its GitRepo.
+ */
+export function forgetApplied(memory: Fields, wasConfirmed: boolean): void {
+  memory.wasConfirmed = wasConfirmed;
   memory.firstAppliedMs = Infinity;
   memory.firstAppliedPollMs = Infinity;
   memory.confirmedMs = Infinity;

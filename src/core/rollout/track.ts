@@ -48,7 +48,8 @@ export function track(memory: RolloutMemory, view: GitRepoView, now: number): vo
   const { job, polls, waits } = memory;
   const isShownByPoll = followPolls(polls, gitRepo, { commit: key.commit, isNew });
   const failedMs = waits.get("JobFailed") ?? Infinity;
-  if (followJobs(job, { view, key, polledMs: polls.newestMs, failedMs }, now) === "another") forgetApplied(memory);
+  if (followJobs(job, { view, key, polledMs: polls.newestMs, failedMs }, now) === "another")
+    forgetApplied(memory, hasClonedItsCommit(memory, gitRepo, now));
   followObjects({ memory, view, isFirst, now });
   const codes = whyNotApplied(memory, view, now).map((it) => it.code);
   noteApplied(memory, codes, now);
@@ -82,8 +83,8 @@ const webhookDelayMs = 15_000;
 
 /** True if the Job of the ending rollout is known to have cloned the commit that it is named after, and no later one. */
 function hasClonedItsCommit(memory: RolloutMemory, gitRepo: GitRepoRecord, now: number): boolean {
-  const { key, confirmedMs, firstAppliedMs, hasMetRule, followed } = memory;
-  if (confirmedMs !== Infinity) return true;
+  const { key, confirmedMs, wasConfirmed, firstAppliedMs, hasMetRule, followed } = memory;
+  if (confirmedMs !== Infinity || wasConfirmed) return true;
   const isApplied = hasMetRule || firstAppliedMs !== Infinity;
   if (followed.revision === key?.commit) return isApplied;
   if (!isPollTooLate(gitRepo)) return hasMetRule;
