@@ -128,6 +128,34 @@ export const timedStories: Readonly<Record<string, Story>> = {
       [revert("undo-broken-cart", "git", "squash")],
     ],
   },
+  "reverted-and-restored-at-once": {
+    ...trunk,
+    unchanged: "report",
+    rounds: [[change("one", "cart", "squash")], [revert("one", "git", "squash"), revert("undo-one", "git", "squash")]],
+  },
+  // The failure comes after a pull request for another app has replaced the two.
+  "shared-failure-comes-late": {
+    ...trunk,
+    unchanged: "report",
+    webhookMs: 100,
+    rounds: [
+      [
+        change("one", "pay", "squash"),
+        change("broken-pay", "pay", "squash"),
+        { kind: "pause", ms: 16_000 },
+        change("two", "cart", "squash"),
+      ],
+    ],
+  },
+  "restored-runs-before-failure": {
+    ...trunk,
+    webhookMs: 100,
+    rounds: [
+      [change("one", "cart", "squash")],
+      [revert("one", "git", "merge")],
+      [revert("undo-one", "git", "merge"), { kind: "pause", ms: 8_000 }, change("broken-cart", "cart", "squash")],
+    ],
+  },
   "pin-back-over-revert": {
     ...trunk,
     flow: "release",

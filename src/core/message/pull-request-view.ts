@@ -7,7 +7,8 @@ export function asSeenByPullRequest(
   message: Message,
 ): Message {
   const changed = part === undefined ? message.rollout.changed : part === "own";
-  return asSeenBy(mergeCommit, { ...message, rollout: { ...message.rollout, changed }, sharedWith });
+  const seen = { ...message, rollout: { ...message.rollout, changed }, sharedWith };
+  return part === "none" ? { ...seen, blamed: undefined } : asSeenBy(mergeCommit, seen);
 }
 
 /** ` (in one rollout with #6)`, or "". */

@@ -24,7 +24,7 @@ import { withDrift, withVisits } from "./with-visits.ts";
 import { withdraw } from "./withdraw.ts";
 import { noteReady } from "./running-unreported.ts";
 import type { Draft, Pass } from "./pass.ts";
-import { rememberCopies, rememberReverts, rememberUntouched } from "../stream/rows.ts";
+import { rememberCopies, rememberParts, rememberReverts } from "../stream/rows.ts";
 import { stopAwaitingHistory, awaitHistory, noteConditionError, noteStaleCommit } from "../stream/obstacles.ts";
 import { countPullRequestsFrom, assumeDeployed } from "../stream/received.ts";
 import { recordJournal, beginAt, recordMemory } from "../stream/observed.ts";
@@ -109,7 +109,7 @@ function follow(state: DeliveryState, { stream, rule, rollout, decision }: Decid
       if (kind === "enqueued") markUnsavedInTime(state, stream, now);
       rememberReverts(stream, decision.message);
       rememberCopies(stream, decision.message);
-      rememberUntouched(stream, decision.message);
+      rememberParts(stream, decision.message);
       noteTextOutdated(
         stream,
         kind === "alreadyQueued" && lastQueuedTextDiffers(stream, shownText(rule.config.type, decision.message)),

@@ -94,9 +94,8 @@ export function commentRows(
     const sharedWith = row.named?.find((it) => it.number === number)?.sharedWith;
     const own = rowOnPullRequest(row, of, { ...arrival, message, number });
     const isShared = sharedWith !== undefined && own.state === row.state;
-    // A pull request changes nothing where its copy has run before it.
-    const cameAsCopy = of.copies.some((it) => it.of === original) && { mayHaveChangedEarlier: true as const };
-    const named = { ...own, ...(deployedAs && { deployedAs }), ...(isShared && { sharedWith }), ...cameAsCopy };
+    const earlier = of.touched.includes(number) && { mayHaveChangedEarlier: true as const };
+    const named = { ...own, ...(deployedAs && { deployedAs }), ...(isShared && { sharedWith }), ...earlier };
     return withLink(withOwnChange(named, of, number), of);
   };
   const others = siblings.flatMap((other) => {
@@ -144,8 +143,7 @@ function siblingRow(other: StreamState, arrival: Arrival, number: number): Comme
   const isToldOfFailure = shown?.state === "failed" && shown.named?.some((it) => it.number === number) === true;
   const row = isToldOfFailure || isBeingReverted(other, shown, arrival) ? shown : lastRowAbout(other, arrival);
   if (row === null) return null;
-  // The first commit that had the pull request may have changed nothing, because it also had a revert that is undone now.
-  const part = row.owners?.includes(number) === true ? "own" : knownPart(other, { number, isIn: arrival.isIn });
+  const part = knownPart(other, { number, isIn: arrival.isIn });
   if (part === undefined)
     return row.changed || row.commit === arrival.mergeCommit ? row : { ...row, mayHaveChangedEarlier: true };
   // The plain words "Failed" and "In progress" would be taken for the state of this pull request's change.

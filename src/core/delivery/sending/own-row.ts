@@ -88,7 +88,7 @@ export interface Arrival {
 
 /**
  * `message` is the one that is being sent. It may know of a revert that the row's stream has forgotten. But a row that names the
- * pull request as deployed knows better: its commit has undone that revert.
+ * pull request knows better: its commit has undone that revert.
  */
 export function rowOnPullRequest(
   row: CommentRow,
@@ -98,7 +98,8 @@ export function rowOnPullRequest(
   // A cherry-picked revert names the original.
   const undoes = ({ commit, by }: Revert) => commit === mergeCommit || (commit === copy?.of && isIn(by));
   const heard = row.owners?.includes(number) === true ? [] : (message.reverts ?? []);
-  const known = row.state === "deployed" ? [...reverts, ...heard] : isOpen(row) ? reverts : [];
+  const isBack = row.named?.some((it) => it.number === number) === true;
+  const known = row.state === "deployed" ? [...reverts, ...heard] : isOpen(row) && !isBack ? reverts : [];
   const revert = known.find((it) => undoes(it) && isIn(row.commit, it.by));
   if (revert !== undefined) {
     // A change and its revert together may change nothing. The row that said "failed" or "waiting" must not be folded then.
@@ -106,7 +107,8 @@ export function rowOnPullRequest(
     const headline = `Reverted by ${revert.byName}${isOpen(row) ? ", which does not run everywhere yet" : ""}`;
     return { ...row, state: "reverted", headline, changed };
   }
-  if (row.causeCommit !== undefined && isIn(row.causeCommit)) return { ...row, headline: undefined };
+  const mayBeCause = row.changed || row.mayHaveChangedEarlier === true;
+  if (mayBeCause && row.causeCommit !== undefined && isIn(row.causeCommit)) return { ...row, headline: undefined };
   if (row.state !== "inProgress" || row.headline !== undefined) return row;
   // If the newer commit fails too, this pull request is left alone. Its row must stay true then.
   const failed = sinceLastRun(journal.turns).findLast((it) => it.shows === "ended" && isIn(it.commit));

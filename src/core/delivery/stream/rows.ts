@@ -18,12 +18,15 @@ export interface Rows {
   readonly copies: readonly Copy[];
   /** The last pull requests that changed nothing here, so that another stream's edit does not give them this stream's row. */
   readonly untouched: readonly number[];
+  /** The last pull requests that changed something here. That stays true if they come again, restored or after their copy. */
+  readonly touched: readonly number[];
 }
 
 const change: Change<Rows> = changeStream;
 
 const rememberedCopiesMax = 50;
 const rememberedRevertsMax = 10;
+const rememberedTouchedMax = 50;
 const rememberedUntouchedMax = 200;
 
 export function acknowledgeRow(stream: Rows, row: CommentRow, { isDeployed }: { isDeployed: boolean }): void {
@@ -31,11 +34,11 @@ export function acknowledgeRow(stream: Rows, row: CommentRow, { isDeployed }: { 
 }
 
 export function forgetRows(stream: Rows): void {
-  change(stream, { row: null, deployedRow: null, copies: [], untouched: [] });
+  change(stream, { row: null, deployedRow: null, copies: [], untouched: [], touched: [] });
 }
 
-export function adoptRows(stream: Rows, { row, deployedRow, copies, untouched }: Rows): void {
-  change(stream, { row, deployedRow, copies, untouched });
+export function adoptRows(stream: Rows, { row, deployedRow, copies, untouched, touched }: Rows): void {
+  change(stream, { row, deployedRow, copies, untouched, touched });
 }
 
 /** Updates `reverts`. A pull request that a success names again is restored. */
@@ -55,9 +58,13 @@ export function rememberCopies(stream: Rows, { pullRequests, arrivedPullRequests
   change(stream, { copies: [...kept, ...added].slice(-rememberedCopiesMax) });
 }
 
-export function rememberUntouched(stream: Rows, { pullRequests, untouched = [] }: Message): void {
+/** Updates `touched` and `untouched`. */
+export function rememberParts(stream: Rows & Attachment, { pullRequests, untouched = [] }: Message): void {
+  if (!traitsOf(stream.destinationType).keepsRow || pullRequests.length + untouched.length === 0) return;
   const judged = new Set([...pullRequests.map((it) => it.number), ...untouched]);
-  const kept = stream.untouched.filter((it) => !judged.has(it));
-  if (untouched.length > 0 || kept.length < stream.untouched.length)
-    change(stream, { untouched: [...kept, ...untouched].slice(-rememberedUntouchedMax) });
+  const touched = pullRequests.filter((it) => it.part === "own").map((it) => it.number);
+  change(stream, {
+    untouched: [...stream.untouched.filter((it) => !judged.has(it)), ...untouched].slice(-rememberedUntouchedMax),
+    touched: [...new Set([...stream.touched, ...touched])].slice(-rememberedTouchedMax),
+  });
 }

@@ -93,6 +93,7 @@ export function newStream(identity: StreamIdentity): StreamState {
     reverts: [],
     copies: [],
     untouched: [],
+    touched: [],
     thread: null,
     conditionError: "",
     staleCommit: "",

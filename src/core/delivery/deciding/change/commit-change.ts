@@ -7,6 +7,7 @@ import { traitsOf } from "../../../destination/traits.ts";
 import type { Knowledge } from "../knowledge.ts";
 import type { Draft, Pass } from "../pass.ts";
 import { missedSince } from "./missed-changes.ts";
+import { sharingBlame } from "./parts.ts";
 
 // Fleet gives every GitRepo of a repository every commit. These functions find whether a message brings a change, and whose.
 
@@ -116,6 +117,7 @@ export function withBlame(
   const commits = [...new Set([cause, ...pullRequests.map((it) => it.mergeCommit), ...fates.map((it) => it.commit)])];
   if (commits.map((it) => knowledge.relation(it, cause)).includes("unknownYet")) return null;
   const blamed = commits.filter((it) => knowledge.relation(it, cause) !== "behind");
-  if (!traitsOf(rule.config.type).repeatsMessage) return { ...message, blamed };
+  if (!traitsOf(rule.config.type).repeatsMessage)
+    return { ...message, blamed, pullRequests: sharingBlame(pullRequests, { blamed, rule }) };
   return { ...message, blamed, pullRequests: pullRequests.filter((it) => blamed.includes(it.mergeCommit)) };
 }

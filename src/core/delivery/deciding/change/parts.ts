@@ -2,7 +2,7 @@ import { hosts } from "../../../destination/hosts.ts";
 import type { PullRequest } from "../../../history/relation.ts";
 import type { NamedPullRequest } from "../../../message/message.ts";
 import { listNames, shortSha } from "../../../message/names.ts";
-import type { EventType } from "../../../notification/rule.ts";
+import type { EventType, Rule } from "../../../notification/rule.ts";
 import { traitsOf } from "../../../destination/traits.ts";
 import { type SeenCommit, unmarkedSeenCommitsMax } from "../../stream/journal.ts";
 import type { StreamState } from "../../stream/stream.ts";
@@ -51,7 +51,7 @@ export function partsIn(question: Question, knowledge: Knowledge): Parts | null 
   const spans = spansOf(range, question, knowledge);
   const found = spans?.map((span) => ({ span, pullRequests: pullRequestsIn(span) }));
   if (found === undefined || found.some((it) => it.pullRequests === null)) return null;
-  const sign = hosts[rule.account?.host ?? "github"].pullRequestSign;
+  const sign = signOf(rule);
   const batches = found.flatMap(({ span, pullRequests }) =>
     batchesOf(pullRequests ?? [], span, question).map((batch) => judged(batch, { change: span.change, sign }, knowledge)),
   );
@@ -67,19 +67,34 @@ export function partsIn(question: Question, knowledge: Knowledge): Parts | null 
   return { named: isPlain ? named.map((it) => ({ ...it, part: undefined, sharedWith: undefined })) : named, untouched };
 }
 
+/** A failure that is older than the commit is still the first word to those that caused it. So each of them hears of the others. */
+export function sharingBlame(
+  pullRequests: readonly NamedPullRequest[],
+  { blamed, rule }: { readonly blamed: readonly string[]; readonly rule: Rule },
+): readonly NamedPullRequest[] {
+  const suspects = pullRequests.filter((it) => it.part !== "none" && blamed.includes(it.mergeCommit));
+  const batch = { pullRequests: suspects, pushed: [] };
+  return pullRequests.map((it) => (suspects.length > 1 && suspects.includes(it) ? withOthers(it, batch, signOf(rule)) : it));
+}
+
 /** What a stream has found earlier. passedOver: the stream names this pull request in no message. */
 export function knownPart(
-  { rule, journal: { turns }, untouched }: StreamState,
+  { rule, journal: { turns }, touched, untouched }: StreamState,
   { number, isIn }: { readonly number: number; readonly isIn: (commit: string) => boolean },
 ): NamedPullRequest["part"] | "passedOver" {
   if (rule === null) return undefined;
+  if (touched.includes(number)) return "own";
   if (untouched.includes(number)) return rule.unchanged === "skip" ? "passedOver" : "none";
   if (!turns.some((it) => it.change === "none" || isPassedOver(it, rule))) return undefined;
   const first = turns.find((it) => it.change !== undefined && isIn(it.commit));
   if (first === undefined) return undefined;
-  // The oldest remembered commit also contains all pull requests before it, unless Fleet has gone back to one that lacks them.
-  if (first === turns[0] && (turns.length >= unmarkedSeenCommitsMax || isIn(turns.at(-1)?.commit ?? ""))) return undefined;
+  // The oldest remembered commit also contains all pull requests before it, unless Fleet went back to one that lacks them.
+  if (first === turns[0] && (turns.length >= unmarkedSeenCommitsMax || turns.every((it) => isIn(it.commit)))) return undefined;
   return isPassedOver(first, rule) ? "passedOver" : partBy(first.change);
+}
+
+function signOf({ account }: Rule): string {
+  return hosts[account?.host ?? "github"].pullRequestSign;
 }
 
 function partBy(change: Span["change"]): NamedPullRequest["part"] {

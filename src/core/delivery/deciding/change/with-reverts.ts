@@ -78,11 +78,14 @@ function bystanderTest(message: Message, range: MergedRange, { layout }: Knowled
 function withRevertsRolledBack(message: Message, reading: Reading, knowledge: Knowledge): Message | null {
   const { commit, rolledBackTo, pullRequests, arrivedPullRequests = [], reverts = [] } = message;
   if (traitsOf(reading.rule.config.type).repeatsMessage) return message;
-  if (knowledge.pullRequests(rolledBackTo, commit) === null) return null;
+  const merged = knowledge.pullRequests(rolledBackTo, commit);
+  if (merged === null) return null;
   const isHere = changesHere(reading.journal.turns, reading.untouched, pullRequests);
   const gone = (knowledge.reverts?.(rolledBackTo, commit) ?? []).filter(isHere);
   if (gone.length === 0) return message;
-  const all = [...gone.flatMap((it) => it.pullRequest ?? []), ...pullRequests];
+  const isBystander = bystanderTest(message, { pullRequests: merged, reverts: gone }, knowledge);
+  const restored = gone.flatMap((it) => it.pullRequest ?? []).filter((it) => !isBystander(it));
+  const all = [...restored, ...pullRequests];
   const relations = new Map(all.map((it) => [it, knowledge.relation(it.mergeCommit, rolledBackTo)]));
   if ([...relations.values()].includes("unknownYet")) return null;
   const isOlder = (it: PullRequest) => relations.get(it) === "same" || relations.get(it) === "ahead";
@@ -93,13 +96,7 @@ function withRevertsRolledBack(message: Message, reading: Reading, knowledge: Kn
   return {
     ...message,
     pullRequests: pullRequests.filter((it) => !isOlder(it)),
-    arrivedPullRequests: [
-      ...arrivedPullRequests,
-      ...gone
-        .flatMap((it) => it.pullRequest ?? [])
-        .filter(isOlder)
-        .map(withoutFolders),
-    ],
+    arrivedPullRequests: [...arrivedPullRequests, ...restored.filter(isOlder).map(withoutFolders)],
     reverts: [...reverts, ...undoneAgain],
   };
 }
