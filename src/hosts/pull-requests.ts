@@ -1,6 +1,7 @@
 import type { UnknownOriginal } from "../core/history/copies.ts";
 import { withOriginals } from "../core/history/originals.ts";
 import type { CommitNode, CommitText, PullRequest } from "../core/history/relation.ts";
+import { revertedInPart } from "../core/history/reverted-in-part.ts";
 import { type Revert, mergeOf, revertedIn } from "../core/history/reverts.ts";
 import { limits } from "../core/limits.ts";
 import type { HostHistory } from "../ports/git-host.ts";
@@ -32,7 +33,9 @@ export async function pullRequestsOf(
 }> {
   const range = await history.describe(commits, branch);
   const earlier = await revertedBefore(range, { history, isUnknownCommit });
-  const { reverts, restored } = revertedIn(range, earlier, history.pullRequestSign);
+  const { pullRequestSign: sign } = history;
+  const { reverts, restored, undoers } = revertedIn(range, earlier, sign);
+  const inPart = revertedInPart(range, { undoers, sign });
   // Two merges can have the same time. Then the order of their last commits decides.
   const shas = new Set(range.map((it) => it.sha));
   const last = range.filter((it) => mergeOf(it) === it.sha || !shas.has(mergeOf(it)));
@@ -42,11 +45,14 @@ export async function pullRequestsOf(
   const found = new Map([...restored, ...oldestFirst.flatMap((it) => it.pullRequest ?? [])].map((it) => [it.number, it]));
   const head = range.find((it) => it.sha === commits.at(-1)?.sha && it.message !== "");
   const headText = head === undefined ? null : { author: head.author, firstLine: head.message.split("\n", 1)[0] ?? "" };
-  const merged = { pullRequests: [...found.values()].slice(-limits.pullRequestsMax), reverts };
+  const pullRequests = [...found.values()]
+    .slice(-limits.pullRequestsMax)
+    .map((it) => (inPart.has(it.number) ? { ...it, revertedInPartBy: inPart.get(it.number) } : it));
+  const merged = { pullRequests, reverts };
   if (picks === null) return { ...merged, headText };
   const all = isHeadAlone
     ? await picks.withMergedCommits([...earlier, ...range])
     : [...(await picks.withMergedCommits(earlier)), ...range];
   const { originals, unknownOriginals } = await picks.find(all);
-  return { ...withOriginals(merged, { commits: all, originals, sign: history.pullRequestSign }), headText, unknownOriginals };
+  return { ...withOriginals(merged, { commits: all, originals, sign }), headText, unknownOriginals };
 }

@@ -68,8 +68,6 @@ export interface FoundCommit extends DescribedCommit {
   readonly author: string;
   /** When its pull request was merged, in milliseconds since the epoch; 0 without one. */
   readonly mergedMs: number;
-  /** Later pull requests that ended with this very commit, because they brought it to another branch by a fast-forward. */
-  readonly promotions?: readonly { readonly pullRequest: PullRequest; readonly mergedMs: number }[];
 }
 
 export interface HostStatuses {

@@ -55,10 +55,10 @@ export function judge(record: GitRepoRecord): readonly Finding[] {
 }
 
 /** A success that a commit has earned stays. But it must have earned it. */
-function* premature({ hasRun, onOwnHead, onCommit, exitCode, rows, touches }: Case): Complaints {
+function* premature({ hasRun, hasRunInPart, onOwnHead, onCommit, exitCode, rows, touches }: Case): Complaints {
   if (rows.some((it) => it.words.includes("History was rewritten")))
     yield ["rollback", `nobody rewrote history, but ${shown(rows)}`];
-  if (hasRun) return;
+  if (hasRun || (hasRunInPart && touches)) return;
   if (onOwnHead?.state === "success") yield ["false green", `it never ran, but its head has ${quoted(onOwnHead)}`];
   if (onCommit?.state === "success") yield ["false green", `it never ran, but its commit has ${quoted(onCommit)}`];
   if (exitCode === 0) yield ["false green", "it never ran, but wait exits 0"];
@@ -69,10 +69,10 @@ function* untrue(it: Case): Complaints {
   const { runs, hasRun, holdsIn, rows, now, request, isHealthy, isWanted, hasArrived, owedSince, isOwedAsCopy } = it;
   if (!runs && rows.some(isGreen)) yield ["false green", `it does not run, but ${shown(rows)}`];
   for (const { markers, commit } of listing(now, request, "GitRepoReady")) {
-    if (!hasRun || (request.kind !== "promote" && !holdsIn(markers)))
+    if (!(hasRun || it.hasRunInPart) || (request.kind !== "promote" && !holdsIn(markers)))
       yield ["false green", `${commit.slice(0, 7)} does not have its change, but that GitRepoReady lists it`];
   }
-  if (runs && isWanted && hasArrived && isHealthy && rows.length > 0 && !rows.some(isGreen))
+  if (runs && isWanted && hasArrived && isHealthy && rows.length > 0 && !rows.some(isGreen) && !rows.some(isInPart))
     yield ["false red", `it runs, but ${shown(rows)}`];
   // A revert that arrives together with what it reverts does change nothing.
   const hasChanged = owedSince !== null || isOwedAsCopy;
@@ -121,6 +121,9 @@ function* blamed({ breaks, rows, onOwnHead }: Case): Complaints {
 }
 
 function* reverted({ request, record, rows, hasArrived, isWanted, isHealthy, runs }: Case): Complaints {
+  const later = record.merged.slice(record.merged.indexOf(request) + 1);
+  if (rows.some(isInPart) && (request.kind !== "promote" || later.every((it) => it.kind !== "revert")))
+    yield ["revert", `nobody reverted a part of it, but ${shown(rows)}`];
   if (request.kind === "promote") return;
   const [, number] = /Reverted by [#!](\d+)/.exec(rows.map((it) => it.words).join()) ?? [];
   const by = record.merged.find((it) => it.number === Number(number));
@@ -138,9 +141,11 @@ function* reverted({ request, record, rows, hasArrived, isWanted, isHealthy, run
 /** A pull request for another app. */
 function* uninvolved({ record, request, rows, onOwnHead, now }: Case): Complaints {
   // Only another pull request's files can clear it. If a push changed the GitRepo in the same round, nobody can tell.
-  const arrival = record.rests.findIndex((it) => it.arrived.has(request.name));
-  const isInDoubt = (index: number) => newcomers(record, index).some((it) => it.number === 0 && isTouching(record, it));
-  if (request.adds.length + request.removes.length === 0 || (arrival > 0 && isInDoubt(arrival))) return;
+  // A revert, and its revert, bring it into a further round.
+  const rounds = record.rests.slice(1).map((_, index) => newcomers(record, index + 1));
+  const isInDoubt = (round: readonly Merged[]) =>
+    round.some((it) => isAbout(it, request)) && round.some((it) => it.number === 0 && isTouching(record, it));
+  if (request.adds.length + request.removes.length === 0 || rounds.some(isInDoubt)) return;
   const complaint = (text: string) => ["bystander", `it did not touch the GitRepo, but ${text}`] as const;
   if (record.unchanged === "report") {
     if (rows.some((it) => isRed(it) || (isGreen(it) && !it.isFolded))) yield complaint(shown(rows));
@@ -199,6 +204,7 @@ function isPlainFailure(status: Status | undefined): boolean {
 
 const isGreen = ({ words }: { words: string }) => words.startsWith("✅") || isUnchanged({ words });
 const isUnchanged = ({ words }: { words: string }) => words.startsWith("➖ No changes");
+const isInPart = ({ words }: { words: string }) => words.includes("reverted a part of it");
 const isRed = ({ words }: { words: string }) => words.startsWith("❌");
 const isShared = (words: string) => words.includes("in one rollout with");
 const ruleFor = (status: Status | undefined): Rule => (status?.state === "failure" ? "false red" : "silence");

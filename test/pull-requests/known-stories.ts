@@ -60,6 +60,32 @@ export const knownStories: Readonly<Record<string, Story>> = {
     flow: "promotion",
     rounds: [[change("one", "cart", "squash")], [{ kind: "promote", name: "promotion", method: "fast-forward" }]],
   },
+  "failed-promotion": {
+    ...trunk,
+    flow: "promotion",
+    rounds: [
+      [
+        change("one", "cart", "squash"),
+        change("broken-cart", "cart", "squash"),
+        { kind: "promote", name: "first", method: "merge" },
+      ],
+      [revert("broken-cart", "git", "squash"), { kind: "promote", name: "second", method: "merge" }],
+    ],
+  },
+  // The first promotion ends with the broken commit, and also has a pushed one.
+  "reverted-behind-fast-forward": {
+    ...trunk,
+    flow: "promotion",
+    rounds: [
+      [
+        change("one", "pay", "squash"),
+        revert("one", "git", "push"),
+        change("broken-cart", "cart", "squash"),
+        { kind: "promote", name: "first", method: "fast-forward" },
+      ],
+      [revert("broken-cart", "git", "squash"), { kind: "promote", name: "second", method: "fast-forward" }],
+    ],
+  },
   "taken-back": {
     ...trunk,
     flow: "release",

@@ -35,24 +35,37 @@ export class Observer {
 
   async restOf(place: Place, before: Rest | undefined): Promise<Rest> {
     const { stage, team, pin } = this.#moment;
-    const { git } = team.host;
     const commit = (place.branch === "" ? team.tags.get(pin) : team.heads.get(place.branch)) ?? "";
-    const ancestors = new Set([commit]);
-    for (const sha of ancestors) for (const parent of git.lookup(sha)?.parents ?? []) ancestors.add(parent);
     const said = new Map<string, Said>();
     for (const it of team.merged) if (it.number !== 0) said.set(it.name, await this.#said(place, it));
     const live = stage.fleet.runs(clusters[0], place.name).get(place.app);
-    const hasLeft = before !== undefined && !ancestors.has(before.commit);
+    const hasLeft = before !== undefined && !this.#ancestors(commit).has(before.commit);
     return {
       commit,
       wanted: await this.#markers(place, commit),
       running: live === undefined ? new Set() : await this.#markers(place, live.sha),
-      ran: await Promise.all(stage.fleet.ran(place.name).map((sha) => this.#markers(place, sha))),
-      arrived: new Set(team.merged.filter((it) => ancestors.has(it.commit)).map((it) => it.name)),
+      ran: await Promise.all(
+        stage.fleet
+          .ran(place.name)
+          .map(async (sha) => ({ markers: await this.#markers(place, sha), arrived: this.#arrived(sha) })),
+      ),
+      arrived: this.#arrived(commit),
       left: hasLeft ? { status: await this.#status(place, before.commit) } : undefined,
       said,
       webhooks: await this.#webhooks(place),
     };
+  }
+
+  #ancestors(commit: string): ReadonlySet<string> {
+    const ancestors = new Set([commit]);
+    for (const sha of ancestors)
+      for (const parent of this.#moment.team.host.git.lookup(sha)?.parents ?? []) ancestors.add(parent);
+    return ancestors;
+  }
+
+  #arrived(commit: string): ReadonlySet<string> {
+    const ancestors = this.#ancestors(commit);
+    return new Set(this.#moment.team.merged.filter((it) => ancestors.has(it.commit)).map((it) => it.name));
   }
 
   async #said(place: Place, merged: Merged): Promise<Said> {

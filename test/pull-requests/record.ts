@@ -51,9 +51,10 @@ export interface Rest {
   /** The commit that its branch or pin names, and the markers in its tree. */
   readonly commit: string;
   readonly wanted: Markers;
-  /** The markers in the tree that the clusters run, and in each tree that they have run so far. */
+  /** The markers in the tree that the clusters run. */
   readonly running: Markers;
-  readonly ran: readonly Markers[];
+  /** Each commit whose tree they have run so far, oldest first. */
+  readonly ran: readonly { readonly markers: Markers; readonly arrived: ReadonlySet<string> }[];
   /** The names of the merges whose commit is `commit` or one of its ancestors, by git. */
   readonly arrived: ReadonlySet<string>;
   /** Set if the round moved the pin to a commit that does not descend from the former one: the status of the former. */

@@ -9,6 +9,8 @@ export interface Standing {
   readonly runs: boolean;
   readonly hasRun: boolean;
   readonly isWanted: boolean;
+  /** It is a promotion, and a commit that contains it has run, perhaps after a part was reverted. Only its row can say that. */
+  readonly hasRunInPart: boolean;
   /** The index of the rest since which it has been wanted, if its arrival changed the files here. Then it must be told. */
   readonly owedSince: number | null;
   /** A cherry-pick brought its change. Only the comment says so. */
@@ -31,12 +33,19 @@ export function standingOf({ app, merged, rests }: GitRepoRecord, request: Merge
   const hasEverArrived = rests.some((rest) => [request.name, ...copies, ...carriers].some((it) => rest.arrived.has(it)));
   // Only a change has a marker of its own. For the others, the same files can be there without them.
   const isOwn = touches && request.kind === "change";
-  const hasRun = (isOwn || hasEverArrived) && now.ran.some(holdsIn);
+  const hasRun = (isOwn || hasEverArrived) && now.ran.some((it) => holdsIn(it.markers));
   const isPromoted = request.kind === "promote" && hasArrived && hasRun;
+  // A sound change has run, and its revert came together with the revert of that.
+  const fromFirstRun = now.ran.slice(now.ran.findIndex((it) => holdsIn(it.markers)));
+  const hasChangedNothing =
+    adds.length > 0 && fromFirstRun.every((it) => holdsIn(it.markers)) && !fromFirstRun[0]!.arrived.has(request.name);
+  const healthy = rests.filter((it) => !isBroken(it.wanted));
   const since = (names: readonly string[]) => {
     const isHere = (rest: Rest) => holdsIn(rest.wanted) && names.some((it) => rest.arrived.has(it));
     const before = rests.findLastIndex((it) => !isHere(it));
-    return touches && isHere(now) && !holdsIn(rests[before]!.wanted) ? before + 1 : null;
+    // A promotion is told once. A change of it that is restored later comes with another promotion.
+    const isAgain = request.kind === "promote" && rests[before]!.arrived.has(request.name);
+    return touches && isHere(now) && !holdsIn(rests[before]!.wanted) && !isAgain ? before + 1 : null;
   };
   return {
     touches,
@@ -45,7 +54,8 @@ export function standingOf({ app, merged, rests }: GitRepoRecord, request: Merge
     runs: isPromoted || (hasRun && holdsIn(now.running)),
     hasRun,
     isWanted: holdsIn(now.wanted),
-    owedSince: since([request.name]),
+    hasRunInPart: request.kind === "promote" && [...now.ran, ...healthy].some((it) => it.arrived.has(request.name)),
+    owedSince: request.kind === "revert" && hasChangedNothing ? null : since([request.name]),
     isOwedAsCopy: since(copies) !== null,
     breaks: isBroken(adds),
     holdsIn,

@@ -1,6 +1,6 @@
 import { pickedShas } from "./copies.ts";
 import type { CommitNode, PullRequest } from "./relation.ts";
-import { type DescribedCommit, type Revert, mergeOf, revertedIn } from "./reverts.ts";
+import { type DescribedCommit, type Revert, mergeOf, nameOf, revertedIn } from "./reverts.ts";
 
 /** A merged pull request, from which a commit was picked. */
 export interface Original {
@@ -72,7 +72,7 @@ function copiedPullRequests({
     const [last, original] = [copies.at(-1), entries[0]?.[1]];
     if (last === undefined || original === undefined) return [];
     const isWhole = original.wholes.some((shas) => shas.length > 0 && shas.every((it) => copyOf.has(it)));
-    const name = last.pullRequest ? `${sign}${last.pullRequest.number}` : last.sha.slice(0, 7);
+    const name = nameOf(last, sign);
     const copy = { of: original.pullRequest.mergeCommit, commit: last.sha, name, ...(!isWhole && { isPartial: true as const }) };
     const standsOn = [copy.of, ...copies.flatMap((it) => [it.sha, mergeOf(it), ...mergesBringing(it.sha, commits)])];
     return [{ pullRequest: { ...original.pullRequest, mergeCommit: last.sha, copy }, standsOn }];

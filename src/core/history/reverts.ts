@@ -23,6 +23,8 @@ export interface DescribedCommit {
   readonly ownCommits?: readonly OwnCommit[];
   /** For a merge commit before the range: the commits that it brought. In the range, the parents tell that. */
   readonly brought?: readonly string[];
+  /** Later pull requests that ended with this very commit, because they brought it to another branch by a fast-forward. */
+  readonly promotions?: readonly { readonly pullRequest: PullRequest; readonly mergedMs: number }[];
 }
 
 export type OwnCommit = Pick<DescribedCommit, "sha" | "parents" | "message">;
@@ -64,16 +66,23 @@ export function isNamed(named: Named, { sha, pullRequest }: Pick<DescribedCommit
   return typeof named === "string" ? sha.startsWith(named) : pullRequest?.number === named && pullRequest.mergeCommit === sha;
 }
 
+interface Reverted {
+  readonly reverts: readonly Revert[];
+  /** The earlier pull requests that a revert of their revert has restored. */
+  readonly restored: readonly PullRequest[];
+  /** The commit that has undone each commit, also one that is only a part of a pull request. */
+  readonly undoers: ReadonlyMap<string, DescribedCommit>;
+}
+
 /**
- * Finds what is undone after the commits of `range`, and the earlier pull requests that a revert of their revert has restored.
- * `earlier` has the commits before the range that reverts name, with the other commits of their pull requests. Both lists are
+ * Finds what is undone after the commits of `range`. `earlier` has the commits before the range that reverts name, with the other commits of their pull requests. Both lists are
  * oldest first.
  */
 export function revertedIn(
   range: readonly DescribedCommit[],
   earlier: readonly DescribedCommit[] = [],
   pullRequestSign = "#",
-): { readonly reverts: readonly Revert[]; readonly restored: readonly PullRequest[] } {
+): Reverted {
   const changes = changesOf(range, earlier);
   const undoneBy = new Map<Change, Change>();
   const sparedBy = new Map<Change, Change>();
@@ -97,12 +106,12 @@ export function revertedIn(
     const { sha, pullRequest } = change.commit;
     const by = undoerOf(change)?.commit;
     if (by === undefined || mergeOf(by) === sha) return [];
-    const byName = by.pullRequest ? `${pullRequestSign}${by.pullRequest.number}` : by.sha.slice(0, 7);
-    return [{ commit: sha, by: mergeOf(by), byName, ...(pullRequest && { pullRequest }) }];
+    return [{ commit: sha, by: mergeOf(by), byName: nameOf(by, pullRequestSign), ...(pullRequest && { pullRequest }) }];
   });
   const isBack = (it: Change) =>
     undoerOf(it) === undefined && it.wholes().some((whole) => whole.length > 0 && whole.every((part) => sparedBy.has(part)));
-  return { reverts, restored: landed.filter((it) => it.isEarlier && isBack(it)).flatMap((it) => it.commit.pullRequest ?? []) };
+  const restored = landed.filter((it) => it.isEarlier && isBack(it)).flatMap((it) => it.commit.pullRequest ?? []);
+  return { reverts, restored, undoers: new Map([...undoneBy].map(([target, by]) => [target.commit.sha, by.commit])) };
 }
 
 /** A commit on the branch, or one that a squash has taken in. */
@@ -137,11 +146,12 @@ function changesOf(range: readonly DescribedCommit[], earlier: readonly Describe
   const changes = [...earlier.map((it) => changeOf(it, true)), ...range.map((it) => changeOf(it, false))];
   const bySha = new Map(changes.map((it) => [it.commit.sha, it]));
   const inRange = new Map(range.map((it) => [it.sha, it]));
-  const byMerge = Map.groupBy(changes, (it) => mergeOf(it.commit));
+  // A promotion by fast-forward ends with the last commit of another pull request, but its pushed commits are no part of that one.
+  const byMerge = Map.groupBy(changes, ({ commit }) => `${mergeOf(commit)} ${commit.pullRequest?.number}`);
   return changes.flatMap((change) => {
     const { commit, isEarlier } = change;
     const { sha, pullRequest = null, ownCommits = [] } = commit;
-    const parts = (byMerge.get(sha) ?? []).filter(isPlain);
+    const parts = (byMerge.get(`${sha} ${pullRequest?.number}`) ?? []).filter(isPlain);
     let own = ownCommits.map((it) => changeOf({ ...it, pullRequest }, isEarlier)).filter(isPlain);
     // A fast-forward has put the commits themselves on the branch.
     if (ownCommits.some((it) => it.sha === sha)) own = [];
@@ -182,6 +192,11 @@ export function sideOf({ parents }: CommitNode, commits: ReadonlyMap<string, Com
 /** The commit with which this one reached the branch. */
 export function mergeOf({ sha, pullRequest }: DescribedCommit): string {
   return pullRequest?.mergeCommit ?? sha;
+}
+
+/** For people: "#2", or a short SHA. */
+export function nameOf({ sha, pullRequest }: DescribedCommit, pullRequestSign: string): string {
+  return pullRequest ? `${pullRequestSign}${pullRequest.number}` : sha.slice(0, 7);
 }
 
 export function subjectOf({ message }: OwnCommit): string {

@@ -26,10 +26,11 @@ export interface CommentRow {
   readonly isSwitched?: true;
   /** Set if the pull request came as a copy, or as a part of an application. `name` needs no escaping. */
   readonly deployedAs?: Pick<Copy, "name" | "isPartial">;
-  /** The pull requests that were told of this row's failure, or that share its success with others. */
-  readonly named?: readonly Pick<NamedPullRequest, "number" | "sharedWith">[] | undefined;
-  /** Set in the row of one pull request, from `named`. Never stored. */
+  /** The pull requests that were told of this row's failure, or whose success needs more words. */
+  readonly named?: readonly Pick<NamedPullRequest, "number" | "sharedWith" | "revertedInPartBy">[] | undefined;
+  /** These two are set in the row of one pull request, from `named`. Never stored. */
   readonly sharedWith?: string | undefined;
+  readonly revertedInPartBy?: string | undefined;
   /** The numbers of the pull requests whose own change has this outcome. Absent if there are none. */
   readonly owners?: readonly number[] | undefined;
   /** What the rollout does to the bundles. Only `owners` are shown it: to others it is the change of a later commit. */

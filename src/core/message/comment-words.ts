@@ -20,6 +20,8 @@ function stateWords(row: CommentRow): string {
       // Our own words. Escaping would keep "#2" from becoming a link.
       return `↩️ ${row.headline ?? "Reverted"}`;
     case "deployed":
+      if (row.revertedInPartBy !== undefined && !isUnchanged(row))
+        return `⚠️ ${headline || "Deployed"}, but ${row.revertedInPartBy} reverted a part of it`;
       return isUnchanged(row)
         ? `➖ ${headline.replace(/^Deployed/, "No changes") || "No changes"}`
         : `✅ ${headline || "Deployed"}`;

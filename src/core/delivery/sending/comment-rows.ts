@@ -91,11 +91,10 @@ export function commentRows(
   const finished = (row: CommentRow, of: StreamState, arrival: Arrival): CommentRow => {
     const name = sourceNameIn(of.identity.subject);
     const deployedAs = arrival.copy ?? (name === undefined ? undefined : { name });
-    const sharedWith = row.named?.find((it) => it.number === number)?.sharedWith;
     const own = rowOnPullRequest(row, of, { ...arrival, message, number });
-    const isShared = sharedWith !== undefined && own.state === row.state;
+    const { number: _number, ...words } = row.named?.find((it) => it.number === number && own.state === row.state) ?? { number };
     const earlier = of.touched.includes(number) && { mayHaveChangedEarlier: true as const };
-    const named = { ...own, ...(deployedAs && { deployedAs }), ...(isShared && { sharedWith }), ...earlier };
+    const named = { ...own, ...(deployedAs && { deployedAs }), ...words, ...earlier };
     return withLink(withOwnChange(named, of, number), of);
   };
   const others = siblings.flatMap((other) => {

@@ -35,10 +35,14 @@ function keptHeadline({ changes }: MessageRollout): Pick<CommentRow, "headline">
 
 /** The value of `CommentRow.named`. */
 export function namedIn({ event, pullRequests }: Message): Pick<CommentRow, "named"> {
-  const kept = event === "GitRepoFailed" ? pullRequests : pullRequests.filter((it) => event === "GitRepoReady" && it.sharedWith);
-  return kept.length === 0
-    ? {}
-    : { named: kept.map(({ number, sharedWith }) => ({ number, ...(sharedWith && { sharedWith }) })) };
+  const named = pullRequests
+    .filter((it) => event === "GitRepoFailed" || (event === "GitRepoReady" && (it.sharedWith ?? it.revertedInPartBy)))
+    .map(({ number, sharedWith, revertedInPartBy }) => ({
+      number,
+      ...(sharedWith && { sharedWith }),
+      ...(revertedInPartBy && { revertedInPartBy }),
+    }));
+  return named.length === 0 ? {} : { named };
 }
 
 /** The values of `CommentRow.owners` and `changes`. */

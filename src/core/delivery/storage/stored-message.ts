@@ -38,6 +38,7 @@ const pullRequest = z.looseObject({
   isPreview: z.literal(true).optional(),
   part: z.enum(["own", "none"]).optional(),
   sharedWith: text.optional(),
+  revertedInPartBy: text.optional(),
 } satisfies Shape<Omit<NamedPullRequest, "folders">>);
 
 export const storedRevert = z.object({
@@ -220,7 +221,7 @@ export const storedRow = z.looseObject({
   isDrift: z.literal(true).optional(),
   replaced: text.optional(),
   isSwitched: z.literal(true).optional(),
-  named: z.array(z.object({ number, sharedWith: text.optional() })).optional(),
+  named: z.array(z.object({ number, sharedWith: text.optional(), revertedInPartBy: text.optional() })).optional(),
   owners: z.array(number).optional(),
   changes: storedChanges.optional(),
   previewOf: pullRequest.optional(),
@@ -232,4 +233,6 @@ export const storedRow = z.looseObject({
   failureMessage: text,
   changed: z.boolean(),
   updatedMs: number,
-} satisfies Shape<Omit<CommentRow, "deployedAs" | "sharedWith" | "isAlarming" | "mayHaveChangedEarlier" | "link">>);
+} satisfies Shape<
+  Omit<CommentRow, "deployedAs" | "sharedWith" | "revertedInPartBy" | "isAlarming" | "mayHaveChangedEarlier" | "link">
+>);

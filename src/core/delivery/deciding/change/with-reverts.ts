@@ -45,7 +45,12 @@ function withUndone(message: Message, reading: Reading, knowledge: Knowledge): M
   // A pull request that was deployed earlier hears of its revert only from the GitRepos that the revert changes.
   const isTold = (it: Revert) => named.has(it.commit) || (message.isUnchanged !== true && isHere(it));
   const reverts = (knowledge.reverts?.(base, head) ?? []).filter(isTold);
-  if (reverts.length === 0) return message;
+  // The message has its pull requests from parts of the range, which do not know the later reverts.
+  const inPart = new Map(merged.map((it) => [it.number, it.revertedInPartBy]));
+  const marked = pullRequests.map((it) =>
+    it.revertedInPartBy === inPart.get(it.number) ? it : { ...it, revertedInPartBy: inPart.get(it.number) },
+  );
+  if (reverts.length === 0) return { ...message, pullRequests: marked };
   const undone = new Set(reverts.map((it) => it.commit));
   const isLeft = (it: PullRequest) => !undone.has(it.mergeCommit);
   const isBystander = bystanderTest(message, { pullRequests: merged, reverts }, knowledge);
@@ -54,7 +59,7 @@ function withUndone(message: Message, reading: Reading, knowledge: Knowledge): M
   );
   return {
     ...message,
-    pullRequests: pullRequests.filter(isLeft),
+    pullRequests: marked.filter(isLeft),
     arrivedPullRequests: arrivedPullRequests?.filter(isLeft),
     fates: fates.map((it): Fate => (isSuccess(it) && undone.has(it.commit) ? { ...it, fate: "reverted" } : it)),
     ...(!repeatsMessage && { reverts: told }),
