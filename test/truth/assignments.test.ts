@@ -165,3 +165,17 @@ test.each([
   if (hasMoved) fleet.moveBranch();
   expect(fleet.pass(10_000).phase).toBe(phase);
 });
+
+test("what a Job with the old commit's name wrote is the new revision's change, also if it is seen late", () => {
+  const fleet = new JudgedFleet(2);
+  fleet.editGitRepo({ observedGeneration: 1 });
+  fleet.pass(100);
+  fleet.push("second");
+  fleet.tick(100);
+  const id = "content:second";
+  fleet.set("c0", { commit: shaOf("first"), deploymentId: id, stagedDeploymentId: id, appliedDeploymentId: id });
+  fleet.tick(100);
+  fleet.set("c0", { commit: shaOf("second") });
+  const { phase, changed, isChangeInherited } = fleet.pass(minuteMs);
+  expect({ phase, changed, isChangeInherited }).toEqual({ phase: "ready", changed: true, isChangeInherited: undefined });
+});

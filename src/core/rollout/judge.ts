@@ -84,7 +84,7 @@ function judgeScope(scope: Scope, tally: Tally, alarm: Alarm): Judgement {
       bundles: view.bundles.size,
       changed: change !== "none",
       ...(change === "inherited" && { isChangeInherited: true }),
-      ...(memory.mayHaveComeEarlier && { mayHaveComeEarlier: true }),
+      ...(memory.unconfirmedCommit !== "" && { mayHaveComeEarlier: true }),
       startedMs: memory.startedMs,
       wanted: isWanted(memory, view.gitRepo),
       ...(former !== undefined && { former }),

@@ -12,14 +12,9 @@ function begin(memory: RolloutMemory, commit: string, isConfirmed: boolean, now:
 }
 
 test.each<[string, commit: string, isConfirmed: boolean, Partial<RolloutMemory>]>([
-  ["another commit", "b", true, { commitMs: 9, isChangedEverywhere: false, mayHaveComeEarlier: false }],
-  [
-    "a commit that the last Job may have cloned",
-    "b",
-    false,
-    { commitMs: 9, isChangedEverywhere: true, mayHaveComeEarlier: true },
-  ],
-  ["the same commit", "a", true, { commitMs: 1, isChangedEverywhere: true, mayHaveComeEarlier: false }],
+  ["another commit", "b", true, { commitMs: 9, isChangedEverywhere: false, unconfirmedCommit: "" }],
+  ["a commit that the last Job may have cloned", "b", false, { commitMs: 9, isChangedEverywhere: true, unconfirmedCommit: "a" }],
+  ["the same commit", "a", true, { commitMs: 1, isChangedEverywhere: true, unconfirmedCommit: "" }],
 ])("an attempt at %s takes over no proof", (_name, commit, isConfirmed, expected) => {
   const memory = { ...begin(newMemory(), "a", true, 1), isChangedEverywhere: true, hasMetRule: true };
   noteApplied(memory, [], 2);

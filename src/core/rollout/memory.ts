@@ -44,8 +44,8 @@ interface Fields {
   readonly removed: { readonly clusters: Map<string, Place>; readonly bundles: Set<string> };
   /** True if something changed, but a restart has lost on which clusters. */
   isChangedEverywhere: boolean;
-  /** See `Rollout.mayHaveComeEarlier`. The streams' journals store it. */
-  mayHaveComeEarlier: boolean;
+  /** The commit before this one, if its Job may have cloned this one; else "". See `Rollout.mayHaveComeEarlier`. */
+  unconfirmedCommit: string;
   /** The first of the Jobs that failed alike before this rollout; null if the last Job succeeded. */
   failedJob: { readonly commit: string; readonly cause: string; readonly sinceMs: number } | null;
   /** True once the whole rule held. Later changes do not belong to the rollout. */
@@ -130,7 +130,7 @@ export function newMemory(rule: ReadyRule = readyRule): RolloutMemory {
     commitMs: Infinity,
     removed: { clusters: new Map(), bundles: new Set() },
     isChangedEverywhere: false,
-    mayHaveComeEarlier: false,
+    unconfirmedCommit: "",
     failedJob: null,
     progressMs: 0,
     job: { ...noJob },
@@ -168,7 +168,7 @@ export function beginAttempt(
     if (isConfirmed) memory.removed.clusters.clear();
     memory.removed.bundles.clear();
     memory.isChangedEverywhere &&= !isConfirmed;
-    memory.mayHaveComeEarlier = !isConfirmed && from !== "";
+    memory.unconfirmedCommit = isConfirmed ? "" : from;
     memory.commitMs = now;
   }
   Object.assign(memory, unproven, next, { startedMs: now, progressMs: now });

@@ -142,8 +142,10 @@ function assign(
   if (!isNewWork && assignment.wantedId === wantedId) return { isNewWork };
   const ids = { wantedId, givenId, key: assignmentKey(name, wantedId, givenId) };
   const isCurrent = label === memory.key?.commit;
+  // The work of an unconfirmed Job passes to the next commit (`carryOver`), also if it is seen only after that commit.
+  const author = label === memory.unconfirmedCommit ? (memory.key?.commit ?? label) : label;
   // A change after the whole rule held (a cluster that joins) does not belong to the rollout.
-  const changedBy = isCurrent && memory.hasMetRule ? assignment.changedBy : label;
+  const changedBy = isCurrent && memory.hasMetRule ? assignment.changedBy : author;
   if (isFirst) {
     const { assignments, troubles } = memory.recalled;
     const { trouble, ...recalled } = assignments.get(ids.key) ?? { changedBy, trouble: troubles.get(uid.slice(0, 8)) };
