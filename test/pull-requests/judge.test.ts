@@ -68,6 +68,7 @@ describe("the judge", () => {
     ["a red row for another's mistake", "blame", "cart", 3, says("good", row("❌ Failed"))],
     ["a failure that outlasts its revert", "revert", "cart", 4, says("broken-2", row("❌ Failed"))],
     ["the wrong revert", "revert", "cart", 4, says("broken-2", row("↩️ Reverted by #1"))],
+    ["a part that nobody reverted", "revert", "cart", 4, says("good", row("⚠️ Deployed, but #3 reverted a part of it"))],
     ["talk of a rewrite", "rollback", "cart-production", 5, says("good", row("⚠️ History was rewritten: now 1d0c3e2"))],
     ["a rollback that is sent as a success", "rollback", "cart-production", 5, sends({})],
     ["a withdrawn release that stays green", "rollback", "cart-production", 5, () => ({ left: { status: success } })],

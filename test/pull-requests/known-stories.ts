@@ -182,6 +182,71 @@ export const timedStories: Readonly<Record<string, Story>> = {
       [revert("undo-one", "git", "merge"), { kind: "pause", ms: 8_000 }, change("broken-cart", "cart", "squash")],
     ],
   },
+  // Production tells "one" when the GitRepo of pay has long forgotten that commit.
+  "promoted-much-later": {
+    ...trunk,
+    flow: "promotion",
+    rounds: [
+      [change("one", "cart", "squash")],
+      ...["a", "b", "c", "d", "e"].flatMap((it) => [
+        [change(`pay-${it}`, "pay", "squash")],
+        [change(`cart-${it}`, "cart", "squash")],
+      ]),
+      [{ kind: "promote", name: "promotion", method: "merge" }],
+    ],
+  },
+  // The first step back changes nothing for pay, and the second takes "one" away.
+  "two-steps-back": {
+    ...trunk,
+    flow: "release",
+    rounds: [
+      [change("one", "pay", "squash"), { kind: "branch", name: "release-2" }, ...release("v2.0.0", "release-2")],
+      [change("two", "cart", "squash"), { kind: "branch", name: "release-3" }, ...release("v3.0.0", "release-3")],
+      [{ kind: "pin", tag: "v2.0.0" }],
+      [{ kind: "pin", tag: "v1.0.0" }],
+    ],
+  },
+  // Fleet comes to v3.0.0 from v1.0.0, so what that changes for pay is not the work of "two".
+  "taken-back-twice": {
+    ...trunk,
+    flow: "release",
+    rounds: [
+      [change("one", "pay", "squash"), { kind: "branch", name: "release-2" }, ...release("v2.0.0", "release-2")],
+      [{ kind: "pin", tag: "v1.0.0" }],
+      [change("two", "cart", "squash"), { kind: "branch", name: "release-3" }, ...release("v3.0.0", "release-3")],
+      [{ kind: "pin", tag: "v1.0.0" }],
+    ],
+  },
+  // "one" has never had a success of its own when the last pin brings it back.
+  "pin-back-to-before-revert": {
+    ...trunk,
+    flow: "release",
+    unchanged: "report",
+    rounds: [
+      [
+        change("one", "pay", "squash"),
+        change("two", "cart", "squash"),
+        { kind: "branch", name: "release-2" },
+        ...release("v2.0.0", "release-2"),
+      ],
+      [{ kind: "pin", tag: "v1.0.0" }],
+      [revert("one", "git", "squash"), { kind: "branch", name: "release-3" }, ...release("v3.0.0", "release-3")],
+      [{ kind: "pin", tag: "v2.0.0" }],
+    ],
+  },
+  // The next release has the original of the backport, and nothing else for cart.
+  "backport-overtaken": {
+    ...trunk,
+    flow: "release",
+    rounds: [
+      [
+        change("fix", "cart", "squash"),
+        { kind: "pick", name: "backport", of: "fix", into: "release-1", method: "merge" },
+        ...release("v1.0.1", "release-1"),
+      ],
+      [{ kind: "branch", name: "release-2" }, ...release("v2.0.0", "release-2")],
+    ],
+  },
   "pin-back-over-revert": {
     ...trunk,
     flow: "release",

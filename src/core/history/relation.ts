@@ -47,6 +47,8 @@ export interface PullRequest {
    * to `withFolders` that brings or reverts several pull requests, and only if the host listed every file. A message never has them.
    */
   readonly folders?: readonly string[] | undefined;
+  /** Set if it was merged before the range, and the range has both its revert and the revert of that. */
+  readonly isBackAtOnce?: true | undefined;
   /** Set if the range has undone some of the commits that it brought: "#5", or a short SHA. Our own text. */
   readonly revertedInPartBy?: string | undefined;
   /** Set if the range has only a copy of the pull request. `mergeCommit` is then the copy's commit. */

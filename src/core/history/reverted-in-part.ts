@@ -1,5 +1,5 @@
 import type { PullRequest } from "./relation.ts";
-import { type DescribedCommit, nameOf, sideOf } from "./reverts.ts";
+import { type DescribedCommit, mergeOf, nameOf, sideOf } from "./reverts.ts";
 
 interface Undone {
   /** The commit that has undone each commit, by its SHA. See `revertedIn`. */
@@ -16,7 +16,7 @@ export function revertedInPart(range: readonly DescribedCommit[], { undoers, sig
   if (undoers.size === 0) return names;
   for (const [{ number }, shas] of carriedBy(range)) {
     const carried = new Set(shas);
-    const by = shas.map((it) => undoers.get(it)).find((it) => it && !carried.has(it.sha) && it.pullRequest?.number !== number);
+    const by = shas.map((it) => undoers.get(it)).find((it) => it && !carried.has(it.sha) && !carried.has(mergeOf(it)));
     if (by !== undefined) names.set(number, nameOf(by, sign));
   }
   return names;

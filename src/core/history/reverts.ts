@@ -23,7 +23,7 @@ export interface DescribedCommit {
   readonly ownCommits?: readonly OwnCommit[];
   /** For a merge commit before the range: the commits that it brought. In the range, the parents tell that. */
   readonly brought?: readonly string[];
-  /** Later pull requests that ended with this very commit, because they brought it to another branch by a fast-forward. */
+  /** The pull requests that ended with this very commit, because they brought it to another branch by a fast-forward. */
   readonly promotions?: readonly { readonly pullRequest: PullRequest; readonly mergedMs: number }[];
 }
 
@@ -110,7 +110,10 @@ export function revertedIn(
   });
   const isBack = (it: Change) =>
     undoerOf(it) === undefined && it.wholes().some((whole) => whole.length > 0 && whole.every((part) => sparedBy.has(part)));
-  const restored = landed.filter((it) => it.isEarlier && isBack(it)).flatMap((it) => it.commit.pullRequest ?? []);
+  const back =
+    range.length === 0 ? [] : landed.filter((it) => it.isEarlier && isBack(it)).flatMap((it) => it.commit.pullRequest ?? []);
+  const undoneBefore = new Set(back.length === 0 ? [] : revertedIn([], earlier).reverts.map((it) => it.commit));
+  const restored = back.map((it): PullRequest => (undoneBefore.has(it.mergeCommit) ? it : { ...it, isBackAtOnce: true }));
   return { reverts, restored, undoers: new Map([...undoneBy].map(([target, by]) => [target.commit.sha, by.commit])) };
 }
 

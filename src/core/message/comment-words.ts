@@ -8,9 +8,10 @@ import { sharing } from "./pull-request-view.ts";
 /** `✅ Deployed`, in Markdown. */
 export function stateLabel(row: CommentRow): string {
   const { deployedAs } = row;
-  if (deployedAs === undefined) return stateWords(row) + sharing(row.sharedWith);
-  if (deployedAs.isPartial !== true) return `${stateWords(row)} (as ${deployedAs.name})`;
-  return `${stateWords(row).replace("✅", "⚠️")} (only some commits, as ${deployedAs.name})`;
+  const shared = sharing(row.sharedWith);
+  if (deployedAs === undefined) return stateWords(row) + shared;
+  if (deployedAs.isPartial !== true) return `${stateWords(row)} (as ${deployedAs.name})${shared}`;
+  return `${stateWords(row).replace("✅", "⚠️")} (only some commits, as ${deployedAs.name})${shared}`;
 }
 
 function stateWords(row: CommentRow): string {

@@ -103,7 +103,7 @@ export function reportedMoves({
 function reportedPullRequests(pullRequests: readonly PullRequest[]): readonly PullRequest[] {
   return pullRequests
     .slice(0, limits.pullRequestsMax)
-    .map((it) => ({ ...it, title: cut(it.title, titleMax), folders: undefined }));
+    .map((it) => ({ ...it, title: cut(it.title, titleMax), folders: undefined, isBackAtOnce: undefined }));
 }
 
 function reportedRollout(rollout: Rollout, event: EventType): MessageRollout {

@@ -23,6 +23,7 @@ export function withPullRequests(given: readonly Candidate[], branch: string): r
   const commits = withMergedSides(given);
   const shas = new Set(commits.map((it) => it.sha));
   const all = commits.flatMap((it) => it.requests);
+  const targets = new Set(all.map((it) => it.target));
   const onTheWay = new Set([branch]);
   for (const target of onTheWay) for (const it of all) if (it.target === target) onTheWay.add(it.source);
   return commits.map(({ requests, ...commit }) => {
@@ -31,7 +32,9 @@ export function withPullRequests(given: readonly Candidate[], branch: string): r
       .filter((it) => !hasLeft(it, branch))
       .sort((one, other) => one.mergedMs - other.mergedMs || one.pullRequest.number - other.pullRequest.number);
     if (first === undefined) return { ...commit, pullRequest: null, mergedMs: 0 };
-    const promotions = later
+    // A promotion is the first to have a commit that was pushed without a pull request.
+    const isPromotion = targets.has(first.source) && first.pullRequest.headSha === commit.sha;
+    const promotions = (isPromotion ? [first, ...later] : later)
       .filter((it) => it.pullRequest.mergeCommit === commit.sha && (branch === "" || onTheWay.has(it.target)))
       .map(({ pullRequest, mergedMs }) => ({ pullRequest, mergedMs }));
     const { pullRequest, description, mergedMs } = first;

@@ -6,7 +6,7 @@ import { repositoryKeyOf } from "../../history/parse-repository.ts";
 import type { RelationOrUnknown } from "../../history/relation.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
 import type { Message, NamedPullRequest } from "../../message/message.ts";
-import { type Arrival, headlineOf, isOpen, namedIn, ownersIn, rowOnPullRequest, withOwnChange } from "./own-row.ts";
+import { type Arrival, headlineOf, isOpen, namedIn, ownersIn, rowOnPullRequest, withOwnChange, wordsFor } from "./own-row.ts";
 import { knownPart } from "../deciding/change/parts.ts";
 import { areOnOneHost } from "../../destination/account.ts";
 import { traitsOf } from "../../destination/traits.ts";
@@ -92,7 +92,7 @@ export function commentRows(
     const name = sourceNameIn(of.identity.subject);
     const deployedAs = arrival.copy ?? (name === undefined ? undefined : { name });
     const own = rowOnPullRequest(row, of, { ...arrival, message, number });
-    const { number: _number, ...words } = row.named?.find((it) => it.number === number && own.state === row.state) ?? { number };
+    const words = own.state === row.state && wordsFor(row, of, number);
     const earlier = of.touched.includes(number) && { mayHaveChangedEarlier: true as const };
     const named = { ...own, ...(deployedAs && { deployedAs }), ...words, ...earlier };
     return withLink(withOwnChange(named, of, number), of);
@@ -142,7 +142,7 @@ function siblingRow(other: StreamState, arrival: Arrival, number: number): Comme
   const isToldOfFailure = shown?.state === "failed" && shown.named?.some((it) => it.number === number) === true;
   const row = isToldOfFailure || isBeingReverted(other, shown, arrival) ? shown : lastRowAbout(other, arrival);
   if (row === null) return null;
-  const part = knownPart(other, { number, isIn: arrival.isIn });
+  const part = knownPart(other, { number, isIn: arrival.isIn, isReported: row.state !== "inProgress" });
   if (part === undefined)
     return row.changed || row.commit === arrival.mergeCommit ? row : { ...row, mayHaveChangedEarlier: true };
   // The plain words "Failed" and "In progress" would be taken for the state of this pull request's change.

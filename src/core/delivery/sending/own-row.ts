@@ -8,6 +8,7 @@ import { progress } from "../../message/progress.ts";
 import { asSeenByPullRequest } from "../../message/pull-request-view.ts";
 import { writeSentence } from "../../message/sentence.ts";
 import { standingOpening } from "../../message/standing-failure.ts";
+import { signOf } from "../deciding/change/parts.ts";
 import { sinceLastRun } from "../stream/journal.ts";
 import type { StreamState } from "../stream/stream.ts";
 
@@ -43,6 +44,23 @@ export function namedIn({ event, pullRequests }: Message): Pick<CommentRow, "nam
       ...(revertedInPartBy && { revertedInPartBy }),
     }));
   return named.length === 0 ? {} : { named };
+}
+
+/** What a row adds for one pull request. One that was told of an earlier failure shares this one with those that came since. */
+export function wordsFor(
+  { state, named, owners = [] }: CommentRow,
+  stream: StreamState,
+  number: number,
+): Pick<CommentRow, "sharedWith" | "revertedInPartBy"> {
+  const own = named?.find((it) => it.number === number);
+  if (own !== undefined) return { sharedWith: own.sharedWith, revertedInPartBy: own.revertedInPartBy };
+  if (state !== "failed" || owners.length === 0 || !stream.touched.includes(number)) return {};
+  return {
+    sharedWith: listNames(
+      owners.map((it) => `${signOf(stream)}${it}`),
+      owners.length,
+    ),
+  };
 }
 
 /** The values of `CommentRow.owners` and `changes`. */

@@ -39,7 +39,7 @@ const pullRequest = z.looseObject({
   part: z.enum(["own", "none"]).optional(),
   sharedWith: text.optional(),
   revertedInPartBy: text.optional(),
-} satisfies Shape<Omit<NamedPullRequest, "folders">>);
+} satisfies Shape<Omit<NamedPullRequest, "folders" | "isBackAtOnce">>);
 
 export const storedRevert = z.object({
   commit: text,

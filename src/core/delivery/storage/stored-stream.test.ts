@@ -58,3 +58,11 @@ test("a 'Removed' row is not stored, because after a downgrade 0.1.0 would drop 
   const row = { ...rowOf(sampleMessage("GitRepoReady")), state: "removed" } as const;
   expect(restoreStream(storeStream({ ...stream, sequence: 7, row }))).toMatchObject({ sequence: 7, row: null });
 });
+
+test("an earlier version kept no list of the pull requests that it told, so the list begins after its last row", () => {
+  const row = rowOf(sampleMessage("GitRepoReady"));
+  const stored = storeStream({ ...stream, destinationType: "pullRequestComment", row });
+  expect(restoreStream(stored)).toMatchObject({ touched: [], touchedSince: "" });
+  const upgraded = restoreStream(stored.replace('"touched":[],', ""));
+  expect(restoreStream(storeStream(upgraded!))).toMatchObject({ touched: [], touchedSince: row.commit });
+});

@@ -18,15 +18,20 @@ export interface Rows {
   readonly copies: readonly Copy[];
   /** The last pull requests that changed nothing here, so that another stream's edit does not give them this stream's row. */
   readonly untouched: readonly number[];
-  /** The last pull requests that changed something here. That stays true if they come again, restored or after their copy. */
+  /**
+   * The pull requests that were told of a change here, with the highest numbers, in ascending order. That stays true if they come
+   * again, restored or after their copy.
+   */
   readonly touched: readonly number[];
+  /** The commit after which `touched` begins, because an earlier version did not keep it. "": it begins with the stream. */
+  readonly touchedSince: string;
 }
 
 const change: Change<Rows> = changeStream;
 
 const rememberedCopiesMax = 50;
 const rememberedRevertsMax = 10;
-const rememberedTouchedMax = 50;
+const rememberedTouchedMax = 200;
 const rememberedUntouchedMax = 200;
 
 export function acknowledgeRow(stream: Rows, row: CommentRow, { isDeployed }: { isDeployed: boolean }): void {
@@ -34,11 +39,11 @@ export function acknowledgeRow(stream: Rows, row: CommentRow, { isDeployed }: { 
 }
 
 export function forgetRows(stream: Rows): void {
-  change(stream, { row: null, deployedRow: null, copies: [], untouched: [], touched: [] });
+  change(stream, { row: null, deployedRow: null, copies: [], untouched: [], touched: [], touchedSince: "" });
 }
 
-export function adoptRows(stream: Rows, { row, deployedRow, copies, untouched, touched }: Rows): void {
-  change(stream, { row, deployedRow, copies, untouched, touched });
+export function adoptRows(stream: Rows, { row, deployedRow, copies, untouched, touched, touchedSince }: Rows): void {
+  change(stream, { row, deployedRow, copies, untouched, touched, touchedSince });
 }
 
 /** Updates `reverts`. A pull request that a success names again is restored. */
@@ -59,12 +64,23 @@ export function rememberCopies(stream: Rows, { pullRequests, arrivedPullRequests
 }
 
 /** Updates `touched` and `untouched`. */
-export function rememberParts(stream: Rows & Attachment, { pullRequests, untouched = [] }: Message): void {
-  if (!traitsOf(stream.destinationType).keepsRow || pullRequests.length + untouched.length === 0) return;
-  const judged = new Set([...pullRequests.map((it) => it.number), ...untouched]);
-  const touched = pullRequests.filter((it) => it.part === "own").map((it) => it.number);
+export function rememberParts(stream: Rows & Attachment, message: Message): void {
+  if (!traitsOf(stream.destinationType).keepsRow) return;
+  const { pullRequests, arrivedPullRequests = [], reverts = [], untouched = [], isUnchanged } = message;
+  // The change of a rollback says nothing new about a pull request that comes back with it.
+  const named = [...pullRequests, ...arrivedPullRequests.filter((it) => !stream.untouched.includes(it.number))];
+  const { none = [], own = [] } = Object.groupBy(named, ({ part }) => part ?? (isUnchanged === true ? "none" : "own"));
+  const idle = new Set([...untouched, ...none.map((it) => it.number)]);
+  const reverted = reverts.flatMap((it) => it.pullRequest ?? []).filter((it) => !idle.has(it.number));
+  const touched = new Set([...own, ...reverted].map((it) => it.number));
+  if (idle.size + touched.size === 0) return;
   change(stream, {
-    untouched: [...stream.untouched.filter((it) => !judged.has(it)), ...untouched].slice(-rememberedUntouchedMax),
-    touched: [...new Set([...stream.touched, ...touched])].slice(-rememberedTouchedMax),
+    untouched: [...stream.untouched.filter((it) => !idle.has(it) && !touched.has(it)), ...idle].slice(-rememberedUntouchedMax),
+    touched: [...new Set([...stream.touched, ...touched])].sort((one, other) => one - other).slice(-rememberedTouchedMax),
   });
+}
+
+/** False if `touched` is full, and may have had this pull request. */
+export function wouldRemember({ touched }: Rows, number: number): boolean {
+  return touched.length < rememberedTouchedMax || number > (touched[0] ?? 0);
 }

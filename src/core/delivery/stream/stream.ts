@@ -94,6 +94,7 @@ export function newStream(identity: StreamIdentity): StreamState {
     copies: [],
     untouched: [],
     touched: [],
+    touchedSince: "",
     thread: null,
     conditionError: "",
     staleCommit: "",

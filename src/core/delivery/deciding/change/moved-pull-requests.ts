@@ -5,6 +5,7 @@ import type { EventType } from "../../../notification/rule.ts";
 import type { Knowledge } from "../knowledge.ts";
 import { type Parts, partsIn } from "./parts.ts";
 import type { Range, Seen } from "./spans.ts";
+import { wayBack } from "./way-back.ts";
 import { traitsOf } from "../../../destination/traits.ts";
 
 /** See the same fields of `Message`. */
@@ -88,7 +89,11 @@ export function arrivals(range: Omit<RolloutRange, "rolledBackFrom">, knowledge:
   const { told = whole.base } = range;
   const toTold = told === whole.base ? "same" : knowledge.relation(whole.base || origin || told, told);
   if (toTold === "unknownYet") return null;
-  const question = { ...range, pullRequestsIn: (span: Range) => pullRequestsIn(span, origin, knowledge) };
+  // A webhook knows what ran at the start of the range, and has heard of no revert since.
+  const isNews = (span: Range, it: PullRequest) =>
+    !traitsOf(range.rule.config.type).repeatsMessage || span.base !== whole.base || isMoved(it);
+  const lister = (span: Range) => pullRequestsIn(span, origin, knowledge)?.filter((it) => isNews(span, it)) ?? null;
+  const question = { ...range, pullRequestsIn: lister };
   if (told === whole.base || toTold === "behind") return partsIn({ ...question, range: whole }, knowledge);
   // The changes that failed before are still a part of the rollout, and may be why it fails again.
   const isBlame = event === "GitRepoFailed" && range.isStandingFailure !== true;
@@ -98,8 +103,19 @@ export function arrivals(range: Omit<RolloutRange, "rolledBackFrom">, knowledge:
 
 /** The pull requests of a range that no longer runs. Those that had changed nothing here lose nothing. */
 function departures(range: Range, outcome: RolloutRange, knowledge: Knowledge): Parts | null {
-  const lister = ({ base, head }: Range) => knowledge.pullRequests(base, head);
-  return partsIn({ ...outcome, range, isReportedAgain: true, pullRequestsIn: lister }, knowledge);
+  const lister = ({ base, head }: Range) => knowledge.pullRequests(base, head)?.filter(isMoved) ?? null;
+  const turns = turnsOnWay(range, outcome, knowledge);
+  return turns && partsIn({ ...outcome, range, turns, isReportedAgain: true, pullRequestsIn: lister }, knowledge);
+}
+
+/** A journal in which Fleet has gone straight from the start of the range to its end. */
+function turnsOnWay(range: Range, { turns }: Seen, knowledge: Knowledge): Seen["turns"] | null {
+  const way = wayBack(range, turns, knowledge);
+  return way && [{ commit: range.base, outcome: "ran", shows: "" }, ...way];
+}
+
+function isMoved({ isBackAtOnce }: PullRequest): boolean {
+  return isBackAtOnce !== true;
 }
 
 function pullRequestsIn({ base, head: commit }: Range, origin: string, knowledge: Knowledge): readonly PullRequest[] | null {
@@ -120,7 +136,11 @@ function arrivedWith(outcome: RolloutRange, knowledge: Knowledge): Parts | null 
   const isFirst = since === "" || (pullRequestBase === "" && since === commit);
   const relation = isFirst ? "ahead" : knowledge.relation(since, commit);
   if (relation === "unknownYet") return null;
-  return relation === "same" || relation === "behind" ? nobody : arrivals(outcome, knowledge);
+  if (relation === "same" || relation === "behind") return nobody;
+  // If the rollback has changed nothing here, nothing has arrived with it.
+  const isPlain = pullRequestBase === "" || outcome.turns.at(-1)?.change === "none";
+  const turns = isPlain ? outcome.turns : turnsOnWay({ base: pullRequestBase, head: commit }, outcome, knowledge);
+  return turns && arrivals({ ...outcome, turns }, knowledge);
 }
 
 /**
@@ -136,6 +156,11 @@ function departedWith(range: RolloutRange, knowledge: Knowledge): Departed | nul
   const relation = knowledge.relation(left, isBack ? rolledBackFrom : commit);
   if (relation === "unknownYet") return null;
   const lost = relation === "diverged" ? departures({ base: commit, head: left }, range, knowledge) : nobody;
+  if (lost === null) return null;
+  // The next release has the original of a backport, and so may change nothing for it.
+  const toOriginals = lost.named.map((it) => it.copy && knowledge.relation(it.copy.of, commit));
+  if (toOriginals.includes("unknownYet")) return null;
+  const pullRequests = lost.named.filter((_, index) => toOriginals[index] !== "same" && toOriginals[index] !== "ahead");
   const isSwitched = !isOfSameRef(visits, left, commit);
-  return lost && { commit: left, pullRequests: lost.named, ...(isSwitched && { isSwitched }) };
+  return { commit: left, pullRequests, ...(isSwitched && { isSwitched }) };
 }

@@ -5,6 +5,7 @@ import { listNames, shortSha } from "../../../message/names.ts";
 import type { EventType, Rule } from "../../../notification/rule.ts";
 import { traitsOf } from "../../../destination/traits.ts";
 import { type SeenCommit, unmarkedSeenCommitsMax } from "../../stream/journal.ts";
+import { wouldRemember } from "../../stream/rows.ts";
 import type { StreamState } from "../../stream/stream.ts";
 import type { Knowledge } from "../knowledge.ts";
 import { placing } from "./folders.ts";
@@ -55,7 +56,9 @@ export function partsIn(question: Question, knowledge: Knowledge): Parts | null 
   const batches = found.flatMap(({ span, pullRequests }) =>
     batchesOf(pullRequests ?? [], span, question).map((batch) => judged(batch, { change: span.change, sign }, knowledge)),
   );
-  const all = clearedWithCopies(lastOfEach(batches.flatMap((it) => it.pullRequests)), sign);
+  // Nothing has happened to a pull request whose revert and return changed nothing together.
+  const concerned = batches.flatMap((it) => it.pullRequests).filter((it) => it.isBackAtOnce !== true || it.part !== "none");
+  const all = clearedWithCopies(lastOfEach(concerned), sign);
   const { untouched = [], touched = [] } = Object.groupBy(all, (it) => (it.part === "none" ? "untouched" : "touched"));
   const isBlame = event === "GitRepoFailed" && !isStandingFailure && found.some(({ span }) => span.change !== "none");
   // Any change of the rollout may be the cause of its failure, so each hears of the others.
@@ -77,23 +80,37 @@ export function sharingBlame(
   return pullRequests.map((it) => (suspects.length > 1 && suspects.includes(it) ? withOthers(it, batch, signOf(rule)) : it));
 }
 
+interface Asked {
+  readonly number: number;
+  readonly isIn: (commit: string) => boolean;
+  /** True if the stream has reported the outcome of a commit that contains the pull request. */
+  readonly isReported: boolean;
+}
+
 /** What a stream has found earlier. passedOver: the stream names this pull request in no message. */
-export function knownPart(
-  { rule, journal: { turns }, touched, untouched }: StreamState,
-  { number, isIn }: { readonly number: number; readonly isIn: (commit: string) => boolean },
-): NamedPullRequest["part"] | "passedOver" {
+export function knownPart(stream: StreamState, { number, isIn, isReported }: Asked): NamedPullRequest["part"] | "passedOver" {
+  const {
+    rule,
+    journal: { turns },
+    touched,
+    untouched,
+  } = stream;
   if (rule === null) return undefined;
   if (touched.includes(number)) return "own";
   if (untouched.includes(number)) return rule.unchanged === "skip" ? "passedOver" : "none";
-  if (!turns.some((it) => it.change === "none" || isPassedOver(it, rule))) return undefined;
+  const since = stream.touchedSince || stream.origin;
+  if (isReported && since !== "" && wouldRemember(stream, number) && !isIn(since)) return "passedOver";
+  // The journal is short, and loses the order of its commits in a rollback. So it is asked last.
+  if (!turns.some((it) => (it.came ?? it).change === "none" || isPassedOver(it, rule))) return undefined;
   const first = turns.find((it) => it.change !== undefined && isIn(it.commit));
   if (first === undefined) return undefined;
-  // The oldest remembered commit also contains all pull requests before it, unless Fleet went back to one that lacks them.
-  if (first === turns[0] && (turns.length >= unmarkedSeenCommitsMax || turns.every((it) => isIn(it.commit)))) return undefined;
-  return isPassedOver(first, rule) ? "passedOver" : partBy(first.change);
+  // The oldest remembered commit also contains all pull requests before it, unless Fleet has gone back to one that lacks them.
+  if (first === turns[0] && (turns.length >= unmarkedSeenCommitsMax || isIn(turns.at(-1)?.commit ?? ""))) return undefined;
+  const { change } = first.came ?? first;
+  return isPassedOver({ ...first, change }, rule) ? "passedOver" : partBy(change);
 }
 
-function signOf({ account }: Rule): string {
+export function signOf({ account }: Pick<Rule, "account">): string {
   return hosts[account?.host ?? "github"].pullRequestSign;
 }
 
@@ -148,9 +165,11 @@ function judged(
 }
 
 function withOthers(pullRequest: NamedPullRequest, { pullRequests, pushed }: Batch, sign: string): NamedPullRequest {
-  if (pullRequest.copy !== undefined) return pullRequest;
   const others = pullRequests.filter((it) => it.number !== pullRequest.number && it.copy === undefined);
-  const names = [...others.map((it) => `${sign}${it.number}`), ...pushed.map(shortSha)];
+  // A cherry-picked original does not share anything with the pull request or the commit that brought its copy.
+  const names = [...others.map((it) => `${sign}${it.number}`), ...pushed.map(shortSha)].filter(
+    (it) => it !== pullRequest.copy?.name,
+  );
   return { ...pullRequest, sharedWith: names.length === 0 ? undefined : listNames(names, names.length) };
 }
 

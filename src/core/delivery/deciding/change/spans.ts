@@ -26,8 +26,7 @@ export interface Seen {
  * null: git history is missing.
  */
 export function spansOf(range: Range, seen: Seen, knowledge: Knowledge): readonly Span[] | null {
-  const turns = turnsIn(range, seen.turns, knowledge);
-  if (turns === null) return null;
+  const turns = turnsIn(range, seen.turns);
   const spans = divide(range, { ...seen, turns }, knowledge);
   const ends = spans.flatMap(({ base, head }) => [base, head]).filter((it) => it !== range.base && it !== range.head);
   const relations = ends.map((it) => knowledge.relation(it, range.head));
@@ -48,16 +47,9 @@ export function isTold({ outcome, shows }: SeenCommit, rule: Rule): boolean {
 }
 
 /** The commits that Fleet showed on the way from `base` to `head`. */
-function turnsIn({ base, head }: Range, turns: readonly SeenCommit[], knowledge: Knowledge): readonly SeenCommit[] | null {
+function turnsIn({ base, head }: Range, turns: readonly SeenCommit[]): readonly SeenCommit[] {
   const upToHead = turns.slice(0, turns.findIndex((it) => it.commit === head) + 1);
-  const baseIndex = turns.findIndex((it) => it.commit === base);
-  let start = baseIndex + 1;
-  // A commit to which Fleet has gone back stands last in the journal, so only git knows its former place.
-  if (base !== head && baseIndex >= upToHead.length) {
-    const relations = upToHead.map((it) => knowledge.relation(it.commit, base));
-    if (relations.includes("unknownYet")) return null;
-    start = relations.lastIndexOf("ahead") + 1;
-  }
+  const start = turns.findIndex((it) => it.commit === base) + 1;
   const [first, ...later] = upToHead.slice(start);
   if (first === undefined) return [];
   // The oldest commit of a full journal also stands for the forgotten ones, and those may have changed something.

@@ -8,6 +8,7 @@ import { traitsOf } from "../../../destination/traits.ts";
 import type { Journal } from "../../stream/journal.ts";
 import type { Knowledge } from "../knowledge.ts";
 import { placing } from "./folders.ts";
+import { wayBack } from "./way-back.ts";
 
 // Does a pull request's change still run? Git says that every later commit contains it, so only its reverts tell.
 
@@ -84,8 +85,9 @@ function withRevertsRolledBack(message: Message, reading: Reading, knowledge: Kn
   const { commit, rolledBackTo, pullRequests, arrivedPullRequests = [], reverts = [] } = message;
   if (traitsOf(reading.rule.config.type).repeatsMessage) return message;
   const merged = knowledge.pullRequests(rolledBackTo, commit);
-  if (merged === null) return null;
-  const isHere = changesHere(reading.journal.turns, reading.untouched, pullRequests);
+  const way = wayBack({ base: rolledBackTo, head: commit }, reading.journal.turns, knowledge);
+  if (merged === null || way === null) return null;
+  const isHere = changesHere(way, reading.untouched, pullRequests);
   const gone = (knowledge.reverts?.(rolledBackTo, commit) ?? []).filter(isHere);
   if (gone.length === 0) return message;
   const isBystander = bystanderTest(message, { pullRequests: merged, reverts: gone }, knowledge);
@@ -98,10 +100,13 @@ function withRevertsRolledBack(message: Message, reading: Reading, knowledge: Kn
   const undoneAgain = pullRequests
     .filter(isOlder)
     .map((it) => ({ commit: it.mergeCommit, by: rolledBackTo, byName, pullRequest: it }));
+  const back = restored.filter(isOlder).map(withoutFolders);
+  const marked = traitsOf(reading.rule.config.type).marksCommits ? back : [];
   return {
     ...message,
+    fates: [...message.fates, ...marked.map((it): Fate => ({ commit: it.mergeCommit, fate: "deployed", isRevised: true }))],
     pullRequests: pullRequests.filter((it) => !isOlder(it)),
-    arrivedPullRequests: [...arrivedPullRequests, ...restored.filter(isOlder).map(withoutFolders)],
+    arrivedPullRequests: [...arrivedPullRequests, ...back],
     reverts: [...reverts, ...undoneAgain],
   };
 }
@@ -113,6 +118,7 @@ function changesHere(
   named: Message["pullRequests"],
 ): (revert: Revert) => boolean {
   const unchanged = turns.filter((it) => it.change === "none").map((it) => it.commit);
+  if (unchanged.length > 0 && unchanged.length === turns.length) return () => false;
   const idle = new Set([...untouched.map((it) => it.mergeCommit), ...unchanged]);
   // A promotion by fast-forward has the same last commit as the last pull request that it carries.
   for (const it of named) if (it.part === "own") idle.delete(it.mergeCommit);
