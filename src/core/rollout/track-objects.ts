@@ -141,9 +141,10 @@ function assign(
   const isNewWork = assignment.givenId !== givenId;
   if (!isNewWork && assignment.wantedId === wantedId) return { isNewWork };
   const ids = { wantedId, givenId, key: assignmentKey(name, wantedId, givenId) };
-  const isCurrent = label === memory.key?.commit;
+  const commit = memory.key?.commit ?? "";
+  const isCurrent = label === commit;
   // The work of an unconfirmed Job passes to the next commit (`carryOver`), also if it is seen only after that commit.
-  const author = label === memory.unconfirmedCommit ? (memory.key?.commit ?? label) : label;
+  const author = label === memory.unconfirmedCommit && !memory.hasMetRule ? commit : label;
   // A change after the whole rule held (a cluster that joins) does not belong to the rollout.
   const changedBy = isCurrent && memory.hasMetRule ? assignment.changedBy : author;
   if (isFirst) {
