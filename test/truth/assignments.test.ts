@@ -171,7 +171,6 @@ test("what a Job with the old commit's name wrote is the new revision's change, 
   fleet.editGitRepo({ observedGeneration: 1 });
   fleet.pass(100);
   fleet.push("second");
-  fleet.tick(100);
   const id = "content:second";
   fleet.set("c0", { commit: shaOf("first"), deploymentId: id, stagedDeploymentId: id, appliedDeploymentId: id });
   fleet.tick(100);
