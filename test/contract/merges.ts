@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { systemClock } from "../../src/clock/system-clock.ts";
 import { HistoryReader } from "../../src/hosts/history-reader.ts";
 import { connectedHosts, type HostUnderTest } from "./host-under-test.ts";
@@ -82,6 +82,16 @@ export function mergesContract(start: () => Promise<HostUnderTest>): void {
     await commit(gitsLine(first.slice(0, 10)));
     await server.push();
     expect([await found(base), await found(sha)]).toEqual([["change", "change by a push"], ["change by a push"]]);
+  });
+
+  test("a revert counts although its date is before that of the commit that it reverts", async () => {
+    const { base, sha } = await merged("change", "merge", ["One"]);
+    await server.git.createBranch("slow-clock", sha);
+    const clock = vi.spyOn(Date, "now").mockReturnValue(Date.now() - 60_000);
+    await commit(gitsLine(sha), "slow-clock").finally(() => clock.mockRestore());
+    await commit("Meanwhile");
+    await mergeBranch("slow-clock", "undo", "merge");
+    expect(await found(base)).toEqual(["change", "undo", "change by undo"]);
   });
 
   test("the host's own words count in a description", async () => {

@@ -1,3 +1,4 @@
+import { parentsFirst } from "../../core/history/parents-first.ts";
 import { hosts } from "../../core/destination/hosts.ts";
 import { forgetOldest } from "../../core/history/forget-oldest.ts";
 import { repositoryKey } from "../../core/history/parse-repository.ts";
@@ -19,7 +20,7 @@ export function gitHubHistory(access: Access, heads: KnownHeads): HostHistory {
     relation: (base, head) => compare(access, `${base}...${head}`),
     branchHead: (branch, options) => branchHead(access, { branch, ...options }, heads),
     defaultBranch: async () => (await octokit.rest.repos.get(parametersOf(access))).data.default_branch,
-    range: (base, head) => commitRange({ ...access, base, head }, signal),
+    range: async (base, head) => parentsFirst(await commitRange({ ...access, base, head }, signal)),
     describe: (commits, branch) => describe({ ...access, branch }, commits, signal),
     openPullRequests: (branch) => openPullRequests({ ...access, branch }, signal),
     mergedPullRequest: (number) => mergedPullRequest({ ...access, branch: "" }, number, signal),

@@ -1,3 +1,4 @@
+import { parentsFirst } from "../../core/history/parents-first.ts";
 import type { CommitNode } from "../../core/history/relation.ts";
 import { type OwnCommit, subjectOf } from "../../core/history/reverts.ts";
 import { limits } from "../../core/limits.ts";
@@ -57,7 +58,7 @@ export function commitByCommit(host: Commits, recall: Recall): Pick<HostHistory,
     async range(base, head) {
       const range = await recall(`range ${base} ${head}`, () => firstOf(host.list(base, head), limits.rangeCommitsMax));
       for (const commit of range) listed.set(commit.sha, commit);
-      return range.toReversed();
+      return parentsFirst(range.toReversed());
     },
     async describe(nodes, branch) {
       const commits = new Map<string, Commit>();
