@@ -17,7 +17,7 @@ export interface HttpClientOptions {
   readonly egress: EgressSettings;
   /** None by default. */
   readonly proxies?: ProxySettings;
-  /** Called right before a request is written to its connection: if that aborts the request's signal, nothing is written. */
+  /** Called right before each request is written to its connection, also one to a proxy. If it throws, nothing is written. */
   readonly onDeparture?: () => void;
   /** For tests: how names become addresses; `dns.lookup` by default. */
   readonly resolve?: Resolve;
@@ -43,9 +43,14 @@ export interface HttpClient {
 const noGuard: EgressGuard = { refusal: () => null, trustsName: () => true };
 
 /** @throws RangeError for an entry of `egress.allow` that is neither an address, a CIDR nor a host suffix. */
-export function createHttpClient({ egress, proxies = noProxies, onDeparture, resolve }: HttpClientOptions): HttpClient {
+export function createHttpClient({
+  egress,
+  proxies = noProxies,
+  onDeparture = () => {},
+  resolve,
+}: HttpClientOptions): HttpClient {
   const guard = createEgressGuard(egress);
-  const options = { timeoutMs: connectMs, proxies, ...(resolve !== undefined && { resolve }) };
+  const options = { timeoutMs: connectMs, proxies, onDeparture, ...(resolve !== undefined && { resolve }) };
   const connector: MakeConnector = (tls) => createGuardedConnector(guard, { ...options, tls });
   const pools = new ConnectionPools(connector, {
     connections: limits.hostInFlightMax,
@@ -53,7 +58,7 @@ export function createHttpClient({ egress, proxies = noProxies, onDeparture, res
     headersTimeout: 0,
     bodyTimeout: 0,
   });
-  const guarded = guardedFetch(connector);
+  const guarded = guardedFetch(connector, onDeparture);
   const own = new Agent({ connect: createGuardedConnector(noGuard, { ...options, tls: {} }), allowH2: false });
   return {
     async request(request, signal) {
@@ -66,7 +71,7 @@ export function createHttpClient({ egress, proxies = noProxies, onDeparture, res
       });
     },
     fetchTrusting: guarded.fetchTrusting,
-    ownFetch: fetchThrough(own),
+    ownFetch: fetchThrough(own, onDeparture),
     async close() {
       await Promise.all([pools.close(), guarded.close(), own.destroy()]);
     },

@@ -25,7 +25,7 @@ export class Exchange implements Dispatcher.DispatchHandler {
   #isSettled = false;
 
   /** `receiver` is the name used in error messages. `onDeparture` is called before the first byte is sent. */
-  constructor(receiver: string, onDeparture: () => void = () => {}) {
+  constructor(receiver: string, onDeparture: () => void) {
     this.#receiver = receiver;
     this.#onDeparture = onDeparture;
   }

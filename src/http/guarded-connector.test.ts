@@ -1,3 +1,6 @@
+import { once } from "node:events";
+import { type AddressInfo, connect } from "node:net";
+import { createServer, getCACertificates, setDefaultCACertificates } from "node:tls";
 import { afterEach, beforeAll, describe, expect, test } from "vitest";
 import { type ForwardProxyOptions, startForwardProxy } from "../../simulator/faces/forward-proxy.ts";
 import { startWebhookReceiver } from "../../simulator/faces/webhook-receiver.ts";
@@ -141,6 +144,27 @@ describe("the egress guard also applies through a proxy (docs/internals/decision
       code: "ConnectFailed",
       message: expect.stringContaining("is for another name") as string,
     });
+  });
+
+  test("a proxy that is itself reached by https works if the system trusts its certificate", async () => {
+    const { port } = await receiver();
+    const proxyPort = Number(new URL((await startProxy()).url).port);
+    const { certificate: cert, key } = authority.issue("proxy", { hosts: ["127.0.0.1"] });
+    const front = createServer({ cert, key }, (socket) => {
+      const behind = connect(proxyPort, "127.0.0.1").on("error", () => socket.destroy());
+      socket.on("error", () => behind.destroy());
+      socket.pipe(behind).pipe(socket);
+    }).listen(0, "127.0.0.1");
+    await once(front, "listening");
+    const trusted = getCACertificates();
+    closers.push(async () => {
+      front.close();
+      setDefaultCACertificates(trusted);
+    });
+    const proxies = { https: "", http: `https://127.0.0.1:${(front.address() as AddressInfo).port}`, except: [] };
+    expect(await failure(post(`http://127.0.0.1:${port}`, { proxies }))).toMatchObject({ code: "ConnectFailed" });
+    setDefaultCACertificates([authority.certificate]);
+    expect(await post(`http://127.0.0.1:${port}`, { proxies })).toMatchObject({ status: 204 });
   });
 
   test("http: the request is tunnelled too", async () => {

@@ -11,6 +11,8 @@ export interface ConnectorOptions {
   readonly tls: { readonly ca?: string; readonly cert?: string; readonly key?: string };
   readonly timeoutMs: number;
   readonly proxies: ProxySettings;
+  /** See HttpClientOptions. */
+  readonly onDeparture: () => void;
   readonly resolve?: Resolve;
 }
 
@@ -20,7 +22,7 @@ export interface ConnectorOptions {
  * the checked address. A proxy also gets that address, unless `--allow-egress` allows the name.
  */
 export function createGuardedConnector(guard: EgressGuard, options: ConnectorOptions): buildConnector.connector {
-  const { tls, timeoutMs, proxies } = options;
+  const { tls, timeoutMs, proxies, onDeparture } = options;
   const lookup = checkedLookup(guard, options.resolve);
   const connect = buildConnector({ ...tls, allowH2: false, lookup: asNodes(lookup), timeout: timeoutMs });
   return (target, callback) => {
@@ -31,7 +33,7 @@ export function createGuardedConnector(guard: EgressGuard, options: ConnectorOpt
     const proxy = proxyFor(proxies, { protocol: target.protocol, hostname, port });
     if (proxy === null) return connect(target, callback);
     const through = (host: string) =>
-      openTunnel({ proxy, host, port, timeoutMs }, (error, socket) => {
+      openTunnel({ proxy, host, port, timeoutMs, onDeparture }, (error, socket) => {
         if (socket === null) callback(error ?? new Error("no tunnel"), null);
         else if (target.protocol === "https:") connect({ ...target, httpSocket: socket }, callback);
         else callback(null, socket);

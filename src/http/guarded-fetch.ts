@@ -19,7 +19,7 @@ export interface GuardedFetch {
 }
 
 /** `fetch` with connections that are made by a connector of ours. An answer above `gitHubAnswerBytesMax` is an error. */
-export function guardedFetch(connector: MakeConnector): GuardedFetch {
+export function guardedFetch(connector: MakeConnector, onDeparture: () => void): GuardedFetch {
   const pools = new ConnectionPools(connector, {
     connections: limits.ownerInFlightMax + limits.ownerQuestionsMax,
     maxResponseSize: gitHubAnswerBytesMax,
@@ -27,13 +27,24 @@ export function guardedFetch(connector: MakeConnector): GuardedFetch {
   return {
     fetchTrusting: (ca) => async (input, init) => {
       const dispatcher = pools.of(ca === null ? undefined : { ca, client: null });
-      return await fetchThrough(dispatcher)(input, { ...init, redirect: "manual" });
+      return await fetchThrough(dispatcher, onDeparture)(input, { ...init, redirect: "manual" });
     },
     close: () => pools.close(),
   };
 }
 
-export function fetchThrough(dispatcher: Dispatcher): Fetch {
+/** For `onDeparture`, see HttpClientOptions. A request may wait long for its connection, so it is called only after that. */
+export function fetchThrough(agent: Dispatcher, onDeparture: () => void): Fetch {
+  const dispatcher = agent.compose(
+    (dispatch) => (options, handler) =>
+      dispatch(options, {
+        ...handler,
+        onRequestStart(controller, context) {
+          onDeparture();
+          handler.onRequestStart?.call(this, controller, context);
+        },
+      }),
+  );
   // Node's types of `fetch` are those of the undici inside of it, which may be another version.
   const fetch = undiciFetch as unknown as (input: unknown, init: object) => Promise<Response>;
   return async (input, init) => {

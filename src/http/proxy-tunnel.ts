@@ -19,6 +19,8 @@ interface Tunnel {
   readonly host: string;
   readonly port: string;
   readonly timeoutMs: number;
+  /** See HttpClientOptions. */
+  readonly onDeparture: () => void;
 }
 
 /**
@@ -26,21 +28,22 @@ interface Tunnel {
  * proxy's own address is not guarded, because the administrator configures it.
  */
 export function openTunnel(
-  { proxy, host, port, timeoutMs }: Tunnel,
-  callback: (error: ProxyError | null, socket: Socket | null) => void,
+  { proxy, host, port, timeoutMs, onDeparture }: Tunnel,
+  callback: (error: Error | null, socket: Socket | null) => void,
 ): void {
+  const isTls = proxy.protocol === "https:";
   const authority = `${host.includes(":") ? `[${host}]` : host}:${port}`;
   const options: ClientRequestArgs = {
     host: proxy.hostname.replace(/^\[(.*)\]$/, "$1"),
-    port: proxy.port || (proxy.protocol === "https:" ? 443 : 80),
+    port: proxy.port || (isTls ? 443 : 80),
     method: "CONNECT",
     path: authority,
     headers: { host: authority, ...authorizationOf(proxy) },
     agent: false,
   };
-  const request = proxy.protocol === "https:" ? requestTls(options) : requestPlain(options);
+  const request = isTls ? requestTls(options) : requestPlain(options);
   let isDone = false;
-  const done = (error: ProxyError | null, socket: Socket | null) => {
+  const done = (error: Error | null, socket: Socket | null) => {
     if (isDone) return;
     isDone = true;
     clearTimeout(timer);
@@ -60,7 +63,15 @@ export function openTunnel(
   // An answer in place of the tunnel, by a server that does not know CONNECT.
   request.once("response", ({ statusCode }) => refused(statusCode));
   request.on("error", () => unreachable("the proxy cannot be reached"));
-  request.end();
+  const depart = () => {
+    try {
+      onDeparture();
+      request.end();
+    } catch (error) {
+      done(error as Error, null);
+    }
+  };
+  request.once("socket", (socket) => socket.once(isTls ? "secureConnect" : "connect", depart));
 }
 
 function authorizationOf({ username, password }: URL): Readonly<Record<string, string>> {

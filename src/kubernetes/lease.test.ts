@@ -127,17 +127,17 @@ describe("the Lease holder", () => {
     });
   });
 
-  test("ends its term when expire() is called after a freeze, before its expiry timer runs", async () => {
+  test("refuses to send and ends its term after a freeze, before its expiry timer runs", async () => {
     await taking("us", async ({ lease, held, clock }) => {
       await until(() => lease.isHeld);
       const untilMs = lease.heldUntilMs;
       const aborted: (boolean | undefined)[] = [];
       clock.wakeAt(untilMs - 1, () => {
         aborted.push(held[0]?.aborted);
-        lease.expire();
+        expect(() => lease.assertHeld()).toThrow("does not hold the Lease");
         aborted.push(held[0]?.aborted);
       });
-      lease.expire();
+      lease.assertHeld();
       expect(held[0]?.aborted).toBe(false);
       clock.moveTo(untilMs + 60_000);
       expect(aborted).toEqual([false, true]);
@@ -151,7 +151,7 @@ describe("the Lease holder", () => {
       expect(lease.isHeld).toBe(true);
       date.aheadMs = 10_000;
       expect(lease.isHeld).toBe(false);
-      lease.expire();
+      expect(() => lease.assertHeld()).toThrow("does not hold the Lease");
       expect(held[0]?.aborted).toBe(true);
       await rounds(clock, 1);
       await until(() => lease.isHeld);

@@ -105,11 +105,13 @@ export class Lease {
   }
 
   /**
-   * Gives up the Lease if it has expired. Call this before sending. A timer does the same, but after a machine was suspended,
-   * waiting I/O is handled before any timer.
+   * Throws unless this process holds the Lease, and gives it up if it has expired. Call this right before sending. A timer gives it
+   * up too, but after a machine was suspended, waiting I/O is handled before any timer.
    */
-  expire(): void {
-    if (this.#held !== null && !this.isHeld) this.#lose();
+  assertHeld(): void {
+    if (this.isHeld) return;
+    this.#lose();
+    throw new Error(`this replica does not hold the Lease ${this.#options.namespace}/${this.#options.name}, so it sends nothing`);
   }
 
   /** Aborts `held`, leaves the election and releases the Lease, so that the next holder need not wait. Never rejects. */
@@ -211,7 +213,7 @@ export class Lease {
     const untilMs = sentMs + this.#durations.renewDeadlineMs;
     if (this.#stopping.signal.aborted || clock.now() >= untilMs) return;
     // A Lease that expired while the request was in flight is lost, even if its timer has not run yet.
-    this.expire();
+    if (!this.isHeld) this.#lose();
     this.#heldUntilMs = untilMs;
     this.#heldUntilDateMs = sentDateMs + this.#durations.renewDeadlineMs;
     this.#cancelExpiry();

@@ -4,7 +4,6 @@ import type { Instance } from "../../destinations/destination.ts";
 import type { Clock } from "../../clock/clock.ts";
 import { steadyClock } from "../../clock/steady-clock.ts";
 import { systemClock } from "../../clock/system-clock.ts";
-import { onConnection } from "../../hosts/shared/on-connection.ts";
 import { startGitHub, type StartGitHubOptions } from "../../hosts/github/start-github.ts";
 import { startServer } from "../../http/server.ts";
 import { KubernetesClient } from "../../kubernetes/client.ts";
@@ -34,10 +33,7 @@ export async function startSignalman(settings: Settings, log: Log): Promise<Sign
   const metrics = await createMetrics();
   const health = new Health(settings.watcher ? undefined : []);
   let lease: Lease | null = null;
-  const onDeparture = () => lease?.expire();
-  // GitHub's library dispatches a request before it has a connection, so check the Lease again on connect.
-  const ignoreConnections = onConnection(onDeparture);
-  const http = startHttpClient(settings, onDeparture);
+  const http = startHttpClient(settings, () => lease?.assertHeld());
   let term: Term | null = null;
   let isStopping = false;
   const github = await startGitHub({
@@ -45,7 +41,6 @@ export async function startSignalman(settings: Settings, log: Log): Promise<Sign
     clock,
     log,
     metrics,
-    onDeparture,
     fetch: http.ownFetch,
     guardedFetch: http.fetchTrusting,
     ...hookHandlers(() => term),
@@ -69,7 +64,7 @@ export async function startSignalman(settings: Settings, log: Log): Promise<Sign
     if (cluster === null || isStopping) return;
     const identity = identityOf(settings);
     const instance: Instance = { name: settings.name, cluster, shard: settings.shardId };
-    const options = { clock, log, metrics, health, kubernetes, github, http, instance, identity, settings, onDeparture };
+    const options = { clock, log, metrics, health, kubernetes, github, http, instance, identity, settings };
     const elected = new Lease({
       client: kubernetes,
       clock: steadyClock,
@@ -97,7 +92,6 @@ export async function startSignalman(settings: Settings, log: Log): Promise<Sign
     health.stop();
     await term?.drain();
     await lease?.stop();
-    ignoreConnections();
     abort.abort();
     await Promise.allSettled([server.close(), http.close()]);
   }

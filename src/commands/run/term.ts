@@ -49,8 +49,6 @@ export interface TermOptions {
   readonly health: Health;
   readonly kubernetes: KubernetesClient;
   readonly github: Pick<GitHub, "clients" | "isOwnHost" | "connect">;
-  /** Called just before a request leaves. It ends the term if the Lease has expired. */
-  readonly onDeparture?: () => void;
   readonly http: HttpClient;
   readonly instance: Instance;
   readonly settings: Pick<Settings, "repositoryPolicy" | "agentCheckinIntervalMs" | "boardUrl"> & SiteSettings;
@@ -188,10 +186,7 @@ export class Term {
     const clients: AccountClients["of"] = (account, signal) => accounts.of(account, signal);
     const hostOf = connectHosts({
       gitHubClients: clients,
-      fetchTrusting: (ca) => (input, init) => {
-        this.#options.onDeparture?.();
-        return http.fetchTrusting(ca)(input, init);
-      },
+      fetchTrusting: http.fetchTrusting,
       secret,
       now: () => clock.now(),
     });

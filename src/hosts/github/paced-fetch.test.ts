@@ -8,13 +8,12 @@ const url = (owner: string) => `https://api.github.com/repos/${owner}/shop/statu
 
 const noPace = { writeGapMs: 0, questionGapMs: 0 };
 
-function underTest(pace: Pace = noPace, onDeparture = () => {}) {
+function underTest(pace: Pace = noPace) {
   const clock = new VirtualClock(0);
   const sent: string[] = [];
   const fetch = pacedFetch({
     clock,
     pace,
-    onDeparture,
     fetch: async (input, init) => {
       if (init?.signal?.aborted === true) throw init.signal.reason;
       const headers = init?.headers === undefined ? "" : ` ${JSON.stringify(init.headers)}`;
@@ -172,13 +171,6 @@ describe("pacing of GitHub requests (github-facts §1.7)", () => {
     abort.abort();
     await expect(waiting).rejects.toThrow();
     expect(sent).toHaveLength(1);
-  });
-
-  test("a request is not sent if the Lease is found expired right before sending", async () => {
-    const abort = new AbortController();
-    const { sent, fetch } = underTest(noPace, () => abort.abort());
-    await expect(fetch(url("acme"), { method: "POST", signal: abort.signal })).rejects.toThrow();
-    expect(sent).toEqual([]);
   });
 });
 

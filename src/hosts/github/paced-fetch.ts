@@ -38,8 +38,6 @@ export interface PacedFetchOptions {
   readonly pace: Pace;
   /** The scope of the rate limits. An App has limits for each installation, so for each owner. A token has one set of limits. */
   readonly limited?: "owner" | "token";
-  /** Called just before a request is passed to `fetch`. If it aborts the request's signal, the request is not sent. */
-  readonly onDeparture?: () => void;
   readonly onResponse?: (response: Response) => void;
 }
 
@@ -56,7 +54,7 @@ const questionPath = /\/repos\/[^/]+\/[^/]+\/(compare\/|commits\/[^/?]+(\?|$))/;
  * - While a rate limit applies, requests are not sent. They get a local 429 like GitHub's.
  * - GraphQL is used only for queries. The caller names the owner with `countedFor`.
  */
-export function pacedFetch({ clock, fetch, pace, limited = "owner", onDeparture, onResponse }: PacedFetchOptions): Fetch {
+export function pacedFetch({ clock, fetch, pace, limited = "owner", onResponse }: PacedFetchOptions): Fetch {
   const rates = new RateLimits();
   const budget = new WriteBudget(pace.writesHourly ?? Infinity);
   const writing = new SpacedQueue({ clock, gapMs: pace.writeGapMs });
@@ -64,7 +62,6 @@ export function pacedFetch({ clock, fetch, pace, limited = "owner", onDeparture,
   const routines = new SpacedQueue({ clock, gapMs: routineGapFactor * pace.questionGapMs });
   const ending = timedFetch(fetch, { clock, afterMs: limits.gitHubRequestMs });
   const timed: Fetch = async (input, init) => {
-    onDeparture?.();
     const response = await ending(input, init);
     onResponse?.(response);
     return response;

@@ -36,8 +36,6 @@ export interface StartGitHubOptions extends HookHandlers {
   readonly settings: Settings;
   readonly clock: Clock;
   readonly metrics: Metrics;
-  /** See PacedFetchOptions. */
-  readonly onDeparture?: () => void;
   /** For the GitHub instance in the settings; the global fetch by default. */
   readonly fetch?: Fetch;
   /** For a GitHub instance that a Notification names. It may refuse addresses (http/client). */
@@ -64,7 +62,7 @@ function wayTo(
   { apiUrl, sshHost, ca, name, limited }: Omit<Connection, "credentials"> & Required<Pick<PacedFetchOptions, "limited">>,
   options: StartGitHubOptions,
 ) {
-  const { settings, clock, metrics, fetch = globalThis.fetch, guardedFetch, onDeparture = () => {} } = options;
+  const { settings, clock, metrics, fetch = globalThis.fetch, guardedFetch } = options;
   const isOwn = apiUrl === "";
   const { apiUrl: baseUrl, hosts } = isOwn ? ownSite(settings) : withSshHost(siteOfApi(apiUrl), sshHost);
   const followed = followedFetch({ clock, fetch: isOwn ? fetch : guardedFetch(ca) });
@@ -72,7 +70,7 @@ function wayTo(
   return {
     baseUrl,
     hosts,
-    fetch: pacedFetch({ clock, fetch: followed, pace: paceOf(baseUrl), limited, onDeparture, onResponse }),
+    fetch: pacedFetch({ clock, fetch: followed, pace: paceOf(baseUrl), limited, onResponse }),
   };
 }
 
