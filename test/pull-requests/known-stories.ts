@@ -8,6 +8,10 @@ function revert(of: string, by: "git" | "button", method: Method | "push"): Act 
   return { kind: "revert", name: `undo-${of}`, of, by, method };
 }
 
+function promote(name: string, method: Method = "merge"): Act {
+  return { kind: "promote", name, method };
+}
+
 function release(tag: string, branch: string): readonly Act[] {
   return [
     { kind: "tag", name: tag, branch },
@@ -50,26 +54,19 @@ export const knownStories: Readonly<Record<string, Story>> = {
   "living-branch": {
     ...trunk,
     flow: "promotion",
-    rounds: [
-      [change("one", "cart", "squash")],
-      [{ kind: "promote", name: "promotion", method: "merge" }, change("two", "cart", "squash")],
-    ],
+    rounds: [[change("one", "cart", "squash")], [promote("promotion"), change("two", "cart", "squash")]],
   },
   "fast-forward": {
     ...trunk,
     flow: "promotion",
-    rounds: [[change("one", "cart", "squash")], [{ kind: "promote", name: "promotion", method: "fast-forward" }]],
+    rounds: [[change("one", "cart", "squash")], [promote("promotion", "fast-forward")]],
   },
   "failed-promotion": {
     ...trunk,
     flow: "promotion",
     rounds: [
-      [
-        change("one", "cart", "squash"),
-        change("broken-cart", "cart", "squash"),
-        { kind: "promote", name: "first", method: "merge" },
-      ],
-      [revert("broken-cart", "git", "squash"), { kind: "promote", name: "second", method: "merge" }],
+      [change("one", "cart", "squash"), change("broken-cart", "cart", "squash"), promote("first")],
+      [revert("broken-cart", "git", "squash"), promote("second")],
     ],
   },
   // The first promotion ends with the broken commit, and also has a pushed one.
@@ -81,9 +78,9 @@ export const knownStories: Readonly<Record<string, Story>> = {
         change("one", "pay", "squash"),
         revert("one", "git", "push"),
         change("broken-cart", "cart", "squash"),
-        { kind: "promote", name: "first", method: "fast-forward" },
+        promote("first", "fast-forward"),
       ],
-      [revert("broken-cart", "git", "squash"), { kind: "promote", name: "second", method: "fast-forward" }],
+      [revert("broken-cart", "git", "squash"), promote("second", "fast-forward")],
     ],
   },
   "taken-back": {
@@ -140,9 +137,9 @@ export const timedStories: Readonly<Record<string, Story>> = {
     ...trunk,
     flow: "promotion",
     rounds: [
-      [change("one", "pay", "squash"), { kind: "promote", name: "first", method: "fast-forward" }],
+      [change("one", "pay", "squash"), promote("first", "fast-forward")],
       [revert("one", "git", "push")],
-      [change("two", "cart", "squash"), { kind: "promote", name: "second", method: "fast-forward" }],
+      [change("two", "cart", "squash"), promote("second", "fast-forward")],
     ],
   },
   // The broken commit is reverted before it has an outcome, and then comes back.
@@ -182,6 +179,18 @@ export const timedStories: Readonly<Record<string, Story>> = {
       [revert("undo-one", "git", "merge"), { kind: "pause", ms: 8_000 }, change("broken-cart", "cart", "squash")],
     ],
   },
+  // The last round edits the comment of "first" for pay, after cart has gone on to a commit that does not name it.
+  "promotion-mended-twice": {
+    ...trunk,
+    flow: "promotion",
+    rounds: [
+      [change("sound", "cart", "squash")],
+      [change("broken-cart", "cart", "squash"), change("broken-pay", "pay", "squash"), promote("first")],
+      [revert("broken-cart", "git", "squash"), promote("second")],
+      [change("one", "cart", "squash"), promote("third")],
+      [revert("broken-pay", "git", "squash"), promote("fourth")],
+    ],
+  },
   // Production tells "one" when the GitRepo of pay has long forgotten that commit.
   "promoted-much-later": {
     ...trunk,
@@ -192,7 +201,7 @@ export const timedStories: Readonly<Record<string, Story>> = {
         [change(`pay-${it}`, "pay", "squash")],
         [change(`cart-${it}`, "cart", "squash")],
       ]),
-      [{ kind: "promote", name: "promotion", method: "merge" }],
+      [promote("promotion")],
     ],
   },
   // The first step back changes nothing for pay, and the second takes "one" away.

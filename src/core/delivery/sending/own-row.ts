@@ -10,6 +10,7 @@ import { writeSentence } from "../../message/sentence.ts";
 import { standingOpening } from "../../message/standing-failure.ts";
 import { signOf } from "../deciding/change/parts.ts";
 import { sinceLastRun } from "../stream/journal.ts";
+import { revertedInPartOf } from "../stream/rows.ts";
 import type { StreamState } from "../stream/stream.ts";
 
 // A stream's row is about its newest commit. These functions make it say what one pull request did.
@@ -48,11 +49,12 @@ export function namedIn({ event, pullRequests }: Message): Pick<CommentRow, "nam
 
 /** What a row adds for one pull request. One that was told of an earlier failure shares this one with those that came since. */
 export function wordsFor(
-  { state, named, owners = [] }: CommentRow,
+  { state, named = [], owners = [] }: CommentRow,
   stream: StreamState,
   number: number,
 ): Pick<CommentRow, "sharedWith" | "revertedInPartBy"> {
-  const own = named?.find((it) => it.number === number);
+  const earlier = state === "deployed" ? revertedInPartOf(stream.deployedRow) : [];
+  const own = [...named, ...earlier].find((it) => it.number === number);
   if (own !== undefined) return { sharedWith: own.sharedWith, revertedInPartBy: own.revertedInPartBy };
   if (state !== "failed" || owners.length === 0 || !stream.touched.includes(number)) return {};
   return {

@@ -35,7 +35,19 @@ const rememberedTouchedMax = 200;
 const rememberedUntouchedMax = 200;
 
 export function acknowledgeRow(stream: Rows, row: CommentRow, { isDeployed }: { isDeployed: boolean }): void {
-  change(stream, { row, deployedRow: isDeployed ? row : stream.deployedRow });
+  change(stream, { row, deployedRow: isDeployed ? withEarlierPartialReverts(row, stream.deployedRow) : stream.deployedRow });
+}
+
+/** A later success does not name a pull request again. Without this, another stream's edit would turn that one's row green. */
+function withEarlierPartialReverts(row: CommentRow, earlier: CommentRow | null): CommentRow {
+  const { named = [] } = row;
+  const kept = revertedInPartOf(earlier).filter((it) => named.every(({ number }) => number !== it.number));
+  return kept.length === 0 ? row : { ...row, named: [...kept.slice(-rememberedRevertsMax), ...named] };
+}
+
+/** The pull requests of which a row says that a part was reverted. */
+export function revertedInPartOf(row: CommentRow | null): NonNullable<CommentRow["named"]> {
+  return row?.named?.filter((it) => it.revertedInPartBy !== undefined) ?? [];
 }
 
 export function forgetRows(stream: Rows): void {
