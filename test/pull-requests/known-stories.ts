@@ -243,7 +243,7 @@ export const timedStories: Readonly<Record<string, Story>> = {
       [{ kind: "pin", tag: "v2.0.0" }],
     ],
   },
-  // The next release has the original of the backport, and nothing else for cart.
+  // The next release has the original of the backport. It changes nothing for cart, and neither does the way back.
   "backport-overtaken": {
     ...trunk,
     flow: "release",
@@ -253,7 +253,8 @@ export const timedStories: Readonly<Record<string, Story>> = {
         { kind: "pick", name: "backport", of: "fix", into: "release-1", method: "merge" },
         ...release("v1.0.1", "release-1"),
       ],
-      [{ kind: "branch", name: "release-2" }, ...release("v2.0.0", "release-2")],
+      [change("other", "pay", "squash"), { kind: "branch", name: "release-2" }, ...release("v2.0.0", "release-2")],
+      [{ kind: "pin", tag: "v1.0.1" }],
     ],
   },
   "pin-back-over-revert": {

@@ -5,7 +5,7 @@ import type { EventType } from "../../../notification/rule.ts";
 import type { Knowledge } from "../knowledge.ts";
 import { type Parts, partsIn } from "./parts.ts";
 import type { Range, Seen } from "./spans.ts";
-import { wayBack } from "./way-back.ts";
+import { type Way, wayBack } from "./way-back.ts";
 import { traitsOf } from "../../../destination/traits.ts";
 
 /** See the same fields of `Message`. */
@@ -109,7 +109,7 @@ function departures(range: Range, outcome: RolloutRange, knowledge: Knowledge): 
 }
 
 /** A journal in which Fleet has gone straight from the start of the range to its end. */
-function turnsOnWay(range: Range, { turns }: Seen, knowledge: Knowledge): Seen["turns"] | null {
+function turnsOnWay(range: Way, { turns }: Seen, knowledge: Knowledge): Seen["turns"] | null {
   const way = wayBack(range, turns, knowledge);
   return way && [{ commit: range.base, outcome: "ran", shows: "" }, ...way];
 }
@@ -137,9 +137,9 @@ function arrivedWith(outcome: RolloutRange, knowledge: Knowledge): Parts | null 
   const relation = isFirst ? "ahead" : knowledge.relation(since, commit);
   if (relation === "unknownYet") return null;
   if (relation === "same" || relation === "behind") return nobody;
-  // If the rollback has changed nothing here, nothing has arrived with it.
-  const isPlain = pullRequestBase === "" || outcome.turns.at(-1)?.change === "none";
-  const turns = isPlain ? outcome.turns : turnsOnWay({ base: pullRequestBase, head: commit }, outcome, knowledge);
+  // A rollback that changes nothing here brings back only those that are known to have changed something when they first came.
+  const way = { base: pullRequestBase, head: commit, unseenChange: outcome.turns.at(-1)?.change };
+  const turns = pullRequestBase === "" ? outcome.turns : turnsOnWay(way, outcome, knowledge);
   return turns && arrivals({ ...outcome, turns }, knowledge);
 }
 
