@@ -64,8 +64,9 @@ export function owesReport(stream: StreamState): boolean {
 
 /** Remembers why a question about history got no usable answer, for the streams that wait for it. */
 export function noteAnswer({ waits }: CoreState, { inquiry, answer }: { inquiry: Inquiry; answer: InquiryAnswer }): void {
-  if (isRoutine(inquiry) || (answer.kind !== "unavailable" && answer.kind !== "commitNotKnown")) return;
-  const reason = answer.kind === "unavailable" ? answer.reason : "the host does not know the commit";
+  const isError = answer.kind === "unavailable" || (answer.kind === "noRepository" && answer.isForbidden === true);
+  if (isRoutine(inquiry) || (!isError && answer.kind !== "commitNotKnown")) return;
+  const reason = "reason" in answer ? answer.reason : "the host does not know the commit";
   waits.historyErrors.set(`${inquiry.tenant ?? ""} ${repositoryKey(inquiry.repository)}`, reason);
   forgetOldest(waits.historyErrors, limits.inquiriesMax);
 }

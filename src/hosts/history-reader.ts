@@ -144,7 +144,9 @@ export class HistoryReader implements RepositoryHost {
     // After a 401, wait for new credentials.
     if (failure.status === 401) return later();
     // A second request has confirmed the 404.
-    return failure.status === 404 || this.#refusals.isLasting(`${repositoryKey(asker.repository)} ${reason}`) ? denied : later();
+    if (failure.status === 404) return denied;
+    if (!this.#refusals.isLasting(`${repositoryKey(asker.repository)} ${reason}`)) return later();
+    return denied.kind === "noRepository" && failure.status === 403 ? { ...denied, isForbidden: true } : denied;
   }
 
   /** True if the host says that there is no such repository; false if it is there, or the host does not say. */

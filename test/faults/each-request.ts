@@ -1,11 +1,8 @@
 import { expect, onTestFinished, test } from "vitest";
-import { bundle, bundleDeployment, cluster, gitRepo, job, notification } from "../../bench/rollout-objects.ts";
-import type { JobRecord } from "../../src/core/fleet/record.ts";
-import type { CoreInput } from "../../src/core/step.ts";
 import type { Fetch } from "../../src/http/guarded-fetch.ts";
 import type { Settings } from "../../src/settings/settings.ts";
-import { put } from "../samples/rollout-inputs.ts";
 import { type Failure, faults, FaultyNetwork, type KnownAnswers } from "./faulty-network.ts";
+import { playedGitRepo } from "./played-git-repo.ts";
 import { Reporting } from "./reporting.ts";
 
 /** A repository whose branch main has moved from `before` to `merged` by a pull request, and the way to report there. */
@@ -32,8 +29,6 @@ interface Play {
   readonly failure: Failure | null;
   readonly known: KnownAnswers;
 }
-
-const minuteMs = 60_000;
 
 /**
  * For each fault, one test: it plays a rollout without faults to learn the requests, and then once for each of them, which fails.
@@ -63,7 +58,6 @@ async function play(repository: MergedRepository, { name, failure, known }: Play
   const network = new FaultyNetwork(failure, { known, host: repository.fetch ?? fetch });
   const reporting = new Reporting(network);
   await reporting.start(repository.settings);
-  const fleet = fleetOf(repository, { name, reporting });
   const problems: string[] = [];
   const look = async (wanted: "failure" | "success", { isLast = false } = {}) => {
     const shown = await repository.shown(name);
@@ -76,13 +70,7 @@ async function play(repository: MergedRepository, { name, failure, known }: Play
     return false;
   };
   try {
-    const destinations = Object.entries(repository.destinations).map(([kind, it]) => ({ name: kind.toLowerCase(), ...it }));
-    const object = { ...notification([]), metadata: { name, namespace: "fleet-default", uid: name }, spec: { destinations } };
-    reporting.feed({ kind: "notification", change: { kind: "put", object } });
-    fleet.job(repository.before, "complete");
-    fleet.apply();
-    reporting.feed({ kind: "synced" });
-    await fleet.pass(1);
+    const fleet = await playedGitRepo(repository, { name, reporting });
     fleet.job(repository.merged, "unfinished");
     await fleet.pass(2);
     fleet.job(repository.merged, "failed");
@@ -114,43 +102,4 @@ function namesCause(condition: string, { request, fault }: Failure): boolean {
   // That is what GitHub means by this answer.
   if (fault === 404 && request.includes("/installation #") && condition.includes("App is not installed")) return true;
   return (fault === 401 || fault === 403 || fault === 404) && condition.includes(`${fault}: said by the test`);
-}
-
-function fleetOf({ url, before }: MergedRepository, { name, reporting }: { name: string; reporting: Reporting }) {
-  const { clock } = reporting;
-  let rollout = { gitRepo: name, commit: "", repo: url, clusters: ["c0"] };
-  let jobs = 0;
-  const poll = () => {
-    // The first commit is pinned, because the branch has left it already.
-    const revision = rollout.commit === before ? before : "";
-    reporting.feed(...put(gitRepo(rollout), name, { branch: "main", revision, lastPollingMs: clock.now() }));
-    reporting.feed(...put(cluster("c0"), "c0", { lastSeenMs: clock.now() }));
-  };
-  const removeJob = (): CoreInput => ({ kind: "fleet", change: { kind: "remove", recordKind: "Job", uid: `job-${jobs}` } });
-  return {
-    job(commit: string, outcome: JobRecord["outcome"]) {
-      rollout = { ...rollout, commit };
-      poll();
-      if (outcome === "complete") {
-        reporting.feed(removeJob());
-        jobs += 1;
-      }
-      const completedMs = outcome === "complete" ? clock.now() : 0;
-      reporting.feed(...put(job(rollout, { uid: name, generation: 1 }), `job-${jobs}`, { outcome, completedMs }));
-      if (outcome !== "complete") return;
-      reporting.feed(removeJob());
-      jobs += 1;
-    },
-    apply() {
-      reporting.feed(...put(bundle(rollout), "bundle"));
-      reporting.feed(...put(bundleDeployment(rollout, "c0", "ready"), "deployment", { reportedMs: clock.now() }));
-    },
-    /** The agent checks in as often as Fleet polls. */
-    async pass(minutes: number, { pollMinutes = 1 } = {}) {
-      for (let minute = 0; minute < minutes; minute += pollMinutes) {
-        await reporting.pass(pollMinutes * minuteMs);
-        poll();
-      }
-    },
-  };
 }

@@ -33,7 +33,7 @@ export type InquiryAnswer =
   | { readonly kind: "openPullRequests"; readonly pullRequests: readonly PullRequest[] }
   | { readonly kind: "commit" }
   | { readonly kind: "commitNotKnown" }
-  | { readonly kind: "noRepository"; readonly reason: string }
+  | { readonly kind: "noRepository"; readonly reason: string; readonly isForbidden?: true }
   | { readonly kind: "unavailable"; readonly retryAtMs: number; readonly reason: string };
 
 interface Pair {
@@ -125,14 +125,19 @@ export class History {
     this.#open.want(inquiry, now);
   }
 
-  /** The pull requests merged in base..head (base "": by head alone). null: asked for, not known yet. [] if none can be known. */
-  pullRequests(range: Range, now: number): readonly PullRequest[] | null {
+  /**
+   * The pull requests merged in base..head (base "": by head alone). null: asked for, not known yet. [] if none can be known.
+   * With `awaitsPermission`, a missing permission counts as "not yet".
+   */
+  pullRequests(range: Range, now: number, { awaitsPermission = false } = {}): readonly PullRequest[] | null {
     const { repository } = range;
     if (repository === null || range.base === range.head) return [];
     const inquiry: Inquiry = { kind: "pullRequests", ...range, repository };
     const known = this.#ranges.get(inquiryKey(inquiry));
     if (known !== undefined) return known.pullRequests;
-    return !this.#canAsk(repository.host) || this.#open.want(inquiry, now).hopeless ? [] : null;
+    if (!this.#canAsk(repository.host)) return [];
+    const { hopeless, isForbidden } = this.#open.want(inquiry, now);
+    return hopeless && !(awaitsPermission && isForbidden === true) ? [] : null;
   }
 
   /** True if the host has answered for this range. Without that, an empty list only means that none can be known. */
@@ -249,7 +254,7 @@ export class History {
         notKnown(open, now);
         break;
       case "noRepository":
-        noRepository(open, now);
+        noRepository(open, now, answer);
         break;
       case "unavailable":
         failed(open, now, answer.retryAtMs);

@@ -53,6 +53,8 @@ export interface OpenInquiry {
   unknownSinceMs: number;
   /** True if the repository is not on its host, or the commit was unknown for 5 min. Reads as "unknownEver"; asked again hourly. */
   hopeless: boolean;
+  /** Set if the question is hopeless only because the account lacks a permission, which a person can grant. */
+  isForbidden?: true | undefined;
 }
 
 /**
@@ -84,14 +86,16 @@ export function failed(open: OpenInquiry, now: number, retryAtMs: number): void 
 /** Records that the host does not know the commit. After 5 min of this, the question is hopeless. */
 export function notKnown(open: OpenInquiry, now: number): void {
   open.failures = 0;
+  open.isForbidden = undefined;
   open.unknownSinceMs = Math.min(open.unknownSinceMs, now);
   open.hopeless = now - open.unknownSinceMs >= limits.commitUnknownForNowMs;
   open.notBeforeMs = now + (open.hopeless ? limits.askAgainMs : limits.askUnknownCommitMs);
 }
 
 /** Records that the host lacks the repository, or cannot be asked. The question is hopeless, and is repeated hourly. */
-export function noRepository(open: OpenInquiry, now: number): void {
+export function noRepository(open: OpenInquiry, now: number, { isForbidden }: Pick<OpenInquiry, "isForbidden">): void {
   open.failures = 0;
+  open.isForbidden = isForbidden;
   open.hopeless = true;
   open.notBeforeMs = now + limits.askAgainMs;
 }

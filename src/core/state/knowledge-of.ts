@@ -1,5 +1,6 @@
 import type { Knowledge } from "../delivery/deciding/knowledge.ts";
 import { asksForOriginals } from "../delivery/stream/followed.ts";
+import { traitsOf } from "../destination/traits.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 import { parseRepository, repositoryKeyOf } from "../history/parse-repository.ts";
 import type { CoreState } from "./core-state.ts";
@@ -17,9 +18,11 @@ export function knowledgeOf(state: CoreState, { repo, branch, namespace, paths, 
   const wanted = { repository, branch, withOriginals: rule !== null && asksForOriginals(rule), withFolders: paths !== undefined };
   // Another namespace's GitRepo must not be able to silence a report here.
   const otherPaths = () => gitRepos.of(repositoryKeyOf(repo)).flatMap((it) => (it.namespace === namespace && it.paths) || []);
+  // A status or a webhook is of use without the pull requests. A comment would be lost without a word.
+  const awaitsPermission = rule !== null && traitsOf(rule.config.type).keepsRow;
   return {
     relation: (base, head) => history.relation({ repository, base, head }, now),
-    pullRequests: (base, head) => history.pullRequests({ ...wanted, base, head }, now),
+    pullRequests: (base, head) => history.pullRequests({ ...wanted, base, head }, now, { awaitsPermission }),
     isListed: (base, head) => history.isListed({ ...wanted, base, head }),
     reverts: (base, head) => history.reverts({ ...wanted, base, head }),
     layout: paths && { paths, otherPaths },
