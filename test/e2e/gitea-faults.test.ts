@@ -1,6 +1,7 @@
 import { afterAll, beforeAll } from "vitest";
 import type { Fetch } from "../../src/http/guarded-fetch.ts";
-import { failEachRequest, type MergedRepository } from "../faults/each-request.ts";
+import { failEachRequest } from "../faults/each-request.ts";
+import type { MergedRepository } from "../faults/merged-repository.ts";
 import { GiteaRepository } from "../gitea/gitea-repository.ts";
 import { RealGitea } from "../gitea/real-gitea.ts";
 

@@ -1,5 +1,6 @@
 import { simulatedGitLab } from "../contract/host-under-test.ts";
-import { failEachRequest, type MergedRepository } from "./each-request.ts";
+import { failEachRequest } from "./each-request.ts";
+import type { MergedRepository } from "./merged-repository.ts";
 
 failEachRequest(mergedOnGitLab, [/\/user /, /merge_base/, /PUT .*notes/]);
 

@@ -1,6 +1,6 @@
 import { startGitHubApi } from "../../simulator/faces/github-api.ts";
 import { createGitHubWorld } from "../../simulator/world/github.ts";
-import type { MergedRepository } from "./each-request.ts";
+import type { MergedRepository } from "./merged-repository.ts";
 
 export async function mergedOnGitHub(as: "app" | "token"): Promise<MergedRepository> {
   const world = createGitHubWorld({ now: () => Date.now() });

@@ -2,7 +2,7 @@ import { bundle, bundleDeployment, cluster, gitRepo, job, notification } from ".
 import type { JobRecord } from "../../src/core/fleet/record.ts";
 import type { CoreInput } from "../../src/core/step.ts";
 import { put } from "../samples/rollout-inputs.ts";
-import type { MergedRepository } from "./each-request.ts";
+import type { MergedRepository } from "./merged-repository.ts";
 import type { Reporting } from "./reporting.ts";
 
 const minuteMs = 60_000;
