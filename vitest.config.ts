@@ -1,3 +1,4 @@
+import { join } from "node:path";
 import { defineConfig } from "vitest/config";
 import { SlowestFirst } from "./test/slowest-first.ts";
 
@@ -19,13 +20,22 @@ const histories = [
   "src/hosts/gitlab/history.test.ts",
   "test/scenarios/many-commits.test.ts",
   "test/contract/{git-host,recordings}.simulated.test.ts",
-  "test/{faults,properties,pull-requests,replay,simulation,truth}/**/*.test.ts",
+  "test/{properties,pull-requests,replay,simulation,truth}/**/*.test.ts",
 ];
+
+/** As slow as `histories`. These wait for the product's dynamic imports, which only Vite can see. */
+const faults = ["test/faults/**/*.test.ts"];
 
 /** Suites that need more than Node. */
 const withPrograms = ["test/{alerts,e2e,node,package,page}/**", "test/deploy/chart/**", "test/contract/**/*.real.test.ts"];
 
 const setupFiles = ["test/seed-properties.ts"];
+
+/** Node runs the source itself, as in the product. Through Vite, each use of an import is a getter, and the core takes half again as long. */
+const experimental = { viteModuleRunner: false, nodeLoader: false };
+
+// The workers, and the processes that tests start, then strip the types of each file only once. bin/signalman has the same cache.
+process.env["NODE_COMPILE_CACHE"] ??= join(import.meta.dirname, "node_modules/.cache/signalman");
 
 export default defineConfig({
   test: {
@@ -37,15 +47,25 @@ export default defineConfig({
         test: {
           name: "unit",
           include: ["{src,simulator,test,bench,lint}/**/*.test.ts"],
-          exclude: ["**/node_modules/**", ...withPrograms, ...withNock, ...histories],
+          exclude: ["**/node_modules/**", ...withPrograms, ...withNock, ...histories, ...faults],
           // The files of a process share their modules: to load them anew for each file takes half of the time.
           isolate: false,
+          experimental,
           setupFiles,
           testTimeout: 20_000,
         },
       },
-      { test: { name: "nock", include: withNock, setupFiles, testTimeout: 20_000 } },
-      { test: { name: "histories", include: histories, isolate: false, setupFiles, testTimeout: 240_000 } },
+      {
+        test: {
+          name: "nock",
+          include: withNock,
+          experimental: { ...experimental, nodeLoader: true },
+          setupFiles,
+          testTimeout: 20_000,
+        },
+      },
+      { test: { name: "histories", include: histories, isolate: false, experimental, setupFiles, testTimeout: 240_000 } },
+      { test: { name: "faults", include: faults, isolate: false, testTimeout: 240_000 } },
       {
         test: {
           name: "e2e",

@@ -17,7 +17,8 @@ jobs:
           persist-credentials: false
       - run: npm ci
       - run: npm test
-      - run: npx vitest run --project histories --project chart
+      - run: npm run types
+      - run: npx vitest run --project histories --project faults --project chart
       - run: npm run simulate -- --runs 1000 --jobs 2 --seed 1000
   release:
     runs-on: ubuntu-24.04
