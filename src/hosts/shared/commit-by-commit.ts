@@ -101,10 +101,13 @@ async function requestsByCommit(commits: readonly Commit[], asking: Asking): Pro
     (it) => it.pullRequest.mergeCommit,
   );
   const isInDoubt = recent.some((it) => it.isUncertain && !shas.has(it.request?.pullRequest.mergeCommit ?? ""));
+  // A promotion ends with the last commit of another pull request, so it does not show that the list has found that one.
+  const targets = new Set(recent.map((it) => it.request?.target));
+  const isPromotion = ({ source }: MergedRequest) => targets.has(source);
   const requests = new Map<string, MergedRequest[]>();
   for (const commit of commits) {
     const found = ending.get(commit.sha) ?? [];
-    if (!isComplete || (isInDoubt && found.length === 0))
+    if (!isComplete || (isInDoubt && found.every(isPromotion)))
       found.push(...(await recall(`requests ${branch} ${commit.sha}`, () => host.requestsOf(commit, own))));
     const settled: MergedRequest[] = [];
     for (const it of new Map(found.map((it) => [it.pullRequest.number, it])).values())
