@@ -9,6 +9,8 @@ export interface Revert {
   readonly byName: string;
   /** Set if `commit` merged a pull request, and all of that is undone. */
   readonly pullRequest?: PullRequest | undefined;
+  /** Set if `commit` was undone before the range too: the range has restored it, and reverted it again. A message never has it. */
+  readonly isRepeated?: true | undefined;
 }
 
 export interface DescribedCommit {
@@ -75,14 +77,24 @@ interface Reverted {
 }
 
 /**
- * Finds what is undone after the commits of `range`. `earlier` has the commits before the range that reverts name, with the other commits of their pull requests. Both lists are
- * oldest first.
+ * Finds what is undone after the commits of `range`. `earlier` has the commits before the range that reverts name, with the other
+ * commits of their pull requests. Both lists are oldest first.
  */
 export function revertedIn(
   range: readonly DescribedCommit[],
   earlier: readonly DescribedCommit[] = [],
   pullRequestSign = "#",
 ): Reverted {
+  const { reverts, restored, undoers } = undoneAfter(range, earlier, pullRequestSign);
+  const before = new Set(undoneAfter([], earlier, pullRequestSign).reverts.map((it) => it.commit));
+  return {
+    reverts: reverts.map((it) => (before.has(it.commit) ? { ...it, isRepeated: true } : it)),
+    restored: restored.map((it) => (before.has(it.mergeCommit) ? it : { ...it, isBackAtOnce: true })),
+    undoers,
+  };
+}
+
+function undoneAfter(range: readonly DescribedCommit[], earlier: readonly DescribedCommit[], pullRequestSign: string): Reverted {
   const changes = changesOf(range, earlier);
   const undoneBy = new Map<Change, Change>();
   const sparedBy = new Map<Change, Change>();
@@ -110,10 +122,7 @@ export function revertedIn(
   });
   const isBack = (it: Change) =>
     undoerOf(it) === undefined && it.wholes().some((whole) => whole.length > 0 && whole.every((part) => sparedBy.has(part)));
-  const back =
-    range.length === 0 ? [] : landed.filter((it) => it.isEarlier && isBack(it)).flatMap((it) => it.commit.pullRequest ?? []);
-  const undoneBefore = new Set(back.length === 0 ? [] : revertedIn([], earlier).reverts.map((it) => it.commit));
-  const restored = back.map((it): PullRequest => (undoneBefore.has(it.mergeCommit) ? it : { ...it, isBackAtOnce: true }));
+  const restored = landed.filter((it) => it.isEarlier && isBack(it)).flatMap((it) => it.commit.pullRequest ?? []);
   return { reverts, restored, undoers: new Map([...undoneBy].map(([target, by]) => [target.commit.sha, by.commit])) };
 }
 

@@ -46,7 +46,7 @@ export const storedRevert = z.object({
   by: text,
   byName: text,
   pullRequest: pullRequest.optional(),
-} satisfies Shape<Revert>);
+} satisfies Shape<Omit<Revert, "isRepeated">>);
 
 export const storedMissed = z.object({ cluster: text, after: text } satisfies Shape<Missed>);
 

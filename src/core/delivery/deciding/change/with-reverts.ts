@@ -55,7 +55,7 @@ function withUndone(message: Message, reading: Reading, knowledge: Knowledge): M
   const undone = new Set(reverts.map((it) => it.commit));
   const isLeft = (it: PullRequest) => !undone.has(it.mergeCommit);
   const isBystander = bystanderTest(message, { pullRequests: merged, reverts }, knowledge);
-  const told = reverts.map(({ pullRequest, ...it }) =>
+  const told = reverts.map(({ pullRequest, isRepeated: _isRepeated, ...it }) =>
     pullRequest === undefined || isBystander(pullRequest) ? it : { ...it, pullRequest: withoutFolders(pullRequest) },
   );
   return {
@@ -88,7 +88,7 @@ function withRevertsRolledBack(message: Message, reading: Reading, knowledge: Kn
   const way = wayBack({ base: rolledBackTo, head: commit }, reading.journal.turns, knowledge);
   if (merged === null || way === null) return null;
   const isHere = changesHere(way, reading.untouched, pullRequests);
-  const gone = (knowledge.reverts?.(rolledBackTo, commit) ?? []).filter(isHere);
+  const gone = (knowledge.reverts?.(rolledBackTo, commit) ?? []).filter((it) => it.isRepeated !== true && isHere(it));
   if (gone.length === 0) return message;
   const isBystander = bystanderTest(message, { pullRequests: merged, reverts: gone }, knowledge);
   const restored = gone.flatMap((it) => it.pullRequest ?? []).filter((it) => !isBystander(it));
