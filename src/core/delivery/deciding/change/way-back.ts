@@ -24,22 +24,27 @@ export function wayBack(range: Way, turns: readonly SeenCommit[], knowledge: Kno
     index = turns.findIndex((it) => it.commit === after);
     const step = index === -1 ? "lost" : stepOf({ base, after, commit: turn.commit }, knowledge);
     if (step === null) return null;
-    way.unshift({ ...turn, change: step === "lost" ? unseenChange : change });
+    // A part of a step that changed nothing may have changed something. But then the way back would change something too.
+    const isKnown = step === "around" ? change === "none" && turns.at(-1)?.change === "none" : step !== "lost";
+    way.unshift({ ...turn, change: isKnown ? change : unseenChange });
     if (step !== "inside") break;
   }
   return way;
 }
 
-/** Where Fleet's step from `after` to `commit` lies in a range that begins at `base`. null: git history is missing. */
+/**
+ * Where Fleet's step from `after` to `commit` lies in a range that begins at `base`. branchesOff: it left the history of `base`.
+ * around: it went past `base`. null: git history is missing.
+ */
 function stepOf(
   { base, after, commit }: { readonly base: string; readonly after: string; readonly commit: string },
   knowledge: Knowledge,
-): "inside" | "branchesOff" | "lost" | null {
+): "inside" | "branchesOff" | "around" | "lost" | null {
   const [toStart, direction] = [knowledge.relation(base, after), knowledge.relation(after, commit)];
   if (toStart === "unknownYet" || direction === "unknownYet") return null;
   if (direction !== "ahead") return "lost";
-  if (toStart !== "behind") return toStart === "ahead" ? "inside" : "lost";
+  if (toStart !== "behind") return toStart === "ahead" || toStart === "diverged" ? "inside" : "lost";
   const toEnd = knowledge.relation(base, commit);
   if (toEnd === "unknownYet") return null;
-  return toEnd === "diverged" ? "branchesOff" : "lost";
+  return toEnd === "diverged" ? "branchesOff" : "around";
 }
