@@ -257,6 +257,17 @@ export const timedStories: Readonly<Record<string, Story>> = {
       [{ kind: "pin", tag: "v1.0.1" }],
     ],
   },
+  // The status of cart hears neither of v2.0.0 nor of the way back, because both change nothing.
+  "taken-back-unheard": {
+    ...trunk,
+    flow: "release",
+    rounds: [
+      [change("broken-cart", "cart", "squash"), revert("broken-cart", "git", "squash")],
+      [{ kind: "branch", name: "release-2" }, ...release("v2.0.0", "release-2")],
+      [{ kind: "pin", tag: "v1.0.0" }],
+      [change("one", "cart", "squash"), { kind: "branch", name: "release-3" }, ...release("v3.0.0", "release-3")],
+    ],
+  },
   "pin-back-over-revert": {
     ...trunk,
     flow: "release",

@@ -5,9 +5,12 @@ import { rewindPullRequestBase } from "./step-back.ts";
 import { attachStream } from "./attach-stream.ts";
 import { type Knowledge, withHistoryDeadline } from "./knowledge.ts";
 import { traitsOf } from "../../destination/traits.ts";
+import { meansDeployed } from "../stream/event-meaning.ts";
 import { enqueue, noteTextOutdated } from "../stream/queue.ts";
 import {
   type Journal,
+  type SeenCommit,
+  hasRun,
   isLeftOutSuccess,
   leftOut,
   observe,
@@ -90,11 +93,19 @@ export function consider(
 function keepJournal(state: DeliveryState, { stream, journal }: { stream: StreamState; journal: Journal }, now: number): void {
   if (journal === stream.journal) return;
   const before = stream.journal.turns.at(-1);
-  // A success that was left out takes its pull requests with it. Until it is replaced, `when` may still let it through.
-  if (before !== undefined && isLeftOutSuccess(before) && before.commit !== journal.turns.at(-1)?.commit)
+  // Until a commit is replaced, `when` may still let its success through.
+  if (before !== undefined && before.commit !== journal.turns.at(-1)?.commit && ranWithoutMessage(before, stream))
     countPullRequestsFrom(stream, before.commit);
   recordJournal(stream, journal);
   markUnsavedInTime(state, stream, now);
+}
+
+/**
+ * True if the next pull requests count from this commit, although no message has said so. Its success was left out, or Fleet has
+ * come back to it from such successes, and the receiver still knows it as deployed.
+ */
+function ranWithoutMessage(turn: SeenCommit, { acknowledged }: StreamState): boolean {
+  return isLeftOutSuccess(turn) || (hasRun(turn) && acknowledged?.commit === turn.commit && meansDeployed(acknowledged.event));
 }
 
 interface Decided extends Pass {
