@@ -268,6 +268,21 @@ export const timedStories: Readonly<Record<string, Story>> = {
       [change("one", "cart", "squash"), { kind: "branch", name: "release-3" }, ...release("v3.0.0", "release-3")],
     ],
   },
+  // The patch release runs again after it was taken back. That changes pay, but not by the backport.
+  "backport-tried-again": {
+    ...trunk,
+    flow: "release",
+    rounds: [
+      [
+        change("fix", "cart", "squash"),
+        { kind: "pick", name: "backport", of: "fix", into: "release-1", method: "merge" },
+        ...release("v1.0.1", "release-1"),
+      ],
+      [{ kind: "pin", tag: "v1.0.0" }],
+      [change("other", "pay", "squash"), { kind: "branch", name: "release-2" }, ...release("v2.0.0", "release-2")],
+      [{ kind: "pin", tag: "v1.0.1" }],
+    ],
+  },
   "pin-back-over-revert": {
     ...trunk,
     flow: "release",

@@ -34,7 +34,7 @@ interface RolloutRange extends Seen {
 
 /** The pull requests that an outcome adds or removes, or that wait. Progress and degradation move none. null: not known yet. */
 export function movedPullRequests(outcome: RolloutRange, knowledge: Knowledge): MovedPullRequests | null {
-  const { rule, event, commit, rolledBackFrom } = outcome;
+  const { rule, event, commit, rolledBackFrom, turns } = outcome;
   const isBack = event === "GitRepoRolledBack";
   const { namesPullRequests, repeatsMessage, keepsRow, keepsRollouts = false } = traitsOf(rule.config.type);
   // Other streams show this stream's row while it is in progress, so they must know early whom it does not concern.
@@ -45,7 +45,9 @@ export function movedPullRequests(outcome: RolloutRange, knowledge: Knowledge): 
   const isNaming = namingEvents.has(event) || (keepsRollouts && event === "GitRepoDeploying");
   if (!namesPullRequests || !isNaming) return noneMoved;
   const hearsOfLosses = keepsRow || keepsRollouts;
-  const moved = isBack ? departures({ base: commit, head: rolledBackFrom }, outcome, knowledge) : arrivals(outcome, knowledge);
+  const isAgain = event === "GitRepoReady" && turns.at(-1)?.came !== undefined;
+  const arrive = isAgain ? arrivalsOnWay : arrivals;
+  const moved = isBack ? departures({ base: commit, head: rolledBackFrom }, outcome, knowledge) : arrive(outcome, knowledge);
   const arrived = isBack && !repeatsMessage ? arrivedWith(outcome, knowledge) : nobody;
   const departed = isBack || (event === "GitRepoReady" && hearsOfLosses) ? departedWith(outcome, knowledge) : noneDeparted;
   if (moved === null || arrived === null || departed === null) return null;
@@ -136,11 +138,18 @@ function arrivedWith(outcome: RolloutRange, knowledge: Knowledge): Parts | null 
   const isFirst = since === "" || (pullRequestBase === "" && since === commit);
   const relation = isFirst ? "ahead" : knowledge.relation(since, commit);
   if (relation === "unknownYet") return null;
-  if (relation === "same" || relation === "behind") return nobody;
-  // A rollback that changes nothing here brings back only those that are known to have changed something when they first came.
-  const way = { base: pullRequestBase, head: commit, unseenChange: outcome.turns.at(-1)?.change };
-  const turns = pullRequestBase === "" ? outcome.turns : turnsOnWay(way, outcome, knowledge);
-  return turns && arrivals({ ...outcome, turns }, knowledge);
+  return relation === "same" || relation === "behind" ? nobody : arrivalsOnWay(outcome, knowledge);
+}
+
+/**
+ * The arrivals with a commit that Fleet has had before. Its change now is also the work of the pull requests that leave, so each
+ * that arrives is judged by what it changed when it first came.
+ */
+function arrivalsOnWay(outcome: RolloutRange, knowledge: Knowledge): Parts | null {
+  const { pullRequestBase: base, commit: head } = outcome;
+  if (base === "") return arrivals(outcome, knowledge);
+  const turns = turnsOnWay({ base, head, unseenChange: outcome.turns.at(-1)?.change }, outcome, knowledge);
+  return turns && arrivals({ ...outcome, turns, isReportedAgain: true }, knowledge);
 }
 
 /**
