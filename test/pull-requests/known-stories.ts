@@ -1,26 +1,5 @@
-import type { Act, Method, Story } from "./story.ts";
-
-function change(name: string, app: string, method: Method, commits: 1 | 2 = 1): Act {
-  return { kind: "change", name, app, isBroken: name.startsWith("broken-"), commits, method };
-}
-
-function revert(of: string, by: "git" | "button", method: Method | "push"): Act {
-  return { kind: "revert", name: `undo-${of}`, of, by, method };
-}
-
-function promote(name: string, method: Method = "merge"): Act {
-  return { kind: "promote", name, method };
-}
-
-function release(tag: string, branch: string): readonly Act[] {
-  return [
-    { kind: "tag", name: tag, branch },
-    { kind: "pin", tag },
-  ];
-}
-
-const second: Act = { kind: "pause", ms: 1_000 };
-const trunk = { flow: "trunk", webhookMs: null, unchanged: "skip" } as const;
+import { change, promote, release, revert, second, trunk } from "./acts.ts";
+import type { Story } from "./story.ts";
 
 /** Short stories that are played on every host. Each has shown a fault. */
 export const knownStories: Readonly<Record<string, Story>> = {
@@ -281,6 +260,16 @@ export const timedStories: Readonly<Record<string, Story>> = {
       [{ kind: "pin", tag: "v1.0.0" }],
       [change("other", "pay", "squash"), { kind: "branch", name: "release-2" }, ...release("v2.0.0", "release-2")],
       [{ kind: "pin", tag: "v1.0.1" }],
+    ],
+  },
+  // So many commits for pay come while cart is broken that its streams forget the one that broke it.
+  "broken-for-long": {
+    ...trunk,
+    webhookMs: 100,
+    rounds: [
+      [change("sound", "cart", "merge"), change("broken-cart", "cart", "merge")],
+      ...["a", "b", "c", "d"].map((it) => [change(`pay-${it}`, "pay", "merge"), second, change(`pay-${it}2`, "pay", "merge")]),
+      [revert("broken-cart", "git", "merge")],
     ],
   },
   "pin-back-over-revert": {

@@ -178,7 +178,18 @@ function newest(turns: readonly SeenCommit[], { runs, commitsMax }: { runs: stri
     open = [],
   } = Object.groupBy(others, (it) => (alike.has(it) ? "spare" : isOpen(it) ? "open" : "ended"));
   const forgotten = new Set([...spare, ...ended, ...open].slice(0, turns.length - commitsMax));
-  return turns.filter((it) => !forgotten.has(it));
+  // A change that has not run yet counts with the next commit. Otherwise, its pull requests would not hear of the success.
+  const running = turns.findIndex((it) => it.commit === runs);
+  const inherits = (index: number): boolean => {
+    const before = turns[index - 1];
+    return (
+      before !== undefined && index - 1 > running && forgotten.has(before) && (before.change === "some" || inherits(index - 1))
+    );
+  };
+  return turns.flatMap((it, index) => {
+    if (forgotten.has(it)) return [];
+    return index < turns.length - 1 && inherits(index) ? [{ ...it, change: "some" } as const] : [it];
+  });
 }
 
 /** The fates that replace an outcome with another one. */
