@@ -6,8 +6,10 @@ import { playVirtually, simulatedHosts } from "./play-virtually.ts";
 
 const stories = { github: { ...knownStories, ...timedStories }, gitlab: knownStories };
 const seeds: Readonly<Record<"github" | "gitlab", readonly number[]>> = {
-  github: [1, 4, 5, 24, 31, 33, 50, 69, 78, 80, 84, 94, 164, 174, 184, 240, 276, 1039, 1057, 1069, 1093, 1119, 9018, 9056, 9086],
-  gitlab: [9541],
+  github: [
+    1, 4, 5, 24, 31, 33, 50, 69, 78, 80, 84, 94, 164, 174, 184, 240, 276, 1039, 1057, 1069, 1093, 1119, 9018, 9056, 9086, 11026,
+  ],
+  gitlab: [9541, 11571],
 };
 
 describe.each(["github", "gitlab"] as const)(
