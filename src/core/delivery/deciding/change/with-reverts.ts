@@ -44,8 +44,8 @@ function withUndone(message: Message, reading: Reading, knowledge: Knowledge): M
   const inRange = journal.turns.slice(journal.turns.findIndex((it) => it.commit === base) + 1);
   const changes = changesHere(inRange, reading.untouched, pullRequests);
   // A chain of reverts is named by its last one. That may have changed nothing, because it came together with the one before.
-  const place = knowledge.layout && placing(knowledge.layout);
-  const isHere = (it: Revert) => changes(it) || place?.(it.pullRequest?.folders) === "inside";
+  const { layout } = knowledge;
+  const isHere = (it: Revert) => changes(it) || (layout !== undefined && placing(layout)(it.pullRequest?.folders) === "inside");
   // A pull request that was deployed earlier hears of its revert only from the GitRepos that the revert changes.
   const isTold = (it: Revert) => named.has(it.commit) || (message.isUnchanged !== true && isHere(it));
   const reverts = (knowledge.reverts?.(base, head) ?? []).filter(isTold);
