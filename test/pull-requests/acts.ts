@@ -21,5 +21,17 @@ export function release(tag: string, branch: string): readonly Act[] {
   ];
 }
 
+/** Cuts a release branch from main, and pins its first tag. */
+export function nextRelease(major: number): readonly Act[] {
+  return [{ kind: "branch", name: `release-${major}` }, ...release(`v${major}.0.0`, `release-${major}`)];
+}
+
+/** A fix for cart, which a patch release of the first release brings to production. */
+export const backportedFix: readonly Act[] = [
+  change("fix", "cart", "squash"),
+  { kind: "pick", name: "backport", of: "fix", into: "release-1", method: "merge" },
+  ...release("v1.0.1", "release-1"),
+];
+
 export const second: Act = { kind: "pause", ms: 1_000 };
 export const trunk = { flow: "trunk", webhookMs: null, unchanged: "skip" } as const;

@@ -1,4 +1,4 @@
-import { change, promote, release, revert, second, trunk } from "./acts.ts";
+import { backportedFix, change, nextRelease, promote, release, revert, second, trunk } from "./acts.ts";
 import type { Story } from "./story.ts";
 
 /** Short stories that are played on every host. Each has shown a fault. */
@@ -72,7 +72,7 @@ export const knownStories: Readonly<Record<string, Story>> = {
         { kind: "pick", name: "backport", of: "fix", into: "release-1", method: "merge" },
         ...release("v1.0.1", "release-1"),
       ],
-      [{ kind: "branch", name: "release-2" }, ...release("v2.0.0", "release-2")],
+      [...nextRelease(2)],
       [{ kind: "pin", tag: "v1.0.1" }],
     ],
   },
@@ -188,8 +188,8 @@ export const timedStories: Readonly<Record<string, Story>> = {
     ...trunk,
     flow: "release",
     rounds: [
-      [change("one", "pay", "squash"), { kind: "branch", name: "release-2" }, ...release("v2.0.0", "release-2")],
-      [change("two", "cart", "squash"), { kind: "branch", name: "release-3" }, ...release("v3.0.0", "release-3")],
+      [change("one", "pay", "squash"), ...nextRelease(2)],
+      [change("two", "cart", "squash"), ...nextRelease(3)],
       [{ kind: "pin", tag: "v2.0.0" }],
       [{ kind: "pin", tag: "v1.0.0" }],
     ],
@@ -199,9 +199,9 @@ export const timedStories: Readonly<Record<string, Story>> = {
     ...trunk,
     flow: "release",
     rounds: [
-      [change("one", "pay", "squash"), { kind: "branch", name: "release-2" }, ...release("v2.0.0", "release-2")],
+      [change("one", "pay", "squash"), ...nextRelease(2)],
       [{ kind: "pin", tag: "v1.0.0" }],
-      [change("two", "cart", "squash"), { kind: "branch", name: "release-3" }, ...release("v3.0.0", "release-3")],
+      [change("two", "cart", "squash"), ...nextRelease(3)],
       [{ kind: "pin", tag: "v1.0.0" }],
     ],
   },
@@ -211,14 +211,9 @@ export const timedStories: Readonly<Record<string, Story>> = {
     flow: "release",
     unchanged: "report",
     rounds: [
-      [
-        change("one", "pay", "squash"),
-        change("two", "cart", "squash"),
-        { kind: "branch", name: "release-2" },
-        ...release("v2.0.0", "release-2"),
-      ],
+      [change("one", "pay", "squash"), change("two", "cart", "squash"), ...nextRelease(2)],
       [{ kind: "pin", tag: "v1.0.0" }],
-      [revert("one", "git", "squash"), { kind: "branch", name: "release-3" }, ...release("v3.0.0", "release-3")],
+      [revert("one", "git", "squash"), ...nextRelease(3)],
       [{ kind: "pin", tag: "v2.0.0" }],
     ],
   },
@@ -226,15 +221,7 @@ export const timedStories: Readonly<Record<string, Story>> = {
   "backport-overtaken": {
     ...trunk,
     flow: "release",
-    rounds: [
-      [
-        change("fix", "cart", "squash"),
-        { kind: "pick", name: "backport", of: "fix", into: "release-1", method: "merge" },
-        ...release("v1.0.1", "release-1"),
-      ],
-      [change("other", "pay", "squash"), { kind: "branch", name: "release-2" }, ...release("v2.0.0", "release-2")],
-      [{ kind: "pin", tag: "v1.0.1" }],
-    ],
+    rounds: [backportedFix, [change("other", "pay", "squash"), ...nextRelease(2)], [{ kind: "pin", tag: "v1.0.1" }]],
   },
   // The status of cart hears neither of v2.0.0 nor of the way back, because both change nothing.
   "taken-back-unheard": {
@@ -242,9 +229,9 @@ export const timedStories: Readonly<Record<string, Story>> = {
     flow: "release",
     rounds: [
       [change("broken-cart", "cart", "squash"), revert("broken-cart", "git", "squash")],
-      [{ kind: "branch", name: "release-2" }, ...release("v2.0.0", "release-2")],
+      [...nextRelease(2)],
       [{ kind: "pin", tag: "v1.0.0" }],
-      [change("one", "cart", "squash"), { kind: "branch", name: "release-3" }, ...release("v3.0.0", "release-3")],
+      [change("one", "cart", "squash"), ...nextRelease(3)],
     ],
   },
   // The patch release runs again after it was taken back. That changes pay, but not by the backport.
@@ -252,13 +239,9 @@ export const timedStories: Readonly<Record<string, Story>> = {
     ...trunk,
     flow: "release",
     rounds: [
-      [
-        change("fix", "cart", "squash"),
-        { kind: "pick", name: "backport", of: "fix", into: "release-1", method: "merge" },
-        ...release("v1.0.1", "release-1"),
-      ],
+      backportedFix,
       [{ kind: "pin", tag: "v1.0.0" }],
-      [change("other", "pay", "squash"), { kind: "branch", name: "release-2" }, ...release("v2.0.0", "release-2")],
+      [change("other", "pay", "squash"), ...nextRelease(2)],
       [{ kind: "pin", tag: "v1.0.1" }],
     ],
   },
@@ -276,8 +259,8 @@ export const timedStories: Readonly<Record<string, Story>> = {
     ...trunk,
     flow: "release",
     rounds: [
-      [change("one", "cart", "squash"), { kind: "branch", name: "release-2" }, ...release("v2.0.0", "release-2")],
-      [revert("one", "git", "merge"), { kind: "branch", name: "release-3" }, ...release("v3.0.0", "release-3")],
+      [change("one", "cart", "squash"), ...nextRelease(2)],
+      [revert("one", "git", "merge"), ...nextRelease(3)],
       [{ kind: "pin", tag: "v2.0.0" }],
     ],
   },
