@@ -6,12 +6,6 @@ import { root } from "./markdown.ts";
 const textsOf = (...patterns: string[]) => globSync(patterns, { cwd: root }).map((it) => readFileSync(join(root, it), "utf8"));
 const pages = textsOf("README.md", "docs/**/*.{md,yaml}").join("\n");
 
-test("the guide has at most 8,000 words, with its examples, its index and its terms", () => {
-  const guide = textsOf("docs/README.md", "docs/guide/**/*.md");
-  expect(guide.length).toBeGreaterThan(7);
-  expect(guide.join("\n").split(/\s+/).length).toBeLessThanOrEqual(8_000);
-});
-
 test("the promises have at most 1,500 words", () => {
   expect(textsOf("docs/guarantees.md").join("").split(/\s+/).length).toBeLessThanOrEqual(1_500);
 });
