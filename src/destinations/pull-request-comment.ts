@@ -85,8 +85,9 @@ async function put(place: Place, io: DestinationIo): Promise<Outcome & { readonl
   const { rule, instance } = attempt;
   // A preview's rows cannot share a comment with those after the merge: a squash leaves no commit that both contain.
   const destination = pullRequest.isPreview === true ? `${rule.destination}/preview` : rule.destination;
-  const marker = commentMarker({ instance, notification: rule.notification, destination });
-  const announcementMarker = commentMarker({ instance, notification: rule.notification, destination: `${destination}/failure` });
+  const writer = { instance, notification: rule.notification, owner: rule.owner };
+  const marker = commentMarker({ ...writer, destination });
+  const announcementMarker = commentMarker({ ...writer, destination: `${destination}/failure` });
   const slot = `comment ${repositoryKey(repository)} ${pullRequest.number} ${marker} ${writerKey(rule)}`;
   return await inSettledSlot(io, slot, async (memory) => {
     const rows = io.rows(pullRequest);

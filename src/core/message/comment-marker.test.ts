@@ -19,6 +19,12 @@ test("the marker names instance, shard, Notification and destination", () => {
   ).toBe("<!-- signalman:v1 eu@uid/s1/all/pr -->");
 });
 
+test("a tenant's override that owns its comment is named after the ClusterNotification", () => {
+  const notification = { kind: "ClusterNotification", namespace: "", name: "all" } as const;
+  expect(commentMarker({ ...owner, notification, owner: "team-a" })).toMatch(/\/\/all@team-a\/pr -->$/);
+  expect(commentMarker({ ...owner, owner: "team-a" })).toBe(commentMarker(owner));
+});
+
 test("no name ends the comment or passes for another owner's", () => {
   const part = fc.string({ unit: fc.constantFrom("-", "--", ">", "/", ":", "@", "%", "a", "é", "\n", "!"), maxLength: 6 });
   const owners = fc.record({

@@ -1,4 +1,4 @@
-/** Identifies our comment on a pull request: PR × instance × shard × Notification × destination. */
+/** Identifies our comment on a pull request: PR × instance × shard × Notification × tenant × destination. */
 export interface CommentOwner {
   /** `name` is `SIGNALMAN_NAME`, `cluster` the uid of the cluster in which the installation began. */
   readonly instance: { readonly name: string; readonly cluster: string; readonly shard: string };
@@ -7,6 +7,8 @@ export interface CommentOwner {
     readonly namespace: string;
     readonly name: string;
   };
+  /** `Rule.owner`. */
+  readonly owner?: string | undefined;
   /** `spec.destinations[].name`. */
   readonly destination: string;
 }
@@ -14,18 +16,18 @@ export interface CommentOwner {
 /**
  * The first line of a comment: `<!-- signalman:v1 INSTANCE/SHARD/NOTIFICATION/DESTINATION -->`.
  * INSTANCE is `name@cluster`, or only the cluster if the installation has no name.
- * NOTIFICATION is `namespace:name`, or only the name for a ClusterNotification.
+ * NOTIFICATION is `namespace:name`, or only the name for a ClusterNotification; `name@namespace` if a tenant's override owns the comment.
  * All characters except letters, digits, ".", "_" and a single "-" are percent-encoded. So a name cannot end the HTML comment
  * ("--") or imitate the marker of another owner ("/", ":", "@").
  */
-export function commentMarker({ instance, notification, destination }: CommentOwner): string {
+export function commentMarker({ instance, notification, owner, destination }: CommentOwner): string {
   const installation = [instance.name, instance.cluster]
     .filter((it) => it !== "")
     .map(encode)
     .join("@");
   const source =
     notification.kind === "ClusterNotification"
-      ? encode(notification.name)
+      ? [notification.name, ...(owner === undefined ? [] : [owner])].map(encode).join("@")
       : `${encode(notification.namespace)}:${encode(notification.name)}`;
   return `<!-- signalman:v1 ${[installation, encode(instance.shard), source, encode(destination)].join("/")} -->`;
 }

@@ -79,6 +79,8 @@ export interface Rule {
   readonly suspended: boolean;
   /** Set if a ClusterNotification alone made the rule, and nothing in the GitRepo's namespace can change or mute it. */
   readonly isFinal?: true;
+  /** The tenant's namespace that wrote the destination, or changed what it sends. Absent for the platform's own. */
+  readonly owner?: string;
   /** Where the name of the rule's marks is written. Absent for a default name. */
   readonly namedAt?: Origin;
   readonly config: DestinationConfig;

@@ -15,7 +15,7 @@ const message = { ...sampleMessage("GitRepoReady"), commit: "c9" };
 function rows(prepare: (other: StreamState) => void): readonly CommentRow[] {
   const state = newDeliveryState("");
   const open = (gitRepoName: string) => {
-    const notification = { kind: "Notification", namespace: "fleet-default", name: "n" } as const;
+    const notification = { kind: "ClusterNotification", namespace: "", name: "n" } as const;
     const identity = { notification, destination: "pr", gitRepoNamespace: "fleet-default", gitRepoName, target: "", subject: "" };
     const stream = openStream(state, identity);
     changeStream(stream, { destinationType: "pullRequestComment", repo });
@@ -70,6 +70,10 @@ describe("another GitRepo's row in a pull request's comment", () => {
         changeStream(it, { row: row({ state: "failed", commit: "c4" }) });
       });
     expect(["", "https://git.example.com:8443/api/v3"].map(shownAt)).toEqual([["failed c4"], []]);
+  });
+
+  test("is not shown if a tenant's override gives it a comment of its own", () => {
+    expect(shown((it) => changeStream(it, { owner: "team-a", row: row({ state: "failed", commit: "c4" }) }))).toEqual([]);
   });
 
   test("stays deployed while a later commit is in progress or fails", () => {

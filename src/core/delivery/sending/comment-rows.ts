@@ -119,7 +119,7 @@ function withLink(row: CommentRow, { rule, identity }: StreamState): CommentRow 
 
 /**
  * True if another stream of the repository writes to the same comments. Previews have a comment of their own.
- * A tenant's override can send a destination to another server, which shares no rows with this one.
+ * A tenant's override can send a destination to another server, or give it another text. That comment shares no rows with this one.
  */
 function sharesComment(other: StreamState, stream: StreamState): boolean {
   const { notification, destination, subject } = stream.identity;
@@ -129,6 +129,7 @@ function sharesComment(other: StreamState, stream: StreamState): boolean {
     (isPreview(subject) ? other.identity.subject === subject : !isPreview(other.identity.subject)) &&
     !gone.has(other.orphanedFor) &&
     areOnOneHost([other.account, stream.account]) &&
+    (notification.kind === "Notification" || other.owner === stream.owner) &&
     other.identity.destination === destination &&
     other.identity.notification.name === notification.name &&
     other.identity.notification.namespace === notification.namespace &&

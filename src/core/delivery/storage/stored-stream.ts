@@ -52,6 +52,7 @@ const storedStream = z.object({
   shownBy: z.object({ commit: z.string(), uids: z.array(z.string()) }).default({ commit: "", uids: [] }),
   markName: z.string().default(""),
   account: storedAccount.nullable().default(null),
+  owner: z.string().default(""),
   orphanedMs: z.number(),
   // After a downgrade the stored reason may be unknown to this version. It is then determined again.
   orphanedFor: z.enum(["removed", "vacant", "moved", "unreported", "muted", "suspended", ""]).catch(""),
@@ -103,6 +104,7 @@ export function storeStream(stream: StreamState): string {
     shownBy: stream.shownBy,
     markName: stream.markName,
     account: stream.account,
+    owner: stream.owner || undefined,
     orphanedMs: stream.orphanedMs,
     orphanedFor: isStillOurs ? "" : stream.orphanedFor,
     origin: stream.origin,

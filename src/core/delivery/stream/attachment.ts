@@ -22,6 +22,8 @@ export interface Attachment {
   readonly markName: string;
   /** The account that wrote the marks (`Rule.account`), kept for closing them. */
   readonly account: HostAccount | null;
+  /** `Rule.owner`, or "". It says in which comment the stream's row stands, also while the rule is not known. */
+  readonly owner: string;
 }
 
 const change: Change<Attachment> = changeStream;
@@ -36,7 +38,7 @@ export function followMembers(stream: Attachment, { memberUids, shownBy }: Pick<
 
 /** The stream writes where the rule says from now on. A stream about rollouts passes the name of its marks. */
 export function followRule(stream: Attachment, rule: Rule, markName?: string): void {
-  change(stream, { rule, destinationType: rule.config.type });
+  change(stream, { rule, destinationType: rule.config.type, owner: rule.owner ?? "" });
   if (markName !== undefined) change(stream, { markName, account: rule.account });
 }
 

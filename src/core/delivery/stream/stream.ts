@@ -68,6 +68,7 @@ export function newStream(identity: StreamIdentity): StreamState {
     destinationType: "",
     markName: "",
     account: null,
+    owner: "",
     orphanedMs: 0,
     orphanedFor: "",
     origin: "",

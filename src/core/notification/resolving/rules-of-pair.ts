@@ -2,6 +2,7 @@ import { finalNamesOf } from "./final-destinations.ts";
 import { incompletenessOf } from "../schema/incomplete.ts";
 import { makeRule, type RuleFrame } from "./make-rule.ts";
 import { mergeDestination } from "./merge-destination.ts";
+import { withOwner } from "./owner.ts";
 import type { Notification } from "../schema/notification.ts";
 import type { Rule, Target, TargetSet } from "../rule.ts";
 import { destinationsIn, targetOf, targetSetOf } from "./target-set.ts";
@@ -23,8 +24,11 @@ export function rulesOfPair(pair: Pair, conditionOf: RuleFrame["conditionOf"]): 
 function mergedRules(pair: Pair, conditionOf: RuleFrame["conditionOf"]): Rule[] {
   const [upper, lower] = pair;
   const targets = targetSetOf(upper?.spec ?? null, lower?.spec ?? null);
+  const writtenBelow = (rule: Rule) =>
+    destinationsIn(lower?.spec ?? null, rule.target).find((it) => it.name === rule.destination);
   return targets.targets
     .flatMap((target) => rulesOfTarget(pair, { targets, target, conditionOf }))
+    .map((rule) => withOwner(rule, writtenBelow(rule), lower?.identity.namespace ?? ""))
     .map((rule) => {
       const namedAt = originOfName(rule, { upper, lower });
       return namedAt === undefined ? rule : { ...rule, namedAt };

@@ -1,0 +1,15 @@
+import { chosenHost } from "../../destination/written-host.ts";
+import type { Rule } from "../rule.ts";
+import type { WrittenDestination } from "../schema/written-destination.ts";
+import { isPlatformNamespace } from "./repository-policy.ts";
+
+/** The fields of a comment that only choose who hears of the namespace's own rows. Any other field changes the whole comment. */
+const ofOwnRows: ReadonlySet<string> = new Set(["announceFailures", "cherryPicks", "previews", "sources"]);
+
+/** Sets `Rule.owner`. `written` is what the Notification in `namespace` says of the rule's destination, if anything. */
+export function withOwner(rule: Rule, written: WrittenDestination | undefined, namespace: string): Rule {
+  if (written === undefined || isPlatformNamespace(namespace)) return rule;
+  const ofComment = Object.keys(chosenHost(written)?.written.pullRequestComment ?? {}).filter((it) => !ofOwnRows.has(it));
+  const isShaped = ofComment.length > 0 || Object.keys(written.webhook ?? {}).length > 0;
+  return isShaped || rule.notification.kind === "Notification" ? { ...rule, owner: namespace } : rule;
+}
