@@ -7,6 +7,7 @@ import type { StreamState } from "../../src/core/delivery/stream/stream.ts";
 import { restoreMemory } from "../../src/core/rollout/stored-memory.ts";
 
 const folder = join(import.meta.dirname, "stored");
+const files = readdirSync(folder).filter((it) => it.endsWith(".jsonl"));
 
 /** The fields that must survive an update. Otherwise a message is lost, repeated under another id, or sent again as news. */
 const survives = ({ identity, sequence, queue, possible, acknowledged, pullRequestBase, gate }: StreamState) => ({
@@ -21,7 +22,7 @@ const survives = ({ identity, sequence, queue, possible, acknowledged, pullReque
 
 const textsOf = (file: string) => readFileSync(join(folder, file), "utf8").trimEnd().split("\n");
 
-test.each(readdirSync(folder))("every stream stored by %s is read and keeps its position", (file) => {
+test.each(files)("every stream stored by %s is read and keeps its position", (file) => {
   const texts = textsOf(file);
   expect(texts.length).toBeGreaterThan(30);
   for (const text of texts) {
@@ -66,7 +67,7 @@ describe("the fields that 0.1.0 stored instead of the journal", () => {
   });
 });
 
-test.each(readdirSync(folder))("every rollout that %s remembered is read, with its deadlines", (file) => {
+test.each(files)("every rollout that %s remembered is read, with its deadlines", (file) => {
   const texts = textsOf(file).flatMap((it) => restoreStream(it)?.rolloutMemory.split("\n").filter(Boolean) ?? []);
   expect(texts.length).toBeGreaterThan(3);
   for (const text of texts) {

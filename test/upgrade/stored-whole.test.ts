@@ -1,0 +1,62 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { restoreStream, storeStream } from "../../src/core/delivery/storage/stored-stream.ts";
+import { fromHistoryObject } from "../../src/kubernetes/rollout-history-object.ts";
+
+const folder = join(import.meta.dirname, "stored");
+const linesOf = (...path: string[]) =>
+  readFileSync(join(folder, ...path), "utf8")
+    .trimEnd()
+    .split("\n");
+
+/** The fields that quote an error of Fleet. It may hold a secret, so a later version may word it anew, but must not drop it. */
+const errorFields = new Set(["message", "failureMessage", "error", "cause"]);
+
+function withErrorsAsFlags(json: string): object {
+  return JSON.parse(json, (name, value: unknown) => (errorFields.has(name) && typeof value === "string" ? value !== "" : value));
+}
+
+describe.each(readdirSync(join(folder, "histories")))("what %s stored", (file) => {
+  const streams = linesOf(file);
+  const histories = linesOf("histories", file);
+
+  test.each([
+    ["remembered values", /"remembered":\{"/],
+    ["a row", /"row":\{/],
+    ["reverts", /"reverts":\[\{/],
+    ["a revert of a part", /"revertedInPartBy":"/],
+    ["cherry-picks", /"copies":\[\{/],
+    ["touched pull requests", /"touched":\[\d/],
+    ["untouched pull requests", /"untouched":\[\d/],
+    ["a row with an error", /"failureMessage":"[^"]/],
+    ["a waiting message with an error", /"failure":\{"kind":"\w+","message":"[^"]/],
+  ])("has a stream with %s", (_, pattern) => {
+    expect(streams.some((it) => pattern.test(it))).toBe(true);
+  });
+
+  test.each([
+    ["an error", /"error":"[^"]/],
+    ["pull requests", /"pullRequests":\[\{/],
+    ["pull requests that were taken away", /"takenAway":\[\{/],
+    ["a gate", /"gate":\{/],
+    ["a deleted GitRepo", /"deletedMs":\d/],
+  ])("has a history with %s", (_, pattern) => {
+    expect(histories.some((it) => pattern.test(it))).toBe(true);
+  });
+
+  test("every stream is written again with all that it had", () => {
+    for (const text of streams) {
+      const stream = restoreStream(text);
+      expect(stream && withErrorsAsFlags(storeStream(stream)), text).toMatchObject(withErrorsAsFlags(text));
+    }
+  });
+
+  test("every RolloutHistory is read as the history that it was made from", () => {
+    for (const line of histories) {
+      const { object, kept } = JSON.parse(line) as { object: Parameters<typeof fromHistoryObject>[0]; kept: unknown };
+      const read = JSON.stringify(fromHistoryObject(object));
+      expect(withErrorsAsFlags(read), line).toMatchObject(withErrorsAsFlags(JSON.stringify(kept)));
+    }
+  });
+});
