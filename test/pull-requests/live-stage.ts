@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { readBody, startHttpFace } from "../../simulator/faces/http-face.ts";
+import { plainHeaders, readBody, startHttpFace } from "../../simulator/faces/http-face.ts";
 import { startKubernetesApi } from "../../simulator/faces/kubernetes-api.ts";
 import { fleetObjectsIn } from "../../simulator/world/fleet-objects.ts";
 import { fastTimings } from "../../simulator/world/fleet-timings.ts";
@@ -12,6 +12,7 @@ import { seededRandom } from "../../simulator/world/seeded-random.ts";
 import { startProduct } from "../e2e/product.ts";
 import { until } from "../e2e/until.ts";
 import { gitHubToken } from "./github-team-host.ts";
+import { Inbox } from "./inbox.ts";
 import { namespace, type Stage, StagedFleet } from "./stage.ts";
 
 /** `fastTimings` are so many times shorter than the recorded ones. */
@@ -31,9 +32,9 @@ export async function startLiveStage(gitHubUrl: string): Promise<Stage & { stop(
     random: seededRandom(7),
   });
   const timer = setInterval(() => fleet.advance(now()), 20);
-  const webhooks: string[] = [];
+  const inbox = new Inbox();
   const receiver = await startHttpFace(async (request, response) => {
-    webhooks.push(await readBody(request, 2 ** 20));
+    inbox.take(plainHeaders(request), await readBody(request, 2 ** 20));
     response.writeHead(204).end();
   });
   const api = await startKubernetesApi(objects, { now });
@@ -43,7 +44,7 @@ export async function startLiveStage(gitHubUrl: string): Promise<Stage & { stop(
   const product = startProduct({ kubeconfigPath, gitHubUrl, gitHubToken, podUid: "" });
   return {
     fleet,
-    webhooks,
+    webhooks: inbox.bodies,
     pollingIntervalMs: 15_000 / speed,
     receiverUrl: receiver.url,
     async notify(name, spec, token) {

@@ -13,7 +13,7 @@ export interface Stage {
   readonly fleet: StagedFleet;
   readonly pollingIntervalMs: number;
   readonly receiverUrl: string;
-  /** The bodies that the receiver got. */
+  /** The bodies that the receiver got, one for each `webhook-id`. */
   readonly webhooks: readonly string[];
   /** Creates a Notification, and a Secret of the same name with the key `token`. Resolves when Signalman follows it. */
   notify(name: string, spec: { readonly timing?: object }, token: string): Promise<void>;
