@@ -103,6 +103,7 @@ async function webhookRequest(
     },
     body,
     ...(tls !== null && { tls }),
+    ...(attempt.rule.owner !== undefined && { owner: attempt.rule.owner }),
     timeoutMs: config.timeoutMs,
   };
 }

@@ -67,7 +67,7 @@ export function createHttpClient({
       const exchange = new Exchange(receiver, onDeparture);
       return exchange.run({ timeoutMs, signal }, () => {
         const sent = { origin, path: pathname + search, method, headers, ...(body !== "" && { body }) };
-        pools.of(request.tls).dispatch(sent, exchange);
+        pools.of(request.tls, request.owner).dispatch(sent, exchange);
       });
     },
     fetchTrusting: guarded.fetchTrusting,

@@ -3,7 +3,7 @@ import { Agent, type buildConnector } from "undici";
 import type { TlsIdentity } from "../secrets/tls-identity.ts";
 import type { ConnectorOptions } from "./guarded-connector.ts";
 
-/** Separate connection pools that are kept for receivers with their own certificate authorities or client certificate. */
+/** Separate connection pools that are kept for tenants, and for receivers with their own authorities or client certificate. */
 export const tlsIdentitiesMax = 64;
 /** Idle connections to receivers are kept this long, then closed: most servers close theirs after 5 s or more. */
 const keepAliveMs = 4_000;
@@ -12,8 +12,9 @@ const keepAliveMs = 4_000;
 export type MakeConnector = (tls: ConnectorOptions["tls"]) => buildConnector.connector;
 
 /**
- * One connection pool for each TLS identity. Requests with different CAs or client certificates must never share a connection. A
- * rotated Secret is a new identity. Above `tlsIdentitiesMax` identities, the least recently used is evicted.
+ * One connection pool for each TLS identity and tenant. Requests with different CAs or client certificates must never share a
+ * connection, and a tenant's hanging requests must not use up those of others. A rotated Secret is a new identity.
+ * Above `tlsIdentitiesMax` identities, the least recently used is evicted.
  */
 export class ConnectionPools {
   readonly #connector: MakeConnector;
@@ -31,10 +32,10 @@ export class ConnectionPools {
   }
 
   /** @throws if TLS cannot use the identity. */
-  of(identity: TlsIdentity | undefined): Agent {
-    if (identity === undefined) return this.#system;
-    const key = keyOf(identity);
-    const agent = this.#agents.get(key) ?? this.#newAgent(tlsOptions(identity));
+  of(identity: TlsIdentity | undefined, owner = ""): Agent {
+    if (identity === undefined && owner === "") return this.#system;
+    const key = `${owner} ${identity === undefined ? "" : keyOf(identity)}`;
+    const agent = this.#agents.get(key) ?? this.#newAgent(identity === undefined ? {} : tlsOptions(identity));
     this.#agents.delete(key);
     this.#agents.set(key, agent);
     const [oldest] = this.#agents;

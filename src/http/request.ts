@@ -10,6 +10,8 @@ export interface HttpRequest {
   readonly body: string;
   /** If absent, the system's CAs are used, without a client certificate. */
   readonly tls?: TlsIdentity;
+  /** The tenant whose connections are used. If absent, the platform's are. */
+  readonly owner?: string;
   readonly timeoutMs: number;
 }
 

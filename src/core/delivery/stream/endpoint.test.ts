@@ -38,6 +38,28 @@ test("connections with their own CA or certificate fail separately, and block no
   expect(addressOfWebhook({ tls: { ca, client: null } })).toEqual(all[1]);
 });
 
+test("each token at one URL has its own pauses and failures, and all share the host", () => {
+  const [a, b] = [secret, { ...secret, name: "other" }];
+  const auths: readonly WebhookConfig["auth"][] = [
+    { kind: "none" },
+    { kind: "bearer", secret: a },
+    { kind: "basic", username: a, password: b },
+    { kind: "header", name: "x-key", secret: { ...a, key: "key" } },
+  ];
+  const all = auths.map((auth) => addressOfWebhook({ auth }));
+  expect([new Set(all.map((it) => it.endpoint)).size, new Set(all.map((it) => it.host)).size]).toEqual([4, 1]);
+});
+
+test("a tenant's webhooks take neither pauses nor places from the platform's, whatever their URLs", () => {
+  const ofTenant = (url: string) => addressOf(sampleRule("webhook", { config: { ...sampleWebhook, url }, owner: "team-a" }), "");
+  const endpoints = new Endpoints();
+  const same = ofTenant(sampleWebhook.url);
+  endpoints.begin(same);
+  endpoints.settle(same, { kind: "retry", reason: "429", notBeforeMs: 600_000, endpointUntilMs: 600_000 }, 0);
+  for (let index = 0; index < limits.hostInFlightMax; index += 1) endpoints.begin(ofTenant(`${sampleWebhook.url}/${index}`));
+  expect([same, addressOfWebhook({})].map((it) => endpoints.roomFromMs(it))).toEqual([Infinity, 0]);
+});
+
 test("if the URL is in a Secret, the Secret identifies the endpoint and the host", () => {
   const name = "webhook Secret fleet-default/hook/url";
   expect(addressOfWebhook({ url: "", urlSecret: secret })).toMatchObject({ endpoint: name, host: name });

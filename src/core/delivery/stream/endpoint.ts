@@ -25,8 +25,9 @@ export const endpointsMax = 10_000;
 /**
  * The address of a message. Failures are counted per **endpoint**, concurrent requests per **host**.
  *
- * A webhook's endpoint is its URL as written, and many endpoints may share a host. On a git host, each pair of owner and account is a
- * separate endpoint and host, because each installation and each token has its own rate limits.
+ * A webhook's endpoint is its URL as written with its credentials, and many endpoints may share a host. A tenant that owns a webhook
+ * (`Rule.owner`) has its own of both. On a git host, each pair of owner and account is a separate endpoint and host, because each
+ * installation and each token has its own rate limits.
  */
 export interface Address {
   readonly endpoint: string;
@@ -45,7 +46,7 @@ export interface Address {
  */
 export function addressOf(rule: Rule, repo: string, { isUnchanged = false } = {}): Address {
   const { config } = rule;
-  if (!isOnHost(config)) return isWebhook(config) ? addressOfWebhook(config) : apiServer;
+  if (!isOnHost(config)) return isWebhook(config) ? addressOfWebhook(config, rule.owner) : apiServer;
   const address = addressOnHost(rule, repo);
   if (!isUnchanged) return address;
   const lane = traitsOf(config.type).keepsRow ? "rows" : "marks";
@@ -66,16 +67,20 @@ function addressOnHost({ account }: Rule, repo: string): Address {
 
 /**
  * A URL template has a literal host. A URL in a Secret is unknown here, so the Secret's name stands for endpoint and host.
- * Another CA or client certificate makes another endpoint: it has its own connections, which fail separately.
+ * Another CA or client certificate makes another endpoint: it has its own connections, which fail separately. So does another
+ * token, because a receiver such as Slack has one URL for all, and counts its limits by token.
  */
-function addressOfWebhook({ url, urlSecret, tls }: WebhookConfig): Address {
+function addressOfWebhook({ url, urlSecret, tls, auth }: WebhookConfig, owner: string | undefined): Address {
   const written = urlSecret === null ? url : `Secret ${nameOf(urlSecret)}`;
   const secrets = tls === null ? [] : [tls.ca, tls.client?.certificate ?? null];
-  const endpoint = ["webhook", written, ...secrets.map((it) => (it === null ? "-" : nameOf(it)))].join(" ");
+  const token = auth.kind === "none" ? [] : [`as ${nameOf(auth.kind === "basic" ? auth.password : auth.secret)}`];
+  // The owner comes first: a tenant writes the URL, and could end it with any words.
+  const whose = owner === undefined ? "" : `${owner}'s `;
+  const endpoint = [`${whose}webhook`, written, ...secrets.map((it) => (it === null ? "-" : nameOf(it))), ...token].join(" ");
   if (urlSecret !== null) {
     return { endpoint, host: endpoint, hostInFlightMax: unknownHostInFlightMax, repository: "" };
   }
-  const host = `host ${URL.parse(url.replace(/[?#{].*/s, ""))?.origin ?? ""}`;
+  const host = `${whose}host ${URL.parse(url.replace(/[?#{].*/s, ""))?.origin ?? ""}`;
   return { endpoint, host, hostInFlightMax: limits.hostInFlightMax, repository: "" };
 }
 
