@@ -171,9 +171,9 @@ function judgeWithHead(state: CoreState, division: Division, now: number): Reado
   // The question is the same for all targets of the GitRepo.
   const wantsBranchHeadAfterMs = first?.wantsBranchHeadAfterMs ?? null;
   if (wantsBranchHeadAfterMs === null) return judgements;
-  const { repo, branch, namespace } = view.gitRepo;
+  const { repo, branch } = view.gitRepo;
   const repository = parseRepository(repo);
-  const head = historyOf(state, { namespace }).branchHead({ repository, branch }, { now, notBeforeMs: wantsBranchHeadAfterMs });
+  const head = historyOf(state, view.gitRepo).branchHead({ repository, branch }, { now, notBeforeMs: wantsBranchHeadAfterMs });
   if (head === null) return judgements;
   answerBranchHead(memory, head);
   return judgeTargets(division, now);

@@ -28,13 +28,14 @@ function notified(namespace: string, destination: object, name = "git"): CoreInp
   };
 }
 
+const repo = "git@ssh.example.com:acme/shop.git";
 const pair = { repository, base: "a", head: "b" };
 const forAll = notified("", gitea("git.example.com", { namespace: "signalman" }), "all");
 
 /** Each namespace has a GitRepo of the repository, and a Notification with this destination. */
 function stateWith(destinations: Readonly<Record<string, object | null>>, ...more: readonly CoreInput[]): CoreState {
   const state = newCoreState({ shard: "", repositoryPolicy: policy });
-  const object = gitRepo({ gitRepo: "shop", commit: shaOf("a"), repo: "git@ssh.example.com:acme/shop.git", clusters: [] });
+  const object = gitRepo({ gitRepo: "shop", commit: shaOf("a"), repo, clusters: [] });
   const inputs = Object.entries(destinations).flatMap(([namespace, destination]) => [
     ...put(object, namespace, { namespace }),
     ...(destination === null ? [] : [notified(namespace, destination)]),
@@ -44,7 +45,7 @@ function stateWith(destinations: Readonly<Record<string, object | null>>, ...mor
 }
 
 function relationIn(state: CoreState, namespace: string): string {
-  return historyOf(state, { namespace }).relation(pair, 0);
+  return historyOf(state, { namespace, repo }).relation(pair, 0);
 }
 
 /** The servers of each question that goes out when these namespaces want the same relation. */
@@ -117,14 +118,17 @@ test("in a tenant's namespace, what the platform's account writes rests on the s
   };
   step(state, [notified("", comment, "all"), ...answered(state, "team-a", behind)], 0);
   const { rules } = state.notifications.resolution.rulesOf(state.inventory.view("team-a")!.gitRepo);
-  const read = rules.map((rule) => [rule.notification.name, historyOf(state, { namespace: "team-a", rule }).relation(pair, 0)]);
+  const read = rules.map((rule) => [
+    rule.notification.name,
+    historyOf(state, { namespace: "team-a", repo, rule }).relation(pair, 0),
+  ]);
   expect(Object.fromEntries(read)).toEqual({ git: "behind", hook: "behind", all: "unknownYet" });
 });
 
 test("a tenant's unanswered questions take no room from another namespace", () => {
   const state = stateWith({ "team-a": gitea("a.example.com"), "team-b": webhook });
   for (let index = 0; index < 2 * limits.ownerQuestionsMax; index += 1)
-    historyOf(state, { namespace: "team-a" }).relation({ ...pair, head: String(index) }, 0);
+    historyOf(state, { namespace: "team-a", repo }).relation({ ...pair, head: String(index) }, 0);
   expect(state.histories.takeDue(0)).toHaveLength(limits.ownerQuestionsMax);
   expect(asked(state, "team-b")).toEqual([""]);
 });
@@ -152,7 +156,7 @@ test("a push helps every namespace", () => {
 test("a host that no account reaches is not asked, until the namespace or the platform names an account", () => {
   const state = newCoreState({ shard: "", repositoryPolicy: policy, hasHistoryOf: (host) => host === "github.com" });
   const known = (namespace: string, host = repository.host) => {
-    const history = historyOf(state, { namespace });
+    const history = historyOf(state, { namespace, repo });
     const range = { ...pair, repository: { ...repository, host }, branch: "" };
     history.branchHead(range, { now: 0, notBeforeMs: 0 });
     return [history.relation(range, 0), history.pullRequests(range, 0), state.histories.takeDue(0).length];
@@ -163,4 +167,28 @@ test("a host that no account reaches is not asked, until the namespace or the pl
   expect(known("team-b")).toEqual(["unknownYet", null, 3]);
   step(state, [forAll], 0);
   expect(known("team-a")).toEqual(["unknownYet", null, 3]);
+});
+
+test("a namespace without a grant asks nothing, and reads neither the answers of others nor a push", () => {
+  const state = stateWith({ outsider: gitea("outsider.example.com"), stranger: webhook, "team-b": webhook });
+  step(state, answered(state, "team-b", behind), 0);
+  step(state, [{ kind: "pushed", repository, commits: [{ sha: "c", parents: ["a"] }] }], 0);
+  const read = (namespace: string) => {
+    const history = historyOf(state, { namespace, repo });
+    const range = { ...pair, branch: "main" };
+    history.branchHead(range, { now: 0, notBeforeMs: 0 });
+    history.findCommit({ repository, commit: "b" }, 0);
+    history.want({ kind: "openPullRequests", repository, branch: "main" }, 0);
+    const relations = ["b", "c"].map((head) => history.relation({ ...pair, head }, 0));
+    return [...relations, history.pullRequests(range, 0), state.histories.takeDue(0).length];
+  };
+  expect(read("outsider")).toEqual(["unknownEver", "unknownEver", [], 0]);
+  expect(read("stranger")).toEqual(["unknownEver", "unknownEver", [], 0]);
+  expect(read("team-b")).toEqual(["behind", "ahead", null, 4]);
+});
+
+test("a grant for one repository opens no other", () => {
+  const other = { namespace: "team-a", repo: "git@ssh.example.com:acme/payroll.git" };
+  const history = historyOf(stateWith({ "team-a": gitea("a.example.com") }), other);
+  expect(history.relation({ ...pair, repository: { ...repository, name: "payroll" } }, 0)).toBe("unknownEver");
 });

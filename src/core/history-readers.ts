@@ -5,12 +5,15 @@ import { repositoryKey } from "./history/parse-repository.ts";
 import type { CommitNode, Repository } from "./history/relation.ts";
 import type { CoreState } from "./state/core-state.ts";
 
-/** A push comes from the host of Signalman's own App, which every namespace believes. */
+/** A push comes from the host of Signalman's own App, which every namespace with a grant believes. */
 export function takePush(
   state: CoreState,
   { repository, commits }: { repository: Repository; commits: readonly CommitNode[] },
 ): void {
-  const namespaces = state.gitRepos.of(repositoryKey(repository)).map((it) => it.namespace);
+  const namespaces = state.gitRepos
+    .of(repositoryKey(repository))
+    .filter(state.repositoryPolicy)
+    .map((it) => it.namespace);
   // An App receives pushes of all its repositories. Skip unused ones: a GitRepo that is added later asks GitHub instead.
   if (namespaces.length === 0) return;
   for (const history of new Set(["", ...namespaces].map((it) => state.histories.of(it)))) history.learn(repository, commits);

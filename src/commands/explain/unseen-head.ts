@@ -6,6 +6,7 @@ import type { GitRepoRecord } from "../../core/fleet/record.ts";
 import { parseRepository } from "../../core/history/parse-repository.ts";
 import { isoTime } from "../../core/message/event-document.ts";
 import { shouldFollowBranch } from "../../core/news/branch-watch.ts";
+import { knownPolicy } from "../../core/notification/resolving/repository-policy.ts";
 import type { Rule } from "../../core/notification/rule.ts";
 import { oneLine } from "../../core/template/one-line.ts";
 import type { Settings } from "../../settings/settings.ts";
@@ -29,9 +30,9 @@ interface Asker {
   readonly connections: Connections;
 }
 
-/** Asks the git host. null if Fleet has the head, is not meant to follow a branch, or the host does not answer in time. */
+/** Asks the git host. null if Fleet has the head or follows no branch, the namespace has no grant, or no answer comes in time. */
 export async function unseenHead({ view, memory }: LiveGitRepo, asker: Asker, signal: AbortSignal): Promise<UnseenHead | null> {
-  if (!shouldFollowBranch(view.gitRepo)) return null;
+  if (!shouldFollowBranch(view.gitRepo) || !knownPolicy(asker.settings.repositoryPolicy)(view.gitRepo)) return null;
   const patience = { clock: systemClock, signal, afterMs: patienceMs };
   const head = await withinDeadline(patience, (deadline) => headOf(view.gitRepo, asker, deadline.signal)).catch(() => null);
   const { commit, pollingCommit, accepted } = view.gitRepo;

@@ -19,7 +19,8 @@ interface MessageInput {
   readonly event: LiveEvent;
   /** The state of the rule's stream that `run` stored; null if there is none. */
   readonly stream: StreamState | null;
-  readonly host: RepositoryHost;
+  /** null if the GitRepo's namespace has no grant for its repository. */
+  readonly host: RepositoryHost | null;
   readonly now: number;
 }
 
@@ -69,6 +70,7 @@ async function sayingOf(
   };
   const repository = parseRepository(repo);
   if (repository === null) return { content: first, unknown: "the GitRepo's URL does not name a repository" };
+  if (host === null) return { content: first, unknown: `namespace ${rollout.gitRepo.namespace} has no grant for the repository` };
   const base = stream === null || stream.pullRequestBase === head ? "" : stream.pullRequestBase;
   const accounts = rule.account === null ? [] : [rule.account];
   const [relation, found] = await Promise.all([

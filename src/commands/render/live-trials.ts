@@ -38,15 +38,16 @@ export async function liveTrials(
   signal: AbortSignal,
 ): Promise<Trials> {
   const client = await connections.kubernetes();
-  const host = new HistoryReader({ hostOf: await connections.hosts(signal), clock: systemClock });
   const cluster = await LiveCluster.look(client, { checkinIntervalMs: settings.agentCheckinIntervalMs, signal });
   const now = systemClock.now();
   const live = cluster.gitRepo({ namespace, name }, now);
   const { gitRepo } = live.view;
+  const policy = knownPolicy(settings.repositoryPolicy);
+  const host = policy(gitRepo) ? new HistoryReader({ hostOf: await connections.hosts(signal), clock: systemClock }) : null;
   const resolution = resolveRules(
     notifications.map((it) => withNamespace(it, namespace)),
     {
-      policy: knownPolicy(settings.repositoryPolicy),
+      policy,
       isOwnHost: (host) => assumedSite(settings, host).hosts.has(host),
       ownSite: ownSite(settings),
     },

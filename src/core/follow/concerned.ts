@@ -78,7 +78,7 @@ function considerFollowed(state: CoreState, judged: JudgedRule, now: number): Co
 }
 
 function noteUnknownOriginals(state: CoreState, { rule, rollout: { gitRepo, key } }: JudgedRule): void {
-  const history = historyOf(state, { namespace: gitRepo.namespace, rule });
+  const history = historyOf(state, { namespace: gitRepo.namespace, repo: gitRepo.repo, rule });
   for (const { commit, named } of history.unknownOriginals({ repository: parseRepository(gitRepo.repo), commit: key.commit })) {
     const problem =
       `Commit ${shortSha(commit)} says that it was cherry-picked from ${printable(named)}, which is not the full SHA of a commit ` +

@@ -64,7 +64,7 @@ function concernOf(state: CoreState, application: Application, now: number): Con
   if (other !== undefined && new Set(bundles.map((it) => it.commit)).size === 1)
     return hold(`its bundles name both "${commit}" and ${printable(other)}. Give each version a source name of its own.`);
   // An unknown commit must not reach the stream: the next range of pull requests would begin there.
-  const { isFound, problem } = historyOf(state, { namespace, rule }).findCommit({ repository, commit }, now);
+  const { isFound, problem } = historyOf(state, { namespace, repo, rule }).findCommit({ repository, commit }, now);
   if (!isFound)
     return hold(
       problem && `${commit} cannot be read in ${source.repository}: ${problem}. Check the label, and the account's access.`,

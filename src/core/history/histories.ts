@@ -3,12 +3,19 @@ import type { Inquiry } from "./inquiry.ts";
 
 /**
  * Git history, kept apart by who is believed. Any server can claim to have a repository, so a tenant that names an account has a
- * history of its own, with its own answers, queues and bounds. All other namespaces share one.
+ * history of its own, with its own answers, queues and bounds. All other namespaces share one. A reader
+ * without a grant for the repository gets none of these.
  */
 export class Histories {
   readonly #revisions = { last: 0 };
   readonly #shared = new History(this.#revisions);
   readonly #byTenant = new Map<string, History>();
+  /** Knows nothing and learns nothing, and `takeDue` leaves out its questions. */
+  readonly withoutGrant = new History(this.#revisions);
+
+  constructor() {
+    this.withoutGrant.askOnly(() => false);
+  }
 
   /** The namespaces that have a history of their own. */
   get tenants(): readonly string[] {

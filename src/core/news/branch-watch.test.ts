@@ -22,9 +22,9 @@ test.each([
 test.each([
   ["fleet-default", Infinity, 1],
   ["team-a", Infinity, 0],
-  ["team-a", 0, 1],
+  ["team-a", 0, 0],
 ])(
-  "a branch is watched with a grant, or once Fleet has applied its commit: %s, applied at %d",
+  "a branch is watched only with a grant, even if Fleet has applied its commit: %s, applied at %d",
   (namespace, firstAppliedMs, count) => {
     const state = newCoreState({ shard: "", repositoryPolicy: repositoryPolicy([]) });
     watchHead(state, { gitRepo: gitRepoWith({}, namespace), memory: { ...newMemory(), firstAppliedMs }, neededMs: [] }, 0);

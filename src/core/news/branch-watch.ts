@@ -36,9 +36,7 @@ export function watchHead(
   now: number,
 ): { head: BranchHead | null; wakeAtMs: number } {
   const repository = parseRepository(gitRepo.repo);
-  // Naming a private repository must not be enough to learn its commits. A Job that applied one had credentials for it.
-  const mayKnow = state.repositoryPolicy(gitRepo) || memory.firstAppliedMs !== Infinity;
-  if (repository === null || gitRepo.revision !== "" || !mayKnow) return { head: null, wakeAtMs: Infinity };
+  if (repository === null || gitRepo.revision !== "") return { head: null, wakeAtMs: Infinity };
   const history = historyOf(state, gitRepo);
   const branch = { repository, branch: followedBranch(gitRepo), isRoutine: true } as const;
   const known = history.branchHead(branch, { now, notBeforeMs: -Infinity });

@@ -5,25 +5,31 @@ import { isOfTenant } from "../notification/resolving/repository-policy.ts";
 import type { Rule } from "../notification/rule.ts";
 import type { CoreState } from "./core-state.ts";
 
-/** Who reads history: the namespace of a GitRepo, and the rule if the history is read for one. */
+/** Who reads history: the namespace of a GitRepo, the repository that it reads, and the rule if the history is read for one. */
 export interface ReaderOfHistory {
   readonly namespace: string;
+  readonly repo: string;
   readonly rule?: Rule | null;
 }
 
+/**
+ * The only way to read history, and so the only place that checks the grant for reading. Anybody can name a private repository and
+ * one of its SHAs in a GitRepo. Without a grant that brings no answer, not even a cached one, and costs no request.
+ */
 export function historyOf(state: CoreState, reader: ReaderOfHistory): History {
-  return state.histories.of(tenantOf(state, reader));
+  const { namespace, repo } = reader;
+  return state.repositoryPolicy({ namespace, repo }) ? state.histories.of(tenantOf(state, reader)) : state.histories.withoutGrant;
 }
 
-export function historyOfStream(state: CoreState, { identity, rule }: StreamState): History {
-  return historyOf(state, { namespace: identity.gitRepoNamespace, rule });
+export function historyOfStream(state: CoreState, { identity, repo, rule }: StreamState): History {
+  return historyOf(state, { namespace: identity.gitRepoNamespace, repo, rule });
 }
 
 /**
  * The namespace whose own history the reader gets; "" for the shared history. What is written with an account of the platform
  * never rests on a tenant's server: it can be a comment that has the rows of other namespaces too.
  */
-export function tenantOf({ histories }: CoreState, { namespace, rule = null }: ReaderOfHistory): string {
+export function tenantOf({ histories }: CoreState, { namespace, rule = null }: Omit<ReaderOfHistory, "repo">): string {
   if (!histories.isApart(namespace)) return "";
   return rule === null || !isOnHost(rule.config) || isOfTenant(rule.account, namespace) ? namespace : "";
 }

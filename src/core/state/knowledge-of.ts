@@ -6,14 +6,14 @@ import { parseRepository, repositoryKeyOf } from "../history/parse-repository.ts
 import type { CoreState } from "./core-state.ts";
 import { type ReaderOfHistory, historyOf } from "./history-of.ts";
 
-interface Reader extends Pick<GitRepoRecord, "repo" | "branch">, ReaderOfHistory {
+interface Reader extends Pick<GitRepoRecord, "branch">, ReaderOfHistory {
   readonly paths?: readonly string[] | undefined;
 }
 
 /** The history of one repository, as a stream reads it. `branch` is where pull requests were merged; "" for any branch. */
 export function knowledgeOf(state: CoreState, { repo, branch, namespace, paths, rule = null }: Reader, now: number): Knowledge {
   const { gitRepos } = state;
-  const history = historyOf(state, { namespace, rule });
+  const history = historyOf(state, { namespace, repo, rule });
   const repository = parseRepository(repo);
   const wanted = { repository, branch, withOriginals: rule !== null && asksForOriginals(rule), withFolders: paths !== undefined };
   // Another namespace's GitRepo must not be able to silence a report here.
