@@ -382,6 +382,72 @@ spec:
                       suspend:
                         description: true mutes this destination. Default false.
                         type: boolean
+                      overridable:
+                        description: "Only in a ClusterNotification. The fields that a tenant's Notification may change and still inherit this
+                          destination's secrets, beside those that say when it is sent. Default: none without a grant, all with
+                          one."
+                        type: array
+                        maxItems: 57
+                        items:
+                          type: string
+                          enum:
+                            - webhook.url
+                            - webhook.urlSecretRef
+                            - webhook.method
+                            - webhook.headers
+                            - webhook.format
+                            - webhook.contentType
+                            - webhook.body
+                            - webhook.auth
+                            - webhook.signing
+                            - webhook.tls
+                            - webhook.deliveredWhen
+                            - webhook.remember
+                            - webhook.followUp
+                            - webhook.timeout
+                            - github.commitStatus.context
+                            - github.commitStatus.description
+                            - github.commitStatus.group
+                            - github.commitStatus.healthyFor
+                            - github.commitStatus.unreadyGrace
+                            - github.commitStatus.pullRequestHeads
+                            - github.commitStatus.targetUrl
+                            - github.checkRun.detailsUrl
+                            - github.pullRequestComment.body
+                            - github.pullRequestComment.announceFailures
+                            - github.pullRequestComment.cherryPicks
+                            - github.pullRequestComment.previews
+                            - github.pullRequestComment.sources
+                            - github.deployment.environment
+                            - github.deployment.environmentUrl
+                            - github.deployment.logUrl
+                            - github.deployment.production
+                            - github.deployment.transient
+                            - github.repositoryDispatch.eventType
+                            - gitea.commitStatus.context
+                            - gitea.commitStatus.description
+                            - gitea.commitStatus.group
+                            - gitea.commitStatus.healthyFor
+                            - gitea.commitStatus.unreadyGrace
+                            - gitea.commitStatus.pullRequestHeads
+                            - gitea.commitStatus.targetUrl
+                            - gitea.pullRequestComment.body
+                            - gitea.pullRequestComment.announceFailures
+                            - gitea.pullRequestComment.cherryPicks
+                            - gitea.pullRequestComment.previews
+                            - gitea.pullRequestComment.sources
+                            - gitlab.commitStatus.context
+                            - gitlab.commitStatus.description
+                            - gitlab.commitStatus.group
+                            - gitlab.commitStatus.healthyFor
+                            - gitlab.commitStatus.unreadyGrace
+                            - gitlab.commitStatus.targetUrl
+                            - gitlab.pullRequestComment.body
+                            - gitlab.pullRequestComment.announceFailures
+                            - gitlab.pullRequestComment.cherryPicks
+                            - gitlab.pullRequestComment.previews
+                            - gitlab.pullRequestComment.sources
+                            - gitlab.deployment.environment
                       final:
                         description: Only in a ClusterNotification. true lets no Notification change this destination in any target, and no GitRepo's
                           annotation mute it. Default false.
@@ -1841,6 +1907,72 @@ spec:
                             suspend:
                               description: true mutes this destination. Default false.
                               type: boolean
+                            overridable:
+                              description: "Only in a ClusterNotification. The fields that a tenant's Notification may change and still inherit this
+                                destination's secrets, beside those that say when it is sent. Default: none without a grant, all
+                                with one."
+                              type: array
+                              maxItems: 57
+                              items:
+                                type: string
+                                enum:
+                                  - webhook.url
+                                  - webhook.urlSecretRef
+                                  - webhook.method
+                                  - webhook.headers
+                                  - webhook.format
+                                  - webhook.contentType
+                                  - webhook.body
+                                  - webhook.auth
+                                  - webhook.signing
+                                  - webhook.tls
+                                  - webhook.deliveredWhen
+                                  - webhook.remember
+                                  - webhook.followUp
+                                  - webhook.timeout
+                                  - github.commitStatus.context
+                                  - github.commitStatus.description
+                                  - github.commitStatus.group
+                                  - github.commitStatus.healthyFor
+                                  - github.commitStatus.unreadyGrace
+                                  - github.commitStatus.pullRequestHeads
+                                  - github.commitStatus.targetUrl
+                                  - github.checkRun.detailsUrl
+                                  - github.pullRequestComment.body
+                                  - github.pullRequestComment.announceFailures
+                                  - github.pullRequestComment.cherryPicks
+                                  - github.pullRequestComment.previews
+                                  - github.pullRequestComment.sources
+                                  - github.deployment.environment
+                                  - github.deployment.environmentUrl
+                                  - github.deployment.logUrl
+                                  - github.deployment.production
+                                  - github.deployment.transient
+                                  - github.repositoryDispatch.eventType
+                                  - gitea.commitStatus.context
+                                  - gitea.commitStatus.description
+                                  - gitea.commitStatus.group
+                                  - gitea.commitStatus.healthyFor
+                                  - gitea.commitStatus.unreadyGrace
+                                  - gitea.commitStatus.pullRequestHeads
+                                  - gitea.commitStatus.targetUrl
+                                  - gitea.pullRequestComment.body
+                                  - gitea.pullRequestComment.announceFailures
+                                  - gitea.pullRequestComment.cherryPicks
+                                  - gitea.pullRequestComment.previews
+                                  - gitea.pullRequestComment.sources
+                                  - gitlab.commitStatus.context
+                                  - gitlab.commitStatus.description
+                                  - gitlab.commitStatus.group
+                                  - gitlab.commitStatus.healthyFor
+                                  - gitlab.commitStatus.unreadyGrace
+                                  - gitlab.commitStatus.targetUrl
+                                  - gitlab.pullRequestComment.body
+                                  - gitlab.pullRequestComment.announceFailures
+                                  - gitlab.pullRequestComment.cherryPicks
+                                  - gitlab.pullRequestComment.previews
+                                  - gitlab.pullRequestComment.sources
+                                  - gitlab.deployment.environment
                             final:
                               description: Only in a ClusterNotification. true lets no Notification change this destination in any target, and no GitRepo's
                                 annotation mute it. Default false.

@@ -20,6 +20,7 @@ import { isPlatformNamespace } from "./notification/resolving/repository-policy.
 import { isMutedFor, type NotificationIdentity, type Rule } from "./notification/rule.ts";
 import { type KnownNotification, keyOf } from "./state/notification-set.ts";
 import { followAccounts } from "./history-accounts.ts";
+import { placeProblems, shownBy, warnGitRepos } from "./problem-owners.ts";
 
 /** A Notification's status is written at most this often. */
 const reportMs = 10_000;
@@ -81,7 +82,7 @@ export function rulesOf(state: CoreState, gitRepo: GitRepoRecord): readonly Rule
   const unmuted = gitRepo.suspended ? rules.filter((it) => !isMutedFor(it, gitRepo)) : [];
   const attempts = unmuted.map((it) => attemptByAnnotation(it, gitRepo));
   const problems = [...own.problems, ...lost, ...attempts].filter((it) => hasEffect(state, gitRepo, it));
-  noteConflicts(state, gitRepo.uid, problems);
+  noteConflicts(state, gitRepo.uid, placeProblems(state, gitRepo, problems));
   return rules;
 }
 
@@ -102,8 +103,8 @@ export function reportNotifications(state: CoreState, now: number): CoreEffect[]
   state.isReportDue = false;
   state.reportAtMs = now + reportMs;
   const ownStreams = [...state.delivery.streams.values()].filter((it) => it.orphanedFor !== "moved");
-  const streams = Map.groupBy(ownStreams, (it) => keyOf(it.identity.notification));
-  const effects: CoreEffect[] = [];
+  const streams = Map.groupBy(ownStreams, (it) => keyOf(shownBy(state, it)));
+  const effects = warnGitRepos(state);
   for (const [key, known] of state.notifications.known) {
     const report = reportOf(state, { known, streams: streams.get(key) ?? [] });
     const text = JSON.stringify(report);
@@ -187,7 +188,7 @@ function reportOf(
   // Several GitRepos or targets may have the very same problem.
   const found = new Map(others.filter(isOurs).map(({ problem }) => [JSON.stringify(problem), problem])).values();
   const failing = streams.filter((it) => reportedFailureOf(state.delivery, it) !== "");
-  const news = [...state.delivery.undecided.values()].filter((it) => isOurs(it.identity));
+  const news = [...state.delivery.undecided.values()].filter((it) => isOurs({ notification: shownBy(state, it) }));
   const [first] = failing;
   return {
     notification: known.identity,

@@ -54,6 +54,18 @@ describe("a Kubernetes event", () => {
     expect(stored()[0]?.["regarding"]).not.toHaveProperty("namespace");
   });
 
+  test("about a GitRepo is shown on it, in its namespace", async () => {
+    const notification = { kind: "ClusterNotification", namespace: "", name: "all" } as const;
+    const gitRepo = { namespace: warning.notification.namespace, name: "shop" };
+    await newEvents().write({ ...warning, notification, gitRepo }, signal);
+    expect(stored()).toMatchObject([
+      {
+        metadata: { namespace: gitRepo.namespace },
+        regarding: { apiVersion: "fleet.cattle.io/v1alpha1", kind: "GitRepo", ...gitRepo },
+      },
+    ]);
+  });
+
   test("is written once an hour, however often it is reported", async () => {
     const events = newEvents();
     expect(await events.write(warning, signal)).toBe(true);

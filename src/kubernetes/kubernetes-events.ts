@@ -1,3 +1,4 @@
+import { helmOpNameOf, sourceKindOf } from "../core/fleet/helm-op.ts";
 import type { NotificationIdentity } from "../core/notification/rule.ts";
 import { oneLine } from "../core/template/one-line.ts";
 import type { Clock } from "../clock/clock.ts";
@@ -15,7 +16,9 @@ const kubernetesEventsRememberedMax = 1_000;
 /** Something about a Notification that `kubectl describe` should show. */
 export interface KubernetesEventInput {
   readonly notification: NotificationIdentity;
-  /** The Notification's uid, so that a recreated Notification does not show the events of the deleted one. */
+  /** Set if the event is shown on this GitRepo or HelmOp instead. */
+  readonly gitRepo?: { readonly namespace: string; readonly name: string };
+  /** The object's uid, so that a recreated one does not show the events of the deleted one. */
   readonly uid: string;
   readonly type: "Normal" | "Warning";
   /** CamelCase, stable: "ContextConflict". */
@@ -59,7 +62,7 @@ export class KubernetesEvents {
     const key = JSON.stringify([input.uid, input.type, input.reason, note]);
     if (!this.#isNew(key, clock.now())) return false;
     // By Kubernetes convention, events of cluster-scoped objects go to the namespace "default".
-    const namespace = input.notification.namespace === "" ? "default" : input.notification.namespace;
+    const namespace = (input.gitRepo ?? input.notification).namespace || "default";
     try {
       const path = resourcePath(resources.kubernetesEvents, { namespace });
       await client.create(path, this.#event(input, { namespace, note }), { signal });
@@ -83,30 +86,32 @@ export class KubernetesEvents {
   }
 
   #event(input: KubernetesEventInput, { namespace, note }: { namespace: string; note: string }) {
-    const { notification, uid, type, reason, action } = input;
+    const { type, reason, action } = input;
+    const regarding = regardingOf(input);
     const { clock, instance, nonce } = this.#options;
     return {
       apiVersion: "events.k8s.io/v1",
       kind: "Event",
       // Leave room for the suffix: the names of Notifications and of events both have at most 253 characters.
-      metadata: { namespace, name: `${notification.name.slice(0, 200)}.${nonce()}` },
+      metadata: { namespace, name: `${regarding.name.slice(0, 200)}.${nonce()}` },
       // MicroTime: six digits.
       eventTime: new Date(clock.now()).toISOString().replace("Z", "000Z"),
       reportingController: "signalman.dev/signalman",
       reportingInstance: instance.slice(0, fieldLengthMax) || "signalman",
       action: action.slice(0, fieldLengthMax),
       reason: reason.slice(0, fieldLengthMax),
-      regarding: {
-        apiVersion: "signalman.dev/v1alpha1",
-        kind: notification.kind,
-        name: notification.name,
-        uid,
-        ...(notification.namespace === "" ? {} : { namespace: notification.namespace }),
-      },
+      regarding,
       note,
       type,
     };
   }
+}
+
+function regardingOf({ notification: { kind, namespace, name }, gitRepo, uid }: KubernetesEventInput) {
+  if (gitRepo === undefined)
+    return { apiVersion: "signalman.dev/v1alpha1", kind, name, uid, ...(namespace !== "" && { namespace }) };
+  const object = { kind: sourceKindOf(gitRepo.name), name: helmOpNameOf(gitRepo.name) ?? gitRepo.name };
+  return { apiVersion: "fleet.cattle.io/v1alpha1", ...object, uid, namespace: gitRepo.namespace };
 }
 
 /** Truncates to `bytesMax` bytes of UTF-8 without splitting a character. A truncated string ends with "…". */

@@ -196,9 +196,9 @@ function delivering(
 ): ConditionState {
   if (problems.length > 0) {
     const rest = reason === "" ? "All other parts are delivered." : `Another part also fails: ${message}`;
-    const kept = isRefused
-      ? "Nothing is sent: see the condition Ready."
-      : `Nothing is sent for the invalid parts: see the condition Ready. ${rest}`;
+    const lacksOnlySecrets = problems.every((it) => it.code === "SecretNotInherited");
+    const lack = lacksOnlySecrets ? "Some parts lack the platform's secrets" : "Nothing is sent for the invalid parts";
+    const kept = isRefused ? "Nothing is sent: see the condition Ready." : `${lack}: see the condition Ready. ${rest}`;
     return { type: "Delivering", status: "False", reason: "Invalid", message: kept };
   }
   if (reason === "") return { type: "Delivering", status: "True", reason: "Delivering", message: "" };

@@ -23,6 +23,7 @@ const deliveringCodes: Readonly<
   NotFound: true,
   NotInstalled: true,
   NotOnGitHub: true,
+  NotReported: true,
   NotStored: true,
   OtherWriter: true,
   Refused: true,

@@ -1,15 +1,17 @@
 import { newCoreState } from "../../src/core/state/core-state.ts";
-import type { NotificationReport } from "../../src/core/state/core-effect.ts";
+import type { NotificationReport, NotificationWarning } from "../../src/core/state/core-effect.ts";
 import type { DeliveryDocument } from "../../src/core/delivery/stream/delivery-document.ts";
 import type { Note, Send } from "../../src/core/delivery/stream/effect.ts";
 import type { Outcome } from "../../src/core/delivery/stream/outcome.ts";
-import { anyRepository } from "../../src/core/notification/resolving/repository-policy.ts";
+import { anyRepository, type RepositoryPolicy } from "../../src/core/notification/resolving/repository-policy.ts";
 import { type CoreInput, dueMs, step } from "../../src/core/step.ts";
 import { noOthers } from "./rollout-inputs.ts";
 
 /** Drives the core. Saves succeed by default, and history queries get no answer, except those for `head`. */
 export class CorePlayer {
-  state = newState();
+  /** It counts from the next `restart`. */
+  policy = anyRepository;
+  state = newState(this.policy);
   /** The URLs of sent webhooks, with their GitRepos. */
   readonly sent: { readonly url: string; readonly gitRepo: string }[] = [];
   readonly notes: Note[] = [];
@@ -19,6 +21,8 @@ export class CorePlayer {
   refusal = "";
   /** The latest status report of a Notification. */
   report: NotificationReport | null = null;
+  readonly reports: NotificationReport[] = [];
+  readonly warnings: NotificationWarning[] = [];
   /** The head of every branch; "" if the host does not say. */
   head = "";
   outcome: Outcome | ((send: Send) => Outcome) = { kind: "delivered" };
@@ -31,7 +35,7 @@ export class CorePlayer {
 
   /** Starts a new process from the stored state. */
   restart(...inputs: readonly CoreInput[]): void {
-    this.state = newState();
+    this.state = newState(this.policy);
     this.rest({ kind: "loaded", documents: [...this.documents.values()] }, ...inputs, { kind: "synced" });
   }
 
@@ -40,6 +44,8 @@ export class CorePlayer {
     return step(this.state, inputs, this.now).flatMap((effect): CoreInput[] => {
       if (effect.kind === "note") this.notes.push(effect.note);
       if (effect.kind === "report") this.report = effect.report;
+      if (effect.kind === "report") this.reports.push(effect.report);
+      if (effect.kind === "warn") this.warnings.push(effect.warning);
       if (effect.kind === "save" && this.refusal !== "") {
         const { namespace, name } = effect.document;
         return [{ kind: "saveFailed", namespace, name, reason: this.refusal }];
@@ -79,6 +85,6 @@ export class CorePlayer {
   }
 }
 
-function newState() {
-  return newCoreState({ shard: "", repositoryPolicy: anyRepository });
+function newState(repositoryPolicy: RepositoryPolicy) {
+  return newCoreState({ shard: "", repositoryPolicy });
 }

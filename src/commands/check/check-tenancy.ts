@@ -3,6 +3,7 @@ import type { Problem } from "../../core/notification/rule.ts";
 import type { Notification } from "../../core/notification/schema/notification.ts";
 import { keyOf } from "../../core/state/notification-set.ts";
 import { type CheckedNotification, type Finding, validOf } from "./check-source.ts";
+import { doubtsWithoutGrant } from "./doubts-without-grant.ts";
 
 /** Stands for the namespace of a file that leaves it to `kubectl apply -n`. */
 const unknownNamespace = "NAMESPACE";
@@ -16,9 +17,11 @@ export function checkTenancy(checked: readonly CheckedNotification[]): { finding
   const upper = valid.filter((it) => it.identity.kind === "ClusterNotification");
   const named = new Set(valid.flatMap(namespacesOf));
   const [findings, suggestions]: [Finding[], Finding[]] = [[], []];
+  const doubts = doubtsWithoutGrant(valid);
   for (const one of checked) {
     const notification = validOf(one);
     if (notification === null) continue;
+    suggestions.push(...doubts.filter((it) => it.notification === notification.identity).map((it) => one.place(it.problem)));
     const certain = problemsOf(notification, { upper, isWorkspace: (it) => named.has(it) });
     findings.push(...[...certain.values()].map(one.place));
     for (const [key, problem] of problemsOf(notification, { upper, isWorkspace: () => true })) {

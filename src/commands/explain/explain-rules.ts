@@ -8,6 +8,7 @@ import { knownPolicy, type RepositoryGrant, repositoryPolicy } from "../../core/
 import { resolveRules } from "../../core/notification/resolving/resolve.ts";
 import type { NotificationIdentity, Rule } from "../../core/notification/rule.ts";
 import { type TracedRule, traceRule } from "../../core/notification/resolving/trace-rule.ts";
+import { doubtsWithoutGrant } from "../check/doubts-without-grant.ts";
 import type { KubernetesClient } from "../../kubernetes/client.ts";
 import { listEach } from "../../kubernetes/list-each.ts";
 import { resources } from "../../kubernetes/resources.ts";
@@ -71,6 +72,7 @@ function resolved(
       ({ problem }) => problem.code === "ContextNotAllowed" && !problems.some((it) => it.problem.message === problem.message),
     )
     .map(({ problem }) => `If that namespace is in use: ${problem.message}`);
+  const ungranted = grants.length === 0 ? doubtsWithoutGrant(valid) : [];
   const isSelecting = (it: Notification) => compileMatcher(it)(gitRepo);
   const needsGrant = grants.length === 0 && !repositoryPolicy([])(gitRepo) && rules.some((it) => isOnHost(it.config));
   const grantRemark = `Statuses, comments and deployments of namespace ${gitRepo.namespace} work only if "signalman run" has a --repository-policy for it. Pass the same flag to explain to check this.`;
@@ -89,7 +91,7 @@ function resolved(
       ...problems,
     ],
     notSelecting: valid.filter((it) => !isSelecting(it)).map((it) => it.identity),
-    remarks: [...(needsGrant ? [grantRemark] : []), ...doubts],
+    remarks: [...(needsGrant ? [grantRemark] : []), ...doubts, ...ungranted.map((it) => it.problem.message)],
   };
 }
 

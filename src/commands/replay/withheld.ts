@@ -17,7 +17,7 @@ export function withheldBy(effect: Extract<CoreEffect, { kind: "note" | "report"
     const { notification, problems } = effect.report;
     return problems.map((it) => `${nameOf(notification)}: ${formatProblem(it)} [${it.code}]`);
   }
-  if (effect.kind !== "note") return [];
+  if (effect.kind === "warn") return effect.warning.gitRepo === undefined ? [] : [effect.warning.message];
   const { note } = effect;
   if (note.kind === "parked") return [unsent(note, `${note.reason} [${note.code}]`)];
   return note.kind === "undecided" ? [unsent(note, `"when" cannot be evaluated: ${note.reason} [ConditionFailed]`)] : [];

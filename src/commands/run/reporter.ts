@@ -53,8 +53,8 @@ export class Reporter {
   }
 
   /** Returns at once. */
-  warn({ notification, uid, code, message }: NotificationWarning): void {
-    void this.#writeEvent({ notification, uid, type: "Warning", reason: code, action: "Deliver", note: message });
+  warn({ code, message, ...about }: NotificationWarning): void {
+    void this.#writeEvent({ ...about, type: "Warning", reason: code, action: "Deliver", note: message });
   }
 
   async #write(key: string, first: NotificationReport): Promise<void> {

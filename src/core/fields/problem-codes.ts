@@ -34,6 +34,7 @@ export const problemCodes = {
   RenamedField: "A field has a new name; the former name still works",
   RepositoryNotAllowed: "The namespace of a GitRepo may not report to its repository",
   ReservedHeader: "A header is set by Signalman or by HTTP itself",
+  SecretNotInherited: "An override changes a field that is not open to its namespace, so it inherits no secret",
   TemplateArguments: "A helper of a template got too many or too few arguments",
   TemplateBudget: "A template takes too many steps or produces too much output",
   TemplateJson: "A template does not produce valid JSON",

@@ -81,6 +81,8 @@ export interface Rule {
   readonly isFinal?: true;
   /** The tenant's namespace that wrote the destination, or changed what it sends. Absent for the platform's own. */
   readonly owner?: string;
+  /** Set if a tenant's override changed a field that is not open to it. The request is then the tenant's own. */
+  readonly inheritsNoSecret?: true;
   /** Where the name of the rule's marks is written. Absent for a default name. */
   readonly namedAt?: Origin;
   readonly config: DestinationConfig;

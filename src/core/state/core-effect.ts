@@ -22,9 +22,11 @@ export interface NotificationReport {
 /** A Warning event about a Notification, for an incident that no later status shows. */
 export interface NotificationWarning {
   readonly notification: NotificationIdentity;
+  /** Set if the event is shown on this GitRepo or HelmOp instead. `uid` is then its own. */
+  readonly gitRepo?: { readonly namespace: string; readonly name: string };
   readonly uid: string;
   /** CamelCase, stable; docs/reference/troubleshooting.md explains each. */
-  readonly code: "Abandoned" | "OtherWriter";
+  readonly code: "Abandoned" | "NotReported" | "OtherWriter";
   readonly message: string;
 }
 

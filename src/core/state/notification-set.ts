@@ -2,6 +2,7 @@ import type { Notification } from "../notification/schema/notification.ts";
 import type { ContextOwners } from "../notification/resolving/context-owner.ts";
 import { type Resolution, resolveRules } from "../notification/resolving/resolve.ts";
 import type { NotificationIdentity, Problem } from "../notification/rule.ts";
+import type { NotificationWarning } from "./core-effect.ts";
 
 export interface KnownNotification {
   readonly identity: NotificationIdentity;
@@ -25,6 +26,8 @@ export interface NotificationSet {
   readonly contextOwners: Map<string, ContextOwners>;
   /** The conflicts that GitRepos' rules have with each other, by GitRepo uid. */
   readonly conflicts: Map<string, readonly { notification: NotificationIdentity; problem: Problem }[]>;
+  /** The problems that no Notification shows, by GitRepo uid: as they were last found, and those that are not yet events. */
+  readonly warnings: Map<string, { readonly text: string; readonly due: NotificationWarning[] }>;
 }
 
 export function newNotificationSet(): NotificationSet {
@@ -34,6 +37,7 @@ export function newNotificationSet(): NotificationSet {
     workspaces: new Set(),
     contextOwners: new Map(),
     conflicts: new Map(),
+    warnings: new Map(),
   };
 }
 

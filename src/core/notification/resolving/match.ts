@@ -68,6 +68,12 @@ export function matcherWithoutLabels({
   return ({ namespace, name }) => selects({ namespace, name, labels: {} });
 }
 
+/** True if a ClusterNotification can select GitRepos or HelmOps of the namespace. */
+export function coversNamespace({ spec }: Notification, namespace: string): boolean {
+  const selections: readonly object[] = [spec.gitRepos ?? {}, ...(spec.helmOps === undefined ? [] : [spec.helmOps])];
+  return selections.some((it) => anyOf("namespaces" in it ? (it.namespaces as readonly string[]) : undefined)(namespace));
+}
+
 function anyOf(patterns: readonly string[] | undefined): Glob {
   if (patterns === undefined) return () => true;
   const globs = patterns.map(compileGlob);

@@ -72,11 +72,11 @@ describe("the rules of a GitRepo that may not report to its repository", () => {
     expect(namesOf(resolution)).toEqual(["hook"]);
     expect(resolution.rulesOf(theirs).problems.map(({ problem }) => `${problem.code}: ${problem.message}`))
       .toMatchInlineSnapshot(`
-      [
-        "RepositoryNotAllowed: Destination "status" is not sent for GitRepo team-a/shop: namespace team-a may not report to acme/shop on GitHub. Signalman's administrator can allow it with --repository-policy team-a=acme/shop.",
-        "RepositoryNotAllowed: Destination "pr" is not sent for GitRepo team-a/shop: namespace team-a may not report to acme/shop on GitHub. Signalman's administrator can allow it with --repository-policy team-a=acme/shop:comments.",
-      ]
-    `);
+        [
+          "RepositoryNotAllowed: Destination "status" is not sent for GitRepo team-a/shop: namespace team-a may not report to acme/shop on GitHub. Signalman's administrator can allow it with team-a=acme/shop in the chart's value repositoryPolicy, or with --repository-policy team-a=acme/shop.",
+          "RepositoryNotAllowed: Destination "pr" is not sent for GitRepo team-a/shop: namespace team-a may not report to acme/shop on GitHub. Signalman's administrator can allow it with team-a=acme/shop:comments in the chart's value repositoryPolicy, or with --repository-policy team-a=acme/shop:comments.",
+        ]
+      `);
   });
 
   test("are all kept with a grant, or without a policy", () => {

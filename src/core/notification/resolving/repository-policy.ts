@@ -20,11 +20,13 @@ export interface RepositoryGrant {
 
 /**
  * True if a GitRepo may be reported to the repository that it names, at least in comments. With `needsFullGrant`, a grant for
- * comments alone does not count.
+ * comments alone does not count. Without `repo`, a grant for any repository counts.
  */
-export type RepositoryPolicy = (
-  gitRepo: Pick<SelectedGitRepo, "namespace" | "repo"> & { readonly needsFullGrant?: boolean },
-) => boolean;
+export type RepositoryPolicy = (gitRepo: {
+  readonly namespace: string;
+  readonly repo?: string;
+  readonly needsFullGrant?: boolean;
+}) => boolean;
 
 /** The policy for runs that write nothing to a git host: replays, checks, simulations without tenants. */
 export const anyRepository: RepositoryPolicy = () => true;
@@ -54,13 +56,24 @@ export function repositoryPolicy(grants: readonly RepositoryGrant[]): Repository
     isOfRepository: compileGlob(repository.toLowerCase()),
   }));
   return ({ namespace, repo, needsFullGrant = false }) => {
-    const repository = parseRepository(repo);
+    const repository = repo === undefined ? undefined : parseRepository(repo);
     if (repository === null) return true;
     const own = compiled.filter((it) => it.isOfNamespace(namespace));
     if (own.length === 0) return isPlatformNamespace(namespace);
+    const enough = own.filter((it) => it.isFull || !needsFullGrant);
+    if (repository === undefined) return enough.length > 0;
     const name = `${repository.owner}/${repository.name}`.toLowerCase();
-    return own.some((it) => (it.isFull || !needsFullGrant) && it.isOfHost(repository.host) && it.isOfRepository(name));
+    return enough.some((it) => it.isOfHost(repository.host) && it.isOfRepository(name));
   };
+}
+
+/** How far the platform trusts a namespace's overrides. A grant for comments alone gives no trust. */
+export type Trust = "platform" | "granted" | "none";
+
+/** The namespace "" is that of a ClusterNotification, or of a file that names none. */
+export function trustOf(namespace: string, policy: RepositoryPolicy): Trust {
+  if (namespace === "" || isPlatformNamespace(namespace)) return "platform";
+  return policy({ namespace, needsFullGrant: true }) ? "granted" : "none";
 }
 
 /** The policy for commands other than `run`. If they get no grants, the grants of `run` are unknown, so all is allowed. */
@@ -84,7 +97,7 @@ export function settlePolicy(
 /** The sentence that proposes a grant in a message. */
 export function proposeGrant({ namespace, repository, only }: RepositoryGrant): string {
   const grant = `${namespace}=${repository.replaceAll(" ", "?")}${only === undefined ? "" : `:${only}`}`;
-  return `Signalman's administrator can allow it with --repository-policy ${grant}.`;
+  return `Signalman's administrator can allow it with ${grant} in the chart's value repositoryPolicy, or with --repository-policy ${grant}.`;
 }
 
 function isComment({ config }: Rule): boolean {

@@ -9,12 +9,13 @@ import { type Reservations, settleReserved } from "./reserved-contexts.ts";
 import { problemsOf } from "./resolve-problems.ts";
 import { rulesOfPair } from "./rules-of-pair.ts";
 import type { Notification, NotificationProblem } from "../schema/notification.ts";
-import { anyRepository, settlePolicy } from "./repository-policy.ts";
+import { anyRepository, type RepositoryPolicy, settlePolicy, trustOf } from "./repository-policy.ts";
 import type { NotificationIdentity, Rule } from "../rule.ts";
 import type { IsOwnHost } from "../../destination/account.ts";
 import type { Site } from "../../destination/host.ts";
 import { gitHubCom } from "../../destination/hosts/github-site.ts";
 import { withBoard } from "./with-board.ts";
+import { withheldSecrets } from "./withheld-secrets.ts";
 import { withPages } from "./with-pages.ts";
 
 export interface Resolution {
@@ -80,6 +81,7 @@ interface Level {
  *     might have muted them or changed their address.
  * 16. A destination with `final: true` is exempt from 3 to 7 and 15: only the ClusterNotification makes its rules.
  * 17. A context that belongs to another namespace, or to a final gate, makes no rule (`settleReserved`).
+ * 18. A tenant's override that changes a field which is not open to it inherits nothing secret (`inherit`).
  *
  * An overridden destination keeps the ClusterNotification's identity, so its streams continue when the override is added or
  * removed. A Secret is read from the namespace given by the level that names it.
@@ -119,9 +121,9 @@ function resolve(
   const upperByName = new Map(upper.map((it) => [it.notification.identity.name, it]));
   const lowerByNamespace = Map.groupBy(lower, (it) => it.notification.identity.namespace);
   const conditionOf = compileOnce();
-  const { installation } = access;
+  const { installation, policy } = access;
   const named = (rule: Rule): Rule => (installation === "" ? rule : { ...rule, installation });
-  const rulesOfSelection = onceForEachSelection((selected) => rulesOfLevels(selected, conditionOf).map(named));
+  const rulesOfSelection = onceForEachSelection((selected) => rulesOfLevels(selected, { conditionOf, policy }).map(named));
   const muted = new Set(invalid.filter((it) => it.kind === "Notification").map((it) => `${it.namespace}/${it.name}`));
   const rulesIn = (namespace: string, selection: Selection) =>
     rulesOfSelection(selection).map((rule) => {
@@ -141,7 +143,9 @@ function resolve(
     problems: [
       ...upper.flatMap(({ notification }) => problemsOf(notification, null)),
       ...lower.flatMap(({ notification }) => {
-        return problemsOf(notification, upperByName.get(notification.identity.name)?.notification ?? null);
+        const above = upperByName.get(notification.identity.name)?.notification ?? null;
+        const trust = trustOf(notification.identity.namespace, policy);
+        return [...problemsOf(notification, above), ...withheldSecrets(notification, { upper: above, trust })];
       }),
     ],
     clusterRulesOf(namespace) {
@@ -156,7 +160,7 @@ function resolve(
       const under = (lowerByNamespace.get(gitRepo.namespace) ?? []).filter((it) => it.selects(gitRepo));
       const applicable = rulesIn(gitRepo.namespace, { over, under }).filter((it) => canReport(it, gitRepo));
       const linked = withPages(applicable, gitRepo, access.ownSite);
-      const allowed = settlePolicy(linked, { gitRepo, policy: access.policy });
+      const allowed = settlePolicy(linked, { gitRepo, policy });
       const unreserved = settleReserved(allowed.rules, gitRepo, reservations);
       const settled = settleContexts(unreserved.rules, gitRepo, access);
       const attempts = under.flatMap(({ notification }) => {
@@ -216,14 +220,18 @@ function onceForEachSelection(make: (selection: Selection) => readonly Rule[]): 
   };
 }
 
-function rulesOfLevels({ over, under }: Selection, conditionOf: RuleFrame["conditionOf"]): Rule[] {
+function rulesOfLevels(
+  { over, under }: Selection,
+  { conditionOf, policy }: { conditionOf: RuleFrame["conditionOf"]; policy: RepositoryPolicy },
+): Rule[] {
+  const merging = { conditionOf, trust: trustOf(under[0]?.notification.identity.namespace ?? "", policy) };
   const underByName = new Map(under.map((it) => [it.notification.identity.name, it.notification]));
   const rules = over.flatMap(({ notification }) => {
-    return rulesOfPair([notification, underByName.get(notification.identity.name) ?? null], conditionOf);
+    return rulesOfPair([notification, underByName.get(notification.identity.name) ?? null], merging);
   });
   const overridden = new Set(over.map((it) => it.notification.identity.name));
   const own = under.filter((it) => !overridden.has(it.notification.identity.name));
-  return [...rules, ...own.flatMap((it) => rulesOfPair([null, it.notification], conditionOf))];
+  return [...rules, ...own.flatMap((it) => rulesOfPair([null, it.notification], merging))];
 }
 
 function levelsOf(notifications: readonly Notification[], kind: "Notification" | "ClusterNotification"): readonly Level[] {

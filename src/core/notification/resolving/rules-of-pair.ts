@@ -1,33 +1,39 @@
 import { finalNamesOf } from "./final-destinations.ts";
 import { incompletenessOf } from "../schema/incomplete.ts";
 import { makeRule, type RuleFrame } from "./make-rule.ts";
-import { mergeDestination } from "./merge-destination.ts";
+import type { Trust } from "./repository-policy.ts";
 import { withOwner } from "./owner.ts";
 import type { Notification } from "../schema/notification.ts";
 import type { Rule, Target, TargetSet } from "../rule.ts";
-import { destinationsIn, targetOf, targetSetOf } from "./target-set.ts";
+import { destinationsIn, inheritIn, targetOf, targetSetOf } from "./target-set.ts";
 import { originOfName } from "./trace-rule.ts";
 import type { WrittenDestination } from "../schema/written-destination.ts";
 
 type Pair = readonly [upper: Notification | null, lower: Notification | null];
 
+interface Merging {
+  readonly conditionOf: RuleFrame["conditionOf"];
+  /** That of the Notification's namespace. */
+  readonly trust: Trust;
+}
+
 /** The rules of a ClusterNotification and the Notification of the same name. Each is null unless it selects the GitRepo. */
-export function rulesOfPair(pair: Pair, conditionOf: RuleFrame["conditionOf"]): Rule[] {
+export function rulesOfPair(pair: Pair, merging: Merging): Rule[] {
   const [upper] = pair;
   const finalNames = finalNamesOf(upper?.spec ?? null);
   const isFinal = (it: Rule) => finalNames.has(it.destination);
   // A final destination is resolved as if the Notification did not exist, so no field of that can reach it.
-  const final = finalNames.size === 0 ? [] : mergedRules([upper, null], conditionOf).filter(isFinal);
-  return [...final.map((it): Rule => ({ ...it, isFinal: true })), ...mergedRules(pair, conditionOf).filter((it) => !isFinal(it))];
+  const final = finalNames.size === 0 ? [] : mergedRules([upper, null], merging).filter(isFinal);
+  return [...final.map((it): Rule => ({ ...it, isFinal: true })), ...mergedRules(pair, merging).filter((it) => !isFinal(it))];
 }
 
-function mergedRules(pair: Pair, conditionOf: RuleFrame["conditionOf"]): Rule[] {
+function mergedRules(pair: Pair, merging: Merging): Rule[] {
   const [upper, lower] = pair;
   const targets = targetSetOf(upper?.spec ?? null, lower?.spec ?? null);
   const writtenBelow = (rule: Rule) =>
     destinationsIn(lower?.spec ?? null, rule.target).find((it) => it.name === rule.destination);
   return targets.targets
-    .flatMap((target) => rulesOfTarget(pair, { targets, target, conditionOf }))
+    .flatMap((target) => rulesOfTarget(pair, { ...merging, targets, target }))
     .map((rule) => withOwner(rule, writtenBelow(rule), lower?.identity.namespace ?? ""))
     .map((rule) => {
       const namedAt = originOfName(rule, { upper, lower });
@@ -35,8 +41,7 @@ function mergedRules(pair: Pair, conditionOf: RuleFrame["conditionOf"]): Rule[] 
     });
 }
 
-interface InTarget {
-  readonly conditionOf: RuleFrame["conditionOf"];
+interface InTarget extends Merging {
   readonly targets: TargetSet;
   readonly target: Target;
 }
@@ -44,14 +49,15 @@ interface InTarget {
 function rulesOfTarget(pair: Pair, inTarget: InTarget): Rule[] {
   const [upper, lower] = pair;
   const { name } = inTarget.target;
-  const changes = new Map(destinationsIn(lower?.spec ?? null, name).map((it) => [it.name, it]));
-  const inherited = destinationsIn(upper?.spec ?? null, name).flatMap((destination) => {
-    const change = changes.get(destination.name);
-    changes.delete(destination.name);
-    const whole = change === undefined ? destination : mergeDestination(destination, change);
-    return ruleOf(whole, frameOf(pair, upper, inTarget));
+  const spec = lower?.spec ?? null;
+  const above = destinationsIn(upper?.spec ?? null, name);
+  const inherited = above.flatMap((destination) => {
+    const { whole, closed } = inheritIn(destination, { spec, target: name, trust: inTarget.trust });
+    const rules = ruleOf(whole, frameOf(pair, upper, inTarget));
+    return closed.length === 0 ? rules : rules.map((it): Rule => ({ ...it, inheritsNoSecret: true }));
   });
-  return [...inherited, ...[...changes.values()].flatMap((it) => ruleOf(it, frameOf(pair, lower, inTarget)))];
+  const own = destinationsIn(spec, name).filter((it) => above.every((other) => other.name !== it.name));
+  return [...inherited, ...own.flatMap((it) => ruleOf(it, frameOf(pair, lower, inTarget)))];
 }
 
 function ruleOf(destination: WrittenDestination, frame: RuleFrame | null): Rule[] {

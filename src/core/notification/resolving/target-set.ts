@@ -1,5 +1,7 @@
+import { type Inheritance, inherit } from "./inheritance.ts";
 import { mergeTiming } from "./make-rule.ts";
 import { mergeDestination } from "./merge-destination.ts";
+import type { Trust } from "./repository-policy.ts";
 import type { Target, TargetSet } from "../rule.ts";
 import type { WrittenDestination } from "../schema/written-destination.ts";
 import type { WrittenSpec, WrittenTarget } from "../schema/written-target.ts";
@@ -41,12 +43,20 @@ export function destinationsIn(spec: WrittenSpec | null, target: string): readon
 
 /** Merges a destination of a target over all levels; null if no level has it. `above` is the ClusterNotification's spec. */
 export function wholeDestination(
-  { spec, above }: { spec: WrittenSpec | null; above: WrittenSpec | null },
+  { spec, above, trust = "platform" }: { spec: WrittenSpec | null; above: WrittenSpec | null; trust?: Trust },
   { target, destination }: { target: string; destination: string },
 ): WrittenDestination | null {
   const [upper, own] = [above, spec].map((it) => destinationsIn(it, target).find(({ name }) => name === destination));
-  if (upper === undefined || own === undefined) return own ?? upper ?? null;
-  return mergeDestination(upper, own);
+  return upper === undefined ? (own ?? null) : inheritIn(upper, { spec, target, trust }).whole;
+}
+
+/** Applies what the Notification's `spec` writes in a target to one of the ClusterNotification's destinations there. */
+export function inheritIn(
+  upper: WrittenDestination,
+  { spec, target, trust }: { spec: WrittenSpec | null; target: string; trust: Trust },
+): Inheritance {
+  const destination = destinationsIn(spec, target).find((it) => it.name === upper.name);
+  return inherit(upper, { destination, around: [spec ?? undefined, targetOf(spec, target)], trust });
 }
 
 export function targetOf(spec: WrittenSpec | null, name: string): WrittenTarget | undefined {

@@ -23,7 +23,7 @@ export interface TracedField {
 
 export interface TracedRule {
   readonly fields: readonly TracedField[];
-  /** Fields of a higher level that the rule does not inherit: credentials for another address, or fields of another type. */
+  /** Fields of a higher level that the rule does not inherit: credentials for another request, or fields of another type. */
   readonly notInherited: readonly (TracedField & { readonly from: Origin })[];
   /** Every `suspend` that mutes the rule; empty if the rule is active. */
   readonly suspendedBy: readonly Origin[];
@@ -44,7 +44,7 @@ export function traceRule(rule: Rule, selecting: Levels): TracedRule {
   const levels = rule.isFinal ? { ...selecting, lower: null } : selecting;
   const { upper, lower } = levels;
   const specs = { spec: (lower ?? upper)?.spec ?? null, above: lower === null ? null : (upper?.spec ?? null) };
-  const whole = wholeDestination(specs, rule);
+  const whole = wholeDestination({ ...specs, trust: rule.inheritsNoSecret ? "none" : "platform" }, rule);
   const written = writtenIn(levels, rule);
   const fields = uniqueFields(written.filter(({ field, value }) => JSON.stringify(at(whole, field)) === JSON.stringify(value)));
   const defaults = defaultsOf(rule).filter(({ field }) => at(whole, field) === undefined);
@@ -115,7 +115,7 @@ function fieldsOf(
   const index = list?.findIndex((it) => it.name === destination) ?? -1;
   const written = list?.[index];
   if (written === undefined) return [];
-  const { name: _name, webhook, ...own } = written;
+  const { name: _name, overridable: _overridable, webhook, ...own } = written;
   const host = chosenHost(written);
   const leaves = [...leavesOf(own, []).filter(({ field }) => field[0] !== host?.name), ...leavesOf(webhook, ["webhook"])];
   if (host?.kind) {

@@ -9,9 +9,9 @@ import { historyCel, historyComplaints } from "./history-complaints.ts";
 import { incompletenessOf } from "./incomplete.ts";
 import { type CelRule, checked, type Complaint, dnsLabelPattern, setOf, text } from "../../fields/schema-parts.ts";
 import { clusterSecretSchema, type SecretSchema, secretSchema } from "../../fields/secret-schema.ts";
-import { webhookSchema } from "./webhook-schema.ts";
+import { webhookFieldNames, webhookSchema } from "./webhook-schema.ts";
 import type { WrittenDestination } from "./written-destination.ts";
-import { type HostName, hostNames } from "../../destination/hosts.ts";
+import { type HostName, hostNames, hosts } from "../../destination/hosts.ts";
 import type { WrittenHost } from "../../destination/written-host.ts";
 
 const common = {
@@ -52,7 +52,24 @@ const common = {
   suspend: z.boolean().optional().describe("true mutes this destination. Default false."),
 };
 
-const finalField = {
+/** The fields that a ClusterNotification can open. Those of an account are not among them: who changes one brings an account. */
+const overridableFields = [
+  ...webhookFieldNames.map((it) => `webhook.${it}`),
+  ...hostNames.flatMap((host) =>
+    Object.entries(hosts[host].kinds).flatMap(([kind, { schema }]) =>
+      Object.keys(schema instanceof z.ZodObject ? schema.shape : {}).map((it) => `${host}.${kind}.${it}`),
+    ),
+  ),
+];
+
+const platformFields = {
+  overridable: z
+    .array(z.enum(overridableFields))
+    .max(overridableFields.length)
+    .optional()
+    .describe(
+      "Only in a ClusterNotification. The fields that a tenant's Notification may change and still inherit this destination's secrets, beside those that say when it is sent. Default: none without a grant, all with one.",
+    ),
   final: z
     .boolean()
     .optional()
@@ -121,11 +138,11 @@ export const destinationSchema = overridingSchema(z.strictObject({ ...common, ..
 
 /** A destination of a target of a ClusterNotification. */
 export const clusterTargetDestinationSchema = overridingSchema(
-  z.strictObject({ ...common, ...finalField, ...types(clusterSecretSchema) }),
+  z.strictObject({ ...common, ...platformFields, ...types(clusterSecretSchema) }),
 );
 
 /** A destination of a ClusterNotification: it inherits nothing, so it must be complete. */
-export const clusterDestinationSchema = checked(z.strictObject({ ...common, ...finalField, ...types(clusterSecretSchema) }), {
+export const clusterDestinationSchema = checked(z.strictObject({ ...common, ...platformFields, ...types(clusterSecretSchema) }), {
   complain: (destination) => [...complainOfTypes(destination), ...incompletenessOf(destination)],
   cel: [
     { rule: `${typeCountCel} == 1`, message: `exactly one of ${typeFields.join(", ")} is needed` },

@@ -5,7 +5,7 @@ import { conditionComplaint } from "../conditions/condition-complaint.ts";
 import { printable } from "../../fields/found.ts";
 import { headersSchema } from "./header-schema.ts";
 import { type CelRule, checked, type Complaint, text } from "../../fields/schema-parts.ts";
-import type { SecretSchema } from "../../fields/secret-schema.ts";
+import { type SecretSchema, secretSchema } from "../../fields/secret-schema.ts";
 import { templateComplaints } from "../../fields/template-complaints.ts";
 import { hasBody, webhookFormats, webhookMethods } from "../../destination/kinds/webhook-config.ts";
 import { authSchema, signingSchema, tlsSchema } from "./webhook-credentials-schema.ts";
@@ -59,6 +59,8 @@ const fields = (secret: SecretSchema) => ({
     "How long one request may take. Default 10s.",
   ),
 });
+
+export const webhookFieldNames = Object.keys(fields(secretSchema));
 
 /**
  * Finds fields of one webhook that contradict each other. Fields that may be inherited are checked after the levels are merged.

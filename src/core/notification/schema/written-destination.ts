@@ -12,6 +12,8 @@ export interface WrittenDestination extends WrittenHosts {
   readonly suspend?: boolean | undefined;
   /** Only in a ClusterNotification. */
   readonly final?: boolean | undefined;
+  /** Only in a ClusterNotification. */
+  readonly overridable?: readonly string[] | undefined;
   readonly webhook?: WrittenWebhook | undefined;
   readonly history?: object | undefined;
 }

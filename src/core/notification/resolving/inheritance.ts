@@ -1,0 +1,108 @@
+import { chosenHost } from "../../destination/written-host.ts";
+import { isSameValue } from "../../fleet/same-record.ts";
+import type { WrittenDestination } from "../schema/written-destination.ts";
+import { mergeDestination } from "./merge-destination.ts";
+import type { Trust } from "./repository-policy.ts";
+
+/**
+ * The fields of a destination, a target or a spec that decide whether and when a message is sent, and nothing about the request.
+ * Any namespace may set them. A field that is not listed is closed, so a new one is too.
+ */
+const openFields: ReadonlySet<string> = new Set([
+  "events",
+  "when",
+  "unchanged",
+  "order",
+  "suspend",
+  "timing",
+  "modified",
+  "maxOffline",
+  "name",
+  "gitRepos",
+  "helmOps",
+  "match",
+  "targets",
+  "destinations",
+]);
+
+/** The fields of a webhook or an account that hold no secret. Any other counts as secret: a header may hold a key, too. */
+const publicFields: ReadonlySet<string> = new Set([
+  "url",
+  "method",
+  "format",
+  "contentType",
+  "body",
+  "deliveredWhen",
+  "remember",
+  "followUp",
+  "timeout",
+  "apiUrl",
+  "sshHost",
+]);
+
+/** What a Notification writes over one destination of a ClusterNotification, in one target. */
+export interface Override {
+  readonly destination: WrittenDestination | undefined;
+  /** The Notification's spec and target, whose own fields reach every destination. */
+  readonly around: readonly (object | undefined)[];
+  readonly trust: Trust;
+}
+
+export interface Inheritance {
+  readonly whole: WrittenDestination;
+  /** The fields that the override changes, although they are not open to its namespace, like `webhook.method`. */
+  readonly closed: readonly string[];
+  /** The secret fields that `whole` lacks for that reason. */
+  readonly withheld: readonly string[];
+}
+
+/**
+ * Applies an override. The secrets of a ClusterNotification are given for the request that it describes. So an override that
+ * changes a closed field inherits none of them.
+ */
+export function inherit(upper: WrittenDestination, override: Override): Inheritance {
+  const merge = (it: WrittenDestination) =>
+    override.destination === undefined ? it : mergeDestination(it, override.destination);
+  const closed = closedChanges(upper, override);
+  if (closed.length === 0) return { whole: merge(upper), closed, withheld: [] };
+  const whole = merge(withoutSecrets(upper));
+  const kept = fieldsOf(whole);
+  return { whole, closed, withheld: [...fieldsOf(merge(upper)).keys()].filter((it) => !kept.has(it)) };
+}
+
+/** A grant opens all fields, unless the destination lists the open ones. To repeat the inherited value is no change. */
+function closedChanges(upper: WrittenDestination, { destination, around, trust }: Override): readonly string[] {
+  const { overridable } = upper;
+  if (trust === "platform" || (trust === "granted" && overridable === undefined)) return [];
+  const inherited = fieldsOf(upper);
+  return [...around.flatMap((it) => givenIn(it)), ...(destination === undefined ? [] : fieldsOf(destination))]
+    .filter(([field, value]) => !openFields.has(field) && !isSameValue(value, inherited.get(field)))
+    .map(([field]) => field)
+    .filter((field) => overridable?.includes(field) !== true);
+}
+
+function withoutSecrets(destination: WrittenDestination): WrittenDestination {
+  const host = chosenHost(destination);
+  const publicOf = (fields: object) =>
+    Object.fromEntries(givenIn(fields).filter(([it]) => publicFields.has(it) || it === host?.kind));
+  return {
+    ...destination,
+    ...(host !== null && { [host.name]: publicOf(host.written) }),
+    ...(destination.webhook !== undefined && { webhook: publicOf(destination.webhook) }),
+  };
+}
+
+/** The fields that are merged one by one, by the names that `overridable` has for them. */
+function fieldsOf(destination: WrittenDestination): ReadonlyMap<string, unknown> {
+  const host = chosenHost(destination);
+  const groups = new Set(["webhook", "history", ...(host === null ? [] : [host.name, `${host.name}.${host.kind}`])]);
+  const within = (fields: object, prefix: string): readonly (readonly [string, unknown])[] =>
+    givenIn(fields).flatMap(([name, value]) =>
+      groups.has(prefix + name) ? within(value as object, `${prefix}${name}.`) : [[prefix + name, value] as const],
+    );
+  return new Map(within(destination, ""));
+}
+
+function givenIn(fields: object = {}): readonly (readonly [string, unknown])[] {
+  return Object.entries(fields).filter(([, value]) => value !== undefined);
+}

@@ -1,0 +1,48 @@
+import type { Problem } from "../rule.ts";
+import { incompletenessOf } from "../schema/incomplete.ts";
+import type { Notification, NotificationProblem } from "../schema/notification.ts";
+import type { WrittenSpec } from "../schema/written-target.ts";
+import { finalNamesOf } from "./final-destinations.ts";
+import type { Inheritance } from "./inheritance.ts";
+import { coversNamespace } from "./match.ts";
+import type { Trust } from "./repository-policy.ts";
+import { destinationsIn, inheritIn, targetSetOf } from "./target-set.ts";
+
+/** Tells a Notification which secrets of the ClusterNotification `upper` its overrides do not inherit: once for each place. */
+export function withheldSecrets(
+  { identity, spec }: Notification,
+  { upper, trust }: { upper: Notification | null; trust: Trust },
+): readonly NotificationProblem[] {
+  if (upper === null || !coversNamespace(upper, identity.namespace)) return [];
+  const final = finalNamesOf(upper.spec);
+  const found = targetSetOf(upper.spec, spec).targets.flatMap(({ name: target }) =>
+    destinationsIn(upper.spec, target).flatMap((destination) => {
+      const inheritance = inheritIn(destination, { spec, target, trust });
+      if (final.has(destination.name) || inheritance.withheld.length === 0) return [];
+      const path = pathOf(spec, { target, destination: destination.name });
+      return [{ code: "SecretNotInherited", path, message: messageOf(inheritance, upper.identity.name) }];
+    }),
+  );
+  return [...new Map(found.map((it) => [JSON.stringify(it), it])).values()].map((problem) => ({
+    notification: identity,
+    problem,
+  }));
+}
+
+function messageOf({ whole, closed, withheld }: Inheritance, owner: string): string {
+  const result = incompletenessOf(whole).length > 0 ? "is not sent" : "is sent without that";
+  return (
+    `Destination "${whole.name}" changes ${closed.join(", ")}, so it does not inherit ${withheld.join(", ")} from ClusterNotification ` +
+    `${owner}, and ${result}. Change only when it is sent (events, when, suspend, timing), name Secrets of your own, ` +
+    `or ask the platform team to list the change in the destination's field overridable.`
+  );
+}
+
+/** The lowest entry that writes the destination in a target. */
+function pathOf(spec: WrittenSpec, { target, destination }: { target: string; destination: string }): Problem["path"] {
+  const place = spec.targets?.findIndex((it) => it.name === target) ?? -1;
+  const inTarget = spec.targets?.[place]?.destinations?.findIndex((it) => it.name === destination) ?? -1;
+  if (inTarget !== -1) return ["spec", "targets", place, "destinations", inTarget];
+  const index = spec.destinations.findIndex((it) => it.name === destination);
+  return index === -1 ? ["spec"] : ["spec", "destinations", index];
+}
