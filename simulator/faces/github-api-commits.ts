@@ -1,3 +1,4 @@
+import { commitDiff, type PatchedFile } from "../world/git-commit-diff.ts";
 import { combinedState, type CommitStatusDraft } from "../world/github-commit-status.ts";
 import { GitHubError, notFound } from "../world/github-error.ts";
 import type { GitHubRepository } from "../world/github-repository.ts";
@@ -72,14 +73,38 @@ export function getCombinedStatus(request: OperationRequest): OperationAnswer {
   );
 }
 
-/** The commit; its SHA alone with `Accept: application/vnd.github.sha`. Changed files are not modelled. */
-export function getCommit(request: OperationRequest): OperationAnswer {
+/** A commit's files come in pages of 300, up to 3,000 (github-facts §1.6). The size of the largest patch is assumed. */
+const commitFiles = { perPage: 300, listedMax: 3_000, patchBytesMax: 2 ** 20 };
+
+/** The commit with its files; its SHA alone with `Accept: application/vnd.github.sha`. A recorded history has no files. */
+export async function getCommit(request: OperationRequest): Promise<OperationAnswer> {
   const repository = repositoryOf(request);
   const sha = commitOf(request, parameter(request, "ref"));
   if (/application\/vnd\.github\.(v3\.)?sha/.test(request.headers["accept"] ?? "")) {
     return ok(sha, { "content-type": "application/vnd.github.sha; charset=utf-8" });
   }
-  return ok(shapeOf(sha, repository, request));
+  if (!repository.hasFiles) return ok(shapeOf(sha, repository, request));
+  const all = await commitDiff(repository.git, sha);
+  const { entries, headers } = pageOf(all.slice(0, commitFiles.listedMax), request, commitFiles.perPage);
+  const files = entries.map((it) => fileShape(it, `${request.urls.web}/${repository.fullName}/blob/${sha}`));
+  return ok({ ...shapeOf(sha, repository, request), files }, headers);
+}
+
+function fileShape({ status, path, formerPath, blob, isContentSame, hunks, additions, deletions }: PatchedFile, folder: string) {
+  const url = `${folder}/${encodeURIComponent(path)}`;
+  return {
+    sha: isContentSame && status === "modified" ? null : blob,
+    filename: path,
+    status,
+    additions,
+    deletions,
+    changes: additions + deletions,
+    blob_url: url,
+    raw_url: url,
+    contents_url: url,
+    ...(status === "renamed" && { previous_filename: formerPath }),
+    ...(hunks !== "" && Buffer.byteLength(hunks) <= commitFiles.patchBytesMax && { patch: hunks.slice(0, -1) }),
+  };
 }
 
 /** The most commits that a comparison lists without paging (github-facts §1.6). */

@@ -11,8 +11,9 @@ export interface Page<T> {
 }
 
 /** The requested page of `all`, with a `Link` header (RFC 8288). As on GitHub, the links use the repository's id. */
-export function pageOf<T>(all: readonly T[], request: OperationRequest): Page<T> {
-  const perPage = Math.min(perPageMax, positive(request.query.get("per_page"), perPageDefault));
+export function pageOf<T>(all: readonly T[], request: OperationRequest, unasked = perPageDefault): Page<T> {
+  const asked = request.query.get("per_page");
+  const perPage = asked === null ? unasked : Math.min(perPageMax, positive(asked, perPageDefault));
   const page = positive(request.query.get("page"), 1);
   const last = Math.max(1, Math.ceil(all.length / perPage));
   const link = linkHeader(request, page, last);

@@ -1,6 +1,8 @@
 import type { IncomingMessage } from "node:http";
 import { setTimeout as delay } from "node:timers/promises";
 import { changedFiles } from "../world/git-changed-files.ts";
+import { commitDiff } from "../world/git-commit-diff.ts";
+import { listedDiffs } from "../world/gitlab-diffs.ts";
 import {
   type GitLabDeployment,
   GitLabError,
@@ -96,7 +98,16 @@ const routes: Readonly<Record<string, (call: Call, first: string, second: string
     const [base = "", head = ""] = query.get("ref_name")?.split("..") ?? [];
     return (await project.git.range(base, head).catch(() => [])).map((it) => commitOf(project, it)).reverse();
   },
-  "GET /repository/commits/*": ({ project }, sha) => commitOf(project, sha),
+  "GET /repository/commits/*": async ({ project, query }, sha) => {
+    const commit = commitOf(project, sha);
+    if (query.get("stats") === "false") return commit;
+    const files = await commitDiff(project.git, commit.id);
+    const sum = (name: "additions" | "deletions") => files.reduce((count, it) => count + it[name], 0);
+    const [additions, deletions] = [sum("additions"), sum("deletions")];
+    return { ...commit, stats: { additions, deletions, total: additions + deletions } };
+  },
+  "GET /repository/commits/*/diff": async ({ project }, sha) =>
+    listedDiffs(await commitDiff(project.git, commitOf(project, sha).id), project),
   "GET /repository/commits/*/merge_requests": ({ project }, sha) =>
     project.mergeRequests
       .filter((it) => [...it.commits, it.merge_commit_sha, it.squash_commit_sha, it.merged_commit_sha].includes(sha))

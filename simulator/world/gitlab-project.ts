@@ -79,8 +79,10 @@ export class GitLabProject {
   readonly commands: string[] = [];
   /** The features that the project's settings have switched off. */
   readonly disabled = new Set<"mergeRequests" | "builds">();
-  /** The files of a merge request that GitLab stores. */
+  /** The files of a merge request that GitLab stores, and of a commit that it lists. */
   diffFilesMax = 1_000;
+  /** False for an older release, whose diffs lack `too_large` and `collapsed`. */
+  explainsEmptyPatches = true;
   /** Every request with a known token: "GET /api/v4/user". */
   readonly requests: string[] = [];
   /** null: no rate limit. */

@@ -1,6 +1,6 @@
 import { type HostAccount, hostNameOf, siteOf } from "../core/destination/account.ts";
 import type { Site } from "../core/destination/host.ts";
-import type { GitHost } from "../ports/git-host.ts";
+import type { GitHost, HostHistory } from "../ports/git-host.ts";
 import { maskedSecret } from "../secrets/masked-secret.ts";
 import { connectHosts } from "./connect-hosts.ts";
 import { assumedClients } from "./github/assumed-clients.ts";
@@ -23,11 +23,20 @@ export class AssumedHosts {
   of(account: HostAccount | null, { ownSiteOf, onWrite }: Assuming): GitHost {
     const name = hostNameOf(account);
     const fetch = observedFetch(name === "github" ? this.#github.fetch : this.#server.fetchAs(dialects[name]), onWrite);
-    return connectHosts({
+    const host = connectHosts({
       gitHubClients: async () => assumedClients(fetch, (host) => siteOf(account) ?? ownSiteOf(host)),
       fetchTrusting: () => fetch,
       secret: async () => maskedSecret,
       now: () => 0,
     })(account);
+    return {
+      ...host,
+      async open(repository, signal) {
+        const hosted = await host.open(repository, signal);
+        // No file is known. An empty list would say that the commit changed nothing.
+        const history: HostHistory = { ...hosted.history, diff: async () => null, remembering: () => history };
+        return { ...hosted, history };
+      },
+    };
   }
 }

@@ -48,12 +48,28 @@ export interface HostHistory {
    * if it has more than `limits.changedFilesMax` files.
    */
   changedFiles(number: number): Promise<readonly string[] | null>;
+  /**
+   * The commit's diff against its first parent, or against nothing if it has none. null if the host has cut or may have cut the
+   * list of files, or if it is beyond our own limits (hosts/shared/file-diffs.ts).
+   */
+  diff(sha: string): Promise<readonly FileDiff[] | null>;
   /** The same history, which keeps its answers in `recall`. For a host on which one question can exceed the rate limit. */
   remembering?(recall: Recall): HostHistory;
 }
 
 /** Returns the answer that was kept under `key` for this account and repository, or asks and keeps it. Keeps no failure. */
 export type Recall = <Answer>(key: string, ask: () => Promise<Answer>) => Promise<Answer>;
+
+export interface FileDiff {
+  readonly path: string;
+  /** Equal to `path`, unless the file was moved. */
+  readonly oldPath: string;
+  /**
+   * Only the hunks: "@@" headers, and lines that begin with " ", "+" or "-". "\n" stands between them, and a line keeps its "\r".
+   * "" if no line has changed, as for a move or a new mode. null if the host gave none: the file is binary or too large.
+   */
+  readonly patch: string | null;
+}
 
 export interface Comparison {
   readonly relation: "same" | "ahead" | "behind" | "diverged";

@@ -3,6 +3,7 @@ import { GiteaRepository } from "../gitea/gitea-repository.ts";
 import { RealGitea } from "../gitea/real-gitea.ts";
 import { announcementsContract } from "./announcements.ts";
 import { cherryPicksContract } from "./cherry-picks.ts";
+import { diffsContract } from "./diffs.ts";
 import { foldersContract } from "./folders.ts";
 import { gitHostContract } from "./git-host.ts";
 import { type HostUnderTest, onLoopback } from "./host-under-test.ts";
@@ -17,6 +18,7 @@ afterAll(async () => gitea?.stop());
 describe("a real Gitea", () => gitHostContract(() => realGitea("shop")));
 describe("cherry-picks on a real Gitea", () => cherryPicksContract(() => realGitea("picks")));
 describe("announcements on a real Gitea", () => announcementsContract(() => realGitea("announcements")));
+describe("diffs on a real Gitea", () => diffsContract(() => realGitea("diffs")));
 describe("folders on a real Gitea", () => foldersContract(() => realGitea("folders")));
 describe("merges and reverts on a real Gitea", () => mergesContract(() => realGitea("merges")));
 

@@ -1,6 +1,7 @@
 import { describe } from "vitest";
 import { announcementsContract } from "./announcements.ts";
 import { cherryPicksContract } from "./cherry-picks.ts";
+import { diffsContract } from "./diffs.ts";
 import { foldersContract } from "./folders.ts";
 import { gitHostContract } from "./git-host.ts";
 import { simulatedGitHub, simulatedGitLab } from "./host-under-test.ts";
@@ -12,6 +13,8 @@ describe("cherry-picks on the simulated GitHub", () => cherryPicksContract(simul
 describe("cherry-picks on the simulated GitLab", () => cherryPicksContract(simulatedGitLab));
 describe("announcements on the simulated GitHub", () => announcementsContract(simulatedGitHub));
 describe("announcements on the simulated GitLab", () => announcementsContract(simulatedGitLab));
+describe("diffs on the simulated GitHub", () => diffsContract(simulatedGitHub));
+describe("diffs on the simulated GitLab", () => diffsContract(simulatedGitLab));
 describe("folders on the simulated GitHub", () => foldersContract(simulatedGitHub));
 describe("folders on the simulated GitLab", () => foldersContract(simulatedGitLab));
 describe("merges and reverts on the simulated GitHub", () => mergesContract(simulatedGitHub));

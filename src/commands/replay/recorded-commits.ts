@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { isGitDiff } from "../../hosts/shared/git-diff.ts";
 
 const pullRequest = z.looseObject({
   number: z.number(),
@@ -18,6 +19,8 @@ export const recordedCommit = z.looseObject({
   parents: z.array(z.string()),
   message: z.string().default(""),
   author: z.string().catch(""),
+  /** What `git diff` prints for it, against its first parent. */
+  diff: z.string().refine(isGitDiff).optional(),
   pullRequest: z.preprocess((it) => (it === undefined || Array.isArray(it) ? it : [it]), z.array(numberOrMore).optional()),
 });
 export type RecordedCommit = z.output<typeof recordedCommit>;

@@ -1,7 +1,9 @@
 import type { CommitNode, PullRequest } from "../../core/history/relation.ts";
 import { limits } from "../../core/limits.ts";
+import { isWithinLimits } from "../../hosts/shared/file-diffs.ts";
+import { parseGitDiff } from "../../hosts/shared/git-diff.ts";
 import { withPullRequests } from "../../hosts/shared/merged-request.ts";
-import type { Comparison, FoundCommit, HostHistory, ListedCommit } from "../../ports/git-host.ts";
+import type { Comparison, FileDiff, FoundCommit, HostHistory, ListedCommit } from "../../ports/git-host.ts";
 import type { RecordedCommits, RecordedPullRequest } from "./recorded-commits.ts";
 
 /** The real host could answer, but the recording cannot. Asking again would not help. */
@@ -83,6 +85,14 @@ export class RecordedHistory implements HostHistory {
   async changedFiles(number: number): Promise<readonly string[] | null> {
     const files = this.#commits.pullRequest(number)?.files;
     return files === undefined || files.length > limits.changedFilesMax ? null : files;
+  }
+
+  async diff(sha: string): Promise<readonly FileDiff[] | null> {
+    const commit = this.#commits.find(sha);
+    if (commit === undefined) throw new NotRecordedError("the commit is not in the recording");
+    if (commit.diff !== undefined) return parseGitDiff(commit.diff);
+    const files = this.#commits.pullRequestsOf(commit)[0]?.files?.map((path) => ({ path, oldPath: path, patch: null }));
+    return files !== undefined && isWithinLimits(files) ? files : null;
   }
 
   #shown({ number, title, headSha, merge }: RecordedPullRequest): PullRequest {

@@ -2,9 +2,11 @@ import type { z } from "zod";
 import { hosts } from "../../core/destination/hosts.ts";
 import type { PullRequest } from "../../core/history/relation.ts";
 import { limits } from "../../core/limits.ts";
-import type { HostHistory, Recall } from "../../ports/git-host.ts";
+import type { FileDiff, HostHistory, Recall } from "../../ports/git-host.ts";
 import { isAnswer, nullIfMissing } from "../shared/answer-error.ts";
 import { type Commits, commitByCommit, forgetful } from "../shared/commit-by-commit.ts";
+import { nullIfOversized } from "../shared/file-diffs.ts";
+import { isGitDiff, parseGitDiff } from "../shared/git-diff.ts";
 import type { MergedRequest } from "../shared/merged-request.ts";
 import { path } from "../shared/path.ts";
 import * as answers from "./answers.ts";
@@ -39,7 +41,19 @@ export function giteaHistory(place: Place, defaultBranch: string, recall = forge
       return { ...toPullRequest(found, found.merge_commit_sha), headSha };
     },
     changedFiles: (number) => changedFiles(place, number),
+    diff: (sha) => diff(place, sha),
   };
+}
+
+async function diff(place: Place, sha: string): Promise<readonly FileDiff[] | null> {
+  try {
+    const text = await place.api.text(place.root + path`/git/commits/${sha}.diff`, isGitDiff);
+    // Gitea passes git's output on as it comes, so the status cannot tell that git broke off.
+    if (text !== "" && !text.endsWith("\n")) throw new Error("the diff was cut off");
+    return parseGitDiff(text);
+  } catch (error) {
+    return nullIfOversized(await explained(error, place, sha));
+  }
 }
 
 async function changedFiles({ api, root }: Place, number: number): Promise<readonly string[] | null> {

@@ -6,6 +6,7 @@ import { limits } from "../../core/limits.ts";
 import type { Comparison, HostHistory } from "../../ports/git-host.ts";
 import { type Access, parametersOf } from "./access.ts";
 import { commitRange, hasNoCommonAncestor, nodesOf } from "./commit-range.ts";
+import { gitHubDiff } from "./diff.ts";
 import { routine } from "./paced-fetch.ts";
 import { describe, mergedPullRequest, openPullRequests } from "./pull-requests.ts";
 import { wholeList } from "./whole-list.ts";
@@ -25,6 +26,7 @@ export function gitHubHistory(access: Access, heads: KnownHeads): HostHistory {
     openPullRequests: (branch) => openPullRequests({ ...access, branch }, signal),
     mergedPullRequest: (number) => mergedPullRequest({ ...access, branch: "" }, number, signal),
     changedFiles: (number) => changedFiles(access, number),
+    diff: (sha) => gitHubDiff(access, sha),
   };
 }
 

@@ -60,6 +60,23 @@ export const changes = z.object({
   overflow: z.boolean().nullish(),
 } satisfies FieldsOf<GitLab.MergeRequestChangesSchema & Pick<GitLab.ExpandedMergeRequestSchema, "changes_count">>);
 
+/** Newer releases say why a patch is missing. The client's type lacks these fields. */
+type Diff = GitLab.CommitDiffSchema & { readonly too_large: boolean; readonly collapsed: boolean };
+
+export const diffs = z.array(
+  z.object({
+    old_path: z.string(),
+    new_path: z.string(),
+    diff: z.string(),
+    too_large: z.boolean().nullish(),
+    collapsed: z.boolean().nullish(),
+  } satisfies FieldsOf<Diff>),
+);
+
+export const commitStats = z.object({
+  stats: z.object({ total: z.number() }).nullish(),
+} satisfies FieldsOf<GitLab.ExpandedCommitSchema>);
+
 /** GitLab sends `pipeline_id`, which the client's type lacks. */
 type Job = GitLab.CommitStatusSchema & { readonly pipeline_id: number };
 

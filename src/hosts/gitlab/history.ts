@@ -9,6 +9,7 @@ import type { MergedRequest } from "../shared/merged-request.ts";
 import { path } from "../shared/path.ts";
 import type { Query } from "../shared/rest-api.ts";
 import * as answers from "./answers.ts";
+import { gitLabDiff } from "./diff.ts";
 import type { Project } from "./project.ts";
 
 type MergeRequest = z.output<typeof answers.mergeRequest>;
@@ -36,6 +37,7 @@ export function gitLabHistory(project: Project, recall = forgetful): HostHistory
       const sha = found?.state === "merged" ? landedCommit(found) : null;
       return found === null || sha === null ? null : toPullRequest(found, sha);
     },
+    diff: (sha) => gitLabDiff(project, sha),
     // The newer list, `diffs`, does not say whether it is complete.
     async changedFiles(number) {
       const { changes, changes_count, overflow } = await api.get(`${root}/merge_requests/${number}/changes`, answers.changes);

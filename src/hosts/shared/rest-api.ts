@@ -37,6 +37,15 @@ export class RestApi {
     return await this.#read(await this.#get(path, query), schema);
   }
 
+  /** Like `get`, for an answer that is plain text. It comes uncompressed, so that the limit on an answer's size bounds the text. */
+  async text(path: string, isExpected: (text: string) => boolean): Promise<string> {
+    const response = await this.#get(path, {}, { accept: "text/plain", "accept-encoding": "identity" });
+    if (!response.ok) await this.#json(response);
+    const text = await response.text();
+    if (!isExpected(text)) throw new AnswerError(response, "not the expected text", "foreign");
+    return text;
+  }
+
   /** Like `get`, for an answer that may be a minute old. */
   async recall<Answer>(path: string, schema: z.ZodType<Answer>): Promise<Answer> {
     const { memory, apiUrl, token } = this.#connection;
@@ -58,7 +67,8 @@ export class RestApi {
   /** Returns the id of what was written. */
   async write(method: "POST" | "PUT" | "PATCH", path: string, body: object): Promise<number> {
     const { apiUrl, memory } = this.#connection;
-    const response = await this.#send(apiUrl + path, { method, body: JSON.stringify(body) });
+    const headers = { "content-type": "application/json" };
+    const response = await this.#send(apiUrl + path, { method, body: JSON.stringify(body), headers });
     if (isRedirect(response) || response.status === 405) {
       // The next try looks up the repository's new name.
       memory.forget();
@@ -76,27 +86,30 @@ export class RestApi {
   }
 
   /** Follows the redirect of a renamed repository, but only within the API: the token must go nowhere else. */
-  async #get(path: string, query: Query): Promise<Response> {
+  async #get(path: string, query: Query, headers: Query = {}): Promise<Response> {
     const { apiUrl } = this.#connection;
     const url = new URL(apiUrl + path);
     for (const [name, value] of Object.entries(query)) url.searchParams.append(name, value);
-    const response = await this.#send(url.href);
+    const response = await this.#send(url.href, { headers });
     if (!isRedirect(response)) return response;
     await response.body?.cancel();
     const to = URL.parse(response.headers.get("location") ?? "", url.href);
-    if (to?.href.startsWith(`${apiUrl}/`) === true) return await this.#send(to.href);
+    if (to?.href.startsWith(`${apiUrl}/`) === true) return await this.#send(to.href, { headers });
     throw new AnswerError(response, `a redirect to ${to?.origin ?? "another address"}, which is not followed`, "foreign");
   }
 
-  async #send(url: string, write?: { readonly method: string; readonly body: string }): Promise<Response> {
+  async #send(
+    url: string,
+    request: { readonly method?: string; readonly body?: string; readonly headers: Query },
+  ): Promise<Response> {
     const { fetch, token, signal } = this.#connection;
     return await fetch(url, {
-      ...write,
+      ...request,
       headers: {
         accept: "application/json",
         authorization: `Bearer ${token}`,
         "user-agent": "signalman",
-        ...(write && { "content-type": "application/json" }),
+        ...request.headers,
       },
       redirect: "manual",
       signal,

@@ -1,0 +1,47 @@
+import type { ChangedFile } from "./git-changed-files.ts";
+import { runGit } from "./git-process.ts";
+import type { GitRepository } from "./git-repository.ts";
+
+export interface PatchedFile extends ChangedFile {
+  /** The id of the file's content; of a removed file, the last one. */
+  readonly blob: string;
+  readonly isContentSame: boolean;
+  readonly isBinary: boolean;
+  /** What git prints from the first "@@" on, with its last line end; "" if no line has changed. */
+  readonly hunks: string;
+  readonly additions: number;
+  readonly deletions: number;
+}
+
+const statuses: Readonly<Record<string, ChangedFile["status"]>> = { A: "added", D: "removed", R: "renamed" };
+
+/** What a commit has changed against its first parent. The paths come from git's raw list, so that no quoting is undone here. */
+export async function commitDiff(git: GitRepository, sha: string): Promise<readonly PatchedFile[]> {
+  const parent = git.lookup(sha)?.parents[0] ?? "--root";
+  const options = ["-r", "-z", "--raw", "--patch", "--find-renames", "--no-commit-id"];
+  const output = await runGit(git.directory, ["diff-tree", ...options, parent, sha]);
+  const listEnd = output.indexOf("\0\0");
+  const fields = output.slice(0, Math.max(listEnd, 0)).split("\0");
+  const sections = output.slice(listEnd + 2).split(/(?<=\n)(?=diff --git )/);
+  const files: PatchedFile[] = [];
+  while (fields.length > 1) {
+    const [, , before = "", after = "", letter = ""] = fields.shift()?.split(" ") ?? [];
+    const status = statuses[letter.charAt(0)] ?? "modified";
+    const formerPath = fields.shift() ?? "";
+    // A change of the file's type is printed as a removal and an addition.
+    const own = sections.splice(0, letter === "T" ? 2 : 1);
+    const hunks = own.map((it) => (it.includes("\n@@") ? it.slice(it.indexOf("\n@@") + 1) : "")).join("");
+    files.push({
+      status,
+      formerPath,
+      path: status === "renamed" ? (fields.shift() ?? "") : formerPath,
+      blob: status === "removed" ? before : after,
+      isContentSame: before === after,
+      isBinary: own.some((it) => it.includes("\nBinary files ")),
+      hunks,
+      additions: hunks.split("\n+").length - 1,
+      deletions: hunks.split("\n-").length - 1,
+    });
+  }
+  return files;
+}

@@ -1,0 +1,46 @@
+import type { RestEndpointMethodTypes } from "@octokit/rest";
+import type { FileDiff } from "../../ports/git-host.ts";
+import { hunksOf, isWithinLimits, nullIfOversized } from "../shared/file-diffs.ts";
+import { type Access, parametersOf } from "./access.ts";
+import { wholeList } from "./whole-list.ts";
+
+type Entry = NonNullable<RestEndpointMethodTypes["repos"]["getCommit"]["response"]["data"]["files"]>[number];
+
+/** The ids of a file without content, in SHA-1 and SHA-256. */
+const emptyBlobs = new Set([
+  "e69de29bb2d1d6434b8b29ae775ad8c2e48c5391",
+  "473a0f4c3be8a93681a267e3b1e9a7dcda1185436fe141f7749120a303721813",
+]);
+
+/** GitHub cuts the list at 3,000 files, which is beyond our own limit (github-facts §1.6). */
+export async function gitHubDiff(access: Access, ref: string): Promise<readonly FileDiff[] | null> {
+  const files: FileDiff[] = [];
+  for (let page = 1; ; page += 1) {
+    // Without `per_page` a page has 300 files; with it, at most 100.
+    const asked = { ...parametersOf(access), ref, ...(page > 1 && { page }) };
+    const answer = await access.octokit.rest.repos.getCommit(asked).catch(nullIfOversized);
+    if (answer === null) return null;
+    wholeList(answer.data.parents);
+    const { files: entries } = answer.data;
+    if (entries === undefined) return null;
+    files.push(...entries.map(fileOf));
+    if (!isWithinLimits(files)) return null;
+    if (answer.headers.link?.includes('rel="next"') !== true) return files;
+    if (entries.length === 0) return null;
+  }
+}
+
+function fileOf(entry: Entry): FileDiff {
+  const { filename: path, previous_filename, status, patch } = entry;
+  // The patch of a copy is against another file, so it lacks most of what was added.
+  if (status === "copied") return { path, oldPath: path, patch: null };
+  const oldPath = previous_filename ?? path;
+  if (patch) return { path, oldPath, patch: hunksOf(patch) };
+  return { path, oldPath, patch: hasNoLines(entry) ? "" : null };
+}
+
+/** A binary file has no changed lines either. `sha` is null if only the mode has changed. */
+function hasNoLines({ status, changes, sha }: Entry): boolean {
+  if (changes > 0) return false;
+  return status === "renamed" || sha === null || (status !== "modified" && emptyBlobs.has(sha));
+}
