@@ -5,16 +5,17 @@ import type { KubernetesObject } from "./kubernetes-object.ts";
 import { packRollouts, unpackRollouts } from "./packed-rollouts.ts";
 import { rolloutHistorySpecSchema } from "./rollout-history-schema.ts";
 
-/** These two let a list of metadata alone say which histories a shard must look at. */
+/** These three let a list of metadata alone say which histories a shard must look at. */
 export const historyShardLabel = "signalman.dev/shard";
 export const historyEndAnnotation = "signalman.dev/ended";
+export const historyGrantAnnotation = "signalman.dev/granted";
 
 /**
  * Converts a history to an object of the CRD `rollouthistories.signalman.dev`. The rollouts are one compressed text: as fields,
  * they would make the API server decode, check and send ten times the bytes for each list.
  */
 export function toHistoryObject(kept: KeptHistory, shard = "") {
-  const { namespace, rollouts, ...fields } = kept.history;
+  const { namespace, rollouts, isGranted, ...fields } = kept.history;
   const { last, unkeptMs } = kept;
   const { running, current } = shownHistory(kept);
   const summary = {
@@ -32,7 +33,10 @@ export function toHistoryObject(kept: KeptHistory, shard = "") {
       namespace,
       name: historyName(fields),
       labels: { [historyShardLabel]: shard },
-      annotations: endedMs === undefined ? {} : { [historyEndAnnotation]: isoSecond(endedMs) },
+      annotations: {
+        ...(endedMs !== undefined && { [historyEndAnnotation]: isoSecond(endedMs) }),
+        ...(isGranted && { [historyGrantAnnotation]: "true" }),
+      },
     },
     spec: { ...fields, summary, last, unkeptMs, rollouts: packRollouts(rollouts) },
   };
@@ -54,6 +58,7 @@ export function fromHistoryObject({ metadata, spec }: Pick<KubernetesObject, "sp
   const history = {
     namespace: metadata.namespace ?? "",
     ...fields,
+    ...(metadata.annotations?.[historyGrantAnnotation] === "true" && { isGranted: true as const }),
     get rollouts() {
       return (rollouts ??= unpackRollouts(packed));
     },
@@ -62,5 +67,5 @@ export function fromHistoryObject({ metadata, spec }: Pick<KubernetesObject, "sp
 }
 
 interface Named {
-  readonly metadata: { readonly namespace?: string };
+  readonly metadata: { readonly namespace?: string; readonly annotations?: Readonly<Record<string, string>> };
 }

@@ -64,6 +64,18 @@ test("a history that nobody keeps says nothing of what runs, until it is kept ag
   expect(await states()).toEqual(["shop deployed runs", "theirs deployed runs"]);
 });
 
+test("a sweep notes a grant that has come or gone, and changes nothing else", async () => {
+  await put({});
+  for (const [isGranted, shown] of [
+    [true, { isGranted: true }],
+    [undefined, { isGranted: true }],
+    [false, {}],
+  ] as const) {
+    await newStore().sweep({ isKept: () => true, isGranted: () => isGranted, now: startMs }, signal);
+    expect(await listed()).toEqual([sampleHistory({ namespace, ...shown })]);
+  }
+});
+
 test("a history is deleted 30 days after its GitRepo or its destination, and no other is", async () => {
   await put({ gitRepo: "deleted", deletedMs: startMs });
   await put({ gitRepo: "kept" });

@@ -5,7 +5,13 @@ import { KubernetesError } from "./kubernetes-error.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
 import { resourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
-import { fromHistoryObject, historyEndAnnotation, historyShardLabel, toHistoryObject } from "./rollout-history-object.ts";
+import {
+  fromHistoryObject,
+  historyEndAnnotation,
+  historyGrantAnnotation,
+  historyShardLabel,
+  toHistoryObject,
+} from "./rollout-history-object.ts";
 
 /** A history outlives its GitRepo, or its destination, by this time. */
 export const endedHistoryKeptMs = 30 * 86_400_000;
@@ -24,6 +30,8 @@ interface Address {
 interface Sweep {
   /** True if a stream writes the history at this address, or has still to write its end. */
   readonly isKept: (address: Address) => boolean;
+  /** `Rule.isGranted` of that stream; undefined if no rule is known. */
+  readonly isGranted?: (address: Address) => boolean | undefined;
   readonly now: number;
 }
 
@@ -43,9 +51,10 @@ export class KubernetesHistoryStore implements HistoryStore {
 
   /**
    * Does what no message can: it marks the histories of this shard that nobody keeps any more, takes that mark from those that
-   * are kept again, and deletes those that ended long ago. It looks at all of them, and then throws the first error.
+   * are kept again, notes a grant that has come or gone, and deletes those that ended long ago.
+   * It looks at all of them, and then throws the first error.
    */
-  async sweep({ isKept, now }: Sweep, signal: AbortSignal): Promise<void> {
+  async sweep({ isKept, isGranted, now }: Sweep, signal: AbortSignal): Promise<void> {
     const errors: unknown[] = [];
     for (const { metadata } of await this.#listMetadata(signal)) {
       const { namespace = "", name, resourceVersion, annotations } = metadata;
@@ -55,7 +64,11 @@ export class KubernetesHistoryStore implements HistoryStore {
         const unkeptMs = isKept(address) || kept?.history.deletedMs !== undefined ? undefined : (kept?.unkeptMs ?? now);
         return kept === null || kept.unkeptMs === unkeptMs ? null : { ...kept, unkeptMs };
       };
+      const hasGrant = isGranted?.(address);
+      const showsGrant = annotations?.[historyGrantAnnotation] === "true";
+      const markGrant: Change = (kept) => kept && { ...kept, history: { ...kept.history, isGranted: hasGrant || undefined } };
       try {
+        if (hasGrant !== undefined && hasGrant !== showsGrant) await this.#update(address, markGrant, signal);
         if (isKept(address) !== Number.isNaN(endedMs)) await this.#update(address, mark, signal);
         else if (now - endedMs >= endedHistoryKeptMs)
           await this.#client.delete(resourcePath(resources.rolloutHistories, address), {
@@ -114,7 +127,7 @@ export class KubernetesHistoryStore implements HistoryStore {
       await this.#client.create(resourcePath(resources.rolloutHistories, { namespace }), object, options);
       return;
     }
-    const { [historyEndAnnotation]: _former, ...others } = stored.metadata.annotations ?? {};
+    const { [historyEndAnnotation]: _former, [historyGrantAnnotation]: _grant, ...others } = stored.metadata.annotations ?? {};
     const metadata = {
       ...stored.metadata,
       labels: { ...stored.metadata.labels, ...labels },

@@ -26,12 +26,12 @@ export async function sweepHistories({ store, state, clock, log }: SweepOptions,
     await pause({ clock, ms: lookEveryMs, signal });
     if (signal.aborted) return;
     const kept = keptAddresses(state);
-    const text = [...kept].sort().join();
+    const text = [...kept].map(String).sort().join();
     const now = clock.now();
     if (text === swept.text && now < swept.dueMs) continue;
     swept = { text, dueMs: now + sweepEveryMs };
     try {
-      await store.sweep({ isKept: ({ namespace, name }) => kept.has(`${namespace}/${name}`), now }, signal);
+      await store.sweep({ isKept: (it) => kept.has(keyOf(it)), isGranted: (it) => kept.get(keyOf(it)), now }, signal);
     } catch (error) {
       // Without the CRD or the right, there is nothing to sweep. A Notification that wants a history says what is missing.
       if (signal.aborted || (error instanceof KubernetesError && (error.status === 403 || error.status === 404))) continue;
@@ -41,11 +41,17 @@ export async function sweepHistories({ store, state, clock, log }: SweepOptions,
   }
 }
 
-function keptAddresses({ delivery }: SweepOptions["state"]): ReadonlySet<string> {
-  const addresses = [...delivery.streams.values()].filter(keepsHistory).map(({ identity }) => {
-    return `${identity.gitRepoNamespace}/${historyName({ gitRepo: identity.gitRepoName, target: identity.target })}`;
+function keyOf({ namespace, name }: { namespace: string; name: string }): string {
+  return `${namespace}/${name}`;
+}
+
+/** The histories that are kept, and whether each has a grant; undefined while its stream has no rule. */
+function keptAddresses({ delivery }: SweepOptions["state"]): ReadonlyMap<string, boolean | undefined> {
+  const addresses = [...delivery.streams.values()].filter(keepsHistory).map(({ identity, rule }) => {
+    const name = historyName({ gitRepo: identity.gitRepoName, target: identity.target });
+    return [keyOf({ namespace: identity.gitRepoNamespace, name }), rule === null ? undefined : rule.isGranted === true] as const;
   });
-  return new Set(addresses);
+  return new Map(addresses);
 }
 
 /** Another shard goes on with a stream that has moved. */

@@ -103,9 +103,15 @@ function askedGitRepo(
 /** Takes each name that a table shows: a GitRepo's, that of one target's object in `kubectl get`, or an app's. */
 function historiesNamed(name: string, all: readonly RolloutHistory[]): readonly RolloutHistory[] {
   const ofGitRepo = all.filter((it) => it.gitRepo === name);
-  if (ofGitRepo.length > 0) return ofGitRepo;
-  const ofApp = appsOf(all).flatMap((app) => (app.name === name ? app.stages.map((it) => it.history) : []));
-  return ofApp.length > 0 ? ofApp : all.filter((it) => historyName(it) === name);
+  // A GitRepo's name hides the same name of an app or an object only within its own namespace.
+  const besides = (found: readonly RolloutHistory[], more: readonly RolloutHistory[]) => {
+    const namespaces = new Set(found.map((it) => it.namespace));
+    return [...found, ...more.filter((it) => !namespaces.has(it.namespace))];
+  };
+  const apps = appsOf(all).filter((app) => app.name === name && app.stages.every((it) => it.history.gitRepo !== name));
+  const ofApp = apps.flatMap((app) => app.stages.map((it) => it.history));
+  const ofObject = all.filter((it) => historyName(it) === name);
+  return besides(besides(ofGitRepo, ofApp), ofObject);
 }
 
 function noSuchHistory({ namespace, name }: AskedGitRepo, all: readonly RolloutHistory[]): string {

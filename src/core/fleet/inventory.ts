@@ -1,6 +1,9 @@
+import { Admission } from "./admission.ts";
 import { ChangeLog } from "./change-log.ts";
 import { backMsOf } from "./checkins.ts";
+import { type EndedJobs, JobIndex } from "./job-index.ts";
 import { matchesLabels } from "./label-selector.ts";
+import { isPlatformNamespace } from "./platform-namespace.ts";
 import type {
   BundleDeploymentRecord,
   BundleRecord,
@@ -16,15 +19,6 @@ import { keyOf, placeOf } from "./record-key.ts";
 import { isSameRecord } from "./same-record.ts";
 import { StringPool } from "./string-pool.ts";
 
-/** Ended Jobs that are remembered for each GitRepo: Fleet deletes a successful one within milliseconds. */
-const endedJobsMax = 10;
-
-/** A GitRepo's Jobs in the order in which they were seen to end, deleted ones too. `count` counts all; `recent` is bounded. */
-export interface EndedJobs {
-  readonly count: number;
-  readonly recent: readonly JobRecord[];
-}
-
 /** Everything about one GitRepo. The collections are live: read them before the next `apply`, and don't keep them. */
 export interface GitRepoView {
   readonly gitRepo: GitRepoRecord;
@@ -38,7 +32,7 @@ export interface GitRepoView {
   readonly changes: Pick<ChangeLog, "version" | "since">;
   /** The cluster of a BundleDeployment; null if it is not known (yet). */
   clusterOf(deployment: Place): ClusterRecord | null;
-  /** All known clusters, also those that the GitRepo does not target. */
+  /** The clusters that the GitRepo could target: the platform's, and those of the namespaces that it is seen to reach. */
   clusters(): Iterable<ClusterRecord>;
 }
 
@@ -50,13 +44,6 @@ interface Scope {
   readonly changes: ChangeLog;
 }
 
-interface Jobs {
-  readonly present: Map<string, JobRecord>;
-  ended: EndedJobs;
-}
-
-const noJobs: Jobs = { present: new Map(), ended: { count: 0, recent: [] } };
-
 /**
  * All of Fleet's records, found from a GitRepo in O(its own objects). One change costs O(1), a Cluster's O(GitRepos on it).
  *
@@ -67,8 +54,8 @@ export class Inventory {
   readonly #records = new Map<string, FleetRecord>();
   /** By `namespace/name` of the GitRepo. */
   readonly #scopes = new Map<string, Scope>();
-  /** By the GitRepo's uid. */
-  readonly #jobs = new Map<string, Jobs>();
+  readonly #jobs = new JobIndex();
+  readonly #admission = new Admission();
   /** By namespace, then by name. Every BundleDeployment looks for its cluster, and a joined key would be made and hashed each time. */
   readonly #clusters = new Map<string, Map<string, ClusterRecord>>();
   /** By namespace, then by uid. */
@@ -82,13 +69,20 @@ export class Inventory {
   /** Applies one change and returns the uids of the affected GitRepos, which must be judged again. */
   apply(change: RecordChange): ReadonlySet<string> {
     const touched = new Set<string>();
-    const uid = change.kind === "put" ? change.record.uid : change.uid;
-    const before = this.#records.get(uid);
-    if (change.kind === "put" && before !== undefined && isSameRecord(before, change.record)) return touched;
+    for (const admitted of this.#admission.changesFor(change, this.#recordOf(change))) this.#apply(admitted, touched);
+    return touched;
+  }
+
+  #recordOf(change: RecordChange): FleetRecord | undefined {
+    return this.#records.get(change.kind === "put" ? change.record.uid : change.uid);
+  }
+
+  #apply(change: RecordChange, touched: Set<string>): void {
+    const before = this.#recordOf(change);
+    if (change.kind === "put" && before !== undefined && isSameRecord(before, change.record)) return;
     const isUpdate = change.kind === "put" && before !== undefined && placeOf(before) === placeOf(change.record);
     if (before !== undefined && !isUpdate) this.#remove(before, touched);
     if (change.kind === "put") this.#put(this.#pool.shareRecord(change.record, before), { isUpdate, touched });
-    return touched;
   }
 
   /** null if no GitRepo has that uid (any more). */
@@ -97,7 +91,8 @@ export class Inventory {
     if (gitRepo?.kind !== "GitRepo") return null;
     const scope = this.#scopes.get(keyOf(gitRepo.namespace, gitRepo.name));
     if (scope === undefined || scope.gitRepo?.uid !== gitRepoUid) return null;
-    const { present, ended } = this.#jobs.get(gitRepoUid) ?? noJobs;
+    const { present, ended } = this.#jobs.of(gitRepo.namespace, gitRepoUid);
+    let reached: ReadonlySet<string> | undefined;
     return {
       gitRepo,
       jobs: present,
@@ -106,7 +101,7 @@ export class Inventory {
       bundleDeployments: scope.bundleDeployments,
       changes: scope.changes,
       clusterOf: (deployment) => this.cluster(deployment.clusterNamespace, deployment.clusterName),
-      clusters: () => this.clusters(),
+      clusters: () => this.#clustersIn((reached ??= namespacesReached(scope))),
     };
   }
 
@@ -126,6 +121,11 @@ export class Inventory {
 
   *clusters(): Generator<ClusterRecord> {
     for (const byName of this.#clusters.values()) yield* byName.values();
+  }
+
+  *#clustersIn(reached: ReadonlySet<string>): Generator<ClusterRecord> {
+    for (const [namespace, byName] of this.#clusters)
+      if (reached.has(namespace) || isPlatformNamespace(namespace)) yield* byName.values();
   }
 
   /** Changes whenever a ClusterGroup is added, is removed or gets another selector. */
@@ -148,7 +148,8 @@ export class Inventory {
       case "GitRepo":
         return this.#putGitRepo(kept, touched);
       case "Job":
-        return this.#putJob(kept, touched);
+        touched.add(kept.gitRepoUid);
+        return this.#jobs.put(kept);
       case "Bundle": {
         const scope = this.#scope(keyOf(kept.namespace, kept.gitRepoName));
         scope.bundles.set(kept.uid, kept);
@@ -181,8 +182,8 @@ export class Inventory {
       case "GitRepo":
         return this.#removeGitRepo(record, touched);
       case "Job":
-        this.#jobs.get(record.gitRepoUid)?.present.delete(record.uid);
-        this.#forgetJobs(record.gitRepoUid);
+        this.#jobs.remove(record);
+        this.#forgetJobs(record.namespace, record.gitRepoUid);
         touched.add(record.gitRepoUid);
         return;
       case "Bundle": {
@@ -227,19 +228,8 @@ export class Inventory {
     const scope = this.#scope(key);
     if (scope.gitRepo?.uid === record.uid) scope.gitRepo = null;
     touched.add(record.uid);
-    this.#forgetJobs(record.uid);
+    this.#forgetJobs(record.namespace, record.uid);
     this.#forgetScope(key, scope);
-  }
-
-  #putJob(job: JobRecord, touched: Set<string>): void {
-    const jobs = this.#jobs.get(job.gitRepoUid) ?? { present: new Map<string, JobRecord>(), ended: noJobs.ended };
-    this.#jobs.set(job.gitRepoUid, jobs);
-    jobs.present.set(job.uid, job);
-    const { count, recent } = jobs.ended;
-    if (job.outcome !== "unfinished" && !recent.some((it) => it.uid === job.uid)) {
-      jobs.ended = { count: count + 1, recent: [...recent, job].slice(-endedJobsMax) };
-    }
-    touched.add(job.gitRepoUid);
   }
 
   #scope(key: string): Scope {
@@ -257,8 +247,8 @@ export class Inventory {
   }
 
   /** Ended Jobs are remembered as long as their GitRepo exists. */
-  #forgetJobs(gitRepoUid: string): void {
-    if (!this.#records.has(gitRepoUid) && this.#jobs.get(gitRepoUid)?.present.size === 0) this.#jobs.delete(gitRepoUid);
+  #forgetJobs(namespace: string, gitRepoUid: string): void {
+    if (this.#records.get(gitRepoUid)?.namespace !== namespace) this.#jobs.forget(namespace, gitRepoUid);
   }
 
   #countOnCluster(record: BundleDeploymentRecord, scopeKey: string, by: 1 | -1): void {
@@ -283,6 +273,12 @@ export class Inventory {
     this.#clusterGroupsVersion += 1;
     for (const cluster of this.#clusters.get(namespace)?.values() ?? []) this.#touchCluster(cluster, touched);
   }
+}
+
+/** A BundleNamespaceMapping is not watched. It shows in the clusters that have a BundleDeployment, or that a Bundle says lack one. */
+function namespacesReached({ gitRepo, bundles, bundleDeployments }: Scope): ReadonlySet<string> {
+  const named = [...bundles.values()].flatMap((it) => it.withheld?.missing ?? []).map((key) => key.slice(0, key.indexOf("/")));
+  return new Set([gitRepo?.namespace ?? "", ...named, ...Array.from(bundleDeployments.values(), (it) => it.clusterNamespace)]);
 }
 
 function noteChange(scope: Scope, uid: string, touched: Set<string>): void {

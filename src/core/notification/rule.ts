@@ -83,6 +83,8 @@ export interface Rule {
   readonly owner?: string;
   /** Set if a tenant's override changed a field that is not open to it. The request is then the tenant's own. */
   readonly inheritsNoSecret?: true;
+  /** Set for the history of a tenant's GitRepo that has a full grant for its repository. */
+  readonly isGranted?: true;
   /** Where the name of the rule's marks is written. Absent for a default name. */
   readonly namedAt?: Origin;
   readonly config: DestinationConfig;

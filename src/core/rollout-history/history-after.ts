@@ -11,7 +11,7 @@ import { detailsOf, left, rolloutsAfter } from "./rollouts-after.ts";
 
 interface Told {
   readonly message: Message;
-  readonly rule: Pick<Rule, "target" | "targets">;
+  readonly rule: Pick<Rule, "target" | "targets" | "isGranted">;
   /** Differs between any two streams, also of two installations. */
   readonly writer: string;
 }
@@ -52,6 +52,7 @@ function changed(before: RolloutHistory | null, { message, rule }: Told): Rollou
     repo: gitRepo.repo,
     branch: followedBranch(gitRepo),
     paths,
+    isGranted: rule.isGranted,
     // A history whose rollouts cannot be read begins again.
     knownSinceMs: before !== null && before.rollouts.length > 0 ? before.knownSinceMs : (rollouts[0]?.startedMs ?? createdMs),
     current,

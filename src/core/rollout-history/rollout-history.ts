@@ -18,6 +18,8 @@ export interface RolloutHistory {
   readonly branch: string;
   /** The folders that the GitRepo reads; absent for the whole repository. GitRepos of the same folders can be stages of one app. */
   readonly paths?: readonly string[] | undefined;
+  /** Set for a tenant that has a grant for the repository. Without it, a tenant's history is no stage of another namespace's app. */
+  readonly isGranted?: true | undefined;
   /** Nothing is known of the time before this. It moves forwards when old rollouts are dropped. */
   readonly knownSinceMs: number;
   /** Fleet's current commit, even if it changed nothing. */

@@ -125,6 +125,16 @@ test.each([
   expect([hasSecret, problems]).toEqual([inherits, inherits ? [] : [`${namespace} SecretNotInherited`]]);
 });
 
+test.each([
+  ["granted", "https://github.com/acme/shop", true],
+  ["granted", "https://github.com/acme/pay", undefined],
+  ["commenting", "https://github.com/acme/shop", undefined],
+  ["team-a", "no repository", undefined],
+])("the history of %s for %s has a grant: %s", (namespace, repo, isGranted) => {
+  const resolution = resolveRules([clusterNotification("destinations: [{ name: h, history: {} }]")], { policy });
+  expect(resolution.rulesOf(gitRepo({ namespace, repo })).rules.map((it) => it.isGranted)).toEqual([isGranted]);
+});
+
 test("only a ClusterNotification opens fields, and only those that exist", () => {
   const opening = (field: string) =>
     JSON.stringify({ destinations: [{ name: "d", overridable: [field], github: { commitStatus: {} } }] });

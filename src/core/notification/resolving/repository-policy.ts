@@ -1,3 +1,4 @@
+import { isPlatformNamespace } from "../../fleet/platform-namespace.ts";
 import { parseRepository } from "../../history/parse-repository.ts";
 import { compileGlob } from "./glob.ts";
 import type { SelectedGitRepo } from "./match.ts";
@@ -6,6 +7,8 @@ import type { Rule } from "../rule.ts";
 import { isOnHost } from "../../destination/kinds.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { type HostAccount, hostTitleOf, secretOfAccount } from "../../destination/account.ts";
+
+export { isPlatformNamespace };
 
 /** An administrator's grant: GitRepos of these namespaces may report to these repositories. All are patterns (`compileGlob`). */
 export interface RepositoryGrant {
@@ -30,11 +33,6 @@ export type RepositoryPolicy = (gitRepo: {
 
 /** The policy for runs that write nothing to a git host: replays, checks, simulations without tenants. */
 export const anyRepository: RepositoryPolicy = () => true;
-
-/** True for the namespaces in which platform teams keep their own GitRepos, and tenants may not write. */
-export function isPlatformNamespace(namespace: string): boolean {
-  return namespace === "fleet-default" || namespace === "fleet-local";
-}
 
 /**
  * Decides which namespace may report to which repository (docs/guide/security.md#who-may-report-where). Without a policy, any author of a
@@ -74,6 +72,16 @@ export type Trust = "platform" | "granted" | "none";
 export function trustOf(namespace: string, policy: RepositoryPolicy): Trust {
   if (namespace === "" || isPlatformNamespace(namespace)) return "platform";
   return policy({ namespace, needsFullGrant: true }) ? "granted" : "none";
+}
+
+/** Marks the histories of a tenant's GitRepo if it has a full grant for its repository. Only those join other namespaces' apps. */
+export function withGrant(
+  rules: readonly Rule[],
+  { gitRepo: { namespace, repo }, policy }: { gitRepo: SelectedGitRepo; policy: RepositoryPolicy },
+): readonly Rule[] {
+  // The policy allows every address that names no repository, so the namespace is asked about too.
+  if (trustOf(namespace, policy) !== "granted" || !policy({ namespace, repo, needsFullGrant: true })) return rules;
+  return rules.map((it) => (traitsOf(it.config.type).keepsRollouts ? { ...it, isGranted: true } : it));
 }
 
 /** The policy for commands other than `run`. If they get no grants, the grants of `run` are unknown, so all is allowed. */

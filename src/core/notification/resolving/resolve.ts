@@ -9,7 +9,7 @@ import { type Reservations, settleReserved } from "./reserved-contexts.ts";
 import { problemsOf } from "./resolve-problems.ts";
 import { rulesOfPair } from "./rules-of-pair.ts";
 import type { Notification, NotificationProblem } from "../schema/notification.ts";
-import { anyRepository, type RepositoryPolicy, settlePolicy, trustOf } from "./repository-policy.ts";
+import { anyRepository, type RepositoryPolicy, settlePolicy, trustOf, withGrant } from "./repository-policy.ts";
 import type { NotificationIdentity, Rule } from "../rule.ts";
 import type { IsOwnHost } from "../../destination/account.ts";
 import type { Site } from "../../destination/host.ts";
@@ -168,7 +168,7 @@ function resolve(
         return above === undefined ? [] : attemptsOnFinal(above.notification, notification);
       });
       const problems = [...allowed.problems, ...unreserved.problems, ...settled.problems, ...attempts];
-      return { rules: withBoard(settled.rules, access.boardUrl), problems };
+      return { rules: withBoard(withGrant(settled.rules, { gitRepo, policy }), access.boardUrl), problems };
     }),
   };
 }

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { sampleHistory, samplePastRollout } from "../../../../test/samples/rollout-history.ts";
 import type { RolloutHistory } from "../rollout-history.ts";
 import { appsOf } from "./apps.ts";
+import { findChanges } from "./find-changes.ts";
 
 function shown(...histories: readonly Partial<RolloutHistory>[]): readonly string[] {
   return appsOf(histories.map(sampleHistory)).map((it) => `${it.name}: ${it.stages.map(({ name }) => name).join(" > ")}`);
@@ -29,7 +30,23 @@ test("GitRepos of one repository and folder on different branches are stages, ho
 
 test("a workspace for each stage names the stages", () => {
   const [prod, staging] = [{ namespace: "a-prod", branch: "v1" }, { namespace: "b-staging" }];
-  expect(shown(prod, staging)).toEqual(["shop: b-staging > a-prod"]);
+  expect(shown({ ...prod, isGranted: true }, { ...staging, isGranted: true })).toEqual(["shop: b-staging > a-prod"]);
+});
+
+test("a tenant's GitRepo is a stage of another namespace's app only with a grant", () => {
+  const platform = [{ gitRepo: "shop-staging" }, { gitRepo: "shop-prod", branch: "prod" }];
+  const tenant = { namespace: "team-a", gitRepo: "dev", branch: "dev" };
+  const own = { ...tenant, gitRepo: "live", branch: "live" };
+  expect(shown(...platform, tenant, own)).toEqual(["shop: shop-staging > shop-prod", "live: dev > live"]);
+  expect(shown(...platform, { ...tenant, isGranted: true })).toEqual(["shop-prod: dev > shop-staging > shop-prod"]);
+});
+
+test("a tenant without a grant does not describe a change that the platform knows", () => {
+  const commit = sampleHistory().current.commit;
+  const titled = (title: string) => [{ ...samplePastRollout(1), commit, title, pullRequests: [] }];
+  const histories = [sampleHistory({ namespace: "a", rollouts: titled("Theirs") }), sampleHistory({ rollouts: titled("Ours") })];
+  expect(findChanges(histories, { commit }).map((it) => it.title)).toEqual(["Ours"]);
+  expect(findChanges(histories.slice(0, 1), { commit }).map((it) => it.title)).toEqual(["Theirs"]);
 });
 
 test("without telling names, the GitRepo with a gate comes first", () => {

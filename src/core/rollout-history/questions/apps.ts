@@ -1,5 +1,6 @@
 import { repositoryKeyOf } from "../../history/parse-repository.ts";
 import { helmOpNameOf } from "../../fleet/helm-op.ts";
+import { isPlatformNamespace } from "../../fleet/platform-namespace.ts";
 import type { CurrentState, RolloutHistory } from "../rollout-history.ts";
 
 /** One GitRepo with its targets, or the GitRepos that read the same folders of one repository from different branches. */
@@ -42,11 +43,16 @@ export function gitRepoOf({ namespace, gitRepo }: RolloutHistory): string {
   return `${namespace}/${gitRepo}`;
 }
 
+/** Anybody can name a repository in a GitRepo. So without a grant for it, a tenant's history is the tenant's alone. Else "". */
+export function ownerOf({ namespace, isGranted }: RolloutHistory): string {
+  return isGranted === true || isPlatformNamespace(namespace) ? "" : namespace;
+}
+
 /** Many apps share one chart, so HelmOps of the same chart are not stages of each other. */
 function sourceOf(history: RolloutHistory): string {
   const { repo, paths = [], gitRepo } = history;
   if (repo === "" || helmOpNameOf(gitRepo) !== null) return gitRepoOf(history);
-  return JSON.stringify([repositoryKeyOf(repo), paths.toSorted()]);
+  return JSON.stringify([ownerOf(history), repositoryKeyOf(repo), paths.toSorted()]);
 }
 
 function appOf(histories: readonly RolloutHistory[]): App {

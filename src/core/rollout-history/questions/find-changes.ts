@@ -1,6 +1,6 @@
 import { repositoryKeyOf } from "../../history/parse-repository.ts";
 import type { RolloutHistory } from "../rollout-history.ts";
-import type { App } from "./apps.ts";
+import { type App, ownerOf } from "./apps.ts";
 import { type Change, changeOfCommit, changeOfPullRequest } from "./change.ts";
 
 /** A change as a person names it. `repository` is the end of a repository's address in lower case, such as `acme/shop`, or "". */
@@ -11,8 +11,18 @@ export type AskedChange =
 
 /** The changes that may be meant: one for each repository that has the number, or for each commit that begins so. */
 export function findChanges(histories: readonly RolloutHistory[], asked: AskedChange): readonly Change[] {
+  const named = (history: RolloutHistory) =>
+    "number" in asked ? pullRequestsIn(history, asked) : commitsIn(history, asked.commit);
+  // A tenant's own server may say anything, so it describes no change of a repository in which others know one.
+  const shared = histories.filter((it) => ownerOf(it) === "").flatMap(named);
+  const repositories = new Set(shared.map((it) => it.repository));
+  const ofTenants = histories.filter((it) => ownerOf(it) !== "").flatMap(named);
+  const all = [...distinct(shared), ...distinct(ofTenants.filter((it) => !repositories.has(it.repository)))];
+  return all.sort(([one], [other]) => (one < other ? -1 : 1)).map(([, change]) => change);
+}
+
+function distinct(all: readonly Change[]): ReadonlyMap<string, Change> {
   const found = new Map<string, Change>();
-  const all = histories.flatMap((it) => ("number" in asked ? pullRequestsIn(it, asked) : commitsIn(it, asked.commit)));
   const merges = new Set(all.filter((it) => it.number !== undefined).map((it) => it.commit));
   for (const change of all) {
     // A merge commit is followed as its pull request, because the history knows more about that.
@@ -20,7 +30,7 @@ export function findChanges(histories: readonly RolloutHistory[], asked: AskedCh
     const key = `${change.repository} ${change.number ?? change.commit}`;
     if (!found.get(key)?.url) found.set(key, change);
   }
-  return [...found].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, change]) => change);
+  return found;
 }
 
 /**

@@ -1,0 +1,48 @@
+import type { JobRecord } from "./record.ts";
+import { keyOf } from "./record-key.ts";
+
+/** Ended Jobs that are remembered for each GitRepo: Fleet deletes a successful one within milliseconds. */
+const endedJobsMax = 10;
+
+/** A GitRepo's Jobs in the order in which they were seen to end, deleted ones too. `count` counts all; `recent` is bounded. */
+export interface EndedJobs {
+  readonly count: number;
+  readonly recent: readonly JobRecord[];
+}
+
+interface Jobs {
+  /** By uid. */
+  readonly present: Map<string, JobRecord>;
+  ended: EndedJobs;
+}
+
+const noJobs: Jobs = { present: new Map(), ended: { count: 0, recent: [] } };
+
+/** The Jobs of each GitRepo. Anybody can name a uid as a Job's owner, so the Job's namespace is part of the key. */
+export class JobIndex {
+  readonly #jobs = new Map<string, Jobs>();
+
+  of(namespace: string, gitRepoUid: string): Readonly<Jobs> {
+    return this.#jobs.get(keyOf(namespace, gitRepoUid)) ?? noJobs;
+  }
+
+  put(job: JobRecord): void {
+    const key = keyOf(job.namespace, job.gitRepoUid);
+    const jobs = this.#jobs.get(key) ?? { present: new Map<string, JobRecord>(), ended: noJobs.ended };
+    this.#jobs.set(key, jobs);
+    jobs.present.set(job.uid, job);
+    const { count, recent } = jobs.ended;
+    if (job.outcome !== "unfinished" && !recent.some((it) => it.uid === job.uid)) {
+      jobs.ended = { count: count + 1, recent: [...recent, job].slice(-endedJobsMax) };
+    }
+  }
+
+  remove({ namespace, gitRepoUid, uid }: JobRecord): void {
+    this.#jobs.get(keyOf(namespace, gitRepoUid))?.present.delete(uid);
+  }
+
+  /** Forgets the ended Jobs of a GitRepo that does not exist, once none is present. */
+  forget(namespace: string, gitRepoUid: string): void {
+    if (this.of(namespace, gitRepoUid).present.size === 0) this.#jobs.delete(keyOf(namespace, gitRepoUid));
+  }
+}
