@@ -90,7 +90,7 @@ const countedFields = ["bundleNamespace", "gitRepoName", "bundleName", "clusterN
 
 /**
  * Fleet names the namespace `cluster-NAMESPACE-NAME-HASH`. The Cluster's status has that name too, but a tenant can write its own
- * Clusters. Anonymised recordings lack the hash.
+ * Clusters. Test environments and their recordings lack the hash.
  */
 function isInItsNamespace({ namespace, clusterNamespace, clusterName }: BundleDeploymentRecord): boolean {
   const plain = `cluster-${clusterNamespace}-${clusterName}`;
