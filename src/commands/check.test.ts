@@ -230,6 +230,15 @@ describe("tenants", () => {
     ["that of another file's namespace", [naming("fleet/team-b@main"), written({ namespace: "team-b" }, {})], 1, /NotAllowed/],
     ["an override's context", [written({}, {}), naming("gate/fleet-default/shop")], 1, /ContextNotAllowed/],
     ["a word that may be a namespace", [naming("fleet/shop/prod")], 0, /If that namespace is in use: .*namespace shop\./],
+    [
+      "a change under the platform's token",
+      [
+        written({}, {}, { github: { commitStatus: {}, auth: { tokenSecretRef: { namespace: "a", name: "b", key: "c" } } } }),
+        naming("mine"),
+      ],
+      0,
+      /If namespace team-a has no grant: .*does not inherit github\.auth.*\[SecretNotInherited\]/,
+    ],
     ["its own context", [naming("gate/team-a/shop")], 0, /^$/],
     ["a file without a namespace", [naming("gate/fleet-default/shop").replace(',"namespace":"team-a"', "")], 0, /^$/],
     [

@@ -37,6 +37,16 @@ const after = (kept: KeptHistory | null, message: Message, writer = "one") => hi
 const afterAll = (...messages: Message[]) => messages.reduce<KeptHistory | null>((kept, it) => after(kept, it) ?? kept, null)!;
 const outcomesOf = ({ history }: KeptHistory) => history.rollouts.map((it) => it.outcome);
 
+test("a history follows its rule's grant", () => {
+  const granted = historyAfter(null, {
+    message: said("GitRepoReady", [1, 1]),
+    rule: { ...rule, isGranted: true },
+    writer: "one",
+  });
+  const revoked = after(granted, said("GitRepoReady", [2, 2]));
+  expect([granted, revoked].map((it) => it?.history.isGranted)).toEqual([true, undefined]);
+});
+
 describe("a message that comes again", () => {
   const messages = [said("GitRepoDeploying", [1, 1]), said("GitRepoFailed", [1, 2]), said("GitRepoReady", [1, 3])];
   const kept = afterAll(...messages);
