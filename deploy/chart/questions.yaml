@@ -50,7 +50,7 @@ questions:
   - variable: board.enabled
     group: Board
     label: Run the board, with an entry in Rancher's menu
-    description: It has no login of its own, and shows the rollouts of all workspaces.
+    description: It has no login of its own, and shows the rollouts of all workspaces. It is closed until you set board.from in the YAML.
     type: boolean
   - variable: board.url
     group: Board

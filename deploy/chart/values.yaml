@@ -114,7 +114,9 @@ board:
   # The address at which people open the board. Statuses, check runs and comments then link to their rollout. Through Rancher:
   # https://rancher.example.com/k8s/clusters/local/api/v1/namespaces/signalman/services/http:signalman-board:80/proxy/
   url: ""
-  # The only sources that may reach it, as a NetworkPolicy's `from`: the API server, or your proxy. Empty: every Pod may.
+  # The only sources that may reach it, as a NetworkPolicy's `from`: the API servers, or your proxy. Empty: it is closed.
+  # On k3s and RKE2 an API server comes from its node's tunnel address, not from the node's own: the first address of the node's
+  # podCIDR, such as [{ ipBlock: { cidr: 10.42.0.0/32 } }]. Other networks: docs/reference/board-in-cluster.md.
   from: []
   resources:
     requests:

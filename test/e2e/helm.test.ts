@@ -82,3 +82,16 @@ test("for Gitea it asks for the token and not for an App, and may read that Secr
     shell(`kubectl auth can-i get secret/${name} --namespace=signalman --as=system:serviceaccount:signalman:signalman || true`);
   expect([await mayRead("signalman-gitea"), await mayRead("other")]).toEqual(["yes", "no"]);
 });
+
+test("an upgrade says that the board is closed, and the flags in the notes open it", async () => {
+  const policy = "kubectl get networkpolicy signalman-board --namespace=signalman --output=jsonpath={.spec.ingress}";
+  const notes = await shell(`${install} --reuse-values --set board.enabled=true`);
+  expect(notes).toMatch(/The board is closed.*\nEarlier versions let every Pod in/);
+  expect(await shell(policy)).toBe("");
+  await shell(/kubectl get nodes .*/.exec(notes)?.[0] ?? "false");
+  await shell(`${install} ${/--reset-then-reuse-values .*/.exec(notes)?.[0] ?? "--none"}`);
+  expect(await shell(`${install} --reuse-values`)).toContain("is open to the sources in board.from");
+  expect(JSON.parse(await shell(policy))).toMatchObject([{ from: [{ ipBlock: { cidr: "10.42.0.0/32" } }] }]);
+  expect(await shell(`${install} --reuse-values --set-json 'board.from=[]'`)).toContain("The board is closed");
+  expect(await shell(policy)).toBe("");
+});

@@ -119,7 +119,13 @@ test("the board opens through the service proxy, with all namespaces, and its ac
     kubectl get rollouthistory shop --namespace=${workspace} --output=yaml |
       sed 's/^  namespace: .*/  namespace: team-b/; /^  resourceVersion:/d; /^  uid:/d' | kubectl create --filename=-`);
   const guide = new Reader("docs/reference/board-in-cluster.md", "The board in the cluster");
-  await guide.runs("board.enabled=true");
+  expect(await guide.runs("board.enabled=true")).toContain("The board is closed");
+  // A policy never shuts out a Pod's own node, and there is only one. So its effect cannot be seen here.
+  const sources = `kubectl get networkpolicy signalman-board --namespace=${namespace} --output=jsonpath='{.spec.ingress[*].from[*].ipBlock.cidr}'`;
+  expect((await shell(sources)).trim()).toBe("");
+  await guide.runs("kubectl get nodes");
+  expect(await guide.runs("board.from")).not.toContain("The board is closed");
+  expect((await shell(sources)).trim()).toBe("10.42.0.0/32");
   guide.isDone();
   const proxy = `/api/v1/namespaces/${namespace}/services/http:signalman-board:80/proxy/`;
   const visit = (path: string) => `kubectl get --as=visitor --as-group=developers --raw='${proxy}${path}'`;

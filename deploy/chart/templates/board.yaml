@@ -61,26 +61,27 @@ spec:
     - name: page
       port: 80
       targetPort: page
-{{- with $board.from }}
 ---
+# The board has no login and shows all namespaces, so only the sources in board.from may reach it.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: signalman-board
-  namespace: {{ $.Release.Namespace }}
+  namespace: {{ .Release.Namespace }}
   labels:
-    {{- include "signalman.labels" $ | nindent 4 }}
+    {{- include "signalman.labels" . | nindent 4 }}
 spec:
   podSelector:
     matchLabels:
       app.kubernetes.io/name: signalman-board
   policyTypes: [Ingress]
+  {{- with $board.from }}
   ingress:
     - ports:
         - port: page
       from:
         {{- toYaml . | nindent 8 }}
-{{- end }}
+  {{- end }}
 {{- if .Capabilities.APIVersions.Has "ui.cattle.io/v1/NavLink" }}
 ---
 # An entry in Rancher's menu. Without board.url, Rancher opens it through the service proxy, with the user's own rights.

@@ -12,6 +12,7 @@ test("the board comes on request, with a Deployment and an account of its own, a
     "ClusterRole signalman-board",
     "ClusterRoleBinding signalman-board",
     "Deployment signalman-board",
+    "NetworkPolicy signalman-board",
     "Role signalman-board-visitor",
     "Service signalman-board",
     "ServiceAccount signalman-board",
@@ -45,6 +46,27 @@ test("board.url reaches `run`, and one without a scheme is refused", () => {
   const pods = podsOf(render({ set: ["board.url=https://board.example.com/"] }));
   expect(variablesOf(pods)["SIGNALMAN_BOARD_URL"]).toBe("https://board.example.com/");
   expect(refusal({ set: ["board.url=board.example.com"] })).toMatch(/board[./]url/);
+});
+
+test.each([
+  ["by default", []],
+  ["beside the policy of `run`", ["networkPolicy.enabled=true"]],
+  ["if reused values have no board.from", ["board.from=null"]],
+])("the board is closed %s", (_, set) => {
+  const rendered = render({ set: [...enabled, ...set] });
+  const labels = { "app.kubernetes.io/name": "signalman-board" };
+  expect(rendered.get("Deployment signalman-board")).toHaveProperty("spec.template.metadata.labels", labels);
+  expect(rendered.get("NetworkPolicy signalman-board")?.["spec"]).toEqual({
+    podSelector: { matchLabels: labels },
+    policyTypes: ["Ingress"],
+  });
+});
+
+test("the policy of `run` does not select the board, because policies add up", () => {
+  const policy = render({ set: [...enabled, "networkPolicy.enabled=true"] }).get("NetworkPolicy signalman");
+  expect(policy).toHaveProperty("spec.podSelector", {
+    matchExpressions: [{ key: "app.kubernetes.io/name", operator: "In", values: ["signalman", "signalman-shard"] }],
+  });
 });
 
 test("board.from shuts out all other sources", () => {
