@@ -20,9 +20,12 @@ export class WatchedObjects implements FleetObjects {
   readonly #objects = new Map<string, KubernetesObject>();
   readonly #watches: SimulatedWatch[] = [];
   readonly #nowMs: () => number;
+  readonly #uidPrefix: string;
   #counter = 0;
 
-  constructor(nowMs: () => number) {
+  /** Each uid begins with `uidPrefix`, so that one process can watch two sets of objects. */
+  constructor(nowMs: () => number, uidPrefix = "u") {
+    this.#uidPrefix = uidPrefix;
     this.#nowMs = nowMs;
   }
 
@@ -78,7 +81,13 @@ export class WatchedObjects implements FleetObjects {
   #created(kind: FleetObjectKind, object: WrittenObject): KubernetesObject {
     this.#counter += 1;
     const creationTimestamp = timestamp(this.#nowMs());
-    const metadata = { ...metadataOf(object), uid: `u${this.#counter}`, resourceVersion: "0", generation: 1, creationTimestamp };
+    const metadata = {
+      ...metadataOf(object),
+      uid: `${this.#uidPrefix}${this.#counter}`,
+      resourceVersion: "0",
+      generation: 1,
+      creationTimestamp,
+    };
     return {
       apiVersion: "fleet.cattle.io/v1alpha1",
       kind,

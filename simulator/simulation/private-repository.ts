@@ -1,0 +1,118 @@
+import type { CommitNode, PullRequest } from "../../src/core/history/relation.ts";
+import type { GitHost, HostComments, HostedRepository, HostStatus, HostStatuses } from "../../src/ports/git-host.ts";
+import type { RepositoryHost } from "../../src/ports/ports.ts";
+import { type BundleOutcome, MemoryGit } from "../world/fleet-content.ts";
+
+/** The commits, oldest first. A tenant knows these, as from the tags of images. */
+export const shas = ["a", "b", "c"].map((it) => it.repeat(40)) as [string, string, string];
+
+/** What only the platform may know. All of it differs between the two words, and the SHAs do not. */
+export type PrivateWord = "amber" | "jade";
+
+/** Fleet's git server with these commits. The last of them fails with `error`. */
+export function gitWith(error: string): MemoryGit {
+  const git = new MemoryGit();
+  for (const sha of shas) {
+    const outcome: BundleOutcome = sha === shas[2] ? { kind: "applyFails", message: error } : { kind: "ok" };
+    git.commit(sha, new Map([["web", { manifest: sha, outcome }]]), null);
+  }
+  return git;
+}
+
+/** The platform's repository at its host. It notes every request, and never fails. */
+export class PrivateRepository {
+  /** The comments of each pull request, with the id as the index. */
+  readonly comments: { readonly pullRequest: number; body: string }[] = [];
+  readonly #statuses: (HostStatus & { readonly sha: string })[] = [];
+  readonly #word: PrivateWord;
+  /** With "jade" git's order is the reverse of Fleet's. */
+  readonly #order: readonly string[];
+  readonly #note: (request: string) => void;
+
+  constructor(word: PrivateWord, note: (request: string) => void) {
+    this.#word = word;
+    this.#order = word === "amber" ? shas : shas.toReversed();
+    this.#note = note;
+  }
+
+  /** The commit, as a push event names it. */
+  nodeOf(sha: string): CommitNode {
+    return { sha, parents: this.#order.slice(0, this.#order.indexOf(sha)).slice(-1) };
+  }
+
+  /** `git` has the platform's branch. The head of any other branch is a commit that Fleet has not seen. */
+  reader(git: MemoryGit): RepositoryHost {
+    const noted = async <const Answer>(question: object, answer: Answer) => {
+      this.#note(JSON.stringify(question));
+      return answer;
+    };
+    const place = (sha: string) => this.#order.indexOf(sha);
+    const unseen = (this.#word === "amber" ? "d" : "e").repeat(40);
+    return {
+      relation: (it) =>
+        noted(it, { kind: "relation", relation: place(it.head) > place(it.base) ? "ahead" : "behind", commits: [] }),
+      branchHead: (it) => noted(it, { kind: "head", sha: git.head("", it.branch) ?? unseen }),
+      pullRequests: (it) => {
+        const headText = { author: `Author ${this.#word}`, firstLine: `Commit ${this.#word}` };
+        return noted(it, { kind: "pullRequests", pullRequests: [this.#pullRequestOf(it.head)], headText, commits: [] });
+      },
+      openPullRequests: (it) => noted(it, { kind: "openPullRequests", pullRequests: [] }),
+      commit: (it) => noted(it, { kind: "commit" }),
+    };
+  }
+
+  /** Takes statuses and comments. Destinations ask no history, and without a full grant nobody writes anything else. */
+  get writer(): GitHost {
+    const history = { pullRequestSign: "#" } as HostedRepository["history"];
+    const hosted = { check: async () => {}, history, statuses: this.#statusPort(), comments: this.#commentPort() };
+    return {
+      title: "GitHub",
+      expectsAccess: false,
+      open: async () => {
+        this.#note("open");
+        return hosted;
+      },
+      failureOf: (error) => ({ kind: "refused", status: 400, reason: String(error) }),
+    };
+  }
+
+  #pullRequestOf(sha: string): PullRequest {
+    const word = this.#word;
+    const number = shas.indexOf(sha) + (word === "amber" ? 10 : 20);
+    return { number, mergeCommit: sha, headSha: sha, title: `Title ${word}`, url: `https://github.com/${word}`, author: word };
+  }
+
+  #statusPort(): HostStatuses {
+    const all = this.#statuses;
+    const newest = (sha: string, context: string) => all.findLastIndex((it) => it.sha === sha && it.context === context);
+    return {
+      async *list(sha) {
+        yield* all.filter((it, index) => newest(sha, it.context) === index);
+      },
+      find: async (sha, context) => all[newest(sha, context)] ?? null,
+      newestId: async (sha, context) => newest(sha, context) + 1,
+      write: async (sha, status) => {
+        this.#note(`status ${sha} ${JSON.stringify(status)}`);
+        return all.push({ ...status, sha });
+      },
+    };
+  }
+
+  #commentPort(): HostComments {
+    const all = this.comments;
+    return {
+      asText: (body) => body,
+      async *own(pullRequest) {
+        yield* all.flatMap((it, id) => (it.pullRequest === pullRequest ? [{ id, body: it.body }] : []));
+      },
+      create: async ({ pullRequest, body }) => {
+        this.#note(`comment on ${pullRequest}: ${body}`);
+        return all.push({ pullRequest, body }) - 1;
+      },
+      edit: async (id, { pullRequest, body }) => {
+        this.#note(`edit on ${pullRequest}: ${body}`);
+        all[id] = { pullRequest, body };
+      },
+    };
+  }
+}
