@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { startWebhookReceiver } from "../../simulator/faces/webhook-receiver.ts";
 import { createAuthority } from "../../simulator/world/certificates.ts";
 import { createReceiverWorld, type ReceiverWorld } from "../../simulator/world/receiver.ts";
+import { limits } from "../core/limits.ts";
 import { tlsIdentitiesMax } from "./connection-pools.ts";
 import { createHttpClient, type HttpClient } from "./client.ts";
 
@@ -21,7 +22,7 @@ afterEach(async () => {
 });
 
 /** Each number is an identity of its own that trusts the same authority. */
-async function post(identity: number): Promise<number> {
+async function post(identity: number, owner?: string): Promise<number> {
   const tls = { ca: authority.certificate + "\n".repeat(identity), client: null };
   const request = {
     method: "POST",
@@ -31,6 +32,7 @@ async function post(identity: number): Promise<number> {
     body: "x",
     timeoutMs: 10_000,
     tls,
+    ...(owner !== undefined && { owner }),
   };
   return (await http.request(request, never)).status;
 }
@@ -43,4 +45,13 @@ test("with too many TLS identities the oldest is evicted, finishes its requests,
   expect(await slow).toBe(204);
   expect(await post(0)).toBe(204);
   expect(world.accepted()).toHaveLength(tlsIdentitiesMax + 7);
+});
+
+test("a tenant whose requests hang on every connection to a host takes none from the platform", async () => {
+  for (let index = 0; index < limits.hostInFlightMax; index += 1) {
+    world.behaveNext({ kind: "hang" });
+    post(0, "team-a").catch(() => {});
+  }
+  await expect.poll(() => world.requests.length, { timeout: 8_000 }).toBe(limits.hostInFlightMax);
+  expect(await post(0)).toBe(204);
 });

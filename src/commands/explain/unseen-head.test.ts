@@ -53,6 +53,14 @@ test("explain names a head that Fleet has not seen, and says how Fleet polls", {
   expect(JSON.parse((await explained(tokenFor(github.url), "--output=json")).stdout)).toMatchObject({ behind: { head } });
 });
 
+test("it does not ask if the given policy has no grant for the repository", { timeout: 60_000 }, async () => {
+  addGitRepo();
+  const head = await push();
+  const withGrant = async (to: string) => await explained(tokenFor(github.url), `--repository-policy=fleet-default=${to}`);
+  expect((await withGrant("acme/shop")).stdout).toContain(head);
+  expect((await withGrant("acme/other")).stdout).not.toContain(head);
+});
+
 test("it asks with the account of a Notification", { timeout: 60_000 }, async () => {
   addGitRepo({ disablePolling: true });
   objects.create(kinds.secret, { metadata: { name: "github" }, data: { token: btoa("ada-token") } }, place);
