@@ -1,3 +1,4 @@
+import { noError } from "../../src/core/fleet/errors/read-error.ts";
 import type { CoreState } from "../../src/core/state/core-state.ts";
 import type { BundleDeploymentRecord, FleetChange, FleetRecord, GitRepoRecord } from "../../src/core/fleet/record.ts";
 import type { Send } from "../../src/core/delivery/stream/effect.ts";
@@ -75,7 +76,7 @@ export const sabotages: Readonly<Record<string, Sabotage>> = {
     fleet: onDeployments((it) => ({
       ...it,
       isReady: true,
-      resourceMessage: "",
+      resourceMessage: noError,
       ready: it.ready && { ...it.ready, status: "True" },
     })),
   }),

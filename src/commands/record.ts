@@ -2,6 +2,7 @@ import { once } from "node:events";
 import { open } from "node:fs/promises";
 import { pipeline } from "node:stream/promises";
 import { createGzip } from "node:zlib";
+import { FedDeployments } from "../core/fleet/errors/error-source.ts";
 import { withoutCredentials } from "../core/fleet/without-credentials.ts";
 import { systemClock } from "../clock/system-clock.ts";
 import { KubernetesClient } from "../kubernetes/client.ts";
@@ -19,7 +20,7 @@ import { stripObject } from "./record/strip-object.ts";
 
 /**
  * `record FILE`: writes the changes of the cluster's Fleet objects to a gzipped file until SIGINT or SIGTERM, for a bug report or
- * `replay`. Secrets and bundle contents are left out.
+ * `replay`. Values, bundle contents and what errors may quote of a Secret are left out.
  * Exit codes: 0 success; 1 the cluster cannot be read or the file cannot be written; 2 wrong usage.
  */
 export async function record(invocation: Invocation): Promise<number> {
@@ -76,16 +77,18 @@ async function writeRecording({ client, kinds, file, invocation }: Recorder): Pr
   let isSynced = false;
   const reflectors = kinds.map(({ kind, resource }) => {
     const known = new Set<string>();
+    const fed = new FedDeployments();
     return new Reflector<unknown>({
       client,
       clock: systemClock,
       random: Math.random,
       path: resourcePath(resource),
-      project: (object) => stripObject({ ...(object as object), kind }),
+      project: (object) => stripObject({ ...(object as object), kind }, fed),
       onChange(change) {
         const isKnown = known.has(change.uid);
         if (change.kind === "put") known.add(change.uid);
         else known.delete(change.uid);
+        if (change.kind !== "put") fed.forget(change.uid);
         const type = change.kind === "put" ? (isKnown ? "MODIFIED" : "ADDED") : "DELETED";
         const object = change.kind === "put" ? change.record : { kind, metadata: { uid: change.uid } };
         write({ ms: isSynced ? systemClock.now() - startedMs : 0, type, kind, object });

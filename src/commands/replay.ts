@@ -3,6 +3,7 @@ import { readSettings } from "../settings/settings.ts";
 import { printSettings } from "../settings/print-settings.ts";
 import { readNotifications } from "./check/read-notifications.ts";
 import type { Invocation } from "./invocation.ts";
+import { withAssumedSecrets } from "./replay/assumed-secrets.ts";
 import { readCommits, readRecording } from "./replay/recording.ts";
 import { replayRecording } from "./replay/replay-recording.ts";
 import { unselecting } from "./replay/withheld.ts";
@@ -39,7 +40,7 @@ export async function replay(invocation: Invocation): Promise<number> {
     const given = settings.commits === "" ? null : await readCommits(settings.commits);
     let exitCode = 0;
     for (const file of operands) {
-      const recording = await readRecording(file);
+      const recording = withAssumedSecrets(await readRecording(file));
       const placed = written.notifications.map(({ object }) => withNamespace(object, recording.meta.namespace));
       const withheld = new Set<string>();
       const { gitHubConfirms, name } = settings;

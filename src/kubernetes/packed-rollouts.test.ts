@@ -32,7 +32,7 @@ test("every field comes back", () => {
     changes: undefined,
   });
   const rollouts = [whole, bare, samplePastRollout(2), samplePastRollout(1)];
-  expect(unpackRollouts(packRollouts(rollouts))).toEqual(rollouts);
+  expect(unpackRollouts(packRollouts(rollouts)).rollouts).toEqual(rollouts);
 });
 
 test.each([
@@ -42,5 +42,5 @@ test.each([
   ["a time that is no date", packRollouts([{ ...whole, startedMs: 1e300 }])],
   ["too much", packRollouts([{ ...whole, title: "a".repeat(5_000_000) }])],
 ])("a text with %s has no rollouts", (_name, packed) => {
-  expect(unpackRollouts(packed)).toEqual([]);
+  expect(unpackRollouts(packed).rollouts).toEqual([]);
 });

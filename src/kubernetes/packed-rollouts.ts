@@ -1,10 +1,11 @@
 import { gunzipSync, gzipSync } from "node:zlib";
 import type { BundleChange, Changes } from "../core/message/changes.ts";
+import { rereadSentence, rereadWholeError } from "../core/message/former-errors.ts";
 import { type PastPullRequest, type PastRollout, outcomes } from "../core/rollout-history/rollout-history.ts";
 import { rareFieldsSchema } from "./rollout-history-schema.ts";
 
 /*
- * The text of `spec.rollouts` is the JSON `[stems, rows]`, compressed with gzip, in base64. A search for a pull request may
+ * The text of `spec.rollouts` is the JSON `[stems, rows, errorsRead]`, compressed with gzip, in base64. A search for a pull request may
  * read 50,000 rollouts, and rows without field names and repeated addresses take half the time. A new field goes at the end of
  * its row, or among the rare fields, so that an earlier version can still read the rest.
  */
@@ -50,7 +51,7 @@ export function packRollouts(rollouts: readonly PastRollout[]): string {
     ];
     return Object.values(rare).some((it) => it !== undefined) ? [...row, rare] : row;
   });
-  return gzipSync(JSON.stringify([stems, rows])).toString("base64");
+  return gzipSync(JSON.stringify([stems, rows, true])).toString("base64");
 }
 
 function changesRow({ addedCount, changedCount, removedCount, added, changed, removed }: Changes): Row {
@@ -63,18 +64,32 @@ function changesRow({ addedCount, changedCount, removedCount, added, changed, re
   return [addedCount, changedCount, removedCount, added.map(bundleRow), changed.map(bundleRow), removed.map(bundleRow)];
 }
 
+export interface Unpacked {
+  readonly rollouts: readonly PastRollout[];
+  /** False if an earlier version wrote the history, with errors as Fleet wrote them. */
+  readonly errorsRead: boolean;
+}
+
 /** Returns no rollouts if the text is not one of `packRollouts`, for example after a manual edit. */
-export function unpackRollouts(packed: string): readonly PastRollout[] {
+export function unpackRollouts(packed: string): Unpacked {
   try {
     const json = gunzipSync(Buffer.from(packed, "base64"), { maxOutputLength: unpackedBytesMax }).toString();
-    const [stems, all] = row(JSON.parse(json));
+    const [stems, all, errorsRead] = row(JSON.parse(json));
     const address = (value: unknown, end: string) => (typeof value === "number" ? text(row(stems)[value]) + end : text(value));
-    return row(all).map((it, index, rows) =>
+    const rollouts = row(all).map((it, index, rows) =>
       rolloutOf(row(it), { olderCommit: (rows[index + 1] as Row | undefined)?.[0], address }),
     );
+    return errorsRead === true ? { rollouts, errorsRead } : { rollouts: rollouts.map(withRereadFailure), errorsRead: false };
   } catch {
-    return [];
+    return { rollouts: [], errorsRead: false };
   }
+}
+
+function withRereadFailure(rollout: PastRollout): PastRollout {
+  const { failure } = rollout;
+  if (failure === undefined) return rollout;
+  const error = rereadWholeError(failure.error, failure.cause);
+  return { ...rollout, failure: { ...failure, cause: rereadSentence(failure.cause), error } };
 }
 
 interface Surroundings {

@@ -1,14 +1,16 @@
+import { rereadSentence } from "../core/message/former-errors.ts";
 import { shortSha } from "../core/message/names.ts";
 import { type KeptHistory, historyName, shownHistory } from "../core/rollout-history/kept-history.ts";
-import type { PastRollout } from "../core/rollout-history/rollout-history.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
-import { packRollouts, unpackRollouts } from "./packed-rollouts.ts";
+import { type Unpacked, packRollouts, unpackRollouts } from "./packed-rollouts.ts";
 import { rolloutHistorySpecSchema } from "./rollout-history-schema.ts";
 
 /** These three let a list of metadata alone say which histories a shard must look at. */
 export const historyShardLabel = "signalman.dev/shard";
 export const historyEndAnnotation = "signalman.dev/ended";
 export const historyGrantAnnotation = "signalman.dev/granted";
+/** A history without this has an earlier version's errors, which `kubectl get` shows until it is written again. */
+export const errorsReadAnnotation = "signalman.dev/errors-read";
 
 /**
  * Converts a history to an object of the CRD `rollouthistories.signalman.dev`. The rollouts are one compressed text: as fields,
@@ -36,6 +38,7 @@ export function toHistoryObject(kept: KeptHistory, shard = "") {
       annotations: {
         ...(endedMs !== undefined && { [historyEndAnnotation]: isoSecond(endedMs) }),
         ...(isGranted && { [historyGrantAnnotation]: "true" }),
+        [errorsReadAnnotation]: "true",
       },
     },
     spec: { ...fields, summary, last, unkeptMs, rollouts: packRollouts(rollouts) },
@@ -54,13 +57,16 @@ export function fromHistoryObject({ metadata, spec }: Pick<KubernetesObject, "sp
   const { data } = rolloutHistorySpecSchema.safeParse(spec);
   if (data === undefined) return null;
   const { rollouts: packed, summary: _summary, last, unkeptMs, ...fields } = data;
-  let rollouts: readonly PastRollout[] | undefined;
+  let unpacked: Unpacked | undefined;
+  const unpack = () => (unpacked ??= unpackRollouts(packed));
+  const { current } = fields;
   const history = {
     namespace: metadata.namespace ?? "",
     ...fields,
     ...(metadata.annotations?.[historyGrantAnnotation] === "true" && { isGranted: true as const }),
+    current: current.cause === "" || unpack().errorsRead ? current : { ...current, cause: rereadSentence(current.cause) },
     get rollouts() {
-      return (rollouts ??= unpackRollouts(packed));
+      return unpack().rollouts;
     },
   };
   return { history, last, unkeptMs };

@@ -1,3 +1,4 @@
+import { gunzipSync, gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { startMs, useSimulatedCluster, write } from "../../test/kubernetes/simulated-cluster.ts";
@@ -53,6 +54,29 @@ test("an object that was edited by hand hides no other, and is written anew", as
   expect((await listed()).map((it) => it.rollouts)).toEqual([[]]);
   await put({});
   expect(await listed()).toHaveLength(2);
+});
+
+test("an earlier version's errors are not shown, and the next sweep takes them out of the object", async () => {
+  const error = 'ConfigMap "web" is invalid: metadata.labels: Invalid value: "zq7": must be no more than 63 characters';
+  const cause = `1/1 clusters failed: c1: shop-web: ${error}`;
+  const history = sampleHistory({ namespace });
+  const failure = { sinceMs: 1, cause, error: `shop-web on c1:\n${error}` };
+  const rollouts = history.rollouts.map((it) => ({ ...it, failure }));
+  const { metadata, spec, ...object } = sampleHistoryObject({ ...history, current: { ...history.current, cause }, rollouts });
+  const [stems, rows] = JSON.parse(gunzipSync(Buffer.from(spec.rollouts, "base64")).toString()) as unknown[];
+  const former = { ...spec, rollouts: gzipSync(JSON.stringify([stems, rows])).toString("base64") };
+  write(cluster().objects, kinds.rolloutHistory, { ...object, metadata: { ...metadata, annotations: {} }, spec: former });
+  const stored = () => JSON.stringify(cluster().objects.find(kinds.rolloutHistory, { namespace, name: "shop" }));
+  const shown = await listed();
+  expect(JSON.stringify(shown)).not.toContain("zq7");
+  expect(shown[0]?.current.cause).toBe(cause.replace("zq7", "[withheld]"));
+  expect(shown[0]?.rollouts[0]?.failure?.error).toContain(
+    "kubectl get bundledeployments -A --field-selector metadata.name=shop-web",
+  );
+  expect(stored()).toContain("zq7");
+  await newStore().sweep({ isKept: () => true, isGranted: () => false, now: startMs }, signal);
+  expect(stored()).not.toContain("zq7");
+  expect(await listed()).toEqual(shown);
 });
 
 test("a history that nobody keeps says nothing of what runs, until it is kept again", async () => {

@@ -6,6 +6,7 @@ import type { KubernetesObject } from "./kubernetes-object.ts";
 import { resourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
 import {
+  errorsReadAnnotation,
   fromHistoryObject,
   historyEndAnnotation,
   historyGrantAnnotation,
@@ -52,6 +53,7 @@ export class KubernetesHistoryStore implements HistoryStore {
   /**
    * Does what no message can: it marks the histories of this shard that nobody keeps any more, takes that mark from those that
    * are kept again, notes a grant that has come or gone, and deletes those that ended long ago.
+   * It writes those of an earlier version again, without what their errors may quote of a Secret.
    * It looks at all of them, and then throws the first error.
    */
   async sweep({ isKept, isGranted, now }: Sweep, signal: AbortSignal): Promise<void> {
@@ -75,6 +77,7 @@ export class KubernetesHistoryStore implements HistoryStore {
             signal,
             preconditions: { resourceVersion },
           });
+        else if (annotations?.[errorsReadAnnotation] === undefined) await this.#update(address, (kept) => kept, signal);
       } catch (error) {
         errors.push(error);
       }

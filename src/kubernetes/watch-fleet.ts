@@ -1,3 +1,4 @@
+import { FedDeployments } from "../core/fleet/errors/error-source.ts";
 import { forShard } from "../core/fleet/for-shard.ts";
 import { recordKindOf } from "../core/fleet/helm-op.ts";
 import type { FleetChange, FleetObjectKind, FleetRecord, RecordChange } from "../core/fleet/record.ts";
@@ -113,16 +114,16 @@ function reflectFleetKind(
 ): Reflector<FleetRecord> {
   const { shard, checkinIntervalMs, onFleetChange } = options;
   const report = (change: RecordChange) => onFleetChange(shard === null ? change : forShard(change, shard));
+  const fed = new FedDeployments();
   return new Reflector<FleetRecord>({
     ...shared(resource, options),
     ...(isSharded && shard !== null ? { labelSelector: shard === "" ? `!${shardLabel}` : `${shardLabel}=${shard}` } : {}),
-    project: (object) => project(object, { kind, checkinIntervalMs }),
-    onChange: (change) =>
-      report(
-        change.kind === "put"
-          ? { kind: "put", record: change.record }
-          : { kind: "remove", recordKind: recordKindOf(kind), uid: change.uid },
-      ),
+    project: (object) => project(object, { kind, checkinIntervalMs, fed }),
+    onChange(change) {
+      if (change.kind === "put") return report({ kind: "put", record: change.record });
+      fed.forget(change.uid);
+      report({ kind: "remove", recordKind: recordKindOf(kind), uid: change.uid });
+    },
   });
 }
 

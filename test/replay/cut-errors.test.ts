@@ -5,6 +5,7 @@ import { cutToCause } from "../../src/core/message/cut-to-cause.ts";
 import { bundleErrorLine, errorLine, shortenError } from "../../src/core/message/error-text.ts";
 import { lengthOf } from "../../src/core/template/cut.ts";
 import { recordingsFolder } from "./replayed.ts";
+import { errorOf } from "../samples/fleet-errors.ts";
 
 /** Every text that a recorded object has under the name `message`. */
 const texts = new Set(
@@ -12,7 +13,7 @@ const texts = new Set(
     const found = gunzipSync(readFileSync(file))
       .toString()
       .matchAll(/"message": ?\[?("(?:[^"\\]|\\.)+")/g);
-    return [...new Set(Array.from(found, (it) => it[1] ?? ""))].map((it) => JSON.parse(it) as string);
+    return [...new Set(Array.from(found, (it) => it[1] ?? ""))].map((it) => errorOf(JSON.parse(it) as string));
   }),
 );
 

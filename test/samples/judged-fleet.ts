@@ -8,6 +8,7 @@ import type { Standards } from "../../src/core/rollout/scope.ts";
 import { restoreMemory, storeMemory } from "../../src/core/rollout/stored-memory.ts";
 import { answerBranchHead, newMemory, track } from "../../src/core/rollout/track.ts";
 import { put } from "./rollout-inputs.ts";
+import { errorOf } from "./fleet-errors.ts";
 
 type Fields = Partial<BundleDeploymentRecord>;
 
@@ -43,7 +44,7 @@ export class JudgedFleet {
 
   /** A commit whose Job fails with this message. */
   pushUnreadable(name: string, message: string): void {
-    this.#begin(name, { outcome: "failed", message });
+    this.#begin(name, { outcome: "failed", message: errorOf(message) });
   }
 
   /** A new attempt at the same commit. */
@@ -62,7 +63,7 @@ export class JudgedFleet {
       appliedDeploymentId: "",
       reportedMs: this.now,
       helmRevision: 1,
-      deployed: { status: "False", reason: "Error", message },
+      deployed: { status: "False", reason: "Error", message: errorOf(message) },
     });
   }
 

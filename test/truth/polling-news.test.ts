@@ -1,10 +1,13 @@
 import { expect, test } from "vitest";
 import type { GitRepoRecord } from "../../src/core/fleet/record.ts";
 import { ShopStory } from "../samples/shop-story.ts";
+import { errorOf } from "../samples/fleet-errors.ts";
 
 const minuteMs = 60_000;
 const events = ["GitRepoUnreadable", "GitRepoReadable"] as const;
-const fails: Partial<GitRepoRecord> = { gitPolling: { status: "False", reason: "Error", message: "authentication required" } };
+const fails: Partial<GitRepoRecord> = {
+  gitPolling: { status: "False", reason: "Error", message: errorOf("authentication required") },
+};
 
 /** Polls fail for so long, then they succeed again. */
 function reported(

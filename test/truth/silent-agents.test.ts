@@ -1,11 +1,16 @@
 import { describe, expect, test } from "vitest";
 import type { BundleDeploymentRecord, ConditionRecord } from "../../src/core/fleet/record.ts";
 import { ShopStory } from "../samples/shop-story.ts";
+import { errorOf } from "../samples/fleet-errors.ts";
 
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;
 const events = ["GitRepoReady", "GitRepoFailed", "GitRepoDegraded"] as const;
-const conditionOf = (status: "True" | "False", message: string): ConditionRecord => ({ status, reason: "", message });
+const conditionOf = (status: "True" | "False", message: string): ConditionRecord => ({
+  status,
+  reason: "",
+  message: errorOf(message),
+});
 const immutable: Partial<BundleDeploymentRecord> = {
   appliedDeploymentId: "former",
   deployed: conditionOf("False", "field is immutable"),

@@ -2,10 +2,15 @@ import { describe, expect, test } from "vitest";
 import type { BundleDeploymentRecord, BundleRecord, ConditionRecord, GitRepoRecord } from "../../src/core/fleet/record.ts";
 import type { EventType } from "../../src/core/notification/rule.ts";
 import { ShopStory } from "../samples/shop-story.ts";
+import { errorOf } from "../samples/fleet-errors.ts";
 
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;
-const conditionOf = (status: "True" | "False", message: string): ConditionRecord => ({ status, reason: "", message });
+const conditionOf = (status: "True" | "False", message: string): ConditionRecord => ({
+  status,
+  reason: "",
+  message: errorOf(message),
+});
 const stalled = conditionOf("True", "dial tcp: i/o timeout");
 const waits: Partial<BundleDeploymentRecord> = { appliedDeploymentId: "former" };
 const fails: Partial<BundleDeploymentRecord> = { ...waits, deployed: conditionOf("False", "field is immutable") };
@@ -235,7 +240,7 @@ test("while Fleet refuses a commit, the previous commit is not reported again, e
 
 describe("earlier waiting does not count towards a failure deadline", () => {
   const events = ["GitRepoReady", "GitRepoFailed", "GitRepoDegraded"] as const;
-  const waits = { status: "False", reason: "", message: "dependent bundle(s) are not ready: [db]" } as const;
+  const waits = conditionOf("False", "dependent bundle(s) are not ready: [db]");
 
   test.each([
     ["waited for another bundle", { appliedDeploymentId: "former", deployed: waits }],

@@ -11,7 +11,7 @@ const linesOf = (...path: string[]) =>
     .split("\n");
 
 /** The fields that quote an error of Fleet. It may hold a secret, so a later version may word it anew, but must not drop it. */
-const errorFields = new Set(["message", "failureMessage", "error", "cause"]);
+const errorFields = new Set(["message", "failureMessage", "error", "cause", "shownText"]);
 
 function withErrorsAsFlags(json: string): object {
   return JSON.parse(json, (name, value: unknown) => (errorFields.has(name) && typeof value === "string" ? value !== "" : value));

@@ -1,44 +1,56 @@
-import { describe, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { stripObject } from "./strip-object.ts";
 
-describe("a recording has no Secrets and no contents", () => {
-  test("contents of a Bundle: a count stays", () => {
-    const bundle = {
-      kind: "Bundle",
-      metadata: {
-        name: "b",
-        managedFields: [{}],
-        annotations: { a: "1", "kubectl.kubernetes.io/last-applied-configuration": "all" },
-      },
-      spec: {
-        resources: [{ content: "secret" }],
-        helm: { values: { password: "x" } },
-        targets: [{ name: "t", helm: { values: {} } }],
-      },
-    };
-    expect(JSON.stringify(stripObject(bundle))).toBe(
-      '{"kind":"Bundle","metadata":{"name":"b","annotations":{"a":"1"}},"spec":{"targets":[{"name":"t"}],"resources":{"count":1}}}',
-    );
-  });
+/** As it is written to the file. */
+const recorded = (object: object) => JSON.parse(JSON.stringify(stripObject(object))) as Record<string, unknown>;
 
-  test.each([
-    ["BundleDeployment", { deploymentID: "d", options: { helm: {} }, stagedOptions: {} }, { deploymentID: "d" }],
-    [
-      "BundleDeployment",
-      {
-        helmChartOptions: {},
-        options: { helm: { repo: "oci://me:x@example.com/shop", version: "1.0.0", values: { password: "x" } } },
-      },
-      { helmChartOptions: {}, options: { helm: { repo: "oci://example.com/shop", version: "1.0.0" } } },
-    ],
-    [
-      "BundleDeployment",
-      { options: { keepResources: true }, stagedOptions: { helm: { version: "2.0.0", values: { password: "x" } } } },
-      { options: { helm: {}, keepResources: true }, stagedOptions: { helm: { version: "2.0.0" } } },
-    ],
-    ["Job", { backoffLimit: 0, template: { spec: { containers: [] } } }, { backoffLimit: 0 }],
-    ["Cluster", { paused: true, templateValues: { token: "x" } }, { paused: true }],
-  ])("%s %j", (kind, spec, stripped) => {
-    expect(stripObject({ kind, metadata: {}, spec })).toEqual({ kind, metadata: {}, spec: stripped });
+const values = { password: "x" };
+const valuesFrom = [{ secretKeyRef: { name: "db", key: "values.yaml" } }];
+
+test.each([
+  [
+    "Bundle",
+    { resources: [{ content: "secret" }], helm: { values }, targets: [{ name: "t", helm: { values, valuesFrom } }] },
+    { resources: { count: 1 }, helm: { valuesFrom: [{ secretKeyRef: {} }] }, targets: [{ name: "t" }] },
+  ],
+  [
+    "BundleDeployment",
+    { helmChartOptions: {}, options: { helm: { repo: "oci://me:x@example.com/shop", version: "1.0.0", values } } },
+    { helmChartOptions: {}, options: { helm: { repo: "oci://example.com/shop", version: "1.0.0", valuesFrom: [] } } },
+  ],
+  [
+    "BundleDeployment",
+    { deploymentID: "d", options: { keepResources: true }, stagedOptions: { helm: { version: "2.0.0", values } } },
+    {
+      deploymentID: "d",
+      options: { helm: { valuesFrom: [] }, keepResources: true },
+      stagedOptions: { helm: { version: "2.0.0", valuesFrom: [] } },
+    },
+  ],
+  ["Job", { backoffLimit: 0, template: { spec: { containers: [] } } }, { backoffLimit: 0 }],
+  ["Cluster", { paused: true, templateValues: values, agentEnvVars: [values] }, { paused: true }],
+])("the spec of a %s has no values and no contents: %j", (kind, spec, stripped) => {
+  expect(recorded({ kind, metadata: {}, spec })["spec"]).toEqual(stripped);
+});
+
+test("only the annotations that people wrote on a GitRepo stay", () => {
+  const annotations = { channel: "shop", "kubectl.kubernetes.io/last-applied-configuration": "all" };
+  const metadata = { name: "b", managedFields: [{}], annotations };
+  expect(recorded({ kind: "GitRepo", metadata })["metadata"]).toEqual({ name: "b", annotations: { channel: "shop" } });
+  expect(recorded({ kind: "Bundle", metadata })["metadata"]).toEqual({ name: "b" });
+});
+
+test("a drifted Secret keeps its fields, and loses its values", () => {
+  const patch = JSON.stringify({ data: { password: btoa("tulip7Orbit") } });
+  const resource = { apiVersion: "v1", kind: "Secret", namespace: "shop", name: "db" };
+  const status = {
+    modifiedStatus: [{ ...resource, patch }],
+    conditions: [{ type: "Ready", status: "False", message: `secret.v1 shop/db modified ${patch}` }],
+    display: { state: "Modified", message: patch },
+  };
+  expect(recorded({ kind: "BundleDeployment", status })["status"]).toEqual({
+    modifiedStatus: [{ ...resource, patch: '{"data":{"password":0}}' }],
+    conditions: [{ type: "Ready", status: "False", message: "secret.v1 shop/db modified [withheld]" }],
+    display: { state: "Modified" },
   });
 });

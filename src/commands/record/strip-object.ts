@@ -1,87 +1,92 @@
-import { objectOf } from "../../core/fleet/raw-value.ts";
+import { annotationsOf } from "../../core/fleet/annotations.ts";
+import { FedDeployments, isFedBySecret } from "../../core/fleet/errors/error-source.ts";
+import { type RawObject, listOf, objectOf } from "../../core/fleet/raw-value.ts";
 import { addressWithoutCredentials } from "../../core/fleet/without-credentials.ts";
+import { stripStatus } from "./strip-status.ts";
+
+/** `helm.valuesFrom` in a recording, if a Secret feeds the bundle. The Secret's name is not needed. */
+export const fedBySecret = [{ secretKeyRef: {} }];
+
+const metadataFields =
+  "uid namespace name generation resourceVersion creationTimestamp deletionTimestamp labels finalizers ownerReferences";
+const targetFields = "name clusterName clusterSelector clusterGroup clusterGroupSelector";
+
+/** The fields of each kind's spec that are recorded as they are. */
+const specFields: Readonly<Record<string, string>> = {
+  GitRepo: "branch revision paths bundles paused disablePolling pollingInterval forceSyncGeneration correctDrift keepResources",
+  HelmOp: "labels paused pollingInterval correctDrift keepResources",
+  Bundle: "paused correctDrift keepResources dependsOn rolloutStrategy targetCustomizationMode forceSyncGeneration",
+  BundleDeployment: "deploymentID stagedDeploymentID paused offSchedule waitingForValues ociContents dependsOn correctDrift",
+  Cluster: "paused",
+  ClusterGroup: "selector",
+  Job: "backoffLimit",
+};
 
 /**
- * Removes the fields that a recording must not or need not contain (docs/reference/recordings.md#the-format): managedFields, bundle
- * contents (a count stays), template and Helm values, and the Jobs' pod templates with their environment.
+ * Keeps what a replay and a bug report need of an object (docs/reference/recordings.md#make-one). A field that is not named here
+ * is left out, so a new field of Fleet's cannot bring values into a recording.
  */
-export function stripObject(object: unknown): unknown {
-  const { kind, metadata, spec, ...rest } = object as {
-    kind?: string;
-    metadata?: Record<string, unknown>;
-    spec?: Record<string, unknown>;
-  };
-  const { managedFields: _, annotations, ...kept } = metadata ?? {};
+export function stripObject(raw: unknown, fed = new FedDeployments()): unknown {
+  const object = objectOf(raw);
+  const kind = String(object["kind"]);
+  const [metadata, spec] = [objectOf(object["metadata"]), objectOf(object["spec"])];
+  const isFed = kind === "BundleDeployment" ? fed.follow(object) : kind === "Bundle" && isFedBySecret(spec);
   return {
-    ...rest,
-    kind,
-    metadata: { ...kept, ...withoutLastApplied(annotations) },
-    ...(spec === undefined ? {} : { spec: stripSpec(kind, spec) }),
+    ...pick(object, "apiVersion kind"),
+    metadata: { ...pick(metadata, metadataFields), annotations: keptAnnotations(kind, objectOf(metadata["annotations"])) },
+    spec: { ...pick(spec, specFields[kind] ?? ""), ...reducedSpec(kind, spec, isFed) },
+    status: stripStatus(object["status"], { kind, isFed }),
   };
 }
 
-/** kubectl's copy of the whole object, contents and all. */
-const lastApplied = "kubectl.kubernetes.io/last-applied-configuration";
-
-function withoutLastApplied(annotations: unknown): { annotations?: unknown } {
-  if (typeof annotations !== "object" || annotations === null) return {};
-  const { [lastApplied]: _, ...kept } = annotations as Record<string, unknown>;
-  return { annotations: kept };
+/** Tools keep whole objects in annotations. */
+function keptAnnotations(kind: string, annotations: RawObject): RawObject | undefined {
+  if (kind === "Job") return pick(annotations, "commit generation");
+  if (kind !== "GitRepo" && kind !== "HelmOp") return undefined;
+  return { ...annotationsOf({ annotations }), ...pick(annotations, "signalman.dev/suspend") };
 }
 
-function stripSpec(kind: string | undefined, spec: Record<string, unknown>): Record<string, unknown> {
+/** The fields of a spec of which only a part is recorded. */
+function reducedSpec(kind: string, spec: RawObject, isFed: boolean): RawObject {
+  const valuesFrom = isFed ? fedBySecret : [];
+  const targets =
+    spec["targets"] === undefined ? undefined : listOf(spec["targets"]).map((it) => pick(objectOf(it), targetFields));
   switch (kind) {
     case "GitRepo":
-      return typeof spec["repo"] === "string" ? { ...spec, repo: addressWithoutCredentials(spec["repo"]) } : spec;
+      return { repo: addressOf(spec["repo"]), targets };
     case "HelmOp":
-      return { ...spec, helm: chart(spec["helm"]), targets: names(spec["targets"]) };
+      return { helm: chartOf(spec), targets };
     case "Bundle": {
-      const { resources, helm, ...kept } = spec;
-      return {
-        ...kept,
-        ...(spec["helmOpOptions"] === undefined ? {} : { helm: chart(helm) }),
-        resources: { count: Array.isArray(resources) ? resources.length : 0 },
-        targets: names(spec["targets"]),
-      };
+      const isOfHelmOp = spec["helmOpOptions"] !== undefined;
+      const helm = { ...(isOfHelmOp && chartOf(spec)), valuesFrom };
+      return { helm, ...(isOfHelmOp && { helmOpOptions: {} }), resources: { count: listOf(spec["resources"]).length }, targets };
     }
     case "BundleDeployment": {
-      const { options, stagedOptions, ...kept } = spec;
-      if (spec["helmChartOptions"] === undefined)
-        return { ...kept, options: reportedOptions(options), stagedOptions: reportedOptions(stagedOptions) };
-      return { ...kept, options: { ...reportedOptions(options), helm: chart(objectOf(options)["helm"]) } };
-    }
-    case "Job": {
-      const { template: _, ...kept } = spec;
-      return kept;
-    }
-    case "Cluster": {
-      const { templateValues: _, ...kept } = spec;
-      return kept;
+      const chartOptions = spec["helmChartOptions"];
+      const reduced = (options: RawObject) => {
+        const helm = chartOptions === undefined ? pick(objectOf(options["helm"]), "version") : chartOf(options);
+        return { helm: { ...helm, valuesFrom }, ...pick(options, "keepResources") };
+      };
+      return {
+        helmChartOptions: chartOptions,
+        options: reduced(objectOf(spec["options"])),
+        stagedOptions: spec["stagedOptions"] === undefined ? undefined : reduced(objectOf(spec["stagedOptions"])),
+      };
     }
     default:
-      return spec;
+      return {};
   }
 }
 
-/** Keeps only the options that a message can name; undefined if there are none. */
-function reportedOptions(options: unknown): object | undefined {
-  const { helm, keepResources } = objectOf(options);
-  const { version } = objectOf(helm);
-  return version === undefined && keepResources === undefined ? undefined : { helm: { version }, keepResources };
+function chartOf(options: RawObject): RawObject {
+  const { repo, chart, version } = objectOf(options["helm"]);
+  return { repo: addressOf(repo), chart: addressOf(chart), version };
 }
 
-/** Keeps only the repository, chart and version, because Helm values may be confidential. */
-function chart(helm: unknown): unknown {
-  const { repo, chart, version } = (helm ?? {}) as Record<string, unknown>;
-  const address = (it: unknown) => (typeof it === "string" ? addressWithoutCredentials(it) : undefined);
-  return { repo: address(repo), chart: address(chart), version };
+function addressOf(value: unknown): string | undefined {
+  return typeof value === "string" ? addressWithoutCredentials(value) : undefined;
 }
 
-/** Keeps only the name and cluster selection of each target, because targets may have their own Helm values. */
-function names(targets: unknown): unknown {
-  if (!Array.isArray(targets)) return targets;
-  return targets.map((target: Record<string, unknown>) => {
-    const { name, clusterName, clusterSelector, clusterGroup, clusterGroupSelector } = target;
-    return { name, clusterName, clusterSelector, clusterGroup, clusterGroupSelector };
-  });
+function pick(object: RawObject, names: string): RawObject {
+  return Object.fromEntries(names.split(" ").flatMap((name) => (object[name] === undefined ? [] : [[name, object[name]]])));
 }

@@ -2,6 +2,7 @@ import { newCoreState } from "../../core/state/core-state.ts";
 import { anyRepository } from "../../core/notification/resolving/repository-policy.ts";
 import type { Send } from "../../core/delivery/stream/effect.ts";
 import { project } from "../../core/fleet/project.ts";
+import { FedDeployments } from "../../core/fleet/errors/error-source.ts";
 import { recordKindOf } from "../../core/fleet/helm-op.ts";
 import type { FleetChange, FleetObjectKind } from "../../core/fleet/record.ts";
 import { reportedRelation } from "../../core/message/event-document.ts";
@@ -99,6 +100,7 @@ export async function replayRecording(
 
 async function play({ engine, clock, recording }: { engine: Engine; clock: VirtualClock; recording: Recording }): Promise<void> {
   const firstMs = recording.changes[0]?.ms ?? 0;
+  const fed = new FedDeployments();
   let isSynced = false;
   const moveTo = async (ms: number) => {
     while (clock.nextMs() < ms) {
@@ -117,7 +119,7 @@ async function play({ engine, clock, recording }: { engine: Engine; clock: Virtu
   for (const change of recording.changes) {
     if (!isSynced && change.ms > firstMs + initialMs) await sync(firstMs + initialMs);
     await moveTo(recording.startedMs + change.ms);
-    for (const fleetChange of fleetChanges(change)) engine.feed({ kind: "fleet", change: fleetChange });
+    for (const fleetChange of fleetChanges(change, fed)) engine.feed({ kind: "fleet", change: fleetChange });
     await engine.idle();
   }
   if (!isSynced) await sync(firstMs + initialMs);
@@ -129,8 +131,8 @@ async function play({ engine, clock, recording }: { engine: Engine; clock: Virtu
 }
 
 /** Skips objects that do not belong to Fleet. Of a DELETED object, only the kind and uid matter. */
-function fleetChanges(change: RecordedChange): FleetChange[] {
-  const record = project(change.object);
+function fleetChanges(change: RecordedChange, fed: FedDeployments): FleetChange[] {
+  const record = project(change.object, { fed });
   if (change.type !== "DELETED") return record === null ? [] : [{ kind: "put", record }];
   const { kind, metadata } = (change.object ?? {}) as { kind?: FleetObjectKind; metadata?: { uid?: string } };
   return kind === undefined || metadata?.uid === undefined

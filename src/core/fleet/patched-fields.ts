@@ -12,9 +12,18 @@ export function patchedFields(patch: unknown): string {
   return fields.length > fieldsMax ? `${shown} and ${fields.length - fieldsMax} more` : shown;
 }
 
+/** The patch with the same fields, and 0 for each value. */
+export function patchWithoutValues(patch: unknown): string {
+  if (typeof patch !== "string" || patch.length > patchLengthMax) return "";
+  return JSON.stringify(parsed(patch), (_, value: unknown) => (isObject(value) ? value : 0));
+}
+
+function isObject(value: unknown): value is object {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}
+
 function leaves(value: unknown, path: string): readonly string[] {
-  const isObject = typeof value === "object" && value !== null && !Array.isArray(value);
-  if (!isObject) return path === "" ? [] : [path];
+  if (!isObject(value)) return path === "" ? [] : [path];
   return Object.entries(value).flatMap(([key, inner]) => leaves(inner, path === "" ? key : `${path}.${key}`));
 }
 

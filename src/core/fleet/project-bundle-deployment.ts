@@ -1,13 +1,21 @@
 import { conditionOf } from "./condition.ts";
+import { type FedDeployments, deploymentSourceOf, isFedBySecret } from "./errors/error-source.ts";
+import { type ErrorSource, type ErrorText, noError, readResourceError } from "./errors/read-error.ts";
 import { helmOpNameOf, sourceNameOf } from "./helm-op.ts";
 import { patchedFields } from "./patched-fields.ts";
 import { readMetadata } from "./metadata.ts";
 import { clusterVersionOf } from "./project-helm-op.ts";
-import { type RawObject, flagOf, listOf, messageOf, nameOf, objectOf, timeMsOf } from "./raw-value.ts";
+import { type RawObject, flagOf, listOf, nameOf, objectOf, timeMsOf } from "./raw-value.ts";
 import type { BundleDeploymentRecord } from "./record.ts";
 
+/** A resource has one text for each of its conditions. */
+const detailsMax = 20;
+
 /** A BundleDeployment that belongs to a GitRepo or a HelmOp; null for every other one. */
-export function projectBundleDeployment(object: RawObject): BundleDeploymentRecord | null {
+export function projectBundleDeployment(
+  object: RawObject,
+  { fed }: { readonly fed?: FedDeployments | undefined } = {},
+): BundleDeploymentRecord | null {
   const metadata = readMetadata(object);
   if (metadata === null) return null;
   const gitRepoName = sourceNameOf(metadata.labels);
@@ -17,6 +25,7 @@ export function projectBundleDeployment(object: RawObject): BundleDeploymentReco
   const spec = objectOf(object["spec"]);
   const status = objectOf(object["status"]);
   const nonReady = listOf(status["nonReadyStatus"]).map(objectOf);
+  const source = deploymentSourceOf(object, fed?.follow(object) ?? isFedBySecret(spec));
   return {
     kind: "BundleDeployment",
     uid: metadata.uid,
@@ -42,15 +51,15 @@ export function projectBundleDeployment(object: RawObject): BundleDeploymentReco
     waitingForValues: flagOf(spec["waitingForValues"]) || flagOf(status["waitingForValues"]),
     isReady: flagOf(status["ready"]),
     nonModified: flagOf(status["nonModified"]),
-    deployed: conditionOf(status, "Deployed"),
-    installed: conditionOf(status, "Installed"),
-    monitored: conditionOf(status, "Monitored"),
-    ready: conditionOf(status, "Ready"),
+    deployed: conditionOf(status, "Deployed", source),
+    installed: conditionOf(status, "Installed", source),
+    monitored: conditionOf(status, "Monitored", source),
+    ready: conditionOf(status, "Ready", source),
     reportedMs: listOf(status["conditions"]).reduce<number>(
       (newest, it) => Math.max(newest, timeMsOf(objectOf(it)["lastUpdateTime"])),
       0,
     ),
-    resourceMessage: nonReadyMessage(nonReady) || modifiedMessage(listOf(status["modifiedStatus"]).map(objectOf)),
+    resourceMessage: nonReadyMessage(nonReady, source) || modifiedMessage(listOf(status["modifiedStatus"]).map(objectOf), source),
     resourceError: nonReady.some(hasFailed),
     shard: metadata.shard,
     ...(isOfHelmOp ? clusterVersionOf(spec) : stagedVersionOf(spec)),
@@ -64,16 +73,13 @@ function stagedVersionOf(spec: RawObject): Pick<BundleDeploymentRecord, "chartVe
   return chartVersion === "" ? {} : { chartVersion };
 }
 
-/** Kubernetes' words for old Pods that stay until the new ones are ready. They read as if the old Pods were the problem. */
-const rollingUpdate = /^(?:Pending termination: \d+|Updated: \d+\/\d+)$/;
-
 /** `Deployment shop/web: Replicas: 0/1`. Prefers a failed resource to one that is still progressing. */
-function nonReadyMessage(entries: readonly RawObject[]): string {
+function nonReadyMessage(entries: readonly RawObject[], source: ErrorSource): ErrorText {
   const entry = entries.find(hasFailed) ?? entries[0];
-  if (entry === undefined) return "";
-  const texts = listOf(objectOf(entry["summary"])["message"]).filter((it) => typeof it === "string");
-  const details = texts.map((it) => it.replace(/\.$/, "").replace(rollingUpdate, "new Pods are not ready")).join(", ");
-  return messageOf(`${resourceOf(entry)}: ${details || "not ready"}`);
+  if (entry === undefined) return noError;
+  const texts = listOf(objectOf(entry["summary"])["message"]).filter((it) => typeof it === "string" && it !== "");
+  const details = texts.length === 0 ? ["not ready"] : texts.slice(0, detailsMax);
+  return readResourceError({ kind: entry["kind"], about: resourceOf(entry), details }, source);
 }
 
 function hasFailed(entry: RawObject): boolean {
@@ -81,16 +87,19 @@ function hasFailed(entry: RawObject): boolean {
 }
 
 /** `ConfigMap shop/settings differs in data.color`, `… is missing`. Omits the patch's values, which may come from a Secret. */
-function modifiedMessage(entries: readonly RawObject[]): string {
+function modifiedMessage(entries: readonly RawObject[], source: ErrorSource): ErrorText {
   const entry = entries.find((it) => !isMissingJob(it)) ?? entries[0];
-  if (entry === undefined) return "";
-  const resource = resourceOf(entry);
+  if (entry === undefined) return noError;
+  return readResourceError({ kind: entry["kind"], about: `${resourceOf(entry)} ${differenceOf(entry)}` }, source);
+}
+
+function differenceOf(entry: RawObject): string {
   // No object shows whether the Job succeeded, failed or was deleted by hand.
-  if (isMissingJob(entry)) return messageOf(`${resource} is missing: drop its ttlSecondsAfterFinished, or make it a Helm hook`);
-  if (flagOf(entry["missing"])) return messageOf(`${resource} is missing`);
-  if (flagOf(entry["delete"])) return messageOf(`${resource} is not in the commit`);
+  if (isMissingJob(entry)) return "is missing: drop its ttlSecondsAfterFinished, or make it a Helm hook";
+  if (flagOf(entry["missing"])) return "is missing";
+  if (flagOf(entry["delete"])) return "is not in the commit";
   const fields = patchedFields(entry["patch"]);
-  return messageOf(`${resource} differs${fields === "" ? "" : ` in ${fields}`}`);
+  return fields === "" ? "differs" : `differs in ${fields}`;
 }
 
 function isMissingJob(entry: RawObject): boolean {

@@ -1,4 +1,5 @@
 import { conditionOf } from "./condition.ts";
+import { isFedBySecret, sourceOf } from "./errors/error-source.ts";
 import { helmOpNameOf, sourceNameOf } from "./helm-op.ts";
 import { readMetadata } from "./metadata.ts";
 import { bundleVersionOf } from "./project-helm-op.ts";
@@ -33,7 +34,7 @@ export function projectBundle(object: RawObject): BundleRecord | null {
     withheld: withheldOf({ spec, status }),
     desiredReady: numberOf(objectOf(status["summary"])["desiredReady"]),
     correctsDrift: flagOf(objectOf(spec["correctDrift"])["enabled"]),
-    ready: conditionOf(status, "Ready"),
+    ready: conditionOf(status, "Ready", sourceOf("bundle", object, isFedBySecret(spec))),
     shard: metadata.shard,
   };
 }

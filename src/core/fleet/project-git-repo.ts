@@ -1,5 +1,6 @@
 import { annotationsOf } from "./annotations.ts";
 import { conditionMs, conditionOf } from "./condition.ts";
+import { sourceOf } from "./errors/error-source.ts";
 import { labelsOf, readMetadata } from "./metadata.ts";
 import { pathsOf } from "./project-paths.ts";
 import { type RawObject, durationMsOf, flagOf, nameOf, numberOf, objectOf, timeMsOf, urlOf } from "./raw-value.ts";
@@ -9,12 +10,14 @@ import type { GitRepoRecord } from "./record.ts";
 const pollingIntervalDefaultMs = 15_000;
 
 /** A GitRepo of `fleet.cattle.io/v1alpha1`; null if it has no identity. */
-export function projectGitRepo(object: RawObject): GitRepoRecord | null {
+export function projectGitRepo(object: RawObject, resource = "gitrepo"): GitRepoRecord | null {
   const metadata = readMetadata(object);
   if (metadata === null) return null;
   const spec = objectOf(object["spec"]);
   const status = objectOf(object["status"]);
   const pollingMs = durationMsOf(spec["pollingInterval"]);
+  // Only an agent reads `valuesFrom`, so neither a poll nor a Job can quote it.
+  const source = sourceOf(resource, object, false);
   const paths = pathsOf(spec);
   return {
     kind: "GitRepo",
@@ -45,10 +48,11 @@ export function projectGitRepo(object: RawObject): GitRepoRecord | null {
     webhookCommit: nameOf(status["webhookCommit"]),
     lastPollingMs: timeMsOf(status["lastPollingTriggered"]),
     lastWebhookMs: timeMsOf(status["lastWebhookTime"]),
-    accepted: conditionOf(status, "Accepted"),
-    stalled: conditionOf(status, "Stalled"),
-    gitPolling: conditionOf(status, "GitPolling"),
+    accepted: conditionOf(status, "Accepted", source),
+    stalled: conditionOf(status, "Stalled", source),
+    gitPolling: conditionOf(status, "GitPolling", source),
     gitPollingMs: conditionMs(status, "GitPolling"),
-    ready: conditionOf(status, "Ready"),
+    // This repeats the error of any of its bundles.
+    ready: conditionOf(status, "Ready", { ...source, mayQuoteSecret: true }),
   };
 }

@@ -1,4 +1,6 @@
 import { conditionMs, conditionOf } from "./condition.ts";
+import { sourceOf } from "./errors/error-source.ts";
+import { type ErrorSource, readError } from "./errors/read-error.ts";
 import { type Chart, chartOf, helmOpRecordName } from "./helm-op.ts";
 import { projectGitRepo } from "./project-git-repo.ts";
 import { type RawObject, nameOf, objectOf } from "./raw-value.ts";
@@ -9,16 +11,17 @@ import type { BundleDeploymentRecord, BundleRecord, ConditionRecord, GitRepoReco
  * or confirming poll. Only its Bundle's version and the clusters show the deployed version (fleet-facts §3).
  */
 export function projectHelmOp(object: RawObject): GitRepoRecord | null {
-  const record = projectGitRepo(object);
+  const record = projectGitRepo(object, "helmop");
   if (record === null) return null;
   const status = objectOf(object["status"]);
   const spec = objectOf(object["spec"]);
   const chart = chartOf(objectOf(spec["helm"]));
+  const source = sourceOf("helmop", object, false);
   // Fleet never clears `status.version`, and writes none for a tarball.
   const found = chart.isTarball ? "" : nameOf(status["version"]);
   const commit = found || (chart.isExact ? chart.version : "");
   // Only a poll writes `Polled`, so its last error stays for ever when the polls end.
-  const polled = isPolled(chart, spec) ? conditionOf(status, "Polled") : null;
+  const polled = isPolled(chart, spec) ? conditionOf(status, "Polled", source) : null;
   return {
     ...record,
     name: helmOpRecordName(record.name),
@@ -40,7 +43,7 @@ export function projectHelmOp(object: RawObject): GitRepoRecord | null {
     observedGeneration: record.generation,
     forceSyncGeneration: 0,
     updateGeneration: 0,
-    gitPolling: commit === "" ? missingVersion(record.accepted) : polled,
+    gitPolling: commit === "" ? missingVersion(record.accepted, source) : polled,
     gitPollingMs: conditionMs(status, commit === "" ? "Accepted" : "Polled"),
   };
 }
@@ -62,8 +65,7 @@ function isPolled({ isTarball, isExact, version }: Chart, spec: RawObject): bool
   return /[1-9]/.test(nameOf(spec["pollingInterval"])) && !isTarball && (!isExact || version.startsWith("v"));
 }
 
-function missingVersion(accepted: ConditionRecord | null): ConditionRecord {
-  const message =
-    accepted?.message || "Fleet has found no version of the chart. Set spec.helm.version, or see the HelmOp's status";
-  return { status: "False", reason: "NoVersion", message };
+function missingVersion(accepted: ConditionRecord | null, source: ErrorSource): ConditionRecord {
+  const advice = "Fleet has found no version of the chart. Set spec.helm.version, or see the HelmOp's status";
+  return { status: "False", reason: "NoVersion", message: accepted?.message || readError(advice, source) };
 }

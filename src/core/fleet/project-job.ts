@@ -1,4 +1,6 @@
 import { conditionOf } from "./condition.ts";
+import { sourceOf } from "./errors/error-source.ts";
+import { type ErrorSource, noError } from "./errors/read-error.ts";
 import { readMetadata } from "./metadata.ts";
 import { type RawObject, listOf, nameOf, numberOf, objectOf, timeMsOf } from "./raw-value.ts";
 import type { JobRecord } from "./record.ts";
@@ -12,7 +14,7 @@ export function projectJob(object: RawObject): JobRecord | null {
   const owner = listOf(metadata?.ownerReferences).map(objectOf).find(isFleetGitRepo);
   if (metadata === null || owner === undefined) return null;
   const status = objectOf(object["status"]);
-  const { outcome, message } = readOutcome(status);
+  const { outcome, message } = readOutcome(status, sourceOf("job", object, false));
   return {
     kind: "Job",
     uid: metadata.uid,
@@ -35,9 +37,9 @@ function isFleetGitRepo(owner: RawObject): boolean {
 }
 
 /** A Job has ended exactly when `Complete` or `Failed` is True. `SuccessCriteriaMet` and `FailureTarget` are set earlier. */
-function readOutcome(status: RawObject): Pick<JobRecord, "outcome" | "message"> {
-  const failed = conditionOf(status, "Failed");
+function readOutcome(status: RawObject, source: ErrorSource): Pick<JobRecord, "outcome" | "message"> {
+  const failed = conditionOf(status, "Failed", source);
   if (failed?.status === "True") return { outcome: "failed", message: failed.message };
-  const isComplete = conditionOf(status, "Complete")?.status === "True";
-  return { outcome: isComplete ? "complete" : "unfinished", message: "" };
+  const isComplete = conditionOf(status, "Complete", source)?.status === "True";
+  return { outcome: isComplete ? "complete" : "unfinished", message: noError };
 }

@@ -1,3 +1,4 @@
+import type { FedDeployments } from "./errors/error-source.ts";
 import { projectBundleDeployment } from "./project-bundle-deployment.ts";
 import { projectBundle } from "./project-bundle.ts";
 import { projectClusterGroup } from "./project-cluster-group.ts";
@@ -9,7 +10,7 @@ import { type RawObject, objectOf } from "./raw-value.ts";
 import type { FleetObjectKind, FleetRecord } from "./record.ts";
 
 const projections: Readonly<Record<FleetObjectKind, (object: RawObject, known: ProjectOptions) => FleetRecord | null>> = {
-  GitRepo: projectGitRepo,
+  GitRepo: (object) => projectGitRepo(object),
   HelmOp: projectHelmOp,
   Job: projectJob,
   Bundle: projectBundle,
@@ -23,6 +24,8 @@ export interface ProjectOptions {
   readonly kind?: FleetObjectKind | undefined;
   /** Fleet's `agentCheckinInterval`, which is in no watched object; absent: Fleet's default. */
   readonly checkinIntervalMs?: number | undefined;
+  /** What earlier versions of the objects have shown. Whoever follows changes keeps one. */
+  readonly fed?: FedDeployments | undefined;
 }
 
 /**

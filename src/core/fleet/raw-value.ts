@@ -2,8 +2,7 @@
  * Readers for a value of unknown shape. Each returns the requested type or a default ("", 0, false, empty), and never throws.
  * Fleet omits false and 0, and an object edited by hand may hold anything.
  */
-import { limits } from "../limits.ts";
-import { addressWithoutCredentials, withoutCredentials } from "./without-credentials.ts";
+import { addressWithoutCredentials } from "./without-credentials.ts";
 
 /** Names, ids and label values: Kubernetes allows 253, Fleet's deploymentIDs reach some 200, repository addresses 500. */
 const identifierMax = 512;
@@ -32,15 +31,7 @@ export function numberOf(value: unknown): number {
 
 /** A name, id or SHA, without control characters and cut to a length that fits every valid Kubernetes name. */
 export function nameOf(value: unknown): string {
-  return typeof value === "string" ? clean(value, identifierMax) : "";
-}
-
-/**
- * A text for people, cut by code points. Removes control characters except line feed and tab. Removes credentials too, because
- * git's errors name the URL that failed.
- */
-export function messageOf(value: unknown): string {
-  return typeof value === "string" ? withoutCredentials(clean(value, limits.conditionMessageMax)) : "";
+  return typeof value === "string" ? textOf(value, identifierMax) : "";
 }
 
 /** An address without its credentials, however long these are. */
@@ -75,7 +66,8 @@ export function textsOf(value: unknown): Readonly<Record<string, string>> {
 // oxlint-disable-next-line no-control-regex -- matches them on purpose: C0 but \t and \n, DEL, C1, bidirectional overrides
 const control = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u202a-\u202e\u2066-\u2069]/g;
 
-function clean(text: string, codePointsMax: number): string {
+/** Cuts a text by code points, and removes control characters except line feed and tab. */
+export function textOf(text: string, codePointsMax: number): string {
   return cut(text, codePointsMax).replace(control, " ").toWellFormed();
 }
 

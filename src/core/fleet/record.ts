@@ -1,3 +1,4 @@
+import type { ErrorText } from "./errors/read-error.ts";
 import type { LabelSelector } from "./label-selector.ts";
 import type { Withheld } from "./withheld.ts";
 
@@ -10,8 +11,8 @@ import type { Withheld } from "./withheld.ts";
 export interface ConditionRecord {
   readonly status: string;
   readonly reason: string;
-  /** Cut to `limits.conditionMessageMax` characters at projection: untrusted text. */
-  readonly message: string;
+  /** Untrusted text. */
+  readonly message: ErrorText;
 }
 
 export interface GitRepoRecord {
@@ -79,7 +80,7 @@ export interface JobRecord {
   readonly generation: number;
   readonly forceSyncGeneration: number;
   readonly outcome: "unfinished" | "complete" | "failed";
-  readonly message: string;
+  readonly message: ErrorText;
   /** `status.completionTime`, whole seconds as `lastPollingTriggered`; 0 if it has not completed. */
   readonly completedMs: number;
   readonly shard: string;
@@ -153,7 +154,7 @@ export interface BundleDeploymentRecord {
   /** The time of the agent's last change, by its clock: the newest `lastUpdateTime` of the conditions; 0 if there is none. */
   readonly reportedMs: number;
   /** First text of `status.nonReadyStatus` or `modifiedStatus`: names a resource and what it lacks; "" if none. */
-  readonly resourceMessage: string;
+  readonly resourceMessage: ErrorText;
   /** True if a `nonReadyStatus[].summary.error` is set: failed, not progressing. */
   readonly resourceError: boolean;
   readonly shard: string;

@@ -35,6 +35,7 @@ test.each([
   ["https://bot:to ken@github.com/acme/shop.git", "https://github.com/acme/shop.git"],
   ["ssh://git:password@example.com/acme/shop", "ssh://git@example.com/acme/shop"],
   ["https://github.com/acme/shop", "https://github.com/acme/shop"],
+  ["https://charts.example.com/shop-1.0.0.tgz?sig=c2ln", "https://charts.example.com/shop-1.0.0.tgz"],
   ["git@github.com:acme/shop.git", "git@github.com:acme/shop.git"],
 ])("the address %s becomes %s", (address, expected) => {
   expect(addressWithoutCredentials(address)).toBe(expected);

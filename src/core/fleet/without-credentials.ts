@@ -17,8 +17,14 @@ export function withoutCredentials(text: string): string {
   return text.includes("://") && mayHaveCredentials(text) ? text.replace(userInfo, "$1$2") : text;
 }
 
-/** The same for one address: a parser finds the end of its credentials better than a pattern. Over ssh the user stays. */
+/** The same for one address, which also loses its query: that of a chart may be signed. */
 export function addressWithoutCredentials(address: string): string {
+  const plain = withoutUserInfo(address);
+  return /^https?:\/\/[^?]*\?/i.exec(plain)?.[0].slice(0, -1) ?? plain;
+}
+
+/** A parser finds the end of the credentials better than a pattern. Over ssh the user stays. */
+function withoutUserInfo(address: string): string {
   if (!mayHaveCredentials(address)) return address;
   const url = URL.parse(address);
   if (url === null || (url.username === "" && url.password === "")) return withoutCredentials(address);

@@ -8,7 +8,7 @@ const fieldPath = /(?<=^| )(?:spec|metadata)(?:\.[\w[\]]+)+\.([\w[\]]+\.[\w[\]]+
  * an earlier cut has dropped that.
  */
 const refused =
-  /(?:(?<=\w "[^"]{0,253}": )|(?<=^| )(?=(?:…|spec\.|metadata\.)\w))[^\s:]+: (?:(?:"(?:[^"\\]|\\.)*"|-?\d+): )?|(?<= is forbidden: )exceeded quota: /u;
+  /(?:(?<=\w "[^"]{0,253}": )|(?<=^| )(?=(?:…|spec\.|metadata\.)\w))[^\s:]+: (?:(?:"(?:[^"\\]|\\.)*"|-?\d+|\[withheld\]): )?|(?<= is forbidden: )exceeded quota: /u;
 
 /** A cause up to this length is worth more than the name of the object. A longer one explains a rule, and its start is enough. */
 const wholeCauseMax = 60;

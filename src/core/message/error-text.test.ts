@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { cutToCause } from "./cut-to-cause.ts";
 import { errorBlock, errorLine, shortenError } from "./error-text.ts";
+import { errorOf } from "../../../test/samples/fleet-errors.ts";
 
 /** Every message here but those marked "in the wild" is from a recording of a real Fleet. */
 const notFound =
@@ -10,14 +11,10 @@ const immutable = 'ConfigMap "im" is invalid: data: Forbidden: field is immutabl
 describe("the essence of Fleet's errors", () => {
   test.each([
     [notFound, 'no matches for kind "Nothing" in version "nosuch.example.test/v1"'],
-    [
-      `ErrApplied(1) [Bundle s31-b: ${notFound}]; OutOfSync(2) [Bundle s32-a]`,
-      'no matches for kind "Nothing" in version "nosuch.example.test/v1"',
-    ],
     [immutable, 'ConfigMap "im": data: field is immutable when `immutable` is set'],
     [`cannot patch "im" with kind ConfigMap: ${immutable}`, 'ConfigMap "im": data: field is immutable when `immutable` is set'],
     [
-      `ErrApplied(2) [Cluster fleet-default/d1: server-side apply failed for object s05/im /v1, Kind=ConfigMap: ${immutable}]`,
+      `server-side apply failed for object s05/im /v1, Kind=ConfigMap: ${immutable}`,
       'ConfigMap "im": data: field is immutable when `immutable` is set',
     ],
     [
@@ -29,12 +26,8 @@ describe("the essence of Fleet's errors", () => {
       "invalid fleet.yaml: line 1: did not find expected ',' or ']'",
     ],
     ["dependent bundle(s) are not ready: [s20-a]", "dependent bundle(s) are not ready: [s20-a]"],
-    [
-      "ErrApplied(2) [Bundle s20-b: dependent bundle(s) are not ready: [s20-a]]; NotReady(1) [Bundle s20-a]; deployment.apps s20/web [progressing] Replicas: 0/1",
-      "dependent bundle(s) are not ready: [s20-a]",
-    ],
-    ["NotReady(1) [Bundle s16-a]; deployment.apps s16/web [progressing] Replicas: 0/1", "deployment.apps s16/web: Replicas: 0/1"],
-    ['Modified(1) [Bundle s25-a]; configmap.v1 s25/cm-a modified {"data":{"value":"v"}}', "configmap.v1 s25/cm-a modified"],
+    ["deployment.apps s16/web [progressing] Replicas: 0/1", "deployment.apps s16/web: Replicas: 0/1"],
+    ['configmap.v1 s25/cm-a modified {"data":{"value":"v"}}', "configmap.v1 s25/cm-a modified"],
     ["Request entity too large: limit is 3145728", "Request entity too large: limit is 3145728"],
     ["Job has reached the specified backoff limit", "Job has reached the specified backoff limit"],
     [
@@ -72,7 +65,7 @@ describe("the essence of Fleet's errors", () => {
     ["", ""],
     ["error: ", "error:"],
   ])("%s", (message, essence) => {
-    expect(errorLine(message)).toBe(essence);
+    expect(errorLine(errorOf(message))).toBe(essence);
   });
 
   test("control characters, direction marks and line ends go", () => {
@@ -91,17 +84,20 @@ describe("the whole text, for a fenced block", () => {
   test("keeps line ends and ends where it was cut", () => {
     expect(errorBlock("one\r\ntwo\u0000\tthree", 12)).toBe("one\ntwo\tthr…");
   });
-  test("never shows how a live object differs: it may be a Secret", () => {
-    expect(errorBlock('secret.v1 shop/db modified {"data":{"password":"aHVudGVyMg=="}}; OutOfSync(1) [Bundle shop]')).toBe(
-      "secret.v1 shop/db modified; OutOfSync(1) [Bundle shop]",
-    );
-  });
 });
 
 test("if there is no room, the essence is kept and not the beginning", () => {
   const dump = `Deployment.apps "web" is invalid: spec.selector: Invalid value: v1.LabelSelector{${"x".repeat(300)}}: field is immutable`;
   expect(shortenError(dump, 500)).toBe(dump);
   expect(shortenError(dump, 200)).toBe('Deployment.apps "web": spec.selector: field is immutable');
+});
+
+test("the command that shows what is withheld outlasts every cut, but is no part of a line", () => {
+  const hint = "\nWithheld, as it may come from a Secret. See: kubectl get bundle -n shop web -o yaml";
+  const error = `${immutable}${hint}`;
+  expect(shortenError(error, 80)).toBe(errorLine(immutable) + hint);
+  expect(errorBlock(error, 10)).toBe(`ConfigMap…${hint}`);
+  expect(errorLine(error)).toBe(errorLine(immutable));
 });
 
 describe("an error that names a field", () => {

@@ -1,3 +1,4 @@
+import { splitHint } from "../fleet/errors/read-error.ts";
 import { limits } from "../limits.ts";
 import { cut } from "../template/cut.ts";
 import { oneLine, printable } from "../template/one-line.ts";
@@ -21,17 +22,13 @@ const wrappers = [
   /^rpc error$/,
 ];
 
-/** `State(n) [Cluster ns/name: message]` and `State(n) [Bundle name: message]`, Fleet's summaries of unready objects. */
-const aggregate =
-  /^(ErrApplied|NotReady|Modified|OutOfSync|Pending|WaitApplied|Missing|Orphaned)\(\d+\) \[(?:Cluster|Bundle) [^\s:\]]+(?:: (.*))?\]$/s;
-
 /**
- * Reduces one of Fleet's error messages to its cause, without wrappers, advice and dumps of objects. Takes untrusted text and
+ * Reduces one of Fleet's error messages to its cause, without wrappers and advice. Takes untrusted text and
  * returns one printable line, or "" for an empty message. The patterns come from real Fleets (test/recordings). Text that is not
  * recognised stays unchanged.
  */
 export function errorLine(message: string): string {
-  const own = aggregated(lastLogLine(message.slice(0, 2 * limits.conditionMessageMax)));
+  const own = lastLogLine(splitHint(message)[0].slice(0, 2 * limits.conditionMessageMax));
   return rephrase(unwrap(oneLine(withoutAdvice(own))));
 }
 
@@ -41,44 +38,16 @@ export function bundleErrorLine({ bundle, message }: { bundle: string; message: 
   return line === "" || bundle === "" ? line : `${cut(oneLine(bundle), limits.nameInTextMax)}: ${line}`;
 }
 
-/**
- * The whole message for a fenced block, with line ends, in at most `max` code points. Dumps of live objects are removed, because
- * they may hold a Secret's values.
- */
+/** The whole message for a fenced block, with line ends, in at most `max` code points. The command that shows the rest is extra. */
 export function errorBlock(message: string, max: number = limits.conditionMessageMax): string {
-  return cut(withoutDump(printable(message.slice(0, 4 * max))).trim(), max);
+  const [error, hint] = splitHint(message);
+  return cut(printable(error.slice(0, 4 * max)).trim(), max) + printable(hint);
 }
 
-/** Returns the whole error message if it fits, else only its cause (`errorLine`). At most `max` code points. */
+/** Returns the whole error message if it fits, else only its cause (`errorLine`). `max` counts as in `errorBlock`. */
 export function shortenError(message: string, max: number): string {
-  return message.length <= max ? message : cutToCause(errorLine(message), max);
-}
-
-/** Picks the error from Fleet's list of states. If no entry has an error, picks a resource's own message. */
-function aggregated(message: string): string {
-  const entries = splitEntries(message);
-  const parsed = entries.map((entry) => aggregate.exec(entry));
-  if (!parsed.some((it) => it !== null)) return message;
-  const withError = parsed.find((it) => it?.[2] !== undefined)?.[2];
-  const aboutResource = entries.find((_, index) => parsed[index] === null);
-  return withError ?? aboutResource ?? message;
-}
-
-/** Splits at `; `, but not inside of brackets: messages in them have semicolons of their own. */
-function splitEntries(message: string): string[] {
-  const entries: string[] = [];
-  let depth = 0;
-  let start = 0;
-  for (let index = 0; index < message.length; index += 1) {
-    const character = message[index];
-    if (character === "[") depth += 1;
-    if (character === "]") depth -= 1;
-    if (depth > 0 || character !== ";" || message[index + 1] !== " ") continue;
-    entries.push(message.slice(start, index));
-    start = index + 2;
-  }
-  entries.push(message.slice(start));
-  return entries;
+  const [error, hint] = splitHint(message);
+  return error.length <= max ? message : cutToCause(errorLine(error), max) + hint;
 }
 
 /** Takes the text of the last error line from a Job's log (`time="…" level=fatal msg="…"`): that error ended the Job. */
@@ -99,11 +68,6 @@ function withoutAdvice(message: string): string {
   return message.replaceAll(/\n(ensure CRDs are installed first|if you choose to ignore these errors.*)/g, "");
 }
 
-/** Removes the JSON patch by which Fleet shows how a live resource differs. It is long, and may hold a Secret's values. */
-function withoutDump(message: string): string {
-  return message.replaceAll(/ modified \{[^\n]*?\}(?=;|$|\n|\])/g, " modified");
-}
-
 /** Drops each wrapper at the front that is followed by a cause. */
 function unwrap(line: string): string {
   let rest = line;
@@ -119,13 +83,14 @@ function unwrap(line: string): string {
 /** Shortens well-known error messages; each rule has a recording or a source beside its test. */
 function rephrase(line: string): string {
   return (
-    withoutDump(line)
+    line
+      .replace(/ modified (?:\{…\}|\[withheld\])$/, " modified")
       .replace(/^reading (\S+): (?:error converting YAML to JSON: )?(?:yaml: )?/, "invalid $1: ")
       .replace(/^resource mapping not found for name: "[^"]*" namespace: "[^"]*" from "[^"]*": /, "")
       .replace(/^((?:\w+\.)*\w+ "[^"]*") is invalid: \[?/, "$1: ")
       .replace(/: (?:Forbidden|Required value|Unsupported value|Duplicate value): /, ": ")
       .replace(/: Invalid value: (?:.{0,2000}: )?(?=field is immutable)/, ": ")
-      .replace(/: Invalid value: ("[^"]*"|-?\d+): /, ": $1: ")
+      .replace(/: Invalid value: ("[^"]*"|-?\d+|\[withheld\]): /, ": $1: ")
       .replaceAll(/ \(e\.g\. .{0,200}?regex used for validation is '[^']*'\)/g, "")
       .replace(/ReplicaSet "[^"]*" has timed out progressing, /, "new Pods are not ready, ")
       .replace(/(targeting error: cluster \S+) in namespace \S+: (?:failed to render helm values template: )?/, "$1: ")

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { ShopStory } from "../../../test/samples/shop-story.ts";
+import { errorOf } from "../../../test/samples/fleet-errors.ts";
 
 const minuteMs = 60_000;
 
@@ -23,7 +24,7 @@ test("up to Fleet 0.14, a late webhook that brings an older commit than the head
 
 test.each([
   ["a pause", { paused: true }],
-  ["a failed poll", { gitPolling: { status: "False", reason: "Error", message: "i/o timeout" } }],
+  ["a failed poll", { gitPolling: { status: "False", reason: "Error", message: errorOf("i/o timeout") } }],
 ])("%s does not end it; the head in Fleet does", (_name, shown) => {
   const story = behind();
   story.shown = shown;

@@ -8,10 +8,11 @@ import type { AppliedSubject } from "./is-applied.ts";
 import type { ConfirmedSubject } from "./is-confirmed.ts";
 import { readyRule } from "./ready-rule.ts";
 import type { ReasonCode } from "./reason-codes.ts";
+import { errorOf } from "../../../test/samples/fleet-errors.ts";
 
 const commit = shaOf("shop");
 const rollout = { gitRepo: "shop", commit, repo: "https://git.example.com/acme/shop", clusters: ["c0"] };
-const no = (message = "no", reason = "Error") => ({ status: "False", reason, message });
+const no = (message = "no", reason = "Error") => ({ status: "False", reason, message: errorOf(message) });
 
 function recordOf<Record>(object: { readonly metadata: object }, fields: Partial<Record>): Record {
   return { ...project({ ...object, metadata: { ...object.metadata, uid: "uid", generation: 1 } }), ...fields } as Record;

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { safeText } from "../fleet/errors/read-error.ts";
 import { clusterKeyOf } from "../fleet/record-key.ts";
 import { limits } from "../limits.ts";
 import { Alarm } from "./alarm.ts";
@@ -122,7 +123,7 @@ export function restoreMemory(text: string): RolloutMemory | null {
     hasMetRule: value.held,
     progressMs: value.stuckSinceMs ?? Infinity,
     behindMs: value.behindMs ?? Infinity,
-    job: { ...empty.job, outcome: value.job, message: value.jobMessage },
+    job: { ...empty.job, outcome: value.job, message: safeText(value.jobMessage, false) },
     polls: { ...empty.polls, newestMs: pollMs ?? 0, later: value.wanted ? 2 : 0 },
     firstAppliedMs,
     firstAppliedPollMs: pollMs ?? Infinity,

@@ -4,6 +4,7 @@ import type { DeliveryEffect } from "../stream/effect.ts";
 import { type Part, digest, isOverfull, newPart, saveDueMs as partDueMs, split } from "../stream/part.ts";
 import { beginSave, bytesOf, saved, saveFailed, storeStreams } from "./part-write.ts";
 import { markDirty, type DeliveryState, addPart, addRestored, closeStream, putPart, removePart } from "../stream/state.ts";
+import { hasUnreadError } from "./stored-errors.ts";
 import { restoreStream } from "./stored-stream.ts";
 import { isLater } from "../stream/stream.ts";
 
@@ -110,7 +111,8 @@ export function load(state: DeliveryState, { namespace, name, spec }: DeliveryDo
     addRestored(state, { stream, part }, now);
   }
   // The Delivery has no usable stream, and may never get one. Marking it dirty leads to its removal.
-  if (part.streams.size === 0) markDirty(state, part, { isUrgent: false, now });
+  // One with an earlier version's errors is written again too, because viewers may read it.
+  if (part.streams.size === 0 || spec.streams.some(hasUnreadError)) markDirty(state, part, { isUrgent: false, now });
   part.bytes = bytesOf(spec.streams);
   part.ours = [digest(spec.streams)];
 }

@@ -9,6 +9,7 @@ import { meansFailed } from "../stream/event-meaning.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { type FormerFields, formerFieldsOf, journalOf, storedJournal } from "./stored-journal.ts";
+import { rereadErrors } from "./stored-errors.ts";
 import {
   restoreMessage,
   storedCopy,
@@ -87,6 +88,8 @@ const storedStream = z.object({
   rollout: z.string(),
   gate: gateSchema.optional(),
   revision: z.number(),
+  /** Absent if an earlier version stored the stream, with errors as Fleet wrote them. */
+  errorsRead: z.literal(true).optional(),
 });
 
 /**
@@ -138,6 +141,7 @@ export function storeStream(stream: StreamState): string {
     rollout: stream.rolloutMemory,
     gate: stream.gate,
     revision: stream.revision,
+    errorsRead: true,
   };
   return JSON.stringify(stored);
 }
@@ -160,7 +164,8 @@ export function storedNow({ possible, journal, markName, queue, sequence }: Stre
 export function restoreStream(text: string): StreamState | null {
   const parsed = parseStored(text);
   if (parsed === null) return null;
-  const { deployed, unheard, rollout, queue, unanswered, history: journal = journalOf(JSON.parse(text)), ...stored } = parsed;
+  const { deployed, unheard, rollout, queue, unanswered, errorsRead, history, ...stored } = parsed;
+  const journal = history ?? journalOf(JSON.parse(text));
   const stream: StreamState = {
     ...newStream(stored.identity),
     ...({ ...stored, journal } as Pick<StreamState, keyof typeof stored | "journal">),
@@ -176,6 +181,7 @@ export function restoreStream(text: string): StreamState | null {
   const mayHaveFailed = stream.runningUnreported === "" && possiblePositions(stream).some((it) => meansFailed(it.event));
   return {
     ...stream,
+    ...(errorsRead !== true && rereadErrors(stream)),
     hasOpenFailure: stream.hasOpenFailure || mayHaveFailed,
     // Loaded intents cover no message: until our first write, a former holder's late write can still remove them.
     stored: { ...stream.stored, sequence: stream.sequence },

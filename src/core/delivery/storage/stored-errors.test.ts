@@ -1,0 +1,43 @@
+import { expect, test } from "vitest";
+import { sampleMessage } from "../../message/sample-message.ts";
+import { rowOf } from "../sending/comment-rows.ts";
+import { newStream } from "../stream/stream.ts";
+import { hasUnreadError } from "./stored-errors.ts";
+import { restoreStream, storeStream } from "./stored-stream.ts";
+
+const error = 'ConfigMap "web": metadata.labels: "zq7": must be no more than 63 characters';
+const sample = sampleMessage("GitRepoFailed");
+const message = {
+  ...sample,
+  rollout: {
+    ...sample.rollout,
+    failure: { kind: "cluster", message: error, clusters: [{ cluster: "c1", bundle: "shop-web", message: error }] },
+    waitingFor: [{ code: "ErrApplied", cluster: "c1", bundle: "shop-web", message: error, sinceMs: 0 }],
+  },
+  forHistory: { title: "", author: "", error: `shop-web on c1:\n${error}` },
+} as const;
+const row = { ...rowOf(message), failed: 1, headline: `Waiting: 0/1 clusters ready, 1 failing: c1: shop-web: ${error}` };
+const identity = {
+  notification: { kind: "Notification", namespace: "fleet-default", name: "all" },
+  destination: "hook",
+  gitRepoNamespace: "fleet-default",
+  gitRepoName: "shop",
+  target: "",
+  subject: "",
+} as const;
+const shownText = `failure 1/1 clusters failed: c1: shop-web: ${error}`;
+const stored = storeStream({ ...newStream(identity), shownText, queue: [message], unanswered: message, row, deployedRow: row });
+
+test("an earlier version's messages and rows lose the value, and keep field and cause", () => {
+  const former = stored.replace(',"errorsRead":true', "");
+  const stream = restoreStream(former);
+  expect(hasUnreadError(former)).toBe(true);
+  expect(JSON.stringify(stream)).not.toContain("zq7");
+  expect(stream?.row?.failureMessage).toBe(`shop-web: ${error.replace("zq7", "[withheld]")}`);
+  expect(stream?.queue[0]?.rollout.failure?.message).toBe(error.replace("zq7", "[withheld]"));
+});
+
+test("this version's errors were read when they came, so a value that is no Secret's stays", () => {
+  expect(hasUnreadError(stored)).toBe(false);
+  expect(restoreStream(stored)?.queue).toEqual([message]);
+});

@@ -1,0 +1,70 @@
+import { safeText } from "../../fleet/errors/read-error.ts";
+import type { CommentRow } from "../../message/comment-row.ts";
+import { rereadClusterError, rereadSentence, rereadWholeError } from "../../message/former-errors.ts";
+import type { Message } from "../../message/message.ts";
+import type { StreamState } from "../stream/stream.ts";
+
+type WithErrors = Pick<StreamState, "queue" | "unanswered" | "row" | "deployedRow" | "gate" | "shownText">;
+
+/** The fields of an earlier version's stream that quote Fleet's errors, without what may come from a Secret. */
+export function rereadErrors({ queue, unanswered, row, deployedRow, gate, shownText }: WithErrors): WithErrors {
+  const setback = gate?.setback && { ...gate.setback, description: rereadSentence(gate.setback.description) };
+  return {
+    queue: queue.map(rereadMessage),
+    unanswered: unanswered && rereadMessage(unanswered),
+    row: row && rereadRow(row),
+    deployedRow: deployedRow && rereadRow(deployedRow),
+    gate: gate && setback ? { ...gate, setback } : gate,
+    shownText: rereadShownText(shownText),
+  };
+}
+
+/** The status still shows the value. So the result must equal no text of today's, or the status would not be written again. */
+function rereadShownText(shownText: string): string {
+  const [, state, description = ""] = /^(failure|pending|error) (.*)/s.exec(shownText) ?? [];
+  return rereadSentence(description) === description ? shownText : `${state} with an earlier version's error`;
+}
+
+/** True for the text of an earlier version's stream that quotes an error. */
+export function hasUnreadError(text: string): boolean {
+  return (
+    !text.includes('"errorsRead":true') &&
+    /"(?:message|failureMessage|description)":"[^"]|"headline":"Waiting|"shownText":"(?:failure|pending|error) /.test(text)
+  );
+}
+
+function rereadMessage(message: Message): Message {
+  const { rollout, forHistory } = message;
+  const { failure } = rollout;
+  const isOfCluster = failure?.kind === "cluster" || failure?.kind === "deadline";
+  const reread = (text: string) => (isOfCluster ? rereadClusterError(text) : safeText(text, false));
+  const error = isOfCluster ? rereadWholeError(forHistory?.error ?? "") : safeText(forHistory?.error, false);
+  return {
+    ...message,
+    rollout: {
+      ...rollout,
+      failure: failure && {
+        ...failure,
+        message: reread(failure.message),
+        clusters: failure.clusters.map((it) => ({ ...it, message: rereadClusterError(it.message) })),
+      },
+      waitingFor: rollout.waitingFor.map((it) => ({
+        ...it,
+        message: it.cluster === "" ? safeText(it.message, false) : rereadClusterError(it.message),
+      })),
+    },
+    ...(forHistory && { forHistory: { ...forHistory, error } }),
+  };
+}
+
+/** A row does not say what kind of failure it shows. That of a cluster counts the cluster, or names it as overdue. */
+function rereadRow(row: CommentRow): CommentRow {
+  const { failed, failureMessage, headline } = row;
+  const isOfCluster = failed > 0 || /[( ]cluster [^)]+\)/.test(failureMessage);
+  const waiting = /^Waiting: (.*)/s.exec(headline ?? "")?.[1];
+  return {
+    ...row,
+    failureMessage: isOfCluster ? rereadClusterError(failureMessage) : safeText(failureMessage, false),
+    ...(waiting !== undefined && { headline: `Waiting: ${rereadSentence(waiting)}` }),
+  };
+}

@@ -1,0 +1,129 @@
+/** Stands for a part of an error that may hold a Secret's value. */
+export const withheldMark = "[withheld]";
+
+const { raw } = String;
+const mark = raw`\[withheld\]`;
+
+/** The name of a Kubernetes object. A value that was used as a name and is none does not match. */
+const name = raw`(?:[a-z0-9][-a-z0-9.:]{0,252}|${mark})`;
+const placedName = raw`(?:${name}?/)?${name}`;
+const kind = raw`[A-Z][A-Za-z0-9]{1,62}`;
+const group = raw`(?:\.[-a-z0-9.]{1,253})?`;
+const version = raw`(?:[-a-z0-9.]{0,253}/)?v\d\w{0,16}`;
+const goType = raw`(?:\[\]|map\[string\]){0,3}(?:interface \{\}|[\w.*]{1,100})`;
+const chartFile = raw`[-\w./]{0,200}templates/[-\w./]{1,200}`;
+
+/** `[0]`, `[app.kubernetes.io/name]`, or a key of a list as server-side apply names it: `[name="web"]`. */
+const subscript = raw`\[(?:[-\w./]{0,253}|(?:(?:name="[-\w.]{1,253}"|protocol="[A-Z]+"|\w{0,16}[pP]ort=\d+|\w{0,63}=${mark}),?){1,3})\]`;
+const steps = raw`(?:\.[-\w/]{1,253}|${subscript})`;
+const path = raw`\.?[A-Za-z]\w{0,62}${steps}{0,30}`;
+const rootedPath = raw`(?:…[A-Za-z]+|\.?(?:spec|metadata|data|stringData|binaryData|status))${steps}{1,30}`;
+const refusal = raw`(?:Invalid|Required|Unsupported|Duplicate) value|Forbidden|Not found|Too (?:long|many)|field not declared`;
+const invalidObject = raw`${kind}${group} "${name}?" is invalid`;
+
+/** The forms that name a resource. */
+const resources = [
+  invalidObject,
+  raw`${kind}${group} "${name}"(?=: | not found| in namespace | has timed out| is progressing)`,
+  raw`[a-z]{2,62}s${group} "${name}"(?= is forbidden| not found| already exists|: the object has been modified)`,
+  raw`(?<=cannot (?:patch|create|update|delete|replace) )"${name}" with kind ${kind}`,
+  raw`object ${placedName} ${version}, Kind=${kind}`,
+  raw`\(?${placedName}; ${version}, Kind=${kind}\)?`,
+  raw`${version}, (?:Kind=${kind}|Resource=[a-z]+)`,
+  raw`${kind} in version "${version}"(?: cannot be handled as a ${kind})?`,
+  raw`no matches for kind "${kind}" in version "${version}"`,
+  raw`for name: "${name}?" namespace: "${name}?" from ""`,
+  raw`(?:in|in the) namespace "${name}?"`,
+  raw`resource ${kind}/${name}?/${name}(?= )`,
+  raw`^${kind} ${placedName}(?=: | is missing| is not in the commit| differs)`,
+  raw`^[a-z0-9]{1,63}${group} ${placedName} (?:(?:\[?(?:progressing|error|failed),?){1,2}\]|modified|missing|extra|is not owned by us)`,
+];
+
+/** The forms that name a field, or a place in a chart. */
+const fields = [
+  raw`${path}(?=: (?:${refusal}|expected |duplicate entries))`,
+  raw`${rootedPath}(?=:| in body | of type )`,
+  raw`(?<=: )${path}(?= in body )`,
+  raw`(?:unknown|duplicate|missing required) field "${path}"(?: in (?:io|com)\.[\w.]{1,253})?`,
+  raw`ValidationError\(${path}\)`,
+  raw`into Go (?:struct field ${path}|value) of type ${goType}`,
+  raw`(?<=differs in |differs in [^ ]{1,999}, |differs in [^ ]{1,999}, [^ ]{1,999}, )${path}(?: and \d+ more)?`,
+  raw`(?<=\n- )(?:at '(?:/[-\w.]{1,253}){0,30}'|${path}|\(root\))(?=: )`,
+  raw`(?:missing|additional) propert(?:y|ies) '\w{1,63}'(?:, '\w{1,63}'){0,20}`,
+  raw`values don't meet the specifications of the schema\(s\) in the following chart\(s\):(?:\s${name}(?<!:))?`,
+  raw`(?:template: )?(?:${chartFile}|values(?=:\d))(?::\d+){0,2}`,
+  raw`(?:execution|parse) error (?:at|in) \(${chartFile}(?::\d+){0,2}\)`,
+  raw`executing "(?!gotpl)[-\w./]{1,400}" at <(?:[-\w.$|() ]|"[-\w./]{0,100}"){1,200}>`,
+  raw`nil pointer evaluating ${goType}(?:\.\w{1,63})?`,
+  raw`can't evaluate field \w{1,63} in type ${goType}`,
+  raw`map has no entry for key "[-\w./]{1,253}"`,
+  raw`error calling (?!tpl)[a-z]\w{1,30}(?=:)`,
+  raw`(?<=templates/[-\w./]{1,200}:\d{1,9}\)?: )function "\w{1,63}" not defined`,
+  raw`\.Values(?:\.\w{1,63}){1,30}`,
+  raw`(?:[a-z][A-Za-z]{0,62}(?:\.[a-z][A-Za-z]{0,62}){1,9}|[Pp]assword)(?= is required| must be (?:set|provided|specified))`,
+];
+
+/** The forms of causes whose names and numbers are the cluster's or a schema's, and no chart's values. */
+const causes = [
+  raw`dependent bundle\(s\) are not ready: \[[-a-z0-9. ]{0,1000}\]`,
+  raw`no bundles matching labels [-\w./=,!() ]{1,1000}? in namespace ${name}`,
+  raw`key [-\w.]{1,253} is missing from (?:secret|configmap) ${placedName}, can't use it in valuesFrom`,
+  raw`cluster ${name} in namespace ${name}(?=: )`,
+  raw`(?:admission|calling) webhook "${name}"`,
+  raw`(?:ValidatingAdmissionPolicy|with binding) '${name}'`,
+  raw`exceeded quota: ${name}(?=,)`,
+  raw`violates PodSecurity "[a-z]+:[\w.]+"`,
+  raw`User "system:serviceaccount:${name}" cannot [a-z]+ resource "[a-z/]+" in API group "${name}?"`,
+  raw`(?<=Unsupported value: "?${mark}"?: )supported values: "[-\w./]{0,63}"(?:, "[-\w./]{0,63}"){0,50}`,
+  raw`(?<= in body )should (?:match '[^\n]{1,300}?'(?=$|, |\])|be one of \[[-\w./ ]{1,500}\])`,
+  raw`must match the regular expression '\^[^']{1,100}\$'`,
+  raw`of type (?:integer|string|boolean|number|object|array|int32|int64)`,
+  raw`(?:got|expected|want) (?:(?:\[\]|map\[string\])?interface \{\}|float64|int64|int|integer|string|boolean|bool|number|numeric \(int or float\)|object|array|null|map|list)(?=$|[,;\n])`,
+  raw`(?:than|than or equal to|at most|at least|between \d{1,9} and|RFC|line|input byte|generation is) \d{1,9}%?`,
+  raw`error code: \d{3}|\(get [a-z]+${group}\)`,
+  raw`key "(?:app\.kubernetes\.io/managed-by|meta\.helm\.sh/release-name(?:space)?)"|must be set to "Helm"`,
+  raw`conflicts? with "[-\w]{1,63}"(?: using ${version})?(?::\s(?:- )?${rootedPath}(?:\n- ${rootedPath}){0,20})?`,
+  raw`range of valid ports is \d+-\d+`,
+  raw`(?:Replicas|Available|Ready|[Uu]pdated|Current|failed|Pending termination): \d{1,9}(?:/\d{1,9})?`,
+  raw`(?:chart requires kubeVersion: [-\d.<>=~^x|, ]{1,63} which is incompatible with Kubernetes) v[-\w.+]{1,63}`,
+  raw`cannot unmarshal (?:!![a-z]{3,9}|string|number|bool|object|array)`,
+  raw`'(?:[-_./*:,\]}]|\.\.)'|'(?:replicas|ordinals|template|updateStrategy|revisionHistoryLimit|minReadySeconds)'`,
+  raw`'persistentVolumeClaimRetentionPolicy'|\x60(?:immutable|selector|template)\x60`,
+  raw`\d{1,3} errors? occurred|(?:job|pod) ${name} failed(?:: (?:BackoffLimitExceeded|DeadlineExceeded))?`,
+  raw`"?${mark}"?`,
+];
+
+/**
+ * Causes that pass even amid unknown words. These include the words by which `core/rollout` tells an error that will pass from one
+ * that will not, so that withholding changes no verdict.
+ */
+const phrases = [
+  "field is immutable|unknown field|field not declared in schema|failed to create typed patch object|illegal base64 data",
+  "YAML parse error|MalformedYAMLError|error converting YAML to JSON|Progress deadline exceeded|does not match pattern",
+  "already allocated|failed to allocate|CRDs?|error calling lookup|waiting for dependenc(?:y|ies)",
+  "timed out waiting for the condition|context deadline exceeded|connection refused|no endpoints available|i/o timeout",
+].join("|");
+
+/** A part of an error that passes as it is. It ends where a word can end. */
+export const knownForm = new RegExp(raw`(?:${[...causes, ...resources, ...fields, phrases].join("|")})(?=$|[\s:,;.)\]])`, "y");
+
+/** The words after which Helm, Go's templates or the API server print a value without quotes. */
+export const beforeBareValue = new RegExp(
+  [
+    raw`range can't iterate over |error calling tpl: (?!cannot parse template ")`,
+    raw`(?:got|but found|given:|received|(?<!Required )values?:|invalid value|invalid map key:) (?!"|-?\d+: |${mark})`,
+  ].join("|"),
+  "y",
+);
+
+/** Where reading goes on after an unknown part: the next refused object or field, or a cause. */
+export const knownStart = new RegExp(
+  raw`(?<=^|[\s[(])(?:${[
+    invalidObject,
+    raw`(?:${rootedPath}|data|spec|type)(?=: (?:${refusal}))`,
+    raw`(?<=: |\n)(?:must|may not|should|cannot|a valid|a lowercase) `,
+    raw`(?<=\n- )at '/`,
+    raw`yaml: line \d|cannot unmarshal \w+ into Go |failed calling webhook|(?:${phrases})\b`,
+  ].join("|")})`,
+  "g",
+);

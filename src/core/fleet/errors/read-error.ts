@@ -1,0 +1,89 @@
+import { limits } from "../../limits.ts";
+import { textOf } from "../raw-value.ts";
+import { withheldMark } from "./known-forms.ts";
+import { knownParts } from "./known-parts.ts";
+import { withoutDumps } from "./without-dumps.ts";
+import { withoutTokens } from "./without-tokens.ts";
+
+declare const isRead: unique symbol;
+
+/** An error of one of Fleet's objects, with only what may leave the cluster (docs/reference/errors.md). Only this file makes one. */
+export type ErrorText = string & { readonly [isRead]: true };
+
+/** What is known of the object that has an error. */
+export interface ErrorSource {
+  /** True if the error may quote a Secret's values, whatever it is about. */
+  readonly mayQuoteSecret: boolean;
+  /** The arguments of `kubectl get` that find the object. They are the same on each cluster, so that equal errors stay equal. */
+  readonly object: string;
+}
+
+export const noError = "" as ErrorText;
+
+/** The cause follows a dump, which can be as large as an object. The rest of a longer text is never looked at. */
+const readMax = 1_000_000;
+
+/** `ErrApplied(2) [Cluster fleet-default/c1: …]`: Fleet repeats a cluster's error on every object above it. */
+const summary =
+  /\b(?:ErrApplied|NotReady|Modified|OutOfSync|Pending|WaitApplied|WaitingForDependency|Missing|Orphaned)\(\d+\)(?= \[)/;
+
+/** The ways in which Kubernetes, Helm and Fleet say that an error is about a Secret. */
+const aboutSecret =
+  /(?<![\w./-])(?:Secret(?: \\*"(?![-a-z0-9.]{1,253}\\*" not found)| in version| [-a-z0-9]+\/|\/|\.(?:data|stringData))|secret\.v1 |v1\.Secret\b|secrets \\*"[^"]{0,254}" is forbidden)|\b[kK]ind\\*"?[=: ] ?\\*"?Secret\b|\bResource=secrets\b|handled as a Secret\b/;
+
+const hintStart = "\nWithheld, as it may come from a Secret. See: kubectl get ";
+
+/** Reads the text of a condition. If a part is withheld, a last line names the command that shows it. */
+export function readError(raw: unknown, source: ErrorSource): ErrorText {
+  return withHint(safeText(raw, source.mayQuoteSecret), source);
+}
+
+/** `Deployment shop/web: Replicas: 0/1`. `about` is made of names and Signalman's words; `details` are the resource's own texts. */
+export function readResourceError(
+  { kind, about, details = [] }: { readonly kind: unknown; readonly about: string; readonly details?: readonly unknown[] },
+  source: ErrorSource,
+): ErrorText {
+  const texts = details
+    .map((it) => inOwnWords(safeText(it, source.mayQuoteSecret || kind === "Secret")))
+    .filter((it) => it !== "");
+  return withHint(textOf(texts.length === 0 ? about : `${about}: ${texts.join(", ")}`, limits.conditionMessageMax), source);
+}
+
+/** Kubernetes' words for old Pods that stay until the new ones are ready read as if the old Pods were the problem. */
+function inOwnWords(detail: string): string {
+  return detail.replace(/\.$/, "").replace(/^(?:Pending termination: \d+|Updated: \d+\/\d+)$/, "new Pods are not ready");
+}
+
+/**
+ * What may leave the cluster of an error. No dump and no token ever does. If the error may quote a Secret, only its known parts do.
+ * A summary ends after its first count: it does not show whether a Secret feeds the bundles that it quotes.
+ */
+export function safeText(raw: unknown, mayQuoteSecret: boolean): string {
+  if (typeof raw !== "string" || raw === "") return "";
+  const whole = raw.slice(0, readMax);
+  const counted = summary.exec(whole);
+  const own = counted === null ? whole : whole.slice(0, counted.index);
+  // Tokens are looked for before the last cut, which could leave a half that is not recognised.
+  const plain = withoutTokens(textOf(withoutDumps(own), 4 * limits.conditionMessageMax));
+  const isSummaryOnly = /^\w+\(\d+\)$/.test(own);
+  const isGuarded = !isSummaryOnly && (mayQuoteSecret || aboutSecret.test(own));
+  return textOf((isGuarded ? withinLimit(knownParts(plain)) : plain) + (counted?.[0] ?? ""), limits.conditionMessageMax);
+}
+
+/** Cuts at a clause, because half of a known part is unknown when a recording is read. */
+function withinLimit(known: string): string {
+  if (known.length <= limits.conditionMessageMax) return known;
+  const start = known.slice(0, limits.conditionMessageMax - withheldMark.length);
+  return knownParts(start.slice(0, Math.max(start.lastIndexOf(", "), 0)) || start);
+}
+
+function withHint(text: string, { object }: ErrorSource): ErrorText {
+  return (text.includes(withheldMark) ? `${text}${hintStart}${object} -o yaml` : text) as ErrorText;
+}
+
+/** Parts an error from its last line with the command, which is "" if nothing is withheld. */
+export function splitHint(text: string): readonly [error: string, hint: string] {
+  const start = text.lastIndexOf(hintStart);
+  const hint = start < 0 ? "" : text.slice(start);
+  return /^\n[^\n]{1,400} -o yaml$/.test(hint) ? [text.slice(0, start), hint] : [text, ""];
+}

@@ -1,0 +1,36 @@
+import { withoutCredentials } from "../without-credentials.ts";
+
+/** A signed URL has its signature in the query, under a name that each cloud chooses. Only git's own query stays. */
+const query =
+  /(\b[a-z][a-z0-9+]{1,15}:\/\/[^\s"'<>?\\]{1,2000})\?(?!service=git-upload-pack(?![^\s"'<>\\:]))[^\s"<>\\]*(?:\\u0026[^\s"<>\\]*)*(?<![:,;.)'])/gi;
+
+/** The path of a chat's webhook is its password. */
+const webhookPath =
+  /(\/\/(?:hooks\.slack\.com|discord(?:app)?\.com\/api\/webhooks|[\w.-]{1,100}\.webhook\.office\.com)\/)[^\s"'<>\\]+/gi;
+
+/** The tokens whose issuers give them a prefix, so that they can be found. */
+const prefixedToken = new RegExp(
+  String.raw`\b(?:${[
+    String.raw`gh[pousr]_\w{20,}|github_pat_\w{20,}|gl(?:pat|dt|rt|cbt|ptt|oas)-[\w.-]{16,}`,
+    String.raw`xox[a-z]-[\w-]{10,}|xapp-[\w-]{10,}|whsec_[\w+/=]{16,}|(?:AKIA|ASIA)[A-Z0-9]{16}|AIza[\w-]{30,}|ya29\.[\w.-]{20,}`,
+    String.raw`[sr]k_(?:live|test)_\w{16,}|npm_\w{30,}|dckr_pat_[\w-]{20,}|hv[sb]\.[\w-]{20,}`,
+    String.raw`(?<!-)eyJ[\w-]{8,}(?:\.[\w-]*){0,4}=*`,
+  ].join("|")})`,
+  "g",
+);
+
+/** A credential after its scheme or its name. After a scheme, a plain word is prose: "Basic authentication is off". */
+const namedToken =
+  /(\b(?:Bearer|Basic|[Tt]oken) )(?![A-Za-z][a-z]*(?:-[a-z]+)*(?![\w~+/=-]))[\w.~+/=-]{8,}|((?:password|passwd|token|secret|api[-_]?key|access[-_]?key|PASSWORD|TOKEN|SECRET|KEY)=|(?:PRIVATE-TOKEN|Private-Token|X-Api-Key): )[^\s"'&,;\\]+/g;
+
+const pemBlock = /-----BEGIN [A-Z ]{1,40}-----[^]*?(?:-----END [A-Z ]{1,40}-----|$)/g;
+
+/** Removes what is a credential by its form, whichever bundle the error is about. */
+export function withoutTokens(error: string): string {
+  return withoutCredentials(error)
+    .replaceAll(query, "$1")
+    .replaceAll(webhookPath, "$1***")
+    .replaceAll(pemBlock, "***")
+    .replaceAll(prefixedToken, "***")
+    .replaceAll(namedToken, "$1$2***");
+}
