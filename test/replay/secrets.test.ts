@@ -96,9 +96,9 @@ test.each([
   ["0.16.1-04-job-fails-then-fix", "did not find expected"],
   ["0.16.1-05b-fix-while-an-agent-is-away", "no matches for kind"],
   ["0.16.1-12-drift", "differs in data.value"],
-  ["0.16.1-16-deployment-flaps", "Deployment s16/web"],
+  ["stages/badtag", "Deployment badtag-"],
   ["0.16.1-20-depends-on", "s20-a"],
-  ["0.16.1-23-git-server-down", "dial tcp"],
+  ["0.16.1-22-restriction", "disallowed repo"],
   ["helmops/0.16.1-05-apply-fails-then-fix", "withheld"],
 ])("%s: a marker in every text reaches no output, no stored object and no recording", async (name, stays) => {
   const recording = changed(await readRecording(fileOf(`${name}.jsonl.gz`)), withMarkers);
