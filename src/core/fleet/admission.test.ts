@@ -28,12 +28,39 @@ const deployments = (...changes: readonly RecordChange[]) => [...viewAfter(...ch
 test.each([
   // The first is from a recording of Fleet.
   ["cluster-fleet-default-prod1-e8dbaf48ae7f", "prod1", true],
-  [`cluster-fleet-default-${"x".repeat(35)}-1a2b3`, "x".repeat(40), true],
+  ["cluster-fleet-default-c-m-4kq7x9zt-9b6ea270c7a6", "c-m-4kq7x9zt", true],
+  ["cluster-fleet-default-production-europe-west-frankfurt-pa-d660d", "production-europe-west-frankfurt-payments", true],
+  ["cluster-fleet-default-production-europe-west-frankfurt-a-42c860", "production-europe-west-frankfurt-a-payments", true],
+  [`cluster-fleet-default-${"x".repeat(35)}-1a2b3`, "x".repeat(40), false],
   ["team-a", "prod1", false],
   ["cluster-team-a-a1", "prod1", false],
   ["cluster-fleet-default-prod1-000000000000", "prod1", false],
 ])("a BundleDeployment in %s for the platform's cluster %s counts: %s", (namespace, clusterName, counts) => {
   expect(deployments(targeting(1), deployment("one", { namespace, clusterName }))).toEqual(counts ? ["one"] : []);
+});
+
+/** The Cluster `c0`, whose status names the namespace of its BundleDeployments. */
+function clusterWith(deploymentNamespace: string, { namespace = "fleet-default", uid = "c0" } = {}): RecordChange {
+  const object = cluster("c0");
+  const changed = { ...object, metadata: { ...object.metadata, namespace }, status: { namespace: deploymentNamespace } };
+  return put(changed, uid);
+}
+
+test("one counts in the namespace that its Cluster's status names, in any order, and for as long as it does", () => {
+  const [named, one] = [clusterWith("restored"), deployment("one", { namespace: "restored" })];
+  const gone: RecordChange = { kind: "remove", recordKind: "Cluster", uid: "c0" };
+  expect(deployments(named, one, one, deployment("other", { namespace: "team-a" }))).toEqual(["one"]);
+  expect(deployments(one, named)).toEqual(["one"]);
+  expect(deployments(named, one, clusterWith("restored", { uid: "new" }), gone)).toEqual(["one"]);
+  expect(deployments(named, one, one, clusterWith("moved"))).toEqual([]);
+  expect(deployments(named, one, gone)).toEqual([]);
+  expect(deployments(one, { kind: "remove", recordKind: "BundleDeployment", uid: "one" }, named)).toEqual([]);
+});
+
+test("the status of a tenant's Cluster lets nothing count for the platform", () => {
+  const theirs = clusterWith("team-a", { namespace: "team-a" });
+  for (const clusterNamespace of ["team-a", "fleet-default"])
+    expect(deployments(targeting(2), theirs, deployment("one", { namespace: "team-a", clusterNamespace }))).toEqual([]);
 });
 
 test("one on a tenant's cluster does not count for a Bundle that has all of its own, in any order", () => {

@@ -1,10 +1,5 @@
-import { hash } from "node:crypto";
-import { isPlatformNamespace } from "./platform-namespace.ts";
+import { isGuest, removalOf } from "./cluster-namespaces.ts";
 import type { BundleDeploymentRecord, FleetRecord, RecordChange } from "./record.ts";
-
-/** Fleet cuts a longer name of a namespace after 56 or 57 characters, and adds a hash. */
-const namespaceMax = 63;
-const namespaceKept = 56;
 
 /** What is known of one Bundle. */
 interface Tally {
@@ -20,9 +15,8 @@ interface Tally {
 /**
  * Decides which BundleDeployments belong to the Bundle that their labels name, because anybody who may write one can set those.
  *
- * 1. One that is not in the namespace that Fleet made for its cluster never does. No agent reads it.
- * 2. A guest is on a tenant's cluster, and names a Bundle of another namespace. Fleet makes those for a BundleNamespaceMapping, but
- *    the tenant's agent can write the labels too. So guests belong only while the Bundle targets more clusters than the others cover.
+ * Fleet makes guests for a BundleNamespaceMapping, but the tenant's agent can write the labels too. So guests belong only while the
+ * Bundle targets more clusters than the others cover.
  */
 export class Admission {
   readonly #tallies = new Map<string, Tally>();
@@ -35,10 +29,9 @@ export class Admission {
     const before = this.#guests.get(uid) ?? held;
     const record = change.kind === "put" ? change.record : undefined;
     if (record?.kind === "BundleDeployment" && isCountedAlike(record, before)) return [change];
-    const after = record?.kind === "BundleDeployment" && !isInItsNamespace(record) ? undefined : record;
-    const [former, present] = [this.#count(before, -1), this.#count(after, 1)];
+    const [former, present] = [this.#count(before, -1), this.#count(record, 1)];
     const others = [...new Set([former, present])].flatMap((key) => this.#settle(key));
-    const isRefused = after !== record || (this.#guests.has(uid) && this.#tallies.get(present)?.admitsGuests !== true);
+    const isRefused = this.#guests.has(uid) && this.#tallies.get(present)?.admitsGuests !== true;
     return [isRefused ? removalOf(uid) : change, ...others];
   }
 
@@ -73,28 +66,9 @@ export class Admission {
   }
 }
 
-function removalOf(uid: string): RecordChange {
-  return { kind: "remove", recordKind: "BundleDeployment", uid };
-}
-
-function isGuest({ clusterNamespace, bundleNamespace }: BundleDeploymentRecord): boolean {
-  return clusterNamespace !== bundleNamespace && !isPlatformNamespace(clusterNamespace);
-}
-
 /** True for nearly every change: an agent's report about a BundleDeployment that was admitted. */
 function isCountedAlike(record: BundleDeploymentRecord, before: FleetRecord | undefined): boolean {
   return before?.kind === "BundleDeployment" && !isGuest(record) && countedFields.every((it) => record[it] === before[it]);
 }
 
 const countedFields = ["bundleNamespace", "gitRepoName", "bundleName", "clusterNamespace", "clusterName", "deleting"] as const;
-
-/**
- * Fleet names the namespace `cluster-NAMESPACE-NAME-HASH`. The Cluster's status has that name too, but a tenant can write its own
- * Clusters. Test environments and their recordings lack the hash.
- */
-function isInItsNamespace({ namespace, clusterNamespace, clusterName }: BundleDeploymentRecord): boolean {
-  const plain = `cluster-${clusterNamespace}-${clusterName}`;
-  if (namespace === plain) return true;
-  const whole = `${plain}-${hash("sha256", `${clusterNamespace}::${clusterName}`, "hex").slice(0, 12)}`;
-  return whole.length > namespaceMax ? namespace.startsWith(whole.slice(0, namespaceKept)) : namespace === whole;
-}

@@ -1,6 +1,7 @@
 import { Admission } from "./admission.ts";
 import { ChangeLog } from "./change-log.ts";
 import { backMsOf } from "./checkins.ts";
+import { ClusterNamespaces } from "./cluster-namespaces.ts";
 import { type EndedJobs, JobIndex } from "./job-index.ts";
 import { matchesLabels } from "./label-selector.ts";
 import { isPlatformNamespace } from "./platform-namespace.ts";
@@ -55,6 +56,7 @@ export class Inventory {
   /** By `namespace/name` of the GitRepo. */
   readonly #scopes = new Map<string, Scope>();
   readonly #jobs = new JobIndex();
+  readonly #clusterNamespaces = new ClusterNamespaces();
   readonly #admission = new Admission();
   /** By namespace, then by name. Every BundleDeployment looks for its cluster, and a joined key would be made and hashed each time. */
   readonly #clusters = new Map<string, Map<string, ClusterRecord>>();
@@ -69,7 +71,9 @@ export class Inventory {
   /** Applies one change and returns the uids of the affected GitRepos, which must be judged again. */
   apply(change: RecordChange): ReadonlySet<string> {
     const touched = new Set<string>();
-    for (const admitted of this.#admission.changesFor(change, this.#recordOf(change))) this.#apply(admitted, touched);
+    for (const placed of this.#clusterNamespaces.changesFor(change, this.#recordOf(change))) {
+      for (const admitted of this.#admission.changesFor(placed, this.#recordOf(placed))) this.#apply(admitted, touched);
+    }
     return touched;
   }
 

@@ -1,4 +1,5 @@
 import { limits } from "../limits.ts";
+import { isComputedNamespace } from "./cluster-namespaces.ts";
 import { labelsOf, readMetadata } from "./metadata.ts";
 import { type RawObject, flagOf, nameOf, objectOf, timeMsOf } from "./raw-value.ts";
 import type { ClusterRecord } from "./record.ts";
@@ -15,7 +16,10 @@ export function projectCluster(
 ): ClusterRecord | null {
   const metadata = readMetadata(object);
   if (metadata === null) return null;
-  const agent = objectOf(objectOf(object["status"])["agent"]);
+  const status = objectOf(object["status"]);
+  const agent = objectOf(status["agent"]);
+  const deploymentNamespace = nameOf(status["namespace"]);
+  const isRenamed = deploymentNamespace !== "" && !isComputedNamespace(deploymentNamespace, metadata.namespace, metadata.name);
   return {
     kind: "Cluster",
     uid: metadata.uid,
@@ -27,5 +31,6 @@ export function projectCluster(
     lastSeenMs: timeMsOf(agent["lastSeen"]),
     checkinIntervalMs,
     backMs: 0,
+    ...(isRenamed && { deploymentNamespace }),
   };
 }

@@ -178,6 +178,8 @@ export interface ClusterRecord {
   readonly backMs: number;
   /** Fleet's `agentCheckinInterval`, from Signalman's settings; Fleet's default 15 min if unset. */
   readonly checkinIntervalMs: number;
+  /** `status.namespace`, where its BundleDeployments are. Absent if it is the name that Fleet computes. */
+  readonly deploymentNamespace?: string;
 }
 
 export interface ClusterGroupRecord {
