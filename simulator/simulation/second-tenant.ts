@@ -58,7 +58,8 @@ export async function playWithTenant({ seams = noSeams, host = sharedHost, ...op
     beside: (input) => inputsOfTenant(input, host),
     store: (store) => withoutTenant(seams.store(store)),
     host: (real) => server.before(seams.host(real)),
-    io: (io, send) => (send.message.gitRepo.namespace === tenantNamespace ? server.io(io) : seams.io(io, send)),
+    io: (io, send) =>
+      send.message.gitRepo.namespace === tenantNamespace ? server.io(io, send.message.event) : seams.io(io, send),
   };
   const onWorld = (world: SimulatedWorld) => {
     server.clock = world.clock;
@@ -97,7 +98,8 @@ function twinOf(record: FleetRecord, host: string): FleetRecord {
   if (twin.kind === "GitRepo") return { ...twin, repo: twin.repo.replace(sharedHost, host) };
   if (twin.kind === "Job") return { ...twin, gitRepoUid: twinName(twin.gitRepoUid) };
   if (twin.kind !== "BundleDeployment") return twin;
-  return { ...twin, namespace: twinName(record.namespace), bundleNamespace: tenantNamespace, clusterNamespace: tenantNamespace };
+  const namespace = `cluster-${tenantNamespace}-${twin.clusterName}`;
+  return { ...twin, namespace, bundleNamespace: tenantNamespace, clusterNamespace: tenantNamespace };
 }
 
 function twinName(name: string): string {

@@ -15,6 +15,8 @@ export class TenantServer {
   readonly manner: Manner;
   /** The number of questions that it got. */
   asked = 0;
+  /** The events that the tenant has tried to send. */
+  readonly events = new Set<string>();
   /** Set when the world begins. */
   clock: Clock | null = null;
   readonly #host: string;
@@ -47,7 +49,8 @@ export class TenantServer {
   }
 
   /** The tenant's webhook arrives, and its statuses do not. */
-  io(io: Io): Io {
+  io(io: Io, event: string): Io {
+    this.events.add(event);
     const reason = "the tenant's server takes no writes";
     return {
       ...io,

@@ -15,6 +15,8 @@ test.each([
   const alone = await play({ seed });
   const { world: beside, server } = await playWithTenant({ seed, endMs: alone.nowMs });
   expect([server.manner, server.asked > 0]).toEqual([manner, true]);
+  // Only a tenant whose BundleDeployments count gets ready.
+  expect([...server.events]).toContain("GitRepoReady");
   expect(tenantsApart({ without: alone, beside, endMs: alone.nowMs })).toEqual([]);
 });
 
