@@ -14,16 +14,25 @@ const goType = raw`(?:\[\]|map\[string\]){0,3}(?:interface \{\}|[\w.*]{1,100})`;
 const chartFile = raw`[-\w./]{0,200}templates/[-\w./]{1,200}`;
 
 /** `[0]`, `[app.kubernetes.io/name]`, or a key of a list as server-side apply names it: `[name="web"]`. */
-const subscript = raw`\[(?:[-\w./]{0,253}|(?:(?:name="[-\w.]{1,253}"|protocol="[A-Z]+"|\w{0,16}[pP]ort=\d+|\w{0,63}=${mark}),?){1,3})\]`;
+const subscript = raw`\[(?:[-\w./]{0,253}|(?:(?:name="[-\w.]{1,253}"|protocol="[A-Z]+"|\w{0,63}=${mark}),?){1,3})\]`;
 const steps = raw`(?:\.[-\w/]{1,253}|${subscript})`;
 const path = raw`\.?[A-Za-z]\w{0,62}${steps}{0,30}`;
 const rootedPath = raw`(?:…[A-Za-z]+|\.?(?:spec|metadata|data|stringData|binaryData|status))${steps}{1,30}`;
 const refusal = raw`(?:Invalid|Required|Unsupported|Duplicate) value|Forbidden|Not found|Too (?:long|many)|field not declared`;
 const invalidObject = raw`${kind}${group} "${name}?" is invalid`;
 
+/** The forms that pass also in an author's own words. Each has a root or a shape that a value hardly has by chance. */
+const unmistakables = [
+  invalidObject,
+  raw`resource ${kind}/${name}?/${name}(?= )`,
+  raw`${rootedPath}(?=:| in body | of type )`,
+  raw`\.Values(?:\.\w{1,63}){1,30}`,
+  raw`(?:[a-z][A-Za-z]{0,62}(?:\.[a-z][A-Za-z]{0,62}){1,9}|[Pp]assword)(?= is required| must be (?:set|provided|specified))`,
+  raw`"?${mark}"?`,
+];
+
 /** The forms that name a resource. */
 const resources = [
-  invalidObject,
   raw`${kind}${group} "${name}"(?=: | not found| in namespace | has timed out| is progressing)`,
   raw`[a-z]{2,62}s${group} "${name}"(?= is forbidden| not found| already exists|: the object has been modified)`,
   raw`(?<=cannot (?:patch|create|update|delete|replace) )"${name}" with kind ${kind}`,
@@ -34,7 +43,6 @@ const resources = [
   raw`no matches for kind "${kind}" in version "${version}"`,
   raw`for name: "${name}?" namespace: "${name}?" from ""`,
   raw`(?:in|in the) namespace "${name}?"`,
-  raw`resource ${kind}/${name}?/${name}(?= )`,
   raw`^${kind} ${placedName}(?=: | is missing| is not in the commit| differs)`,
   raw`^[a-z0-9]{1,63}${group} ${placedName} (?:(?:\[?(?:progressing|error|failed),?){1,2}\]|modified|missing|extra|is not owned by us)`,
 ];
@@ -42,7 +50,6 @@ const resources = [
 /** The forms that name a field, or a place in a chart. */
 const fields = [
   raw`${path}(?=: (?:${refusal}|expected |duplicate entries))`,
-  raw`${rootedPath}(?=:| in body | of type )`,
   raw`(?<=: )${path}(?= in body )`,
   raw`(?:unknown|duplicate|missing required) field "${path}"(?: in (?:io|com)\.[\w.]{1,253})?`,
   raw`ValidationError\(${path}\)`,
@@ -59,8 +66,6 @@ const fields = [
   raw`map has no entry for key "[-\w./]{1,253}"`,
   raw`error calling (?!tpl)[a-z]\w{1,30}(?=:)`,
   raw`(?<=templates/[-\w./]{1,200}:\d{1,9}\)?: )function "\w{1,63}" not defined`,
-  raw`\.Values(?:\.\w{1,63}){1,30}`,
-  raw`(?:[a-z][A-Za-z]{0,62}(?:\.[a-z][A-Za-z]{0,62}){1,9}|[Pp]assword)(?= is required| must be (?:set|provided|specified))`,
 ];
 
 /** The forms of causes whose names and numbers are the cluster's or a schema's, and no chart's values. */
@@ -90,7 +95,6 @@ const causes = [
   raw`'(?:[-_./*:,\]}]|\.\.)'|'(?:replicas|ordinals|template|updateStrategy|revisionHistoryLimit|minReadySeconds)'`,
   raw`'persistentVolumeClaimRetentionPolicy'|\x60(?:immutable|selector|template)\x60`,
   raw`\d{1,3} errors? occurred|(?:job|pod) ${name} failed(?:: (?:BackoffLimitExceeded|DeadlineExceeded))?`,
-  raw`"?${mark}"?`,
 ];
 
 /**
@@ -105,7 +109,14 @@ const phrases = [
 ].join("|");
 
 /** A part of an error that passes as it is. It ends where a word can end. */
-export const knownForm = new RegExp(raw`(?:${[...causes, ...resources, ...fields, phrases].join("|")})(?=$|[\s:,;.)\]])`, "y");
+const formOf = (forms: readonly string[]) => new RegExp(raw`(?:${forms.join("|")})(?=$|[\s:,;.)\]])`, "y");
+
+export const knownForm = formOf([...causes, ...unmistakables, ...resources, ...fields, phrases]);
+
+/** A chart or a webhook words the rest as it likes. `Password "x": too short` would pass there for a resource and its name. */
+export const beforeOwnWords =
+  /(?<=execution error at \([^()\s]{1,500}\)|error calling (?:fail|required)|denied (?:the )?request):/;
+export const formInOwnWords = formOf([...unmistakables, phrases]);
 
 /** The words after which Helm, Go's templates or the API server print a value without quotes. */
 export const beforeBareValue = new RegExp(

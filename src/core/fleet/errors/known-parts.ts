@@ -1,4 +1,4 @@
-import { beforeBareValue, knownForm, knownStart, withheldMark } from "./known-forms.ts";
+import { beforeBareValue, beforeOwnWords, formInOwnWords, knownForm, knownStart, withheldMark } from "./known-forms.ts";
 import { knownWords } from "./known-words.ts";
 import { dumpMark } from "./without-dumps.ts";
 
@@ -13,7 +13,7 @@ const rule = /^(?:must|may|should|cannot) /;
 /** Kubernetes' examples and regular expression, which are longer than the rule that they explain. */
 const examples = / \(e\.g\. .{0,200}?regex used for validation is '[^']*'\)/g;
 /** Server-side apply finds an entry of a list by the values of its keys: `[port="http"]`. Only a name is a name. */
-const listKey = /(?<=[[,](?!name=|protocol=)\w{0,63}=)"(?:[^"\\]|\\.)*"/g;
+const listKey = /(?<=[[,](?!name=|protocol=)\w{0,63}=)(?:"(?:[^"\\]|\\.)*"|\d+(?=[,\]]))/g;
 const refusedValue = /(?:Invalid|Unsupported|Duplicate) value: "((?:[^"\\]|\\.)+)"/g;
 const sentenceWordsMin = 3;
 const readingsMax = 5;
@@ -38,9 +38,10 @@ export function knownParts(error: string): string {
 }
 
 function readOnce(text: string): string {
+  const ownWordsStart = beforeOwnWords.exec(text)?.index ?? text.length;
   let kept = "";
   for (let start = 0; start < text.length;) {
-    const { known, end } = readKnown(text, start);
+    const { known, end } = readKnown(text, start, ownWordsStart);
     kept += known;
     if (end === text.length) break;
     knownStart.lastIndex = end + 1;
@@ -66,7 +67,7 @@ function withoutRefusedNames(error: string): string {
 }
 
 /** Reads up to the first unknown part, which begins at `end`. */
-function readKnown(text: string, start: number): { readonly known: string; readonly end: number } {
+function readKnown(text: string, start: number, ownWordsStart: number): { readonly known: string; readonly end: number } {
   let known = "";
   let clause = "";
   let end = start;
@@ -78,7 +79,7 @@ function readKnown(text: string, start: number): { readonly known: string; reado
     return found;
   };
   while (end < text.length) {
-    const certain = take(clauseEnd) ?? take(knownForm);
+    const certain = take(clauseEnd) ?? take(end < ownWordsStart ? knownForm : formInOwnWords);
     if (certain !== undefined) {
       known += clause + certain;
       clause = "";

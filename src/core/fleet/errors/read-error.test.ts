@@ -33,6 +33,37 @@ test("a value of known words is withheld wherever a form says that it is a value
   for (const form of forms) expect(safeText(quotingErrors[form]?.text("default secret"), true)).not.toContain("default");
 });
 
+describe.each([
+  "execution error at (web/templates/cm.yaml:3:4)",
+  'template: web/templates/cm.yaml:3:4: executing "web/templates/cm.yaml" at <fail $text>: error calling fail',
+  'admission webhook "policy.example.com" denied the request',
+])("in the words after %s", (start) => {
+  test.each([
+    'Password "zq7": too short',
+    'credentials "zq7" not found',
+    "zq7: expected a number",
+    "zq7: Invalid value",
+    "the pin must be greater than 4711",
+    'unknown field "zq7"',
+  ])("a value does not pass for a name, a field or a limit: %s", (words) => {
+    const read = safeText(`${start}: ${words}`, true);
+    expect(read).toContain(start);
+    expect(read).not.toMatch(/zq7|4711/);
+  });
+
+  test("a field's whole path stays", () => {
+    expect(safeText(`${start}: spec.size: Invalid value: "zq7": must be set`, true)).toBe(
+      `${start}: spec.size: Invalid value: "[withheld]": must be set`,
+    );
+  });
+});
+
+test("a number that is the key of a list's entry is withheld", () => {
+  expect(safeText('.spec.ports[port=4711,protocol="TCP"].name: expected string', true)).toBe(
+    '.spec.ports[port=[withheld],protocol="TCP"].name: expected string',
+  );
+});
+
 test("no random value passes in any form, and a second reading changes nothing", () => {
   const forms = fc.constantFrom(...Object.values({ ...quotingErrors, ...dumpingErrors }));
   const middle = fc.string({ unit: fc.constantFrom(..."\"'`\\{}[]():,;. \n-/=1a".split(""), "must ", "value") });
@@ -95,6 +126,13 @@ describe("where no Secret is involved", () => {
       "failed to fetch https://blob.example.com/c.tgz?sv=1&sig=abc%3D: 403",
       "failed to fetch https://blob.example.com/c.tgz: 403",
     ],
+    ["fetch s3.example.com/c.tgz?X-Amz-Signature=abc failed", "fetch s3.example.com/c.tgz failed"],
+    ['Get "/c.tgz?sig=abc": EOF', 'Get "/c.tgz": EOF'],
+    ["git@example.com:acme/shop?sshkey=abc", "git@example.com:acme/shop"],
+    ["authorization: bearer abc123def456", "authorization: bearer ***"],
+    ["User=a;Password=abc;AccountKey=abc==", "User=a;Password=***;AccountKey=***"],
+    ["bad object {'data': {'a': 'abc'}}: refused", "bad object {…}: refused"],
+    ["got apiVersion: v1\r\ndata:\r\n  a: abc\r\n", "got {…}"],
     ["cloning https://bot:pw@example.com/shop", "cloning https://example.com/shop"],
     [`bad credentials ghp_${"a".repeat(36)}`, "bad credentials ***"],
     [`refused: glpat-${"a".repeat(20)}`, "refused: ***"],
@@ -103,7 +141,7 @@ describe("where no Secret is involved", () => {
     ["dial host=db password=abc port=5432", "dial host=db password=*** port=5432"],
     ["key -----BEGIN PRIVATE KEY-----\nabc\n-----END PRIVATE KEY----- is bad", "key *** is bad"],
     ["post https://hooks.slack.com/services/T0/B0/abc failed", "post https://hooks.slack.com/*** failed"],
-  ])("a token is dropped: %s", (error, read) => {
+  ])("a token or a dump is dropped: %s", (error, read) => {
     expect(safeText(error, false)).toBe(read);
   });
 

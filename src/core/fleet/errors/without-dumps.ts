@@ -9,6 +9,8 @@ const dumpStart = new RegExp(
   [
     // JSON, also within a quoted text.
     String.raw`\[?\{\s{0,99}\\{0,15}"[^"\n]{0,253}"\s{0,9}:`,
+    // Python's dictionaries, which webhooks print.
+    String.raw`\[?\{'[^'\n]{0,253}':`,
     // Go's maps, with their type and without.
     String.raw`(?<![\w.\]])(?:${mapType.source}|\[?map\[(?=[^\]:\n]{1,253}:))`,
     // Go's structs, with their type and without.
@@ -22,7 +24,7 @@ const plainValue = /&?(?:value\.valueUnstructured|intstr\.IntOrString)\{[^{}[\]]
 
 /** YAML has no closing bracket. A manifest, or the values that Fleet has rendered, reach to the parser's error or to the end. */
 const yamlDump =
-  /(?:(?<=as helm values: )|(?<=^|\s)(?=(?:apiVersion: [\w./-]+|kind: [A-Z]\w+|(?:stringD|d)ata:)(?:\n|\\n)))[^]*?(?=, error (?:converting YAML|unmarshaling JSON)|, yaml: |$)/;
+  /(?:(?<=as helm values: )|(?<=^|\s)(?=(?:apiVersion: [\w./-]+|kind: [A-Z]\w+|(?:stringD|d)ata:)(?:\r?\n|(?:\\r)?\\n)))[^]*?(?=, error (?:converting YAML|unmarshaling JSON)|, yaml: |$)/;
 
 /** Kubernetes ends the refusal to change a Pod or a claim with a diff of the live spec. */
 const diff = /\n(?:[ \u00a0]{0,9}&?[a-z]{1,30}\.[A-Z]\w{1,63}\{\n|@@ -\d)[^]*/;

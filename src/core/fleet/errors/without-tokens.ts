@@ -1,8 +1,11 @@
 import { withoutCredentials } from "../without-credentials.ts";
 
-/** A signed URL has its signature in the query, under a name that each cloud chooses. Only git's own query stays. */
+/**
+ * A signed URL has its signature in the query, under a name that each cloud chooses. An error may print it without its scheme or its
+ * host. Only git's own query stays.
+ */
 const query =
-  /(\b[a-z][a-z0-9+]{1,15}:\/\/[^\s"'<>?\\]{1,2000})\?(?!service=git-upload-pack(?![^\s"'<>\\:]))[^\s"<>\\]*(?:\\u0026[^\s"<>\\]*)*(?<![:,;.)'])/gi;
+  /(\b[a-z][a-z0-9+]{1,15}:\/\/[^\s"'<>?\\]{1,2000}|[\w/](?=\?[\w.-]{1,63}=))\?(?!service=git-upload-pack(?![^\s"'<>\\:]))[^\s"<>\\]*(?:\\u0026[^\s"<>\\]*)*(?<![:,;.)'])/gi;
 
 /** The path of a chat's webhook is its password. */
 const webhookPath =
@@ -21,7 +24,7 @@ const prefixedToken = new RegExp(
 
 /** A credential after its scheme or its name. After a scheme, a plain word is prose: "Basic authentication is off". */
 const namedToken =
-  /(\b(?:Bearer|Basic|[Tt]oken) )(?![A-Za-z][a-z]*(?:-[a-z]+)*(?![\w~+/=-]))[\w.~+/=-]{8,}|((?:password|passwd|token|secret|api[-_]?key|access[-_]?key|PASSWORD|TOKEN|SECRET|KEY)=|(?:PRIVATE-TOKEN|Private-Token|X-Api-Key): )[^\s"'&,;\\]+/g;
+  /(\b(?:[Bb]earer|Basic|[Tt]oken) )(?![A-Za-z][a-z]*(?:-[a-z]+)*(?![\w~+/=-]))[\w.~+/=-]{8,}|((?:[Pp]assw(?:or)?d|[Tt]oken|[Ss]ecret|(?:[Aa]pi|[Aa]ccess|Account)[-_]?[Kk]ey|PASSWORD|TOKEN|SECRET|KEY)=|(?:PRIVATE-TOKEN|Private-Token|X-Api-Key): )[^\s"'&,;\\]+/g;
 
 const pemBlock = /-----BEGIN [A-Z ]{1,40}-----[^]*?(?:-----END [A-Z ]{1,40}-----|$)/g;
 
