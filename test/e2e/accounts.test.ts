@@ -70,15 +70,17 @@ async function condition(name: string, type: "Ready" | "Delivering"): Promise<st
   return found === undefined ? "" : `${found["status"]} ${found["reason"]}: ${found["message"]}`;
 }
 
+type Outcome = Parameters<PlayedFleet["commit"]>[1];
+
 /** Adds a GitRepo for acme/<name> on the second GitHub. Returns a function that pushes to it. */
-async function gitRepoOnGhes(name: string): Promise<(...outcome: [Parameters<PlayedFleet["commit"]>[1]?]) => Promise<string>> {
+async function gitRepoOnGhes(name: string, first?: Outcome): Promise<(outcome?: Outcome) => Promise<string>> {
   const repo = `https://localhost/acme/${name}.git`;
-  const push = async (outcome?: Parameters<PlayedFleet["commit"]>[1]) => {
+  const push = async (outcome?: Outcome) => {
     const sha = await fleet.commit(name, outcome);
     fleet.mirror(name, repo);
     return sha;
   };
-  await push();
+  await push(first);
   await ghes.createRepository(`acme/${name}`, { history: stage.github.repository(`acme/${name}`).history });
   fleet.addGitRepo(name, repo);
   return push;
@@ -93,7 +95,8 @@ const writesTo = (world: GitHubWorld, name: string) =>
   world.requests.filter((it) => it.method === "POST" && it.path.includes(`/acme/${name}/`)).length;
 
 test("a GHES with a token: a late Secret is waited for, and a changed token is used, also for the closing status", async () => {
-  const push = await gitRepoOnGhes("shop");
+  // The first rollout does not end, because a GitRepo that is deployed at first sight is not reported.
+  const push = await gitRepoOnGhes("shop", { kind: "neverReady", message: "no pods" });
   await notify("shop", [
     { name: "status", github: { commitStatus: {}, ...byToken("shop") } },
     { name: "pr", github: { pullRequestComment: {}, ...byToken("shop") } },
