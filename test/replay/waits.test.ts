@@ -13,7 +13,7 @@ test("sts: the fix of a StatefulSet says that it waits behind the broken Pod, an
   expect(statusesOf(played, "ddf7c00")).toEqual([
     "Waiting for Fleet to apply this commit",
     `0/1 clusters ready, 1 updating: stg: sts-app: ${advice}`,
-    `1/1 clusters failed: stg: sts-app: not ready since 04:31 UTC: ${advice}`,
+    "Failing since 04:29 UTC on 26 Dec, before this commit: stg: sts-app: not ready: … the fix may wait behind a broken Pod; delete the Pod",
     "Deployed to 1/1 clusters",
   ]);
   expect(statusesOf(played, "b4f5e47")).toContain(

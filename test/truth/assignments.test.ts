@@ -69,7 +69,7 @@ describe.each([false, true])("a failure from before the commit (restart: %s)", (
   test.each(["c0", "c1"])("does not excuse the commit's own failure on %s", (name) => {
     const { fleet } = broken(hourMs);
     fleet.push("third", [name]);
-    fleet.fail(name);
+    fleet.fail(name, "another error");
     const { failure } = fleet.pass(3 * minuteMs);
     expect([failure?.clusters[0]?.cluster, failure?.standingSinceMs]).toEqual([name, undefined]);
   });

@@ -62,6 +62,7 @@ export function projectBundleDeployment(
     resourceMessage: nonReadyMessage(nonReady, source) || modifiedMessage(listOf(status["modifiedStatus"]).map(objectOf), source),
     resourceError: nonReady.some(hasFailed),
     shard: metadata.shard,
+    ...(nonReady.length > 1 && { otherUnreadyCount: nonReady.length - 1 }),
     ...(isOfHelmOp ? clusterVersionOf(spec) : stagedVersionOf(spec)),
     ...(flagOf(objectOf(spec["options"])["keepResources"]) && { keepsResources: true }),
   };

@@ -157,6 +157,8 @@ export interface BundleDeploymentRecord {
   readonly resourceMessage: ErrorText;
   /** True if a `nonReadyStatus[].summary.error` is set: failed, not progressing. */
   readonly resourceError: boolean;
+  /** The entries of `status.nonReadyStatus` beside the one in `resourceMessage`; absent if there are none. */
+  readonly otherUnreadyCount?: number;
   readonly shard: string;
 }
 

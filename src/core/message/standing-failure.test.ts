@@ -17,6 +17,11 @@ test.each<[SampleChanges, string]>([
   [{ rollout: { failure, changed: false } }, `4f2a91c: No changes; failing ${since}: c1, c7: no image`],
   [{ rollout: { failure } }, `4f2a91c: Change deployed; other parts failing ${since}: c1, c7: no image`],
   [{ rollout: { failure: { ...failure, holdsChangeBack: true } } }, `4f2a91c: Held back; failing ${since}: c1, c7: no image`],
+  [{ rollout: { failure: { ...failure, hasOpenChange: true } } }, `4f2a91c: Failing ${since}: c1, c7: no image`],
+  [
+    { rollout: { failure: { ...failure, beganLater: true } } },
+    "4f2a91c: No changes; failing since 12:03 UTC on 22 Nov: c1, c7: no image",
+  ],
   [{ rollout: { failure: { ...failure, kind: "job" }, applied: false } }, `4f2a91c: Failing ${since}: no image`],
   [{ rollout: { failure }, blamed: [causeCommit] }, "bbbbbbb failed: 2/40 clusters failed: c1, c7: no image"],
 ])("the event of a standing failure says whose it is, and since when (%#)", (changes, summary) => {

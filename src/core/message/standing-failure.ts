@@ -2,12 +2,13 @@ import type { Message } from "./message.ts";
 import type { Sentence } from "./sentence.ts";
 import { dayMinute } from "./names.ts";
 
-/** `No changes; failing since 12:03 UTC on 23 Nov, before this commit`. "" unless the failure is older than the commit. */
+/** `No changes; failing since 12:03 UTC on 23 Nov, before this commit`. "" if the failure is the commit's own. */
 export function standingOpening({ rollout: { failure, changed, applied }, blamed }: Message): string {
   if (failure?.standingSinceMs === undefined) return "";
-  const since = `since ${dayMinute(failure.standingSinceMs)}, before this commit`;
+  const since = `since ${dayMinute(failure.standingSinceMs)}${failure.beganLater === true ? "" : ", before this commit"}`;
+  if (failure.beganLater === true && failure.hasOpenChange !== true) return `No changes; failing ${since}`;
   // While Fleet cannot apply the repository, nothing is known of the commit's own changes.
-  if (!applied || failure.kind === "bundle" || blamed !== undefined) return `Failing ${since}`;
+  if (!applied || failure.kind === "bundle" || failure.hasOpenChange === true || blamed !== undefined) return `Failing ${since}`;
   if (failure.holdsChangeBack === true) return `Held back; failing ${since}`;
   return changed ? `Change deployed; other parts failing ${since}` : `No changes; failing ${since}`;
 }

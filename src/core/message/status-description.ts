@@ -41,7 +41,7 @@ export function statusDescription(message: Message): CommitState {
         ),
       );
     case "GitRepoDegraded":
-      return commitState("failure", degradedSentence(rollout));
+      return commitState("failure", withoutBlame(message, degradedSentence(rollout)));
     case "GitRepoRolledBack":
       return commitState("failure", { opening: rolledBack(message) });
     case "BundleDeployed":

@@ -14,7 +14,7 @@ test.each<[string, Some, wanted: string, given: string, isProgress: boolean, Som
   ["the object is new", { wantedId: null, givenId: null }, "1", "1", true, { changedBy: "b", hasMoved: false }],
 ])("%s", (_name, before, wantedId, givenId, isProgress, after) => {
   const assignment = { ...newAssignment(), wantedId: "1", givenId: "1", changedBy: "a", hasRun: true, ...before };
-  expect(reassign(assignment, { wantedId, givenId, key: "key" }, { changedBy: "b", isCurrent: true })).toBe(isProgress);
+  expect(reassign(assignment, { wantedId, givenId, key: "key" }, { changedBy: "b", isCurrent: true, now: 0 })).toBe(isProgress);
   expect(assignment).toMatchObject({ ...after, wantedId, givenId });
 });
 

@@ -2,6 +2,7 @@ import type { BundleDeploymentRecord } from "../fleet/record.ts";
 import { clusterKeyOf } from "../fleet/record-key.ts";
 import type { Withheld } from "../fleet/withheld.ts";
 import { limits } from "../limits.ts";
+import { type EarlierTrouble, type Symptom, afterSymptom, beforeNewWork } from "./earlier-trouble.ts";
 import { type Finding, type Health, type Trouble, awaitFirstOk, follow, newHealth } from "./health.ts";
 import { reasonCodes } from "./reason-codes.ts";
 
@@ -23,8 +24,16 @@ interface Fields {
   readonly health: Health;
   /** The commit that last changed the wanted id; "" if that change ran before the rollout began. */
   changedBy: string;
-  /** True once the wanted id has run well for more than a moment. Later problems are not the fault of `changedBy`. */
+  /** True once the wanted id has run well for more than a moment. The next rollout then closes the change. */
   hasRun: boolean;
+  /** The commit that brought the given id, also after its change was closed; "" if no commit is known to have. */
+  givenBy: string;
+  /** Orders the values of `givenBy` in storage, which keeps only the newest. */
+  givenOrder: number;
+  /** The last problem that was reported about the given id; null once it has run well for more than a moment. */
+  symptom: Symptom | null;
+  /** The trouble from before the given id, until that has run well. */
+  earlier: EarlierTrouble | null;
   /** Since when the object has the rollout's commit as its label; Infinity if it has not. Until then the wanted id is old. */
   labelledMs: number;
   /**
@@ -53,7 +62,7 @@ export interface TroubleRow {
 }
 
 /** What an earlier process knew about an object. */
-export interface Recalled extends Pick<Assignment, "changedBy" | "staged" | "hasRun"> {
+export interface Recalled extends Pick<Assignment, "changedBy" | "staged" | "hasRun" | "givenBy" | "givenOrder" | "earlier"> {
   readonly trouble: Trouble | undefined;
 }
 
@@ -66,6 +75,10 @@ export function newAssignment(): Assignment {
     health: newHealth(),
     changedBy: "",
     hasRun: false,
+    givenBy: "",
+    givenOrder: 0,
+    symptom: null,
+    earlier: null,
     labelledMs: Infinity,
     staged: "no",
     hasMoved: false,
@@ -91,15 +104,25 @@ export function recall(assignment: Fields, known: Ids & Partial<Omit<Recalled, "
 export function reassign(
   assignment: Fields,
   ids: Ids,
-  { changedBy, isCurrent }: { changedBy: string; isCurrent: boolean },
+  { changedBy, isCurrent, now }: { changedBy: string; isCurrent: boolean; now: number },
 ): boolean {
+  const isNewWork = assignment.givenId !== ids.givenId;
+  if (isNewWork) {
+    assignment.earlier = beforeNewWork(assignment, causeOf(assignment), now);
+    assignment.symptom = null;
+  }
+  const stagedBy = assignment.changedBy;
   if (assignment.wantedId !== ids.wantedId) {
     const isTakenBack = assignment.givenId === ids.wantedId;
     assignment.changedBy = isTakenBack ? "" : changedBy;
     assignment.hasRun = false;
     if (isCurrent && !isTakenBack) assignment.staged = assignment.labelledMs === Infinity ? "withLabel" : "later";
   }
-  const isProgress = assignment.givenId !== ids.givenId && !assignment.hasMoved;
+  if (isNewWork) {
+    assignment.givenBy = ids.givenId === ids.wantedId ? assignment.changedBy : stagedBy;
+    assignment.givenOrder = now;
+  }
+  const isProgress = isNewWork && !assignment.hasMoved;
   if (isProgress) {
     awaitFirstOk(assignment.health);
     assignment.hasMoved = assignment.givenId !== null;
@@ -108,9 +131,23 @@ export function reassign(
   return isProgress;
 }
 
+/** The commit that answers for what the cluster was given. For an object that was there at first sight, only `changedBy` names one. */
+export function causeOf({ givenBy, changedBy, wantedId, givenId }: Assignment): string {
+  return givenBy || (wantedId === givenId ? changedBy : "");
+}
+
 /** Notes that the wanted id has run. This comes before the other transitions, which lose the time for which it was sound. */
 export function noteRun(assignment: Fields, now: number): void {
-  assignment.hasRun ||= now - assignment.health.soundMs >= limits.steadyMinMs;
+  if (now - assignment.health.soundMs < limits.steadyMinMs) return;
+  assignment.hasRun = true;
+  assignment.symptom = null;
+  assignment.earlier = null;
+}
+
+/** Notes what the object reports, even if that may still be about its former work. */
+export function noteSymptom(assignment: Fields, symptom: Symptom | null): void {
+  assignment.earlier = afterSymptom(assignment.earlier, symptom);
+  assignment.symptom = symptom ?? assignment.symptom;
 }
 
 /** Notes the agent's report, and returns true if it is a new one. `errorKey` stays when the error ends. */
@@ -162,6 +199,7 @@ export function carryOver(assignment: Fields, { from, to, isConfirmed, isRepeat,
   const isAhead = changedBy === to && to !== from;
   const cameBefore = isRepeat && assignment.staged === "no";
   const mayBeNext = changedBy === from ? !isConfirmed && !cameBefore : changedBy === "" && isUnseen;
+  if (mayBeNext && changedBy !== "" && assignment.givenBy === changedBy) assignment.givenBy = to;
   if (mayBeNext) assignment.changedBy = to;
   else if (changedBy !== to && (hasRun || health.soundMs !== Infinity)) assignment.changedBy = "";
   if (mayBeNext && to === from) assignment.staged = "unconfirmed";

@@ -1,15 +1,16 @@
 import { rewordForHelmOp } from "../fleet/helm-op.ts";
 import { limits } from "../limits.ts";
 import type { Alarm } from "./alarm.ts";
+import { blameOf, standingOf } from "./blame.ts";
 import { type Findings, bundlesWithError } from "./find-reasons.ts";
 import { healthMessage } from "./health.ts";
 import { isUnreadable, jobFailure } from "./job-failure.ts";
-import type { JudgedDeployment } from "./judged.ts";
 import { graceEndMs } from "./verdict-of.ts";
 import type { Scope } from "./scope.ts";
 import { overdueSentence } from "./reason-sentence.ts";
 import { reasonCodes } from "./reason-codes.ts";
 import type { Failure, Reason } from "./rollout.ts";
+import { laterFailure } from "./standing-failure.ts";
 import type { Tally } from "./tally-clusters.ts";
 import { reasonsOf } from "./waits.ts";
 
@@ -39,34 +40,30 @@ function failedJob(scope: Scope, { ofRollout }: Findings, alarm: Alarm): Failure
   return jobFailure(scope, failed);
 }
 
-function clusterFailure(scope: Scope, { failing }: Tally): Failure | null {
+function clusterFailure(scope: Scope, tally: Tally): Failure | null {
+  const { failing } = tally;
   const own = failing.filter((it) => it.standingSinceMs === Infinity);
   const ordered = [...own, ...failing.filter((it) => it.standingSinceMs !== Infinity)];
   const reason = ordered[0]?.reason ?? null;
   if (reason === null) return null;
-  const standing = own.length === 0 ? standingOf(failing) : {};
+  const standing = own.length === 0 ? standingOf(failing, scope.memory) : laterFailure(tally, scope.memory);
   if ((own.length === 0 ? failing : own).every((it) => it.verdict.isOverdue))
     return { ...deadlineFailure(scope, reason), ...standing };
   const clusters = ordered
     .filter((it) => !it.verdict.isOverdue)
     .slice(0, limits.listedClustersMax)
-    .map(({ cluster, deployment, assignment: { health }, reason: own }) => ({
+    .map(({ cluster, deployment, assignment: { health }, reason: own, standingSinceMs }) => ({
       cluster,
       bundle: deployment.bundleName,
-      message: healthMessage({ ...health, message: own?.message ?? health.message }),
+      message: healthMessage({
+        ...health,
+        message: own?.message ?? health.message,
+        brokenMs: Math.min(health.brokenMs, standingSinceMs),
+      }),
     }));
   const message = clusters.find((it) => it.message !== "")?.message ?? "";
   const isOnlyModified = failing.every(({ assignment: { health } }) => health.code === "Modified" && health.soundMs !== Infinity);
   return { kind: "cluster", message, clusters, ...standing, ...(isOnlyModified && { isOnlyModified }) };
-}
-
-/** The oldest problem gives the time. The newest gives the cause, because the older ones have been reported. */
-function standingOf(
-  failing: readonly Pick<JudgedDeployment, "standingSinceMs" | "changedBy">[],
-): Pick<Failure, "standingSinceMs" | "causeCommit"> {
-  const sorted = failing.toSorted((one, other) => one.standingSinceMs - other.standingSinceMs);
-  const causeCommit = sorted.findLast((it) => it.changedBy !== "")?.changedBy;
-  return { standingSinceMs: sorted[0]?.standingSinceMs ?? 0, ...(causeCommit !== undefined && { causeCommit }) };
 }
 
 function deadlineFailure({ view }: Scope, reason: Reason): Failure {
@@ -82,12 +79,13 @@ function refusal({ timing }: Scope, { ofRollout }: Findings, alarm: Alarm): Fail
 
 /** A bundle's error gets the grace too: an error from before the commit can stay for a while if the controller is down. */
 function bundleFailures({ view, memory, timing }: Scope, alarm: Alarm): readonly Failure[] {
-  return [...memory.bundles].flatMap(([uid, { health, labelledMs, changedBy }]): Failure[] => {
+  return [...memory.bundles].flatMap(([uid, assignment]): Failure[] => {
+    const { health, labelledMs, changedBy } = assignment;
     const { code, errorMs, message } = health;
     if (code !== "BundleError" || labelledMs === Infinity || !alarm.passed(graceEndMs(health, errorMs, { timing, memory })))
       return [];
-    const isStanding = changedBy !== memory.key?.commit && errorMs < memory.commitMs;
-    const standing = isStanding ? standingOf([{ standingSinceMs: errorMs, changedBy }]) : {};
+    const blame = blameOf(assignment, { changedBy, sinceMs: errorMs }, memory);
+    const standing = blame.standingSinceMs === Infinity ? {} : standingOf([{ ...blame, changedBy }], memory);
     return [{ kind: "bundle", message: `${view.bundles.get(uid)?.name}: ${message}`, clusters: [], ...standing }];
   });
 }

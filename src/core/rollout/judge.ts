@@ -58,9 +58,10 @@ function judgeScope(scope: Scope, tally: Tally, alarm: Alarm): Judgement {
   const { view, memory, timing, target } = scope;
   const findings = findReasons(scope, tally, alarm.now);
   const found = findFailure(scope, { tally, findings }, alarm);
-  const isStanding = found?.standingSinceMs !== undefined;
+  // A change that did not mend the failure has had its own grace, and a failure that began later has no change to wait for.
+  const isFound = found?.standingSinceMs !== undefined && found.hasOpenChange !== true && found.beganLater !== true;
   const { failure, isConfirming } =
-    isStanding && found.kind !== "job"
+    isFound && found.kind !== "job"
       ? afterOwnChanges({ scope, tally, findings }, found, alarm)
       : { failure: found, isConfirming: false };
   const change = withUnappliedChange(tally.change, found, scope);

@@ -2,6 +2,7 @@ import type { BundleDeploymentRecord } from "../fleet/record.ts";
 import { clusterKeyOf } from "../fleet/record-key.ts";
 import type { Alarm } from "./alarm.ts";
 import type { Assignment } from "./assignment.ts";
+import { type Blame, blameOf } from "./blame.ts";
 import type { Reason } from "./rollout.ts";
 import type { Scope } from "./scope.ts";
 import { type Verdict, updating, verdictOf } from "./verdict-of.ts";
@@ -34,13 +35,11 @@ export interface Wait {
 }
 
 /** The usual case: the BundleDeployment exists, and its cluster belongs to the scope. */
-export interface JudgedDeployment extends Judged {
+export interface JudgedDeployment extends Judged, Blame {
   readonly deployment: BundleDeploymentRecord;
   readonly assignment: Assignment;
   /** The commit whose change is open here, also if Fleet still withholds it; "" if there is none. */
   readonly changedBy: string;
-  /** Since when its problem lasts, if that began before the commit and the commit did not touch it; otherwise Infinity. */
-  readonly standingSinceMs: number;
 }
 
 /** A BundleDeployment that Fleet has not made yet, or whose Cluster was not seen yet. */
@@ -73,8 +72,7 @@ export function judgeDeployment(
   const verdict = verdictOf({ health, cluster: record, scope }, alarm);
   const changedBy = changingCommit(scope, assignment, bundle);
   const sinceMs = health.errorMs === Infinity ? Math.max(health.brokenMs, backMs) : health.errorMs;
-  const isStanding = verdict.status !== "ready" && changedBy !== memory.key?.commit && sinceMs < memory.commitMs;
-  const standingSinceMs = isStanding ? sinceMs : Infinity;
+  const blame = blameOf(assignment, { changedBy, sinceMs: verdict.status === "ready" ? Infinity : sinceMs }, memory);
   let reason: Reason | null = null;
   if (labelledMs === Infinity) reason = { bundle, cluster, message: "", code: "ClusterCommit", sinceMs: memory.startedMs };
   // The last message of an offline agent may be out of date.
@@ -82,7 +80,7 @@ export function judgeDeployment(
   else if (verdict.status !== "ready" && health.code !== null)
     reason = { bundle, cluster, message: health.errorMessage || health.message, code: health.code, sinceMs: health.codeMs };
   reason &&= explainWait(reason, { deployment, assignment, verdict, lastSeenMs });
-  return { cluster, clusterId, labelledMs, verdict, reason, waitsFor: null, deployment, assignment, changedBy, standingSinceMs };
+  return { cluster, clusterId, labelledMs, verdict, reason, waitsFor: null, deployment, assignment, changedBy, ...blame };
 }
 
 /**

@@ -44,6 +44,8 @@ interface Fields {
   readonly removed: { readonly clusters: Map<string, Place>; readonly bundles: Set<string> };
   /** True if something changed, but a restart has lost on which clusters. */
   isChangedEverywhere: boolean;
+  /** True once an object has vanished while this process watched, or since the last one stored the memory. */
+  hasLostObjects: boolean;
   /** The commit before this one, if its Job may have cloned this one; else "". See `Rollout.mayHaveComeEarlier`. */
   unconfirmedCommit: string;
   /** The first of the Jobs that failed alike before this rollout; null if the last Job succeeded. */
@@ -130,6 +132,7 @@ export function newMemory(rule: ReadyRule = readyRule): RolloutMemory {
     commitMs: Infinity,
     removed: { clusters: new Map(), bundles: new Set() },
     isChangedEverywhere: false,
+    hasLostObjects: false,
     unconfirmedCommit: "",
     failedJob: null,
     progressMs: 0,
@@ -181,8 +184,8 @@ export function beginAttempt(
  * all count as changed. A rollout that was not stuck has no stored time of progress, and gets its full deadline again.
  */
 export function forgetRecalled(memory: Fields, now: number): void {
-  const hasLostObjects = memory.recalled.assignments.size > memory.bundles.size + memory.deployments.size;
-  memory.isChangedEverywhere ||= hasLostObjects && !memory.hasMetRule;
+  memory.hasLostObjects = memory.recalled.assignments.size > memory.bundles.size + memory.deployments.size;
+  memory.isChangedEverywhere ||= memory.hasLostObjects && !memory.hasMetRule;
   if (memory.progressMs === Infinity) memory.progressMs = now;
   memory.recalled = nothingRecalled;
 }
@@ -259,6 +262,7 @@ export function forgetObject(memory: Fields, uid: string): void {
   const place = deployments.get(uid)?.place;
   if (place === undefined) return;
   deployments.delete(uid);
+  memory.hasLostObjects = true;
   memory.unanswered.delete(uid);
   if (!memory.hasAllDeployments) memory.countedMs = Infinity;
   if (memory.hasMetRule) return;

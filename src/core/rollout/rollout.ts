@@ -36,10 +36,17 @@ export interface Failure {
   readonly message: string;
   /** At most `limits.listedClustersMax` entries, sorted by name; `clusters.failed` has the count. */
   readonly clusters: readonly ClusterFailure[];
-  /** Set if all that fails began to fail before this commit, and the commit did not touch it: the time when it began. */
+  /**
+   * Set if nothing that fails is this commit's doing: the time when the trouble began. That was before the commit, which left it
+   * alone or did not mend it, or else the commit changed nothing.
+   */
   readonly standingSinceMs?: number;
-  /** With `standingSinceMs`: the earlier commit whose change never ran, if there is one. */
+  /** With `standingSinceMs`: the commit that had last changed what fails when the trouble began, if that is known. */
   readonly causeCommit?: string;
+  /** With `standingSinceMs`: set if the trouble began after this commit had arrived. */
+  readonly beganLater?: true;
+  /** With `standingSinceMs`: set if the commit's own change does not run well: it is in what fails, or still on its way. */
+  readonly hasOpenChange?: true;
   /** With `standingSinceMs`: set if Fleet keeps the commit's own change from some clusters because of this failure. */
   readonly holdsChangeBack?: true;
   /** Set if nothing is wrong with the failed clusters but live resources that differ from the commit. */

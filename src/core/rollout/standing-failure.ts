@@ -1,6 +1,8 @@
 import type { Alarm } from "./alarm.ts";
+import { type Blame, type Standing, closedCause, standingOf } from "./blame.ts";
 import { type Findings, bundlesWithError } from "./find-reasons.ts";
 import { type JudgedDeployment, isLabelled, okMsOf } from "./judged.ts";
+import type { RolloutMemory } from "./memory.ts";
 import type { Failure } from "./rollout.ts";
 import type { Scope } from "./scope.ts";
 import type { Tally } from "./tally-clusters.ts";
@@ -34,11 +36,10 @@ export function afterOwnChanges(
     return { failure: mayRun.length < own.length ? { ...standing, holdsChangeBack: true } : standing, isConfirming: false };
   // The commit's own changes can wait for days (a pause, an offline cluster). A failure that nobody has heard of must not.
   const isUnheard = tally.failing.length > 0 && tally.failing.every((it) => it.verdict.failedMs > memory.commitMs);
-  if (isUnheard && alarm.passed(memory.commitMs + timing.notReadyDeadlineMs)) {
-    const { kind, message, clusters } = standing;
-    return { failure: { kind, message, clusters }, isConfirming: false };
-  }
-  return { failure: null, isConfirming: isHandedOver && settledMs !== Infinity };
+  // The settle time is no such wait. It begins anew after a restart, which must not change what the failure says.
+  const isConfirming = isHandedOver && settledMs !== Infinity;
+  const isDue = isUnheard && !isConfirming && alarm.passed(memory.commitMs + timing.notReadyDeadlineMs);
+  return { failure: isDue ? { ...standing, hasOpenChange: true } : null, isConfirming };
 }
 
 /** The commit's work on the failed bundles, in any target. Until it ends, the commit may be a fix that is still on its way. */
@@ -54,4 +55,24 @@ function workAhead(
 
 function isWithheldBy({ waitsFor, deployment }: JudgedDeployment, failedBundles: ReadonlySet<string>): boolean {
   return waitsFor !== null && failedBundles.has(deployment.bundleName);
+}
+
+/**
+ * Clears a commit that changed nothing of trouble that began after it arrived. A commit that changed anything is not cleared,
+ * because one bundle can break another. Nor is one that stands in for a change that has not run yet. Drift has words of its own.
+ */
+export function laterFailure({ failing, judged, change }: Tally, memory: RolloutMemory): Standing {
+  if (change !== "none" || judged.some((it) => it.labelledMs === Infinity)) return {};
+  const later = failing.filter((it) => it.standingSinceMs === Infinity);
+  if (later.some((it) => it.changedBy !== "") || later.every((it) => it.assignment.health.code === "Modified")) return {};
+  return standingOf(
+    failing.map((it) => (it.standingSinceMs === Infinity ? { ...it, ...laterBlame(it, memory) } : it)),
+    memory,
+  );
+}
+
+function laterBlame({ assignment }: JudgedDeployment, { key, commitMs }: RolloutMemory): Blame {
+  const { errorMs, brokenMs } = assignment.health;
+  const standingSinceMs = Math.max(errorMs === Infinity ? brokenMs : errorMs, commitMs);
+  return { standingSinceMs, causeCommit: closedCause(assignment, key?.commit) };
 }

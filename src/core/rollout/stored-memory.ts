@@ -73,7 +73,7 @@ export function storeMemory(memory: RolloutMemory): { readonly text: string; rea
     branch: memory.followed.branch,
     revision: memory.followed.revision,
     startedMs: memory.startedMs,
-    changed: everywhere || clusters.size > 0 || assignments.commits.some((it) => it !== ""),
+    changed: everywhere || clusters.size > 0 || hasOpenChange(memory),
     held: memory.hasMetRule,
     job: job.outcome,
     jobMessage: job.message.slice(0, storedMessageMax),
@@ -97,6 +97,10 @@ export function storeMemory(memory: RolloutMemory): { readonly text: string; rea
     troubles: {},
   };
   return { text: JSON.stringify(value), changesMs: alarm.nextMs };
+}
+
+function hasOpenChange({ bundles, deployments }: RolloutMemory): boolean {
+  return [...bundles.values(), ...deployments.values()].some((it) => it.changedBy !== "");
 }
 
 /** null if the text is not a stored memory: the rollout then counts as seen for the first time. */

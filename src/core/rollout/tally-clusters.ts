@@ -122,10 +122,11 @@ function failingOf(judged: readonly JudgedDeployment[], { scope, alarm }: Counte
   const failsAlike = (it: JudgedDeployment) =>
     isUnready(it) && unready.has(it.deployment.bundleName) && alarm.passed(it.assignment.health.brokenMs + longMs);
   // An old failure does not take the grace from the commit's own work.
-  const isOnlyStanding = failed.every((it) => it.standingSinceMs !== Infinity);
+  const isLeftAlone = (it: JudgedDeployment) => it.standingSinceMs !== Infinity && it.changedBy !== scope.memory.key?.commit;
+  const isOnlyStanding = failed.every(isLeftAlone);
   const alike = judged
     .filter(isLabelled)
-    .filter((it) => it.verdict.status === "updating" && (!isOnlyStanding || it.standingSinceMs !== Infinity))
+    .filter((it) => it.verdict.status === "updating" && (!isOnlyStanding || isLeftAlone(it)))
     .filter((it) => it.verdict.showsError || failsAlike(it));
   return [...failed, ...alike].sort(
     (one, other) =>

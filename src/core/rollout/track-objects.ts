@@ -7,6 +7,7 @@ import {
   newAssignment,
   noteReport,
   noteRun,
+  noteSymptom,
   observe,
   reachOf,
   reassign,
@@ -14,6 +15,7 @@ import {
   withoutOutdatedId,
 } from "./assignment.ts";
 import { firstBroken } from "./clause.ts";
+import { symptomOf } from "./earlier-trouble.ts";
 import { type Trouble, backdate } from "./health.ts";
 import { isOnlyModified } from "./is-deployed-on-cluster.ts";
 import { isPermanent } from "./is-permanent.ts";
@@ -65,6 +67,7 @@ function followBundle(pass: Pass, bundle: BundleRecord): void {
   const { isNewWork, trouble } = assign(pass, assignment, { uid, name, wantedId: generation, givenId: generation, label });
   const { health } = assignment;
   const found = firstBroken(memory.rule.bundle, { bundle, commit: label });
+  noteSymptom(assignment, symptomOf(found));
   const message = found?.message ?? "";
   // An error stays in the status until the controller has looked at a fix. So only a new text is known to be the commit's.
   const isFresh = message !== health.message || (!isNewWork && health.permanentMs !== Infinity);
@@ -92,6 +95,7 @@ function followDeployment(pass: Pass, deployment: BundleDeploymentRecord): void 
   if (trouble !== undefined && trouble.givenMs !== Infinity) memory.unanswered.set(uid, trouble.givenMs);
   const subject = { deployment, commit: label, reach: reachOf(assignment, deployment, bundle?.withheld ?? null) };
   const broken = firstBroken(rule.cluster, subject);
+  noteSymptom(assignment, symptomOf(broken, deployment.otherUnreadyCount));
   const showsError = broken?.code === "ErrApplied" || broken?.code === "NotInstalled";
   const errorKey = showsError ? assignmentKey(name, String(reportedMs)) : undefined;
   // A report that is found after a restart is not a new answer of the agent.
@@ -149,10 +153,12 @@ function assign(
   const changedBy = isCurrent && memory.hasMetRule ? assignment.changedBy : author;
   if (isFirst) {
     const { assignments, troubles } = memory.recalled;
-    const { trouble, ...recalled } = assignments.get(ids.key) ?? { changedBy, trouble: troubles.get(uid.slice(0, 8)) };
+    // An object that an earlier process did not know has changed since. Without such a process, it may be of any age.
+    const given = assignments.size > 0 && wantedId === givenId ? { givenBy: changedBy, givenOrder: now } : {};
+    const { trouble, ...recalled } = assignments.get(ids.key) ?? { changedBy, ...given, trouble: troubles.get(uid.slice(0, 8)) };
     recall(assignment, { ...ids, ...recalled });
     return { isNewWork: false, trouble };
   }
-  if (reassign(assignment, ids, { changedBy, isCurrent })) noteProgress(memory, now);
+  if (reassign(assignment, ids, { changedBy, isCurrent, now })) noteProgress(memory, now);
   return { isNewWork };
 }

@@ -33,6 +33,6 @@ export function bringsChange(
 /** The ids do not show what a commit changes if Fleet cannot apply it. It then counts as a change if the failure is new. */
 export function withUnappliedChange(byIds: WhoseChange, failure: Failure | null, { memory }: Scope): WhoseChange {
   if (failure === null || failure.kind === "cluster" || memory.hasMetRule) return byIds;
-  if (failure.standingSinceMs === undefined) return "own";
+  if (failure.standingSinceMs === undefined || (failure.kind === "bundle" && failure.hasOpenChange === true)) return "own";
   return failure.kind === "job" ? "none" : byIds;
 }

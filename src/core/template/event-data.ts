@@ -53,8 +53,8 @@ const failure = z
     message: z.string().describe("The cause of the failure, from Fleet's message; shortened and untrusted"),
     standingSinceTime: z
       .string()
-      .describe('If the failure began before this commit, which did not touch what fails: when it began, in ISO 8601; else ""'),
-    causeCommit: z.string().describe('With standingSinceTime, the earlier commit whose change has failed; "" if there is none'),
+      .describe('If the failure began before this commit, or the commit changed nothing: when it began, in ISO 8601; else ""'),
+    causeCommit: z.string().describe('With standingSinceTime, the commit that had last changed what fails; "" if none is known'),
     clusters: z.array(clusterFailure).describe("The first few clusters that failed; rollout.clusters.failed has the count"),
   })
   .nullable()

@@ -109,6 +109,8 @@ const rollout = z.looseObject({
       clusters: z.array(z.looseObject({ cluster: text, bundle: text, message: text })),
       standingSinceMs: number.optional(),
       causeCommit: text.optional(),
+      beganLater: z.literal(true).optional(),
+      hasOpenChange: z.literal(true).optional(),
       holdsChangeBack: z.literal(true).optional(),
       isOnlyModified: z.literal(true).optional(),
       isDrift: z.literal(true).optional(),

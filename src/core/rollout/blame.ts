@@ -1,0 +1,55 @@
+import type { Assignment } from "./assignment.ts";
+import { unmended } from "./earlier-trouble.ts";
+import type { RolloutMemory } from "./memory.ts";
+import type { Failure } from "./rollout.ts";
+
+// Trouble belongs to the commit that had last changed the object when the trouble began.
+
+/** Whose problem one Bundle or BundleDeployment has. */
+export interface Blame {
+  /** Since when its problem lasts, if that began before the commit reached it; otherwise Infinity. */
+  readonly standingSinceMs: number;
+  /** With `standingSinceMs`: see `Failure.causeCommit`; "" if it is not known. */
+  readonly causeCommit: string;
+}
+
+export type Standing = Pick<Failure, "standingSinceMs" | "causeCommit" | "beganLater" | "hasOpenChange">;
+
+const own: Blame = { standingSinceMs: Infinity, causeCommit: "" };
+
+/** `sinceMs`: when the problem began to count for the present work; Infinity if there is none. */
+export function blameOf(
+  assignment: Assignment,
+  { changedBy, sinceMs }: { changedBy: string; sinceMs: number },
+  { key, commitMs }: RolloutMemory,
+): Blame {
+  if (sinceMs === Infinity) return own;
+  const earlier = showsSymptom(assignment) ? unmended(assignment) : null;
+  if (earlier !== null && earlier.commit !== key?.commit && (earlier.commit !== "" || earlier.sinceMs < commitMs))
+    return { standingSinceMs: earlier.sinceMs, causeCommit: earlier.commit };
+  if (changedBy === key?.commit || sinceMs >= commitMs) return own;
+  return { standingSinceMs: sinceMs, causeCommit: changedBy || closedCause(assignment, key?.commit) };
+}
+
+/** An agent's retry hides its error for a moment. */
+function showsSymptom({ health: { code, errorMs } }: Assignment): boolean {
+  return code === "NotReady" || code === "NotInstalled" || errorMs !== Infinity;
+}
+
+/** A change that has run answers for what breaks later, but not for what someone does to the cluster or its agent. */
+export function closedCause(assignment: Assignment, current: string | undefined): string {
+  return showsSymptom(assignment) && assignment.givenBy !== current ? assignment.givenBy : "";
+}
+
+/** The oldest problem gives the time. The newest gives the cause, because the older ones have been reported. */
+export function standingOf(failing: readonly (Blame & { readonly changedBy: string })[], memory: RolloutMemory): Standing {
+  const sorted = failing.toSorted((one, other) => one.standingSinceMs - other.standingSinceMs);
+  const { standingSinceMs = 0 } = sorted[0] ?? {};
+  const causeCommit = sorted.findLast((it) => it.causeCommit !== "")?.causeCommit;
+  return {
+    standingSinceMs,
+    ...(causeCommit !== undefined && { causeCommit }),
+    ...(standingSinceMs >= memory.commitMs && { beganLater: true }),
+    ...(failing.some((it) => it.changedBy === memory.key?.commit) && { hasOpenChange: true }),
+  };
+}
