@@ -1,4 +1,4 @@
-import { appsOf } from "../core/rollout-history/questions/apps.ts";
+import { presentAppsOf } from "../core/rollout-history/questions/apps.ts";
 import type { Invocation } from "./invocation.ts";
 import { appsAnswer } from "./status/apps-answer.ts";
 import { changeAnswer } from "./status/change-answer.ts";
@@ -11,7 +11,7 @@ export function status(invocation: Invocation): Promise<number> {
       return { code: "SettingConflict", message: "--pull-request and --commit are both given. Keep one." };
     const asked = askedPullRequest ?? askedCommit;
     return ({ all, named }) => {
-      const apps = appsOf(all).filter(({ stages }) => named === null || stages.some((it) => named.includes(it.history)));
+      const apps = presentAppsOf(all).filter(({ stages }) => named === null || stages.some((it) => named.includes(it.history)));
       return asked === null ? appsAnswer(apps, { showsLacking: named !== null }, view) : changeAnswer(apps, asked, view);
     };
   });

@@ -86,7 +86,7 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
     const rollout = ofItsRepository(memory, judgement.rollout);
     const isDivided = rule.targets.targets.length > 1;
     const occupancy = isDivided ? occupancyOf({ rollout, deployments: view.bundleDeployments.size }) : "occupied";
-    if (occupancy === "vacant") vacate(state, { rule, gitRepo }, now);
+    if (occupancy === "vacant") vacate(state, { rule, gitRepo, hasLostObjects: memory.hasLostObjects }, now);
     if (occupancy !== "occupied") continue;
     if (isGrouping(rule)) {
       grouped.push({ rule, rollout });

@@ -13,6 +13,7 @@ import { streamsNamed } from "./delivery/stream/state.ts";
 import { isLeftover } from "./delivery/stream/leftover-identity.ts";
 import { behindSubject, gitRepoSubject, pollingSubject } from "./news/news-identity.ts";
 import { type StreamState, gitRepoNameOf } from "./delivery/stream/stream.ts";
+import { traitsOf } from "./destination/traits.ts";
 import { helmOpNameOf } from "./fleet/helm-op.ts";
 import type { GitRepoRecord, GitRepoReference } from "./fleet/record.ts";
 import { repositoryKeyOf } from "./history/parse-repository.ts";
@@ -84,7 +85,7 @@ function check(
     reportFailureGone(state.delivery, { stream, rule: stream.rule, isDeleted: true }, now);
   }
   if (reason === "unreported")
-    reportFailureGone(state.delivery, { stream, rule: ruleOfLostTarget(state, stream, gitRepos) }, now);
+    reportFailureGone(state.delivery, { stream, rule: ruleOfLostTarget(state, stream, gitRepos), isStillDeployed: true }, now);
   if (reason !== null) orphan(state.delivery, { stream, reason, knowledge: knowledgeIn(state, stream, now) }, now);
   // A GitRepo of this name exists again but is not judged yet. Keep the stream's pending marks and messages until then.
   else if (stream.identity.subject === gitRepoSubject && stream.orphanedFor !== "") {
@@ -97,16 +98,36 @@ function check(
  * Orphans the stream of a target that the GitRepo's last cluster has left, until a cluster comes back, however late. With `order:
  * every` the queue is still sent. Other streams go silent, like muted ones.
  */
-export function vacate(state: CoreState, { rule, gitRepo }: { rule: Rule; gitRepo: GitRepoRecord }, now: number): void {
+export function vacate(state: CoreState, vacancy: Vacancy, now: number): void {
+  const { rule, gitRepo } = vacancy;
   for (const stream of streamsNamed(state.delivery, `${gitRepo.namespace}/${gitRepo.name}`)) {
     if (!isRuleOf(rule, stream.identity) || !isAboutRollouts(stream.identity) || !asksAbout(rule, stream.identity.subject))
       continue;
     if (isFollowed(stream.identity.subject) && !state.repositoryPolicy({ ...gitRepo, repo: stream.repo })) continue;
+    // Only what a receiver shows could say "removed". Other streams must still send their queue.
+    const { marksCommits, keepsRow, keepsRollouts = false } = traitsOf(rule.config.type);
+    const reason = (marksCommits || keepsRow || keepsRollouts) && wasDivided(stream, vacancy) ? "unreported" : "vacant";
     // After a restart only this line gives the stream a rule for the rest of its queue.
     if (rule.order === "every") finishByRule(stream, rule);
-    reportFailureGone(state.delivery, { stream, rule }, now);
-    orphan(state.delivery, { stream, reason: "vacant", knowledge: knowledgeIn(state, stream, now) }, now);
+    reportFailureGone(state.delivery, { stream, rule, isStillDeployed: reason === "unreported" }, now);
+    orphan(state.delivery, { stream, reason, knowledge: knowledgeIn(state, stream, now) }, now);
   }
+}
+
+interface Vacancy {
+  readonly rule: Rule;
+  readonly gitRepo: GitRepoRecord;
+  /** See `RolloutMemory.hasLostObjects`. */
+  readonly hasLostObjects: boolean;
+}
+
+/**
+ * True if the unnamed target is empty because new targets took its clusters. Nothing was removed then, and its stream ends as that
+ * of a target that was taken out. After a restart the former targets are unknown, but a cluster that left has taken objects along.
+ */
+function wasDivided({ orphanedFor, rule: former }: StreamState, { rule, hasLostObjects }: Vacancy): boolean {
+  if (rule.target !== "" || orphanedFor === "vacant") return false;
+  return orphanedFor === "unreported" || (former === null ? !hasLostObjects : former.targets.key !== rule.targets.key);
 }
 
 /**

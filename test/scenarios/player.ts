@@ -122,6 +122,11 @@ class Player {
     resume: () => this.#suspend(false),
     context: ([context = ""]) => this.#write("status", { github: { commitStatus: { context } } }),
     destination: ([name = "", ...json]) => this.#write(name, JSON.parse(json.join(" ")) as object),
+    target: (names) =>
+      this.#writeSpec(
+        "targets",
+        names.map((name) => ({ name, match: { clusterSelector: { matchLabels: { stage: name } } } })),
+      ),
     untarget: () => this.#writeSpec("targets", undefined),
     maxOffline: ([value = ""]) => this.#writeSpec("maxOffline", value.endsWith("%") ? value : Number(value)),
     unnotify: () => {

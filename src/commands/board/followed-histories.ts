@@ -1,6 +1,6 @@
 import type { Clock } from "../../clock/clock.ts";
 import { pause } from "../../clock/pause.ts";
-import { type App, appsOf } from "../../core/rollout-history/questions/apps.ts";
+import { type App, presentAppsOf } from "../../core/rollout-history/questions/apps.ts";
 import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import type { KubernetesClient } from "../../kubernetes/client.ts";
 import { tryList } from "../../kubernetes/list-each.ts";
@@ -83,7 +83,7 @@ export class FollowedHistories {
     const problem = isHeard ? "" : await this.#problem();
     if (problem !== "" && problem !== this.#warned && !this.#stopping.signal.aborted) this.#options.warn(problem);
     this.#warned = problem;
-    const apps = stats.lists === 0 ? null : (this.#apps ??= appsOf(this.all));
+    const apps = stats.lists === 0 ? null : (this.#apps ??= presentAppsOf(this.all));
     return { apps, problem, lastHeardMs: stats.lastHeardMs };
   }
 

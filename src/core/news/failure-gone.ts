@@ -9,16 +9,26 @@ import { isOnHost } from "../destination/kinds.ts";
 import { finishByRule } from "../delivery/stream/attachment.ts";
 import { isHistory } from "../notification/resolving/context-conflicts.ts";
 
+interface Gone {
+  readonly stream: StreamState;
+  readonly rule: Rule | null;
+  readonly isDeleted?: boolean;
+  /** Only the Notification's targets have changed. */
+  readonly isStillDeployed?: boolean;
+}
+
 /**
  * Ends the failure of a GitRepo or target that is gone, so that no alert stays open. The message goes into the failure's own
- * stream, where it cannot overtake the failure. A history is told of the end whatever came before. Calling this again is harmless.
+ * stream, where it cannot overtake the failure. A history is told of a removal whatever came before, and of nothing else. Calling
+ * this again is harmless.
  */
 export function reportFailureGone(
   state: DeliveryState,
-  { stream, rule, isDeleted = false }: { stream: StreamState; rule: Rule | null; isDeleted?: boolean },
+  { stream, rule, isDeleted = false, isStillDeployed = false }: Gone,
   now: number,
 ): void {
   if (rule === null || isOnHost(rule.config) || stream.identity.subject !== "") return;
+  if (isStillDeployed && isHistory(rule)) return;
   const last = stream.queue.at(-1);
   const { hasOpenFailure, acknowledged } = receivedBy(stream, rule);
   const isOpenHistory = isHistory(rule) && acknowledged !== null && acknowledged.event !== "GitRepoRemoved";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { sampleHistory, samplePastRollout } from "../../../../test/samples/rollout-history.ts";
 import type { RolloutHistory } from "../rollout-history.ts";
-import { appsOf } from "./apps.ts";
+import { appsOf, presentAppsOf } from "./apps.ts";
 import { findChanges } from "./find-changes.ts";
 
 function shown(...histories: readonly Partial<RolloutHistory>[]): readonly string[] {
@@ -15,6 +15,17 @@ test("the targets of a GitRepo are its stages, in the Notification's order", () 
     { target: "z", targetIndex: 0 },
   ];
   expect(shown(...targets)).toEqual(["shop: z > a > (others)"]);
+});
+
+test.each([
+  ["targets were added", [""], ["shop: a > z"]],
+  ["they were taken out", ["a", "z"], ["shop: "]],
+  ["no history is kept", ["", "a", "z"], ["shop: a > z > (others)"]],
+])("a former target is no stage: %s", (_name, unkept, stages) => {
+  const histories = ["a", "z", ""]
+    .map((target, targetIndex) => sampleHistory({ target, targetIndex }))
+    .map((it): RolloutHistory => (unkept.includes(it.target) ? { ...it, current: { ...it.current, state: "unknown" } } : it));
+  expect(presentAppsOf(histories).map((it) => `${it.name}: ${it.stages.map(({ name }) => name).join(" > ")}`)).toEqual(stages);
 });
 
 test("GitRepos of one repository and folder on different branches are stages, however the repository is spelled", () => {

@@ -38,6 +38,13 @@ export function appsOf(histories: readonly RolloutHistory[]): readonly App[] {
   );
 }
 
+/** The apps with their stages of today. A history that nobody keeps, beside one that is kept, is that of a former target. */
+export function presentAppsOf(histories: readonly RolloutHistory[]): readonly App[] {
+  const isKept = (history: RolloutHistory) => history.current.state !== "unknown";
+  const kept = new Set(histories.filter(isKept).map(gitRepoOf));
+  return appsOf(histories.filter((it) => isKept(it) || !kept.has(gitRepoOf(it))));
+}
+
 /** `fleet-default/shop`. */
 export function gitRepoOf({ namespace, gitRepo }: RolloutHistory): string {
   return `${namespace}/${gitRepo}`;
