@@ -18,6 +18,7 @@ const coreRooms = [
   "fleet",
   "rollout",
   "history",
+  "pull-requests",
   "template",
   "fields",
   "destination",

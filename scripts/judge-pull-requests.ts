@@ -2,11 +2,17 @@ import { randomInt, randomUUID } from "node:crypto";
 import { parseArgs } from "node:util";
 import { RealGitea } from "../test/gitea/real-gitea.ts";
 import { drawStory } from "../test/pull-requests/draw-story.ts";
+import { firstFiles } from "../test/pull-requests/files.ts";
 import { giteaTeamHost } from "../test/pull-requests/gitea-team-host.ts";
+import { furtherStories, knownStories } from "../test/pull-requests/known-stories.ts";
 import { complaintLines } from "../test/pull-requests/play.ts";
 import { playVirtually, simulatedHosts, type StartHost } from "../test/pull-requests/play-virtually.ts";
 import { shrink } from "../test/pull-requests/shrink.ts";
-import { firstFiles } from "../test/pull-requests/team.ts";
+import type { Story } from "../test/pull-requests/story.ts";
+import { timedStories } from "../test/pull-requests/timed-stories.ts";
+import { type Counts, countsOf, countsText, traceLines } from "../test/pull-requests/trace.ts";
+
+const stories = { ...knownStories, ...furtherStories, ...timedStories };
 
 const usage = `Usage: npm run judge -- [OPTIONS]
 
@@ -14,8 +20,10 @@ Plays random git histories, and holds what pull requests are told against the fi
 
   --runs N      so many histories (default 20)
   --seed S      of the first one; the next have S+1, S+2, … (default: another one each time)
+  --story NAME  plays a fixed story in their place; "all" plays each
   --host NAME   github or gitlab, which are simulated, or gitea, which is real (default github)
   --shrink      leaves out the acts that a finding does not need
+  --trace       shows after each round what was said
   --help        says this`;
 
 function readOptions() {
@@ -24,6 +32,8 @@ function readOptions() {
       runs: { type: "string", default: "20" },
       seed: { type: "string", default: String(randomInt(1_000_000)) },
       host: { type: "string", default: "github" },
+      story: { type: "string" },
+      trace: { type: "boolean", default: false },
       shrink: { type: "boolean", default: false },
       help: { type: "boolean", default: false },
     },
@@ -32,26 +42,48 @@ function readOptions() {
     if (!/^\d{1,9}$/.test(values[name])) throw new Error(`--${name} is "${values[name]}". Write a whole number.`);
   if (!["github", "gitlab", "gitea"].includes(values.host))
     throw new Error(`--host is "${values.host}". Write github, gitlab or gitea.`);
+  const names = ["all", ...Object.keys(stories)];
+  if (values.story !== undefined && !names.includes(values.story))
+    throw new Error(`--story is "${values.story}". Write one of: ${names.join(", ")}.`);
   return { ...values, runs: Number(values.runs), seed: Number(values.seed) };
 }
 
+type Options = ReturnType<typeof readOptions>;
+
+/** Each with the options that play it again. */
+function* histories({ story: wanted, seed: first, runs }: Options): Iterable<{ story: Story; seed: number; flags: string }> {
+  if (wanted === undefined) {
+    for (let seed = first; seed < first + runs; seed += 1)
+      yield { story: drawStory(seed), seed, flags: `--runs 1 --seed ${seed}` };
+    return;
+  }
+  for (const [name, story] of Object.entries(stories))
+    if (wanted === "all" || wanted === name) yield { story, seed: 1, flags: `--story ${name}` };
+}
+
 /** Returns the number of histories with a finding. */
-async function judgeAll(options: ReturnType<typeof readOptions>, startHost: StartHost): Promise<number> {
+async function judgeAll(options: Options, startHost: StartHost): Promise<number> {
   const rules: string[] = [];
+  const counts: Counts[] = [];
   let failed = 0;
-  for (let seed = options.seed; seed < options.seed + options.runs; seed += 1) {
-    const heading = `npm run judge -- --host ${options.host} --runs 1 --seed ${seed}`;
-    const played = await playVirtually(drawStory(seed), seed, startHost).catch((cause: unknown) => {
+  for (const { story, seed, flags } of histories(options)) {
+    const heading = `npm run judge -- --host ${options.host} ${flags}`;
+    const played = await playVirtually(story, seed, startHost).catch((cause: unknown) => {
       throw new Error(`This could not be played: ${heading}`, { cause });
     });
-    if (played.findings.length === 0) continue;
-    failed += 1;
+    counts.push(countsOf(played));
+    if (played.findings.length > 0) failed += 1;
     rules.push(...new Set(played.findings.map((it) => it.rule)));
-    const shown = options.shrink ? await shrink(played, (story) => playVirtually(story, seed, startHost)) : played;
-    console.log([heading, ...complaintLines(shown)].join("\n  "));
+    const isShrunk = options.shrink && played.findings.length > 0;
+    const shown = isShrunk ? await shrink(played, (shorter) => playVirtually(shorter, seed, startHost)) : played;
+    const trace = options.trace ? traceLines(shown) : [];
+    console.log([`${heading} # ${countsText(countsOf(played))}`, ...trace, ...complaintLines(shown)].join("\n  "));
   }
-  const counts = [...Map.groupBy(rules, (it) => it)].map(([rule, found]) => `; ${rule}: ${found.length}`);
-  console.log(`${failed} of ${options.runs} histories from seed ${options.seed} have a finding${counts.join("")}`);
+  const byRule = [...Map.groupBy(rules, (it) => it)].map(([rule, found]) => `; ${rule}: ${found.length}`);
+  const total = (field: keyof Counts) => counts.reduce((sum, it) => sum + it[field], 0);
+  const origin = options.story === undefined ? ` from seed ${options.seed}` : "";
+  console.log(countsText({ requests: total("requests"), pullRequests: total("pullRequests"), doubts: total("doubts") }));
+  console.log(`${failed} of ${counts.length} histories${origin} have a finding${byRule.join("")}`);
   return failed;
 }
 

@@ -1,4 +1,3 @@
-import { changedFiles } from "../world/git-changed-files.ts";
 import { GitHubError } from "../world/github-error.ts";
 import { issueCommentShape } from "./github-api-app-shapes.ts";
 import {
@@ -72,21 +71,6 @@ export async function getPullRequest(request: OperationRequest): Promise<Operati
     deletions: 0,
     changed_files: 0,
   });
-}
-
-export async function listPullRequestFiles(request: OperationRequest): Promise<OperationAnswer> {
-  const repository = repositoryOf(request);
-  const { baseSha, headSha } = repository.pullRequest(numberParameter(request, "pull_number"));
-  // A recorded history has no files.
-  const files = repository.hasFiles ? await changedFiles(repository.git, baseSha, headSha) : [];
-  const { entries, headers } = pageOf(files, request);
-  const shapes = entries.map(({ status, path, formerPath }) => {
-    const url = `${request.urls.web}/${repository.fullName}/blob/${headSha}/${encodeURIComponent(path)}`;
-    // Blobs and changed lines are not modelled.
-    const unmodelled = { sha: headSha, additions: 0, deletions: 0, changes: 0, blob_url: url, raw_url: url, contents_url: url };
-    return { ...unmodelled, status, filename: path, ...(status === "renamed" && { previous_filename: formerPath }) };
-  });
-  return ok(shapes, headers);
 }
 
 export function getRepository(request: OperationRequest): OperationAnswer {

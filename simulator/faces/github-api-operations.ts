@@ -179,12 +179,6 @@ export const githubOperations = [
     needs: readPullRequests,
     documentation: "pulls/pulls#get-a-pull-request",
   },
-  {
-    method: "GET",
-    path: `${repository}/pulls/{pull_number}/files`,
-    needs: readPullRequests,
-    documentation: "pulls/pulls#list-pull-requests-files",
-  },
   { method: "GET", path: repository, needs: metadata, documentation: "repos/repos#get-a-repository" },
 ] as const satisfies readonly GitHubOperation[];
 

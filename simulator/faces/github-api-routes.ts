@@ -33,7 +33,6 @@ import {
   getPullRequest,
   getRepository,
   listComments,
-  listPullRequestFiles,
   updateComment,
 } from "./github-api-conversations.ts";
 import type { Operation } from "./github-api-operation.ts";
@@ -67,7 +66,6 @@ const operations: Readonly<Record<GitHubOperationKey, Operation>> = {
   "POST /repos/{owner}/{repo}/deployments/{deployment_id}/statuses": createDeploymentStatus,
   "POST /repos/{owner}/{repo}/dispatches": createDispatch,
   "GET /repos/{owner}/{repo}/pulls/{pull_number}": getPullRequest,
-  "GET /repos/{owner}/{repo}/pulls/{pull_number}/files": listPullRequestFiles,
   "GET /repos/{owner}/{repo}/issues/comments/{comment_id}": getComment,
   "PATCH /repos/{owner}/{repo}/issues/comments/{comment_id}": updateComment,
   "GET /repos/{owner}/{repo}/issues/{issue_number}/comments": listComments,

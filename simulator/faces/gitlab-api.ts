@@ -1,6 +1,5 @@
 import type { IncomingMessage } from "node:http";
 import { setTimeout as delay } from "node:timers/promises";
-import { changedFiles } from "../world/git-changed-files.ts";
 import { commitDiff } from "../world/git-commit-diff.ts";
 import { listedDiffs } from "../world/gitlab-diffs.ts";
 import {
@@ -134,13 +133,6 @@ const routes: Readonly<Record<string, (call: Call, first: string, second: string
       .commits.map((it) => ({ ...commitOf(project, it), parent_ids: [] }))
       .reverse(),
   "GET /merge_requests/*": ({ project }, iid) => shown(project, project.mergeRequest(Number(iid))),
-  "GET /merge_requests/*/changes": async ({ project }, iid) => {
-    const request = project.mergeRequest(Number(iid));
-    const files = await changedFiles(project.git, request.base, request.sha);
-    const changes = files.slice(0, project.diffFilesMax).map((it) => ({ old_path: it.formerPath, new_path: it.path }));
-    const overflow = changes.length < files.length;
-    return { ...shown(project, request), changes, changes_count: `${changes.length}${overflow ? "+" : ""}`, overflow };
-  },
   "GET /merge_requests/*/notes": ({ project, query }, iid) => {
     const { notes } = project.mergeRequest(Number(iid));
     return query.get("sort") === "asc" ? notes : notes.toReversed();

@@ -46,6 +46,7 @@ function ancestry(host: RepositoryHost, relation: RepositoryHost["relation"]): R
   return {
     relation,
     branchHead: async (...question) => await host.branchHead(...question),
+    pullRequest: async (...question) => await host.pullRequest(...question),
     pullRequests: async (...question) => await host.pullRequests(...question),
   };
 }
@@ -62,6 +63,7 @@ function agreeing(host: RepositoryHost): RepositoryHost {
       const answer = await host.branchHead(question, signal);
       return answer.kind === "head" && last !== "" ? { kind: "head", sha: last } : answer;
     },
+    pullRequest: async (...question) => await host.pullRequest(...question),
     pullRequests: async (...question) => await host.pullRequests(...question),
   };
 }

@@ -54,8 +54,10 @@ export class PrivateRepository {
       branchHead: (it) => noted(it, { kind: "head", sha: git.head("", it.branch) ?? unseen }),
       pullRequests: (it) => {
         const headText = { author: `Author ${this.#word}`, firstLine: `Commit ${this.#word}` };
-        return noted(it, { kind: "pullRequests", pullRequests: [this.#pullRequestOf(it.head)], headText, commits: [] });
+        const landings = [{ commit: it.head, pullRequest: this.#pullRequestOf(it.head), files: null, carries: [] }];
+        return noted(it, { kind: "pullRequests", landings, root: it.base, headText, commits: [] });
       },
+      pullRequest: (it) => noted(it, { kind: "pullRequest", pullRequest: null }),
       openPullRequests: (it) => noted(it, { kind: "openPullRequests", pullRequests: [] }),
       commit: (it) => noted(it, { kind: "commit" }),
     };

@@ -90,7 +90,7 @@ export class QuestionTimeline {
  * the first commit seen.
  */
 function isAbout({ text }: Wait, sha: string): boolean {
-  return text.includes(sha) || text.startsWith("pullRequests  ");
+  return text.includes(sha) || /^pullRequests? {2}/.test(text);
 }
 
 function endOf({ life, toMs }: Wait): number {

@@ -1,14 +1,10 @@
 import type { CommitNode, PullRequest } from "../../src/core/history/relation.ts";
-import { type FleetGit, type FleetTree, outcomesOf } from "../world/fleet-content.ts";
+import { type FleetGit, outcomesOf } from "../world/fleet-content.ts";
+import { type CommitContent, TrueLines } from "./true-lines.ts";
 
-export interface TrueCommit {
-  readonly sha: string;
-  readonly parents: readonly string[];
-  readonly tree: FleetTree;
+export interface TrueCommit extends CommitContent {
   /** Absent if no test reads it. */
   readonly message?: string;
-  /** Set if its files lie in other folders than the bundles that they change, as a shared values file does. */
-  readonly folders?: readonly string[] | undefined;
   readonly pushedMs: number;
   /** When the host's API begins to show the commit; Infinity if never. */
   readonly knownMs: number;
@@ -26,6 +22,7 @@ const mainBranch = "main";
 export class RepositoryTruth {
   readonly name: string;
   readonly commits = new Map<string, TrueCommit>();
+  readonly lines = new TrueLines((sha) => this.commit(sha));
   head = "";
   /** The heads of `main`, oldest first. */
   readonly heads: { readonly sha: string; readonly fromMs: number }[] = [];
@@ -49,6 +46,7 @@ export class RepositoryTruth {
     const contains = new Set([commit.sha, ...commit.parents.flatMap((parent) => [...this.commit(parent).contains])]);
     const added = { ...commit, contains, isGood: outcomesOf(commit.tree).every(({ kind }) => kind === "ok") };
     this.commits.set(commit.sha, added);
+    this.lines.add(added);
     return added;
   }
 
@@ -101,18 +99,6 @@ export class RepositoryTruth {
   between(base: string, head: string): readonly CommitNode[] {
     const [before, after] = [this.commit(base).contains, this.commit(head).contains];
     return [...this.commits.values()].filter(({ sha }) => after.has(sha) && !before.has(sha)).map(nodeOf);
-  }
-
-  /** The bundles' folders in which a commit differs from its first parent. If there is none, it changed a file in the root. */
-  foldersOf(sha: string): readonly string[] {
-    const {
-      tree,
-      parents: [parent],
-      folders,
-    } = this.commit(sha);
-    const before: FleetTree = parent === undefined ? new Map() : this.commit(parent).tree;
-    const changed = [...new Set([...before.keys(), ...tree.keys()])].filter((it) => before.get(it) !== tree.get(it));
-    return folders ?? (changed.length > 0 ? changed : [""]);
   }
 
   /** The pull requests that came in with base..head, oldest first. */

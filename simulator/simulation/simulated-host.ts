@@ -1,7 +1,7 @@
-import { pickedShas } from "../../src/core/history/copies.ts";
-import { type MergedRange, withOriginals } from "../../src/core/history/originals.ts";
+import { changedFileOf } from "../../src/core/history/landing.ts";
 import type { Repository } from "../../src/core/history/relation.ts";
-import { type DescribedCommit, revertedIn, revertedShas } from "../../src/core/history/reverts.ts";
+import { CherryPicks, type CommitHistory } from "../../src/hosts/cherry-picks.ts";
+import { landingsOf } from "../../src/hosts/landings.ts";
 import { restUntil } from "../../src/hosts/github/rest-until.ts";
 import type { HostAnswer, RepositoryHost } from "../../src/ports/ports.ts";
 import type { FaultPlan } from "./fault-plan.ts";
@@ -29,7 +29,6 @@ interface Range {
   readonly base: string;
   readonly head: string;
   readonly withOriginals?: boolean;
-  readonly withFolders?: boolean;
 }
 
 type Unavailable = Extract<Awaited<ReturnType<RepositoryHost["relation"]>>, { kind: "unavailable" }>;
@@ -51,7 +50,7 @@ export class SimulatedHost implements RepositoryHost {
   }
 
   async #noted<Answer extends { readonly kind: string }>(
-    kind: "relation" | "pullRequests",
+    kind: "relation" | "pullRequests" | "pullRequest",
     { repository, base, head }: Range,
     ask: () => Promise<Answer>,
   ): Promise<Answer> {
@@ -93,16 +92,22 @@ export class SimulatedHost implements RepositoryHost {
     const { base, head } = question;
     const isKnown = this.#knows(repository, head) && (base === "" || this.#knows(repository, base));
     if (!isKnown) return { kind: "commitNotKnown" };
-    const commits = base === "" ? [] : repository.between(base, head);
-    const range = commits.map(({ sha }) => ({ message: "", ...repository.commit(sha) }));
-    const earlier = namedBefore(repository, range);
-    const { reverts, restored } = revertedIn(range, earlier);
-    const listed = [...restored, ...repository.pullRequests(base, head)];
-    const hasFolders = question.withFolders === true && listed.length > 1;
-    const pullRequests = hasFolders ? listed.map((it) => ({ ...it, folders: repository.foldersOf(it.mergeCommit) })) : listed;
-    const merged = { pullRequests, reverts };
-    const found = question.withOriginals === true ? withPicked(repository, merged, [...earlier, ...range]) : merged;
-    return { kind: "pullRequests", ...found, commits };
+    const history = historyOf(repository);
+    const picks = question.withOriginals === true ? new CherryPicks(history, () => false) : null;
+    const filesOf = async (commits: readonly string[]) => commits.map((sha) => repository.lines.diff(sha).map(changedFileOf));
+    return { kind: "pullRequests", ...(await landingsOf(history, { base, head, branch: "", picks, filesOf })) };
+  }
+
+  async pullRequest(question: { repository: Repository; number: number }): Promise<HostAnswer<"pullRequest">> {
+    const asked = { repository: question.repository, base: "", head: `#${question.number}` };
+    return await this.#noted("pullRequest", asked, async () => {
+      const denied = await this.#ask();
+      if (denied !== null) return denied;
+      const repository = this.#find(question.repository);
+      if (repository === null) return { kind: "noRepository", reason: "404" };
+      const merge = [...repository.commits.values()].find((it) => it.pullRequest?.number === question.number);
+      return { kind: "pullRequest", pullRequest: merge?.pullRequest ?? null };
+    });
   }
 
   async openPullRequests(question: { repository: Repository; branch: string }): Promise<HostAnswer<"openPullRequests">> {
@@ -156,20 +161,16 @@ export class SimulatedHost implements RepositoryHost {
   }
 }
 
-/** Only whole pull requests are picked here, by their merge commits. test/contract/cherry-picks.ts has the other ways. */
-function withPicked(repository: RepositoryTruth, merged: MergedRange, commits: readonly DescribedCommit[]) {
-  const picks = commits.flatMap(({ sha, message }) => pickedShas(message).map((named) => ({ commit: sha, named })));
-  const originals = picks.flatMap(({ named }) => {
-    const pullRequest = repository.commits.get(named)?.pullRequest;
-    return pullRequest ? [[named, { pullRequest, wholes: [[named]] }] as const] : [];
-  });
-  const unknownOriginals = picks.filter(({ named }) => !repository.commits.has(named));
-  return { ...withOriginals(merged, { commits, originals: new Map(originals), sign: "#" }), unknownOriginals };
-}
-
-/** The earlier commits that reverts among `commits` name, and those that these name, oldest first. */
-function namedBefore(repository: RepositoryTruth, commits: readonly DescribedCommit[]): readonly DescribedCommit[] {
-  const shas = commits.flatMap(({ message }) => revertedShas(message)).filter((sha) => commits.every((it) => it.sha !== sha));
-  const named = shas.map((sha) => ({ message: "", ...repository.commit(sha) }));
-  return named.length === 0 ? [] : [...namedBefore(repository, named), ...named];
+/** Pull requests are merged only by merge commits here, and picked as a whole. test/contract has the other ways. */
+function historyOf(repository: RepositoryTruth): CommitHistory {
+  const described = (sha: string) => {
+    const { parents, message = "", pullRequest } = repository.commit(sha);
+    return { sha, parents, message, pullRequest, author: "" };
+  };
+  return {
+    range: async (base, head) => repository.between(base, head).map(({ sha }) => described(sha)),
+    describe: async (commits) => commits.filter(({ sha }) => repository.commits.has(sha)).map(({ sha }) => described(sha)),
+    defaultBranch: async () => "main",
+    branchHead: async () => repository.head,
+  };
 }

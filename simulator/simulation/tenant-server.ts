@@ -36,13 +36,26 @@ export class TenantServer {
       },
       branchHead: (question, signal) =>
         this.#answer(question, { kind: "head", sha: "f".repeat(40) }) ?? host.branchHead(question, signal),
+      pullRequest: (question, signal) =>
+        this.#answer(question, { kind: "pullRequest", pullRequest: null }) ?? host.pullRequest(question, signal),
       pullRequests: (question, signal) => {
         const { head } = question;
-        const pullRequests = [
-          { number: 999, mergeCommit: head, headSha: head, title: "Made up", url: "https://tenant.example.com/999" },
-        ];
+        const pullRequest = {
+          number: 999,
+          mergeCommit: head,
+          headSha: head,
+          title: "Made up",
+          url: "https://tenant.example.com/999",
+        };
+        const landings = [{ commit: head, pullRequest, files: null, carries: [] }];
         const headText = { author: "Nobody", firstLine: "Made up" };
-        const lie = { kind: "pullRequests", pullRequests, headText, commits: [{ sha: head, parents: [] }] } as const;
+        const lie = {
+          kind: "pullRequests",
+          landings,
+          root: question.base,
+          headText,
+          commits: [{ sha: head, parents: [] }],
+        } as const;
         return this.#answer(question, lie) ?? host.pullRequests(question, signal);
       },
     };

@@ -1,8 +1,11 @@
-import type { ChangedFile } from "./git-changed-files.ts";
 import { runGit } from "./git-process.ts";
 import type { GitRepository } from "./git-repository.ts";
 
-export interface PatchedFile extends ChangedFile {
+export interface PatchedFile {
+  readonly status: "added" | "removed" | "modified" | "renamed";
+  readonly path: string;
+  /** Equal to `path`, unless the file was moved. */
+  readonly formerPath: string;
   /** The id of the file's content; of a removed file, the last one. */
   readonly blob: string;
   readonly isContentSame: boolean;
@@ -13,7 +16,7 @@ export interface PatchedFile extends ChangedFile {
   readonly deletions: number;
 }
 
-const statuses: Readonly<Record<string, ChangedFile["status"]>> = { A: "added", D: "removed", R: "renamed" };
+const statuses: Readonly<Record<string, PatchedFile["status"]>> = { A: "added", D: "removed", R: "renamed" };
 
 /** What a commit has changed against its first parent. The paths come from git's raw list, so that no quoting is undone here. */
 export async function commitDiff(git: GitRepository, sha: string): Promise<readonly PatchedFile[]> {

@@ -8,6 +8,7 @@ import {
 } from "../../test/samples/rollout-history.ts";
 import { stagedHistories } from "../../test/samples/staged-histories.ts";
 import { history } from "./history.ts";
+import { status } from "./status.ts";
 
 const troubled = sampleHistory({
   rollouts: [
@@ -42,6 +43,19 @@ test("lists a GitRepo's rollouts, and says where the list ends", async () => {
     What ran before 2026-11-02 10:00:00 UTC is not known."
   `);
   expect(await shown(history, "shop", "-o", "wide")).toContain("#5,#6,#7,#8,#9");
+});
+
+test("tells a pull request that was overwritten from one that is in doubt", async () => {
+  const takenAway = [
+    { ...samplePullRequest(1), by: "overwrite" },
+    { ...samplePullRequest(2), by: "doubt" },
+  ] as const;
+  const { shown } = await historyTerminal([sampleHistory({ rollouts: [rollout(3, { takenAway })] })]);
+  expect(await shown(history, "shop")).toContain(
+    "  took away #1 (overwrite)\n  not confirmed: a later change may have removed #2\n",
+  );
+  expect(await shown(status, "--pull-request=1")).toMatch(/overwritten .* it failed, and 512572f runs with other lines/);
+  expect(await shown(status, "--pull-request=2")).toMatch(/not confirmed .* 512572f may lack it/);
 });
 
 test("without a name it lists every GitRepo, and with an object's name one target", async () => {

@@ -1,28 +1,12 @@
-import { Readable, Writable } from "node:stream";
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { type GitHubUnderTest, gitHubUnderTest, testStartMs } from "../../simulator/faces/github-api-under-test.ts";
+import { describe, expect, test } from "vitest";
+import { testStartMs } from "../../simulator/faces/github-api-under-test.ts";
+import { called, context, github, post, useGitHub } from "../../test/github/wait-under-test.ts";
 import type { Clock } from "../clock/clock.ts";
-import { wait } from "./wait.ts";
 import { type Followed, followStatus } from "./wait/follow-status.ts";
 import { StatusReader } from "./wait/status-reader.ts";
 import { waitingHost } from "./wait/waiting-host.ts";
 
-const context = "fleet/fleet-default/shop";
-
-let github: GitHubUnderTest;
-beforeEach(async () => {
-  github = await gitHubUnderTest();
-});
-afterEach(() => github.close());
-
-function post(
-  state: "pending" | "success" | "failure" | "error",
-  description: string,
-  { name = context, sha = github.first } = {},
-): void {
-  const writer = { account: github.world.account("signalman-bot"), appId: null };
-  github.shop.postStatus(sha, { state, description, context: name, targetUrl: null }, writer);
-}
+useGitHub();
 
 describe("what happens while it waits", () => {
   /** A clock that jumps to the next look; what the story says for a second happens before that look. */
@@ -88,10 +72,25 @@ describe("what happens while it waits", () => {
   });
 
   test("neither does the search for a newer commit", async () => {
-    await github.shop.git.commit({ "fleet.yaml": "two" });
+    await github.shop.git.commit({ "values.yaml": "two" });
     await followed({});
-    // Once each: two commits' statuses, the repository, the branch's head, its relation, its range and their pull requests.
-    expect(github.world.requests.filter((it) => it.status !== 304)).toHaveLength(7);
+    // Once each: two commits' statuses, the repository, the branch's head, its relation, its range, a pull request, two diffs.
+    expect(github.world.requests.filter((it) => it.status !== 304)).toHaveLength(9);
+  });
+
+  test("each diff is asked for once, although the branch moves and a request fails", async () => {
+    const commits = [github.first];
+    for (const name of ["two", "three"]) commits.push(await github.shop.git.commit({ [name]: name }));
+    const [, second = "", third = ""] = commits;
+    await github.shop.history.setBranch("main", second);
+    github.world.fault({ kind: "serverError", status: 503, times: 1, match: { path: new RegExp(`/commits/${second}$`) } });
+    const outcome = await followed({
+      15: () => void github.shop.history.setBranch("main", third),
+      55: () => post("success", "Deployed to 2/2 clusters", { sha: third }),
+    });
+    expect(outcome.kind).toBe("deployed");
+    const diffs = github.world.requests.filter((it) => /\/commits\/[0-9a-f]{40}$/.test(it.path) && it.status !== 503);
+    expect(diffs.map((it) => it.path.slice(-40))).toEqual(commits);
   });
 
   test("outages and rate limits are retried, with no request before Retry-After", async () => {
@@ -144,26 +143,6 @@ describe("what happens while it waits", () => {
 });
 
 describe("the command", () => {
-  async function called(flags: Readonly<Record<string, string>>, env: Readonly<Record<string, string>> = {}) {
-    const outputs = { stdout: "", stderr: "" };
-    const collect = (name: keyof typeof outputs) =>
-      new Writable({
-        write(chunk, _, done) {
-          outputs[name] += String(chunk);
-          done();
-        },
-      });
-    const given = { repository: "acme/shop", commit: github.first, context, timeout: "1s", ...flags };
-    const exitCode = await wait({
-      args: Object.entries(given).map(([name, value]) => `--${name}=${value}`),
-      env: { GITHUB_API_URL: github.url, GITHUB_TOKEN: "ada-token", ...env },
-      stdin: Readable.from([]),
-      stdout: collect("stdout"),
-      stderr: collect("stderr"),
-    });
-    return { exitCode, ...outputs };
-  }
-
   test("exit code 0 where it runs, 1 where it failed, 3 where the time is up", async () => {
     post("pending", "1/2 clusters ready");
     expect(await called({})).toEqual({
@@ -176,58 +155,6 @@ describe("the command", () => {
     post("success", "Deployed to 2/2 clusters");
     const upperCase = { commit: github.first.toUpperCase(), context: context.toUpperCase() };
     expect(await called(upperCase)).toEqual({ exitCode: 0, stdout: "success  Deployed to 2/2 clusters\n", stderr: "" });
-  });
-
-  const push = (message: string, branch = "main") => github.shop.git.commit({ [branch]: message }, { message, branch });
-  const revert = (sha: string) => push(`Revert\n\nThis reverts commit ${sha}.`);
-  const deploy = (sha: string) => post("success", "Deployed to 2/2 clusters", { sha });
-
-  test("a commit that Fleet skipped shares the outcome of the commits that contain it", async () => {
-    await push("skipped too");
-    const sha = await push("seen");
-    post("failure", "1/2 clusters failed", { sha });
-    expect(await called({})).toMatchObject({ exitCode: 1 });
-    const fix = await push("fix");
-    deploy(fix);
-    const stdout = `success  ${fix.slice(0, 7)}, which contains this commit: Deployed to 2/2 clusters\n`;
-    expect(await called({}, { GITHUB_REF_NAME: "12/merge" })).toEqual({ exitCode: 0, stdout, stderr: "" });
-    post("failure", "Rolled back to 1d0c3e2 on 2/2 clusters", { sha: fix });
-    expect(await called({})).toMatchObject({ exitCode: 1, stdout: expect.stringContaining("Rolled back") as unknown });
-  });
-
-  test("a skipped commit does not pass a gate by its successor", async () => {
-    const sha = await push("fix");
-    post("success", "Healthy for 1h30m on 2/2 clusters", { sha });
-    expect(await called({ commit: sha })).toMatchObject({ exitCode: 0 });
-    expect(await called({})).toMatchObject({
-      exitCode: 1,
-      stdout: `error    Only the newer ${sha.slice(0, 7)} passed this gate\n`,
-    });
-  });
-
-  test("a skipped commit that was reverted is not deployed, until the revert of the revert is", async () => {
-    const undoing = await revert(github.first);
-    deploy(undoing);
-    expect(await called({})).toMatchObject({ exitCode: 1, stdout: `failure  Reverted by ${undoing.slice(0, 7)}\n` });
-    const redoing = await revert(undoing);
-    post("failure", "1/2 clusters failed", { sha: redoing });
-    expect(await called({})).toMatchObject({ exitCode: 1 });
-    deploy(redoing);
-    expect(await called({})).toMatchObject({ exitCode: 0 });
-  });
-
-  test("a commit of a side branch is deployed only with its merge, and not after the merge is reverted", async () => {
-    await github.shop.history.setBranch("side", github.first);
-    const commit = await push("change", "side");
-    deploy(await push("without it"));
-    expect(await called({ commit })).toMatchObject({ exitCode: 3, stderr: expect.stringContaining("--branch") as unknown });
-    const merge = await github.shop.git.merge("side");
-    post("failure", "1/2 clusters failed", { sha: merge });
-    expect(await called({ commit })).toMatchObject({ exitCode: 1 });
-    deploy(await revert(merge));
-    expect(await called({ commit })).toMatchObject({ exitCode: 1, stdout: expect.stringContaining("Reverted") as unknown });
-    deploy(await push("more", "side"));
-    expect(await called({ commit, branch: "side" })).toMatchObject({ exitCode: 0 });
   });
 
   test("wrong usage gives exit code 2 and a remedy, without calling GitHub", async () => {

@@ -159,14 +159,14 @@ test("a host that no account reaches is not asked, until the namespace or the pl
     const history = historyOf(state, { namespace, repo });
     const range = { ...pair, repository: { ...repository, host }, branch: "" };
     history.branchHead(range, { now: 0, notBeforeMs: 0 });
-    return [history.relation(range, 0), history.pullRequests(range, 0), state.histories.takeDue(0).length];
+    return [history.relation(range, 0), history.landings(range, 0), state.histories.takeDue(0).length];
   };
   step(state, [notified("team-a", webhook), notified("team-b", gitea("git.example.com"))], 0);
-  expect(known("team-a")).toEqual(["unknownEver", [], 0]);
-  expect(known("team-a", "github.com")).toEqual(["unknownYet", null, 3]);
-  expect(known("team-b")).toEqual(["unknownYet", null, 3]);
+  expect(known("team-a")).toEqual(["unknownEver", "unknownEver", 0]);
+  expect(known("team-a", "github.com")).toEqual(["unknownYet", "unknownYet", 3]);
+  expect(known("team-b")).toEqual(["unknownYet", "unknownYet", 3]);
   step(state, [forAll], 0);
-  expect(known("team-a")).toEqual(["unknownYet", null, 3]);
+  expect(known("team-a")).toEqual(["unknownYet", "unknownYet", 3]);
 });
 
 test("a namespace without a grant asks nothing, and reads neither the answers of others nor a push", () => {
@@ -175,16 +175,16 @@ test("a namespace without a grant asks nothing, and reads neither the answers of
   step(state, [{ kind: "pushed", repository, commits: [{ sha: "c", parents: ["a"] }] }], 0);
   const read = (namespace: string) => {
     const history = historyOf(state, { namespace, repo });
-    const range = { ...pair, branch: "main" };
+    const range = { ...pair, head: "c", branch: "main" };
     history.branchHead(range, { now: 0, notBeforeMs: 0 });
     history.findCommit({ repository, commit: "b" }, 0);
     history.want({ kind: "openPullRequests", repository, branch: "main" }, 0);
     const relations = ["b", "c"].map((head) => history.relation({ ...pair, head }, 0));
-    return [...relations, history.pullRequests(range, 0), state.histories.takeDue(0).length];
+    return [...relations, history.landings(range, 0), state.histories.takeDue(0).length];
   };
-  expect(read("outsider")).toEqual(["unknownEver", "unknownEver", [], 0]);
-  expect(read("stranger")).toEqual(["unknownEver", "unknownEver", [], 0]);
-  expect(read("team-b")).toEqual(["behind", "ahead", null, 4]);
+  expect(read("outsider")).toEqual(["unknownEver", "unknownEver", "unknownEver", 0]);
+  expect(read("stranger")).toEqual(["unknownEver", "unknownEver", "unknownEver", 0]);
+  expect(read("team-b")).toEqual(["behind", "ahead", "unknownYet", 4]);
 });
 
 test("a grant for one repository opens no other", () => {

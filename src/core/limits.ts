@@ -28,8 +28,7 @@ export const limits = {
   askAgainMs: 3_600_000,
   /** While a commit is unknown for now, the host is asked this often. */
   askUnknownCommitMs: 10_000,
-  /** The range of the exponential backoff for a history request that failed. */
-  askRetryMinMs: 1_000,
+  /** The end of the exponential backoff for a history request that failed. */
   askRetryMaxMs: 300_000,
   /** A routine question is asked this often, and no sooner after a failure. */
   askRoutineMs: 300_000,
@@ -65,8 +64,6 @@ export const limits = {
   pendingUpdateMs: 60_000,
   /** Commits of one range whose pull requests are looked for: ten pages of compare. */
   rangeCommitsMax: 1_000,
-  /** The files of a longer pull request are not listed: each page costs a request. */
-  changedFilesMax: 300,
   /** GitHub documents no limit; we assume that its column holds 255 (github-facts §1.1). */
   statusContextMax: 255,
   /** Pages of 100 statuses of one commit that are searched for ours. */

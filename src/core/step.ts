@@ -9,7 +9,7 @@ import type { CommentRow } from "./message/comment-row.ts";
 import type { Message } from "./message/message.ts";
 import type { InquiryAnswer } from "./history/history.ts";
 import type { Inquiry } from "./history/inquiry.ts";
-import { parseRepository, repositoryKeyOf } from "./history/parse-repository.ts";
+import { repositoryKeyOf } from "./history/parse-repository.ts";
 import { isSelectedAlike } from "./notification/resolving/match.ts";
 import type { CommitNode, PullRequest, Repository } from "./history/relation.ts";
 import type { FleetChange, GitRepoRecord, RecordChange } from "./fleet/record.ts";
@@ -35,7 +35,6 @@ import {
 } from "./notifications.ts";
 import { noteAnswer } from "./held-back.ts";
 import { takePush, touchGitRepos, touchRepository } from "./history-readers.ts";
-import { historyOfStream } from "./state/history-of.ts";
 import { orphanStreams } from "./orphan-streams.ts";
 import { isHostKind } from "./destination/kinds.ts";
 
@@ -102,23 +101,14 @@ export function dueMs(state: CoreState): number {
 
 /**
  * The rows of a pull request's comment, for the destination that writes it; null while git history is missing. This runs between
- * steps and changes nothing. The `inquiries` are asked once they come back with the input "sent".
+ * steps and changes nothing.
  */
 export function rowsFor(
   state: CoreState,
   { stream, message, pullRequest }: { stream: string; message: Message; pullRequest: PullRequest },
-): { readonly rows: readonly CommentRow[] | null; readonly inquiries: readonly Inquiry[] } {
-  const inquiries: Inquiry[] = [];
+): readonly CommentRow[] {
   const known = state.delivery.streams.get(stream);
-  if (known === undefined) return { rows: [], inquiries };
-  const repository = parseRepository(message.gitRepo.repo);
-  const history = historyOfStream(state, known);
-  const rows = commentRows(state.delivery, { stream: known, message, ...pullRequest }, (base, head) => {
-    const { relation, inquiry } = history.peek({ repository, base, head });
-    if (inquiry !== undefined) inquiries.push(inquiry);
-    return relation;
-  });
-  return { rows, inquiries };
+  return known === undefined ? [] : commentRows(state.delivery, { stream: known, message, pullRequest });
 }
 
 function take(state: CoreState, input: CoreInput, now: number): CoreEffect[] {
@@ -137,7 +127,7 @@ function take(state: CoreState, input: CoreInput, now: number): CoreEffect[] {
       state.checksAllForOrphans = true;
       return [];
     case "sent":
-      touchAfter(state, input, now);
+      touchAfter(state, input);
       return takeDelivery(state.delivery, input, now);
     case "saveConflicted":
       return takeConflict(state, input, now);
@@ -258,19 +248,10 @@ function isReported(note: Note): boolean {
   return note.kind === "superseded" || note.kind === "undecided";
 }
 
-/**
- * Asks for the history that a message's comments lacked. Has the subject of a failed message judged again before the retry: the
- * message may no longer be true.
- */
-function touchAfter(
-  state: CoreState,
-  { stream: key, outcome, inquiries = [] }: Extract<CoreInput, { kind: "sent" }>,
-  now: number,
-): void {
+/** Has the subject of a failed message judged again before the retry: the message may no longer be true. */
+function touchAfter(state: CoreState, { stream: key, outcome }: Extract<CoreInput, { kind: "sent" }>): void {
   const stream = state.delivery.streams.get(key);
-  if (stream === undefined) return;
-  for (const inquiry of inquiries) historyOfStream(state, stream).want(inquiry, now);
-  if (outcome.kind === "delivered") return;
+  if (stream === undefined || outcome.kind === "delivered") return;
   if (isOfCluster(stream.identity)) touchClusters(state);
   else state.toJudge.add(stream.gitRepoUid);
 }

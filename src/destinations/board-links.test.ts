@@ -37,8 +37,8 @@ test("a comment's row links to its rollout, but only if its target has a history
     const stream = openStream(state, identity);
     changeStream(stream, { rule });
     const message = sampleMessage("GitRepoReady", { commit: "abc", target });
-    const rows = commentRows(state, { stream, message, number: 1, mergeCommit: "abc" }, () => "same");
-    return commentBody({ marker: "", rows: rows ?? [] });
+    const rows = commentRows(state, { stream, message, pullRequest: message.pullRequests[0]! });
+    return commentBody({ marker: "", rows });
   };
   expect(bodyOf("prod")).toContain(`| [rollout](${boardUrl}/?app=fleet-default%2Fshop&target=prod&commit=abc) |`);
   expect(bodyOf("staging")).toContain("Deployed");

@@ -164,7 +164,7 @@ describe("whatever a message is about", () => {
 
   /** The reference model: the commits that may get a status, the more important role first. */
   function roles(message: Message, pullRequestHeads: boolean): Map<string, string> {
-    const isOutcome = ["GitRepoReady", "GitRepoFailed", "GitRepoRolledBack"].includes(message.event);
+    const isOutcome = ["GitRepoReady", "GitRepoFailed", "GitRepoDegraded", "GitRepoRolledBack"].includes(message.event);
     const isOwn = message.event !== "GitRepoRemoved";
     const all: (readonly [string, string])[] = [
       ...message.fates.map((it) => [it.commit, it.fate] as const),

@@ -1,7 +1,7 @@
 import type { Outcome } from "../core/delivery/stream/outcome.ts";
-import type { PullRequest, Repository } from "../core/history/relation.ts";
+import type { Repository } from "../core/history/relation.ts";
 import type { CommentRow } from "../core/message/comment-row.ts";
-import type { Message } from "../core/message/message.ts";
+import type { Message, NamedPullRequest } from "../core/message/message.ts";
 import type { Thread } from "../core/message/webhook-thread.ts";
 import type { DestinationConfig, Rule, SecretReference } from "../core/notification/rule.ts";
 import type { HttpRequest, HttpResponse } from "../http/request.ts";
@@ -26,11 +26,8 @@ export interface DestinationIo<Hosted extends HostedRepository = HostedRepositor
   readonly otherWriters?: OtherWriters;
   /** `send` has none, because a trial must not enter the record of what ran. */
   readonly histories?: HistoryStore;
-  /**
-   * The rows for the pull request from all streams of this Notification × destination. null while the host is still being asked
-   * which streams contain the pull request.
-   */
-  rows(pullRequest: PullRequest): readonly CommentRow[] | null;
+  /** The rows for the pull request from all streams of this Notification × destination. */
+  rows(pullRequest: NamedPullRequest): readonly CommentRow[];
 }
 
 /** This process's memory of a slot: a fingerprint of the last acknowledged content, or null if the host must be asked. */

@@ -21,7 +21,7 @@ import { NotInstalledError } from "../hosts/shared/not-installed-error.ts";
 import { pullRequestComment } from "./pull-request-comment.ts";
 
 let under: DestinationUnderTest;
-let rows: readonly CommentRow[] | null = [];
+let rows: readonly CommentRow[] = [];
 beforeEach(async () => {
   under = await destinationUnderTest();
   rows = [row({})];
@@ -249,13 +249,6 @@ describe("what goes wrong", () => {
     rows = [row({ ready: 2 })];
     under.github.world.fault({ kind: "serverError", status: 502, times: 1, match: { method: "GET" } });
     expect(await apply({ pullRequests })).toMatchObject({ kind: "retry" });
-  });
-
-  test("rows whose history is not known yet are waited for, not left out", async () => {
-    const pullRequests = await merged(1);
-    rows = null;
-    expect(await apply({ pullRequests })).toMatchObject({ kind: "retry", endpointUntilMs: 0 });
-    expect(writes()).toEqual([]);
   });
 
   test("not installed, or not on GitHub: an outcome parks though no pull request could be asked for", async () => {

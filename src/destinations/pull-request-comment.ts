@@ -2,10 +2,10 @@ import { hash } from "node:crypto";
 import { isWaiting, type Outcome } from "../core/delivery/stream/outcome.ts";
 import { repositoryKey } from "../core/history/parse-repository.ts";
 import type { PullRequest, Repository } from "../core/history/relation.ts";
-import { limits } from "../core/limits.ts";
 import { announcementBody } from "../core/message/announcement.ts";
 import { commentMarker, hasCommentMarker } from "../core/message/comment-marker.ts";
 import type { CommentRow } from "../core/message/comment-row.ts";
+import { concernedBy } from "../core/message/pull-request-view.ts";
 import { renderComment } from "../core/message/comment-template.ts";
 import type { EventType, PullRequestCommentConfig } from "../core/notification/rule.ts";
 import { TemplateError } from "../core/template/template-problem.ts";
@@ -29,9 +29,7 @@ export const pullRequestComment: Destination<PullRequestCommentConfig> = {
     const { repository, message } = attempt;
     // An outcome goes on even without pull requests. The list is also empty if we have no access to the host, and that must show as
     // an error.
-    const { pullRequests: merged, arrivedPullRequests = [], departed } = message;
-    const reverted = message.reverts?.flatMap((it) => it.pullRequest ?? []) ?? [];
-    const pullRequests = [...merged, ...reverted, ...arrivedPullRequests, ...(departed?.pullRequests ?? [])];
+    const pullRequests = concernedBy(message);
     if (pullRequests.length === 0 && !outcomes.has(message.event)) return { kind: "delivered" };
     if (repository === null) return notOnHost(message.gitRepo.repo);
     const remarks: string[] = [];
@@ -49,7 +47,7 @@ export const pullRequestComment: Destination<PullRequestCommentConfig> = {
         const { isClosed = false, ...outcome } = tried;
         if (outcome.kind === "delivered") continue;
         if (isWaiting(outcome)) {
-          // Continue with the other pull requests, so that their questions about history are asked at the same time.
+          // The hourly budget may still have room for the other pull requests, whose comments need no write.
           waiting = outcome;
           continue;
         }
@@ -91,13 +89,6 @@ async function put(place: Place, io: DestinationIo): Promise<Outcome & { readonl
   const slot = `comment ${repositoryKey(repository)} ${pullRequest.number} ${marker} ${writerKey(rule)}`;
   return await inSettledSlot(io, slot, async (memory) => {
     const rows = io.rows(pullRequest);
-    if (rows === null) {
-      const reason = `waiting for ${io.host.title}'s commit history, to find the GitRepos that include this pull request`;
-      // Double the wait each time: the answer may take a second, or an hour if GitHub's rate limit is nearly used up.
-      const waitedMs = io.now() - attempt.message.createdMs;
-      const pauseMs = Math.min(Math.max(waitedMs, limits.askRetryMinMs), limits.askRetryMaxMs);
-      return { kind: "retry", reason, notBeforeMs: io.now() + pauseMs, endpointUntilMs: 0, endpoint: "unasked" };
-    }
     const progress = { isWrite: false, lastKnown: memory.get() };
     try {
       const targets = rule.targets.targets.map((it) => it.name);

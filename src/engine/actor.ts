@@ -114,6 +114,8 @@ export class Actor {
         return (await host.openPullRequests?.({ ...inquiry, accounts }, signal)) ?? notRecorded;
       case "commit":
         return (await host.commit?.({ ...inquiry, accounts }, signal)) ?? notRecorded;
+      case "pullRequest":
+        return await host.pullRequest({ ...inquiry, accounts }, signal);
       case "pullRequests":
         return await host.pullRequests({ ...inquiry, accounts }, signal);
     }
@@ -121,13 +123,8 @@ export class Actor {
 
   async #send(send: Send, state: CoreState): Promise<CoreInput> {
     const { stream, message } = send;
-    const wanted: Inquiry[] = [];
-    const outcome = await this.#apply(send, (pullRequest) => {
-      const { rows, inquiries } = rowsFor(state, { stream, message, pullRequest });
-      wanted.push(...inquiries);
-      return rows;
-    });
-    return { kind: "sent", stream, outcome, ...(wanted.length > 0 && { inquiries: wanted }) };
+    const outcome = await this.#apply(send, (pullRequest) => rowsFor(state, { stream, message, pullRequest }));
+    return { kind: "sent", stream, outcome };
   }
 
   async #apply(send: Send, rows: DestinationIo["rows"]): Promise<Outcome> {

@@ -36,7 +36,7 @@ function deafActor() {
   const actor = new Actor({
     clock,
     store: { load: never, loadOthers: never, save: never, remove: never },
-    host: { relation: never, branchHead: never, pullRequests: never },
+    host: { relation: never, branchHead: never, pullRequests: never, pullRequest: never },
     io: () => ({ host, http: never, secret: never, inSlot: (slot, work) => slots.inSlot(slot, work) }),
     slots,
     instance: { name: "", cluster: "c", shard: "" },

@@ -34,6 +34,7 @@ function ports(fields: Partial<ActorPorts> = {}): ActorPorts {
       relation: async () => ({ kind: "noRepository", reason: "" }),
       branchHead: async () => ({ kind: "noRepository", reason: "" }),
       pullRequests: async () => ({ kind: "noRepository", reason: "" }),
+      pullRequest: async () => ({ kind: "noRepository", reason: "" }),
     },
     io: () => io,
     slots,

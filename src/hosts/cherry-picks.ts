@@ -1,86 +1,99 @@
 import { type UnknownOriginal, isFullSha, pickedShas } from "../core/history/copies.ts";
-import { type Original, mergesBringing } from "../core/history/originals.ts";
 import type { CommitNode, PullRequest } from "../core/history/relation.ts";
-import { type DescribedCommit, revertedShas } from "../core/history/reverts.ts";
 import type { FoundCommit, HostHistory } from "../ports/git-host.ts";
 
 /** Each picked commit costs requests, and so does each commit of a rebased pull request. */
 const pickedMax = 100;
+/** The end of a rebase is looked for among this many commits. The first commits of a longer one count as pushes. */
+const rebasedMax = 30;
+
+/** The questions that finding landings needs. */
+export type CommitHistory = Pick<HostHistory, "range" | "describe" | "defaultBranch" | "branchHead">;
+
+/** A merged pull request, from which a commit was picked. */
+interface Original {
+  readonly pullRequest: PullRequest;
+  /** The commits that its merge made, oldest first. Together they have its whole change. */
+  readonly commits: readonly string[];
+}
 
 /** Finds the pull requests from which commits were picked. One instance serves one question. */
 export class CherryPicks {
-  readonly #history: HostHistory;
+  readonly unknownOriginals: UnknownOriginal[] = [];
+  readonly #history: CommitHistory;
   readonly #isUnknownCommit: (error: unknown) => boolean;
   /** By number. */
   readonly #originals = new Map<number, Original>();
+  #pickedCount = 0;
   #defaultHead: string | undefined;
 
-  constructor(history: HostHistory, isUnknownCommit: (error: unknown) => boolean) {
+  constructor(history: CommitHistory, isUnknownCommit: (error: unknown) => boolean) {
     this.#history = history;
     this.#isUnknownCommit = isUnknownCommit;
   }
 
-  /** Puts the commits that each merge commit brought before it: they have the lines of `cherry-pick -x`. */
-  async withMergedCommits(commits: readonly DescribedCommit[]): Promise<readonly DescribedCommit[]> {
-    const all = new Map<string, DescribedCommit>();
-    for (const commit of commits) {
-      const { sha, parents, pullRequest = null } = commit;
-      const merged = parents.length > 1 ? await this.#range(parents[0], sha) : [];
-      for (const it of merged) all.set(it.sha, { ...it, pullRequest });
-      all.set(sha, commit);
-    }
-    return [...all.values()];
+  /** The commits that a merge commit brought, as parts of its pull request. */
+  async broughtBy(merge: FoundCommit): Promise<readonly FoundCommit[]> {
+    const range = merge.parents.length > 1 ? await this.#range(merge.parents[0], merge.sha) : [];
+    return range
+      .filter((it) => it.sha !== merge.sha)
+      .map((it) => ({ ...it, author: "", pullRequest: merge.pullRequest ?? null }));
   }
 
-  /** `originals` has the commits that the copies among `commits` were picked from, and those that they revert. */
-  async find(
-    commits: readonly DescribedCommit[],
-  ): Promise<{ originals: ReadonlyMap<string, Original>; unknownOriginals: readonly UnknownOriginal[] }> {
-    const picks = commits.flatMap((commit) => pickedShas(commit.message).map((named) => ({ commit, named }))).slice(-pickedMax);
-    const reverted = picks.flatMap(({ commit }) => revertedShas(commit.message)).slice(-pickedMax);
-    const found = await this.#describe([...new Set([...picks.map((it) => it.named), ...reverted])]);
-    const originals = new Map<string, Original>();
+  async originalsOf({ sha, message }: FoundCommit): Promise<readonly Original[]> {
+    const picked = pickedShas(message).slice(0, Math.max(0, pickedMax - this.#pickedCount));
+    this.#pickedCount += picked.length;
+    const found = await this.#describe(picked);
+    for (const named of picked) if (found.every((it) => it.sha !== named)) this.unknownOriginals.push({ commit: sha, named });
+    const originals: Original[] = [];
     for (const commit of found) {
       const pullRequest = commit.pullRequest ?? (await this.#mergedWith(commit));
       if (pullRequest === null) continue;
-      const original = this.#originals.get(pullRequest.number) ?? { pullRequest, wholes: await this.#wholesOf(pullRequest) };
+      const original = this.#originals.get(pullRequest.number) ?? {
+        pullRequest: { ...pullRequest, isCopy: true },
+        commits: await this.madeBy(pullRequest),
+      };
       this.#originals.set(pullRequest.number, original);
-      originals.set(commit.sha, original);
+      originals.push(original);
     }
-    const unknown = picks.filter(({ named }) => found.every((it) => it.sha !== named));
-    return { originals, unknownOriginals: unknown.map(({ commit, named }) => ({ commit: commit.sha, named })) };
+    return originals;
   }
 
-  /** Gitea names a pull request only for its merge commit. This finds the merge that brought `sha` to the default branch. */
+  /** Gitea names a pull request only for its last commit. This finds the merge or the rebase that brought `sha` to the default branch. */
   async #mergedWith({ sha }: CommitNode): Promise<PullRequest | null> {
     this.#defaultHead ??= await this.#history.branchHead(await this.#history.defaultBranch());
     const later = await this.#range(sha, this.#defaultHead);
     const merges = await this.#describe(mergesBringing(sha, later).slice(0, pickedMax));
-    return merges.find((it) => it.pullRequest?.mergeCommit === it.sha)?.pullRequest ?? null;
+    const merged = merges.find((it) => it.pullRequest?.mergeCommit === it.sha)?.pullRequest;
+    if (merged) return merged;
+    const line = [sha];
+    for (const it of later) if (it.parents.length === 1 && it.parents[0] === line.at(-1)) line.push(it.sha);
+    return (await this.#describe(line.slice(0, rebasedMax))).find((it) => it.sha === sha)?.pullRequest ?? null;
   }
 
-  async #wholesOf({ mergeCommit, headSha }: PullRequest): Promise<Original["wholes"]> {
+  /** The commits that a pull request's merge made, oldest first. */
+  async madeBy({ mergeCommit, headSha }: PullRequest): Promise<Original["commits"]> {
     const [merge] = await this.#describe([mergeCommit]);
     if (merge === undefined) return [];
-    const branch = (await this.#range(merge.parents[0], headSha)).filter((it) => it.parents.length === 1);
-    // A merge or a squash makes one commit, and a rebase one for each of the branch. Gitea shows that only by their messages.
+    if (merge.parents.length > 1) return [merge.sha];
+    const branch = await this.#range(merge.parents[0], headSha);
+    const made: string[] = [];
+    // A squash makes one commit, and a rebase one for each of the branch. Gitea shows that only by their messages.
     const isPart = ({ pullRequest, message }: FoundCommit) =>
-      pullRequest ? pullRequest.mergeCommit === mergeCommit : branch.some((it) => it.message === message);
-    const made: FoundCommit[] = [];
+      pullRequest
+        ? pullRequest.mergeCommit === mergeCommit
+        : made.length < branch.length && branch.some((it) => it.message === message);
     let commit: FoundCommit | undefined = merge;
     while (commit !== undefined && isPart(commit) && made.length <= pickedMax) {
-      made.push(commit);
+      made.unshift(commit.sha);
       [commit] = await this.#describe(commit.parents.length === 1 ? commit.parents : []);
     }
-    // After a fast-forward, `branch` has only the last commit.
-    return (headSha === mergeCommit ? [made] : [made, branch]).map((commits) => commits.map((it) => it.sha));
+    return made;
   }
 
   async #describe(shas: readonly string[]): Promise<readonly FoundCommit[]> {
-    return await this.#history.describe(
-      shas.filter(isFullSha).map((sha) => ({ sha, parents: [] })),
-      "",
-    );
+    const nodes = shas.filter(isFullSha).map((sha) => ({ sha, parents: [] }));
+    return nodes.length === 0 ? [] : await this.#history.describe(nodes, "");
   }
 
   /** Empty if the host lacks a commit, such as the head of a deleted branch. That must not hold back the whole answer. */
@@ -92,4 +105,13 @@ export class CherryPicks {
       throw error;
     }
   }
+}
+
+/** The merge commits that have `sha` only through a merged branch. Each commit comes after its parents in `commits`. */
+function mergesBringing(sha: string, commits: readonly CommitNode[]): readonly string[] {
+  const containing = new Set([sha]);
+  for (const it of commits) if (it.parents.some((parent) => containing.has(parent))) containing.add(it.sha);
+  return commits
+    .filter((it) => it.sha !== sha && containing.has(it.sha) && !containing.has(it.parents[0] ?? ""))
+    .map((it) => it.sha);
 }

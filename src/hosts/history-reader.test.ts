@@ -4,6 +4,7 @@ import { pino } from "pino";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { gitHubUnderTest, type GitHubUnderTest } from "../../simulator/faces/github-api-under-test.ts";
 import { acmeShop as repository, neverAborted as signal } from "../../test/github/destination-under-test.ts";
+import { pullRequestsIn } from "../core/history/landing.ts";
 import { limits } from "../core/limits.ts";
 import { VirtualClock } from "../clock/virtual-clock.ts";
 import type { GitHubClients } from "./github/clients.ts";
@@ -176,7 +177,7 @@ describe("the pull requests that came in with a range of commits", () => {
   const inRange = async (base: string, head: string, branch = "main") => {
     const answer = await host().pullRequests({ repository, base, head, branch }, signal);
     if (answer.kind !== "pullRequests") throw new Error(answer.kind);
-    return answer;
+    return { ...answer, pullRequests: pullRequestsIn(answer.landings) };
   };
 
   test("include merged, squashed and rebased ones, oldest first and once each, with the commits' parents", async () => {
@@ -238,7 +239,7 @@ describe("the pull requests that came in with a range of commits", () => {
       .reply(200, { data: { repository: { nameWithOwner: "acme/shop" } } });
     const octokit = new Octokit({ log: silent });
     expect(await hostWith(octokit).pullRequests({ repository, base, head, branch: "main" }, signal)).toMatchObject({
-      pullRequests: [],
+      landings: [],
     });
     expect(pages).toEqual([1, ...Array.from({ length: limits.rangeCommitsMax / 100 }, (_, index) => 15 + index)]);
     expect(nock.isDone()).toBe(true);
@@ -278,7 +279,7 @@ describe("the pull requests that came in with a range of commits", () => {
     await asked.pullRequests(question, signal);
     clock.moveTo(5_000);
     const answer = await asked.pullRequests(question, signal);
-    expect(answer).toMatchObject({ pullRequests: [{ mergeCommit: mergeCommitSha }] });
+    expect(answer).toMatchObject({ landings: [{ pullRequest: { mergeCommit: mergeCommitSha } }] });
   });
 
   test("a base that GitHub does not have gives commitNotKnown, so the query is eventually abandoned", async () => {

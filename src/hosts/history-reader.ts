@@ -8,10 +8,10 @@ import { limits } from "../core/limits.ts";
 import type { GitHost, HostFailure, HostHistory, Recall } from "../ports/git-host.ts";
 import type { HostAnswer, Question, RepositoryHost } from "../ports/ports.ts";
 import type { Log } from "../telemetry/log.ts";
-import { addFolders } from "./changed-folders.ts";
+import { CommitDiffs, diffTriesFor } from "./commit-diffs.ts";
 import { CherryPicks } from "./cherry-picks.ts";
 import type { HostOf } from "./connect-hosts.ts";
-import { pullRequestsOf } from "./pull-requests.ts";
+import { landingsOf } from "./landings.ts";
 import { RememberedAnswers } from "./remembered-answers.ts";
 import { Refusals } from "./refusals.ts";
 
@@ -32,6 +32,7 @@ export class HistoryReader implements RepositoryHost {
   readonly #refusals: Refusals;
   /** When each warning was logged, so that it repeats at most hourly. Bounded by `limits.installationsKnownMax`. */
   readonly #warned = new Map<string, number>();
+  readonly #diffs = new CommitDiffs();
   readonly #answers = new RememberedAnswers(() => this.#clock.now());
 
   constructor({ hostOf, clock, log }: { hostOf: HostOf; clock: Clock; log?: Log }) {
@@ -60,26 +61,28 @@ export class HistoryReader implements RepositoryHost {
   }
 
   async pullRequests(
-    {
-      base,
-      head,
-      branch,
-      withOriginals = false,
-      withFolders = false,
-      ...question
-    }: Parameters<RepositoryHost["pullRequests"]>[0],
+    { base, head, branch, withOriginals = false, ...question }: Parameters<RepositoryHost["pullRequests"]>[0],
     signal: AbortSignal,
   ): Promise<HostAnswer<"pullRequests">> {
     return await this.#ask(question, signal, async (history, host, recall) => {
       const failureOf = (error: unknown) => host.failureOf(error, this.#clock.now());
       const isUnknownCommit = (error: unknown) => mayBeUnknownCommit(failureOf(error));
       const picks = withOriginals ? new CherryPicks(history, isUnknownCommit) : null;
-      const commits = base === "" ? [{ sha: head, parents: [] }] : await history.range(base, head);
-      const found = await pullRequestsOf(history, commits, { branch, picks, isUnknownCommit, isHeadAlone: base === "" });
-      const nodes = commits.flatMap(({ sha, parents }) => (parents.length > 0 ? [{ sha, parents }] : []));
-      const source = { history, recall, signal, failureOf };
-      return { kind: "pullRequests", ...found, ...(withFolders && (await addFolders(found, source))), commits: nodes };
+      const triesFor = (error: unknown) => (signal.aborted ? Infinity : diffTriesFor(failureOf(error)));
+      const key = `${repositoryKey(question.repository)} ${base} ${head}`;
+      const filesOf = (commits: readonly string[]) => this.#diffs.of(commits, key, { history, recall, triesFor });
+      return { kind: "pullRequests", ...(await landingsOf(history, { base, head, branch, picks, filesOf })) };
     });
+  }
+
+  async pullRequest(
+    { number, ...question }: Question & { number: number },
+    signal: AbortSignal,
+  ): Promise<HostAnswer<"pullRequest">> {
+    return await this.#ask(question, signal, async (history) => ({
+      kind: "pullRequest",
+      pullRequest: await history.mergedPullRequest(number),
+    }));
   }
 
   async openPullRequests(

@@ -1,4 +1,4 @@
-import { gzipSync } from "node:zlib";
+import { gunzipSync, gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { sampleCommit, samplePastRollout, samplePullRequest } from "../../test/samples/rollout-history.ts";
 import type { PastRollout } from "../core/rollout-history/rollout-history.ts";
@@ -18,7 +18,10 @@ const whole: Required<PastRollout> = {
   rolledBackFrom: sampleCommit(10),
   failure: { sinceMs: 4, untilMs: 5, cause: "one line", error: "two\nlines" },
   pullRequests: [samplePullRequest(9), samplePullRequest(8, { url: "", author: undefined })],
-  takenAway: [{ ...samplePullRequest(10), by: "rollback" }],
+  takenAway: (["rollback", "revert", "rewrite", "overwrite", "doubt"] as const).map((by, index) => ({
+    ...samplePullRequest(10 + index),
+    by,
+  })),
   mayLackPullRequests: true,
   changes: { added: [{ name: "web" }], changed: [], removed: [bundle], addedCount: 11, changedCount: 0, removedCount: 1 },
 };
@@ -33,6 +36,11 @@ test("every field comes back", () => {
   });
   const rollouts = [whole, bare, samplePastRollout(2), samplePastRollout(1)];
   expect(unpackRollouts(packRollouts(rollouts)).rollouts).toEqual(rollouts);
+});
+
+test("`by` is stored only with values that earlier versions know, because they lose all rollouts over any other", () => {
+  const stored = gunzipSync(Buffer.from(packRollouts([whole]), "base64")).toString();
+  expect(stored.match(/(?<="by":")\w+/g)).toEqual(["rollback", "revert", "rewrite", "revert", "revert"]);
 });
 
 test.each([

@@ -2,7 +2,7 @@ import { gunzipSync, gzipSync } from "node:zlib";
 import type { BundleChange, Changes } from "../core/message/changes.ts";
 import { rereadSentence, rereadWholeError } from "../core/message/former-errors.ts";
 import { type PastPullRequest, type PastRollout, outcomes } from "../core/rollout-history/rollout-history.ts";
-import { rareFieldsSchema } from "./rollout-history-schema.ts";
+import { rareFieldsSchema, storedTakenAway } from "./rollout-history-schema.ts";
 
 /*
  * The text of `spec.rollouts` is the JSON `[stems, rows, errorsRead]`, compressed with gzip, in base64. A search for a pull request may
@@ -26,7 +26,7 @@ export function packRollouts(rollouts: readonly PastRollout[]): string {
   const rows = rollouts.map((rollout, index): Row => {
     const { commit, title, author, commitUrl, compareUrl, outcome, startedMs, endedMs, deployedMs, ...more } = rollout;
     const { pullRequests, changes, takenAway, ...others } = more;
-    const rare = { ...others, ...(takenAway.length > 0 && { takenAway }) };
+    const rare = { ...others, ...(takenAway.length > 0 && { takenAway: takenAway.map(storedTakenAway) }) };
     const listed = pullRequests.map((it) => {
       return [
         it.number,

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { storedGateTime } from "../core/delivery/storage/stored-message.ts";
-import { currentStates } from "../core/rollout-history/rollout-history.ts";
+import { type TakenAway, currentStates } from "../core/rollout-history/rollout-history.ts";
 
 const text = z.string();
 /** Bounded, because no date can be made of a greater number. */
@@ -48,12 +48,21 @@ export const rolloutHistorySpecSchema = z
 
 const pullRequest = z.object({ number: z.number(), title: text, url: text, mergeCommit: text, author: text.optional() });
 
+/** Earlier versions lose all rollouts over a `by` that they do not know, so a newer cause is in a field of its own. */
+const takenAway = pullRequest
+  .extend({ by: z.enum(["rollback", "revert", "rewrite"]), cause: z.enum(["overwrite", "doubt"]).optional().catch(undefined) })
+  .transform(({ cause, by, ...it }): TakenAway => ({ ...it, by: cause ?? by }));
+
+export function storedTakenAway(it: TakenAway): z.input<typeof takenAway> {
+  return it.by === "overwrite" || it.by === "doubt" ? { ...it, by: "revert", cause: it.by } : { ...it, by: it.by };
+}
+
 /** The fields that most rollouts lack (packed-rollouts.ts). */
 export const rareFieldsSchema = z.object({
   removedMs: time.optional(),
   wasFound: flag,
   rolledBackFrom: text.optional(),
   failure: z.object({ sinceMs: time, untilMs: time.optional(), cause: text, error: text }).optional(),
-  takenAway: z.array(pullRequest.extend({ by: z.enum(["rollback", "revert", "rewrite"]) })).optional(),
+  takenAway: z.array(takenAway).optional(),
   mayLackPullRequests: flag,
 });

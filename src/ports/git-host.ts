@@ -1,5 +1,4 @@
 import type { CommitNode, PullRequest, Repository } from "../core/history/relation.ts";
-import type { DescribedCommit } from "../core/history/reverts.ts";
 import type { MessageGitRepo } from "../core/message/message.ts";
 import type { CommitState } from "../core/message/status-description.ts";
 
@@ -44,11 +43,6 @@ export interface HostHistory {
   /** The pull request with this number; null if there is none, or if it is not merged. */
   mergedPullRequest(number: number): Promise<PullRequest | null>;
   /**
-   * The paths of the files that a pull request changed, with both paths of a moved file. null if the host has cut the list, or
-   * if it has more than `limits.changedFilesMax` files.
-   */
-  changedFiles(number: number): Promise<readonly string[] | null>;
-  /**
    * The commit's diff against its first parent, or against nothing if it has none. null if the host has cut or may have cut the
    * list of files, or if it is beyond our own limits (hosts/shared/file-diffs.ts).
    */
@@ -80,10 +74,16 @@ export interface ListedCommit extends CommitNode {
   readonly message: string;
 }
 
-export interface FoundCommit extends DescribedCommit {
+export interface FoundCommit extends ListedCommit {
   readonly author: string;
-  /** When its pull request was merged, in milliseconds since the epoch; 0 without one. */
-  readonly mergedMs: number;
+  /** The pull request that brought the commit. */
+  readonly pullRequest: PullRequest | null;
+  /** The branch into which that was merged. */
+  readonly target?: string;
+  /** For the last commit of a squash or a rebase: the commits of the pull request's branch, oldest first. */
+  readonly ownCommits?: readonly ListedCommit[];
+  /** The pull requests that ended with this very commit, because they brought it to another branch by a fast-forward. */
+  readonly promotions?: readonly { readonly pullRequest: PullRequest; readonly target: string }[];
 }
 
 export interface HostStatuses {

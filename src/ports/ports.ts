@@ -24,13 +24,13 @@ export interface RepositoryHost {
   relation(question: Question & { base: string; head: string }, signal: AbortSignal): Promise<HostAnswer<"relation">>;
   /** The head of a branch ("" = the default branch that Fleet uses, "master"). */
   branchHead(question: Question & { branch: string; isRoutine?: boolean }, signal: AbortSignal): Promise<HostAnswer<"head">>;
-  /**
-   * The pull requests that came in with base..head; base "" = with head alone. At most `limits.pullRequestsMax`, oldest first.
-   */
+  /** The pull requests and pushes that came in with base..head, with their files; base "" = with head alone. */
   pullRequests(
-    question: Question & { base: string; head: string; branch: string; withOriginals?: boolean; withFolders?: boolean },
+    question: Question & { base: string; head: string; branch: string; withOriginals?: boolean },
     signal: AbortSignal,
   ): Promise<HostAnswer<"pullRequests">>;
+  /** A merged pull request, by its number. */
+  pullRequest(question: Question & { number: number }, signal: AbortSignal): Promise<HostAnswer<"pullRequest">>;
   /** The open pull requests from a branch. A recording cannot answer this question. */
   openPullRequests?(question: Question & { branch: string }, signal: AbortSignal): Promise<HostAnswer<"openPullRequests">>;
   /** Whether the repository has the commit. */

@@ -1,7 +1,9 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
+import type { Files } from "../../simulator/world/git-repository.ts";
 import type { MergeMethod } from "../../simulator/world/github-pull-request.ts";
 import { systemClock } from "../../src/clock/system-clock.ts";
 import { HistoryReader } from "../../src/hosts/history-reader.ts";
+import { landingsIn, leftAfter } from "../samples/landings-text.ts";
 import { connectedHosts, type HostUnderTest } from "./host-under-test.ts";
 
 const { signal } = new AbortController();
@@ -23,10 +25,18 @@ export function cherryPicksContract(start: () => Promise<HostUnderTest>): void {
   });
   afterAll(async () => Promise.all([server?.close(), hosts?.close()]));
 
-  const commit = (options: object) => server.git.commit({ [`file-${(files += 1)}`]: "" }, options);
-  const pick = (sha: string, { text = "Copy", ...options }: { text?: string; branch?: string; parents?: string[] } = {}) =>
-    commit({ branch, message: `${text}\n\n(cherry picked from commit ${sha})`, ...options });
-  const revert = (sha: string) => commit({ branch, message: `Revert\n\nThis reverts commit ${sha}.` });
+  const commit = (options: object) => server.git.commit({ [`file-${(files += 1)}`]: `Line ${files}\n` }, options);
+  const revert = (sha: string) => server.git.revert(sha, { branch });
+
+  /** The copy adds the files that the commit added to its first parent. */
+  async function pick(sha: string, options: { branch?: string; parents?: string[] } = {}): Promise<string> {
+    const message = `Copy\n\n(cherry picked from commit ${sha})`;
+    const parent = server.git.lookup(sha)?.parents[0];
+    if (parent === undefined) return await commit({ branch, message });
+    const [before, after] = [await server.git.files(parent), await server.git.files(sha)];
+    const added: Files = Object.fromEntries([...after].filter(([path]) => !before.has(path)));
+    return await server.git.commit(added, { branch, message, ...options });
+  }
 
   /** Merges a pull request of two commits into main, which moves before and after. */
   async function merged(title: string, method: MergeMethod) {
@@ -37,62 +47,64 @@ export function cherryPicksContract(start: () => Promise<HostUnderTest>): void {
     return { first, second, merge, later: await commit({}) };
   }
 
-  /** What production's commits since the last call bring and take. */
-  async function deploy(base = deployed): Promise<readonly string[]> {
+  /** What production's commits since `base` have left of each pull request. */
+  async function deploy(base = deployed): Promise<Readonly<Record<string, string>>> {
     await server.push();
     deployed = server.git.head(branch)!;
     const answer = await reader.pullRequests(
       { repository: server.repository, base, head: deployed, branch, withOriginals: true },
       signal,
     );
-    if (answer.kind !== "pullRequests") throw new Error(JSON.stringify(answer));
-    return [
-      ...answer.pullRequests.map(({ title, copy }) => (copy?.isPartial === true ? `part of ${title}` : title)),
-      ...(answer.reverts ?? []).flatMap(({ pullRequest }) => (pullRequest ? [`reverted ${pullRequest.title}`] : [])),
-      ...(answer.unknownOriginals ?? []).map(({ named }) => `unknown ${named}`),
-    ];
+    const unknown = answer.kind === "pullRequests" ? (answer.unknownOriginals ?? []) : [];
+    return { ...leftAfter(landingsIn(answer)), ...Object.fromEntries(unknown.map(({ named }) => [named, "no such commit"])) };
   }
 
-  test("a merged pull request is whole with its merge commit, or with all its commits", async () => {
-    const { first, second, merge } = await merged("one", "merge");
-    await pick(merge);
-    expect(await deploy()).toEqual(["one"]);
-    await pick(second);
-    expect(await deploy()).toEqual(["part of one"]);
-    await pick(first);
-    await pick(second);
-    expect(await deploy()).toEqual(["one"]);
-    await pick(await commit({}), { text: `Revert\n\nThis reverts commit ${first}.` });
-    expect(await deploy()).toEqual(["reverted one"]);
+  test("a merged pull request is whole with its merge commit", async () => {
+    await pick((await merged("zero", "merge")).merge);
+    expect(await deploy()).toEqual({ zero: "whole" });
   });
 
-  test("the last commit of a rebased pull request is only a part of it", async () => {
-    const { merge } = await merged("rebased", "rebase");
-    await pick(merge);
-    expect(await deploy()).toEqual(["part of rebased"]);
-    await pick(server.git.lookup(merge)!.parents[0]!);
-    await pick(merge);
-    expect(await deploy()).toEqual(["rebased"]);
+  test.each(["merge", "rebase"] as const)("after a %s, one commit of two does not confirm a pull request", async (method) => {
+    const { first, second, merge } = await merged(method, method);
+    const [one, two] = method === "merge" ? [first, second] : [server.git.lookup(merge)!.parents[0]!, merge];
+    const base = deployed;
+    await pick(two);
+    expect(await deploy()).toEqual({ [method]: "unknown" });
+    await pick(one);
+    expect(await deploy(base)).toEqual({ [method]: "whole" });
   });
 
   test("a squashed pull request goes and returns with its copy", async () => {
-    const { merge } = await merged("two", "squash");
-    const copy = await pick(merge);
-    expect(await deploy()).toEqual(["two"]);
+    const base = deployed;
+    const copy = await pick((await merged("two", "squash")).merge);
+    expect(await deploy()).toEqual({ two: "whole" });
     const undoing = await revert(copy);
-    expect(await deploy()).toEqual(["reverted two"]);
+    expect(await deploy(base)).toEqual({ two: "undone by a push" });
     await revert(undoing);
-    expect(await deploy()).toEqual(["two"]);
-    await revert(await pick(merge));
-    expect(await deploy()).toEqual(["reverted two"]);
+    expect(await deploy(base)).toEqual({ two: "whole" });
   });
 
-  test("a copy is found behind a merge commit, and is reverted with it", async () => {
-    await pick((await merged("three", "squash")).merge, { branch: "backport", parents: [deployed] });
+  test("a copy is found behind a merge commit, and is undone with it", async () => {
+    const base = deployed;
+    await pick((await merged("three", "squash")).merge, { branch: "backport", parents: [base] });
     const merge = await server.git.merge("backport", { into: branch });
-    expect(await deploy("")).toEqual(["three"]);
+    expect(await deploy("")).toEqual({ three: "whole" });
     await revert(merge);
-    expect(await deploy()).toEqual(["reverted three"]);
+    expect(await deploy(base)).toEqual({ three: "undone by a push" });
+  });
+
+  test.each(["squash", "rebase"] as const)("a copy is found in a backport's %s", async (method) => {
+    const [title, backport] = [`for-${method}`, `backport-${method}`];
+    await pick((await merged(title, "squash")).merge, { branch: backport, parents: [deployed] });
+    await commit({ branch: backport });
+    await commit({ branch });
+    await server.merge(await server.openPullRequest(backport, "backport", { base: branch }), method);
+    expect(await deploy()).toEqual({ [title]: "whole", backport: "whole" });
+  });
+
+  test("a commit that names an original, but has none of its lines, does not bring it", async () => {
+    await commit({ branch, message: `Copy\n\n(cherry picked from commit ${(await merged("named", "squash")).merge})` });
+    expect(await deploy()).toEqual({});
   });
 
   test("bad references, and a commit without a pull request, hide no other original", async () => {
@@ -100,8 +112,8 @@ export function cherryPicksContract(start: () => Promise<HostUnderTest>): void {
     const { merge, later } = await merged("four", "merge");
     for (const sha of [nowhere, "../main", direct, later]) await pick(sha);
     const base = deployed;
-    expect(await deploy()).toEqual([`unknown ${nowhere}`, "unknown ../main"]);
+    expect(await deploy()).toEqual({ [nowhere]: "no such commit", "../main": "no such commit" });
     await pick(merge);
-    expect(await deploy(base)).toContain("four");
+    expect(await deploy(base)).toMatchObject({ four: "whole" });
   });
 }

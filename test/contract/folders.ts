@@ -3,22 +3,24 @@ import type { Files } from "../../simulator/world/git-repository.ts";
 import type { MergeMethod } from "../../simulator/world/github-pull-request.ts";
 import { systemClock } from "../../src/clock/system-clock.ts";
 import { HistoryReader } from "../../src/hosts/history-reader.ts";
+import { diffFilesMax } from "../../src/hosts/shared/file-diffs.ts";
 import type { GitHost, HostHistory } from "../../src/ports/git-host.ts";
+import { landingsIn, pathsOf } from "../samples/landings-text.ts";
 import { connectedHosts, type HostUnderTest } from "./host-under-test.ts";
 
 const { signal } = new AbortController();
 
-/** How every git host tells the folders of pull requests. The tests share one repository, and run in order. */
+/** How every git host tells the files of landings. The tests share one repository, and run in order. */
 export function foldersContract(start: () => Promise<HostUnderTest>): void {
   let server: HostUnderTest;
   let hosts: Awaited<ReturnType<typeof connectedHosts>>;
   let reader: HistoryReader;
-  const listed: number[] = [];
+  const asked: string[] = [];
   const heads: string[] = [];
   const counting = (history: HostHistory): HostHistory => ({
     ...history,
     remembering: (recall) => counting(history.remembering?.(recall) ?? history),
-    changedFiles: (number) => (listed.push(number), history.changedFiles(number)),
+    diff: (sha) => (asked.push(sha), history.diff(sha)),
   });
   beforeAll(async () => {
     [server, hosts] = [await start(), await connectedHosts()];
@@ -39,30 +41,31 @@ export function foldersContract(start: () => Promise<HostUnderTest>): void {
     heads.push(await server.merge(await server.openPullRequest(branch, branch), method));
   }
 
-  async function foldersSince(base: number, withFolders = true) {
+  async function pathsSince(base: number) {
     const range = { base: heads[base]!, head: heads.at(-1)!, branch: "main" };
-    const answer = await reader.pullRequests({ repository: server.repository, ...range, withFolders }, signal);
-    if (answer.kind !== "pullRequests") throw new Error(JSON.stringify(answer));
-    return answer.pullRequests.map((it) => it.folders?.toSorted());
+    return landingsIn(await reader.pullRequests({ repository: server.repository, ...range }, signal)).map(pathsOf);
   }
 
-  test("files are listed only on demand, for several pull requests, and once for all questions", async () => {
+  test("a landing has only its own files, and each diff is asked for once for all questions", async () => {
     await merge({ "cart/a.yaml": "a", "cart/b.yaml": "b", "README.md": "" }, "merge");
-    expect(await foldersSince(0)).toEqual([undefined]);
     await merge({ "old/moved.yaml": null, "new/grüße/moved.yaml": "A text that moves.\n" }, "squash");
     await merge({ "gone/a.yaml": null }, "rebase");
-    expect(await foldersSince(0, false)).toEqual([undefined, undefined, undefined]);
-    expect(listed).toEqual([]);
-    const folders = [["", "cart"], ["new/grüße", "old"], ["gone"]];
-    expect(await Promise.all([foldersSince(0), foldersSince(1)])).toEqual([folders, folders.slice(1)]);
-    expect(listed.toSorted((one, other) => one - other)).toEqual([1, 2, 3]);
+    const ofPullRequests = [
+      ["README.md", "cart/a.yaml", "cart/b.yaml"],
+      ["new/grüße/moved.yaml", "old/moved.yaml"],
+      ["gone/a.yaml"],
+    ];
+    const paths = ofPullRequests.flatMap((it, index) => [[`pushed/change-${index + 1}`], it]);
+    expect(await Promise.all([pathsSince(0), pathsSince(1)])).toEqual([paths, paths.slice(2)]);
+    expect(await pathsSince(2)).toEqual(paths.slice(4));
+    expect([asked.length, new Set(asked).size]).toEqual([6, 6]);
   });
 
-  test("files are read over several pages, but a very long list gives no folders", async () => {
-    const many = (folder: string, length: number) =>
-      Object.fromEntries(Array.from({ length }, (_, index) => [`${folder}/${index}`, `${folder} ${index}`]));
-    await merge({ ...many("a", 101), "z/last": "last" }, "merge");
-    await merge(many("b", 301), "merge");
-    expect(await foldersSince(3)).toEqual([["a", "z"], undefined]);
+  test("a diff with too many files leaves only its own landing without files", async () => {
+    await merge(
+      Object.fromEntries(Array.from({ length: diffFilesMax + 1 }, (_, index) => [`many/${index}`, `${index}`])),
+      "merge",
+    );
+    expect(await pathsSince(3)).toEqual([["pushed/change-4"], null]);
   });
 }

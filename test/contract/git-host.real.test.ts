@@ -20,7 +20,7 @@ describe("cherry-picks on a real Gitea", () => cherryPicksContract(() => realGit
 describe("announcements on a real Gitea", () => announcementsContract(() => realGitea("announcements")));
 describe("diffs on a real Gitea", () => diffsContract(() => realGitea("diffs")));
 describe("folders on a real Gitea", () => foldersContract(() => realGitea("folders")));
-describe("merges and reverts on a real Gitea", () => mergesContract(() => realGitea("merges")));
+describe("landings on a real Gitea", () => mergesContract(() => realGitea("merges")));
 
 async function realGitea(name: string): Promise<HostUnderTest> {
   const shop = await GiteaRepository.create(gitea, name, { "fleet.yaml": "one" });

@@ -17,5 +17,5 @@ describe("diffs on the simulated GitHub", () => diffsContract(simulatedGitHub));
 describe("diffs on the simulated GitLab", () => diffsContract(simulatedGitLab));
 describe("folders on the simulated GitHub", () => foldersContract(simulatedGitHub));
 describe("folders on the simulated GitLab", () => foldersContract(simulatedGitLab));
-describe("merges and reverts on the simulated GitHub", () => mergesContract(simulatedGitHub));
-describe("merges and reverts on the simulated GitLab", () => mergesContract(simulatedGitLab));
+describe("landings on the simulated GitHub", () => mergesContract(simulatedGitHub));
+describe("landings on the simulated GitLab", () => mergesContract(simulatedGitLab));

@@ -3,8 +3,10 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { startHttpFace } from "../../simulator/faces/http-face.ts";
 import { systemClock } from "../../src/clock/system-clock.ts";
 import { wait } from "../../src/commands/wait.ts";
+import { pullRequestsIn } from "../../src/core/history/landing.ts";
 import { HistoryReader } from "../../src/hosts/history-reader.ts";
 import type { GitHost, HostedRepository, HostStatus } from "../../src/ports/git-host.ts";
+import { landingsIn } from "../samples/landings-text.ts";
 import { connectedHosts, type HostUnderTest } from "./host-under-test.ts";
 
 const { signal } = new AbortController();
@@ -101,22 +103,14 @@ export function gitHostContract(start: () => Promise<HostUnderTest>): void {
     ]);
     const mergeCommit = await server.merge(number, method);
     for (const from of [base, ""])
-      expect(await inRange(from)).toMatchObject({
-        pullRequests: [{ number, mergeCommit, title: "Change", author: "developer" }],
-      });
+      expect(pullRequestsIn(landingsIn(await inRange(from)))).toMatchObject([
+        { number, mergeCommit, title: "Change", author: "developer" },
+      ]);
     expect(await hosted.history.openPullRequests(method)).toEqual([]);
   });
 
-  test("pull requests come in the order of their merges, and a revert names both of its own", async () => {
-    const found = await inRange(first);
-    const merged = found.kind === "pullRequests" ? found.pullRequests : [];
-    expect(merged.map((it) => it.number)).toEqual([1, 2, 3]);
-    const base = head();
-    await server.git.createBranch("undo", base);
-    await server.git.revert(merged[1]!.mergeCommit, { branch: "undo" });
-    const by = await server.merge(await server.openPullRequest("undo", "Undo"), "merge");
-    const byName = `${hosted.history.pullRequestSign}4`;
-    expect(await inRange(base)).toMatchObject({ reverts: [{ by, byName, pullRequest: { number: 2 } }] });
+  test("pull requests come in the order of their merges", async () => {
+    expect(pullRequestsIn(landingsIn(await inRange(first))).map((it) => it.number)).toEqual([1, 2, 3]);
   });
 
   test("any state can follow any other, and the newest is read back", async () => {

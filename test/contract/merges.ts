@@ -1,20 +1,21 @@
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import type { Files } from "../../simulator/world/git-repository.ts";
 import { systemClock } from "../../src/clock/system-clock.ts";
 import { HistoryReader } from "../../src/hosts/history-reader.ts";
+import { landingsIn, leftAfter, outlineOf, pathsOf } from "../samples/landings-text.ts";
 import { connectedHosts, type HostUnderTest } from "./host-under-test.ts";
 
 const { signal } = new AbortController();
-const gitsLine = (sha: string) => `Revert "It"\n\nThis reverts commit ${sha}.`;
+const methods = ["merge", "squash", "rebase", "fast-forward"] as const;
+type Method = (typeof methods)[number];
 
-/** How every git host tells what was merged and what was reverted. The tests share one repository, and run in order. */
+/** How every git host tells what has landed on a branch. The tests share one repository, and run in order. */
 export function mergesContract(start: () => Promise<HostUnderTest>): void {
   let server: HostUnderTest;
   let hosts: Awaited<ReturnType<typeof connectedHosts>>;
   let reader: HistoryReader;
   let root: string;
-  let files = 0;
-  /** By number. */
-  const titles = new Map<number, string>();
+  let count = 0;
   beforeAll(async () => {
     [server, hosts] = [await start(), await connectedHosts()];
     reader = new HistoryReader({ hostOf: () => hosts.as(server), clock: systemClock });
@@ -23,112 +24,123 @@ export function mergesContract(start: () => Promise<HostUnderTest>): void {
   afterAll(async () => Promise.all([server?.close(), hosts?.close()]));
 
   const head = (branch = "main") => server.git.head(branch)!;
-  const commit = (message: string, branch = "main") => server.git.commit({ [`file-${(files += 1)}`]: "" }, { message, branch });
-  type Method = Parameters<HostUnderTest["merge"]>[1];
+  const newFile = (): Files => ({ [`file-${(count += 1)}`]: `Line ${count}\n` });
+  const without = (files: Files): Files => Object.fromEntries(Object.keys(files).map((it) => [it, null]));
+  const commit = (files = newFile(), branch = "main") => server.git.commit(files, { message: `Step ${(count += 1)}`, branch });
+  const mergeBranch = async (branch: string, title: string, method: Method, base = "main") =>
+    await server.merge(await server.openPullRequest(branch, title, { base }), method);
 
-  async function mergeBranch(branch: string, title: string, method: Method, more = {}) {
-    const number = await server.openPullRequest(branch, title, more);
-    titles.set(number, title);
-    return { number, sha: await server.merge(number, method) };
+  /** A new branch with a commit for each change. */
+  async function branchWith(changes: readonly Files[], from = "main"): Promise<string> {
+    const branch = `change-${(count += 1)}`;
+    await server.git.createBranch(branch, head(from));
+    for (const files of changes) await commit(files, branch);
+    return branch;
   }
 
-  /** Merges a pull request with a commit for each message. `made`: what a person would revert, newest first. */
-  async function merged(title: string, method: Method, messages: readonly string[], body = "") {
-    const branch = `change-${titles.size}`;
-    await server.git.createBranch(branch, head());
-    const own = [];
-    for (const message of messages) own.push(await commit(message, branch));
-    const base = method === "fast-forward" ? head() : await commit("Meanwhile");
-    const { number, sha } = await mergeBranch(branch, title, method, { body });
-    return { number, sha, base, own, made: method === "merge" ? [sha] : (await server.git.range(base, sha)).toReversed() };
+  /** Unless the method forbids it, the base gets a push before the merge. */
+  async function merged(title: string, method: Method, changes: readonly Files[], base = "main"): Promise<string> {
+    const branch = await branchWith(changes, base);
+    if (method !== "fast-forward") await commit(newFile(), base);
+    return await mergeBranch(branch, title, method, base);
   }
 
-  async function answerFor(base: string, to = head(), branch = "main") {
-    const answer = await reader.pullRequests({ repository: server.repository, base, head: to, branch }, signal);
-    if (answer.kind !== "pullRequests") throw new Error(JSON.stringify(answer));
-    return answer;
+  async function since(base: string, branch = "main") {
+    await server.push();
+    const answer = await reader.pullRequests({ repository: server.repository, base, head: head(branch), branch }, signal);
+    expect(answer).toMatchObject({ root: base });
+    return landingsIn(answer);
   }
 
-  /** The titles of the range's pull requests, and then its reverts. */
-  async function found(...range: Parameters<typeof answerFor>): Promise<readonly string[]> {
-    const { pullRequests, reverts = [] } = await answerFor(...range);
-    const by = (name: string) => (/^[#!]/.test(name) ? titles.get(Number(name.slice(1))) : "a push");
-    const undone = reverts.flatMap(({ pullRequest, byName }) => (pullRequest ? [`${pullRequest.title} by ${by(byName)}`] : []));
-    return [...pullRequests.map((it) => it.title), ...undone];
-  }
+  const roundOf = (method: Method) => ["change", "undo", "redo"].map((it) => (method === "fast-forward" ? it : `push, ${it}`));
 
-  test.each(["merge", "squash", "rebase", "fast-forward"] as const)("a revert and its revert, each by %s", async (method) => {
-    const change = await merged("change", method, ["One", "Two"]);
-    const undo = await merged("undo", method, [...change.made.map(gitsLine), "Explain why"]);
-    const redo = await merged("redo", method, [...undo.made.map(gitsLine), "Mend it"]);
-    expect(await found(change.base, undo.sha)).toEqual(["change", "undo", "change by undo"]);
-    expect(await found(change.sha, undo.sha)).toEqual(["undo", "change by undo"]);
-    expect(await found(change.base)).toEqual(["change", "undo", "redo", "undo by redo"]);
-    expect(await found(undo.sha)).toEqual(["change", "redo", "undo by redo"]);
-    expect((await answerFor(redo.base)).pullRequests.at(-1)?.mergeCommit).toBe(redo.sha);
+  test.each(methods)("a change, its undoing by hand and its return are one landing each, by %s", async (method) => {
+    const [base, one, two] = [head(), newFile(), newFile()];
+    const sha = await merged("change", method, [one, two]);
+    const change = (await since(base)).at(-1)!;
+    expect([change.commit, change.pullRequest?.mergeCommit, pathsOf(change)]).toEqual([
+      sha,
+      sha,
+      Object.keys({ ...one, ...two }).sort(),
+    ]);
+    await merged("undo", method, [without(one), without(two)]);
+    expect(leftAfter(await since(base))).toEqual({ change: "undone by undo", undo: "whole" });
+    await merged("redo", method, [one, two]);
+    const landings = await since(base);
+    expect(outlineOf(landings)).toBe(roundOf(method).join(", "));
+    expect(leftAfter(landings)).toEqual({ change: "whole", undo: "undone by redo", redo: "whole" });
   });
 
   test("a long range gives the same answer", async () => {
-    const round = ["change", "undo", "redo"];
-    expect(await found(root)).toEqual([...round, ...round, ...round, ...round, ...Array<string>(4).fill("undo by redo")]);
+    expect(outlineOf(await since(root))).toBe(methods.flatMap(roundOf).join(", "));
   });
 
-  test.each(["merge", "rebase"] as const)("after a %s, a pull request is reverted only with all its commits", async (method) => {
-    const { base, sha, own, made } = await merged("change", method, ["One", "Two"]);
-    const [second = "", first = ""] = method === "merge" ? own.toReversed() : made;
-    await commit(gitsLine(second));
-    await server.push();
-    expect([await found(base), await found(sha)]).toEqual([["change"], []]);
-    await commit(gitsLine(first.slice(0, 10)));
-    await server.push();
-    expect([await found(base), await found(sha)]).toEqual([["change", "change by a push"], ["change by a push"]]);
+  test.each(["merge", "rebase"] as const)("after a %s, a pull request is undone only with all its commits", async (method) => {
+    const [base, one, two] = [head(), newFile(), newFile()];
+    await merged("change", method, [one, two]);
+    await commit(without(two));
+    expect(leftAfter(await since(base))).toEqual({ change: "part" });
+    await commit(without(one));
+    expect(leftAfter(await since(base))).toEqual({ change: "undone by a push" });
   });
 
-  test("a revert counts although its date is before that of the commit that it reverts", async () => {
-    const { base, sha } = await merged("change", "merge", ["One"]);
-    await server.git.createBranch("slow-clock", sha);
+  test("an undoing counts although its date is before that of the change", async () => {
+    const [base, file] = [head(), newFile()];
+    await merged("change", "merge", [file]);
     const clock = vi.spyOn(Date, "now").mockReturnValue(Date.now() - 60_000);
-    await commit(gitsLine(sha), "slow-clock").finally(() => clock.mockRestore());
-    await commit("Meanwhile");
-    await mergeBranch("slow-clock", "undo", "merge");
-    expect(await found(base)).toEqual(["change", "undo", "change by undo"]);
+    const branch = await branchWith([without(file)]).finally(() => clock.mockRestore());
+    await commit();
+    await mergeBranch(branch, "undo", "merge");
+    expect(leftAfter(await since(base))).toEqual({ change: "undone by undo", undo: "whole" });
   });
 
-  test("the host's own words count in a description", async () => {
-    const { number, sha } = await merged("change", "squash", ["One"]);
-    const words = {
-      github: `Reverts acme/shop#${number}`,
-      gitlab: `This reverts merge request !${number}`,
-      gitea: `revert ${sha}`,
-    };
-    await merged("undo", "squash", ["Take it back"], words[server.name]);
-    expect(await found(sha)).toEqual(["undo", "change by undo"]);
+  const stacks = methods.slice(0, 3).flatMap((inner) => methods.slice(0, 3).map((outer) => [inner, outer] as const));
+
+  test.each(stacks)("a %s into a branch is carried by that branch's %s, as far as its diff has it", async (inner, outer) => {
+    const [base, dropped] = [head(), newFile()];
+    const branch = await branchWith([newFile()]);
+    await merged("kept", inner, [newFile(), newFile()], branch);
+    await merged("dropped", inner, [dropped], branch);
+    await commit(without(dropped), branch);
+    await commit();
+    await mergeBranch(branch, "carrier", outer);
+    const landings = await since(base);
+    // GitLab rebases the branch itself, and then moves forwards to it. No commit shows where that branch began.
+    const isRewritten = server.name === "gitlab" && outer === "rebase";
+    expect(outlineOf(landings)).toBe(
+      `${isRewritten ? "carrier(push, " : "push, carrier("}push, push, kept, push, dropped, push)`,
+    );
+    expect(leftAfter(landings)).toEqual({
+      carrier: "whole",
+      kept: "whole",
+      dropped: isRewritten ? expect.stringMatching(/^undone by /) : "undone by carrier",
+    });
   });
 
-  test("a promotion by fast-forward comes with the pull requests that it carries, on its own branch", async () => {
+  test("a promotion by fast-forward carries the pull requests, on its own branch", async () => {
     const base = head();
     await server.git.createBranch("production", base);
-    await merged("one", "squash", ["One"]);
-    const { sha } = await merged("two", "merge", ["Two"]);
-    await mergeBranch("main", "promote", "fast-forward", { base: "production" });
-    expect(await found(base, sha, "main")).toEqual(["one", "two"]);
-    expect(await found(base, sha, "production")).toEqual(["one", "two", "promote"]);
+    await merged("one", "squash", [newFile()]);
+    await merged("two", "merge", [newFile()]);
+    await mergeBranch("main", "promote", "fast-forward", "production");
+    expect(outlineOf(await since(base))).toBe("push, one, push, two");
+    const promoted = await since(base, "production");
+    expect(outlineOf(promoted)).toBe("promote(push, one, push, two)");
+    expect(leftAfter(promoted)).toEqual({ one: "whole", two: "whole", promote: "whole" });
   });
 
   test.each(["merge", "squash"] as const)("a %s names the head that was merged, though its branch goes on", async (method) => {
-    const [base, headSha] = [head("production"), await commit("Promoted")];
-    const { sha } = await mergeBranch("main", "promote", method, { base: "production" });
-    await commit("Only on main");
-    await server.push();
-    expect((await answerFor(base, sha, "production")).pullRequests).toMatchObject([{ mergeCommit: sha, headSha }]);
+    const [base, headSha] = [head("production"), await commit()];
+    const mergeCommit = await mergeBranch("main", "promote", method, "production");
+    await commit();
+    expect(await since(base, "production")).toMatchObject([{ pullRequest: { mergeCommit, headSha } }]);
   });
 
   test("a reverted promotion takes back the pull requests that it carried", async () => {
-    await server.git.createBranch("release", head());
-    await merged("carried", "squash", ["One"]);
-    const { sha } = await mergeBranch("main", "promote", "merge", { base: "release" });
-    const undone = await commit(gitsLine(sha), "release");
-    await server.push();
-    expect(await found(sha, undone, "release")).toEqual(["carried by a push", "promote by a push"]);
+    const base = head();
+    await server.git.createBranch("release", base);
+    await merged("carried", "squash", [newFile()]);
+    await server.git.revert(await mergeBranch("main", "promote", "merge", "release"), { branch: "release" });
+    expect(leftAfter(await since(base, "release"))).toEqual({ carried: "undone by a push", promote: "undone by a push" });
   });
 }

@@ -6,7 +6,7 @@ import { eventBody, templateContext } from "../../src/core/message/event-documen
 import type { Fate } from "../../src/core/message/message.ts";
 import { type SampleChanges, sampleMessage } from "../../src/core/message/sample-message.ts";
 import { type CommitState, fateDescription, statusDescription } from "../../src/core/message/status-description.ts";
-import { rowOf } from "../../src/core/delivery/sending/comment-rows.ts";
+import { rowOf } from "../../src/core/delivery/sending/rollout-row.ts";
 import { escapingOf } from "../../src/core/template/escaping.ts";
 import { renderTemplate } from "../../src/core/template/evaluate.ts";
 import { compileTemplate } from "../../src/core/template/parse-template.ts";

@@ -1,3 +1,4 @@
+import { withoutLandings } from "../samples/landings.ts";
 import { consider } from "../../src/core/delivery/deciding/consider.ts";
 import type { DeliveryEffect } from "../../src/core/delivery/stream/effect.ts";
 import type { Knowledge } from "../../src/core/delivery/deciding/knowledge.ts";
@@ -12,7 +13,7 @@ import { sampleRollout, sampleRule } from "../samples/rollout.ts";
 /** Each commit is a letter, and descends from the letters before it. */
 const alphabetic: Knowledge = {
   relation: (base, head) => (base === head ? "same" : base < head ? "ahead" : "behind"),
-  pullRequests: () => [],
+  ...withoutLandings,
 };
 
 const story: readonly (readonly [commit: string, phase: RolloutPhase, what: string])[] = [

@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, it } from "vitest";
 import { startGitHubApi } from "../../simulator/faces/github-api.ts";
 import { createGitHubWorld } from "../../simulator/world/github.ts";
 import { RealGitea } from "../gitea/real-gitea.ts";
+import { firstFiles } from "../pull-requests/files.ts";
 import { giteaTeamHost } from "../pull-requests/gitea-team-host.ts";
 import { gitHubTeamHost, gitHubToken } from "../pull-requests/github-team-host.ts";
 import { gitLabTeamHost } from "../pull-requests/gitlab-team-host.ts";
@@ -9,7 +10,6 @@ import { knownStories } from "../pull-requests/known-stories.ts";
 import { startLiveStage } from "../pull-requests/live-stage.ts";
 import { complaintLines, play } from "../pull-requests/play.ts";
 import type { HostName } from "../pull-requests/story.ts";
-import { firstFiles } from "../pull-requests/team.ts";
 import type { TeamHost } from "../pull-requests/team-host.ts";
 
 const world = createGitHubWorld({ now: Date.now });

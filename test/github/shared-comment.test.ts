@@ -1,6 +1,9 @@
 import { tableRows } from "../../simulator/world/comment-table.ts";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { commentRows, rowOf } from "../../src/core/delivery/sending/comment-rows.ts";
+import { commentRows } from "../../src/core/delivery/sending/comment-rows.ts";
+import { rowOf } from "../../src/core/delivery/sending/rollout-row.ts";
+import { emptyLedger } from "../../src/core/pull-requests/ledger.ts";
+import { sampleEntry } from "../samples/landings.ts";
 import { type DeliveryState, newDeliveryState, openStream } from "../../src/core/delivery/stream/state.ts";
 import type { StreamState } from "../../src/core/delivery/stream/stream.ts";
 import type { PullRequest } from "../../src/core/history/relation.ts";
@@ -47,13 +50,16 @@ function gitRepo(name: string, event: Message["event"] = "GitRepoReady"): Report
   const repo = "https://github.com/acme/shop";
   const stream = Object.assign(opened, { destinationType: "pullRequestComment", repo });
   const sample = sampleMessage(event, { target: "", commit: pullRequest.mergeCommit, pullRequests: [pullRequest] });
+  const { ready, total } = sample.rollout.clusters;
+  const word = event === "GitRepoReady" ? "deployed" : "failed";
+  const entry = sampleEntry(pullRequest.number, { word, commit: pullRequest.mergeCommit, ready, total });
+  changeStream(stream, { ledger: { ...emptyLedger, entries: [entry] } });
   return { stream, message: { ...sample, gitRepo: { ...sample.gitRepo, namespace: "fleet-default", name } } };
 }
 
 async function sendReport({ stream, message }: Report): Promise<void> {
   const io = under.io({
-    rows: ({ mergeCommit }) =>
-      commentRows(state, { stream, message, number: 7, mergeCommit }, (base, head) => (base === head ? "same" : "behind")),
+    rows: () => commentRows(state, { stream, message, pullRequest }),
   });
   expect(await pullRequestComment.apply(attemptOf({ type: "pullRequestComment", body: "" }, message), io, neverAborted)).toEqual({
     kind: "delivered",

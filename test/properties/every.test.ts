@@ -1,3 +1,4 @@
+import { listing } from "../samples/landings.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Knowledge } from "../../src/core/delivery/deciding/knowledge.ts";
@@ -31,10 +32,11 @@ function knowledgeOf(history: readonly CommitNode[]): Knowledge {
   const isIn = (sha: string, head: string) => head !== "" && ["same", "ahead"].includes(relation(sha, head));
   return {
     relation,
-    pullRequests: (base, head) =>
+    ...listing((base, head) =>
       history.flatMap(({ sha }, number) =>
-        isIn(sha, head) && !isIn(sha, base) ? [{ number, mergeCommit: sha, headSha: sha, title: "", url: "" }] : [],
+        isIn(sha, head) && !isIn(sha, base) ? [{ number: number + 1, mergeCommit: sha, headSha: sha, title: "", url: "" }] : [],
       ),
+    ),
   };
 }
 

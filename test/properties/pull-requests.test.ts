@@ -1,7 +1,8 @@
+import { sampleLanding } from "../samples/landings.ts";
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { CommitNode } from "../../src/core/history/relation.ts";
-import type { Message } from "../../src/core/message/message.ts";
+import { concernedBy } from "../../src/core/message/pull-request-view.ts";
 import { sampleRule } from "../samples/rollout.ts";
 import { StreamWorld } from "../simulation/stream-world.ts";
 import { GitGraphs } from "./git-graph.ts";
@@ -44,12 +45,6 @@ function lineOf(history: readonly CommitNode[], within: Contents): readonly stri
   return line;
 }
 
-const says: Partial<Record<Message["event"], string>> = {
-  GitRepoReady: "deployed",
-  GitRepoFailed: "failed",
-  GitRepoRolledBack: "rolledBack",
-};
-
 /** The final state of each pull request. Every commit was merged by a pull request of its own. */
 function shownStates(
   within: Contents,
@@ -58,19 +53,20 @@ function shownStates(
 ) {
   const world = new StreamWorld(sampleRule("commitStatus"), () => "none");
   world.commits.add(commits);
-  world.pullRequests = (base, head) => {
+  const landing = (sha: string) =>
+    sampleLanding({ number: Number(sha.slice(1)) + 1, mergeCommit: sha, headSha: `${sha}'s`, title: "", url: "" });
+  // The commits of a walk lie on one line, so a range is empty or begins at its base.
+  world.landings = (base, head) => {
     const shas = base === "" ? [head] : [...within(head)].filter((it) => !within(base).has(it));
-    return shas.map((sha) => ({ number: Number(sha.slice(1)), mergeCommit: sha, headSha: `${sha}'s`, title: "", url: "" }));
+    return { landings: shas.map(landing), root: shas.length === 0 ? head : base };
   };
   for (const { commit, phase } of walk) {
     world.show(commit, phase);
     world.rest(3_600_000);
   }
   const shown = new Map<string, string>();
-  for (const { message } of world.received) {
-    for (const { mergeCommit } of message.pullRequests) shown.set(mergeCommit, says[message.event] ?? "nothing");
-    for (const { mergeCommit } of message.arrivedPullRequests ?? []) shown.set(mergeCommit, "deployed");
-  }
+  for (const { mergeCommit, state } of world.received.flatMap(({ message }) => concernedBy(message)))
+    shown.set(mergeCommit, state?.word ?? "nothing");
   return shown;
 }
 

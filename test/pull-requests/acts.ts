@@ -1,12 +1,25 @@
-import type { Act, Method } from "./story.ts";
+import type { Act, App, Folder, Method } from "./story.ts";
 
 // Short ways to write the acts of a story.
 
-export function change(name: string, app: string, method: Method, commits: 1 | 2 = 1): Act {
-  return { kind: "change", name, app, isBroken: name.startsWith("broken-"), commits, method };
+export function change(name: string, folder: Folder, method: Method, commits: 1 | 2 = 1): Act {
+  return { kind: "change", name, folder, commits, method };
 }
 
-export function revert(of: string, by: "git" | "button", method: Method | "push"): Act {
+/** `<name>-top` is merged into the branch of `name`. */
+export function stack(name: string, folder: App, method: Method, isDropped = false): Act {
+  return { kind: "change", name, folder, commits: 2, method, stacked: { name: `${name}-top`, folder, isDropped } };
+}
+
+export function bump(name: string, app: App, method: Method | "push"): Act {
+  return { kind: "bump", name, app, method };
+}
+
+export function mend(of: string, app: App, method: Method | "push"): Act {
+  return { kind: "mend", name: `mend-${of}`, of, app, method };
+}
+
+export function revert(of: string, by: Extract<Act, { kind: "revert" }>["by"], method: Method | "push"): Act {
   return { kind: "revert", name: `undo-${of}`, of, by, method };
 }
 

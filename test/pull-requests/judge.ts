@@ -1,113 +1,155 @@
-import { areSame, type GitRepoRecord, isBroken, type Merged, type Rest, type Said } from "./record.ts";
-import { changeIn, type Standing, standingOf } from "./standing.ts";
+import { type Case, caseOf, listing } from "./case.ts";
+import { isBroken, pathIn } from "./files.ts";
+import { areSame, type GitRepoRecord, type Merged, type Rest } from "./record.ts";
+import { changeIn, hasFaultOf } from "./standing.ts";
+import { sharedFolder } from "./story.ts";
 import type { Status } from "./team-host.ts";
+import { green, isAfter, namedIn, says, shown, wordOf } from "./words.ts";
 
 /**
- * Holds what Signalman said against the files: a pull request runs in a GitRepo if its marker is in the tree that runs there. It
- * reads no commit's message, and imports nothing from the product.
+ * Holds what Signalman said against the files: a pull request runs in a GitRepo as far as its lines are in the tree that runs
+ * there. It reads no commit's message, and imports nothing from the product.
  */
 
-export type Rule = "false green" | "false red" | "silence" | "twice" | "bystander" | "blame" | "revert" | "rollback";
+export type Rule =
+  | "false green"
+  | "false red"
+  | "silence"
+  | "twice"
+  | "bystander"
+  | "blame"
+  | "revert"
+  | "rollback"
+  | "wrong word"
+  | "needless doubt";
 
 export interface Finding {
   readonly rule: Rule;
   readonly text: string;
 }
 
-/** One pull request in one GitRepo. */
-interface Case extends Standing, Said {
-  readonly record: GitRepoRecord;
-  readonly request: Merged;
-  readonly now: Rest;
-  readonly before: Rest;
-  /** The GitRepo runs what Fleet wants. */
-  readonly isHealthy: boolean;
-  /** The status of its head, unless that is also a commit of a branch that Fleet follows. */
-  readonly onOwnHead: Status | undefined;
-}
-
 type Complaints = Iterable<readonly [Rule, string]>;
 
 /** Judges the last rest of the record. */
 export function judge(record: GitRepoRecord): readonly Finding[] {
-  const [before, now] = record.rests.slice(-2) as [Rest, Rest];
   const ofRequests = record.merged.flatMap((request) => {
-    const said = now.said.get(request.name);
+    const said = record.rests.at(-1)!.said.get(request.name);
     // After a fast-forward, main has the promotion's commit too. But it was not merged there.
     if (said === undefined || (request.kind === "promote" && record.branch === "main")) return [];
-    const isShared = record.merged.some((it) => it.commit === request.head);
-    const onOwnHead = isShared ? undefined : said.onHead;
-    const it = {
-      ...standingOf(record, request),
-      ...said,
-      record,
-      request,
-      now,
-      before,
-      onOwnHead,
-      isHealthy: !isBroken(now.wanted),
-    };
-    const checks = it.touches ? [untrue, untold, repeated, blamed, reverted] : [uninvolved];
-    const complaints = [...premature(it), ...checks.flatMap((check) => [...check(it)])];
+    const it = caseOf(record, request, said);
+    const checks = it.touches ? [untrue, denied, untold, repeated, blamed, misworded, misnamed] : [uninvolved];
+    const complaints = [premature, ...checks].flatMap((check) => [...check(it)]);
     return complaints.map(([rule, text]) => ({ rule, text: `#${request.number} ${request.name} in ${record.name}: ${text}` }));
   });
   return [...ofRequests, ...[...rolledBack(record)].map(([rule, text]) => ({ rule, text: `${record.name}: ${text}` }))];
 }
 
-/** A success that a commit has earned stays. But it must have earned it. */
-function* premature({ hasRun, hasRunInPart, onOwnHead, onCommit, exitCode, rows, touches }: Case): Complaints {
-  if (rows.some((it) => it.words.includes("History was rewritten")))
-    yield ["rollback", `nobody rewrote history, but ${shown(rows)}`];
-  if (hasRun || (hasRunInPart && touches)) return;
-  if (onOwnHead?.state === "success") yield ["false green", `it never ran, but its head has ${quoted(onOwnHead)}`];
-  if (onCommit?.state === "success") yield ["false green", `it never ran, but its commit has ${quoted(onCommit)}`];
-  if (exitCode === 0) yield ["false green", "it never ran, but wait exits 0"];
-  if (!touches && rows.some(isGreen)) yield ["false green", `it never arrived, but ${shown(rows)}`];
+/** How many pull requests were told "Not confirmed" at some rest. That is seldom a finding, but it should be rare. */
+export function countDoubts({ merged, rests }: GitRepoRecord): number {
+  return merged.filter(({ name }) => rests.some((it) => says(it.said.get(name)?.rows ?? [], "unconfirmed"))).length;
 }
 
-function* untrue(it: Case): Complaints {
-  const { runs, hasRun, holdsIn, rows, now, request, isHealthy, isWanted, hasArrived, owedSince, isOwedAsCopy } = it;
-  if (!runs && rows.some(isGreen)) yield ["false green", `it does not run, but ${shown(rows)}`];
-  for (const { markers, commit } of listing(now, request, "GitRepoReady")) {
-    if (!(hasRun || it.hasRunInPart) || (request.kind !== "promote" && !holdsIn(markers)))
+/** A success that a commit has earned stays. But it must have earned it. */
+function* premature(it: Case): Complaints {
+  const { onOwnHead, onCommit, exitCode, rows, touches, request, record } = it;
+  if (says(rows, "rewritten")) yield ["rollback", `nobody rewrote history, but ${shown(rows)}`];
+  if (it.hasRun || it.passesInPart || it.passedInPart) return;
+  const isDropped = request.kind === "stacked" && onOwnHead?.description.startsWith("No changes") === true;
+  if (onOwnHead?.state === "success" && !isDropped) yield ["false green", `it never ran, but its head has ${quoted(onOwnHead)}`];
+  if (!touches && says(rows, ...green)) yield ["false green", `it never arrived, but ${shown(rows)}`];
+  // A fast-forward ends with another pull request's commit, which has only one status. That one's case judges it.
+  const isOthers = (other: Merged) =>
+    other.kind !== "promote" && other.number !== 0 && other.commit === request.commit && isTouching(record, other);
+  if (request.kind === "promote" && record.merged.some(isOthers)) return;
+  if (onCommit?.state === "success") yield ["false green", `it never ran, but its commit has ${quoted(onCommit)}`];
+  if (exitCode === 0) yield ["false green", "it never ran, but wait exits 0"];
+}
+
+/** "Deployed" is a past fact, which stays while any of its lines runs. */
+function* untrue({ running, hasRun, passesInPart, hasFailed, contentIn, rows, now, request }: Case): Complaints {
+  // A stack whose carrier left this part out has changed nothing by it.
+  const claims = request.kind === "stacked" && !hasRun ? green.filter((it) => it !== "unchanged") : green;
+  if (running === "gone" || !(hasRun || passesInPart)) {
+    const truth = hasFailed && running === "part" ? "it failed, and not all of its lines are left" : "it does not run";
+    if (says(rows, ...claims)) yield ["false green", `${truth}, but ${shown(rows)}`];
+  } else if (!hasRun && says(rows, "deployed")) yield ["false green", `only a part of it ever ran, but ${shown(rows)}`];
+  for (const { tree, commit } of listing(now, request, "GitRepoReady")) {
+    if (contentIn(tree) === "gone" || !(hasRun || passesInPart))
       yield ["false green", `${commit.slice(0, 7)} does not have its change, but that GitRepoReady lists it`];
   }
-  if (runs && isWanted && hasArrived && isHealthy && rows.length > 0 && !rows.some(isGreen) && !rows.some(isInPart))
-    yield ["false red", `it runs, but ${shown(rows)}`];
-  // A revert that arrives together with what it reverts does change nothing.
-  const hasChanged = owedSince !== null || isOwedAsCopy;
-  if (runs && hasChanged && rows.some(isUnchanged)) yield ["silence", `its change runs, but ${shown(rows)}`];
-  if (isHealthy && rows.some(({ words }) => words.startsWith("⏳"))) yield ["silence", `the rollout is over, but ${shown(rows)}`];
+}
+
+/** A change that runs is not called anything else, and one that is gone says so. */
+function* denied(it: Case): Complaints {
+  const { rows, wanted, running, hasArrived, isHealthy } = it;
+  if (!hasArrived || rows.length === 0) return;
+  if (says(rows, "unconfirmed")) {
+    if (it.isPlain) yield ["needless doubt", `it is whole, and nobody touched its files again, but ${shown(rows)}`];
+  } else if (!isHealthy) {
+    if (it.hasRun && wanted === "whole" && running === "whole" && says(rows, "reverted", "replaced"))
+      yield ["false red", `it runs, but ${shown(rows)}`];
+  } else if (wanted === "whole") {
+    if (!says(rows, ...green)) yield ["false red", `it runs, but ${shown(rows)}`];
+  } else if (wanted === "gone") {
+    // Other rules speak of a green row.
+    if (!says(rows, ...green, "reverted", "rolledBack")) yield ["revert", `none of its lines is left, but ${shown(rows)}`];
+  } else if (says(rows, "reverted")) {
+    // A change that was gone stays "Reverted" until it is whole again.
+    if (!it.wasGone) yield ["revert", `a part of it is left, but ${shown(rows)}`];
+  } else if (!says(rows, ...green) && !(says(rows, "replaced") && it.mayHaveFailed && !it.staysDeployed)) {
+    yield [it.hasFailed ? "wrong word" : "false red", `later changes took a part of it, but ${shown(rows)}`];
+  }
 }
 
 function* untold(it: Case): Complaints {
-  const { owedSince, rows, request, record, onOwnHead, exitCode } = it;
-  if ((owedSince !== null || it.isOwedAsCopy) && rows.length === 0)
-    yield ["silence", "its change has arrived, but it has no row"];
-  if (owedSince === null) return;
+  const { owedSince, rows, request, record, onOwnHead, exitCode, before, now } = it;
+  const isOwed = owedSince !== null || it.isOwedAsCopy;
+  if (isOwed && rows.length === 0) yield ["silence", "its change has arrived, but it has no row"];
+  // A revert that arrives together with what it reverts does change nothing.
+  if (isOwed && it.running !== "gone" && it.hasRun && says(rows, "unchanged"))
+    yield ["silence", `its change runs, but ${shown(rows)}`];
+  if (it.isHealthy && says(rows, "inProgress")) yield ["silence", `the rollout is over, but ${shown(rows)}`];
+  if (owedSince === null || says(rows, "unconfirmed")) return;
   if (!it.isHealthy) {
-    const isFirstFailure = it.breaks && !isBroken(it.before.wanted) && !it.before.arrived.has(request.name);
-    if (isFirstFailure && rows.length > 0 && !rows.some(isRed)) yield ["silence", `it broke the GitRepo, but ${shown(rows)}`];
+    const isFirst = !isBroken(before.wanted.markers) && !before.wanted.arrived.has(request.name);
+    if (isFirst && hasFaultOf(now.wanted, request.adds) && rows.length > 0 && !says(rows, "failed"))
+      yield ["silence", `it broke the GitRepo, but ${shown(rows)}`];
+    return;
+  }
+  if (it.hasFailed || says(rows, "replaced")) {
+    if (exitCode === 3)
+      yield ["silence", `it failed and was replaced, but wait still waits; its commit has ${quoted(it.onCommit)}`];
     return;
   }
   // A rollback has no GitRepoReady, and its event lists only the pull requests that it takes away.
-  const hasReturned = record.rests[owedSince]!.webhooks.some(({ type }) => type === "GitRepoRolledBack");
-  if (!hasReturned && !record.rests.slice(owedSince).some((rest) => listing(rest, request, "GitRepoReady").length > 0))
-    yield ["silence", "it runs, but no GitRepoReady has listed it"];
+  const hasReturned = record.rests
+    .slice(owedSince)
+    .some((rest) => rest.webhooks.some(({ type }) => type === "GitRepoRolledBack"));
+  // If its revert never ran, what the receiver heard before is still true.
+  const runsSince = record.rests.findLastIndex((rest) => it.contentIn(rest.running) !== "whole") + 1;
+  const isListed = record.rests
+    .slice(Math.min(owedSince, runsSince))
+    .some((rest) => listing(rest, request, "GitRepoReady").length > 0);
+  if (!hasReturned && !isListed) yield ["silence", "it runs, but no GitRepoReady has listed it"];
+  // No commit of a stack's upper part need be on the branch.
+  if (request.kind === "stacked") return;
   const hasOwnHead = record.hasHeadStatuses && record.merged.every(({ commit }) => commit !== request.head);
   if (hasOwnHead && onOwnHead?.state !== "success") yield [ruleFor(onOwnHead), `it runs, but its head has ${quoted(onOwnHead)}`];
-  // A commit keeps its own failure, also if another pull request had put the broken marker into its tree.
-  if (exitCode !== undefined && exitCode !== 0 && !hasBrokenTree(record, request))
+  // A commit keeps its own failure, also if another pull request had put the fault into its tree.
+  if (exitCode !== undefined && exitCode !== 0 && !request.brokenApps.includes(record.app))
     yield [
       exitCode === 1 ? "false red" : "silence",
       `it runs, but wait exits ${exitCode}; its commit has ${quoted(it.onCommit)}`,
     ];
 }
 
-function* repeated({ rows, now, request, record, owedSince }: Case): Complaints {
+function* repeated({ rows, now, request, record, owedSince, contentIn, wanted }: Case): Complaints {
   if (rows.filter((it) => !it.words.includes("(as ")).length > 1) yield ["twice", shown(rows)];
-  // A revert of its revert brings it a second time.
-  const isShaken = newcomers(record).some((it) => it.kind !== "change" && it !== request && isAbout(it, request));
+  // Since the last success it may have gone and come back, or become whole again. Both are news.
+  const lastSuccess = record.rests.slice(0, -1).findLastIndex((it) => !isBroken(it.wanted.markers));
+  const trees = [record.rests[lastSuccess]!.wanted, ...record.rests.slice(lastSuccess + 1).flatMap((it) => it.offered)];
+  const contents = new Set(trees.filter((it) => it.arrived.has(request.name)).map(contentIn));
+  const isShaken = contents.has("gone") || (contents.has("part") && wanted === "whole");
   const count = record.rests.slice(owedSince ?? -1).flatMap((it) => listing(it, request, "GitRepoReady")).length;
   if (!isShaken && count > 1 && listing(now, request, "GitRepoReady").length > 0)
     yield ["twice", "it was deployed once, but GitRepoReady has listed it again"];
@@ -116,47 +158,84 @@ function* repeated({ rows, now, request, record, owedSince }: Case): Complaints 
 /** A sound change may fail together with a broken one, but then the words name the other. */
 function* blamed({ breaks, rows, onOwnHead }: Case): Complaints {
   if (breaks) return;
-  if (rows.some((it) => isRed(it) && !isShared(it.words))) yield ["blame", `its change is sound, but ${shown(rows)}`];
+  if (rows.some((it) => wordOf(it) === "failed" && !isShared(it.words)))
+    yield ["blame", `its change is sound, but ${shown(rows)}`];
   if (isPlainFailure(onOwnHead)) yield ["blame", `its change is sound, but its head has ${quoted(onOwnHead)}`];
 }
 
-function* reverted({ request, record, rows, hasArrived, isWanted, isHealthy, runs }: Case): Complaints {
-  const later = record.merged.slice(record.merged.indexOf(request) + 1);
-  if (rows.some(isInPart) && (request.kind !== "promote" || later.every((it) => it.kind !== "revert")))
-    yield ["revert", `nobody reverted a part of it, but ${shown(rows)}`];
-  if (request.kind === "promote") return;
-  const [, number] = /Reverted by [#!](\d+)/.exec(rows.map((it) => it.words).join()) ?? [];
-  const by = record.merged.find((it) => it.number === Number(number));
-  // A pushed revert has no number, so the promotion that brought it may stand for it.
-  const isPromotedPush = by?.kind === "promote" && record.merged.some((it) => it.number === 0 && isAbout(it, request));
-  if (number !== undefined && !isPromotedPush && (by === undefined || !isAbout(by, request)))
-    yield ["revert", `${shown(rows)}, which did not revert it`];
-  // Other rules speak of a green row.
-  if (hasArrived && !isWanted && isHealthy && rows.some((it) => !isGreen(it) && !it.words.startsWith("↩️")))
-    yield ["revert", `its revert runs, but ${shown(rows)}`];
-  if (runs && isWanted && hasArrived && !isHealthy && rows.some((it) => it.words.includes("Reverted")))
-    yield ["false red", `it runs, but ${shown(rows)}`];
+/** Each green word has a meaning of its own, and a row has no other words than those of the manual. */
+function* misworded(it: Case): Complaints {
+  const { rows, record, request, before, now, contentIn } = it;
+  const former = before.said.get(request.name)?.rows ?? [];
+  const wasFinal =
+    says(former, "deployed") || (says(former, "withLaterChanges") && now.offered.every((tree) => contentIn(tree) === "part"));
+  const isRevised = it.isHealthy
+    ? says(rows, "replaced") || (isAfter(rows) && !isAfter(former))
+    : !says(rows, ...green, "unconfirmed");
+  if (wasFinal && it.hasStayed && isRevised) yield ["wrong word", `its success was a past fact, but ${shown(rows)}`];
+  else if (isAfter(rows) && !it.mayHaveFailed) yield ["wrong word", `it never failed, but ${shown(rows)}`];
+  if (says(rows, "other")) yield ["wrong word", `${shown(rows)}, which no row should say here`];
+  if (says(rows, "withLaterChanges") && (it.staysDeployed || (it.isHealthy && it.wanted === "whole")))
+    yield ["wrong word", `it has run whole, but ${shown(rows)}`];
+  // A pin can end a failure without any merge that could be named.
+  const hasRecovered = says(former, "failed") && it.hasRun && record.branch !== "";
+  if (hasRecovered && says(rows, "deployed") && !isAfter(rows)) yield ["wrong word", `it had failed, but ${shown(rows)}`];
 }
 
-/** A pull request for another app. */
-function* uninvolved({ record, request, rows, onOwnHead, now }: Case): Complaints {
-  // Only another pull request's files can clear it. If a push changed the GitRepo in the same round, nobody can tell.
-  // A revert, and its revert, bring it into a further round.
-  const rounds = record.rests.slice(1).map((_, index) => newcomers(record, index + 1));
-  const isInDoubt = (round: readonly Merged[]) =>
-    round.some((it) => isAbout(it, request)) && round.some((it) => it.number === 0 && isTouching(record, it));
-  if (request.adds.length + request.removes.length === 0 || rounds.some(isInDoubt)) return;
-  const complaint = (text: string) => ["bystander", `it did not touch the GitRepo, but ${text}`] as const;
-  if (record.unchanged === "report") {
-    if (rows.some((it) => isRed(it) || (isGreen(it) && !it.isFolded))) yield complaint(shown(rows));
-    if (onOwnHead?.state === "failure" && !/^(No changes|Rolled back|Reverted|No longer deployed)/.test(onOwnHead.description))
-      yield complaint(`its head has ${quoted(onOwnHead)}`);
-    return;
+/** Whoever a row names has done what it says. */
+function* misnamed({ rows, record, request }: Case): Complaints {
+  for (const row of rows) {
+    const others = namedIn(row, record.merged)?.filter((it) => it !== request);
+    if (others === undefined) continue;
+    if (says([row], "reverted", "replaced")) {
+      // A pushed revert has no number, so the promotion that brought it may stand for it.
+      const isPushed = record.merged.some((it) => it.number === 0 && isAbout(it, request));
+      // The pull request that carries a stack can drop a part of it, which its own difference does not show.
+      const isCarrier = (it: Merged) =>
+        (it.kind === "promote" && isPushed) || (request.kind === "stacked" && it.commit === request.commit);
+      if (!others.some((it) => isAbout(it, request) || isCarrier(it)))
+        yield ["revert", `${shown([row])}, which changed none of its lines`];
+    } else if (!others.some((it) => isTouching(record, it) || it.kind === "promote")) {
+      yield [wordOf(row) === "heldUp" ? "blame" : "wrong word", `${shown([row])}, which did not touch the GitRepo`];
+    }
   }
-  if (rows.length > 0) yield complaint(shown(rows));
-  if (onOwnHead !== undefined) yield complaint(`its head has ${quoted(onOwnHead)}`);
-  const types = now.webhooks.filter((it) => it.pullRequests.includes(request.number)).map((it) => it.type);
-  if (types.length > 0) yield complaint(`${types.join(" and ")} lists it`);
+}
+
+/** A pull request without a file in the GitRepo's folder. */
+function* uninvolved(it: Case): Complaints {
+  const { record, request, rows, onOwnHead, now } = it;
+  if (request.adds.length + request.removes.length === 0) return;
+  const complaint = (text: string) => ["bystander", `it did not touch the GitRepo, but ${text}`] as const;
+  if (mayMatter(record, request)) {
+    if (says(rows, "failed")) yield ["blame", `only others have files in the GitRepo, but ${shown(rows)}`];
+    if (isPlainFailure(onOwnHead))
+      yield ["blame", `only others have files in the GitRepo, but its head has ${quoted(onOwnHead)}`];
+    if (it.isHealthy && it.hasArrived && says(rows, "heldUp", "inProgress"))
+      yield ["silence", `the rollout is over, but ${shown(rows)}`];
+    yield* misnamed(it);
+  } else if (record.unchanged === "report") {
+    if (rows.some((row) => says([row], "failed", "replaced", "unconfirmed") || (says([row], ...green) && !row.isFolded)))
+      yield complaint(shown(rows));
+    const isInnocent = /^(No changes|Held up|Rolled back|Reverted|No longer deployed)/;
+    if (onOwnHead?.state === "failure" && !isInnocent.test(onOwnHead.description))
+      yield complaint(`its head has ${quoted(onOwnHead)}`);
+  } else {
+    if (rows.length > 0) yield complaint(shown(rows));
+    if (onOwnHead !== undefined) yield complaint(`its head has ${quoted(onOwnHead)}`);
+    const types = now.webhooks.filter(({ pullRequests }) => pullRequests.includes(request.number)).map(({ type }) => type);
+    if (types.length > 0) yield complaint(`${types.join(" and ")} lists it`);
+  }
+}
+
+/** Any app could read a shared file. So nothing clears its pull request in a round in which the GitRepo changed or failed. */
+function mayMatter({ rests }: GitRepoRecord, { name, adds, removes }: Merged): boolean {
+  const hasSharedFile = [...adds, ...removes].some((it) => pathIn(it).startsWith(`${sharedFolder}/`));
+  const isUnclear = ({ offered }: Rest, index: number) => {
+    const { markers, arrived } = rests[index]!.wanted;
+    const hasMoved = offered.some((it) => it.arrived.has(name) !== arrived.has(name));
+    return hasMoved && (isBroken(markers) || offered.some((it) => !areSame(it.markers, markers)));
+  };
+  return hasSharedFile && rests.slice(1).some(isUnclear);
 }
 
 /** A pin that returns to a commit that ran before is a rollback, on whichever branch that commit is. */
@@ -166,47 +245,27 @@ function* rolledBack({ rests }: GitRepoRecord): Complaints {
   const last = rests.slice(0, -1).findLastIndex((it) => it.commit === now.commit);
   const firstOf = (rest: Rest | undefined) => rests.findIndex((it) => it.commit === rest?.commit);
   const ranBefore = last !== -1 && firstOf(rests[last + 1]) > firstOf(now);
-  if (now.left === undefined || !ranBefore || areSame(before.wanted, now.wanted) || isBroken(now.wanted)) return;
+  const { markers } = now.wanted;
+  if (now.left === undefined || !ranBefore || areSame(before.wanted.markers, markers) || isBroken(markers)) return;
   const types = now.webhooks.map((it) => it.type);
   if (!types.includes("GitRepoRolledBack"))
     yield ["rollback", `the pin went back, but the webhooks were: ${types.join(", ") || "none"}`];
   if (now.left.status?.state === "success") yield ["rollback", `the withdrawn release still has ${quoted(now.left.status)}`];
 }
 
-/** What arrived in the round before a rest. */
-function newcomers({ merged, rests }: GitRepoRecord, index = rests.length - 1): readonly Merged[] {
-  return merged.filter(({ name }) => rests[index]!.arrived.has(name) && !rests[index - 1]!.arrived.has(name));
-}
-
 function isTouching({ app }: GitRepoRecord, merged: Merged): boolean {
   return Object.values(changeIn(app, merged)).flat().length > 0;
 }
 
-/** Whether the two add or remove a marker in common. */
+/** Whether the two add or remove a line in common. */
 function isAbout(one: Merged, other: Merged): boolean {
   return [...one.adds, ...one.removes].some((it) => other.adds.includes(it) || other.removes.includes(it));
-}
-
-/** Whether a broken marker was on main when the request was merged. */
-function hasBrokenTree({ app, merged }: GitRepoRecord, request: Merged): boolean {
-  const changes = merged.slice(0, merged.indexOf(request) + 1).filter((it) => it.kind === "change" || it.kind === "revert");
-  const count = (field: "adds" | "removes") => changes.filter((it) => isBroken(changeIn(app, it)[field])).length;
-  return count("adds") > count("removes");
-}
-
-function listing({ webhooks }: Rest, { number }: Merged, type: string): Rest["webhooks"] {
-  return webhooks.filter((it) => it.type === type && it.pullRequests.includes(number));
 }
 
 function isPlainFailure(status: Status | undefined): boolean {
   return status?.state === "failure" && /^\S+ clusters? failed/.test(status.description) && !isShared(status.description);
 }
 
-const isGreen = ({ words }: { words: string }) => words.startsWith("✅") || isUnchanged({ words });
-const isUnchanged = ({ words }: { words: string }) => words.startsWith("➖ No changes");
-const isInPart = ({ words }: { words: string }) => words.includes("reverted a part of it");
-const isRed = ({ words }: { words: string }) => words.startsWith("❌");
 const isShared = (words: string) => words.includes("in one rollout with");
 const ruleFor = (status: Status | undefined): Rule => (status?.state === "failure" ? "false red" : "silence");
-const shown = (rows: Said["rows"]) => `its row says ${rows.map((it) => `"${it.words}"`).join(" and ")}`;
 const quoted = (status: Status | undefined) => (status === undefined ? "no status" : `${status.state} "${status.description}"`);

@@ -45,6 +45,7 @@ export async function startLiveStage(gitHubUrl: string): Promise<Stage & { stop(
   return {
     fleet,
     webhooks: inbox.bodies,
+    requests: null,
     pollingIntervalMs: 15_000 / speed,
     receiverUrl: receiver.url,
     async notify(name, spec, token) {

@@ -1,6 +1,7 @@
 import { Readable, Writable } from "node:stream";
 import { wait } from "../../src/commands/wait.ts";
-import { type Markers, type Merged, type Rest, rowsIn, type Said, type Webhook } from "./record.ts";
+import { below } from "./files.ts";
+import { type Merged, type Rest, rowsIn, type Said, type Tree, type Webhook } from "./record.ts";
 import { clusters, namespace, type Stage } from "./stage.ts";
 import { changeIn } from "./standing.ts";
 import type { Place } from "./story.ts";
@@ -17,6 +18,8 @@ export interface Moment {
   readonly team: Team;
   /** The tag that pinned GitRepos name. */
   readonly pin: string;
+  /** The commits that each GitRepo has named in this round, by its name. The last is the current one. */
+  readonly offered: ReadonlyMap<string, readonly string[]>;
   /** So many webhooks belong to earlier rounds. */
   readonly webhooksBefore: number;
   /** Whether `wait` is run too, which takes many requests. */
@@ -34,22 +37,20 @@ export class Observer {
   }
 
   async restOf(place: Place, before: Rest | undefined): Promise<Rest> {
-    const { stage, team, pin } = this.#moment;
-    const commit = (place.branch === "" ? team.tags.get(pin) : team.heads.get(place.branch)) ?? "";
+    const { stage, team } = this.#moment;
+    const offered = this.#moment.offered.get(place.name) ?? [];
+    const commit = offered.at(-1) ?? "";
+    const treesOf = (commits: readonly string[]) => Promise.all(commits.map((it) => this.#tree(place, it)));
     const said = new Map<string, Said>();
     for (const it of team.merged) if (it.number !== 0) said.set(it.name, await this.#said(place, it));
     const live = stage.fleet.runs(clusters[0], place.name).get(place.app);
     const hasLeft = before !== undefined && !this.#ancestors(commit).has(before.commit);
     return {
       commit,
-      wanted: await this.#markers(place, commit),
-      running: live === undefined ? new Set() : await this.#markers(place, live.sha),
-      ran: await Promise.all(
-        stage.fleet
-          .ran(place.name)
-          .map(async (sha) => ({ markers: await this.#markers(place, sha), arrived: this.#arrived(sha) })),
-      ),
-      arrived: this.#arrived(commit),
+      wanted: await this.#tree(place, commit),
+      offered: await treesOf(offered),
+      running: live === undefined ? { markers: new Set(), arrived: new Set() } : await this.#tree(place, live.sha),
+      ran: await treesOf(stage.fleet.ran(place.name)),
       left: hasLeft ? { status: await this.#status(place, before.commit) } : undefined,
       said,
       webhooks: await this.#webhooks(place),
@@ -63,20 +64,25 @@ export class Observer {
     return ancestors;
   }
 
-  #arrived(commit: string): ReadonlySet<string> {
+  async #tree({ app }: Place, commit: string): Promise<Tree> {
+    const { team } = this.#moment;
     const ancestors = this.#ancestors(commit);
-    return new Set(this.#moment.team.merged.filter((it) => ancestors.has(it.commit)).map((it) => it.name));
+    return {
+      markers: new Set(below(app, await team.markers(commit))),
+      arrived: new Set(team.merged.filter((it) => ancestors.has(it.commit)).map((it) => it.name)),
+    };
   }
 
   async #said(place: Place, merged: Merged): Promise<Said> {
     const { team, withWait } = this.#moment;
     const comments = this.#comments.get(merged.number) ?? (await team.host.comments(merged.number));
     this.#comments.set(merged.number, comments);
-    const isAsked = withWait && Object.values(changeIn(place.app, merged)).flat().length > 0;
+    const hasOwnCommit = merged.kind !== "stacked";
+    const isAsked = withWait && hasOwnCommit && Object.values(changeIn(place.app, merged)).flat().length > 0;
     return {
       rows: rowsIn(comments, place.name),
       onHead: await this.#status(place, merged.head),
-      onCommit: await this.#status(place, merged.commit),
+      onCommit: hasOwnCommit ? await this.#status(place, merged.commit) : undefined,
       exitCode: isAsked ? await this.#wait(place, merged.commit) : undefined,
     };
   }
@@ -111,12 +117,8 @@ export class Observer {
     const found: Webhook[] = [];
     for (const { type, data } of events.filter((it) => it.data.gitRepo.name === place.name)) {
       const pullRequests = data.pullRequests.map((it) => it.number);
-      found.push({ type, commit: data.commit, markers: await this.#markers(place, data.commit), pullRequests });
+      found.push({ type, commit: data.commit, tree: await this.#tree(place, data.commit), pullRequests });
     }
     return found;
-  }
-
-  async #markers({ app }: Place, sha: string): Promise<Markers> {
-    return new Set([...(await this.#moment.team.markers(sha))].filter((it) => it.startsWith(`${app}/`)));
   }
 }

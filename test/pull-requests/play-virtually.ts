@@ -2,11 +2,11 @@ import { startGitHubApi } from "../../simulator/faces/github-api.ts";
 import type { GitRepository } from "../../simulator/world/git-repository.ts";
 import { createGitHubWorld } from "../../simulator/world/github.ts";
 import { VirtualClock } from "../../src/clock/virtual-clock.ts";
+import { firstFiles } from "./files.ts";
 import { gitHubTeamHost, gitHubToken } from "./github-team-host.ts";
 import { gitLabTeamHost } from "./gitlab-team-host.ts";
 import { play, type Played } from "./play.ts";
 import type { Story } from "./story.ts";
-import { firstFiles } from "./team.ts";
 import type { TeamHost } from "./team-host.ts";
 import { VirtualStage } from "./virtual-stage.ts";
 
@@ -25,13 +25,13 @@ export const simulatedHosts: Readonly<Record<"github" | "gitlab", StartHost>> = 
 };
 
 /** Plays a story under the virtual clock. `seed` decides how long Fleet takes for each step. */
-export async function playVirtually(story: Story, seed: number, startHost: StartHost): Promise<Played> {
+export async function playVirtually(story: Story, seed: number, startHost: StartHost, isJudged = true): Promise<Played> {
   const clock = new VirtualClock(Date.UTC(2026, 10, 23, 12));
   const host = await startHost(() => clock.now());
   rememberRanges(host.git);
   const stage = new VirtualStage({ clock, host, seed });
   try {
-    return await play(story, { stage, host, prefix: "" });
+    return await play(story, { stage, host, prefix: "", isJudged });
   } finally {
     stage.stop();
     await host.close();

@@ -15,6 +15,8 @@ export interface Stage {
   readonly receiverUrl: string;
   /** The bodies that the receiver got, one for each `webhook-id`. */
   readonly webhooks: readonly string[];
+  /** How many requests Signalman has sent to the git host. null: they are not counted. */
+  readonly requests: number | null;
   /** Creates a Notification, and a Secret of the same name with the key `token`. Resolves when Signalman follows it. */
   notify(name: string, spec: { readonly timing?: object }, token: string): Promise<void>;
   /** Lets time pass. `ms` is meant for a Fleet with the recorded timings. */

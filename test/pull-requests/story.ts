@@ -12,21 +12,26 @@ export type Method = "merge" | "squash" | "rebase" | "fast-forward";
 export type Flow = "trunk" | "promotion" | "cherry-pick" | "release";
 
 export type Act =
-  /** A pull request that adds the marker `<app>/<name>.yaml`. No cluster can apply a broken marker. */
+  /** A pull request that adds a file to a folder, or a line to the README. No cluster can apply it if its name begins with "broken-". */
   | {
       readonly kind: "change";
       readonly name: string;
-      readonly app: string;
-      readonly isBroken: boolean;
+      readonly folder: Folder;
       readonly commits: 1 | 2;
       readonly method: Method;
+      /** Another pull request is first merged into its branch. With `isDropped`, its last commit deletes that one's file. */
+      readonly stacked?: { readonly name: string; readonly folder: App; readonly isDropped: boolean };
     }
-  /** Undoes the change or revert `of` on main. With "push" there is no pull request. */
+  /** Sets the one line with an app's image to its own name, which can be broken too. With "push" there is no pull request. */
+  | { readonly kind: "bump"; readonly name: string; readonly app: App; readonly method: Method | "push" }
+  /** Adds a file that provides what the broken change `of` lacks, and leaves that one's lines alone. */
+  | { readonly kind: "mend"; readonly name: string; readonly of: string; readonly app: App; readonly method: Method | "push" }
+  /** Undoes the merge `of` on main. By hand, no word tells of it. In part, only the last line of a change's file goes. */
   | {
       readonly kind: "revert";
       readonly name: string;
       readonly of: string;
-      readonly by: "git" | "button";
+      readonly by: "git" | "button" | "button, with a reason" | "hand" | "hand, in part";
       readonly method: Method | "push";
     }
   /** A pull request from main into production. */
@@ -50,6 +55,13 @@ export interface Story {
 
 /** Each app is a folder of the repository. */
 export const apps = ["cart", "pay"] as const;
+export type App = (typeof apps)[number];
+
+/** It lies outside all `paths`, and could be read through a link or `valuesFiles`. No app of a story does that. */
+export const sharedFolder = "values";
+
+/** Where a change can be. */
+export type Folder = App | typeof sharedFolder | ".github" | "docs" | "README";
 
 /** A GitRepo of a story. */
 export interface Place {
@@ -79,8 +91,15 @@ export function storyLines({ flow, webhookMs, unchanged, rounds }: Story): reado
 
 function actText(act: Act): string {
   switch (act.kind) {
-    case "change":
-      return `${act.name} changes ${act.app} (${act.commits === 2 ? "2 commits, " : ""}${act.method})`;
+    case "change": {
+      const { name, folder, commits, method, stacked } = act;
+      const upper = stacked && `, ${stacked.isDropped ? "dropping" : "carrying"} ${stacked.name} for ${stacked.folder}`;
+      return `${name} changes ${folder}${upper ?? ""} (${commits === 2 ? "2 commits, " : ""}${method})`;
+    }
+    case "bump":
+      return `${act.name} sets the image of ${act.app} (${act.method})`;
+    case "mend":
+      return `${act.name} mends ${act.of} in another file (${act.method})`;
     case "revert":
       return `${act.name} reverts ${act.of} by ${act.by} (${act.method})`;
     case "promote":

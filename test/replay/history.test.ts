@@ -9,6 +9,8 @@ import { type RecordedCommit, RecordedCommits, recordedCommit } from "../../src/
 import { recordedReader } from "../../src/commands/replay/recorded-hosts.ts";
 import { readCommits, readRecording } from "../../src/commands/replay/recording.ts";
 import { replayRecording } from "../../src/commands/replay/replay-recording.ts";
+import { pullRequestsIn } from "../../src/core/history/landing.ts";
+import { leftAfter, pathsOf } from "../samples/landings-text.ts";
 import { recordingsFolder } from "./replayed.ts";
 
 function temporaryFolder(): string {
@@ -53,10 +55,7 @@ test("a repository has a history only if an account of run could ask its host", 
   expect(relationsOf(await pinnedBack("git@bitbucket.example.com:acme/s07"))).toEqual(new Set(["first", "unknown", "same"]));
 });
 
-async function ask(
-  commits: readonly RecordedCommit[],
-  question: { base: string; head: string; withOriginals?: true; withFolders?: true },
-) {
+async function ask(commits: readonly RecordedCommit[], question: { base: string; head: string; withOriginals?: true }) {
   const settings = { gheHost: "", gitHubApiUrl: "" };
   const reader = recordedReader({
     commits: new RecordedCommits(commits),
@@ -67,8 +66,13 @@ async function ask(
   const repository = { host: "github.com", owner: "acme", name: "shop" };
   const answer = await reader.pullRequests({ repository, branch: "main", ...question }, new AbortController().signal);
   if (answer.kind !== "pullRequests") throw new Error(`the answer is ${JSON.stringify(answer)}`);
-  const reverts = (answer.reverts ?? []).map((it) => `#${it.pullRequest?.number} by ${it.byName}`);
-  return { ...answer, reverts, numbers: answer.pullRequests.map((it) => it.number) };
+  const pullRequests = pullRequestsIn(answer.landings);
+  return {
+    ...answer,
+    pullRequests,
+    numbers: pullRequests.map((it) => it.number),
+    left: Object.values(leftAfter(answer.landings)),
+  };
 }
 
 /** A real repository, and the commits file that the documented command makes of it. */
@@ -116,12 +120,10 @@ test("the documented command gives enough for pull requests, reverts, their reve
   const all = await commits();
 
   expect(await ask(all, { base: root, head: merged })).toMatchObject({ numbers: [1, 2], headText: { author: "Author" } });
-  expect(await ask(all, { base: merged, head: reverted })).toMatchObject({ numbers: [3], reverts: ["#1 by #3"] });
-  expect(await ask(all, { base: reverted, head: restored })).toMatchObject({ numbers: [1, 4] });
-  expect(await ask(all, { base: restored, head: pushed })).toMatchObject({
-    numbers: [],
-    reverts: [`#2 by ${pushed.slice(0, 7)}`],
-  });
+  const leftAt = async (sha: string) => (await ask(all, { base: root, head: sha })).left.map((it) => it.split(" ")[0]);
+  expect(await leftAt(reverted)).toEqual(["undone", "whole", "whole"]);
+  expect(await leftAt(restored)).toEqual(["whole", "whole", "undone", "whole"]);
+  expect(await leftAt(pushed)).toEqual(["whole", "undone", "undone", "whole"]);
   expect(await ask(all, { base: root, head: head(), withOriginals: true })).toMatchObject({ numbers: [1] });
 });
 
@@ -130,20 +132,14 @@ const shaOf = (place: number) => String(place).repeat(40);
 const straight = (...lines: readonly object[]) =>
   [{}, ...lines].map((it, place) => recordedCommit.parse({ sha: shaOf(place), parents: place ? [shaOf(place - 1)] : [], ...it }));
 
-test("files give the folders when a range has several pull requests", async () => {
-  const files = ["cart/a.yaml", "cart/b.yaml", "README.md"];
-  const commits = straight({ pullRequest: { number: 1, files } }, { pullRequest: 2 });
-  const foldersUpTo = async (place: number) =>
-    (await ask(commits, { base: shaOf(0), head: shaOf(place), withFolders: true })).pullRequests.map((it) =>
-      it.folders?.toSorted(),
-    );
-  expect(await foldersUpTo(2)).toEqual([["", "cart"], undefined]);
-  expect(await foldersUpTo(1)).toEqual([undefined]);
-});
-
-test("a description names what a squashed revert undoes", async () => {
-  const commits = straight({ pullRequest: 1 }, { pullRequest: { number: 2, description: "Reverts acme/shop#1" } });
-  expect(await ask(commits, { base: shaOf(1), head: shaOf(2) })).toMatchObject({ reverts: ["#1 by #2"] });
+test("without a diff, a pull request's files count as changed, with unknown lines", async () => {
+  const changing = (number: number, ...files: string[]) => ({
+    pullRequest: { number, title: `${number}`, files, description: "" },
+  });
+  const commits = straight(changing(1, "a"), changing(2, "b"), changing(3, "b", "c"), { pullRequest: 4 });
+  const upTo = (place: number) => ask(commits, { base: shaOf(0), head: shaOf(place) });
+  expect((await upTo(4)).landings.map(pathsOf)).toEqual([["a"], ["b"], ["b", "c"], null]);
+  expect((await upTo(3)).left).toEqual(["whole", "unknown", "whole"]);
 });
 
 test("a branch has the fast-forwards that led to it, and not one that left it", async () => {

@@ -29,7 +29,8 @@ describe("where GitHub confirms the branch's head", () => {
   test("a success comes sooner than the next poll", async () => {
     const file = "0.16.1-37-broken-commit-fixed-before-clone-poll-45s.jsonl.gz";
     const counts = [false, true].map(async (gitHubConfirms) => successes(await replayed(file, { gitHubConfirms })).length);
-    expect(await Promise.all(counts)).toEqual([0, 4]);
+    // The recording has no diffs, so the two replaced commits are "Not confirmed".
+    expect(await Promise.all(counts)).toEqual([0, 2]);
   });
 });
 

@@ -7,6 +7,7 @@ import { type ReplayedRequest, replayRecording } from "../../src/commands/replay
 import { seededRandom } from "../../simulator/world/seeded-random.ts";
 import { RecordedTruth } from "./recorded-truth.ts";
 import { type Relabelling, relabelled, stageAt } from "./relabelled.ts";
+import { withDiffs } from "./with-diffs.ts";
 
 const folder = resolve(import.meta.dirname, "../recordings");
 const files = readdirSync(folder).filter((it) => it.endsWith(".jsonl.gz"));
@@ -38,7 +39,7 @@ async function replayed(file: string, relabellings: readonly Relabelling[]): Pro
   const recording = await readRecording(resolve(folder, file));
   const told: TargetRequest[] = [];
   const notifications = [notification(recording.meta.namespace)];
-  const input = { recording: relabelled(recording, relabellings), commits: recording.meta.git, notifications };
+  const input = { recording: relabelled(recording, relabellings), commits: withDiffs(recording.meta.git), notifications };
   await replayRecording(input, (it) => {
     const { state = "", description = "", context = "" } = it.request.body as Partial<Record<string, string>>;
     told.push({

@@ -1,3 +1,4 @@
+import { withoutLandings } from "./landings.ts";
 import type { DeliveryDocument } from "../../src/core/delivery/stream/delivery-document.ts";
 import { consider } from "../../src/core/delivery/deciding/consider.ts";
 import type { Send } from "../../src/core/delivery/stream/effect.ts";
@@ -12,7 +13,7 @@ import type { Rollout } from "../../src/core/rollout/rollout.ts";
 import { sampleRule } from "./rollout.ts";
 
 /** Knowledge of a history in which every commit descends from the one before. */
-export const ahead: Knowledge = { relation: () => "ahead", pullRequests: () => [] };
+export const ahead: Knowledge = { relation: () => "ahead", ...withoutLandings };
 
 /** Drives one stream. Saves succeed at once (or fail, after `store(false)`), and the test handles the sends. */
 export function streamPlayer(type: DestinationConfig["type"], knowledge: Knowledge = ahead) {

@@ -98,7 +98,6 @@ export class Commits {
     const [reverts, picks, unknown] = ["reverts", "picks", "unknown"].map((it) => options.get(it));
     const reverted = reverts === undefined ? null : repository.commit(this.sha(reverts));
     const ownMs = unknown === "ever" ? Infinity : nowMs + (unknown === undefined ? 0 : durationMs(unknown));
-    const message = reverted === null ? name : `Revert "${reverts}"\n\nThis reverts commit ${reverted.sha}.`;
     // A word that names no commit is written as it is: a bad reference.
     const [source, commit] = options.get("names")?.split("=") ?? [];
     const labels = commit === undefined ? {} : { [sourceLabelPrefix + source]: this.#shas.get(commit) ?? commit };
@@ -106,7 +105,9 @@ export class Commits {
       sha,
       parents,
       tree: treeOf(repository, { sha, parents, options, reverted, labels }),
-      message: picks === undefined ? message : `${message}\n\n(cherry picked from commit ${this.#shas.get(picks) ?? picks})`,
+      message: picks === undefined ? name : `${name}\n\n(cherry picked from commit ${this.#shas.get(picks) ?? picks})`,
+      picked: this.#shas.get(picks ?? ""),
+      overwritten: this.#shas.get(options.get("overwrites") ?? ""),
       folders: options.get("files")?.split(","),
       pushedMs: nowMs,
       knownMs: Math.max(ownMs, ...parents.map((parent) => repository.commit(parent).knownMs)),

@@ -8,6 +8,7 @@ const pairs = [
   "drops",
   "files",
   "reverts",
+  "overwrites",
   "picks",
   "names",
   "for",

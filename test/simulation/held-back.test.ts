@@ -29,6 +29,7 @@ test("a report that waits for history after an error shows within a minute, also
   const host: Seams["host"] = (real) => ({
     relation: async (...asked) => (isBroken ? error : await real.relation(...asked)),
     branchHead: async (...asked) => await real.branchHead(...asked),
+    pullRequest: async (...asked) => await real.pullRequest(...asked),
     pullRequests: async (...asked) => await real.pullRequests(...asked),
   });
   const played = await Monorepo.start({ gitRepos: 1, spec, seams: { host } });

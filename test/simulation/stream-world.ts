@@ -1,3 +1,4 @@
+import { withoutLandings } from "../samples/landings.ts";
 import { consider } from "../../src/core/delivery/deciding/consider.ts";
 import type { DeliveryDocument } from "../../src/core/delivery/stream/delivery-document.ts";
 import type { DeliveryEffect, Send } from "../../src/core/delivery/stream/effect.ts";
@@ -26,7 +27,7 @@ export class StreamWorld {
   readonly received: Received[] = [];
   readonly commits = new KnownCommits();
   /** Those that came in with base..head. */
-  pullRequests: Knowledge["pullRequests"] = () => [];
+  landings: Knowledge["landings"] = withoutLandings.landings;
   readonly stored = new Map<string, DeliveryDocument>();
   saves = 0;
   now = 1_000_000;
@@ -71,7 +72,8 @@ export class StreamWorld {
     const { commit, phase } = this.#current;
     const knowledge = {
       relation: (base: string, head: string) => this.commits.relation({ base, head }) ?? "unknownEver",
-      pullRequests: this.pullRequests,
+      landings: this.landings,
+      pullRequest: withoutLandings.pullRequest,
     };
     const rollout = sampleRollout(commit, phase);
     const { effects } = consider(this.#state, { rule: this.#rule, rollout, memory: "", knowledge }, this.now);

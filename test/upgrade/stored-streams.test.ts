@@ -10,13 +10,13 @@ const folder = join(import.meta.dirname, "stored");
 const files = readdirSync(folder).filter((it) => it.endsWith(".jsonl"));
 
 /** The fields that must survive an update. Otherwise a message is lost, repeated under another id, or sent again as news. */
-const survives = ({ identity, sequence, queue, possible, acknowledged, pullRequestBase, gate }: StreamState) => ({
+const survives = ({ identity, sequence, queue, possible, acknowledged, deployedCommit, gate }: StreamState) => ({
   identity,
   sequence,
   queue: queue.map(({ id, sequence: place, event, commit }) => [id, place, event, commit]),
   possible,
   acknowledged,
-  pullRequestBase,
+  deployedCommit,
   gate,
 });
 
@@ -28,7 +28,7 @@ test.each(files)("every stream stored by %s is read and keeps its position", (fi
   for (const text of texts) {
     const restored = restoreStream(text);
     const stored = JSON.parse(text) as StreamState & { deployed: string };
-    expect(restored && survives(restored), text).toEqual(survives({ ...stored, pullRequestBase: stored.deployed }));
+    expect(restored && survives(restored), text).toEqual(survives({ ...stored, deployedCommit: stored.deployed }));
   }
 });
 

@@ -17,6 +17,23 @@ function withErrorsAsFlags(json: string): object {
   return JSON.parse(json, (name, value: unknown) => (errorFields.has(name) && typeof value === "string" ? value !== "" : value));
 }
 
+/** The ledger takes the place of these fields: see ledger.test.ts. */
+const migrated = new Set([
+  "missed",
+  "touched",
+  "touchedSince",
+  "untouched",
+  "copies",
+  "reverts",
+  "came",
+  "arrivedPullRequests",
+  "departed",
+]);
+
+function withoutMigrated(json: string): string {
+  return JSON.stringify(JSON.parse(json), (name, value: unknown) => (migrated.has(name) ? undefined : value));
+}
+
 describe.each(readdirSync(join(folder, "histories")))("what %s stored", (file) => {
   const streams = linesOf(file);
   const histories = linesOf("histories", file);
@@ -48,7 +65,7 @@ describe.each(readdirSync(join(folder, "histories")))("what %s stored", (file) =
   test("every stream is written again with all that it had", () => {
     for (const text of streams) {
       const stream = restoreStream(text);
-      expect(stream && withErrorsAsFlags(storeStream(stream)), text).toMatchObject(withErrorsAsFlags(text));
+      expect(stream && withErrorsAsFlags(storeStream(stream)), text).toMatchObject(withErrorsAsFlags(withoutMigrated(text)));
     }
   });
 

@@ -60,10 +60,11 @@ function statesOfStream(stream: Partial<StreamState> & Pick<StreamState, "identi
   const states = [[identity.subject === "" ? "" : "news", queue[0]?.event, orphanedFor, gate !== undefined].join(" ")];
   if (thread) states.push(`thread ${thread.per} ${thread.commit === ""} ${queue.length > 0}`);
   if (row) {
-    const lists = (["reverts", "copies", "touched", "untouched"] as const).filter((name) => stream[name]?.length);
-    states.push(`row ${row.state} ${lists.join(" ")}`, ...Object.keys(row).map((name) => `row with ${name}`));
-    states.push(...(row.named ?? []).map((it) => `named with ${Object.keys(it).join(" ")}`));
+    states.push(`row ${row.state}`, ...Object.keys(row).map((name) => `row with ${name}`));
   }
+  // A stored entry is a list. Its word comes third, and its unusual fields last.
+  for (const entry of (stream.ledger?.entries ?? []) as unknown as readonly [number, string, string, ...object[]][])
+    states.push(`entry ${entry[2]}`, ...Object.keys(entry.at(-1) ?? {}).map((name) => `entry with ${name}`));
   states.push(...Object.keys(stream).map((name) => `with ${name}`));
   return states.map((it) => `${destinationType} ${it}`);
 }

@@ -63,7 +63,7 @@ export class DeliveryUnderTest {
     const actor = new Actor({
       clock: this.clock,
       store: this.store,
-      host: { relation: nowhere, branchHead: nowhere, pullRequests: nowhere },
+      host: { relation: nowhere, branchHead: nowhere, pullRequests: nowhere, pullRequest: nowhere },
       io: () => ({
         host: hostThrough(unexpected),
         secret: unexpected,

@@ -64,13 +64,15 @@ function notesOf(
   view: View,
 ): readonly string[] {
   const until = failure?.untilMs === undefined ? "" : ` until ${timeText(failure.untilMs, view)}`;
-  const taken = takenAway.map((it) => `${numberText(it)} (${it.by})`).join(", ");
+  const taken = takenAway.flatMap((it) => (it.by === "doubt" ? [] : `${numberText(it)} (${it.by})`)).join(", ");
+  const doubted = takenAway.flatMap((it) => (it.by === "doubt" ? numberText(it) : [])).join(", ");
   return [
     removedMs === undefined ? "" : `removed at ${timeText(removedMs, view)}`,
     failure === undefined ? "" : `failed${until}: ${failure.cause}`,
     wasFound === true ? "ran already when the history began" : "",
     rolledBackFrom === undefined ? "" : `a rollback from ${shortSha(rolledBackFrom)}`,
     taken === "" ? "" : `${deployedMs === undefined ? "was to take" : "took"} away ${taken}`,
+    doubted === "" ? "" : `not confirmed: a later change may have removed ${doubted}`,
   ];
 }
 

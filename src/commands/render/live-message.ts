@@ -1,3 +1,4 @@
+import { pullRequestsIn } from "../../core/history/landing.ts";
 import type { StreamState } from "../../core/delivery/stream/stream.ts";
 import { withWebhookId } from "../../core/delivery/stream/webhook-id.ts";
 import { parseRepository } from "../../core/history/parse-repository.ts";
@@ -62,8 +63,6 @@ async function sayingOf(
     previousCommit: acknowledged?.commit ?? "",
     rolledBackFrom: "",
     pullRequests: [],
-    arrivedPullRequests: [],
-    departed: { commit: "", pullRequests: [] },
     mayHaveOutcome: false,
     isRestated: false,
     fates: [],
@@ -71,7 +70,7 @@ async function sayingOf(
   const repository = parseRepository(repo);
   if (repository === null) return { content: first, unknown: "the GitRepo's URL does not name a repository" };
   if (host === null) return { content: first, unknown: `namespace ${rollout.gitRepo.namespace} has no grant for the repository` };
-  const base = stream === null || stream.pullRequestBase === head ? "" : stream.pullRequestBase;
+  const base = stream === null || stream.deployedCommit === head ? "" : stream.deployedCommit;
   const accounts = rule.account === null ? [] : [rule.account];
   const [relation, found] = await Promise.all([
     first.relation === "unknownYet" ? host.relation({ repository, accounts, base: first.previousCommit, head }, signal) : null,
@@ -81,7 +80,7 @@ async function sayingOf(
     content: {
       ...first,
       ...(relation?.kind === "relation" && { relation: relation.relation }),
-      ...(found.kind === "pullRequests" && { pullRequests: found.pullRequests, commitText: found.headText ?? null }),
+      ...(found.kind === "pullRequests" && { pullRequests: pullRequestsIn(found.landings), commitText: found.headText ?? null }),
     },
     unknown: found.kind === "pullRequests" ? "" : "reason" in found ? found.reason : "the git host does not know the commit",
   };

@@ -3,7 +3,7 @@ import { startWebhookReceiver } from "../../../simulator/faces/webhook-receiver.
 import { gitHubUnderTest, type GitHubUnderTest } from "../../../simulator/faces/github-api-under-test.ts";
 import { createReceiverWorld, type ReceiverWorld } from "../../../simulator/world/receiver.ts";
 import { sampleSettings } from "../../../test/samples/settings.ts";
-import { rowOf } from "../../core/delivery/sending/comment-rows.ts";
+import { rowOf } from "../../core/delivery/sending/rollout-row.ts";
 import type { PullRequest } from "../../core/history/relation.ts";
 import { sampleMessage } from "../../core/message/sample-message.ts";
 import { eventTypes } from "../../core/notification/rule.ts";

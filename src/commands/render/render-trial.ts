@@ -1,4 +1,4 @@
-import { rowOf } from "../../core/delivery/sending/comment-rows.ts";
+import { rowOf } from "../../core/delivery/sending/rollout-row.ts";
 import type { Outcome } from "../../core/delivery/stream/outcome.ts";
 import type { Instance } from "../../destinations/destination.ts";
 import { applyTo } from "../../hosts/index.ts";

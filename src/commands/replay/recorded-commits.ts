@@ -5,7 +5,6 @@ const pullRequest = z.looseObject({
   number: z.number(),
   title: z.string().catch(""),
   headSha: z.string().catch(""),
-  description: z.string().default(""),
   /** The branches from which and into which it was merged; "" if the file does not say. */
   head: z.string().catch(""),
   base: z.string().catch(""),
@@ -46,7 +45,7 @@ export class RecordedCommits {
     this.newest = commits.at(-1)?.sha ?? null;
   }
 
-  /** `sha` may be shortened, as in the message of `git revert --reference`. */
+  /** `sha` may be shortened, as in a line of `git cherry-pick -x` that somebody has edited. */
   find(sha: string): RecordedCommit | undefined {
     return this.#bySha.get(sha) ?? (sha.length < 7 ? undefined : [...this.#bySha.values()].find((it) => it.sha.startsWith(sha)));
   }

@@ -63,7 +63,6 @@ export class RecordedHistory implements HostHistory {
       const { sha, parents, message, author } = commit;
       const requests = this.#commits.pullRequestsOf(commit).map((it) => ({
         pullRequest: this.#shown(it),
-        description: it.description,
         mergedMs: it.place,
         source: it.head,
         target: it.base || branch,
@@ -80,11 +79,6 @@ export class RecordedHistory implements HostHistory {
   async mergedPullRequest(number: number): Promise<PullRequest | null> {
     const found = this.#commits.pullRequest(number);
     return found ? this.#shown(found) : null;
-  }
-
-  async changedFiles(number: number): Promise<readonly string[] | null> {
-    const files = this.#commits.pullRequest(number)?.files;
-    return files === undefined || files.length > limits.changedFilesMax ? null : files;
   }
 
   async diff(sha: string): Promise<readonly FileDiff[] | null> {

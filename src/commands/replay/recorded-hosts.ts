@@ -27,6 +27,7 @@ export function recordedReader({ clock, ...recorded }: Recorded): RepositoryHost
     relation: (question, signal) => reader.relation(question, signal),
     branchHead: (question, signal) => reader.branchHead(question, signal),
     pullRequests: (question, signal) => reader.pullRequests(question, signal),
+    pullRequest: (question, signal) => reader.pullRequest(question, signal),
     // A commit of a source repository may exist although the recording lacks it.
     async commit(question, signal) {
       const answer = await reader.commit(question, signal);

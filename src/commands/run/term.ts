@@ -104,7 +104,7 @@ export class Term {
   async rerunChecks(repository: Repository, sha: string): Promise<void> {
     const host = gitHubHost(async () => this.#options.github.clients);
     const { clock } = this.#options;
-    const io = { ...this.#ownIo, host, now: () => clock.now(), rows: () => null };
+    const io = { ...this.#ownIo, host, now: () => clock.now(), rows: () => [] };
     await withinDeadline({ clock, signal: this.#held, afterMs: effectMs }, (deadline) =>
       rerunChecks({ repository, sha }, { ...io, inSlot: slotsUntil(deadline, io) }, deadline.signal),
     );

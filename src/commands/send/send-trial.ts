@@ -1,4 +1,4 @@
-import { rowOf } from "../../core/delivery/sending/comment-rows.ts";
+import { rowOf } from "../../core/delivery/sending/rollout-row.ts";
 import type { Outcome } from "../../core/delivery/stream/outcome.ts";
 import { isHistory } from "../../core/notification/resolving/context-conflicts.ts";
 import type { DestinationIo, Instance } from "../../destinations/destination.ts";

@@ -1,9 +1,10 @@
 import { isPassedText } from "../../core/gate/passed-text.ts";
 import { oneLine } from "../../core/template/one-line.ts";
 import { shortSha } from "../../core/message/names.ts";
-import { type Successors, readSuccessors } from "./successors.ts";
+import { SuccessorReader, type Successors } from "./successors.ts";
 import type { HostFailure, HostedRepository } from "../../ports/git-host.ts";
 import type { WaitingHost } from "./waiting-host.ts";
+import type { Successor } from "./what-is-left.ts";
 
 /** Identifies one commit status. */
 export interface StatusPlace {
@@ -31,6 +32,8 @@ export type Look =
   | { readonly kind: "later"; readonly untilMs: number; readonly reason: string }
   | { readonly kind: "refused"; readonly reason: string };
 
+type Shown = Extract<Look, { kind: "shown" }>;
+
 /** Each newer commit costs a request in every poll. Of more than twice this number, the oldest and the newest are read. */
 const successorsReadMax = 15;
 
@@ -40,12 +43,15 @@ export class StatusReader {
   readonly #place: StatusPlace;
   /** The successors up to each head of a branch; null if that head does not contain the commit. */
   readonly #upTo = new Map<string, Successors | null>();
+  readonly #newer: SuccessorReader;
   /** Names that are not branches. They are not asked for again, because a 404 counts against the limit. */
   readonly #unknownBranches = new Set([""]);
 
   constructor(waiting: WaitingHost, place: StatusPlace) {
     this.#waiting = waiting;
     this.#place = place;
+    // The time matters only to the end of a rate limit.
+    this.#newer = new SuccessorReader(place.commit, (error) => waiting.host.failureOf(error, 0).kind === "refused");
   }
 
   /** Never throws. */
@@ -66,7 +72,7 @@ export class StatusReader {
     return await host.open({ host: hostname, owner: this.#place.owner, name: this.#place.repository }, signal);
   }
 
-  async #find({ statuses }: HostedRepository, commit: string): Promise<Extract<Look, { kind: "shown" }> | null> {
+  async #find({ statuses }: HostedRepository, commit: string): Promise<Shown | null> {
     const found = await statuses.find(commit, this.#place.context);
     return found && { kind: "shown", state: found.state, description: oneLine(found.description) };
   }
@@ -77,25 +83,31 @@ export class StatusReader {
     for await (const { context } of hosted.statuses.list(this.#place.commit)) own.others.push(oneLine(context));
     const successors = await this.#successors(hosted, now);
     if (successors.kind === "unknown") return { ...own, obstacle: successors.reason };
-    if (successors.kind === "reverted")
-      return { kind: "shown", state: "failure", description: `Reverted by ${shortSha(successors.by)}` };
     const { commits } = successors;
+    const head = commits.at(-1);
+    if (head?.content === "undone") return { kind: "shown", state: "failure", description: `Reverted by ${head.changedBy}` };
+    const read = commits.filter((it) => it.content !== "undone");
     let newest: Look = own;
-    for (const commit of new Set([...commits.slice(0, successorsReadMax), ...commits.slice(-successorsReadMax)])) {
+    let hasFailed = false;
+    for (const successor of new Set([...read.slice(0, successorsReadMax), ...read.slice(-successorsReadMax)])) {
+      const { commit } = successor;
       const found = await this.#find(hosted, commit);
       if (found === null) continue;
       // The newer commit may have mended this one.
       if (isPassedText(found.description))
         return { kind: "shown", state: "error", description: `Only the newer ${shortSha(commit)} passed this gate` };
-      newest = { ...found, description: `${shortSha(commit)}, which contains this commit: ${found.description}` };
-      if (found.state === "success") break;
+      const shared = { ...found, description: `${shortSha(commit)}, which contains this commit: ${found.description}` };
+      if (found.state === "success") {
+        const running = runningFor(found, commits) ?? successor;
+        if (running.content !== "undone") return objectionTo(running, hasFailed) ?? shared;
+      } else newest = shared;
+      hasFailed ||= found.state === "failure";
     }
     return newest;
   }
 
   async #successors({ history }: HostedRepository, now: number): Promise<Successors> {
     const { commit } = this.#place;
-    const isRefusal = (error: unknown) => this.#waiting.host.failureOf(error, now).kind === "refused";
     const usual = await history.defaultBranch();
     for (const branch of new Set([this.#place.branch, usual])) {
       if (this.#unknownBranches.has(branch)) continue;
@@ -104,7 +116,7 @@ export class StatusReader {
         if (head === commit) return { kind: "found", commits: [] };
         if (!this.#upTo.has(head)) {
           const { relation } = await history.relation(commit, head);
-          this.#upTo.set(head, relation === "ahead" ? await readSuccessors(history, { sha: commit, head, isRefusal }) : null);
+          this.#upTo.set(head, relation === "ahead" ? await this.#newer.upTo(head, history) : null);
         }
         const successors = this.#upTo.get(head);
         if (successors) return successors;
@@ -135,4 +147,23 @@ export class StatusReader {
     if (failure.kind === "lost") return { kind: "later", untilMs: 0, reason };
     return { kind: "refused", reason: failure.kind === "refused" ? (this.#waiting.remedies[failure.status] ?? reason) : reason };
   }
+}
+
+/** A success that reads "Deployed with 1d0c3e2" is that commit's, which may have less of the change. */
+function runningFor({ description }: Shown, commits: readonly Successor[]): Successor | undefined {
+  const [, named] = /^Deployed with ([0-9a-f]{7})\b/.exec(description) ?? [];
+  return named === undefined ? undefined : (commits.find((it) => it.commit.startsWith(named)) ?? commits.at(-1));
+}
+
+/** Why a newer commit's success is none for the change; null if it is one. */
+function objectionTo({ commit, content, changedBy }: Successor, hasFailed: boolean): Shown | null {
+  if (content === "unknown")
+    return {
+      kind: "shown",
+      state: "error",
+      description: `Not confirmed: ${shortSha(commit)} runs, and may no longer have this change`,
+    };
+  return content === "part" && hasFailed
+    ? { kind: "shown", state: "failure", description: `Failed, and replaced by ${changedBy}` }
+    : null;
 }

@@ -1,3 +1,4 @@
+import { withoutLandings } from "../../../test/samples/landings.ts";
 import { describe, expect, test } from "vitest";
 import { sampleRollout, sampleRule } from "../../../test/samples/rollout.ts";
 import { step } from "../../../test/samples/step-delivery.ts";
@@ -29,7 +30,7 @@ class Driver {
   }
 
   look(rollout: Rollout): void {
-    const knowledge = { relation: () => "ahead" as const, pullRequests: () => [] };
+    const knowledge = { relation: () => "ahead" as const, ...withoutLandings };
     this.#perform(consider(this.state, { rule: this.rule, rollout, memory: "", knowledge }, this.now).effects);
     this.feed(null);
   }

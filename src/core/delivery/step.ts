@@ -5,14 +5,12 @@ import { learn } from "./sending/learn.ts";
 import type { Outcome } from "./stream/outcome.ts";
 import type { DeliveryState } from "./stream/state.ts";
 import { type SaveInput, learnSave, load, saveDue, saveDueMs } from "./storage/storage.ts";
-import type { Inquiry } from "../history/inquiry.ts";
 
 /** The result of an effect, or a command. Rollouts come in through `consider`. */
 export type DeliveryInput =
   | { readonly kind: "loaded"; readonly documents: readonly DeliveryDocument[] }
   | SaveInput
-  /** `inquiries`: the git history that the message's comments needed (`rowsFor` in core/step.ts). */
-  | { readonly kind: "sent"; readonly stream: string; readonly outcome: Outcome; readonly inquiries?: readonly Inquiry[] }
+  | { readonly kind: "sent"; readonly stream: string; readonly outcome: Outcome }
   /** Shutdown: from now on every change is written at once. */
   | { readonly kind: "flush" };
 

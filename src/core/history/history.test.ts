@@ -30,10 +30,14 @@ describe("History", () => {
 
   test("each branch asks for a range's pull requests, but a pinned GitRepo takes what is known", () => {
     const history = new History();
-    history.pullRequests({ ...pair, branch: "staging" }, 0);
-    const answer = { kind: "pullRequests", pullRequests: [], commits: [] } as const;
+    history.landings({ ...pair, branch: "staging" }, 0);
+    const answer = { kind: "pullRequests", landings: [], root: "a", commits: [] } as const;
     for (const inquiry of history.takeDue(0)) history.answer({ inquiry, answer, askedMs: 0 }, 0);
-    expect(["staging", "", "production"].map((branch) => history.pullRequests({ ...pair, branch }, 0))).toEqual([[], [], null]);
+    expect(["staging", "", "production"].map((branch) => history.landings({ ...pair, branch }, 0))).toMatchObject([
+      { root: "a" },
+      { root: "a" },
+      "unknownYet",
+    ]);
   });
 
   test("push events fill the same graph: no question at all", () => {
@@ -147,13 +151,13 @@ describe("History", () => {
     expect(history.nextDueMs()).toBe(1_000 + branchHeadMs);
   });
 
-  test("pull requests of a range are asked for once; a host that cannot be asked has none", () => {
+  test("the landings of a range are asked for once, and stay unknown if the host cannot be asked", () => {
     const history = new History();
     const range = { repository, base: "a", head: "b", branch: "main" };
-    expect(history.pullRequests(range, 0)).toBeNull();
+    expect(history.landings(range, 0)).toBe("unknownYet");
     const [inquiry] = history.takeDue(0);
     if (inquiry !== undefined) history.answer({ inquiry, answer: { kind: "noRepository", reason: "" }, askedMs: 0 }, 0);
-    expect(history.pullRequests(range, 0)).toEqual([]);
-    expect(history.pullRequests({ ...range, repository: null }, 0)).toEqual([]);
+    expect(history.landings(range, 0)).toBe("unknownEver");
+    expect(history.landings({ ...range, repository: null }, 0)).toBe("unknownEver");
   });
 });

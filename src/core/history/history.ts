@@ -6,8 +6,8 @@ import { forgetOldest } from "./forget-oldest.ts";
 import { KnownCommits } from "./known-commits.ts";
 import { OpenInquiries } from "./open-inquiries.ts";
 import { repositoryKey } from "./parse-repository.ts";
-import type { Revert } from "./reverts.ts";
-import type { CommitNode, CommitText, PullRequest, RelationOrUnknown, Repository } from "./relation.ts";
+import type { Landings } from "./landing.ts";
+import type { CommitNode, CommitText, PullRequest, RelationOrUnknown, Repository, Unknown } from "./relation.ts";
 
 /** A branch's head is asked for at most this often for each branch. */
 export const branchHeadMs = 15_000;
@@ -22,14 +22,14 @@ export type InquiryAnswer =
   | { readonly kind: "head"; readonly sha: string }
   | {
       readonly kind: "pullRequests";
-      readonly pullRequests: readonly PullRequest[];
+      readonly landings: Landings["landings"];
+      readonly root: string;
       readonly commits: readonly CommitNode[];
-      /** The commits that the range undoes, in it or before it. */
-      readonly reverts?: readonly Revert[];
       /** The text of the range's newest commit. */
       readonly headText?: CommitText | null;
       readonly unknownOriginals?: readonly UnknownOriginal[];
     }
+  | { readonly kind: "pullRequest"; readonly pullRequest: PullRequest | null }
   | { readonly kind: "openPullRequests"; readonly pullRequests: readonly PullRequest[] }
   | { readonly kind: "commit" }
   | { readonly kind: "commitNotKnown" }
@@ -45,7 +45,6 @@ interface Pair {
 interface Range extends Pair {
   readonly branch: string;
   readonly withOriginals?: boolean;
-  readonly withFolders?: boolean;
 }
 
 interface OpenPullRequests {
@@ -59,6 +58,8 @@ interface CommitSearch {
   readonly problem: string;
 }
 
+/** Long enough for the slower GitRepos of a repository to come to the same range. */
+const rangeKeptMs = 3_600_000;
 /** Each open pull request of a branch costs a stream. */
 const openPullRequestsMax = 10;
 /** Fewer failed questions in a row are no problem that a person must hear of. */
@@ -72,7 +73,9 @@ const passingFailuresMax = 3;
  */
 export class History {
   readonly #commits = new Map<string, KnownCommits>();
-  readonly #ranges = new Map<string, { readonly pullRequests: readonly PullRequest[]; readonly reverts: readonly Revert[] }>();
+  /** Oldest first. A ledger reads a range once, so each is forgotten after `rangeKeptMs`. */
+  readonly #ranges = new Map<string, Landings & { readonly askedMs: number }>();
+  readonly #pullRequests = new Map<string, PullRequest | null>();
   /** The text of each range's newest commit. */
   readonly #texts = new Map<string, CommitText>();
   readonly #heads = new Map<string, BranchHead>();
@@ -103,21 +106,11 @@ export class History {
   }
 
   /** The relation of `head` to `base`. Without a repository there is no host to ask, so only equality is known. */
-  relation(pair: Pair, now: number): RelationOrUnknown {
-    const { relation, inquiry } = this.peek(pair);
-    if (inquiry !== undefined) this.want(inquiry, now);
-    return relation;
-  }
-
-  /** Like `relation`, for readers outside a step. It records no question, and returns the one that `want` must get. */
-  peek({ repository, base, head }: Pair): { relation: RelationOrUnknown; inquiry?: Inquiry } {
-    if (base === head) return { relation: "same" };
-    if (repository === null) return { relation: "unknownEver" };
-    const known = this.#commits.get(repositoryKey(repository))?.relation({ base, head }) ?? null;
-    if (known !== null) return { relation: known };
-    if (!this.#canAsk(repository.host)) return { relation: "unknownEver" };
-    const inquiry: Inquiry = { kind: "relation", repository, base, head };
-    return { relation: this.#open.isHopeless(inquiry) ? "unknownEver" : "unknownYet", inquiry };
+  relation({ repository, base, head }: Pair, now: number): RelationOrUnknown {
+    if (base === head) return "same";
+    if (repository === null) return "unknownEver";
+    const known = this.#commits.get(repositoryKey(repository))?.relation({ base, head });
+    return known ?? this.#ask({ kind: "relation", repository, base, head }, now);
   }
 
   /** Records that a reader needs the answer. */
@@ -125,31 +118,22 @@ export class History {
     this.#open.want(inquiry, now);
   }
 
-  /**
-   * The pull requests merged in base..head (base "": by head alone). null: asked for, not known yet. [] if none can be known.
-   * With `awaitsPermission`, a missing permission counts as "not yet".
-   */
-  pullRequests(range: Range, now: number, { awaitsPermission = false } = {}): readonly PullRequest[] | null {
-    const { repository } = range;
-    if (repository === null || range.base === range.head) return [];
+  /** The landings of base..head (base "": of head alone). With `awaitsPermission`, a missing permission counts as "not yet". */
+  landings({ repository, ...range }: Range, now: number, { awaitsPermission = false } = {}): Landings | Unknown {
+    if (repository === null) return "unknownEver";
     const inquiry: Inquiry = { kind: "pullRequests", ...range, repository };
     const known = this.#ranges.get(inquiryKey(inquiry));
-    if (known !== undefined) return known.pullRequests;
-    if (!this.#canAsk(repository.host)) return [];
-    const { hopeless, isForbidden } = this.#open.want(inquiry, now);
-    return hopeless && !(awaitsPermission && isForbidden === true) ? [] : null;
+    if (known !== undefined) return known;
+    const isEmpty = range.base !== "" && this.#commits.get(repositoryKey(repository))?.relation(range) === "behind";
+    return isEmpty ? { landings: [], root: range.head } : this.#ask(inquiry, now, awaitsPermission);
   }
 
-  /** True if the host has answered for this range. Without that, an empty list only means that none can be known. */
-  isListed({ repository, ...range }: Range): boolean {
-    return repository !== null && this.#ranges.has(inquiryKey({ kind: "pullRequests", ...range, repository }));
-  }
-
-  /** The reverts that came with the pull requests of this range. Records no question. */
-  reverts({ repository, ...range }: Range): readonly Revert[] {
-    return repository === null
-      ? []
-      : (this.#ranges.get(inquiryKey({ kind: "pullRequests", ...range, repository }))?.reverts ?? []);
+  /** A merged pull request, by its number. */
+  pullRequest({ repository, number }: { repository: Repository | null; number: number }, now: number): PullRequest | Unknown {
+    if (repository === null) return "unknownEver";
+    const inquiry: Inquiry = { kind: "pullRequest", repository, number };
+    const known = this.#pullRequests.get(inquiryKey(inquiry));
+    return known === undefined ? this.#ask(inquiry, now) : (known ?? "unknownEver");
   }
 
   /** The commit's text, if it came with the pull requests of a range that ends at this commit; else null. Records no question. */
@@ -220,8 +204,7 @@ export class History {
   answer({ inquiry, answer, askedMs }: { inquiry: Inquiry; answer: InquiryAnswer; askedMs: number }, now: number): boolean {
     const key = inquiryKey(inquiry);
     const open = this.#open.settle(inquiry);
-    for (const known of [this.#ranges, this.#texts, this.#heads, this.#unknownOriginals, this.#openPullRequests, this.#searches])
-      forgetOldest(known, limits.inquiriesMax - 1);
+    this.#forgetOld(now);
     if (inquiry.kind === "relation") this.#revise();
     if (answer.kind === "relation" || answer.kind === "pullRequests") this.learn(inquiry.repository, answer.commits);
     if (open === undefined) return true;
@@ -235,7 +218,11 @@ export class History {
           this.#texts.set(`${repositoryKey(inquiry.repository)} ${inquiry.head}`, answer.headText);
         if (inquiry.kind === "pullRequests" && answer.unknownOriginals?.length)
           this.#unknownOriginals.set(`${repositoryKey(inquiry.repository)} ${inquiry.head}`, answer.unknownOriginals);
-        if (inquiry.kind === "pullRequests") this.#keepRange(inquiry, answer);
+        if (inquiry.kind === "pullRequests") this.#keepRange(inquiry, { landings: answer.landings, root: answer.root, askedMs });
+        this.#open.close(open);
+        return true;
+      case "pullRequest":
+        this.#pullRequests.set(key, answer.pullRequest);
         this.#open.close(open);
         return true;
       case "head":
@@ -273,17 +260,26 @@ export class History {
   }
 
   /** A promotion belongs to one branch, so each branch has its own answer. A pinned GitRepo has no branch, and takes any. */
-  #keepRange(
-    inquiry: Extract<Inquiry, { kind: "pullRequests" }>,
-    answer: Extract<InquiryAnswer, { kind: "pullRequests" }>,
-  ): void {
-    const range = {
-      pullRequests: answer.pullRequests.slice(0, limits.pullRequestsMax),
-      reverts: (answer.reverts ?? []).slice(-limits.pullRequestsMax),
-    };
+  #keepRange(inquiry: Extract<Inquiry, { kind: "pullRequests" }>, range: Landings & { askedMs: number }): void {
     const anyBranch = inquiryKey({ ...inquiry, branch: "" });
     if (!this.#ranges.has(anyBranch)) this.#ranges.set(anyBranch, range);
     this.#ranges.set(inquiryKey(inquiry), range);
+  }
+
+  #ask(inquiry: Inquiry, now: number, awaitsPermission = false): Unknown {
+    if (!this.#canAsk(inquiry.repository.host)) return "unknownEver";
+    const { hopeless, isForbidden } = this.#open.want(inquiry, now);
+    return hopeless && !(awaitsPermission && isForbidden === true) ? "unknownEver" : "unknownYet";
+  }
+
+  #forgetOld(now: number): void {
+    const ofPullRequests = [this.#ranges, this.#pullRequests, this.#openPullRequests, this.#unknownOriginals];
+    for (const known of [...ofPullRequests, this.#texts, this.#heads, this.#searches])
+      forgetOldest(known, limits.inquiriesMax - 1);
+    for (const [key, { askedMs }] of this.#ranges) {
+      if (now - askedMs < rangeKeptMs) return;
+      this.#ranges.delete(key);
+    }
   }
 
   #revise(): void {

@@ -10,6 +10,7 @@ type Question =
   | { readonly kind: "branchHead"; readonly repository: Repository; readonly branch: string; readonly isRoutine?: true }
   | { readonly kind: "openPullRequests"; readonly repository: Repository; readonly branch: string }
   | { readonly kind: "commit"; readonly repository: Repository; readonly commit: string }
+  | { readonly kind: "pullRequest"; readonly repository: Repository; readonly number: number }
   | {
       readonly kind: "pullRequests";
       readonly repository: Repository;
@@ -18,8 +19,6 @@ type Question =
       readonly branch: string;
       /** True if the originals of cherry-picked commits are wanted too. */
       readonly withOriginals?: boolean;
-      /** True if `PullRequest.folders` are wanted. */
-      readonly withFolders?: boolean;
     };
 
 /** True if no report waits for the answer. Such a question shares neither its place nor its pauses with one that is awaited. */
@@ -33,9 +32,10 @@ export function inquiryKey(inquiry: Inquiry): string {
   if (inquiry.kind === "branchHead" || inquiry.kind === "openPullRequests")
     return `${inquiry.kind} ${repository} ${inquiry.branch}${isRoutine(inquiry) ? " routine" : ""}`;
   if (inquiry.kind === "commit") return `${inquiry.kind} ${repository} ${inquiry.commit}`;
+  if (inquiry.kind === "pullRequest") return `${inquiry.kind} ${repository} ${inquiry.number}`;
   const key = `${inquiry.kind} ${repository} ${inquiry.base} ${inquiry.head}`;
   if (inquiry.kind === "relation") return key;
-  return `${key} ${inquiry.withOriginals === true} ${inquiry.withFolders === true} ${inquiry.branch}`;
+  return `${key} ${inquiry.withOriginals === true} ${inquiry.branch}`;
 }
 
 /**
@@ -76,10 +76,12 @@ export function callsForLook(open: OpenInquiry, now: number): boolean {
   return true;
 }
 
+const askRetryMinMs = 1_000;
+
 /** Schedules a failed question again: after a doubling pause, and not before the time that the host gave. */
 export function failed(open: OpenInquiry, now: number, retryAtMs: number): void {
   open.failures += 1;
-  const pauseMs = Math.min(limits.askRetryMinMs * 2 ** (open.failures - 1), limits.askRetryMaxMs);
+  const pauseMs = Math.min(askRetryMinMs * 2 ** (open.failures - 1), limits.askRetryMaxMs);
   open.notBeforeMs = Math.max(now + pauseMs, retryAtMs);
 }
 

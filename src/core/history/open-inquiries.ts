@@ -35,10 +35,6 @@ export class OpenInquiries {
     return open;
   }
 
-  isHopeless(inquiry: Inquiry): boolean {
-    return this.#byKey.get(inquiryKey(inquiry))?.hopeless === true;
-  }
-
   /** Returns the due questions, as many as each owner has room for. Each is in flight until `settle`. */
   takeDue(now: number): Inquiry[] {
     if (this.#resumeAtMs <= now) this.#resume(now);

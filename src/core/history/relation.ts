@@ -1,12 +1,11 @@
-import type { Copy } from "./copies.ts";
-
 /**
  * The relation of a candidate to a base in git history (docs/reference/guarantees-in-detail.md#order).
  * `unknownYet`: the API is down, or the host does not know the commit yet. Wait and ask again.
  * `unknownEver`: the commit is not in the repository, or its host cannot be asked. Only the order observed in Fleet is known.
  */
 export type Relation = "same" | "ahead" | "behind" | "diverged" | "unknownEver";
-export type RelationOrUnknown = Relation | "unknownYet";
+export type Unknown = "unknownYet" | "unknownEver";
+export type RelationOrUnknown = Relation | Unknown;
 
 /** The repository of a GitRepo, from any form of `spec.repo`. `host` is lower case; `owner` and `name` keep their case. */
 export interface Repository {
@@ -42,17 +41,8 @@ export interface PullRequest {
   readonly author?: string | undefined;
   /** Set if a GitHub App opened it. `author` is then the App's name, which an unrelated user may have as a login. */
   readonly isByApp?: true | undefined;
-  /**
-   * The folders of the files that it added, changed, moved or removed, each once; "" is the repository's root. Set only in an answer
-   * to `withFolders` that brings or reverts several pull requests, and only if the host listed every file. A message never has them.
-   */
-  readonly folders?: readonly string[] | undefined;
-  /** Set if it was merged before the range, and the range has both its revert and the revert of that. */
-  readonly isBackAtOnce?: true | undefined;
-  /** Set if the range has undone some of the commits that it brought: "#5", or a short SHA. Our own text. */
-  readonly revertedInPartBy?: string | undefined;
-  /** Set if the range has only a copy of the pull request. `mergeCommit` is then the copy's commit. */
-  readonly copy?: Copy | undefined;
+  /** Set if the range has only a cherry-picked copy of it. */
+  readonly isCopy?: true | undefined;
   /** Set if the pull request is not merged, and its branch is deployed. */
   readonly isPreview?: true | undefined;
 }

@@ -60,11 +60,6 @@ export function isRunning(visits: readonly Visit[] | undefined, commit: string):
   return visits?.[indexOf(visits, commit)]?.state === "runs";
 }
 
-/** True if `commit` was ready before the commit that runs now. */
-export function ranEarlier(visits: readonly Visit[] | undefined, commit: string): boolean {
-  return visits?.[indexOf(visits, commit)]?.state === "ran";
-}
-
 /** True if `head` ran before `base` came. Going from `base` to `head` is then a rollback. */
 export function isReturn(visits: readonly Visit[] | undefined, base: string, head: string): boolean {
   if (visits === undefined) return false;

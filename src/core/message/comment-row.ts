@@ -1,7 +1,5 @@
-import type { Copy } from "../history/copies.ts";
 import type { PullRequest } from "../history/relation.ts";
 import type { Changes } from "./changes.ts";
-import type { NamedPullRequest } from "./message.ts";
 
 /** One row of a pull request's comment: the state of that pull request in one stream (GitRepo × target). */
 export interface CommentRow {
@@ -9,28 +7,33 @@ export interface CommentRow {
   readonly gitRepo: string;
   /** "" for the unnamed target. */
   readonly target: string;
-  readonly state: "deployed" | "inProgress" | "failed" | "rolledBack" | "rewritten" | "removed" | "reverted";
+  readonly state:
+    | "deployed"
+    | "inProgress"
+    | "failed"
+    | "rolledBack"
+    | "rewritten"
+    | "removed"
+    | "reverted"
+    | "replaced"
+    | "unconfirmed";
   /** Plain text that replaces the words for `state`, such as what the rollout waits for. Untrusted. */
   readonly headline?: string | undefined;
   /** See `Failure.isDrift`. It chooses the words for the state "failed". */
   readonly isDrift?: true;
-  /** See `Failure.causeCommit`. */
-  readonly causeCommit?: string | undefined;
   /** The commit that Fleet deployed, or tries to deploy. It contains this pull request. */
   readonly commit: string;
   /** Set if `state` is "rolledBack" or "rewritten": the commit that runs now. */
   readonly rolledBackTo: string;
-  /** The commit that was deployed before. Set only if `commit` belongs to another history. */
-  readonly replaced?: string;
-  /** See `Departed.isSwitched`. It chooses the words for the state "rewritten". */
+  /** Chooses the words for the state "rewritten": set if the GitRepo follows another branch or pin now. */
   readonly isSwitched?: true;
-  /** Set if the pull request came as a copy, or as a part of an application. `name` needs no escaping. */
-  readonly deployedAs?: Pick<Copy, "name" | "isPartial">;
-  /** The pull requests that were told of this row's failure, or whose success needs more words. */
-  readonly named?: readonly Pick<NamedPullRequest, "number" | "sharedWith" | "revertedInPartBy">[] | undefined;
-  /** These two are set in the row of one pull request, from `named`. Never stored. */
+  /** Set if the pull request came as a copy, or as a part of an application: the name of that, which needs no escaping. */
+  readonly deployedAs?: string | undefined;
+  /** These four are set in the row of one pull request, from its `EntryState`. They are our own words, and never stored. */
   readonly sharedWith?: string | undefined;
-  readonly revertedInPartBy?: string | undefined;
+  readonly by?: string | undefined;
+  readonly isUnderWay?: true | undefined;
+  readonly hasLaterChanges?: true;
   /** The numbers of the pull requests whose own change has this outcome. Absent if there are none. */
   readonly owners?: readonly number[] | undefined;
   /** What the rollout does to the bundles. Only `owners` are shown it: to others it is the change of a later commit. */
@@ -48,8 +51,6 @@ export interface CommentRow {
   readonly failureMessage: string;
   /** False if the rollout moved no deploymentID of this GitRepo and target. */
   readonly changed: boolean;
-  /** Set in the row of one pull request if `changed` speaks only of a later commit. Never stored. */
-  readonly mayHaveChangedEarlier?: true;
   /** Set in the row of one pull request if the board shows its rollout. Never stored. */
   readonly link?: string;
   readonly updatedMs: number;

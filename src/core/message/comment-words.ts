@@ -8,28 +8,27 @@ import { sharing } from "./pull-request-view.ts";
 /** `✅ Deployed`, in Markdown. */
 export function stateLabel(row: CommentRow): string {
   const { deployedAs } = row;
-  const shared = sharing(row.sharedWith);
-  if (deployedAs === undefined) return stateWords(row) + shared;
-  if (deployedAs.isPartial !== true) return `${stateWords(row)} (as ${deployedAs.name})${shared}`;
-  return `${stateWords(row).replace("✅", "⚠️")} (only some commits, as ${deployedAs.name})${shared}`;
+  return `${stateWords(row)}${deployedAs === undefined ? "" : ` (as ${deployedAs})`}${sharing(row.sharedWith)}`;
 }
 
 function stateWords(row: CommentRow): string {
   const headline = escapeMarkdown(row.headline ?? "");
+  // Escaping would keep "#2" from becoming a link.
+  const by = row.by === undefined ? "" : ` by ${row.by}`;
   switch (row.state) {
     case "reverted":
-      // Our own words. Escaping would keep "#2" from becoming a link.
-      return `↩️ ${row.headline ?? "Reverted"}`;
+      return `↩️ Reverted${by}${row.isUnderWay === true ? ", which does not run everywhere yet" : ""}`;
+    case "replaced":
+      return `↪️ Replaced${by}`;
+    case "unconfirmed":
+      return "⚠️ Not confirmed";
     case "deployed":
-      if (row.revertedInPartBy !== undefined && !isUnchanged(row))
-        return `⚠️ ${headline || "Deployed"}, but ${row.revertedInPartBy} reverted a part of it`;
-      return isUnchanged(row)
-        ? `➖ ${headline.replace(/^Deployed/, "No changes") || "No changes"}`
-        : `✅ ${headline || "Deployed"}`;
+      return (headline || "Deployed").replace(/^Deployed/, deployedWords(row));
     case "inProgress":
       return `⏳ ${headline || "In progress"}`;
     case "failed":
       if (row.isDrift === true) return `⚠️ Deployed, then changed on ${countClusters(row.failed)}`;
+      if (by !== "") return `⚠️ Held up${by}`;
       return headline === "" ? "❌ Failed" : `⚠️ ${headline}`;
     case "rolledBack":
       return `↩️ Rolled back to ${commitText(row.rolledBackTo)}`;
@@ -41,9 +40,11 @@ function stateWords(row: CommentRow): string {
   }
 }
 
-/** A preview runs its pull request, also if the last push changed nothing. */
-function isUnchanged({ changed, mayHaveChangedEarlier, previewOf }: CommentRow): boolean {
-  return !changed && mayHaveChangedEarlier !== true && previewOf === undefined;
+function deployedWords({ changed, previewOf, hasLaterChanges, by }: CommentRow): string {
+  // A preview runs its pull request, also if the last push changed nothing.
+  if (!changed && previewOf === undefined) return "➖ No changes";
+  if (hasLaterChanges === true) return "✅ Deployed, with later changes";
+  return by === undefined ? "✅ Deployed" : `✅ Deployed, after ${by}`;
 }
 
 /** `fleet-default/shop (production)`, as plain text. */

@@ -84,6 +84,8 @@ const importance: Readonly<Record<CommentRow["state"], number>> = {
   rewritten: 1,
   removed: 1,
   reverted: 1,
+  replaced: 1,
+  unconfirmed: 1,
   inProgress: 2,
   deployed: 3,
 };
@@ -115,7 +117,7 @@ export function byName(a: CommentRow, b: CommentRow): number {
   return (
     compare(a.gitRepo, b.gitRepo) ||
     compare(a.target, b.target) ||
-    compare(a.deployedAs?.name ?? "", b.deployedAs?.name ?? "") ||
+    compare(a.deployedAs ?? "", b.deployedAs ?? "") ||
     compare(a.commit, b.commit)
   );
 }

@@ -6,7 +6,7 @@ import type { Rollout } from "../rollout/rollout.ts";
 import { cut } from "../template/cut.ts";
 import { oneLine } from "../template/one-line.ts";
 import { shortenError } from "./error-text.ts";
-import type { Departed, Fate, Message, MessageGitRepo, MessageRollout } from "./message.ts";
+import type { Fate, Message, MessageGitRepo, MessageRollout } from "./message.ts";
 
 /** The content that core/delivery chose for a message, before the message has a place in its stream. */
 export interface MessageContent {
@@ -17,9 +17,6 @@ export interface MessageContent {
   /** The newer commit that the receiver saw before a step back; "" outside a rollback. */
   readonly rolledBackFrom: string;
   readonly pullRequests: readonly PullRequest[];
-  /** See Message. */
-  readonly arrivedPullRequests: readonly PullRequest[];
-  readonly departed: Departed;
   readonly fates: readonly Fate[];
   /** Author and first line of the message's commit; null if not known. */
   readonly commitText?: CommitText | null;
@@ -62,7 +59,7 @@ export function compose(rollout: Rollout, content: MessageContent, now: number):
     },
     target: rollout.target,
     rollout: reportedRollout(rollout, content.event),
-    ...reportedMoves(content),
+    pullRequests: content.pullRequests.slice(0, limits.pullRequestsMax).map(reportedPullRequest),
     fates: content.fates,
     ...(content.commitText && { commitText: reportedText(content.commitText) }),
     ...(content.mayHaveOutcome && content.event === "GitRepoDeploying" ? { mayHaveOutcome: true } : {}),
@@ -83,27 +80,8 @@ export function reportedMetadata({
   return { ...(hasSome(labels) && { labels }), ...(hasSome(annotations) && { annotations }) };
 }
 
-/** The added and removed pull requests, as fields of a message. */
-export function reportedMoves({
-  pullRequests,
-  arrivedPullRequests: arrived,
-  departed,
-}: Pick<MessageContent, "pullRequests" | "arrivedPullRequests" | "departed">): Pick<
-  Message,
-  "pullRequests" | "arrivedPullRequests" | "departed"
-> {
-  const hasDeparted = departed.pullRequests.length > 0;
-  return {
-    pullRequests: reportedPullRequests(pullRequests),
-    arrivedPullRequests: arrived.length > 0 ? reportedPullRequests(arrived) : undefined,
-    departed: hasDeparted ? { ...departed, pullRequests: reportedPullRequests(departed.pullRequests) } : undefined,
-  };
-}
-
-function reportedPullRequests(pullRequests: readonly PullRequest[]): readonly PullRequest[] {
-  return pullRequests
-    .slice(0, limits.pullRequestsMax)
-    .map((it) => ({ ...it, title: cut(it.title, titleMax), folders: undefined, isBackAtOnce: undefined }));
+export function reportedPullRequest({ isCopy: _isCopy, ...pullRequest }: PullRequest): PullRequest {
+  return { ...pullRequest, title: cut(pullRequest.title, titleMax) };
 }
 
 function reportedRollout(rollout: Rollout, event: EventType): MessageRollout {

@@ -43,7 +43,11 @@ export function countReady({ clusters }: Pick<MessageRollout, "clusters">): stri
 }
 
 /** `; offline: c10`, the clusters that a success leaves out (`maxOffline`); "" if there are none. */
-export function leftOut({ clusters: { offline, offlineNames } }: Pick<MessageRollout, "clusters">): string {
+export function leftOut({
+  clusters: { offline, offlineNames },
+}: {
+  clusters: Pick<MessageRollout["clusters"], "offline" | "offlineNames">;
+}): string {
   return offline === 0 ? "" : `; offline: ${listNames(offlineNames, offline)}`;
 }
 

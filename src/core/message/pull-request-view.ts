@@ -1,14 +1,37 @@
-import type { Message, NamedPullRequest } from "./message.ts";
-import { asSeenBy } from "./standing-failure.ts";
+import { type EntryState, isGreen } from "../pull-requests/ledger.ts";
+import type { Fate, Message, MessageRollout, NamedPullRequest } from "./message.ts";
+import { listNames } from "./names.ts";
+import { asOwnFailure } from "./standing-failure.ts";
 
-/** The message as it concerns one of its pull requests: whether that one changed something, and with whom it shares the outcome. */
-export function asSeenByPullRequest(
-  { mergeCommit, part, sharedWith }: Pick<NamedPullRequest, "mergeCommit" | "part" | "sharedWith">,
-  message: Message,
-): Message {
+/** Every pull request that the message has a word for. */
+export function concernedBy({ pullRequests, alsoConcerned = [] }: Message): readonly NamedPullRequest[] {
+  return [...pullRequests, ...alsoConcerned];
+}
+
+/** The message as it concerns one of its pull requests: whether that one changed something, and whose failure it is. */
+export function asSeenByPullRequest({ part, state }: Pick<NamedPullRequest, "part" | "state">, message: Message): Message {
   const changed = part === undefined ? message.rollout.changed : part === "own";
-  const seen = { ...message, rollout: { ...message.rollout, changed }, sharedWith };
-  return part === "none" ? { ...seen, blamed: undefined } : asSeenBy(mergeCommit, seen);
+  const seen = { ...message, rollout: { ...message.rollout, changed }, sharedWith: namesText(state?.sharedWith) };
+  if (state?.word === "failed") return asOwnFailure(seen);
+  return part === "none" ? { ...seen, blamed: undefined } : seen;
+}
+
+/** What a mark says of an entry's state while the rollout is in `phase`; undefined if the mark stays as it is. */
+export function fateOfState(
+  state: EntryState,
+  { phase }: Pick<MessageRollout, "phase"> = { phase: "ready" },
+): Omit<Fate, "commit"> | undefined {
+  const { word, departure } = state;
+  if (isGreen(state)) return { fate: phase === "ready" ? "deployed" : "ran" };
+  if (word === "failed" || word === "heldUp") return phase === "failed" ? { fate: "failed" } : undefined;
+  if (word === "rolledBack") return phase === "ready" && departure?.how === "rollback" ? { fate: word } : undefined;
+  if (word === "reverted" || word === "unconfirmed") return { fate: word, by: namesText(state.by) };
+  return word === "changed" ? { fate: "replaced", by: namesText(state.by) } : undefined;
+}
+
+/** `#6, 4f2a91c`. These are our own words, and need no escaping. */
+export function namesText(names: readonly string[] | undefined): string | undefined {
+  return names && listNames(names, names.length);
 }
 
 /** ` (in one rollout with #6)`, or "". */

@@ -21,8 +21,12 @@ export function withoutBlame(message: Message, sentence: Sentence): Sentence {
 
 /** The message as it concerns `commit`: for a commit that caused the standing failure, that failure is its own. */
 export function asSeenBy(commit: string, message: Message): Message {
-  const { rollout, blamed = [] } = message;
-  if (rollout.failure === null || !blamed.includes(commit)) return message;
+  return message.blamed?.includes(commit) === true ? asOwnFailure(message) : message;
+}
+
+export function asOwnFailure(message: Message): Message {
+  const { rollout } = message;
+  if (rollout.failure === null) return message;
   const { standingSinceMs: _sinceMs, ...failure } = rollout.failure;
   return { ...message, rollout: { ...rollout, failure } };
 }

@@ -61,7 +61,7 @@ export function statusDescription(message: Message): CommitState {
 }
 
 /** The status for a commit that was replaced before it settled, or is no longer reported. `message` decides its fate. */
-export function fateDescription({ commit, fate, hasFailed }: Fate, message: Message): CommitState {
+export function fateDescription({ commit, fate, hasFailed, by }: Fate, message: Message): CommitState {
   const now = shortSha(message.rolledBackTo || message.commit);
   switch (fate) {
     case "waiting":
@@ -81,9 +81,11 @@ export function fateDescription({ commit, fate, hasFailed }: Fate, message: Mess
     case "rolledBack":
       return commitState("failure", { opening: rolledBack(message) });
     case "reverted":
-      return commitState("failure", {
-        opening: `Reverted by ${message.reverts?.find((it) => it.commit === commit)?.byName ?? now}`,
-      });
+      return commitState("failure", { opening: `Reverted by ${by ?? now}` });
+    case "replaced":
+      return commitState("failure", { opening: `Failed, and replaced by ${by ?? now}` });
+    case "unconfirmed":
+      return commitState("error", { opening: `Not confirmed: ${now} runs, and may no longer have this change` });
     case "leftBehind":
       return commitState("failure", { opening: `Not deployed: Fleet went back to ${now}, which failed` });
     case "rewritten":

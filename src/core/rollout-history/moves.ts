@@ -1,5 +1,7 @@
 import type { PullRequest } from "../history/relation.ts";
 import type { Message, NamedPullRequest } from "../message/message.ts";
+import { concernedBy } from "../message/pull-request-view.ts";
+import { isGreen, isOpen } from "../pull-requests/ledger.ts";
 import type { PastPullRequest, PastRollout, TakenAway } from "./rollout-history.ts";
 
 /** The pull requests that a rollout brings and takes away. */
@@ -13,18 +15,25 @@ const addressMax = 400;
  * runs already: after a crash, a message may begin at an older commit.
  */
 export function movesOf(message: Message, older: readonly PastRollout[]): Moves {
-  const { event, pullRequests, arrivedPullRequests = [], departed, reverts = [] } = message;
-  const isBack = event === "GitRepoRolledBack";
-  const taken = (list: readonly NamedPullRequest[], by: TakenAway["by"]) =>
-    list.filter((it) => it.part !== "none" || runs(it, older)).map((it) => ({ ...past(it), by }));
-  const reverted = reverts.flatMap((it) => it.pullRequest ?? []);
-  const takenAway = once([
-    ...taken(isBack ? pullRequests : [], "rollback"),
-    ...taken(reverted, "revert"),
-    ...taken(departed?.pullRequests ?? [], "rewrite"),
-  ]);
-  const brought = (isBack ? arrivedPullRequests : pullRequests).filter((it) => it.part !== "none" && !runs(it, older));
+  const isSuccess = message.rollout.phase === "ready";
+  const concerned = concernedBy(message);
+  const takenAway = concerned.flatMap((it) => {
+    const by = takenBy(it, message);
+    return by !== undefined && (it.part !== "none" || runs(it, older)) ? [{ ...past(it), by }] : [];
+  });
+  // A pull request that ran unreported before a rollout without a success is not that rollout's.
+  const isBrought = (it: NamedPullRequest) =>
+    takenBy(it, message) === undefined && (isSuccess || it.state === undefined || isOpen(it.state));
+  const brought = concerned.filter((it) => isBrought(it) && it.part !== "none" && !runs(it, older));
   return { pullRequests: brought.map(past), takenAway };
+}
+
+function takenBy({ state }: NamedPullRequest, { event }: Message): TakenAway["by"] | undefined {
+  if (state === undefined) return event === "GitRepoRolledBack" ? "rollback" : undefined;
+  if (isOpen(state) || isGreen(state)) return undefined;
+  if (state.departure !== undefined)
+    return state.departure.how === "rollback" || event === "GitRepoRolledBack" ? "rollback" : "rewrite";
+  return state.word === "reverted" ? "revert" : state.word === "changed" ? "overwrite" : "doubt";
 }
 
 /** Adds what a later message about the same rollout names. A failure names only those that have not heard of it. */
@@ -34,8 +43,8 @@ export function joinMoves(earlier: Moves, later: Moves): Moves {
 }
 
 /** True if the message names each pull request of the rollout, as brought or as taken away. */
-export function accountsFor({ pullRequests, departed, reverts = [] }: Message, rollout: PastRollout): boolean {
-  const named = [...pullRequests, ...(departed?.pullRequests ?? []), ...reverts.flatMap((it) => it.pullRequest ?? [])];
+export function accountsFor(message: Message, rollout: PastRollout): boolean {
+  const named = concernedBy(message);
   return rollout.pullRequests.every((it) => names(named, it));
 }
 

@@ -127,6 +127,9 @@ export interface PastPullRequest {
 }
 
 export interface TakenAway extends PastPullRequest {
-  /** "rewrite" is a force-push, or a switch to another branch or tag. */
-  readonly by: "rollback" | "revert" | "rewrite";
+  /**
+   * rewrite: a force-push, or a switch to another branch or tag · overwrite: it failed, and a later change replaced its lines ·
+   * doubt: a later change may have removed it, and cannot be read.
+   */
+  readonly by: "rollback" | "revert" | "rewrite" | "overwrite" | "doubt";
 }

@@ -15,16 +15,15 @@ export function knowledgeOf(state: CoreState, { repo, branch, namespace, paths, 
   const { gitRepos } = state;
   const history = historyOf(state, { namespace, repo, rule });
   const repository = parseRepository(repo);
-  const wanted = { repository, branch, withOriginals: rule !== null && asksForOriginals(rule), withFolders: paths !== undefined };
+  const wanted = { repository, branch, withOriginals: rule !== null && asksForOriginals(rule) };
   // Another namespace's GitRepo must not be able to silence a report here.
   const otherPaths = () => gitRepos.of(repositoryKeyOf(repo)).flatMap((it) => (it.namespace === namespace && it.paths) || []);
   // A status or a webhook is of use without the pull requests. A comment would be lost without a word.
   const awaitsPermission = rule !== null && traitsOf(rule.config.type).keepsRow;
   return {
     relation: (base, head) => history.relation({ repository, base, head }, now),
-    pullRequests: (base, head) => history.pullRequests({ ...wanted, base, head }, now, { awaitsPermission }),
-    isListed: (base, head) => history.isListed({ ...wanted, base, head }),
-    reverts: (base, head) => history.reverts({ ...wanted, base, head }),
+    landings: (base, head) => history.landings({ ...wanted, base, head }, now, { awaitsPermission }),
+    pullRequest: (number) => history.pullRequest({ repository, number }, now),
     layout: paths && { paths, otherPaths },
     commitText: (commit) => history.commitText({ repository, commit }),
     revision: history.revision,

@@ -228,7 +228,7 @@ export const commentDataSchema = z.strictObject({
         gitRepo: z.string().describe("namespace/name"),
         target: eventDataSchema.shape.target.shape.name,
         state: z
-          .enum(["deployed", "inProgress", "failed", "rolledBack", "rewritten", "removed", "reverted"])
+          .enum(["deployed", "inProgress", "failed", "rolledBack", "rewritten", "removed", "reverted", "replaced", "unconfirmed"])
           .describe("The pull request's state in this GitRepo and target"),
         label: z.string().describe("The state as display text: ✅ Deployed"),
         commit: z.string().describe("The commit that Fleet deployed or tries to deploy; it contains the pull request"),

@@ -32,7 +32,6 @@ const side = z.object({ ref: z.string(), sha: z.string(), repo_id: z.number() } 
 export const pullRequest = z.object({
   number: z.number(),
   title: z.string(),
-  body: z.string().nullish(),
   html_url: z.string(),
   merge_commit_sha: z.string().nullish(),
   user: user.nullable(),
@@ -48,14 +47,6 @@ const reference = z.object({ object: target } satisfies FieldsOf<Gitea.Reference
 
 /** Gitea lists the references that begin with a name. It can give a single match without the list. */
 export const references = z.union([z.array(reference), reference.transform((it) => [it])]);
-
-export const changedFiles = z.array(
-  z.object({
-    filename: z.string(),
-    previous_filename: z.string().nullish(),
-    status: z.string(),
-  } satisfies FieldsOf<Gitea.ChangedFile>),
-);
 
 const status = z.object({
   id: z.number(),

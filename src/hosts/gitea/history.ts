@@ -1,7 +1,6 @@
 import type { z } from "zod";
 import { hosts } from "../../core/destination/hosts.ts";
 import type { PullRequest } from "../../core/history/relation.ts";
-import { limits } from "../../core/limits.ts";
 import type { FileDiff, HostHistory, Recall } from "../../ports/git-host.ts";
 import { isAnswer, nullIfMissing } from "../shared/answer-error.ts";
 import { type Commits, commitByCommit, forgetful } from "../shared/commit-by-commit.ts";
@@ -40,7 +39,6 @@ export function giteaHistory(place: Place, defaultBranch: string, recall = forge
       const headSha = (await recall(`head ${number}`, () => mergedHead(place, number))) ?? found.merge_commit_sha;
       return { ...toPullRequest(found, found.merge_commit_sha), headSha };
     },
-    changedFiles: (number) => changedFiles(place, number),
     diff: (sha) => diff(place, sha),
   };
 }
@@ -54,16 +52,6 @@ async function diff(place: Place, sha: string): Promise<readonly FileDiff[] | nu
   } catch (error) {
     return nullIfOversized(await explained(error, place, sha));
   }
-}
-
-async function changedFiles({ api, root }: Place, number: number): Promise<readonly string[] | null> {
-  const files: (readonly string[])[] = [];
-  for await (const { filename, previous_filename, status } of api.list(`${root}/pulls/${number}/files`, answers.changedFiles)) {
-    // Some releases leave out the former path of a moved file.
-    if (files.length === limits.changedFilesMax || (status === "renamed" && !previous_filename)) return null;
-    files.push(previous_filename ? [filename, previous_filename] : [filename]);
-  }
-  return files.flat();
 }
 
 /** True if `sha` contains a commit that `other` lacks. */
@@ -131,10 +119,9 @@ async function mergedHead({ api, root }: Place, number: number): Promise<string 
 }
 
 function toMerged(answer: Answer, mergeCommit: string): MergedRequest {
-  const { body, merged_at, head, base } = answer;
+  const { merged_at, head, base } = answer;
   return {
     pullRequest: toPullRequest(answer, mergeCommit),
-    description: body ?? "",
     mergedMs: Date.parse(merged_at ?? "") || 0,
     source: head.ref,
     target: base.ref,

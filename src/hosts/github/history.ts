@@ -9,7 +9,6 @@ import { commitRange, hasNoCommonAncestor, nodesOf } from "./commit-range.ts";
 import { gitHubDiff } from "./diff.ts";
 import { routine } from "./paced-fetch.ts";
 import { describe, mergedPullRequest, openPullRequests } from "./pull-requests.ts";
-import { wholeList } from "./whole-list.ts";
 
 /** The last head of each branch, with its ETag: a 304 costs nothing of the rate limit. Bounded by `limits.inquiriesMax`. */
 export type KnownHeads = Map<string, { readonly etag: string; readonly sha: string }>;
@@ -25,21 +24,8 @@ export function gitHubHistory(access: Access, heads: KnownHeads): HostHistory {
     describe: (commits, branch) => describe({ ...access, branch }, commits, signal),
     openPullRequests: (branch) => openPullRequests({ ...access, branch }, signal),
     mergedPullRequest: (number) => mergedPullRequest({ ...access, branch: "" }, number, signal),
-    changedFiles: (number) => changedFiles(access, number),
     diff: (sha) => gitHubDiff(access, sha),
   };
-}
-
-/** GraphQL lists files too, but not the former path of a moved one. */
-async function changedFiles(access: Access, pull_number: number): Promise<readonly string[] | null> {
-  const per_page = 100;
-  const paths: string[] = [];
-  for (let page = 1; page * per_page <= limits.changedFilesMax; page += 1) {
-    const { data, headers } = await access.octokit.rest.pulls.listFiles({ ...parametersOf(access), pull_number, per_page, page });
-    paths.push(...wholeList(data).flatMap((it) => [it.filename, ...(it.previous_filename ? [it.previous_filename] : [])]));
-    if (headers.link?.includes('rel="next"') !== true) return paths;
-  }
-  return null;
 }
 
 const relations = new Map([

@@ -9,7 +9,6 @@ import { type MergedRequest, withPullRequests } from "../shared/merged-request.t
 interface Node {
   readonly number: number;
   readonly title: string;
-  readonly body?: string;
   readonly url: string;
   readonly merged: boolean;
   readonly mergedAt: string | null;
@@ -37,7 +36,7 @@ interface Answer {
 /** 50 commits with five pull requests each cost one point of GitHub's limit (github-facts §1.5). */
 const commitsInQuery = 50;
 const fields =
-  "number title body url merged mergedAt mergeCommit{oid} baseRefName headRefName baseRepository{nameWithOwner} headRefOid author{__typename login}";
+  "number title url merged mergedAt mergeCommit{oid} baseRefName headRefName baseRepository{nameWithOwner} headRefOid author{__typename login}";
 
 interface Place {
   readonly octokit: Octokit;
@@ -160,7 +159,6 @@ async function query<Found>(
 function toMerged(node: Node, sha: string): MergedRequest {
   return {
     pullRequest: toPullRequest(node, sha),
-    description: node.body ?? "",
     mergedMs: Date.parse(node.mergedAt ?? "") || 0,
     source: node.headRefName,
     target: node.baseRefName,

@@ -168,8 +168,7 @@ describe("a rate limit that one request hits applies to other requests too", () 
 
   test("REST and GraphQL have separate hourly limits", async () => {
     const { octokit, host } = await connect();
-    const askGraphql = async () =>
-      (await host.pullRequests({ repository, base: "", head: github.first, branch: "main" }, signal)).kind;
+    const askGraphql = async () => (await host.commit({ repository, commit: github.first }, signal)).kind;
     github.world.fault({ kind: "primaryLimit", resetInSeconds: 120, times: 1, match: { path: /graphql/ } });
     for (let index = 0; index < 3; index += 1) expect(await askGraphql()).toBe("unavailable");
     expect(requests()).toBe(1);
@@ -177,7 +176,7 @@ describe("a rate limit that one request hits applies to other requests too", () 
     github.world.fault({ kind: "primaryLimit", resetInSeconds: 240, times: 1, match: { path: /statuses/ } });
     await expect(write(octokit)).rejects.toMatchObject({ status: 403 });
     advance(2 * minuteMs);
-    expect(await askGraphql()).toBe("pullRequests");
+    expect(await askGraphql()).toBe("commit");
     await expect(write(octokit)).rejects.toMatchObject({ status: 429 });
   });
 

@@ -157,6 +157,7 @@ describe("the App", () => {
       `${github.url}/api/v3/app/installations/ID/access_tokens`,
       `${github.url}/api/v3/repos/acme/shop/statuses/ID`,
       `${github.url}/api/graphql`,
+      `${github.url}/api/v3/repos/acme/shop/commits/ID`,
     ]);
   });
 

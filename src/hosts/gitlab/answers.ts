@@ -35,7 +35,6 @@ export const commits = z.array(commit);
 export const mergeRequest = z.object({
   iid: z.number(),
   title: z.string(),
-  description: z.string().nullish(),
   web_url: z.string(),
   state: z.string(),
   author: user.nullable(),
@@ -50,15 +49,6 @@ export const mergeRequest = z.object({
   updated_at: z.string().nullish(),
 } satisfies FieldsOf<GitLab.MergeRequestSchema>);
 export const mergeRequests = z.array(mergeRequest);
-
-const change = z.object({ old_path: z.string(), new_path: z.string() } satisfies FieldsOf<GitLab.MergeRequestDiffSchema>);
-
-/** `changes_count` ends with "+" if GitLab has stored only a part of the diff. */
-export const changes = z.object({
-  changes: z.array(change),
-  changes_count: z.string().nullish(),
-  overflow: z.boolean().nullish(),
-} satisfies FieldsOf<GitLab.MergeRequestChangesSchema & Pick<GitLab.ExpandedMergeRequestSchema, "changes_count">>);
 
 /** Newer releases say why a patch is missing. The client's type lacks these fields. */
 type Diff = GitLab.CommitDiffSchema & { readonly too_large: boolean; readonly collapsed: boolean };

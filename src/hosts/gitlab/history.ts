@@ -1,7 +1,6 @@
 import type { z } from "zod";
 import { hosts } from "../../core/destination/hosts.ts";
 import type { PullRequest } from "../../core/history/relation.ts";
-import { limits } from "../../core/limits.ts";
 import type { Comparison, HostHistory } from "../../ports/git-host.ts";
 import { isAnswer, nullIfMissing } from "../shared/answer-error.ts";
 import { type Commits, commitByCommit, forgetful, ownCommitsMax } from "../shared/commit-by-commit.ts";
@@ -38,12 +37,6 @@ export function gitLabHistory(project: Project, recall = forgetful): HostHistory
       return found === null || sha === null ? null : toPullRequest(found, sha);
     },
     diff: (sha) => gitLabDiff(project, sha),
-    // The newer list, `diffs`, does not say whether it is complete.
-    async changedFiles(number) {
-      const { changes, changes_count, overflow } = await api.get(`${root}/merge_requests/${number}/changes`, answers.changes);
-      const isWhole = overflow !== true && changes_count === String(changes.length) && changes.length <= limits.changedFilesMax;
-      return isWhole ? [...new Set(changes.flatMap((it) => [it.new_path, it.old_path]))] : null;
-    },
   };
 }
 
@@ -87,6 +80,10 @@ function gitLabCommits(project: Project): Commits {
       }
       return found;
     },
+    async *mergedInto(branch) {
+      for await (const it of mergeRequests(project, "/merge_requests", { state: "merged", target_branch: branch }))
+        yield toMerged(it, landedCommit(it) ?? "");
+    },
     hidesPromotions: false,
     pageSize: 100,
     async *recent() {
@@ -124,7 +121,6 @@ function landedCommit({ merge_commit_sha, squash_commit_sha, sha }: MergeRequest
 function toMerged(answer: MergeRequest, mergeCommit: string): MergedRequest {
   return {
     pullRequest: toPullRequest(answer, mergeCommit),
-    description: answer.description ?? "",
     mergedMs: Date.parse(answer.merged_at ?? "") || 0,
     source: answer.source_branch,
     target: answer.target_branch,

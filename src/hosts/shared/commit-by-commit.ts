@@ -1,8 +1,7 @@
 import { parentsFirst } from "../../core/history/parents-first.ts";
 import type { CommitNode } from "../../core/history/relation.ts";
-import { type OwnCommit, subjectOf } from "../../core/history/reverts.ts";
 import { limits } from "../../core/limits.ts";
-import type { FoundCommit, HostHistory, Recall } from "../../ports/git-host.ts";
+import type { FoundCommit, HostHistory, ListedCommit, Recall } from "../../ports/git-host.ts";
 import { nullIfMissing } from "./answer-error.ts";
 import { type MergedRequest, withPullRequests } from "./merged-request.ts";
 
@@ -22,6 +21,8 @@ export interface Commits {
   recent(): AsyncIterable<Recent>;
   /** The items of one page of `recent`. */
   readonly pageSize: number;
+  /** Only for a host whose rebase rewrites the branch itself: the pull requests that were merged into `branch`, newest first. */
+  mergedInto?(branch: string): AsyncIterable<MergedRequest>;
   /** Corrects a pull request that ended with `commit`. */
   settle?(request: MergedRequest, commit: Commit, own: OwnCommits): Promise<MergedRequest>;
 }
@@ -34,11 +35,13 @@ export interface Recent {
 }
 
 /** Oldest first; only the newest `ownCommitsMax`. */
-export type OwnCommits = (request: MergedRequest) => Promise<readonly OwnCommit[]>;
+export type OwnCommits = (request: MergedRequest) => Promise<readonly ListedCommit[]>;
 
 export const ownCommitsMax = 200;
 /** Up to this many commits are asked for one by one. A page of pull requests is worth as many requests. */
 const fewCommits = 10;
+/** Each pull request of a rebased stack costs two requests. */
+const stackedMax = 5;
 /** A commit is made before it is merged, but the clock of its author can be wrong. */
 const clockErrorMs = 86_400_000;
 
@@ -47,11 +50,14 @@ export const forgetful: Recall = (_key, ask) => ask();
 /** `range` and `describe` for a host with a REST API. One instance serves one question. */
 export function commitByCommit(host: Commits, recall: Recall): Pick<HostHistory, "range" | "describe"> {
   const listed = new Map<string, Commit>();
-  const own: OwnCommits = ({ pullRequest: { number } }) =>
-    recall(`own ${number}`, async () => {
-      const commits = await firstOf(host.ownCommits(number), ownCommitsMax).catch(nullIfMissing);
-      return (commits ?? []).map(({ sha, parents, message }) => ({ sha, parents, message })).reverse();
-    });
+  const ofBranches = new Set<string>();
+  const own: OwnCommits = async ({ pullRequest: { number } }) => {
+    const commits = await recall(`own ${number}`, () => firstOf(host.ownCommits(number), ownCommitsMax).catch(nullIfMissing));
+    // The search for a stack describes these commits next. One that is listed with its parents needs no request of its own.
+    for (const it of commits ?? []) if (it.parents.length > 0 && !it.parents.includes("")) listed.set(it.sha, it);
+    for (const { sha } of commits ?? []) ofBranches.add(sha);
+    return (commits ?? []).map(({ sha, parents, message }) => ({ sha, parents, message })).reverse();
+  };
   let firstPage: Promise<readonly Recent[]> | undefined;
   const newest = () => (firstPage ??= firstOf(host.recent(), host.pageSize));
   return {
@@ -67,8 +73,10 @@ export function commitByCommit(host: Commits, recall: Recall): Pick<HostHistory,
         if (commit !== null) commits.set(commit.sha, commit);
       }
       if (commits.size === 0) return [];
-      const requests = await requestsByCommit([...commits.values()], { host, recall, own, newest, branch });
+      const isClosed = nodes.every((it) => ofBranches.has(it.sha));
+      const requests = await requestsByCommit([...commits.values()], { host, recall, own, newest, branch, isClosed });
       const owns = await addParts(requests, commits, own);
+      await addRebasedStacks(requests, owns, { host, recall, own });
       const candidates = [...commits.values()].map((it) => ({ ...it, requests: requests.get(it.sha) ?? [] }));
       return withPullRequests(candidates, branch).map((it) => {
         const ownCommits = it.pullRequest?.mergeCommit === it.sha ? owns.get(it.pullRequest.number) : undefined;
@@ -84,6 +92,8 @@ interface Asking {
   readonly own: OwnCommits;
   readonly newest: () => Promise<readonly Recent[]>;
   readonly branch: string;
+  /** True for the commits of a merged branch, which get no further pull requests. */
+  readonly isClosed: boolean;
 }
 
 /** A long range is matched with the list of pull requests. Its commits are asked for only if that list leaves a doubt. */
@@ -91,7 +101,7 @@ async function requestsByCommit(commits: readonly Commit[], asking: Asking): Pro
   const { host, own, newest, branch } = asking;
   const isLong = commits.length > fewCommits;
   // A promotion can still add to a commit's pull requests, but not once the commit is on the branch that is asked about.
-  const recall = isLong ? asking.recall : forgetful;
+  const recall = isLong || asking.isClosed ? asking.recall : forgetful;
   const { recent, isComplete } = isLong
     ? await recall(`recent ${branch} ${commits[0]?.sha} ${commits.at(-1)?.sha}`, () => recentFor(commits, host))
     : { recent: host.hidesPromotions ? await newest() : [], isComplete: false };
@@ -139,8 +149,8 @@ async function addParts(
   requests: Map<string, MergedRequest[]>,
   commits: ReadonlyMap<string, Commit>,
   own: OwnCommits,
-): Promise<ReadonlyMap<number, readonly OwnCommit[]>> {
-  const owns = new Map<number, readonly OwnCommit[]>();
+): Promise<ReadonlyMap<number, readonly ListedCommit[]>> {
+  const owns = new Map<number, readonly ListedCommit[]>();
   const endingWith = (sha = "") => (requests.get(sha) ?? []).filter((it) => it.pullRequest.mergeCommit === sha);
   for (const last of commits.values()) {
     for (const request of endingWith(last.sha)) {
@@ -156,17 +166,51 @@ async function addParts(
   return owns;
 }
 
-/** The commits before `last` that a rebase or a fast-forward made of `own`. None after a squash. */
-function copiesOf(own: readonly OwnCommit[], last: Commit, commits: ReadonlyMap<string, Commit>): readonly string[] {
-  if (own.at(-1)?.sha === last.sha) return own.slice(0, -1).map((it) => it.sha);
-  const copies: string[] = [];
-  let commit: Commit | undefined = last;
-  for (const original of own.filter((it) => it.parents.length < 2).reverse()) {
-    if (commit === undefined || subjectOf(commit) !== subjectOf(original)) break;
-    copies.push(commit.sha);
-    commit = commits.get(commit.parents[0] ?? "");
+/**
+ * Adds the pull requests that were merged into a branch which was then rebased. The host knows only their former commits, so the
+ * copies are found by their subjects.
+ */
+async function addRebasedStacks(
+  requests: Map<string, MergedRequest[]>,
+  owns: ReadonlyMap<number, readonly ListedCommit[]>,
+  { host, recall, own }: Pick<Asking, "host" | "recall" | "own">,
+): Promise<void> {
+  for (const [number, commits] of owns) {
+    const found = commits.map(({ sha }) => requests.get(sha) ?? []);
+    const isAlone = found.every((it) => it.length > 0 && it.every(({ pullRequest }) => pullRequest.number === number));
+    const source = found[0]?.[0]?.source;
+    if (host.mergedInto === undefined || source === undefined || commits.length < 2 || !isAlone) continue;
+    const merged = host.mergedInto(source);
+    for (const upper of await recall(`merged into ${number}`, () => firstOf(merged, stackedMax))) {
+      const { mergeCommit } = upper.pullRequest;
+      const landed = await recall(`commit ${mergeCommit}`, () => host.get(mergeCommit)).catch(nullIfMissing);
+      const subjects = new Set([...(landed === null ? [] : [landed]), ...(await own(upper))].map(subjectOf));
+      const copies = commits.filter((it) => subjects.has(subjectOf(it))).map((it) => it.sha);
+      const pullRequest = { ...upper.pullRequest, mergeCommit: copies.at(-1) ?? "" };
+      for (const sha of copies) requests.get(sha)?.unshift({ ...upper, pullRequest });
+    }
   }
-  return copies.slice(1);
+}
+
+/** The commits before `last` that a rebase or a fast-forward made of `own`. None after a squash. */
+function copiesOf(own: readonly ListedCommit[], last: Commit, commits: ReadonlyMap<string, Commit>): readonly string[] {
+  if (own.at(-1)?.sha === last.sha) return own.slice(0, -1).map((it) => it.sha);
+  const originals = own
+    .filter((it) => it.parents.length < 2)
+    .map(subjectOf)
+    .reverse();
+  const line: Commit[] = [];
+  for (let it = commits.get(last.sha); it !== undefined && line.length < originals.length; it = commits.get(it.parents[0] ?? ""))
+    line.push(it);
+  const subjects = line.map(subjectOf);
+  // If the branch had merges, git puts its commits in another order than that of the host's list.
+  const hasAll = subjects.toSorted().join("\n") === originals.toSorted().join("\n");
+  const end = hasAll ? -1 : subjects.findIndex((it, index) => it !== originals[index]);
+  return line.slice(1, end === -1 ? undefined : end).map((it) => it.sha);
+}
+
+function subjectOf({ message }: ListedCommit): string {
+  return message.split("\n", 1)[0]?.trim() ?? "";
 }
 
 async function firstOf<Item>(items: AsyncIterable<Item>, countMax: number): Promise<Item[]> {

@@ -1,18 +1,16 @@
-import type { PullRequest } from "../../core/history/relation.ts";
-import { sideOf } from "../../core/history/reverts.ts";
+import type { CommitNode, PullRequest } from "../../core/history/relation.ts";
 import type { FoundCommit } from "../../ports/git-host.ts";
 
 /** A pull request that was merged in this repository. */
 export interface MergedRequest {
   readonly pullRequest: PullRequest;
-  readonly description: string;
   readonly mergedMs: number;
   /** The branches from which and into which it was merged. */
   readonly source: string;
   readonly target: string;
 }
 
-type Candidate = Omit<FoundCommit, "pullRequest" | "mergedMs"> & { readonly requests: readonly MergedRequest[] };
+type Candidate = Omit<FoundCommit, "pullRequest"> & { readonly requests: readonly MergedRequest[] };
 
 /**
  * Chooses each commit's pull request from `requests`, which are all that contain it (stacks, release branches, promotions). One
@@ -31,14 +29,13 @@ export function withPullRequests(given: readonly Candidate[], branch: string): r
       .filter((it) => shas.has(it.pullRequest.mergeCommit) || branch === "" || it.target === branch)
       .filter((it) => !hasLeft(it, branch))
       .sort((one, other) => one.mergedMs - other.mergedMs || one.pullRequest.number - other.pullRequest.number);
-    if (first === undefined) return { ...commit, pullRequest: null, mergedMs: 0 };
+    if (first === undefined) return { ...commit, pullRequest: null };
     // A promotion is the first to have a commit that was pushed without a pull request.
     const isPromotion = targets.has(first.source) && first.pullRequest.headSha === commit.sha;
     const promotions = (isPromotion ? [first, ...later] : later)
       .filter((it) => it.pullRequest.mergeCommit === commit.sha && (branch === "" || onTheWay.has(it.target)))
-      .map(({ pullRequest, mergedMs }) => ({ pullRequest, mergedMs }));
-    const { pullRequest, description, mergedMs } = first;
-    return { ...commit, pullRequest, description, mergedMs, promotions };
+      .map(({ pullRequest, target }) => ({ pullRequest, target }));
+    return { ...commit, pullRequest: first.pullRequest, target: first.target, promotions };
   });
 }
 
@@ -56,4 +53,15 @@ function withMergedSides(given: readonly Candidate[]): readonly Candidate[] {
     for (const sha of sideOf(merge, commits)) commits.get(sha)?.requests.unshift(...ending);
   }
   return [...commits.values()];
+}
+
+/** The commits that a merge commit brought, newest first. `commits` must have no gaps, like a range. */
+function sideOf({ parents }: CommitNode, commits: ReadonlyMap<string, CommitNode>): readonly string[] {
+  const reachedFrom = (shas: readonly string[]) => {
+    const reached = new Set(shas);
+    for (const sha of reached) for (const parent of commits.get(sha)?.parents ?? []) reached.add(parent);
+    return reached;
+  };
+  const before = reachedFrom(parents.slice(0, 1));
+  return [...reachedFrom(parents.slice(1))].filter((it) => commits.has(it) && !before.has(it));
 }

@@ -128,7 +128,13 @@ function Times({ rollout, ranUntilMs }: { rollout: PastRollout; ranUntilMs: numb
   );
 }
 
-const takenBy = { rollback: "a rollback", revert: "a revert", rewrite: "rewritten history" } as const;
+const takenTexts = {
+  rollback: "taken away by a rollback",
+  revert: "taken away by a revert",
+  rewrite: "taken away by rewritten history",
+  overwrite: "failed, and was overwritten by a later change",
+  doubt: "not confirmed: a later change may have removed it",
+} as const;
 
 function PullRequests({ rollout: { pullRequests, takenAway, mayLackPullRequests } }: { rollout: PastRollout }) {
   const item = ({ number, url, title, author }: PastPullRequest, remark: ComponentChildren = author) => (
@@ -140,7 +146,7 @@ function PullRequests({ rollout: { pullRequests, takenAway, mayLackPullRequests 
     <Section id="pull-requests" title="Pull requests">
       <ul class="list">
         {pullRequests.map((it) => item(it))}
-        {takenAway.map((it) => item(it, <strong>taken away by {takenBy[it.by]}</strong>))}
+        {takenAway.map((it) => item(it, <strong>{takenTexts[it.by]}</strong>))}
         {mayLackPullRequests === true ? (
           <li class="soft">Some may be missing: the git host could not be asked, or there were too many.</li>
         ) : (

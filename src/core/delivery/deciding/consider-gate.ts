@@ -22,7 +22,6 @@ import { type DeliveryState, markUnsaved, openStream } from "../stream/state.ts"
 import type { StreamState } from "../stream/stream.ts";
 import { attachStream } from "./attach-stream.ts";
 import type { Knowledge } from "./knowledge.ts";
-import { noneMoved } from "./change/moved-pull-requests.ts";
 import { withDrift, withVisits } from "./with-visits.ts";
 import { withdraw } from "./withdraw.ts";
 import { recordJournal, recordGate, recordMemory } from "../stream/observed.ts";
@@ -163,7 +162,7 @@ function messageOf(pass: GatePass, now: number): Message {
     return isClosed ? [] : [status];
   });
   const content = {
-    ...noneMoved,
+    pullRequests: [],
     event: events[current.state],
     // No earlier intent covers a new epoch. So the gate is stored before each message leaves.
     epoch: 1 + Math.max(0, ...[...possiblePositions(stream), ...stream.queue].map((it) => it.epoch)),

@@ -1,3 +1,4 @@
+import { listing, withoutLandings } from "../../../../test/samples/landings.ts";
 import { expect, test } from "vitest";
 import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
 import { step } from "../../../../test/samples/step-delivery.ts";
@@ -10,7 +11,7 @@ import { orphan } from "./orphan.ts";
 import { newDeliveryState } from "../stream/state.ts";
 
 const maxHoldMs = sampleRule("webhook").timing.maxHoldMs;
-const unknown: Knowledge = { relation: () => "unknownYet", pullRequests: () => null };
+const unknown: Knowledge = { relation: () => "unknownYet", ...listing(() => null) };
 
 /** Considers an outcome while history is unknown, and again after `laterMs`. Returns the next wake-up time. */
 function wakes(type: "webhook" | "commitStatus", laterMs: number): number {
@@ -78,7 +79,7 @@ test("a first rollout that was seen in progress is reported even after a crash",
 test("a reported commit that returns after a rollback of unknown outcome is sent again until it is delivered", () => {
   const knowledge: Knowledge = {
     relation: (base, head) => (base === head ? "same" : base < head ? "ahead" : "behind"),
-    pullRequests: () => [],
+    ...withoutLandings,
   };
   const { look, answer, crash } = streamPlayer("webhook", knowledge);
   look(sampleRollout("b", "deploying"));
@@ -119,7 +120,7 @@ test.each([
 test("a rollback target that is replaced before the rollback is acknowledged shares the next commit's outcome", () => {
   const knowledge: Knowledge = {
     relation: (base, head) => (base === head ? "same" : base < head ? "ahead" : "behind"),
-    pullRequests: () => [],
+    ...withoutLandings,
   };
   const { look, answer, crash } = streamPlayer("commitStatus", knowledge);
   for (const commit of ["a", "b"]) for (const send of look(sampleRollout(commit, "deploying"))) answer(send.stream);
@@ -140,7 +141,7 @@ test("a commit is compared with every possible position, also those before an un
   };
   const knowledge: Knowledge = {
     relation: (base, head) => relations[base + head] ?? "same",
-    pullRequests: () => [],
+    ...withoutLandings,
   };
   const { look, crash } = streamPlayer("webhook", knowledge);
   const reported = ["a", "c", "d"].map((commit) => {
@@ -198,7 +199,7 @@ test("a pending status is closed by the account that wrote it, also after a rest
 test("a replaced commit gets its fate even if its 'No longer reported' may not have arrived", () => {
   const knowledge: Knowledge = {
     relation: (base, head) => (base === head ? "same" : base < head ? "ahead" : "behind"),
-    pullRequests: () => [],
+    ...withoutLandings,
   };
   const { look, answer, crash, orphan: mute } = streamPlayer("commitStatus", knowledge);
   for (const send of look(sampleRollout("b", "ready"))) answer(send.stream);
@@ -212,7 +213,7 @@ test("a replaced commit gets its fate even if its 'No longer reported' may not h
 });
 
 test("when the older commit fails after a step back, the newer ones that never settled are left behind, not left pending", () => {
-  const knowledge: Knowledge = { relation: (base, head) => (base < head ? "ahead" : "behind"), pullRequests: () => [] };
+  const knowledge: Knowledge = { relation: (base, head) => (base < head ? "ahead" : "behind"), ...withoutLandings };
   const { look, answer } = streamPlayer("commitStatus", knowledge);
   for (const send of look(sampleRollout("b", "deploying"))) answer(send.stream);
   const [back] = look(sampleRollout("a", "failed", { wanted: true }));

@@ -8,6 +8,8 @@ import { pendingFromMs } from "../../message/pending-from.ts";
 import { isMutedFor, type Rule } from "../../notification/rule.ts";
 import type { Rollout } from "../../rollout/rollout.ts";
 import { isSkipped } from "./change/commit-change.ts";
+import type { Followed } from "./change/follow-ledger.ts";
+import { isNaming, withEvidence } from "./change/pull-request-news.ts";
 import { bareMessage, withPullRequests } from "./draft.ts";
 import { fatesToReport } from "./fates.ts";
 import type { Knowledge } from "./knowledge.ts";
@@ -54,26 +56,30 @@ type SilenceReason = "said" | "notAsked" | "suspended" | "firstSight" | "tooSoon
 
 const nothing = (reason: SilenceReason, wakeAtMs = Infinity): Decision => ({ kind: "nothing", reason, wakeAtMs });
 
+/** The decision for a rollout that the stream does not follow, or sees for the first time; null for any other. */
+export function silenceAtFirst({ stream, rule, rollout }: Pass, now: number): Decision | null {
+  if (isMutedFor(rule, rollout.gitRepo)) return nothing("suspended");
+  if (rollout.key.commit === "") return nothing("firstSight");
+  // The stream of a preview or an application may begin after its rollout has ended.
+  if (stream.origin !== "" || isFollowed(stream.identity.subject) || isNew(rollout, rule, now)) return null;
+  if (possiblePositions(receivedBy(stream, rule)).length > 0) return null;
+  if (rollout.phase === "ready" && !traitsOf(rule.config.type).keepsRollouts) return { kind: "settled" };
+  return rollout.phase === "deploying" && looksSettled(rollout) ? nothing("firstSight") : null;
+}
+
 /**
- * Compares a rollout with what the receiver has, and does not change the stream. `journal` already includes this rollout.
- * `knowledge` comes from `withHistoryDeadline`.
+ * Compares a rollout with what the receiver has, and does not change the stream. `journal` and `ledger` already include this
+ * rollout. `knowledge` comes from `withHistoryDeadline`.
  */
 export function decide(
-  { stream, rule, rollout, journal, gate }: Pass & Pick<Draft, "journal" | "gate">,
+  { stream, rule, rollout, journal, ledger, isBehind, gate }: Pass & Followed & Pick<Draft, "journal" | "gate">,
   knowledge: Knowledge,
   now: number,
 ): Decision {
-  if (isMutedFor(rule, rollout.gitRepo)) return nothing("suspended");
   const { commit } = rollout.key;
-  if (commit === "") return nothing("firstSight");
   const received = withRunningUnreported(receivedBy(stream, rule), { commit, attempt: stream.journal.attempt }, knowledge);
   const positions = possiblePositions(received);
   const { marksCommits, keepsRollouts } = traitsOf(rule.config.type);
-  // The stream of a preview or an application may begin after its rollout has ended.
-  if (positions.length === 0 && stream.origin === "" && !isFollowed(stream.identity.subject) && !isNew(rollout, rule, now)) {
-    if (rollout.phase === "ready" && !keepsRollouts) return { kind: "settled" };
-    if (rollout.phase === "deploying" && looksSettled(rollout)) return nothing("firstSight");
-  }
   // Only a webhook continues without an answer. Other streams are decided again when the answer comes.
   const historyDeadlineMs = isOnHost(rule.config) ? Infinity : Math.min(stream.awaitsHistorySinceMs, now) + rule.timing.maxHoldMs;
   const relation = withReturns((base, head) => knowledge.relation(base, head), journal.visits);
@@ -84,7 +90,7 @@ export function decide(
   if (admission.kind === "unconfirmed") return admission;
   const back = stepBack(received, { ...admission, commit }, { relation });
   if (back === null) return { kind: "awaitHistory", reason: "relation", wakeAtMs: historyDeadlineMs };
-  const news = nextEvent({ stream, received, rule, rollout, journal }, back, now);
+  const news = nextEvent({ stream, received, rule, rollout, journal, ledger }, back, now);
   const isReady = rollout.phase === "ready";
   const all = marksCommits ? fatesToReport(journal, { isReady }, knowledge) : [];
   // Mark no other commit as failed yet: the commit that the clusters run may count as deployed in a moment.
@@ -104,13 +110,16 @@ export function decide(
     event,
     rolledBackFrom: back.from,
     journal,
-    fates,
+    ledger,
+    fates: withEvidence(fates, ledger),
     isRestated,
     gate,
   };
   const pendingWakeAtMs = pendingDueMs(draft, now);
   if (pendingWakeAtMs > now) return nothing("tooSoon", pendingWakeAtMs);
-  return decideDraft(draft, { knowledge, historyDeadlineMs }, now);
+  // A success of another commit needs the ledger too.
+  const awaitsLedger = isBehind && (isNaming(draft) || fates.some(({ fate }) => fate === "deployed" || fate === "ran"));
+  return decideDraft(draft, { knowledge, historyDeadlineMs, awaitsLedger }, now);
 }
 
 /** Every state of a newly created GitRepo is news: its rollout may have started between two passes. */
@@ -121,12 +130,14 @@ function isNew({ gitRepo: { creationMs } }: Rollout, rule: Rule, now: number): b
 /** Composes the message, and runs the checks that need its content. */
 function decideDraft(
   draft: Draft,
-  { knowledge, historyDeadlineMs }: { knowledge: Knowledge; historyDeadlineMs: number },
+  { knowledge, historyDeadlineMs, awaitsLedger }: { knowledge: Knowledge; historyDeadlineMs: number; awaitsLedger: boolean },
   now: number,
 ): Decision {
   const { stream, received, rule, rollout } = draft;
   const bare = bareMessage(draft, now);
-  if (isSkipped(draft, bare) || !mayAskWithHistory(rule, bare)) return nothing("notAsked");
+  if (!mayAskWithHistory(rule, bare)) return nothing("notAsked");
+  if (awaitsLedger) return { kind: "awaitHistory", reason: "pullRequests", wakeAtMs: historyDeadlineMs };
+  if (isSkipped(draft, bare)) return nothing("notAsked");
   const { preview } = knowledge;
   const complete = traitsOf(rule.config.type).keepsRollouts ? withHistoryDetails : withPullRequests;
   const message: Message | null = preview

@@ -1,11 +1,9 @@
-import type { PullRequest, RelationOrUnknown } from "../../history/relation.ts";
+import type { RelationOrUnknown } from "../../history/relation.ts";
 import { isOfSameRef, withReturns } from "../../history/visits.ts";
 import { limits } from "../../limits.ts";
 import type { Fate } from "../../message/message.ts";
-import type { EventType } from "../../notification/rule.ts";
 import type { Knowledge } from "./knowledge.ts";
-import type { MovedPullRequests } from "./change/moved-pull-requests.ts";
-import { type Journal, type SeenCommit, hasRun, isOpen, showsSuccess } from "../stream/journal.ts";
+import { type Journal, type SeenCommit, hasRun, isOpen, isWithoutSuccess, showsSuccess } from "../stream/journal.ts";
 
 interface Found {
   readonly isReady: boolean;
@@ -59,7 +57,7 @@ export function fatesToReport(
  *
  * | the commit                                                    | its fate                           |
  * |---------------------------------------------------------------|------------------------------------|
- * | shows that it was reverted (change/with-reverts.ts)           | unchanged                          |
+ * | shows that its lines did not run (`withEvidence`)             | unchanged                          |
  * | shows its own failure, and is in the running commit           | unchanged                          |
  * | is in the running commit, which is also the current one       | deployed with it                   |
  * | came in with the running commit, which has failed since       | failed with it                     |
@@ -80,7 +78,7 @@ export function fateOf(
   inGit: (base: string, head: string) => RelationOrUnknown,
 ): Fate["fate"] | null | "unknownYet" {
   const now = turns.at(-1);
-  if (now === undefined || turn.shows === "reverted") return null;
+  if (now === undefined || isWithoutSuccess(turn)) return null;
   const relation = withReturns(inGit, visits);
   // Ask for both relations at once, because an answer may take minutes.
   const toNow = relation(turn.commit, now.commit);
@@ -102,18 +100,4 @@ export function fateOf(
   if (now.outcome === "open") return "waiting";
   if (toNow === "unknownEver") return "unrelated";
   return toNow === "behind" ? "leftBehind" : "failed";
-}
-
-/** The fates of merge commits that Fleet never deployed on their own, because they came between two of its polls. */
-export function fatesOfMerges(
-  { pullRequests, arrivedPullRequests }: Pick<MovedPullRequests, "pullRequests" | "arrivedPullRequests">,
-  { event, journal }: { readonly event: EventType; readonly journal: Journal },
-): readonly Fate[] {
-  const shown = new Map(journal.turns.map((it) => [it.commit, it.shows]));
-  // Only a success ends "reverted". The running commit contains such a commit, so with any other fate it would count as deployed.
-  const isNew = ({ commit, fate }: Fate) => !shown.has(commit) || (shown.get(commit) === "reverted" && fate === "deployed");
-  const sharing = (fate: Fate["fate"]) => (it: PullRequest) => ({ commit: it.mergeCommit, fate, isRevised: true }) as const;
-  const shared = { GitRepoReady: "deployed", GitRepoFailed: "failed", GitRepoRolledBack: "rolledBack" } as const;
-  const moved = event in shared ? pullRequests.map(sharing(shared[event as keyof typeof shared])) : [];
-  return [...moved, ...arrivedPullRequests.map(sharing("deployed"))].filter(isNew);
 }

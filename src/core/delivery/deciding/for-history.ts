@@ -2,6 +2,7 @@ import { limits } from "../../limits.ts";
 import { reportedText } from "../../message/compose.ts";
 import { type ForHistory, restatedText, wholeError } from "../../message/for-history.ts";
 import type { Message } from "../../message/message.ts";
+import { concernedBy } from "../../message/pull-request-view.ts";
 import type { EventType } from "../../notification/rule.ts";
 import { cut } from "../../template/cut.ts";
 import { withPullRequests } from "./draft.ts";
@@ -14,21 +15,9 @@ const pathMax = 200;
 
 /** Completes the bare message from git history, and adds `Message.forHistory`. null: an answer is missing. */
 export function withHistoryDetails(draft: Draft, bare: Message, knowledge: Knowledge): Message | null {
-  const { rollout, journal, gate, received } = draft;
-  // Without a base, the range begins at the first commit that the stream has seen.
-  let isGuessed = received.pullRequestBase === "";
-  const message = withPullRequests(draft, bare, {
-    ...knowledge,
-    relation: (base, head) => {
-      const relation = knowledge.relation(base, head);
-      isGuessed ||= relation === "unknownEver";
-      return relation;
-    },
-    pullRequests: (base, head) => {
-      isGuessed ||= base !== head && knowledge.isListed?.(base, head) === false;
-      return knowledge.pullRequests(base, head);
-    },
-  });
+  const { rollout, journal, ledger, gate, received } = draft;
+  const isGuessed = (ledger.gapVersion ?? 0) > received.toldVersion;
+  const message = withPullRequests(draft, bare, knowledge);
   if (message === null) return null;
   const { firstLine: title, author } = reportedText(knowledge.commitText?.(rollout.key.commit) ?? { firstLine: "", author: "" });
   const forHistory: ForHistory = {
@@ -37,17 +26,11 @@ export function withHistoryDetails(draft: Draft, bare: Message, knowledge: Knowl
     author,
     error: wholeError(rollout.failure),
     readyMs: (rollout.phase === "ready" && journal.readyMs) || undefined,
-    mayLackPullRequests: isGuessed || isCut(message) || undefined,
+    mayLackPullRequests: isGuessed || concernedBy(message).length >= limits.pullRequestsMax || undefined,
     gate,
     paths: rollout.gitRepo.paths?.slice(0, pathsMax).map((it) => cut(it, pathMax)),
   };
   return { ...message, forHistory };
-}
-
-/** Those of a range that are reverted have left its list. */
-function isCut({ pullRequests, arrivedPullRequests = [], departed, reverts = [] }: Message): boolean {
-  const lists = [pullRequests, arrivedPullRequests, departed?.pullRequests ?? []];
-  return lists.some((it) => it.length + reverts.length >= limits.pullRequestsMax);
 }
 
 /** The event to send again if the gate's time has changed, or the commit has turned out to be a change; else null. */

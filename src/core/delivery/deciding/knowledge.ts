@@ -1,7 +1,7 @@
-import type { CommitText, PullRequest, RelationOrUnknown } from "../../history/relation.ts";
-import type { Revert } from "../../history/reverts.ts";
+import type { CommitText, PullRequest, RelationOrUnknown, Unknown } from "../../history/relation.ts";
+import type { Landings } from "../../history/landing.ts";
 import type { Rule } from "../../notification/rule.ts";
-import type { Layout } from "./change/folders.ts";
+import type { Layout } from "../../pull-requests/folders.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { isOnHost } from "../../destination/kinds.ts";
 
@@ -9,15 +9,12 @@ import { isOnHost } from "../../destination/kinds.ts";
 export interface Knowledge {
   /** The relation of `head` to `base`. */
   relation(base: string, head: string): RelationOrUnknown;
-  /** null: asked for, not known yet. */
-  pullRequests(base: string, head: string): readonly PullRequest[] | null;
-  /** False if the list of `pullRequests` for this range is not the answer of the host. */
-  readonly isListed?: (base: string, head: string) => boolean;
-  /** Known once `pullRequests` is known for the same range. */
-  readonly reverts?: (base: string, head: string) => readonly Revert[];
+  /** The landings of base..head; with the base "", of head alone. */
+  landings(base: string, head: string): Landings | Unknown;
+  pullRequest(number: number): PullRequest | Unknown;
   /** null if the text is not known. Records no question. */
   readonly commitText?: (commit: string) => CommitText | null;
-  /** Absent if the stream is about the whole repository. Its pull requests then have no `folders`. */
+  /** Absent if the stream is about the whole repository. */
   readonly layout?: Layout | undefined;
   /** Set for the stream of a preview: the one pull request that all its messages are for. */
   readonly preview?: PullRequest;
@@ -38,20 +35,16 @@ export function withHistoryDeadline(
 ): KnowledgeWithDeadline {
   if (isOnHost(rule.config) || now - stream.awaitsHistorySinceMs < rule.timing.maxHoldMs)
     return { ...knowledge, hasGuessed: false };
+  const guess = <Answer>(answer: Answer | Unknown): Answer | "unknownEver" => {
+    withDeadline.hasGuessed ||= answer === "unknownYet";
+    return answer === "unknownYet" ? "unknownEver" : answer;
+  };
   const withDeadline = {
     ...knowledge,
     hasGuessed: false,
-    relation: (base: string, head: string) => {
-      const relation = knowledge.relation(base, head);
-      if (relation !== "unknownYet") return relation;
-      withDeadline.hasGuessed = true;
-      return "unknownEver";
-    },
-    pullRequests: (base: string, head: string) => {
-      const pullRequests = knowledge.pullRequests(base, head);
-      withDeadline.hasGuessed ||= pullRequests === null;
-      return pullRequests ?? [];
-    },
+    relation: (base: string, head: string) => guess(knowledge.relation(base, head)),
+    landings: (base: string, head: string) => guess(knowledge.landings(base, head)),
+    pullRequest: (number: number) => guess(knowledge.pullRequest(number)),
   };
   return withDeadline;
 }

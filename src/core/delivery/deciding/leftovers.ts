@@ -1,3 +1,4 @@
+import { emptyLedger } from "../../pull-requests/ledger.ts";
 import { repositoryKeyOf } from "../../history/parse-repository.ts";
 import { type HostAccount, accountKey, areOnOneHost } from "../../destination/account.ts";
 import { orphan } from "./orphan.ts";
@@ -19,7 +20,7 @@ export function leaveBehind(state: DeliveryState, stream: StreamState, now: numb
   if (part === undefined) throw new Error(`stream ${stream.key} is not in any Delivery`);
   const place = `${stream.destinationType} ${stream.markName} ${repositoryKeyOf(stream.repo)}`;
   const identity = leftoverOf(stream.identity, place);
-  const left: StreamState = { ...stream, identity, key: streamKey(identity), rolloutMemory: "" };
+  const left: StreamState = { ...stream, identity, key: streamKey(identity), rolloutMemory: "", ledger: emptyLedger };
   const former = state.streams.get(left.key);
   if (former !== undefined) {
     const own = new Set(left.journal.turns.flatMap((it) => (it.shows === "" ? [] : [it.commit])));

@@ -5,19 +5,14 @@ import { isNews, looksSettled, meansUnsettled, wasDeployed } from "../stream/eve
 import { type ReceiverPosition, attemptOf, possiblePositions } from "../stream/receiver-position.ts";
 import { isLeftOutSuccess } from "../stream/journal.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import { missedSince } from "./change/missed-changes.ts";
+import { unhealthyAfterSuccessMs } from "../../pull-requests/words.ts";
+import { hasNews } from "./change/pull-request-news.ts";
 import type { Draft, Pass } from "./pass.ts";
 import type { StepBack } from "./step-back.ts";
 
-/**
- * A commit that becomes unhealthy within this time after its success turns red: a crash loop shows within minutes. A
- * later failure is blamed on the cluster.
- */
-const unhealthyAfterSuccessMs = 3_600_000;
-
 /** The event that brings the receiver to the rollout's state; null if it is there already. */
 export function nextEvent(
-  { stream, received, rule, rollout, journal }: Pass & Pick<Draft, "received" | "journal">,
+  { stream, received, rule, rollout, journal, ledger }: Pass & Pick<Draft, "received" | "journal" | "ledger">,
   back: StepBack,
   now: number,
 ): EventType | null {
@@ -28,8 +23,9 @@ export function nextEvent(
   const isKnown = acknowledged !== null && !positions.some((it) => isNews(rollout, it));
   if ((!isKnown || acknowledged.event === "GitRepoDeploying") && waitingDueMs({ rule, rollout, journal }) <= now)
     return "GitRepoWaiting";
-  const hasClusterReturned = missedSince(received, rollout) !== undefined;
-  if (isKnown) return hasClusterReturned && phase === "ready" ? "GitRepoReady" : null;
+  // An outcome is sent again if a pull request has a new word, as after the return of a cluster. A webhook cannot correct one.
+  if (isKnown && (traitsOf(rule.config.type).repeatsMessage || !hasNews({ rule, rollout, ledger, received }))) return null;
+  if (isKnown) return phase === "ready" ? "GitRepoReady" : "GitRepoFailed";
   if (phase === "deploying") return "GitRepoDeploying";
   if (phase === "ready") return back.isOpen ? "GitRepoRolledBack" : "GitRepoReady";
   // A receiver that does not ask for GitRepoReady can get GitRepoDegraded without an earlier success.
@@ -40,7 +36,8 @@ export function nextEvent(
   if (!isReadyKnown || attemptOf(key) !== stream.journal.attempt) return "GitRepoFailed";
   // A mark must not stay green if the commit was ready only for a moment (a crash loop).
   const isMark = traitsOf(rule.config.type).followsText !== "never" && !rule.events.has("GitRepoDegraded");
-  const isOwnFailure = hasClusterReturned || now - stream.journal.readyMs <= unhealthyAfterSuccessMs;
+  const isOwnFailure =
+    ledger.entries.some((it) => it.state.word === "failed") || now - stream.journal.readyMs <= unhealthyAfterSuccessMs;
   return isMark && isOwnFailure ? "GitRepoFailed" : "GitRepoDegraded";
 }
 

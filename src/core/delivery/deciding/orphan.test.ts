@@ -1,3 +1,4 @@
+import { withoutLandings } from "../../../../test/samples/landings.ts";
 import { expect, test } from "vitest";
 import { sampleMessage } from "../../message/sample-message.ts";
 import { sampleRule } from "../../../../test/samples/rollout.ts";
@@ -74,10 +75,10 @@ test("a deleted GitRepo's pending commit is closed once history shows whether th
     { commit: "c", outcome: "ran", shows: "" },
   ] as const;
   Object.assign(stream, { destinationType: "commitStatus", journal: { turns, runs: "c", attempt: "", readyMs: 0 } });
-  orphan(state, { stream, reason: "removed", knowledge: { relation: () => "unknownYet", pullRequests: () => [] } }, 1);
+  orphan(state, { stream, reason: "removed", knowledge: { relation: () => "unknownYet", ...withoutLandings } }, 1);
   sweepOrphans(state, () => false, limits.giveUpMs);
   expect(state.streams.size).toBe(1);
   expect(stream.queue).toEqual([]);
-  orphan(state, { stream, reason: "removed", knowledge: { relation: () => "ahead", pullRequests: () => [] } }, limits.giveUpMs);
+  orphan(state, { stream, reason: "removed", knowledge: { relation: () => "ahead", ...withoutLandings } }, limits.giveUpMs);
   expect(stream.queue.map(({ fates }) => fates)).toEqual([[{ commit: "b", fate: "ran" }]]);
 });

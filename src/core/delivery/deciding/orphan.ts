@@ -12,9 +12,10 @@ import { fateOf } from "./fates.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { forgetRefusedMarks } from "./refused-marks.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import { arrivals } from "./change/moved-pull-requests.ts";
+import { hasLeft, isGreen, isOpen } from "../../pull-requests/ledger.ts";
+import { isAskedFor, mayHaveChanged, named } from "./change/pull-request-news.ts";
 import { withdrawWaiting, appendUnnumbered } from "../stream/queue.ts";
-import { deployedBefore, mayBePending, showsSuccess } from "../stream/journal.ts";
+import { mayBePending, showsSuccess } from "../stream/journal.ts";
 import { type DeliveryState, closeStream, markUnsaved } from "../stream/state.ts";
 import { isLeftover } from "../stream/leftover-identity.ts";
 import type { StreamState } from "../stream/stream.ts";
@@ -69,7 +70,11 @@ interface Left {
   readonly knowledge?: Knowledge;
 }
 
-const nothingKnown: Knowledge = { relation: () => "unknownEver", pullRequests: () => [] };
+const nothingKnown: Knowledge = {
+  relation: () => "unknownEver",
+  landings: () => "unknownEver",
+  pullRequest: () => "unknownEver",
+};
 
 /** True if the GitRepo no longer deploys anything to the target. */
 function isGone(reason: Orphaned | ""): boolean {
@@ -95,14 +100,14 @@ function closingFates({ stream, reason, knowledge }: Required<Left>): readonly F
 
 /** The pull requests of the last reported commit, whose comments still say deployed or in progress. null: not known yet. */
 function leftPullRequests({ stream, reason, knowledge }: Required<Left>): readonly PullRequest[] | null {
-  const { acknowledged, row, rule, pullRequestBase, origin, journal } = stream;
+  const { acknowledged, row, rule, ledger } = stream;
   if (!isGone(reason) || acknowledged === null || row === null || row.state === "removed" || rule === null) return [];
   if (row.previewOf !== undefined) return [row.previewOf];
-  const since = { runs: "", pullRequestBase: deployedBefore(journal, pullRequestBase), origin };
-  return (
-    arrivals({ ...since, rule, turns: journal.turns, event: "GitRepoReady", commit: acknowledged.commit }, knowledge)?.named ??
-    null
-  );
+  const shown = ledger.entries.filter((it) => {
+    if (hasLeft(it) || it.isLeftOut === true || !isAskedFor(it, rule)) return false;
+    return isOpen(it.state) ? mayHaveChanged(it) : isGreen(it.state) && it.state.commit === acknowledged.commit;
+  });
+  return named(shown, knowledge)?.map(({ state: _state, ...it }) => it) ?? null;
 }
 
 /** True while an orphan needs an answer about git history before it can close its marks or comment rows. */

@@ -1,3 +1,4 @@
+import type { Ledger } from "../../pull-requests/ledger.ts";
 import type { Admitted } from "../../history/admit.ts";
 import type { GateTime } from "../../message/for-history.ts";
 import type { Fate } from "../../message/message.ts";
@@ -22,6 +23,8 @@ export interface Draft extends Pass {
   readonly rolledBackFrom: string;
   /** The stream's journal, including this rollout. */
   readonly journal: Journal;
+  /** The stream's ledger, as far as it has followed the journal. */
+  readonly ledger: Ledger;
   /** The new states of other commits. */
   readonly fates: readonly Fate[];
   /** True if the event was already reported, and only its text or another commit's fate may have changed. */

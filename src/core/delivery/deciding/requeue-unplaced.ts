@@ -1,9 +1,7 @@
 import { admit } from "../../history/admit.ts";
 import { withReturns } from "../../history/visits.ts";
-import { reportedMoves } from "../../message/compose.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { Knowledge } from "./knowledge.ts";
-import { movedPullRequests } from "./change/moved-pull-requests.ts";
 import { enqueue, dropUnplaced } from "../stream/queue.ts";
 import { receivedBy } from "../stream/received.ts";
 import type { StreamState } from "../stream/stream.ts";
@@ -15,7 +13,7 @@ import { possiblePositions, positionOf } from "../stream/receiver-position.ts";
  * at the first message whose git history is not known yet. Returns the number of messages that fell off the queue.
  */
 export function requeueUnplaced({ stream, rule }: { stream: StreamState; rule: Rule }, knowledge: Knowledge): number {
-  const { turns, visits } = stream.journal;
+  const { visits } = stream.journal;
   const order = withReturns((base, head) => knowledge.relation(base, head), visits);
   let overflowed = 0;
   for (let [message] = stream.unplaced; message !== undefined; [message] = stream.unplaced) {
@@ -25,17 +23,13 @@ export function requeueUnplaced({ stream, rule }: { stream: StreamState; rule: R
       order(base, commit),
     );
     if (admission.kind !== "admit") break;
-    const { event } = message;
-    const { pullRequestBase } = received;
-    const moved = movedPullRequests(
-      { runs: "", pullRequestBase, origin: stream.origin, turns, visits, rule, event, commit, rolledBackFrom },
-      knowledge,
-    );
-    if (moved === null) break;
     dropUnplaced(stream, 1);
     if (admission.relation === "behind" && admission.base !== rolledBackFrom) continue;
     const { relation, epoch, base: previousCommit } = admission;
-    overflowed += enqueue(stream, rule, { ...message, ...reportedMoves(moved), relation, epoch, previousCommit }).overflowed;
+    const isListed = (number: number) =>
+      stream.queue.some((it) => it.event === "GitRepoReady" && it.pullRequests.some((other) => other.number === number));
+    const pullRequests = message.pullRequests.filter((it) => message.event === "GitRepoRolledBack" || !isListed(it.number));
+    overflowed += enqueue(stream, rule, { ...message, pullRequests, relation, epoch, previousCommit }).overflowed;
   }
   return overflowed;
 }

@@ -1,3 +1,4 @@
+import { listing } from "../../../../test/samples/landings.ts";
 import { expect, test } from "vitest";
 import { sampleClusters, sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
 import { streamPlayer } from "../../../../test/samples/stream-player.ts";
@@ -35,9 +36,9 @@ test.each(["commitStatus", "deployment", "pullRequestComment"] as const)(
 
 test("a failure that spreads edits the comments of a hundred pull requests once an hour", () => {
   const pullRequests = Array.from({ length: 100 }, (_, number) => {
-    return { number, title: "", url: "", headSha: "", mergeCommit: "" };
+    return { number: number + 1, title: "", url: "", headSha: "", mergeCommit: "" };
   });
-  const knowledge: Knowledge = { relation: () => "ahead", pullRequests: () => pullRequests };
+  const knowledge: Knowledge = { relation: () => "ahead", ...listing(() => pullRequests) };
   const { look, answer } = streamPlayer("pullRequestComment", knowledge);
   look(sampleRollout("a", "ready"));
   let rounds = 0;

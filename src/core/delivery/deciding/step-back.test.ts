@@ -1,3 +1,4 @@
+import { withoutLandings } from "../../../../test/samples/landings.ts";
 import { expect, test } from "vitest";
 import { sampleRollout } from "../../../../test/samples/rollout.ts";
 import { streamPlayer } from "../../../../test/samples/stream-player.ts";
@@ -7,7 +8,7 @@ import type { Knowledge } from "./knowledge.ts";
 /** Commits are named in their order. */
 const line: Knowledge = {
   relation: (base, head) => (base === head ? "same" : base < head ? "ahead" : "behind"),
-  pullRequests: () => [],
+  ...withoutLandings,
 };
 
 /** Plays rollouts ("b ready") in order and delivers each message at once. Returns the last message. */

@@ -1,8 +1,7 @@
 import type { Admitted } from "../../history/admit.ts";
 import type { Knowledge } from "./knowledge.ts";
-import { meansDeployed, wasDeployed } from "../stream/event-meaning.ts";
-import { traitsOf } from "../../destination/traits.ts";
-import { type Received, countPullRequestsFrom } from "../stream/received.ts";
+import { wasDeployed } from "../stream/event-meaning.ts";
+import type { Received } from "../stream/received.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 
 /** A rollout of an older commit than the receiver saw. */
@@ -39,19 +38,4 @@ export function stepBack(
   if (relation === "unknownYet") return null;
   if (relation !== "behind") return { from: "", isOpen: false };
   return { from, isOpen: !hasEnded(from) };
-}
-
-/**
- * Moves `pullRequestBase` back if the end of a rollback may have been reported, so that the next commit names the removed pull
- * requests again. Must run before the next intent, which may overwrite the rollback's position.
- */
-export function rewindPullRequestBase(stream: Received, commit: string, knowledge: Knowledge): void {
-  if (!traitsOf(stream.destinationType).namesPullRequests) return;
-  const last = stream.possible.at(-1);
-  if (last === undefined || last.rolledBackFrom === "" || (last.event !== "any" && !meansDeployed(last.event))) return;
-  if (stream.pullRequestBase === "" || last.commit === stream.pullRequestBase) return;
-  const relation = knowledge.relation(stream.pullRequestBase, last.commit);
-  // A return to another branch also brings pull requests, which count from the base. So the base stays until it is wanted again.
-  const toCommit = relation === "diverged" ? knowledge.relation(stream.pullRequestBase, commit) : null;
-  if (relation === "behind" || toCommit === "same" || toCommit === "ahead") countPullRequestsFrom(stream, last.commit);
 }

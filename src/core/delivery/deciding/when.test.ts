@@ -1,3 +1,4 @@
+import { withoutLandings } from "../../../../test/samples/landings.ts";
 import { describe, expect, test } from "vitest";
 import { sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
 import { step } from "../../../../test/samples/step-delivery.ts";
@@ -31,7 +32,7 @@ function player(when: string) {
     error: () => [...state.streams.values()][0]?.conditionError,
     look: (rollout: Rollout) => {
       now += 60_000;
-      const knowledge: Knowledge = { relation: () => "ahead", pullRequests: () => [] };
+      const knowledge: Knowledge = { relation: () => "ahead", ...withoutLandings };
       const { isReportDue } = consider(state, { rule, rollout, memory: "", knowledge }, now);
       return {
         reported: feed(null).map((it) => `${it.message.event} ${it.message.commit}, sequence ${placeOf(it.message)}`),

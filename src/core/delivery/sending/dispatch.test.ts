@@ -1,3 +1,4 @@
+import { withoutLandings } from "../../../../test/samples/landings.ts";
 import { describe, expect, test } from "vitest";
 import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
 import { step } from "../../../../test/samples/step-delivery.ts";
@@ -26,7 +27,7 @@ function report(
   state: DeliveryState,
   { commit, phase, outcome }: { commit: string; phase: RolloutPhase; outcome: Outcome },
 ): void {
-  const knowledge = { relation: () => "ahead" as const, pullRequests: () => [] };
+  const knowledge = { relation: () => "ahead" as const, ...withoutLandings };
   consider(state, { rule: sampleRule("commitStatus"), rollout: sampleRollout(commit, phase), memory: "", knowledge }, startMs);
   const effects = feed(state, null, startMs);
   const sends = effects.flatMap((it) => (it.kind === "send" ? [it.send] : []));
@@ -47,7 +48,7 @@ test("a parked message that is withdrawn is no longer due, or the engine would l
 
 test("at a busy endpoint, outcomes are sent before pending states, then the longest waiting first", () => {
   const state = newDeliveryState("");
-  const knowledge = { relation: () => "ahead" as const, pullRequests: () => [] };
+  const knowledge = { relation: () => "ahead" as const, ...withoutLandings };
   const look = (name: string, phase: RolloutPhase, now: number) => {
     const rollout = sampleRollout("a", phase, { gitRepo: sampleGitRepo({ name, uid: name, commit: "a" }) });
     consider(state, { rule: sampleRule("commitStatus"), rollout, memory: "", knowledge }, now);
@@ -79,7 +80,7 @@ class Receivers {
 
   /** Reports one failure for each GitRepo. */
   report(rule: Rule, gitRepos: readonly string[], repo = "https://github.com/acme/shop"): void {
-    const knowledge = { relation: () => "ahead" as const, pullRequests: () => [] };
+    const knowledge = { relation: () => "ahead" as const, ...withoutLandings };
     for (const name of gitRepos) {
       const rollout = sampleRollout("a", "failed", { gitRepo: sampleGitRepo({ name, uid: name, commit: "a", repo }) });
       consider(this.#state, { rule, rollout, memory: "", knowledge }, this.now);

@@ -1,3 +1,4 @@
+import { withoutLandings } from "../../../../test/samples/landings.ts";
 import { describe, expect, test } from "vitest";
 import { sampleCommitStatus } from "../../../../test/samples/commit-status.ts";
 import { step } from "../../../../test/samples/step-delivery.ts";
@@ -16,7 +17,7 @@ import { type DeliveryState, newDeliveryState } from "../stream/state.ts";
 import type { DeliveryInput } from "../step.ts";
 
 const rule = sampleRule("commitStatus");
-const ahead = { relation: () => "ahead" as const, pullRequests: () => [] };
+const ahead = { relation: () => "ahead" as const, ...withoutLandings };
 const startMs = 1_000_000;
 
 /** Takes an input, and answers every save at once. */
@@ -29,7 +30,7 @@ function feed(state: DeliveryState, input: DeliveryInput | null, now: number): D
 /** A state whose one stream has a message in flight since `startMs`. */
 function sending(): { state: DeliveryState; stream: string } {
   const state = newDeliveryState("");
-  const knowledge = { relation: () => "ahead" as const, pullRequests: () => [] };
+  const knowledge = { relation: () => "ahead" as const, ...withoutLandings };
   consider(state, { rule, rollout: sampleRollout("a", "deploying"), memory: "", knowledge }, startMs);
   const [send] = sendsOf(feed(state, null, startMs));
   return { state, stream: send?.stream ?? "" };
@@ -86,7 +87,7 @@ test.each([
   ["ready", "GitRepoReady"],
 ] as const)("a stream reports again if another stream's late closing overwrote its status (%s)", (phase, event) => {
   const state = newDeliveryState("");
-  const knowledge = { relation: () => "ahead" as const, pullRequests: () => [] };
+  const knowledge = { relation: () => "ahead" as const, ...withoutLandings };
   const named = { ...rule, config: { ...sampleCommitStatus, context: "deploy" } };
   const look = (name: string, now: number, seen: RolloutPhase = "deploying") => {
     // One repository, written in two ways.
@@ -121,7 +122,7 @@ test("an unknown outcome is still verified after the stream was closed and has r
   orphan(state, { stream, reason: "muted" }, startMs);
   const laterMs = startMs + limits.unknownOutcomeMs;
   expect(sendsOf(feed(state, null, laterMs)).map((it) => [it.message.event, it.verify])).toEqual([["GitRepoRemoved", true]]);
-  const knowledge = { relation: () => "ahead" as const, pullRequests: () => [] };
+  const knowledge = { relation: () => "ahead" as const, ...withoutLandings };
   consider(state, { rule, rollout: sampleRollout("a", "ready"), memory: "", knowledge }, laterMs);
   const next = sendsOf(feed(state, { kind: "sent", stream: key, outcome: { kind: "delivered" } }, laterMs));
   expect(next.map((it) => [it.message.event, it.verify])).toEqual([["GitRepoReady", true]]);
@@ -154,7 +155,7 @@ test("an intent covers no message once the save that removes it has started", ()
   feed(state, { kind: "sent", stream: key, outcome: { kind: "delivered" } }, startMs);
   const laterMs = startMs + acknowledgementFlushMs;
   const save = step(state, null, laterMs).find((it) => it.kind === "save");
-  const knowledge = { relation: () => "same" as const, pullRequests: () => [] };
+  const knowledge = { relation: () => "same" as const, ...withoutLandings };
   consider(state, { rule, rollout: sampleRollout("a", "deploying"), memory: "", knowledge }, laterMs);
   expect(sendsOf(step(state, null, laterMs))).toEqual([]);
   const { namespace = "", name = "" } = save?.document ?? {};
@@ -237,7 +238,7 @@ test("a webhook that went on without an answer about history is tried again as s
   const state = newDeliveryState("");
   const webhook = sampleRule("webhook");
   const look = (commit: string, now: number) => {
-    const knowledge = { relation: () => "unknownYet" as const, pullRequests: () => [] };
+    const knowledge = { relation: () => "unknownYet" as const, ...withoutLandings };
     consider(state, { rule: webhook, rollout: sampleRollout(commit, "failed"), memory: "", knowledge }, now);
     return sendsOf(feed(state, null, now));
   };

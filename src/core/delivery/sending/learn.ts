@@ -1,7 +1,7 @@
 import { limits } from "../../limits.ts";
 import type { Message } from "../../message/message.ts";
 import type { DeliveryEffect, Note, Send } from "../stream/effect.ts";
-import { rowOf } from "./comment-rows.ts";
+import { rowOf } from "./rollout-row.ts";
 import { changeAccount } from "../deciding/leftovers.ts";
 import { orphan } from "../deciding/orphan.ts";
 import { traitsOf } from "../../destination/traits.ts";
@@ -101,6 +101,9 @@ function deliver(state: DeliveryState, { stream, message }: { stream: StreamStat
     noteTextOutdated(stream, false);
     state.toJudge.add(stream.gitRepoUid);
   }
+  // A word that came while the message was on its way is still to be told.
+  if (stream.queue.length === 0 && stream.ledger.version > (message.ledgerVersion ?? Infinity))
+    state.toJudge.add(stream.gitRepoUid);
   // The next message was made before this one arrived, so it may repeat fates that are settled now.
   if (stream.queue.some((it) => it.fates.length > 0)) state.toJudge.add(stream.gitRepoUid);
 }

@@ -1,11 +1,10 @@
+import type { Entry } from "../../pull-requests/ledger.ts";
 import type { Address } from "../stream/endpoint.ts";
-import { isDealtWith } from "../stream/journal.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { deferUntil } from "../stream/front.ts";
-import { recordJournal } from "../stream/observed.ts";
-import { countPullRequestsFrom } from "../stream/received.ts";
+import { recordLedger } from "../stream/observed.ts";
 
 /** Enough to keep a lane busy while the next intents are written. */
 const preparedMax = 2;
@@ -45,17 +44,13 @@ export class SideLanes {
     return !isPaused && before < preparedMax;
   }
 
-  /** Keeps a message's pull requests from passing to the next one. A real change would pay for all of them from its own budget. */
+  /** Leaves out a "No changes" that was replaced unsent. A real change would pay for all of them from its own budget. */
   #keepPullRequests(stream: StreamState): void {
-    const [message] = stream.queue;
-    if (message?.event !== "GitRepoReady" || stream.pullRequestBase === message.commit) return;
-    const { journal, pullRequestBase: before } = stream;
-    // If the "No changes" before this one was replaced unsent, it is left out for good.
-    const turns = journal.turns.map((it) =>
-      it.commit === before && !isDealtWith(it) ? { ...it, isLeftOut: true as const } : it,
-    );
-    recordJournal(stream, { ...journal, turns });
-    countPullRequestsFrom(stream, message.commit);
+    const { ledger, toldVersion } = stream;
+    const isReplaced = ({ state, version }: Entry) =>
+      state.word === "unchanged" && version > toldVersion && state.commit !== ledger.commit;
+    if (!ledger.entries.some(isReplaced)) return;
+    recordLedger(stream, { ...ledger, entries: ledger.entries.filter((it) => !isReplaced(it)) });
     markUnsaved(this.#state, stream, { isUrgent: false, now: this.#now });
   }
 

@@ -1,3 +1,4 @@
+import { listing } from "../../../../test/samples/landings.ts";
 import { describe, expect, test } from "vitest";
 import { sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
 import { step } from "../../../../test/samples/step-delivery.ts";
@@ -21,7 +22,13 @@ function relation(base: string, head: string): Relation {
 }
 
 /** Each commit merges one pull request. */
-const pullRequest = (title: string): PullRequest => ({ number: 1, mergeCommit: "", headSha: "", title, url: "" });
+const pullRequest = (title: string): PullRequest => ({
+  number: title.charCodeAt(0),
+  mergeCommit: "",
+  headSha: "",
+  title,
+  url: "",
+});
 
 /** One process. Its saves wait until they are answered: a write may reach the store late. */
 class Holder {
@@ -58,7 +65,7 @@ class Holder {
   #judge(): void {
     const knowledge: Knowledge = {
       relation: (base, head) => (this.isHistoryKnown ? relation(base, head) : "unknownYet"),
-      pullRequests: (base, head) => (relation(base, head) === "ahead" ? head.slice(base.length).split("").map(pullRequest) : []),
+      ...listing((base, head) => (relation(base, head) === "ahead" ? head.slice(base.length).split("").map(pullRequest) : [])),
     };
     const rollout = sampleRollout(this.#commit, this.#phase);
     this.#take(consider(this.#state, { rule: this.#rule, rollout, memory: "", knowledge }, this.now).effects);

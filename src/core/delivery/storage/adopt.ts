@@ -55,7 +55,7 @@ function adoptStream(state: DeliveryState, { stream, other }: { stream: StreamSt
   if (isElsewhere && !isSending) dropQueue(stream);
   if (isFurther) continueFrom(stream, other);
   else adoptPossible(stream, { possible: unknown, hasOpenFailure: other.hasOpenFailure });
-  adoptQueue(stream, other);
+  adoptQueue(stream, other, { isFurther });
   // Decide again with the adopted state. That also queues the unplaced messages.
   if (followsHistory(stream)) state.toJudge.add(stream.gitRepoUid);
   if (!isSending) awaitOtherProcess(stream, now);
@@ -90,12 +90,16 @@ function laterThan(acknowledged: ReceiverPosition | null, other: StreamState): r
  * Merges the queues. The former holder's messages keep their numbers and ids, because it may have sent the first. Our unstored
  * messages were never sent, so they go behind. A stored message that the former holder no longer has was delivered.
  */
-function adoptQueue(stream: StreamState, other: StreamState): void {
+function adoptQueue(stream: StreamState, other: StreamState, { isFurther }: { isFurther: boolean }): void {
+  // The versions of one process's ledger mean nothing in the other's.
+  const ofOtherLedger = ({ ledgerVersion: _version, ...message }: Message): Message => message;
   const [front] = stream.queue;
   const inFlight = stream.front.phase === "sending" && front !== undefined ? [front] : [];
   const isOwn = (it: Message) => !inFlight.includes(it) && (it.sequence === 0 || it.sequence > stream.stored.sequence);
-  const own = stream.queue.filter(isOwn).map((it): Message => ({ ...it, id: "", sequence: 0 }));
-  const theirs = other.queue.filter((it) => !inFlight.some(({ id }) => id === it.id));
+  const own = stream.queue.filter(isOwn).map((it): Message => ({ ...(isFurther ? ofOtherLedger(it) : it), id: "", sequence: 0 }));
+  const theirs = other.queue
+    .filter((it) => !inFlight.some(({ id }) => id === it.id))
+    .map((it) => (isFurther ? it : ofOtherLedger(it)));
   // The former holder may have sent a message that it withdrew. A repeat must use the same id.
   const unanswered = other.unanswered ?? stream.unanswered;
   const sequence = Math.max(stream.stored.sequence, other.sequence);

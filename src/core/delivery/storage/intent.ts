@@ -1,10 +1,11 @@
+import { concernedBy } from "../../message/pull-request-view.ts";
 import type { Fate, Message } from "../../message/message.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import { deployedBefore, intended, openCommits } from "../stream/journal.ts";
+import { intended, openCommits } from "../stream/journal.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { isSamePosition, positionOf } from "../stream/receiver-position.ts";
 import { recordJournal } from "../stream/observed.ts";
-import { makePossible, countPullRequestsFrom } from "../stream/received.ts";
+import { makePossible } from "../stream/received.ts";
 
 /**
  * Notes, for the next write, that the receiver may soon see the message. Within an epoch each commit descends from the one
@@ -21,8 +22,6 @@ export function intend(stream: StreamState, message: Message): void {
   const earlier = stream.possible.find((it) => it.epoch === position.epoch);
   const isAlone = earlier === undefined || (isSamePosition(earlier, position) && earlier.event === position.event);
   const event = isCoarse || !isAlone ? "any" : position.event;
-  if (message.event === "GitRepoFailed" && message.pullRequests.length > 0 && !repeatsMessage)
-    reopenPullRequests(stream, position.commit);
   // A deployment takes two requests, so any message may leave one without a status, also for a commit that had its outcome.
   const mayLeavePending = showsEnvironment || message.event === "GitRepoDeploying";
   // A "No changes" that is replaced unsent leaves nothing to correct. If it was sent, it stays true until a rollback.
@@ -39,14 +38,6 @@ function fatesOf({ destinationType }: StreamState, { event, commit, fates }: Mes
   return isMarked ? [...fates, { commit, fate: "rolledBack" }] : fates;
 }
 
-/** If a commit fails after it ran, its pull requests change from "deployed" to "failed". The next success names them again. */
-function reopenPullRequests(stream: StreamState, failedCommit: string): void {
-  const { journal, pullRequestBase } = stream;
-  const before = deployedBefore(journal, failedCommit);
-  const hasRun = failedCommit === pullRequestBase || (failedCommit === journal.runs && before !== "");
-  if (hasRun && journal.readyMs > 0) countPullRequestsFrom(stream, before);
-}
-
 /** A message may be sent only if a stored intent covers it (docs/internals/decisions/0002-possible-is-stored-before-the-send.md). */
 export function isCovered(stream: StreamState, message: Message): boolean {
   if (traitsOf(stream.destinationType).repeatsMessage) return stream.stored.messageId === message.id;
@@ -55,6 +46,16 @@ export function isCovered(stream: StreamState, message: Message): boolean {
   // After a crash, a mark is written again only if the stored journal does not take it for settled.
   const unstored = fatesOf(stream, message).filter((it) => !stream.stored.openCommits.includes(it.commit));
   if (unstored.some((it) => openCommits(stream.journal).includes(it.commit))) return false;
+  // The same holds for the word of a pull request.
+  const untold = new Set(untoldIn(stream).filter((it) => !stream.stored.untold.includes(it)));
+  if (concernedBy(message).some((it) => untold.has(it.number)) && message.isUnchanged !== true) return false;
   const position = positionOf(message);
   return stream.stored.possible.some((it) => isSamePosition(it, position) && (it.event === "any" || it.event === position.event));
+}
+
+/** The pull requests whose next word is news for certain. Only a destination that shows words can have a wrong one after a crash. */
+export function untoldIn({ ledger, toldVersion, destinationType }: StreamState): readonly number[] {
+  const { marksCommits, keepsRow } = traitsOf(destinationType);
+  if (!marksCommits && !keepsRow) return [];
+  return ledger.entries.flatMap((it) => (it.version > toldVersion || it.state.word === "open" ? [it.number] : []));
 }

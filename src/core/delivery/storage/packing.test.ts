@@ -1,3 +1,4 @@
+import { withoutLandings } from "../../../../test/samples/landings.ts";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
@@ -71,7 +72,7 @@ class PiledUp {
     const gitRepo = sampleGitRepo({ name, uid: `uid-${name}`, commit: `c${this.#commits}` });
     const failure = { kind: "job", message: letter.repeat(size / letter.length), clusters: [] } as const;
     const rollout = sampleRollout(`c${this.#commits}`, "failed", { gitRepo, failure });
-    const knowledge = { relation: () => "ahead" as const, pullRequests: () => [] };
+    const knowledge = { relation: () => "ahead" as const, ...withoutLandings };
     this.#take(consider(this.state, { rule, rollout, memory: "", knowledge }, this.#now).effects);
   }
 

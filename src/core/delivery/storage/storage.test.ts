@@ -1,3 +1,4 @@
+import { withoutLandings } from "../../../../test/samples/landings.ts";
 import { expect, test } from "vitest";
 import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
 import { step } from "../../../../test/samples/step-delivery.ts";
@@ -13,7 +14,7 @@ const savesOf = (effects: readonly DeliveryEffect[]) => effects.flatMap((it) => 
 /** Queues one message in each of more Deliveries than may be written at a time. Each destination has its own Delivery. */
 function burst() {
   const state = newDeliveryState("");
-  const knowledge = { relation: () => "ahead" as const, pullRequests: () => [] };
+  const knowledge = { relation: () => "ahead" as const, ...withoutLandings };
   const fail = ({ destination = "hook-0", namespace = "shop", commit = "a" }, now: number) => {
     const rule = sampleRule("webhook", { destination });
     const gitRepo = sampleGitRepo({ namespace, uid: namespace, commit });

@@ -27,7 +27,6 @@ export const storedJournal = z.object({
       outcome: z.string(),
       shows: z.string(),
       change: z.string().optional(),
-      came: z.object({ after: z.string(), change: z.string() }).optional(),
       mayHaveComeEarlier: z.literal(true).optional(),
       isRecovery: z.literal(true).optional(),
       isLeftOut: z.literal(true).optional(),

@@ -1,11 +1,10 @@
 import { z } from "zod";
-import type { Copy } from "../../history/copies.ts";
 import type { CommitText } from "../../history/relation.ts";
-import type { Revert } from "../../history/reverts.ts";
 import type { BundleChange, Changes } from "../../message/changes.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
 import type { ForHistory, GateTime } from "../../message/for-history.ts";
-import type { Departed, Message, MessageGitRepo, MessageRollout, Missed, NamedPullRequest } from "../../message/message.ts";
+import type { Message, MessageGitRepo, MessageRollout, NamedPullRequest } from "../../message/message.ts";
+import { type EntryState, words } from "../../pull-requests/ledger.ts";
 import { eventTypes } from "../../destination/event-types.ts";
 import type { ClusterCounts, Failure, GitRepoCounts, Reason, RolloutKey } from "../../rollout/rollout.ts";
 import { hostNames } from "../../destination/host-names.ts";
@@ -19,12 +18,19 @@ const texts = z.array(text);
 const named = z.looseObject({ namespace: text, name: text });
 const event = z.enum(eventTypes);
 
-export const storedCopy = z.object({
-  of: text,
+export const storedEntryState = z.object({
+  word: z.enum(words),
   commit: text,
-  name: text,
-  isPartial: z.literal(true).optional(),
-} satisfies Shape<Copy>);
+  ms: number,
+  ready: number,
+  total: number,
+  offline: z.object({ count: number, names: texts }).optional(),
+  by: texts.optional(),
+  sharedWith: texts.optional(),
+  hasFailed: z.literal(true).optional(),
+  isUnderWay: z.literal(true).optional(),
+  departure: z.object({ from: text, how: z.enum(["rollback", "rewrite", "switch"]) }).optional(),
+} satisfies Shape<EntryState>);
 
 const pullRequest = z.looseObject({
   number,
@@ -34,21 +40,18 @@ const pullRequest = z.looseObject({
   url: text,
   author: text.optional(),
   isByApp: z.literal(true).optional(),
-  copy: storedCopy.optional(),
+  copiedAs: text.optional(),
   isPreview: z.literal(true).optional(),
   part: z.enum(["own", "none"]).optional(),
-  sharedWith: text.optional(),
-  revertedInPartBy: text.optional(),
-} satisfies Shape<Omit<NamedPullRequest, "folders" | "isBackAtOnce">>);
+  state: storedEntryState.optional(),
+} satisfies Shape<Omit<NamedPullRequest, "isCopy">>);
 
-export const storedRevert = z.object({
-  commit: text,
-  by: text,
-  byName: text,
-  pullRequest: pullRequest.optional(),
-} satisfies Shape<Omit<Revert, "isRepeated">>);
-
-export const storedMissed = z.object({ cluster: text, after: text } satisfies Shape<Missed>);
+/** The lists that a version without a ledger has in place of `alsoConcerned`. */
+const formerLists = z.object({
+  arrivedPullRequests: z.array(pullRequest).optional(),
+  departed: z.object({ commit: text, pullRequests: z.array(pullRequest), isSwitched: z.literal(true).optional() }).optional(),
+  reverts: z.array(z.object({ byName: text, pullRequest: pullRequest.optional() })).optional(),
+});
 
 const bundleChanges = z.array(
   z.object({
@@ -168,17 +171,8 @@ export const storedMessage = z.looseObject({
   bundle: named.optional(),
   rollout,
   pullRequests: z.array(pullRequest),
-  arrivedPullRequests: z.array(pullRequest).optional(),
-  departed: z
-    .looseObject({
-      commit: text,
-      pullRequests: z.array(pullRequest),
-      isSwitched: z.literal(true).optional(),
-    } satisfies Shape<Departed>)
-    .optional(),
-  reverts: z.array(storedRevert).optional(),
-  untouched: z.array(number).optional(),
-  missed: z.array(storedMissed).optional(),
+  alsoConcerned: z.array(pullRequest).optional(),
+  ledgerVersion: number.optional(),
   blamed: texts.optional(),
   fates: z.array(z.looseObject({ commit: text, fate: text })),
   commitText: z.looseObject({ author: text, firstLine: text } satisfies Shape<CommitText>).optional(),
@@ -208,8 +202,24 @@ export function storeMessage({ runningUnreported, rollout: { confirming, ...roll
 }
 
 export function restoreMessage({ unheard, rollout: { holding, ...rollout }, ...stored }: z.infer<typeof storedMessage>): Message {
-  const message = { ...stored, rollout: { ...rollout, confirming: holding } } as Message;
+  const message = withFormerLists({ ...stored, rollout: { ...rollout, confirming: holding } } as Message);
   return unheard === undefined ? message : { ...message, runningUnreported: unheard };
+}
+
+function withFormerLists(stored: Message & { [List in keyof z.infer<typeof formerLists>]?: unknown }): Message {
+  const { arrivedPullRequests: _arrived, departed: _departed, reverts: _reverts, ...message } = stored;
+  const { arrivedPullRequests = [], departed, reverts = [] } = formerLists.safeParse(stored).data ?? {};
+  const { key, clusters } = message.rollout;
+  const at = { commit: key.commit, ms: message.createdMs, ready: clusters.ready, total: clusters.total };
+  const departure = { from: departed?.commit ?? "", how: departed?.isSwitched ? "switch" : "rewrite" } as const;
+  const alsoConcerned = [
+    ...arrivedPullRequests.map((it) => ({ ...it, state: { ...at, word: "deployed" } })),
+    ...(departed?.pullRequests ?? []).map((it) => ({ ...it, state: { ...at, word: "rolledBack", departure } })),
+    ...reverts.flatMap((it) =>
+      it.pullRequest ? [{ ...it.pullRequest, state: { ...at, word: "reverted", by: [it.byName] } }] : [],
+    ),
+  ].map((it) => ({ ...it, part: it.part ?? "own" }) as NamedPullRequest);
+  return alsoConcerned.length === 0 ? message : { ...message, alsoConcerned };
 }
 
 export const storedRow = z.looseObject({
@@ -219,11 +229,8 @@ export const storedRow = z.looseObject({
   commit: text,
   rolledBackTo: text,
   headline: text.optional(),
-  causeCommit: text.optional(),
   isDrift: z.literal(true).optional(),
-  replaced: text.optional(),
   isSwitched: z.literal(true).optional(),
-  named: z.array(z.object({ number, sharedWith: text.optional(), revertedInPartBy: text.optional() })).optional(),
   owners: z.array(number).optional(),
   changes: storedChanges.optional(),
   previewOf: pullRequest.optional(),
@@ -236,5 +243,5 @@ export const storedRow = z.looseObject({
   changed: z.boolean(),
   updatedMs: number,
 } satisfies Shape<
-  Omit<CommentRow, "deployedAs" | "sharedWith" | "revertedInPartBy" | "isAlarming" | "mayHaveChangedEarlier" | "link">
+  Omit<CommentRow, "deployedAs" | "sharedWith" | "by" | "isUnderWay" | "hasLaterChanges" | "isAlarming" | "link">
 >);

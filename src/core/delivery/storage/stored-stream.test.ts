@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { urlOf } from "../../fleet/raw-value.ts";
 import { sampleMessage } from "../../message/sample-message.ts";
-import { rowOf } from "../sending/comment-rows.ts";
+import { rowOf } from "../sending/rollout-row.ts";
 import { restoreStream, storeStream } from "./stored-stream.ts";
 import { newStream } from "../stream/stream.ts";
 
@@ -57,12 +57,4 @@ test("a stream is restored even if a later version stored an unknown orphan reas
 test("a 'Removed' row is not stored, because after a downgrade 0.1.0 would drop the stream", () => {
   const row = { ...rowOf(sampleMessage("GitRepoReady")), state: "removed" } as const;
   expect(restoreStream(storeStream({ ...stream, sequence: 7, row }))).toMatchObject({ sequence: 7, row: null });
-});
-
-test("an earlier version kept no list of the pull requests that it told, so the list begins after its last row", () => {
-  const row = rowOf(sampleMessage("GitRepoReady"));
-  const stored = storeStream({ ...stream, destinationType: "pullRequestComment", row });
-  expect(restoreStream(stored)).toMatchObject({ touched: [], touchedSince: "" });
-  const upgraded = restoreStream(stored.replace('"touched":[],', ""));
-  expect(restoreStream(storeStream(upgraded!))).toMatchObject({ touched: [], touchedSince: row.commit });
 });

@@ -1,3 +1,4 @@
+import { isAboutRollouts } from "../stream/followed.ts";
 import { z } from "zod";
 import { addressWithoutCredentials, withoutCredentials } from "../../fleet/without-credentials.ts";
 import { gateSchema } from "../../gate/gate.ts";
@@ -10,15 +11,9 @@ import { possiblePositions } from "../stream/receiver-position.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { type FormerFields, formerFieldsOf, journalOf, storedJournal } from "./stored-journal.ts";
 import { rereadErrors } from "./stored-errors.ts";
-import {
-  restoreMessage,
-  storedCopy,
-  storedMessage,
-  storedMissed,
-  storedRevert,
-  storedRow,
-  storeMessage,
-} from "./stored-message.ts";
+import { restoreMessage, storedMessage, storedRow, storeMessage } from "./stored-message.ts";
+import { untoldIn } from "./intent.ts";
+import { ledgerOf, restoreLedger, storeLedger, storedLedger } from "./stored-ledger.ts";
 import { openCommits } from "../stream/journal.ts";
 import { type StreamState, newStream } from "../stream/stream.ts";
 
@@ -72,13 +67,11 @@ const storedStream = z.object({
   triedSinceMs: z.number().default(0),
   shownText: z.string(),
   row: storedRow.nullable(),
-  copies: z.array(storedCopy).default([]),
-  reverts: z.array(storedRevert).default([]),
-  untouched: z.array(z.number()).default([]),
-  // Absent in an earlier version's data, and in streams without rows.
-  touched: z.array(z.number()).optional(),
-  touchedSince: z.string().default(""),
-  missed: z.array(storedMissed).default([]),
+  // These two are only in an earlier version's data; `ledgerOf` then builds the ledger.
+  missed: z.array(z.object({ after: z.string() })).default([]),
+  touched: z.array(z.number()).default([]),
+  ledger: storedLedger.optional(),
+  told: z.number().default(0),
   deployedRow: storedRow.nullable().default(null),
   thread: storedThread.nullable().default(null),
   heldBack: z.object({ cause: z.string(), reason: z.string(), sinceMs: z.number() }).optional(),
@@ -99,7 +92,9 @@ const storedStream = z.object({
 export function storeStream(stream: StreamState): string {
   // Another shard may take over the stream only when no message is in flight.
   const isStillOurs = stream.orphanedFor === "moved" && stream.front.phase === "sending";
-  const stored: Readonly<Record<keyof z.infer<typeof storedStream> | keyof FormerFields, unknown>> = {
+  const stored: Readonly<
+    Record<Exclude<keyof z.infer<typeof storedStream>, "missed" | "touched"> | keyof FormerFields, unknown>
+  > = {
     identity: stream.identity,
     gitRepoUid: stream.gitRepoUid,
     repo: stream.repo,
@@ -113,7 +108,7 @@ export function storeStream(stream: StreamState): string {
     origin: stream.origin,
     acknowledged: stream.acknowledged,
     possible: stream.possible,
-    deployed: stream.pullRequestBase,
+    deployed: stream.deployedCommit,
     unheard: stream.runningUnreported,
     hasOpenFailure: stream.hasOpenFailure || undefined,
     history: stream.journal,
@@ -126,12 +121,8 @@ export function storeStream(stream: StreamState): string {
     shownText: stream.shownText,
     // 0.1.0 does not know the state "removed" and would drop the stream. The row is no longer needed anyway.
     row: stream.row?.state === "removed" ? null : stream.row,
-    copies: stream.copies.length === 0 ? undefined : stream.copies,
-    reverts: stream.reverts.length === 0 ? undefined : stream.reverts,
-    untouched: stream.untouched.length === 0 ? undefined : stream.untouched,
-    touched: traitsOf(stream.destinationType).keepsRow ? stream.touched : undefined,
-    touchedSince: stream.touchedSince || undefined,
-    missed: stream.missed.length === 0 ? undefined : stream.missed,
+    ledger: isAboutRollouts(stream.identity) ? storeLedger(stream.ledger) : undefined,
+    told: stream.toldVersion || undefined,
     deployedRow: stream.deployedRow,
     thread: stream.thread ?? undefined,
     heldBack: stream.heldBack,
@@ -147,10 +138,12 @@ export function storeStream(stream: StreamState): string {
 }
 
 /** The value that `stream.stored` gets if a write of the current state succeeds. */
-export function storedNow({ possible, journal, markName, queue, sequence }: StreamState): StreamState["stored"] {
+export function storedNow(stream: StreamState): StreamState["stored"] {
+  const { possible, journal, markName, queue, sequence } = stream;
   return {
     possible: possible.map((it) => ({ ...it })),
     openCommits: openCommits(journal),
+    untold: untoldIn(stream),
     markName,
     messageId: queue[0]?.id ?? "",
     sequence,
@@ -164,16 +157,16 @@ export function storedNow({ possible, journal, markName, queue, sequence }: Stre
 export function restoreStream(text: string): StreamState | null {
   const parsed = parseStored(text);
   if (parsed === null) return null;
-  const { deployed, unheard, rollout, queue, unanswered, errorsRead, history, ...stored } = parsed;
+  const { deployed, missed, touched, ledger, told, ...rest } = parsed;
+  const { unheard, rollout, queue, unanswered, errorsRead, history, ...stored } = rest;
   const journal = history ?? journalOf(JSON.parse(text));
   const stream: StreamState = {
     ...newStream(stored.identity),
     ...({ ...stored, journal } as Pick<StreamState, keyof typeof stored | "journal">),
-    pullRequestBase: deployed,
+    deployedCommit: deployed,
+    toldVersion: told,
     runningUnreported: unheard,
     rolloutMemory: rollout,
-    touched: stored.touched ?? [],
-    touchedSince: stored.touched === undefined && stored.row !== null ? stored.row.commit : stored.touchedSince,
     queue: queue.map(restoreMessage),
     unanswered: unanswered && restoreMessage(unanswered),
   };
@@ -181,6 +174,7 @@ export function restoreStream(text: string): StreamState | null {
   const mayHaveFailed = stream.runningUnreported === "" && possiblePositions(stream).some((it) => meansFailed(it.event));
   return {
     ...stream,
+    ledger: ledger === undefined ? ledgerOf({ ...stream, missed, touched }) : restoreLedger(ledger),
     ...(errorsRead !== true && rereadErrors(stream)),
     hasOpenFailure: stream.hasOpenFailure || mayHaveFailed,
     // Loaded intents cover no message: until our first write, a former holder's late write can still remove them.

@@ -1,3 +1,4 @@
+import { listing } from "../../../../test/samples/landings.ts";
 import { expect, test } from "vitest";
 import { sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
 import { streamPlayer } from "../../../../test/samples/stream-player.ts";
@@ -7,13 +8,14 @@ import type { Knowledge } from "../deciding/knowledge.ts";
 
 const names = Array.from({ length: 90 }, (_, index) => `c${String(index).padStart(2, "0")}`);
 
-/** Commits are named in their order, and each merged a pull request of its own. */
+/** Commits are named in their order, and each but the first merged a pull request of its own. */
 const line: Knowledge = {
   relation: (base, head) => (base === head ? "same" : base < head ? "ahead" : "behind"),
-  pullRequests: (base, head) =>
+  ...listing((base, head) =>
     names.flatMap((sha, number) =>
-      sha > base && sha <= head ? [{ number, mergeCommit: sha, headSha: sha, title: "", url: "" }] : [],
+      number > 0 && sha > base && sha <= head ? [{ number, mergeCommit: sha, headSha: sha, title: "", url: "" }] : [],
     ),
+  ),
 };
 const events = new Set(["GitRepoDeploying", "GitRepoReady"] as const);
 
@@ -32,7 +34,7 @@ test("after an overflow, the next message continues from the last delivered one,
     if (index > 0) expect(relation).toBe(line.relation(previousCommit, commit));
   }
   const named = got.flatMap((it) => it.pullRequests.map(({ number }) => number));
-  expect(named).toEqual(names.map((_, number) => number));
+  expect(named).toEqual(names.map((_, number) => number).slice(1));
 });
 
 test("an abandoned message does not count as reported", () => {

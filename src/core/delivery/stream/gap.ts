@@ -1,3 +1,4 @@
+import { concernedBy } from "../../message/pull-request-view.ts";
 import { limits } from "../../limits.ts";
 import type { Message } from "../../message/message.ts";
 import { meansDeployed } from "./event-meaning.ts";
@@ -11,7 +12,10 @@ export function closeGap(dropped: Message, behind: readonly Message[]): readonly
   const [next, ...others] = dropped.endsFailure === true ? withEnd(behind) : behind;
   if (next === undefined) return [];
   const continued = { ...next, previousCommit: dropped.previousCommit, relation: relationOver(dropped, next) };
-  return dropped.event === "GitRepoReady" ? withArrivals(dropped, [continued, ...others]) : [continued, ...others];
+  return withWords(
+    dropped,
+    dropped.event === "GitRepoReady" ? withArrivals(dropped, [continued, ...others]) : [continued, ...others],
+  );
 }
 
 /** The next success ends the failure that the dropped message would have ended. */
@@ -37,4 +41,14 @@ function withArrivals({ commit, pullRequests }: Message, behind: readonly Messag
     const missed = pullRequests.filter(({ number }) => !known.has(number));
     return { ...it, pullRequests: [...missed, ...it.pullRequests].slice(0, limits.pullRequestsMax) };
   });
+}
+
+/** The next message that tells the ledger's news also tells the words of the dropped one, unless it has newer ones. */
+function withWords(dropped: Message, behind: readonly Message[]): readonly Message[] {
+  const heir = behind.find((it) => it.ledgerVersion !== undefined);
+  if (heir === undefined) return behind;
+  const known = new Set(concernedBy(heir).map(({ number }) => number));
+  const missed = concernedBy(dropped).filter(({ number, state }) => state !== undefined && !known.has(number));
+  const alsoConcerned = [...missed, ...(heir.alsoConcerned ?? [])].slice(-limits.pullRequestsMax);
+  return missed.length === 0 ? behind : behind.with(behind.indexOf(heir), { ...heir, alsoConcerned });
 }

@@ -1,4 +1,4 @@
-import { type Visit, ranEarlier } from "../../history/visits.ts";
+import type { Visit } from "../../history/visits.ts";
 import type { Fate, Message } from "../../message/message.ts";
 import type { Rollout } from "../../rollout/rollout.ts";
 import { looksSettled } from "./event-meaning.ts";
@@ -31,8 +31,6 @@ export interface SeenCommit {
   readonly shows: "" | "unknown" | "pending" | "ended" | Fate["fate"];
   /** Whether the commit changed the GitRepo. Absent if that was never seen: its changes then show with the next commit. */
   readonly change?: "some" | "none" | undefined;
-  /** How the commit first came. Set once its place in `turns` no longer shows that, because it or the one before it has returned. */
-  readonly came?: { readonly after: string; readonly change: "some" | "none" } | undefined;
   /** See `Rollout.mayHaveComeEarlier`. */
   readonly mayHaveComeEarlier?: true | undefined;
   /** Set if the commit's success ended a failure: its own, or that of an earlier commit. */
@@ -61,15 +59,12 @@ export function observe(
   const { commit } = key;
   const before = turns.find((it) => it.commit === commit);
   const isSame = before !== undefined && before === turns.at(-1);
-  const turn = turnAfter(isSame ? before : begunTurn(rollout, turns, journal.visits), rollout, turns);
+  const turn = turnAfter(isSame ? before : begunTurn(rollout, turns), rollout, turns);
   const isAnother = phase === "ready" && attemptOf(key) !== journal.attempt;
   if (turn === before && !isAnother && turns === journal.turns) return journal;
   const runs = isAnother ? { runs: commit, attempt: attemptOf(key), readyMs: now } : running;
   const openSinceMs = turn.outcome === "open" ? (journal.openSinceMs ?? rollout.startedMs) : undefined;
-  const others = turns.flatMap((it, index) => {
-    if (it === before) return [];
-    return before !== undefined && turns[index - 1] === before ? [{ ...it, came: cameOf(turns, index) }] : [it];
-  });
+  const others = turns.filter((it) => it !== before);
   return {
     ...runs,
     openSinceMs,
@@ -78,13 +73,8 @@ export function observe(
 }
 
 /** A commit that returns keeps its mark, and its change if no outcome has been reported since. */
-function begunTurn(
-  { key: { commit }, mayHaveComeEarlier }: Rollout,
-  turns: readonly SeenCommit[],
-  visits: Journal["visits"],
-): SeenCommit {
+function begunTurn({ key: { commit }, mayHaveComeEarlier }: Rollout, turns: readonly SeenCommit[]): SeenCommit {
   const index = turns.findIndex((it) => it.commit === commit);
-  const came = index !== -1 || ranEarlier(visits, commit) ? cameOf(turns, index) : undefined;
   const { shows = "", change } = turns[index] ?? {};
   const isUnheard = change === "some" && !turns.slice(index).some((it) => it.outcome !== "open" && isDealtWith(it));
   return {
@@ -92,14 +82,8 @@ function begunTurn(
     outcome: "open",
     shows,
     ...(isUnheard && { change }),
-    ...(came && { came }),
     ...(mayHaveComeEarlier && { mayHaveComeEarlier }),
   };
-}
-
-/** The value of `SeenCommit.came`. What is not known counts as a change. */
-function cameOf(turns: readonly SeenCommit[], index: number): SeenCommit["came"] {
-  return turns[index]?.came ?? { after: turns[index - 1]?.commit ?? "", change: turns[index]?.change ?? "some" };
 }
 
 /** Returns `turn` itself if the rollout shows nothing new about it. */
@@ -261,9 +245,9 @@ export function ranBefore({ turns, runs }: Journal, commit: string): string {
   return turns.findLast((it) => it.commit !== commit && hasRun(it))?.commit ?? "";
 }
 
-/** The last other commit reported as deployed. The pull requests of `commit` count from there, also in a repeated outcome. */
-export function deployedBefore({ turns }: Journal, commit: string): string {
-  return turns.findLast((it) => it.commit !== commit && isDealtWith(it) && hasRun(it))?.commit ?? "";
+/** True if the commit shows that its change did not run, although later commits contain it. Only the ledger can end that. */
+export function isWithoutSuccess({ shows }: SeenCommit): boolean {
+  return shows === "reverted" || shows === "replaced" || shows === "unconfirmed";
 }
 
 /** The replaced commits after the last of them that ran. */

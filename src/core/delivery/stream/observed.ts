@@ -1,3 +1,4 @@
+import { type Ledger, emptyLedger } from "../../pull-requests/ledger.ts";
 import { type Journal, emptyJournal, runningNothing } from "./journal.ts";
 import type { Gate } from "../../gate/gate.ts";
 import { type Change, changeStream } from "./change.ts";
@@ -6,10 +7,12 @@ import { type Change, changeStream } from "./change.ts";
 export interface Observed {
   /**
    * The first commit seen in progress, or "". Once it is set, outcomes are news even if nothing was reported yet
-   * (docs/reference/guarantees-in-detail.md#first-sight). Ranges of pull requests begin here until a commit is deployed.
+   * (docs/reference/guarantees-in-detail.md#first-sight).
    */
   readonly origin: string;
   readonly journal: Journal;
+  /** What became of each pull request. */
+  readonly ledger: Ledger;
   /** The rollout's memory, serialized by core/rollout and opaque here. */
   readonly rolloutMemory: string;
   /** Absent unless the destination is a gate. */
@@ -28,6 +31,10 @@ export function recordJournal(stream: Observed, journal: Journal): void {
   change(stream, { journal });
 }
 
+export function recordLedger(stream: Observed, ledger: Ledger): void {
+  change(stream, { ledger });
+}
+
 export function recordMemory(stream: Observed, rolloutMemory: string): void {
   change(stream, { rolloutMemory });
 }
@@ -38,7 +45,7 @@ export function recordGate(stream: Observed, gate: Observed["gate"]): void {
 
 /** Forgets the former repository. `commit`, the first of the new one, is news. */
 export function observeRepository(stream: Observed, commit: string): void {
-  change(stream, { origin: commit, journal: emptyJournal, rolloutMemory: "" });
+  change(stream, { origin: commit, journal: emptyJournal, ledger: emptyLedger, rolloutMemory: "" });
 }
 
 /** The GitRepo was created again, so no commit counts as running. */
@@ -46,6 +53,6 @@ export function observeRecreation(stream: Observed): void {
   change(stream, { journal: runningNothing(stream.journal), rolloutMemory: "" });
 }
 
-export function adoptObserved(stream: Observed, { origin, journal }: Observed): void {
-  change(stream, { origin, journal });
+export function adoptObserved(stream: Observed, { origin, journal, ledger }: Observed): void {
+  change(stream, { origin, journal, ledger });
 }

@@ -1,4 +1,5 @@
-import type { Message, Missed } from "../../message/message.ts";
+import { emptyLedger } from "../../pull-requests/ledger.ts";
+import type { Message } from "../../message/message.ts";
 import type { Rule } from "../../notification/rule.ts";
 import { meansDeployed } from "./event-meaning.ts";
 import { isUnderWayShown, shownText } from "./shown-text.ts";
@@ -15,17 +16,14 @@ interface Fields {
   readonly acknowledged: ReceiverPosition | null;
   /** Later positions that the receiver may have seen, oldest first. Only the latest of each epoch is kept. */
   readonly possible: readonly ReceiverPosition[];
-  /**
-   * The base of the next range of pull requests: the last commit acknowledged as deployed, or an older commit if a rollback to it
-   * may have been reported. "" if there is none.
-   */
-  readonly pullRequestBase: string;
+  /** The last commit acknowledged as deployed, or "". A version without a ledger counts pull requests from there. */
+  readonly deployedCommit: string;
+  /** The version of the stream's ledger that the receiver was told. */
+  readonly toldVersion: number;
   /** A running commit that the rule did not ask to report, or "". Going back from it is still a rollback. */
   readonly runningUnreported: string;
   /** True if the receiver may have got a failure, and nothing has ended it since. */
   readonly hasOpenFailure: boolean;
-  /** The clusters that the reported successes left out, longest absence first. */
-  readonly missed: readonly Missed[];
   /** The last text sent beside the event, such as a status description. If it changes, the event is sent again. */
   readonly shownText: string;
 }
@@ -35,7 +33,7 @@ export type Received = Fields & Pick<Attachment, "destinationType">;
 const change: Change<Fields> = changeStream;
 
 export function receivedAfter(
-  { destinationType, possible, pullRequestBase, hasOpenFailure, missed }: Received,
+  { destinationType, possible, deployedCommit, toldVersion, hasOpenFailure }: Received,
   message: Message,
 ): Received {
   const position = positionOf(message);
@@ -48,10 +46,10 @@ export function receivedAfter(
     destinationType,
     acknowledged: positionAfter(message),
     possible: isOpen ? possible.filter((it) => isSamePosition(it, position) && it.event === "any") : [],
-    pullRequestBase: isDeployed ? position.commit : pullRequestBase,
+    deployedCommit: isDeployed ? position.commit : deployedCommit,
+    toldVersion: Math.max(toldVersion, message.ledgerVersion ?? (isDeployed ? emptyLedger.version : 0)),
     runningUnreported: message.runningUnreported ?? "",
     hasOpenFailure: !hasRecovered && (hasOpenFailure || message.rollout.failure !== null),
-    missed: isDeployed ? (message.missed ?? []) : missed,
     shownText: isOpen && !isUnderWayShown(destinationType, message) ? "" : shownText(destinationType, message),
   };
 }
@@ -77,7 +75,7 @@ export function acknowledge(stream: Received, message: Message): void {
 /** Takes a commit that was already deployed at first sight as known to the receiver. */
 export function assumeDeployed(stream: Received, { commit, attempt }: Pick<ReceiverPosition, "commit" | "attempt">): void {
   const acknowledged = { epoch: 0, commit, event: "GitRepoReady", attempt, rolledBackFrom: "" } as const;
-  change(stream, { acknowledged, pullRequestBase: commit });
+  change(stream, { acknowledged, deployedCommit: commit });
 }
 
 /** Takes a message as known to the receiver, without sending it. */
@@ -98,10 +96,6 @@ export function runUnreported(stream: Received, commit: string): void {
   change(stream, { runningUnreported: commit });
 }
 
-export function countPullRequestsFrom(stream: Received, commit: string): void {
-  change(stream, { pullRequestBase: commit });
-}
-
 export function doubtShownText(stream: Received): void {
   change(stream, { shownText: "" });
 }
@@ -120,7 +114,7 @@ export function forgetPositions(stream: Received): void {
 /** Forgets every commit of a former repository. */
 export function forgetCommits(stream: Received): void {
   forgetPositions(stream);
-  change(stream, { pullRequestBase: "", runningUnreported: "", missed: [] });
+  change(stream, { deployedCommit: "", toldVersion: 0, runningUnreported: "" });
 }
 
 /** Moves all positions to unused epochs, so that Fleet's current state is trusted. Possible ones stay unacknowledged. */
@@ -133,8 +127,8 @@ export function renewEpochs(stream: Received): void {
 
 /** Takes what was received from a process that has sent more than this one. */
 export function adoptReceived(stream: Received, other: Received): void {
-  const { acknowledged, possible, pullRequestBase, runningUnreported, hasOpenFailure, missed, shownText } = other;
-  change(stream, { acknowledged, possible, pullRequestBase, runningUnreported, hasOpenFailure, missed, shownText });
+  const { acknowledged, possible, deployedCommit, toldVersion, runningUnreported, hasOpenFailure, shownText } = other;
+  change(stream, { acknowledged, possible, deployedCommit, toldVersion, runningUnreported, hasOpenFailure, shownText });
 }
 
 /** Adds what another process may have sent before this one. */

@@ -9,6 +9,8 @@ export interface Saves {
     readonly possible: readonly ReceiverPosition[];
     /** The commits whose marks the stored journal does not take for settled. */
     readonly openCommits: readonly string[];
+    /** The pull requests that the stored ledger would tell their next word. */
+    readonly untold: readonly number[];
     readonly markName: string;
     readonly messageId: string;
     readonly sequence: number;
@@ -26,7 +28,8 @@ export function beginWrite(stream: Saves, after: Saves["stored"]): void {
     after.markName === before.markName && after.possible.some((other) => isSameValue(it, other));
   const messageId = after.messageId === before.messageId ? before.messageId : "";
   const openCommits = before.openCommits.filter((it) => after.openCommits.includes(it));
-  change(stream, { stored: { ...before, possible: before.possible.filter(isKept), openCommits, messageId } });
+  const untold = before.untold.filter((it) => after.untold.includes(it));
+  change(stream, { stored: { ...before, possible: before.possible.filter(isKept), openCommits, untold, messageId } });
 }
 
 export function confirmWrite(stream: Saves, stored: Saves["stored"]): void {

@@ -1,3 +1,4 @@
+import { emptyLedger } from "../../pull-requests/ledger.ts";
 import type { NotificationIdentity } from "../../notification/rule.ts";
 import { newFront, type Tries } from "./front.ts";
 import { emptyJournal } from "./journal.ts";
@@ -74,12 +75,13 @@ export function newStream(identity: StreamIdentity): StreamState {
     origin: "",
     acknowledged: null,
     possible: [],
-    stored: { possible: [], openCommits: [], markName: "", messageId: "", sequence: 0 },
-    pullRequestBase: "",
+    stored: { possible: [], openCommits: [], untold: [], markName: "", messageId: "", sequence: 0 },
+    deployedCommit: "",
+    toldVersion: 0,
     runningUnreported: "",
     hasOpenFailure: false,
-    missed: [],
     journal: emptyJournal,
+    ledger: emptyLedger,
     sequence: 0,
     installation: "",
     queue: [],
@@ -91,11 +93,6 @@ export function newStream(identity: StreamIdentity): StreamState {
     shownText: "",
     row: null,
     deployedRow: null,
-    reverts: [],
-    copies: [],
-    untouched: [],
-    touched: [],
-    touchedSince: "",
     thread: null,
     conditionError: "",
     staleCommit: "",

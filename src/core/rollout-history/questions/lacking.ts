@@ -15,6 +15,7 @@ export interface Lacking {
 }
 
 const present: ReadonlySet<PresenceState | undefined> = new Set(["runs", "degraded", "ran", "unchanged", "leaving"] as const);
+const inDoubt: ReadonlySet<PresenceState | undefined> = new Set(["unknown", "unconfirmed"] as const);
 
 /**
  * One entry for each stage after the first. Removed stages are passed over. So are the clusters outside of a GitRepo's named
@@ -37,8 +38,8 @@ function lackingBetween(from: Stage, to: Stage): Lacking {
   const candidates = new Map(newer.flatMap((it) => changesOf(it, from.history)).map((it) => [it.number ?? it.commit, it]));
   const judged = [...candidates.values()].flatMap((change) => {
     const [there, here] = whereaboutsIn({ stages: [from, to] }, change).map((it) => it.state);
-    if (present.has(here) || !(present.has(there) || there === "unknown")) return [];
-    return [{ change, isSure: there !== "unknown" && here !== "unknown" }];
+    if (present.has(here) || !(present.has(there) || inDoubt.has(there))) return [];
+    return [{ change, isSure: !inDoubt.has(there) && !inDoubt.has(here) }];
   });
   const isComplete = judged.every((it) => it.isSure) && newer.every((it) => it.mayLackPullRequests !== true);
   return { from, to, changes: judged.filter((it) => it.isSure).map((it) => it.change), isComplete };

@@ -9,6 +9,8 @@ import { type Change, changeOfPullRequest } from "./change.ts";
  * - leaving: it ran, and a rollout that takes it away has begun.
  * - deploying, failed, replaced: it has not reached every cluster.
  * - rolledBack, reverted, rewritten: it was taken away. "removed" says that of the whole stage.
+ * - overwritten: it failed, and a later change replaced its lines.
+ * - unconfirmed: a later change may have removed it, and cannot be read.
  */
 export type PresenceState =
   | "runs"
@@ -22,6 +24,8 @@ export type PresenceState =
   | "rolledBack"
   | "reverted"
   | "rewritten"
+  | "overwritten"
+  | "unconfirmed"
   | "removed"
   | "notYet"
   | "unknown";
@@ -40,6 +44,8 @@ const takenStates: Readonly<Record<TakenAway["by"], PresenceState>> = {
   rollback: "rolledBack",
   revert: "reverted",
   rewrite: "rewritten",
+  overwrite: "overwritten",
+  doubt: "unconfirmed",
 };
 
 /** What a stage's own rollouts say about a change; null if none of them names it. */

@@ -1,13 +1,12 @@
 import type { Message } from "../../../message/message.ts";
-import type { EventType, Rule } from "../../../notification/rule.ts";
+import type { EventType } from "../../../notification/rule.ts";
 import { meansDeployed, meansFailed } from "../../stream/event-meaning.ts";
 import { type SeenCommit, hasRun, sinceLastRun, isDealtWith } from "../../stream/journal.ts";
 import { positionOf, possiblePositions } from "../../stream/receiver-position.ts";
 import { traitsOf } from "../../../destination/traits.ts";
 import type { Knowledge } from "../knowledge.ts";
 import type { Draft, Pass } from "../pass.ts";
-import { missedSince } from "./missed-changes.ts";
-import { sharingBlame } from "./parts.ts";
+import { hasNews } from "./pull-request-news.ts";
 
 // Fleet gives every GitRepo of a repository every commit. These functions find whether a message brings a change, and whose.
 
@@ -25,17 +24,15 @@ export function commitChangeOf(draft: Draft): CommitChange {
   const turns = turnsAfterQueue(draft, journal.turns);
   const isOwed = owedChanges(turns, event).length > 0;
   const isSuccess = event === "GitRepoReady";
-  const arrivesNow =
-    rollout.changed ||
-    missedSince(received, rollout) !== undefined ||
-    (isSuccess && (hasHealedChanges(journal.turns) || hasUnheardChange(turns)));
+  const arrivesNow = rollout.changed || (isSuccess && (hasHealedChanges(journal.turns) || hasUnheardChange(turns)));
   // The outcome of a change that was replaced too soon comes with this commit's outcome, unless an earlier mark shows it.
   const isMarkedEarlier = isSuccess && traitsOf(rule.config.type).marksCommits && haveMarkedRun(journal.turns);
   const changed = arrivesNow || (isOwed && event !== "GitRepoDeploying" && !isMarkedEarlier);
   const isForwards = rolledBackFrom === "" && admission.relation !== "diverged";
   const wasFailing = received.hasOpenFailure && rollout.failure?.standingSinceMs !== undefined;
   const isAsBefore = { deploying: true, ready: !received.hasOpenFailure, failed: wasFailing }[rollout.phase];
-  return { changed, isOwed, isUnchanged: !changed && !isOwed && isForwards && isAsBefore };
+  const isQuiet = !changed && !isOwed && !hasNews(draft);
+  return { changed, isOwed, isUnchanged: isQuiet && isForwards && isAsBefore };
 }
 
 /** True if `unchanged: skip` leaves the message out. An outcome is still sent if the receiver waits for one. */
@@ -52,7 +49,7 @@ export function isSkipped(
 }
 
 /** The commits of the journal, as if the messages that wait under `order: every` had arrived. */
-export function turnsAfterQueue({ stream, rule }: Omit<Pass, "rollout">, turns: readonly SeenCommit[]): readonly SeenCommit[] {
+function turnsAfterQueue({ stream, rule }: Omit<Pass, "rollout">, turns: readonly SeenCommit[]): readonly SeenCommit[] {
   const queued = rule.order === "every" ? stream.queue.filter((it) => it.rollout.phase !== "deploying") : [];
   const ended = new Set(queued.map((it) => positionOf(it).commit));
   return ended.size === 0 ? turns : turns.map((it) => (ended.has(it.commit) ? { ...it, shows: "ended" } : it));
@@ -91,33 +88,13 @@ function hasHeard(turn: SeenCommit, event: EventType): boolean {
   return isDealtWith(turn) || (event === "GitRepoWaiting" && turn.shows === "waiting");
 }
 
-/** The last replaced commit whose pull requests were told what this message would tell them again; undefined if none was. */
-export function toldTheSame(
-  { event, rollout }: Message,
-  { rule, turns }: { rule: Rule; turns: readonly SeenCommit[] },
-): string | undefined {
-  if (event !== "GitRepoWaiting" && event !== "GitRepoFailed") return undefined;
-  if (turns.at(-1)?.outcome === "ill") return undefined;
-  const heard = sinceLastRun(turns).filter((it) => hasHeard(it, event));
-  // A webhook pays nothing for a pull request. If one change fails after another, it lists them all.
-  const listsAll =
-    event === "GitRepoFailed" && rollout.failure?.standingSinceMs === undefined && traitsOf(rule.config.type).repeatsMessage;
-  return heard.findLast((it) => !listsAll || it.change !== "some")?.commit;
-}
-
-/** Fills `Message.blamed`. A webhook then names only these pull requests. null: not known yet. */
-export function withBlame(
-  message: Message,
-  { rule, turns }: { rule: Rule; turns: readonly SeenCommit[] },
-  knowledge: Knowledge,
-): Message | null {
-  const { event, rollout, pullRequests, fates } = message;
-  const cause = owedChanges(turns, event).find((it) => it.commit === rollout.failure?.causeCommit)?.commit;
+/** Fills `Message.blamed`. null: not known yet. */
+export function withBlame(draft: Draft, message: Message, knowledge: Knowledge): Message | null {
+  const { event, rollout, fates } = message;
+  const owed = owedChanges(turnsAfterQueue(draft, draft.journal.turns), event);
+  const cause = owed.find((it) => it.commit === rollout.failure?.causeCommit)?.commit;
   if (cause === undefined) return message;
-  const commits = [...new Set([cause, ...pullRequests.map((it) => it.mergeCommit), ...fates.map((it) => it.commit)])];
+  const commits = [...new Set([cause, ...fates.map((it) => it.commit)])];
   if (commits.map((it) => knowledge.relation(it, cause)).includes("unknownYet")) return null;
-  const blamed = commits.filter((it) => knowledge.relation(it, cause) !== "behind");
-  if (!traitsOf(rule.config.type).repeatsMessage)
-    return { ...message, blamed, pullRequests: sharingBlame(pullRequests, { blamed, rule }) };
-  return { ...message, blamed, pullRequests: pullRequests.filter((it) => blamed.includes(it.mergeCommit)) };
+  return { ...message, blamed: commits.filter((it) => knowledge.relation(it, cause) !== "behind") };
 }

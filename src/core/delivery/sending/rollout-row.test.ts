@@ -5,7 +5,9 @@ import type { Changes } from "../../message/changes.ts";
 import type { MessageRollout } from "../../message/message.ts";
 import { sampleMessage } from "../../message/sample-message.ts";
 import type { StreamState } from "../stream/stream.ts";
-import { headlineOf, ownersIn, withOwnChange } from "./own-row.ts";
+import { stateLabel } from "../../message/comment-words.ts";
+import { withOwnChange } from "./own-row.ts";
+import { rowOf } from "./rollout-row.ts";
 
 const { failure } = sampleMessage("GitRepoFailed").rollout;
 const allOfOneCluster = ["a", "b", "c"].map((bundle) => ({ cluster: "c1", bundle, message: "" }));
@@ -28,7 +30,7 @@ test.each<[string, Partial<MessageRollout>, boolean]>([
   ["Fleet's Job", { changed: false, applied: false, failure: { kind: "job", message: "no", clusters: [] } }, true],
   ["a bundle that failed before it", { failure: { ...failure!, standingSinceMs: 1 } }, false],
 ])("whether a failure of %s is a pull request's own", (_name, rollout, isOwn) => {
-  expect(ownersIn(sampleMessage("GitRepoFailed", { rollout })).owners).toEqual(isOwn ? [12] : undefined);
+  expect(rowOf(sampleMessage("GitRepoFailed", { rollout })).owners).toEqual(isOwn ? [12] : undefined);
 });
 
 test("a row is alarming only for its owner, and only if its own target asks for that", () => {
@@ -47,5 +49,20 @@ test("a row is alarming only for its owner, and only if its own target asks for 
 
 test("a removed GitRepo names the bundles whose resources stay", () => {
   const rollout = changing("", { removed: [{ name: "db", keepsResources: true }, { name: "web" }], removedCount: 2 });
-  expect(headlineOf(sampleMessage("GitRepoRemoved", { rollout }))).toEqual({ headline: "Removed; no longer managed: db" });
+  expect(rowOf(sampleMessage("GitRepoRemoved", { rollout })).headline).toBe("Removed; no longer managed: db");
+});
+
+test("a row's error names its bundle, or what a failed Job has uninstalled", () => {
+  const failed = sampleMessage("GitRepoFailed");
+  expect(rowOf(failed).failureMessage).toMatch(/^shop-web: /);
+  const ofJob = { ...failure!, clusters: [], message: "bad YAML", uninstalled: ["shop-db"] };
+  expect(rowOf({ ...failed, rollout: { ...failed.rollout, failure: ofJob } }).failureMessage).toBe(
+    "Fleet uninstalled shop-db before this error:\nbad YAML",
+  );
+});
+
+test("a success names the offline clusters that it leaves out", () => {
+  const message = sampleMessage("GitRepoReady");
+  const clusters = { ...message.rollout.clusters, offline: 1, offlineNames: ["c10"] };
+  expect(stateLabel(rowOf({ ...message, rollout: { ...message.rollout, clusters } }))).toBe("✅ Deployed; offline: c10");
 });

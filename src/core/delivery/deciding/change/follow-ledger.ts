@@ -1,0 +1,159 @@
+import { isOnHost } from "../../../destination/kinds.ts";
+import { traitsOf } from "../../../destination/traits.ts";
+import { isOfSameRef, withReturns } from "../../../history/visits.ts";
+import type { Rule } from "../../../notification/rule.ts";
+import { bounded } from "../../../pull-requests/bounded.ts";
+import { placing } from "../../../pull-requests/folders.ts";
+import { type Departure, type Entry, type Ledger, type Moment, hasLeft } from "../../../pull-requests/ledger.ts";
+import { type Move, moved } from "../../../pull-requests/move.ts";
+import { withParts } from "../../../pull-requests/parts.ts";
+import { afterFailure, afterSuccess, whileUnderWay, withoutNews } from "../../../pull-requests/words.ts";
+import type { Rollout } from "../../../rollout/rollout.ts";
+import { type Journal, type SeenCommit, hasRun, isDealtWith } from "../../stream/journal.ts";
+import { receivedBy } from "../../stream/received.ts";
+import type { Knowledge } from "../knowledge.ts";
+import type { Pass } from "../pass.ts";
+import { namesPullRequests, signOf } from "./pull-request-news.ts";
+
+export interface Followed {
+  readonly ledger: Ledger;
+  /** True if an answer of the git host is missing, so that the ledger has not reached Fleet's commit. */
+  readonly isBehind: boolean;
+}
+
+interface Following extends Pass {
+  /** Includes the rollout. */
+  readonly journal: Journal;
+  readonly knowledge: Knowledge;
+  readonly now: number;
+}
+
+/** Takes the stream's ledger through the commits of the journal that it has not seen, up to the rollout. */
+export function followLedger(following: Following): Followed {
+  const { stream, rule, journal, knowledge } = following;
+  let { ledger } = stream;
+  if (!namesPullRequests(rule) || knowledge.preview !== undefined) {
+    // If the rule asks for pull requests one day, they count from the commit that runs then.
+    const { runs } = journal;
+    return { ledger: ledger.commit === runs ? ledger : { ...ledger, commit: runs, runs, entries: [] }, isBehind: false };
+  }
+  for (const turn of unseenTurns(ledger, journal)) {
+    const arrived = turn.commit === ledger.commit ? ledger : movedTo(turn, ledger, following);
+    if (arrived === "later") continue;
+    const judged = arrived && judgedAt(turn, arrived, following);
+    if (judged === null) return { ledger: arrived ?? ledger, isBehind: true };
+    ledger = judged.isResumed === true ? resumedAt(turn, judged, following) : judged;
+  }
+  return { ledger, isBehind: false };
+}
+
+/** Begins at the ledger's own commit, or at an earlier one that has proved since to run on every cluster. */
+function unseenTurns({ commit, runs }: Ledger, { turns, runs: running }: Journal): readonly SeenCommit[] {
+  if (commit === "") return turns;
+  const hasProved = (it: SeenCommit) => it.commit === running && running !== runs && it.outcome === "ran";
+  const first = turns.findIndex((it) => it.commit === commit || hasProved(it));
+  // If the journal has forgotten the ledger's commit, its other commits may be older than that.
+  return first === -1 ? turns.slice(-1) : turns.slice(first);
+}
+
+/** later: the commit counts with the next one, or with a later look. null: an answer is missing. */
+function movedTo(turn: SeenCommit, ledger: Ledger, following: Following): Ledger | "later" | null {
+  const { stream, rule, rollout, journal, knowledge, now } = following;
+  const isCurrent = turn === journal.turns.at(-1);
+  const isUnderWay = isCurrent && rollout.phase === "deploying";
+  if (!isCurrent && turn.change === undefined && !hasRun(turn) && ledger.commit !== "") return "later";
+  if (rule.unchanged === "skip" && isUnderWay && turn.change !== "some") return "later";
+  const move = moveBetween(ledger.commit, turn.commit, knowledge);
+  if (move === "unknownYet") return null;
+  // A git host may still be given access, and then hears of all that it missed. That ends once it has the success without them.
+  const mayGiveUp = isOnHost(rule.config) ? hasRun(turn) && isDealtWith(turn) : !isUnderWay;
+  if (move === "unknownEver" && !mayGiveUp) return "later";
+  const reading = { place: placing(knowledge.layout), sign: signOf(rule) };
+  const known = move === "unknownEver" ? { gained: [], lost: [], isExact: false } : move;
+  const next = moved(ledger, { ...known, to: momentOf(rollout, { commit: turn.commit, ms: now }) }, reading);
+  const hasGap = move === "unknownEver" || ledger.commit === "";
+  const bounds = { now, told: stream.toldVersion, keepsTold: traitsOf(rule.config.type).keepsRow };
+  return bounded(hasGap ? { ...next, gapVersion: next.version } : next, bounds);
+}
+
+function moveBetween(base: string, head: string, knowledge: Knowledge): Omit<Move, "to"> | "unknownYet" | "unknownEver" {
+  const gained = knowledge.landings(base, head);
+  if (typeof gained === "string") return gained;
+  if (base === "" || gained.root === base) return { gained: gained.landings, lost: [], isExact: true };
+  const lost = knowledge.landings(head, base);
+  if (lost === "unknownYet") return lost;
+  if (lost === "unknownEver") return { gained: gained.landings, lost: [], isExact: false };
+  return { gained: gained.landings, lost: lost.landings, isExact: lost.root === gained.root };
+}
+
+/** Gives the words that follow from what Fleet did with the ledger's commit. null: an answer is missing. */
+function judgedAt(turn: SeenCommit, arrived: Ledger, following: Following): Ledger | null {
+  const { rule, rollout, journal, now } = following;
+  const { commit } = turn;
+  const isCurrent = turn === journal.turns.at(-1);
+  const moment = momentOf(rollout, { commit, ms: now });
+  const isFinal = !isCurrent || rollout.phase !== "deploying";
+  const ledger = withShownChange(whileUnderWay(arrived, moment), { turn, rule, isFinal });
+  const sign = signOf(rule);
+  if (!isCurrent) {
+    if (turn.outcome !== "ran") return ledger;
+    const unheard = { ...moment, ready: moment.total - (moment.offline?.count ?? 0), departureFrom: () => undefined };
+    const ran = ledger.runs === commit ? ledger : afterSuccess(ledger, unheard, sign);
+    // Until a commit is replaced, `when` may still let its success through.
+    return turn.isLeftOut === true && turn.shows !== "ended" ? withoutNews(ran, { commit, isLeftOut: true }) : ran;
+  }
+  const { failure, former, clusters } = rollout;
+  if (failure !== null) {
+    const { standingSinceMs, causeCommit, hasOpenChange = false } = failure;
+    const trouble = {
+      standingSinceMs,
+      causeCommit,
+      hasOpenChange,
+      isOfCommitAlone: former?.hasSettled === false,
+      failedNames: clusters.failedNames,
+    };
+    return afterFailure(ledger, { ...moment, ...trouble }, sign);
+  }
+  if (rollout.phase !== "ready") return whileUnderWay(ledger, moment);
+  const departures = departuresTo(commit, ledger, following);
+  return departures && afterSuccess(ledger, { ...moment, departureFrom: (from) => departures.get(from) }, sign);
+}
+
+/** Tells nobody again what the release before the ledger has told. */
+function resumedAt(turn: SeenCommit, ledger: Ledger, { stream, rule, rollout, journal }: Following): Ledger {
+  const told = isDealtWith(turn) ? withoutNews(ledger, { commit: turn.commit }) : ledger;
+  if (turn !== journal.turns.at(-1)) return told;
+  if (rollout.phase === "deploying") return ledger;
+  const hasFailed = receivedBy(stream, rule).hasOpenFailure;
+  return { ...(hasFailed === (rollout.phase === "failed") ? told : ledger), isResumed: undefined };
+}
+
+/** "No change" can still turn into a change until the commit has its outcome. */
+function withShownChange(ledger: Ledger, { turn, rule, isFinal }: { turn: SeenCommit; rule: Rule; isFinal: boolean }): Ledger {
+  const { commit, change, mayHaveComeEarlier = false } = turn;
+  if (change === undefined || (change === "none" && !isFinal)) return ledger;
+  const placed = withParts(ledger, { commit, change, mayHaveComeEarlier });
+  // Under `skip` these get no word, and their files show that they lose nothing in a rollback.
+  const isSkipped = ({ part, place }: Entry) => part === "none" && (place === "elsewhere" || place === "nowhere");
+  if (rule.unchanged !== "skip" || !placed.entries.some(isSkipped)) return placed;
+  return { ...placed, entries: placed.entries.filter((it) => !isSkipped(it)) };
+}
+
+/** How Fleet came from each commit whose landings it has left. null: an answer is missing. */
+function departuresTo(commit: string, { entries }: Ledger, { journal, knowledge }: Following): Map<string, Departure> | null {
+  const order = withReturns((base, head) => knowledge.relation(base, head), journal.visits);
+  const departures = new Map<string, Departure>();
+  for (const { leftWith: from, state } of entries.filter(hasLeft)) {
+    if (from === undefined || state.word === "rolledBack") continue;
+    const relation = order(from, commit);
+    if (relation === "unknownYet") return null;
+    const otherwise = isOfSameRef(journal.visits, from, commit) ? "rewrite" : "switch";
+    departures.set(from, { from, how: relation === "behind" ? "rollback" : otherwise });
+  }
+  return departures;
+}
+
+function momentOf({ clusters }: Rollout, at: Pick<Moment, "commit" | "ms">): Moment {
+  const { ready, total, offline: count, offlineNames: names } = clusters;
+  return { ...at, ready, total, ...(count > 0 && { offline: { count, names } }) };
+}

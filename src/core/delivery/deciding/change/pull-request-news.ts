@@ -1,0 +1,144 @@
+import { hosts } from "../../../destination/hosts.ts";
+import { traitsOf } from "../../../destination/traits.ts";
+import { reportedPullRequest } from "../../../message/compose.ts";
+import type { Fate, Message, NamedPullRequest } from "../../../message/message.ts";
+import { fateOfState } from "../../../message/pull-request-view.ts";
+import type { EventType, Rule } from "../../../notification/rule.ts";
+import { type Entry, type Ledger, hasLeft, isGreen, isOpen } from "../../../pull-requests/ledger.ts";
+import { meansDeployed, meansFailed } from "../../stream/event-meaning.ts";
+import { isWithoutSuccess } from "../../stream/journal.ts";
+import type { Knowledge } from "../knowledge.ts";
+import type { Draft } from "../pass.ts";
+
+// News is the difference between the ledger and what the receiver was told. These functions put it into a message.
+
+const namingEvents: readonly EventType[] = [
+  "GitRepoWaiting",
+  "GitRepoReady",
+  "GitRepoFailed",
+  "GitRepoDegraded",
+  "GitRepoRolledBack",
+];
+
+/** True if some message of the rule can name pull requests. */
+export function namesPullRequests({ config, events }: Rule): boolean {
+  return traitsOf(config.type).namesPullRequests && namingEvents.some((it) => events.has(it));
+}
+
+/** A history also lists the pull requests of a rollout that has just begun. */
+export function isNaming({ rule, event }: Pick<Draft, "rule" | "event">): boolean {
+  return namesPullRequests(rule) && (namingEvents.includes(event) || traitsOf(rule.config.type).keepsRollouts === true);
+}
+
+export function signOf({ account }: Pick<Rule, "account">): string {
+  return hosts[account?.host ?? "github"].pullRequestSign;
+}
+
+/** True if the destination shows a word on each pull request, and corrects it. The others get lists with each success. */
+function showsWords({ config }: Rule): boolean {
+  const { marksCommits, keepsRow } = traitsOf(config.type);
+  return marksCommits || keepsRow;
+}
+
+/** True if a change of this target has a word that the receiver was not told, and that the rollout's event can bring. */
+export function hasNews({ rule, rollout, ledger, received }: Pick<Draft, "rule" | "rollout" | "ledger" | "received">): boolean {
+  if (rollout.phase === "deploying" || (rollout.phase === "failed" && !showsWords(rule))) return false;
+  const { repeatsMessage } = traitsOf(rule.config.type);
+  const versionOf = (it: Entry) => (repeatsMessage ? (it.ran?.version ?? 0) : it.version);
+  return ledger.entries.some((it) => versionOf(it) > received.toldVersion && it.part === "own" && it.state.word !== "open");
+}
+
+/** Adds the pull requests, and the fates of their commits. null: an answer is missing. */
+export function withNews(draft: Draft, message: Message, knowledge: Knowledge): Message | null {
+  const { rule, ledger, received, event } = draft;
+  const entries = ledger.entries.filter((it) => isAskedFor(it, rule));
+  const { marksCommits, repeatsMessage } = traitsOf(rule.config.type);
+  const isNews = (it: Entry) => it.version > received.toldVersion || (!repeatsMessage && isOfThisOutcome(it, draft));
+  const listed = listedIn(entries, draft, isNews);
+  const others = repeatsMessage ? [] : entries.filter((it) => isNews(it) && it.state.word !== "open" && !listed.includes(it));
+  const [pullRequests, alsoConcerned] = [named(listed, knowledge), named(others, knowledge)];
+  if (pullRequests === null || alsoConcerned === null) return null;
+  const fates = marksCommits && !draft.isRestated ? fatesOfMerges([...listed, ...others], draft) : [];
+  return {
+    ...message,
+    // A webhook stores its whole message, and shows no more than the list.
+    pullRequests: repeatsMessage ? pullRequests.map(({ part: _part, state: _state, ...it }) => it) : pullRequests,
+    ...(alsoConcerned.length > 0 && { alsoConcerned }),
+    ...((meansDeployed(event) || (showsWords(rule) && !(marksCommits && draft.isRestated))) && { ledgerVersion: ledger.version }),
+    fates: [...message.fates, ...fates],
+  };
+}
+
+/** An event that is sent again, such as a failure with new counts, names the same pull requests as the first time. */
+function isOfThisOutcome({ state, isLeftOut }: Entry, { rollout, rolledBackFrom }: Draft): boolean {
+  if (state.commit !== rollout.key.commit || isLeftOut === true || isOpen(state) === (rollout.phase === "ready")) return false;
+  return rolledBackFrom === "" || state.ms >= rollout.startedMs;
+}
+
+/** The entries that the event is about. */
+function listedIn(
+  entries: readonly Entry[],
+  { rule, received, rollout, event }: Draft,
+  isNews: (entry: Entry) => boolean,
+): readonly Entry[] {
+  const isShown = showsWords(rule);
+  if (event === "GitRepoRolledBack") return entries.filter((it) => it.state.word === "rolledBack" && isNews(it));
+  const present = entries.filter((it) => !hasLeft(it) && (!isShown || isNews(it)));
+  // A list has each pull request once, also if it fails and recovers later.
+  if (event === "GitRepoReady")
+    return present.filter((it) => isGreen(it.state) && (isShown || (it.ran?.version ?? 0) > received.toldVersion));
+  if (event === "GitRepoDeploying") return present.filter((it) => isOpen(it.state) && mayHaveChanged(it));
+  if (!meansFailed(event)) return present.filter((it) => it.state.word === "open" && mayHaveChanged(it));
+  const isStanding = rollout.failure?.standingSinceMs !== undefined;
+  const troubled = present.filter(({ state }) => !isStanding || state.commit === rollout.key.commit);
+  const failed = troubled.filter((it) => it.state.word === "failed");
+  return failed.length > 0 ? failed : troubled.filter((it) => it.state.word === "heldUp");
+}
+
+/** Under `unchanged: skip`, a pull request that changed nothing here hears nothing. */
+export function isAskedFor({ part }: Entry, rule: Rule | null): boolean {
+  return part !== "none" || rule?.unchanged !== "skip";
+}
+
+export function mayHaveChanged({ part, place }: Entry): boolean {
+  return part === undefined ? place === "inside" || place === "unclear" : part === "own";
+}
+
+/** The pull requests among the entries. null: an answer is missing. */
+export function named(entries: readonly Entry[], knowledge: Knowledge): readonly NamedPullRequest[] | null {
+  const found = entries.flatMap(({ number, commit, pullRequest, part, copiedAs, state }) => {
+    if (number === 0) return [];
+    const known = pullRequest ?? knowledge.pullRequest(number);
+    if (known === "unknownYet") return [null];
+    // A comment needs only the number.
+    const details = known === "unknownEver" ? { number, headSha: "", title: "", url: "" } : known;
+    return [{ ...reportedPullRequest({ ...details, mergeCommit: commit }), part, state, ...(copiedAs && { copiedAs }) }];
+  });
+  return found.every((it) => it !== null) ? found : null;
+}
+
+/** Git says that every later commit contains a commit. Only its lines say whether it shares that one's success. */
+export function withEvidence(fates: readonly Fate[], { entries }: Ledger): readonly Fate[] {
+  return fates.map((fate) => {
+    if (fate.fate !== "deployed" && fate.fate !== "ran") return fate;
+    const lacking = entries.find((it) => it.commit === fate.commit && it.copiedAs === undefined && lacksEvidence(it));
+    if (lacking === undefined) return fate;
+    return { ...fate, ...(isOpen(lacking.state) ? { fate: "unconfirmed" } : fateOfState(lacking.state)) };
+  });
+}
+
+function lacksEvidence({ state, ran, part }: Entry): boolean {
+  return isOpen(state) ? ran === undefined && part !== "none" : !isGreen(state) && state.word !== "rolledBack";
+}
+
+/** The fates of merge commits that Fleet never deployed on their own, because they came between two of its polls. */
+function fatesOfMerges(entries: readonly Entry[], { stream, rollout }: Draft): readonly Fate[] {
+  const shown = new Map(stream.journal.turns.map((it) => [it.commit, it]));
+  return entries.flatMap(({ number, commit, state }): readonly Fate[] => {
+    const turn = shown.get(commit);
+    // The journal gives the fates of its own commits, but cannot know that a change is back.
+    const isNew = turn === undefined ? number !== 0 : isWithoutSuccess(turn) && isGreen(state);
+    const fate = fateOfState(state, rollout);
+    return isNew && fate !== undefined ? [{ commit, ...fate, isRevised: true }] : [];
+  });
+}

@@ -1,0 +1,95 @@
+import { limits } from "../../limits.ts";
+import type { CommentRow } from "../../message/comment-row.ts";
+import type { Message, MessageRollout, NamedPullRequest } from "../../message/message.ts";
+import { listNames } from "../../message/names.ts";
+import { leftOut, progress } from "../../message/progress.ts";
+import { asSeenByPullRequest } from "../../message/pull-request-view.ts";
+import { writeSentence } from "../../message/sentence.ts";
+import { standingOpening } from "../../message/standing-failure.ts";
+import type { Failure } from "../../rollout/rollout.ts";
+
+const states: Partial<Record<Message["event"], CommentRow["state"]>> = {
+  GitRepoReady: "deployed",
+  GitRepoFailed: "failed",
+  GitRepoRolledBack: "rolledBack",
+  GitRepoRemoved: "removed",
+};
+
+/** The message's rollout as a row of a comment. */
+export function rowOf(message: Message): CommentRow {
+  const { clusters, failure, changed } = message.rollout;
+  const headline = headlineOf(message);
+  return {
+    gitRepo: `${message.gitRepo.namespace}/${message.gitRepo.name}`,
+    target: message.target,
+    state: states[message.event] ?? "inProgress",
+    commit: message.commit,
+    rolledBackTo: message.rolledBackTo,
+    ready: clusters.ready,
+    total: clusters.total,
+    offline: clusters.offline,
+    failed: clusters.failed,
+    failedNames: clusters.failedNames,
+    failureMessage: failure === null ? "" : failureText(failure),
+    changed,
+    updatedMs: message.createdMs,
+    ...(headline !== undefined && { headline }),
+    ...(failure?.isDrift && { isDrift: true }),
+    ...ownersIn(message),
+    ...(message.pullRequests[0]?.isPreview && { previewOf: message.pullRequests[0] }),
+  };
+}
+
+/** The words of a row that says more than its state. */
+export function headlineOf(message: Message): string | undefined {
+  const { event, rollout } = message;
+  if (event === "GitRepoWaiting") return `Waiting: ${writeSentence(progress(rollout), limits.summaryMax)}`;
+  if (event === "GitRepoRemoved") return keptHeadline(rollout);
+  if (event === "GitRepoReady" && rollout.clusters.offline > 0) return `Deployed${leftOut(rollout)}`;
+  return standingOpening(message) || undefined;
+}
+
+/** With `keepResources`, Fleet leaves a bundle's resources running when its GitRepo or target goes. */
+function keptHeadline({ changes }: MessageRollout): string | undefined {
+  const kept = changes?.removed.filter((it) => it.keepsResources).map((it) => it.name) ?? [];
+  if (kept.length === 0) return undefined;
+  if (kept.length === changes?.removedCount) return "No longer managed; its resources stay";
+  return `Removed; no longer managed: ${listNames(kept, kept.length)}`;
+}
+
+/** The values of `CommentRow.owners` and `changes`. */
+function ownersIn(message: Message): Pick<CommentRow, "owners" | "changes"> {
+  const owners = message.pullRequests.filter((it) => isOwner(it, message)).map((it) => it.number);
+  const { changes, failure } = message.rollout;
+  if (owners.length === 0) return {};
+  // The changes of a rollback or of a GitRepo's removal are not what its pull requests did. Nor are those of a later commit.
+  const isTheirs = !undoing.has(message.event) && failure?.standingSinceMs === undefined;
+  return changes !== undefined && isTheirs ? { owners, changes } : { owners };
+}
+
+const undoing: ReadonlySet<Message["event"]> = new Set<Message["event"]>(["GitRepoRolledBack", "GitRepoRemoved"]);
+
+function isOwner(pullRequest: NamedPullRequest, message: Message): boolean {
+  const { changed, applied, failure } = asSeenByPullRequest(pullRequest, message).rollout;
+  if (pullRequest.part === "none" || failure?.standingSinceMs !== undefined || failsElsewhere(message.rollout)) return false;
+  // A commit that Fleet cannot apply changes no cluster.
+  return changed || (failure !== null && !applied);
+}
+
+/** True if a new failure is known to be in bundles that the rollout left alone. A removal can break any bundle. */
+function failsElsewhere({ failure, changes }: MessageRollout): boolean {
+  if (failure === null || failure.standingSinceMs !== undefined || failure.clusters.length === 0 || changes === undefined)
+    return false;
+  const own = new Set([...changes.added, ...changes.changed].map((it) => it.name));
+  const isWhole = own.size > 0 && own.size === changes.addedCount + changes.changedCount + changes.removedCount;
+  // A message lists only a few failures. If they are all of one cluster, further bundles may fail there.
+  const mayHideOwn = failure.clusters[limits.namesInDescriptionMax - 1]?.cluster === failure.clusters[0]?.cluster;
+  return isWhole && !mayHideOwn && failure.clusters.every((it) => !own.has(it.bundle));
+}
+
+/** Fleet's whole message, after the bundle that it is about, or the bundles that a failed Job has uninstalled. */
+function failureText({ clusters: [first], message, uninstalled }: Failure): string {
+  if (uninstalled !== undefined) return `Fleet uninstalled ${listNames(uninstalled, 0)} before this error:\n${message}`;
+  if (first === undefined) return message;
+  return first.bundle === "" || first.message === "" ? first.message : `${first.bundle}: ${first.message}`;
+}

@@ -1,0 +1,123 @@
+import { z } from "zod";
+import type { CommentRow } from "../../message/comment-row.ts";
+import type { Message } from "../../message/message.ts";
+import { isSameValue } from "../../fleet/same-record.ts";
+import { places } from "../../pull-requests/folders.ts";
+import { type Entry, type Ledger, emptyLedger, isGreen, words } from "../../pull-requests/ledger.ts";
+import { inDoubt } from "../../pull-requests/trace.ts";
+import { meansDeployed } from "../stream/event-meaning.ts";
+import { positionOf } from "../stream/receiver-position.ts";
+import { storedEntryState } from "./stored-message.ts";
+
+const [text, number] = [z.string(), z.number()];
+
+/** The fields in which an entry differs from `usualEntry`. null stands for a field that is absent. */
+const unusual = z.object({
+  content: z.enum(["whole", "part", "undone", "unknown"]).optional(),
+  changedBy: text.optional(),
+  copiedAs: text.optional(),
+  place: z.enum(places).optional(),
+  part: z.enum(["own", "none"]).nullish(),
+  cameWith: text.optional(),
+  leftWith: text.optional(),
+  ran: z.object({ version: number, ms: number }).nullish(),
+  isLeftOut: z.literal(true).optional(),
+  state: storedEntryState.partial().optional(),
+} satisfies Record<Exclude<keyof Entry, "number" | "commit" | "version" | "marks" | "pullRequest">, z.ZodType>);
+
+/** A list, because a Delivery holds up to some hundred entries, and their fields' names would take more room than their values. */
+const storedEntry = z.tuple([number, text, z.enum(words), number, number, number, text, unusual]);
+type StoredEntry = z.infer<typeof storedEntry>;
+
+export const storedLedger = z.object({
+  commit: text,
+  runs: text,
+  lastChange: text,
+  version: number,
+  gapVersion: number.optional(),
+  isResumed: z.literal(true).optional(),
+  entries: z.array(storedEntry),
+} satisfies Record<keyof Ledger, z.ZodType>);
+
+/** Every save serializes each stream of a Delivery, and most entries have not changed. */
+const stored = new WeakMap<Entry, unknown>();
+
+export function storeLedger(ledger: Ledger): unknown {
+  return { ...ledger, entries: ledger.entries.map((it) => stored.get(it) ?? storeEntry(it)) };
+}
+
+export function restoreLedger(ledger: z.infer<typeof storedLedger>): Ledger {
+  return { ...ledger, entries: ledger.entries.map(restoreEntry) };
+}
+
+/** Most entries changed the GitRepo's own files, and got their word with their own commit, on every cluster. */
+function usualEntry([number, commit, word, version, ms, total, marks]: StoredEntry): Entry {
+  const state = { word, commit, ms, ready: total, total };
+  const ran = isGreen(state) ? { version, ms } : undefined;
+  return { number, commit, version, marks, content: "whole", place: "inside", part: "own", cameWith: commit, ran, state };
+}
+
+function storeEntry(entry: Entry): unknown {
+  const { pullRequest: _pullRequest, state, ...fields } = entry;
+  const list: StoredEntry = [entry.number, entry.commit, state.word, entry.version, state.ms, state.total, entry.marks, {}];
+  const { state: usualState, ...usual } = usualEntry(list);
+  const ofState = differences(state, usualState);
+  const text = [
+    ...list.slice(0, -1),
+    { ...differences(fields, usual), ...(Object.keys(ofState).length > 0 && { state: ofState }) },
+  ];
+  stored.set(entry, text);
+  return text;
+}
+
+function restoreEntry(list: StoredEntry): Entry {
+  const usual = usualEntry(list);
+  const { part = usual.part, ran = usual.ran, state, ...fields } = list[7];
+  return { ...usual, ...fields, part: part ?? undefined, ran: ran ?? undefined, state: { ...usual.state, ...state } } as Entry;
+}
+
+function differences(one: Readonly<Record<string, unknown>> | object, usual: object): object {
+  const [own, other] = [new Map(Object.entries(one)), new Map(Object.entries(usual))];
+  const keys = [...new Set([...own.keys(), ...other.keys()])].filter((it) => !isSameValue(own.get(it), other.get(it)));
+  return Object.fromEntries(keys.map((it) => [it, own.get(it) ?? null]));
+}
+
+/** What a version without a ledger has stored. */
+interface Former {
+  readonly deployedCommit: string;
+  /** For each cluster that successes left out, the last commit that was reported before. The longest absence comes first. */
+  readonly missed: readonly { readonly after: string }[];
+  readonly queue: readonly Message[];
+  readonly deployedRow: CommentRow | null;
+  /** The pull requests that were told of a change. It does not say which of them ran. */
+  readonly touched: readonly number[];
+}
+
+/**
+ * Begins a ledger at the last success, so that the open pull requests arrive again, and those that a cluster has missed. The
+ * successes that wait in the queue have the version 1, and all that was told has 0.
+ */
+export function ledgerOf({ deployedCommit: deployed, missed, queue, deployedRow, touched }: Former): Ledger {
+  const { commit: at = deployed, updatedMs: ms = 0, total = 0, ready = 0, owners = [] } = deployedRow ?? {};
+  const untraced = (entry: Entry): Entry => ({ ...entry, ...inDoubt(entry) });
+  const told = touched.map((number) => {
+    const entry = usualEntry([number, "", owners.includes(number) ? "deployed" : "unconfirmed", 0, ms, total, "", {}]);
+    return untraced({ ...entry, state: { ...entry.state, commit: deployedRow?.rolledBackTo || at, ready } });
+  });
+  const successes = queue.filter((it) => meansDeployed(it.event));
+  const waiting = successes.flatMap(({ event, commit, pullRequests, createdMs, rollout }) =>
+    (event === "GitRepoReady" ? pullRequests : []).map((it) => {
+      const entry = usualEntry([it.number, it.mergeCommit, "deployed", 1, createdMs, rollout.clusters.total, "", {}]);
+      return untraced({ ...entry, state: { ...entry.state, commit } });
+    }),
+  );
+  const last = successes.at(-1);
+  const commit = last === undefined ? missed[0]?.after || deployed : positionOf(last).commit;
+  return {
+    ...emptyLedger,
+    commit,
+    runs: commit,
+    isResumed: true,
+    entries: [...new Map([...told, ...waiting].map((it) => [it.number, it])).values()],
+  };
+}

@@ -1,0 +1,49 @@
+import type { ChangedFile } from "../history/landing.ts";
+
+/** Where the apps of a repository lie, as one GitRepo sees them. */
+export interface Layout {
+  /** The GitRepo's own folders. Never empty: a GitRepo that reads the whole repository has no layout. */
+  readonly paths: readonly string[];
+  /** The folders of the other GitRepos of its namespace. */
+  readonly otherPaths: () => readonly string[];
+}
+
+/**
+ * Where a file lies, from the nearest to the farthest.
+ *
+ * - inside: in the GitRepo's folders.
+ * - unclear: outside every app, or in an app that contains this one. Links, `valuesFiles` and chart dependencies reach there.
+ * - elsewhere: in another app's folders.
+ * - nowhere: in no app, and plainly not deployed: below `docs/` or a name that begins with a dot, or a page in the root.
+ */
+export const places = ["inside", "unclear", "elsewhere", "nowhere"] as const;
+export type Place = (typeof places)[number];
+
+export type Placing = (file: Pick<ChangedFile, "path" | "oldPath">) => Place;
+
+const undeployed = /^(?:\.|docs\/|[^/]+\.md$|readme[^/]*$)/i;
+
+/** Returns a function that places a file. A moved file has the nearer of its two places. */
+export function placing(layout: Layout | undefined): Placing {
+  if (layout === undefined) return () => "inside";
+  const own = new Set(layout.paths);
+  const aroundOwn = new Set(layout.paths.flatMap(withParents));
+  const others = new Set(layout.otherPaths().filter((it) => !aroundOwn.has(it)));
+  const placeOf = (path: string): Place => {
+    const folders = withParents(path).slice(0, -1);
+    if (folders.some((it) => own.has(it))) return "inside";
+    if (folders.some((it) => others.has(it))) return "elsewhere";
+    return undeployed.test(path) ? "nowhere" : "unclear";
+  };
+  return ({ path, oldPath }) => nearest([placeOf(path), placeOf(oldPath)]);
+}
+
+/** The place of a whole change. It is unclear if its files are not known. */
+export function nearest(found: readonly Place[]): Place {
+  return places.find((it) => found.includes(it)) ?? "unclear";
+}
+
+/** `a/b` gives `a` and `a/b`. */
+function withParents(path: string): readonly string[] {
+  return path.split("/").map((_, index, names) => names.slice(0, index + 1).join("/"));
+}

@@ -1,0 +1,144 @@
+import type { PullRequest } from "../history/relation.ts";
+import type { Place } from "./folders.ts";
+import type { Trace } from "./trace.ts";
+
+/*
+ * What became of each pull request? Every stream keeps a ledger with one word for each, and every destination reads that.
+ *
+ * 1. move.ts brings the ledger to Fleet's commit. The lines of each landing that came or went say what is left of the others.
+ * 2. parts.ts says which of the new landings changed the target, by Fleet's ids and by their files.
+ * 3. words.ts gives each entry its word at a success or a failure.
+ *
+ * This room knows no kind of destination and no way of merging. A doubt becomes "unconfirmed", and never a further rule.
+ */
+
+export interface Ledger {
+  /** The commit in which the entries' traces are measured; "" before the first. */
+  readonly commit: string;
+  /** The last commit whose success the entries have seen. */
+  readonly runs: string;
+  /** The last commit that changed the target. */
+  readonly lastChange: string;
+  /** Grows whenever an entry gets another state. News is what has a greater version than the receiver was told. */
+  readonly version: number;
+  /** The version with which the ledger last passed commits that it could not list. */
+  readonly gapVersion?: number | undefined;
+  /** Set until the first outcome if an earlier release has told a part of what the ledger is about to find. */
+  readonly isResumed?: true | undefined;
+  /** Oldest first. */
+  readonly entries: readonly Entry[];
+}
+
+/** The version 1 stands for the successes that an earlier release has queued, which name no version. */
+export const emptyLedger: Ledger = { commit: "", runs: "", lastChange: "", version: 1, entries: [] };
+
+/** One landing on one target. */
+export interface Entry extends Trace {
+  /** 0 for a push. */
+  readonly number: number;
+  /** See `Landing.commit`. */
+  readonly commit: string;
+  /** Not stored: the host is asked again if an entry has news after a restart. */
+  readonly pullRequest?: PullRequest | undefined;
+  /** Set if it came as a cherry-pick: the name of the landing that brought the copy. */
+  readonly copiedAs?: string | undefined;
+  readonly place: Place;
+  /** Whether it changed the target. Absent until Fleet has shown that. */
+  readonly part?: "own" | "none" | undefined;
+  /** Fleet's commit that brought its change. */
+  readonly cameWith: string;
+  /** Set while Fleet's commit lacks it: the last commit that had it. */
+  readonly leftWith?: string | undefined;
+  /** Its first success. A later failure keeps it; a success without it ends it. */
+  readonly ran?: { readonly version: number; readonly ms: number } | undefined;
+  readonly state: EntryState;
+  /** The ledger's version that gave it its state; 0 if nobody is to be told. */
+  readonly version: number;
+  /** Set if the receiver did not ask for its state. */
+  readonly isLeftOut?: true | undefined;
+}
+
+/**
+ * - open: it has no outcome yet.
+ * - unchanged: it changed nothing here.
+ * - failed: its rollout fails · heldUp: the rollout fails for an older cause, or for the files of others.
+ * - deployed: the target ran healthy with all its lines. That is a past fact, which later edits do not revise.
+ * - changed: the target ran healthy with a part of it, or with newer values.
+ * - unconfirmed: a later change may have removed it, and cannot be read.
+ * - reverted: none of its lines is left · rolledBack: Fleet has left its commit.
+ */
+export const words = [
+  "open",
+  "unchanged",
+  "failed",
+  "heldUp",
+  "deployed",
+  "changed",
+  "unconfirmed",
+  "reverted",
+  "rolledBack",
+] as const;
+export type Word = (typeof words)[number];
+
+/** An entry's word, with all that a text about it needs. */
+export interface EntryState extends Moment {
+  readonly word: Word;
+  /** The landings that reverted it, changed it, hold it up, or mended its failure: "#14", or a short SHA. */
+  readonly by?: readonly string[] | undefined;
+  /** The other landings that the change, or the failure, may belong to. */
+  readonly sharedWith?: readonly string[] | undefined;
+  /** Set from a failure until it runs whole. */
+  readonly hasFailed?: true | undefined;
+  /** Only with "reverted": set until that has had a success. */
+  readonly isUnderWay?: true | undefined;
+  /** Only with "rolledBack". */
+  readonly departure?: Departure | undefined;
+}
+
+/** The target as it was when a word was given. */
+export interface Moment {
+  /** Fleet's commit. */
+  readonly commit: string;
+  readonly ms: number;
+  readonly ready: number;
+  readonly total: number;
+  /** The clusters that a success left out. The names are sorted, and may be fewer than `count`. */
+  readonly offline?: { readonly count: number; readonly names: readonly string[] } | undefined;
+}
+
+export interface Departure {
+  /** The last commit that had the entry. */
+  readonly from: string;
+  /** rewrite: a force-push, or a moved tag · switch: another branch or pin. */
+  readonly how: "rollback" | "rewrite" | "switch";
+}
+
+export function isOpen({ word }: Pick<EntryState, "word">): boolean {
+  return word === "open" || word === "failed" || word === "heldUp";
+}
+
+/** Green needs evidence: a change that has failed turns green only if its lines are still there. */
+export function isGreen({ word, hasFailed }: Pick<EntryState, "word" | "hasFailed">): boolean {
+  return word === "deployed" || word === "unchanged" || (word === "changed" && hasFailed !== true);
+}
+
+export function hasLeft({ leftWith }: Entry): boolean {
+  return leftWith !== undefined;
+}
+
+/** For people: "#2", or a short SHA. `sign` is the host's character before a number. */
+export function nameOf({ number, commit }: Pick<Entry, "number" | "commit">, sign: string): string {
+  return number === 0 ? commit.slice(0, 7) : `${sign}${number}`;
+}
+
+/** Equal for two entries of the same landing. */
+export function idOf(entry: Pick<Entry, "number" | "commit">): string {
+  return nameOf(entry, "#");
+}
+
+/** Returns `ledger` itself if `change` returns every entry itself, so that nothing is stored again. */
+export function withEntries(ledger: Ledger, change: (entry: Entry) => Entry): Ledger {
+  const entries = ledger.entries.map(change);
+  if (entries.every((it, index) => it === ledger.entries[index])) return ledger;
+  return { ...ledger, entries, version: Math.max(ledger.version, ...entries.map((it) => it.version)) };
+}

@@ -1,0 +1,168 @@
+import { type Landing, withCarried } from "../history/landing.ts";
+import { type Place, type Placing, nearest } from "./folders.ts";
+import { type Entry, type Ledger, type Moment, idOf, nameOf } from "./ledger.ts";
+import { type Diff, type LaterChange, diffOf, diffWithout, inDoubt, linesOf, traceAfter, traceOf } from "./trace.ts";
+
+/** How Fleet's commit differs from the ledger's. */
+export interface Move {
+  readonly to: Moment;
+  /** The landings that only the new commit has, and those that only the ledger's has. Oldest first. */
+  readonly gained: readonly Landing[];
+  readonly lost: readonly Landing[];
+  /** False if the two lists do not begin at the same commit, or could not be had. Their lines then prove nothing. */
+  readonly isExact: boolean;
+}
+
+export interface Reading {
+  readonly place: Placing;
+  /** The host's character before a pull request's number. */
+  readonly sign: string;
+}
+
+/** Brings the ledger to another commit. No word changes, except that a landing which comes is open. */
+export function moved(ledger: Ledger, move: Move, reading: Reading): Ledger {
+  const { to, gained, lost, isExact } = move;
+  const moving = new Moving(ledger, to, reading);
+  moving.leave(lost, `the rollback to ${to.commit.slice(0, 7)}`);
+  if (!isExact) moving.doubtAll();
+  for (const landing of gained) moving.arrive(landing);
+  return { ...ledger, commit: to.commit, version: ledger.version + 1, entries: [...moving.entries.values()] };
+}
+
+/** For a landing that ran before the ledger began. Nobody was told so, and nobody is told now. */
+const ranBefore = { part: "own", cameWith: "", ran: { version: 0, ms: 0 }, version: 0, isLeftOut: true } as const;
+
+/** The entries during one move. */
+class Moving {
+  /** By `idOf`, oldest first. */
+  readonly entries: Map<string, Entry>;
+  readonly #from: Ledger;
+  readonly #to: Moment;
+  readonly #reading: Reading;
+
+  constructor(from: Ledger, to: Moment, reading: Reading) {
+    this.entries = new Map(from.entries.map((it) => [idOf(it), it]));
+    this.#from = from;
+    this.#to = to;
+    this.#reading = reading;
+  }
+
+  leave(lost: readonly Landing[], name: string): void {
+    const all = withCarried(lost).filter((it) => it.isPart !== true);
+    const isExplained = all.some((it) => this.#placeOf(it) === "inside");
+    for (const landing of all) {
+      const known = this.entries.get(idOf(identityOf(landing)));
+      // A landing that is older than the ledger has only its files to say whether it ran here.
+      const wasHere = this.#placeOf(landing) === (isExplained ? "inside" : "unclear");
+      if (known !== undefined) this.#put({ ...known, leftWith: this.#from.commit });
+      else if (wasHere)
+        this.#put({
+          ...this.#entryOf(landing),
+          ...ranBefore,
+          state: { ...this.#to, word: "deployed" },
+          leftWith: this.#from.commit,
+        });
+    }
+    for (const landing of lost.toReversed()) this.#apply(landing, { diff: wholeDiff(landing), sign: -1, name });
+    // A removal is "whole" again once the line that it removed has left too. Only a landing that comes can bring it back.
+    for (const it of this.entries.values()) if (it.leftWith === this.#from.commit) this.#put({ ...it, content: "undone" });
+  }
+
+  doubtAll(): void {
+    for (const entry of this.entries.values()) this.#put({ ...entry, ...inDoubt(entry) });
+  }
+
+  /** `carrier` is the name of the landing that brought this one from another branch. */
+  arrive(landing: Landing, carrier?: string): void {
+    const isPart = landing.isPart === true && carrier !== undefined;
+    const name = isPart ? carrier : nameOf(identityOf(landing), this.#reading.sign);
+    const diff = wholeDiff(landing);
+    const carried = landing.carries.filter((it) => !this.#isHere(it));
+    const before = new Map(carried.length === 0 ? [] : this.entries);
+    for (const it of carried) this.arrive(it, name);
+    const parts = carried.flatMap((it) => wholeDiff(it) ?? []);
+    const rest = diff && diffWithout(diff, parts);
+    this.#apply(landing, { diff: rest, sign: 1, name });
+    if (diff !== null && rest !== null) for (const it of withCarried(carried)) this.#bearOut(it, { diff, rest, before });
+    if (!isPart) this.#enter(landing, carrier);
+  }
+
+  /** A carried change was made on another branch. It counts only as far as its carrier's diff has it. */
+  #bearOut(carried: Landing, { diff, rest, before }: { diff: Diff; rest: Diff; before: ReadonlyMap<string, Entry> }): void {
+    const id = idOf(identityOf(carried));
+    const [entry, former] = [this.entries.get(id), before.get(id)];
+    if (entry === undefined || entry.state.word === "deployed") return;
+    const lines = linesOf(entry);
+    const isMissing = entry.content === "whole" && lines.some(({ key, made }) => made > 0 && !diff.lines.has(key));
+    if (!isMissing && lines.every(({ key }) => !rest.lines.has(key))) return;
+    if (lines.some(({ key }) => diff.lines.has(key))) this.#put({ ...entry, ...inDoubt({ ...entry, content: "unknown" }) });
+    else if (former === undefined) this.entries.delete(id);
+    else this.#put(former);
+  }
+
+  /** A landing that returns keeps its word until the next is given. */
+  #enter(landing: Landing, carrier: string | undefined): void {
+    const fresh = { ...this.#entryOf(landing), copiedAs: landing.pullRequest?.isCopy && carrier };
+    const known = this.entries.get(idOf(fresh));
+    this.entries.delete(idOf(fresh));
+    // An earlier release has stored only the number of a pull request.
+    if (known === undefined || known.commit === "") return this.#put(fresh);
+    const { part, ran, state, version, isLeftOut } = known;
+    this.#put({ ...fresh, part, ran, state, version, isLeftOut });
+  }
+
+  #isHere(landing: Landing): boolean {
+    const known = this.entries.get(idOf(identityOf(landing)));
+    return (
+      known !== undefined && known.leftWith === undefined && known.content !== "undone" && known.state.word !== "unconfirmed"
+    );
+  }
+
+  #apply(landing: Landing, change: Omit<LaterChange, "mayConcern">): void {
+    const place = this.#placeOf(landing);
+    const later = { ...change, mayConcern: place === "inside" || place === "unclear" };
+    for (const entry of this.entries.values()) {
+      const trace = traceAfter(entry, later);
+      // A change that the other history has too, line for line, has not left.
+      const isBack = change.sign === 1 && trace.content === "whole" && entry.state.word !== "rolledBack";
+      if (trace !== entry) this.#put({ ...entry, changedBy: undefined, ...trace, ...(isBack && { leftWith: undefined }) });
+    }
+  }
+
+  /** If a landing has files in the GitRepo's folders, only those count. */
+  #entryOf(landing: Landing): Entry {
+    const place = this.#placeOf(landing);
+    const files = landing.files?.filter((it) => place !== "inside" || this.#reading.place(it) === "inside");
+    return {
+      ...identityOf(landing),
+      ...traceOf(files === undefined ? null : diffOf(files)),
+      pullRequest: landing.pullRequest ?? undefined,
+      place,
+      cameWith: this.#to.commit,
+      state: { ...this.#to, word: "open" },
+      version: this.#from.version + 1,
+    };
+  }
+
+  #placeOf({ files }: Landing): Place {
+    return nearest(files?.map(this.#reading.place) ?? []);
+  }
+
+  #put(entry: Entry): void {
+    this.entries.set(idOf(entry), entry);
+  }
+}
+
+function identityOf({ pullRequest, commit }: Landing): Pick<Entry, "number" | "commit"> {
+  return { number: pullRequest?.number ?? 0, commit };
+}
+
+/** Every stream of a repository reads the same landings. */
+const diffs = new WeakMap<Landing, Diff>();
+
+function wholeDiff(landing: Landing): Diff | null {
+  if (landing.files === null) return null;
+  const diff = diffs.get(landing) ?? diffOf(landing.files);
+  diffs.set(landing, diff);
+  return diff;
+}

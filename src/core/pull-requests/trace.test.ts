@@ -1,0 +1,54 @@
+import { expect, test } from "vitest";
+import { changedFileOf } from "../history/landing.ts";
+import { type Trace, diffOf, marksMax, traceAfter, traceOf, withoutMarks } from "./trace.ts";
+
+/** A patch for `a.yaml`, or the files of a landing. null: the host did not list them. */
+type Change = string | readonly { path: string; oldPath?: string; patch: string | null }[] | null;
+
+function diff(change: Change) {
+  const files = typeof change === "string" ? [{ path: "a.yaml", patch: change }] : change;
+  return files && diffOf(files.map((it) => changedFileOf({ oldPath: it.path, ...it })));
+}
+
+function after(trace: Trace, ...later: readonly Change[]): string {
+  const left = later.reduce<Trace>(
+    (it, change, index) => traceAfter(it, { diff: diff(change), sign: 1, name: `#${index + 2}`, mayConcern: true }),
+    trace,
+  );
+  return `${left.content}${left.changedBy === undefined ? "" : ` by ${left.changedBy}`}`;
+}
+
+const bump = "@@ -1 +1 @@\n-tag: 1\n+tag: 2";
+const back = "-tag: 2\n+tag: 1";
+const many = (sign: string) => Array.from({ length: marksMax + 1 }, (_, index) => `${sign}line ${index}`).join("\n");
+const binary = [{ path: "logo.png", patch: null }];
+
+test.each<[string, Change, readonly Change[], string]>([
+  ["another line of its file changes", bump, ["-size: 1\n+size: 2"], "whole"],
+  ["the same line changes in another file", bump, [[{ path: "b.yaml", patch: back }]], "whole"],
+  ["it is undone", bump, [back], "undone by #2"],
+  ["it is undone in an editor that writes CRLF and an empty line", bump, ["-tag: 2\r\n+tag: 1 \r\n+\r"], "undone by #2"],
+  ["it is undone in two steps", bump, ["-tag: 2\n+tag: 3", "-tag: 3\n+tag: 1", "+more"], "undone by #3"],
+  ["it is undone, and its line then gets a third value", bump, [back, "-tag: 1\n+tag: 3"], "undone by #2"],
+  ["a part of its undoing is undone", `${bump}\n+size: 2`, [`${back}\n-size: 2`, bump], "unknown by #2"],
+  ["its undoing is undone", bump, [back, bump], "whole"],
+  ["a newer value replaces it", bump, ["-tag: 2\n+tag: 3"], "part by #2"],
+  ["one of two equal lines goes", "+- name: web\n+- name: web", ["-- name: web"], "part by #2"],
+  ["its file is moved", bump, [[{ path: "b.yaml", oldPath: "a.yaml", patch: "" }]], "unknown"],
+  ["its file gets a patch that the host does not show", bump, [[{ path: "a.yaml", patch: null }]], "unknown"],
+  ["a later commit cannot be read", bump, [null, "+more"], "unknown"],
+  ["a binary file is left alone", binary, [bump], "whole"],
+  ["a binary file is changed again", binary, [binary], "unknown by #2"],
+  ["a large change is undone", many("+"), [many("-")], "undone by #2"],
+  ["the file of a large change is touched", many("+"), ["+more"], "part by #2"],
+  ["it cannot be read itself, and nothing follows", null, [], "whole"],
+  ["it cannot be read itself, and something follows", null, [bump], "unknown by #2"],
+])("what is left of a change if %s", (_name, change, later, expected) => {
+  expect(after(traceOf(diff(change)), ...later)).toBe(expected);
+});
+
+test("a change without marks stays whole only until something may concern it", () => {
+  const trace = withoutMarks(traceOf(diff(bump)));
+  expect(traceAfter(trace, { diff: diff("+more"), sign: 1, name: "#2", mayConcern: false }).content).toBe("whole");
+  expect(after(trace, "+more")).toBe("unknown by #2");
+});

@@ -1,0 +1,156 @@
+import { type ChangedFile, addCount, hashLength, shortHash } from "../history/landing.ts";
+
+// Is a change still there? Its lines decide. The words of a commit are never read, because most undoing is done by hand.
+
+/** What is left of a change in a later commit. */
+export interface Trace {
+  /** Its `Mark`s as text, because every stream keeps and stores some hundred of them. */
+  readonly marks: string;
+  /** undone: every line that it added is gone, and every line that it removed is back. That holds until a line returns. */
+  readonly content: "whole" | "part" | "undone" | "unknown";
+  /** The last landing that took something from it, or the one that undid it: "#14", or a short SHA. */
+  readonly changedBy?: string | undefined;
+}
+
+/** A landing's files, in the terms of marks. */
+export interface Diff {
+  /** By the hashes of a file and a line: how often the line was added (above 0) or removed (below 0). */
+  readonly lines: ReadonlyMap<string, number>;
+  /** The hashes of its files. */
+  readonly files: ReadonlySet<string>;
+  /** The hashes of all files in which it can change a mark. */
+  readonly reach: readonly string[];
+  /** Those whose change lines do not show: binary, too large, moved, or only reordered. */
+  readonly opaque: ReadonlySet<string>;
+}
+
+/** A line that a change added or removed, or a whole file, which any later change wipes out. `left` begins as `made`. */
+interface Mark {
+  readonly key: string;
+  readonly made: number;
+  readonly left: number;
+}
+
+/** Of a larger change only a sample of lines is kept, and its files. */
+export const marksMax = 32;
+/** The key of a mark for all files at once. Once it is wiped out, the change cannot be found whole any more. */
+const everyFile = "*";
+const doubt: Mark = { key: everyFile, made: 1, left: 0 };
+
+export function diffOf(changed: readonly ChangedFile[]): Diff {
+  const [lines, files, opaque] = [new Map<string, number>(), new Set<string>(), new Set<string>()];
+  for (const it of changed) {
+    const [file, oldFile] = [shortHash(it.path), shortHash(it.oldPath)];
+    const own = Object.entries(it.lines);
+    for (const [line, count] of own) addCount(lines, file + line, count);
+    files.add(file).add(oldFile);
+    if (own.length === 0 || file !== oldFile) opaque.add(file).add(oldFile);
+  }
+  return { lines, files, opaque, reach: [...files] };
+}
+
+/** What `diff` does beyond its `parts`. */
+export function diffWithout(diff: Diff, parts: readonly Diff[]): Diff {
+  const lines = new Map(diff.lines);
+  for (const part of parts) for (const [key, count] of part.lines) addCount(lines, key, -count);
+  const isOwn = (file: string) => parts.every((it) => !it.files.has(file));
+  const reach = [diff, ...parts].flatMap((it) => it.reach);
+  return { lines, files: new Set([...diff.files].filter(isOwn)), opaque: new Set([...diff.opaque].filter(isOwn)), reach };
+}
+
+/** The trace of a change in its own commit. `diff` is null if it is not known. */
+export function traceOf(diff: Diff | null): Trace {
+  if (diff === null) return withoutMarks({ marks: "", content: "whole" });
+  // The hash of the line chooses the sample, so that it comes from all files.
+  const byLine = ([one]: [string, number], [other]: [string, number]) =>
+    one.slice(hashLength) < other.slice(hashLength) ? -1 : 1;
+  const sample = [...diff.lines].sort(byLine).slice(0, marksMax);
+  const files = [...(diff.lines.size > marksMax ? diff.files : diff.opaque)];
+  const wholes = (files.length > marksMax ? [everyFile] : files).map((it) => [it, 1] as const);
+  return { marks: textOf([...sample, ...wholes].map(([key, made]) => ({ key, made, left: made }))), content: "whole" };
+}
+
+export interface LaterChange {
+  /** null if it cannot be read. */
+  readonly diff: Diff | null;
+  /** -1 if Fleet has left the landing. */
+  readonly sign: 1 | -1;
+  readonly name: string;
+  /** False if all its files plainly belong to something else. */
+  readonly mayConcern: boolean;
+}
+
+/** Returns `trace` itself if the later change leaves it alone. */
+export function traceAfter(trace: Trace, { diff, sign, name, mayConcern }: LaterChange): Trace {
+  if (diff === null) return inDoubt(trace);
+  // Most landings are for other files, and must cost little.
+  const mayBeHit = (mayConcern && trace.marks.includes(everyFile)) || diff.reach.some((it) => trace.marks.includes(it));
+  if (!mayBeHit) return trace;
+  const before = marksIn(trace);
+  const countFor = ({ key, left }: Mark) => {
+    const isWiped = key === everyFile ? mayConcern : diff.files.has(key);
+    return isWiped ? -left : sign * (diff.lines.get(key) ?? 0);
+  };
+  const isUnreadable = before.some(({ key }) => diff.opaque.has(key.slice(0, hashLength)));
+  if (!isUnreadable && before.every((it) => countFor(it) === 0)) return trace;
+  const marks = before.map((it) => ({ ...it, left: it.left + countFor(it) }));
+  const hasTaken = trace.content !== "undone" && before.some((it) => countFor(it) * it.made < 0);
+  return traceWith(isUnreadable ? withDoubt(marks) : marks, { ...trace, ...(hasTaken && { changedBy: name }) });
+}
+
+/** For a change that something may have touched unseen. */
+export function inDoubt(trace: Trace): Trace {
+  return { ...trace, marks: textOf([doubt]), content: trace.content === "undone" ? "undone" : "unknown" };
+}
+
+/** Saves room. What is known stays true until the next landing that may concern it. */
+export function withoutMarks(trace: Trace): Trace {
+  return trace.content === "unknown" ? inDoubt(trace) : { ...trace, marks: textOf([{ key: everyFile, made: 1, left: 1 }]) };
+}
+
+/** The keys of the lines that the change added or removed, with the count of each. */
+export function linesOf(trace: Trace): readonly Pick<Mark, "key" | "made">[] {
+  return marksIn(trace).filter(isLine);
+}
+
+export function countMarks({ marks }: Trace): number {
+  return marks.split(" ").length;
+}
+
+function traceWith(marks: readonly Mark[], before: Trace): Trace {
+  const found = contentOf(marks);
+  if (found === "whole") return { marks: textOf(marks), content: found };
+  if (found === "undone" || before.content === "whole" || before.content === "part")
+    return { ...before, marks: textOf(marks), content: found };
+  // A change that was undone must come back as it was. A newer value in its place is not a part of it.
+  const isPartlyBack = marks.some((it) => isLine(it) && it.made > 0 && it.left > 0);
+  return { ...before, marks: textOf(marks), content: isPartlyBack ? "unknown" : before.content };
+}
+
+function contentOf(marks: readonly Mark[]): Trace["content"] {
+  const lines = marks.filter(isLine);
+  if (lines.length > 0 && lines.every(({ made, left }) => left / made <= 0)) return "undone";
+  if (marks.every(({ made, left }) => left / made >= 1)) return "whole";
+  return lines.length === 0 || marks.some(({ key, left }) => key === everyFile && left === 0) ? "unknown" : "part";
+}
+
+function withDoubt(marks: readonly Mark[]): readonly Mark[] {
+  return [...marks.filter(({ key }) => key !== everyFile), doubt];
+}
+
+function isLine({ key }: Mark): boolean {
+  return key.length > hashLength;
+}
+
+/** `KEY,MADE` for each mark, and `KEY,MADE,LEFT` once the two differ. */
+function textOf(marks: readonly Mark[]): string {
+  return marks.map(({ key, made, left }) => (left === made ? `${key},${made}` : `${key},${made},${left}`)).join(" ");
+}
+
+function marksIn({ marks }: Trace): readonly Mark[] {
+  if (marks === "") return [];
+  return marks.split(" ").map((text) => {
+    const [key = "", made, left = made] = text.split(",");
+    return { key, made: Number(made), left: Number(left) };
+  });
+}

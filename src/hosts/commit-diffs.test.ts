@@ -1,0 +1,75 @@
+import type { Octokit } from "@octokit/rest";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { gitHubUnderTest, type GitHubUnderTest } from "../../simulator/faces/github-api-under-test.ts";
+import { acmeShop as repository, neverAborted } from "../../test/github/destination-under-test.ts";
+import { onlyGitHub } from "../../test/github/host-of.ts";
+import { landingsIn, pathsOf } from "../../test/samples/landings-text.ts";
+import { VirtualClock } from "../clock/virtual-clock.ts";
+import { CommitDiffs } from "./commit-diffs.ts";
+import { HistoryReader } from "./history-reader.ts";
+import { forgetful } from "./shared/commit-by-commit.ts";
+
+let github: GitHubUnderTest;
+let reader: HistoryReader;
+let commits: string[];
+beforeEach(async () => {
+  github = await gitHubUnderTest();
+  reader = readerWith(github.octokit());
+  commits = [];
+  for (const name of ["a", "b", "c"]) commits.push(await github.shop.git.commit({ [name]: name }));
+});
+afterEach(() => github.close());
+
+function readerWith(octokit: Octokit): HistoryReader {
+  const clients = { forRepository: async () => octokit, botLogin: async () => "ada", forget() {} };
+  return new HistoryReader({ hostOf: onlyGitHub(async () => clients), clock: new VirtualClock(github.world.now()) });
+}
+
+const diffOf = (index: number) => ({ path: `/repos/acme/shop/commits/${commits[index]}` });
+const requestsFor = (index: number) => github.world.requests.filter((it) => it.path === diffOf(index).path).length;
+
+/** The answers to the same question, each as its kind or as the landings' files. */
+async function answers(count: number): Promise<readonly string[]> {
+  const found: string[] = [];
+  while (found.length < count) {
+    const answer = await reader.pullRequests({ repository, base: github.first, head: commits[2]!, branch: "main" }, neverAborted);
+    const files = answer.kind === "pullRequests" ? landingsIn(answer).map((it) => pathsOf(it)?.join() ?? "?") : [answer.kind];
+    found.push(files.join(" "));
+  }
+  return found;
+}
+
+test("after three failures a diff is unreadable, and so are those before it", async () => {
+  github.world.fault({ kind: "serverError", status: 502, match: diffOf(1) });
+  expect(await answers(3)).toEqual(["unavailable", "unavailable", "? ? c"]);
+  expect([0, 1, 2].map(requestsFor)).toEqual([0, 3, 1]);
+});
+
+test("the failures of different diffs do not add up", async () => {
+  for (const index of [0, 1, 2]) github.world.fault({ kind: "serverError", status: 502, match: diffOf(index), times: 1 });
+  expect(await answers(4)).toEqual(["unavailable", "unavailable", "unavailable", "a b c"]);
+});
+
+test("a rate limit is waited out, however often it comes, and the question goes on where it stopped", async () => {
+  github.world.fault({ kind: "secondaryLimit", retryAfterSeconds: 60, match: diffOf(1), times: 4 });
+  expect(await answers(6)).toEqual([...Array<string>(4).fill("unavailable"), "a b c", "a b c"]);
+  expect([0, 1, 2].map(requestsFor)).toEqual([1, 5, 1]);
+});
+
+test("a refused diff does not hold back the landings", async () => {
+  const octokit = github.octokit();
+  octokit.hook.before("request", ({ url }) => {
+    if (url.endsWith("/commits/{ref}")) throw Object.assign(new Error("Forbidden"), { status: 403, response: { headers: {} } });
+  });
+  reader = readerWith(octokit);
+  expect(await answers(1)).toEqual(["? ? ?"]);
+});
+
+test("of over 300 commits, the older ones are not asked for, and are unreadable", async () => {
+  const shas = Array.from({ length: 302 }, (_, index) => String(index));
+  const asked: string[] = [];
+  const history = { diff: async (sha: string) => (asked.push(sha), []) };
+  const files = await new CommitDiffs().of(shas, "", { history, recall: forgetful, triesFor: () => 1 });
+  expect(asked.toReversed()).toEqual(shas.slice(2));
+  expect(files).toEqual([null, null, ...Array.from({ length: 300 }, () => [])]);
+});

@@ -1,0 +1,52 @@
+import { forgetOldest } from "../core/history/forget-oldest.ts";
+import { type Landing, changedFileOf } from "../core/history/landing.ts";
+import { limits } from "../core/limits.ts";
+import type { HostFailure, HostHistory, Recall } from "../ports/git-host.ts";
+
+/** Each costs a request. The older commits of a longer range count as unreadable. */
+const diffsMax = 300;
+/** A diff that keeps failing must not hold back the pull requests for ever. */
+const triesMax = 3;
+
+interface Source {
+  readonly history: Pick<HostHistory, "diff">;
+  readonly recall: Recall;
+  /** How often a diff may fail with this error before it counts as unreadable. */
+  readonly triesFor: (error: unknown) => number;
+}
+
+/** A rate limit and rejected credentials are waited out. A lasting 403 would end the whole question, so it gets no second try. */
+export function diffTriesFor(failure: HostFailure): number {
+  if (failure.kind === "limited" || (failure.kind === "refused" && failure.status === 401)) return Infinity;
+  return failure.kind === "refused" && failure.status === 403 ? 1 : triesMax;
+}
+
+/** Reads each commit's diff once, for all streams and all ranges. */
+export class CommitDiffs {
+  /** By question and commit. */
+  readonly #failures = new Map<string, number>();
+
+  /** `commits` are oldest first. null for each that cannot be read, and for those before one that keeps failing. */
+  async of(commits: readonly string[], question: string, { history, recall, triesFor }: Source): Promise<Landing["files"][]> {
+    const found = new Map<string, Landing["files"]>();
+    for (const sha of commits.slice(-diffsMax).reverse()) {
+      const key = `${question} ${sha}`;
+      try {
+        found.set(sha, await recall(`diff ${sha}`, async () => (await history.diff(sha))?.map(changedFileOf) ?? null));
+        this.#failures.delete(key);
+      } catch (error) {
+        const tries = triesFor(error);
+        if (tries === Infinity || this.#countFailure(key) < tries) throw error;
+        break;
+      }
+    }
+    return commits.map((it) => found.get(it) ?? null);
+  }
+
+  #countFailure(key: string): number {
+    const count = (this.#failures.get(key) ?? 0) + 1;
+    this.#failures.set(key, count);
+    forgetOldest(this.#failures, limits.inquiriesMax);
+    return count;
+  }
+}

@@ -1,0 +1,150 @@
+import type { UnknownOriginal } from "../core/history/copies.ts";
+import type { ChangedFile, Landing, Landings } from "../core/history/landing.ts";
+import type { CommitNode, CommitText, PullRequest } from "../core/history/relation.ts";
+import type { FoundCommit } from "../ports/git-host.ts";
+import type { CherryPicks, CommitHistory } from "./cherry-picks.ts";
+
+// Only this file knows the ways of merging: by a merge commit, a squash, a rebase or a fast-forward, in a stack, or as a copy.
+
+interface Wanted {
+  /** "" for the head alone. */
+  readonly base: string;
+  readonly head: string;
+  readonly branch: string;
+  /** null unless the originals of cherry-picked commits are wanted. */
+  readonly picks: CherryPicks | null;
+  /** The files of each commit, in the same order. null for one that cannot be read. */
+  readonly filesOf: (commits: readonly string[]) => Promise<readonly Landing["files"][]>;
+}
+
+interface Found extends Landings {
+  readonly commits: readonly CommitNode[];
+  readonly headText: CommitText | null;
+  readonly unknownOriginals: readonly UnknownOriginal[];
+}
+
+/** A landing before its files are read. Those are the sum of the diffs of `commits`. */
+interface Outline extends Pick<Landing, "commit" | "pullRequest" | "isPart"> {
+  /** The branch into which its pull request was merged. */
+  readonly target?: string | undefined;
+  readonly commits: readonly string[];
+  readonly carries: readonly Outline[];
+}
+
+/** The landings of base..head. */
+export async function landingsOf(history: CommitHistory, wanted: Wanted): Promise<Found> {
+  const { base, head, branch, picks, filesOf } = wanted;
+  const listed = base === "" ? [{ sha: head, parents: [] }] : await history.range(base, head);
+  const range = await history.describe(listed, branch);
+  const tip = range.find((it) => it.sha === head);
+  // The commits that a merge brought have the lines of `cherry-pick -x`.
+  const side = base === "" && picks !== null && tip !== undefined ? await picks.broughtBy(tip) : [];
+  const lines = new Lines([...range, ...side], { history, picks });
+  const line = lines.take(head);
+  const outlines = await lines.outline(line, null);
+  const shas = [...new Set(commitsOf(outlines))];
+  const files = new Map((await filesOf(shas)).map((it, index) => [shas[index], it]));
+  const withFiles = ({ target: _target, commits, carries, ...it }: Outline): Landing => {
+    const parts = commits.map((sha) => files.get(sha) ?? null);
+    const isKnown = parts.length > 0 && parts.every((part): part is readonly ChangedFile[] => part !== null);
+    return { ...it, files: isKnown ? parts.flat() : null, carries: carries.map(withFiles) };
+  };
+  return {
+    landings: outlines.map(withFiles),
+    root: line[0] === undefined ? head : (line[0].parents[0] ?? ""),
+    commits: listed.flatMap(({ sha, parents }) => (parents.length > 0 ? [{ sha, parents }] : [])),
+    headText: tip?.message ? { author: tip.author, firstLine: tip.message.split("\n", 1)[0] ?? "" } : null,
+    unknownOriginals: picks?.unknownOriginals ?? [],
+  };
+}
+
+function commitsOf(outlines: readonly Outline[]): readonly string[] {
+  return outlines.flatMap((it) => [...commitsOf(it.carries), ...it.commits]);
+}
+
+/** Cuts commits into lines of first parents: the branch itself, and the branches that were merged into it. */
+class Lines {
+  readonly #untaken: Map<string, FoundCommit>;
+  /** The pull requests that only moved a branch forwards. They end with the commit of another landing. */
+  readonly #promotions: ReadonlySet<number>;
+  readonly #sources: Pick<Wanted, "picks"> & { readonly history: CommitHistory };
+
+  constructor(commits: readonly FoundCommit[], sources: Pick<Wanted, "picks"> & { readonly history: CommitHistory }) {
+    this.#untaken = new Map(commits.map((it) => [it.sha, it]));
+    this.#promotions = new Set(commits.flatMap((it) => it.promotions ?? []).map((it) => it.pullRequest.number));
+    this.#sources = sources;
+  }
+
+  /** The line that ends at `sha`, oldest first, without the commits that an earlier line has. */
+  take(sha: string | undefined): readonly FoundCommit[] {
+    const line: FoundCommit[] = [];
+    for (let it = this.#untaken.get(sha ?? ""); it !== undefined; it = this.#untaken.get(it.parents[0] ?? "")) {
+      this.#untaken.delete(it.sha);
+      line.push(it);
+    }
+    return line.reverse();
+  }
+
+  /** `carrier` is the pull request whose branch the line is. Its own commits count as pushes there. */
+  async outline(line: readonly FoundCommit[], carrier: PullRequest | null): Promise<readonly Outline[]> {
+    const outlines: Outline[] = [];
+    for (const commit of line) {
+      const { sha, pullRequest: found, promotions = [] } = commit;
+      const pullRequest = found === null || found.number === carrier?.number || this.#promotions.has(found.number) ? null : found;
+      const carries = await this.#carriedBy(commit, pullRequest ?? carrier);
+      const own = { commit: sha, pullRequest, target: pullRequest ? commit.target : undefined, commits: [sha], carries };
+      const before = outlines.at(-1);
+      if (before !== undefined && isOneLanding(before, own)) outlines.splice(-1, 1, joined(before, own));
+      else outlines.push(own);
+      for (const promotion of promotions) {
+        // A promotion carries all that came since the last pull request into the same branch.
+        const promoted = outlines.splice(outlines.findLastIndex((it) => it.target === promotion.target) + 1);
+        outlines.push({
+          ...promotion,
+          commit: sha,
+          commits: promoted.flatMap((it) => it.commits),
+          carries: promoted.map((it) => (it.commit === sha ? asPart(it) : it)),
+        });
+      }
+    }
+    return outlines;
+  }
+
+  /** The branch of a plain pull request carries nothing, and its commits cost no request. */
+  async #carriedBy(commit: FoundCommit, carrier: PullRequest | null): Promise<readonly Outline[]> {
+    const { history, picks } = this.#sources;
+    const merged = await this.outline(this.take(commit.parents[1]), carrier);
+    // After a fast-forward, the commits of the branch are the line itself.
+    const ownCommits = commit.ownCommits?.every((it) => it.sha !== commit.sha) === true ? commit.ownCommits : [];
+    // A squash or a rebase leaves the commits of its branch behind. One commit alone can only be another squash, which names its number.
+    const mayBeStack = ownCommits.length > 1 || ownCommits.some((it) => /\([#!]\d+\)$/m.test(it.message));
+    const stack = mayBeStack ? new Lines(await history.describe(ownCommits, ""), this.#sources) : null;
+    const stacked = stack === null ? [] : await stack.outline(stack.take(commit.pullRequest?.headSha), carrier);
+    const branch = [...merged, ...stacked];
+    // A squash may repeat the lines of `cherry-pick -x` that its commits have, or leave them out.
+    const originals = (await picks?.originalsOf(commit)) ?? [];
+    const copies = originals.map(({ pullRequest, commits }) => ({ commit: commit.sha, pullRequest, commits, carries: [] }));
+    const isOwn = branch.every((it) => it.pullRequest === null);
+    return once([...(isOwn ? branch.flatMap((it) => it.carries) : branch.map(asPart)), ...copies]);
+  }
+}
+
+/** A rebase makes several commits of one pull request, and so do the cherry-picks of its commits. */
+function isOneLanding(before: Outline, next: Outline): boolean {
+  if (before.pullRequest !== null || next.pullRequest !== null) return before.pullRequest?.number === next.pullRequest?.number;
+  const copied = ({ carries }: Outline) => carries.find((it) => it.pullRequest?.isCopy === true)?.pullRequest?.number;
+  return copied(next) !== undefined && copied(next) === copied(before);
+}
+
+function asPart(outline: Outline): Outline {
+  return outline.pullRequest === null ? { ...outline, isPart: true } : outline;
+}
+
+function joined(before: Outline, next: Outline): Outline {
+  return { ...next, commits: [...before.commits, ...next.commits], carries: once([...before.carries, ...next.carries]) };
+}
+
+/** If a pull request is carried twice, the later one counts. */
+function once(outlines: readonly Outline[]): readonly Outline[] {
+  return [...new Map(outlines.map((it) => [it.pullRequest?.number ?? it.commit, it])).values()];
+}

@@ -1,0 +1,111 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { restoreLedger, storeLedger, storedLedger } from "../../src/core/delivery/storage/stored-ledger.ts";
+import { type Landing, changedFileOf } from "../../src/core/history/landing.ts";
+import { bounded, tracedEntriesMax, tracedMs } from "../../src/core/pull-requests/bounded.ts";
+import { type Ledger, emptyLedger, isGreen } from "../../src/core/pull-requests/ledger.ts";
+import { moved } from "../../src/core/pull-requests/move.ts";
+import { withParts } from "../../src/core/pull-requests/parts.ts";
+import { afterFailure, afterSuccess, whileUnderWay } from "../../src/core/pull-requests/words.ts";
+
+// Pull requests set the same few values again and again, and Fleet jumps between their commits. The truth is in the values.
+
+type Values = readonly number[];
+
+/** Commit 0 has only zeros. Commit n merges pull request n, which changes at least one value. */
+const histories = fc
+  .array(fc.uniqueArray(fc.tuple(fc.nat(2), fc.integer({ min: 1, max: 2 })), { minLength: 1, selector: ([key]) => key }), {
+    minLength: 1,
+    maxLength: 8,
+  })
+  .map((edits) => {
+    const history: Values[] = [[0, 0, 0]];
+    for (const edit of edits) history.push(history.at(-1)!.map((value, key) => (value + (new Map(edit).get(key) ?? 0)) % 3));
+    return history;
+  });
+
+function landingOf(history: readonly Values[], number: number): Landing {
+  const [before, after] = [history[number - 1]!, history[number]!];
+  const patch = after.flatMap((value, key) =>
+    value === before[key] ? [] : [`-key${key}: ${before[key]}`, `+key${key}: ${value}`],
+  );
+  const pullRequest = { number, mergeCommit: `${number}`, headSha: "", title: "", url: "" };
+  const files = [changedFileOf({ path: "values.yaml", oldPath: "values.yaml", patch: patch.join("\n") })];
+  return { commit: `${number}`, pullRequest, files, carries: [] };
+}
+
+/** Takes the ledger to a commit and its outcome, and through the store. */
+function played(ledger: Ledger, history: readonly Values[], { at, isReady, ms }: { at: number; isReady: boolean; ms: number }) {
+  const range = (base: number, head: number) =>
+    history.flatMap((_, it) => (it > base && it <= head ? [landingOf(history, it)] : []));
+  const [from, to] = [Number(ledger.commit), { commit: `${at}`, ms, ready: 1, total: 1 }];
+  const reading = { place: () => "inside" as const, sign: "#" };
+  const arrived =
+    from === at ? ledger : moved(ledger, { to, gained: range(from, at), lost: range(at, from), isExact: true }, reading);
+  const kept = bounded(arrived, { now: ms, told: ledger.version, keepsTold: true });
+  const placed = withParts(whileUnderWay(kept, to), { commit: to.commit, change: "some", mayHaveComeEarlier: false });
+  const trouble = {
+    standingSinceMs: undefined,
+    causeCommit: undefined,
+    hasOpenChange: false,
+    isOfCommitAlone: false,
+    failedNames: [],
+  };
+  const judged = isReady
+    ? afterSuccess(placed, { ...to, departureFrom: (commit) => ({ from: commit, how: "rollback" }) }, "#")
+    : afterFailure(placed, { ...to, ...trouble }, "#");
+  const restored = restoreLedger(storedLedger.parse(JSON.parse(JSON.stringify(storeLedger(judged)))));
+  expect(restored).toEqual({ ...judged, entries: judged.entries.map((it) => ({ ...it, pullRequest: undefined })) });
+  return restored;
+}
+
+const start: Ledger = { ...emptyLedger, commit: "0", runs: "0" };
+
+test("after each success, every word agrees with the values that run", () => {
+  const walks = fc.array(fc.record({ place: fc.nat(), isReady: fc.boolean() }), { minLength: 1, maxLength: 8 });
+  const seen = new Set<string>();
+  const property = fc.property(histories, walks, (history, walk) => {
+    let ledger = start;
+    for (const [ms, { place, isReady }] of walk.entries()) {
+      const [at, before] = [place % history.length, ledger];
+      ledger = played(ledger, history, { at, isReady, ms });
+      if (!isReady) continue;
+      for (let number = 1; number < history.length; number += 1) {
+        const [was, is] = [before, ledger].map((it) => it.entries.find((entry) => entry.number === number)?.state);
+        const keys = [0, 1, 2].filter((key) => history[number]![key] !== history[number - 1]![key]);
+        const isLike = (commit: number) => keys.every((key) => history[at]![key] === history[commit]![key]);
+        seen.add(`${is?.word}`);
+        // A change whose values an older commit has too can be there without its own commit.
+        const hasTwin = history.slice(0, number).some((values) => keys.every((key) => values[key] === history[number]![key]));
+        if (hasTwin && is !== undefined && walk.some((it) => it.place % history.length < number)) continue;
+        if (number > at) expect(is?.word ?? "rolledBack").toBe("rolledBack");
+        else if (isLike(number)) expect(is?.word).toBe("deployed");
+        else if (isLike(number - 1)) expect(is?.word).toBe("reverted");
+        else if (was?.word === "failed" || was?.word === "reverted")
+          expect(is?.word !== "deployed" && !(was.hasFailed && isGreen(is!))).toBe(true);
+        else if (was?.word !== "deployed") expect(["changed", "reverted", "unconfirmed"]).toContain(is?.word);
+      }
+    }
+  });
+  fc.assert(property, { numRuns: 1_500 });
+  expect([...seen].sort()).toEqual(["changed", "deployed", "reverted", "rolledBack", "unconfirmed", "undefined"]);
+});
+
+test("an undoing is noticed for 30 landings and for seven days, and a ledger stays small", () => {
+  const wordAfter = (later: number, pauseMs: number) => {
+    const history = [[0, 0], ...Array.from({ length: later + 1 }, (_, index) => [1, index]), [0, later]];
+    const last = history.length - 1;
+    const play = (it: Ledger, _: Values, at: number) =>
+      played(it, history, { at, isReady: true, ms: at >= last - 1 ? pauseMs : 0 });
+    const ledger = history.reduce(play, start);
+    expect(JSON.stringify(storeLedger(ledger)).length).toBeLessThan(9_000);
+    return ledger.entries.find((it) => it.number === 1)?.state.word;
+  };
+  const words = [
+    wordAfter(tracedEntriesMax - 1, 0),
+    wordAfter(tracedEntriesMax, 0),
+    wordAfter(2, tracedMs + 1),
+    wordAfter(150, 0),
+  ];
+  expect(words).toEqual(["reverted", "deployed", "deployed", undefined]);
+});

@@ -1,0 +1,48 @@
+import type { Merged, Row } from "./record.ts";
+
+/** The words of a row's cell "State". More can follow them, such as "(in one rollout with #6)". */
+const openings = {
+  withLaterChanges: "✅ Deployed, with later changes",
+  deployed: "✅ Deployed",
+  unchanged: "➖ No changes",
+  replaced: "↪️ Replaced by ",
+  reverted: "↩️ Reverted",
+  rolledBack: "↩️ Rolled back",
+  rewritten: "⚠️ History was rewritten",
+  unconfirmed: "⚠️ Not confirmed",
+  heldUp: "⚠️ Held up",
+  failed: "❌ Failed",
+  inProgress: "⏳",
+} as const;
+
+export type Word = keyof typeof openings | "other";
+
+/** The words that tell an author that all is well. */
+export const green: readonly Word[] = ["deployed", "withLaterChanges", "unchanged"];
+
+export function wordOf({ words }: Row): Word {
+  if (/^⚠️.*failing since/i.test(words)) return "heldUp";
+  // Fleet has left it for a release that is no older, so the manual does not call that a rollback.
+  if (words.startsWith("⚠️ No longer deployed: Fleet switched")) return "rolledBack";
+  return (Object.keys(openings) as (keyof typeof openings)[]).find((it) => words.startsWith(openings[it])) ?? "other";
+}
+
+export function says(rows: readonly Row[], ...words: readonly Word[]): boolean {
+  return rows.some((it) => words.includes(wordOf(it)));
+}
+
+export function isAfter(rows: readonly Row[]): boolean {
+  return rows.some(({ words }) => words.startsWith("✅ Deployed, after "));
+}
+
+/** The merges that a row names after "by" or "after", by number or commit. null if it names none. */
+export function namedIn({ words }: Row, merged: readonly Merged[]): readonly Merged[] | null {
+  const [, number, sha] =
+    /^\S+ (?:Reverted by|Replaced by|Held up by|Deployed, after) (?:[#!](\d+)|([\da-f]{7,}))/.exec(words) ?? [];
+  if (number !== undefined) return merged.filter((it) => it.number === Number(number));
+  return sha === undefined ? null : merged.filter((it) => it.commits.some((commit) => commit.startsWith(sha)));
+}
+
+export function shown(rows: readonly Row[]): string {
+  return `its row says ${rows.map((it) => `"${it.words}"`).join(" and ")}`;
+}

@@ -1,0 +1,74 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { followLedger } from "../../src/core/delivery/deciding/change/follow-ledger.ts";
+import { hasNews } from "../../src/core/delivery/deciding/change/pull-request-news.ts";
+import { restoreStream, storeStream } from "../../src/core/delivery/storage/stored-stream.ts";
+import { observe, seenCommitsMax } from "../../src/core/delivery/stream/journal.ts";
+import { concernedBy } from "../../src/core/message/pull-request-view.ts";
+import type { Rollout } from "../../src/core/rollout/rollout.ts";
+import { listing } from "../samples/landings.ts";
+import { sampleRollout, sampleRule } from "../samples/rollout.ts";
+
+// 18933d9d has no ledger. These tests take the streams that it stored to their first outcome after the upgrade.
+
+const texts = readFileSync(join(import.meta.dirname, "stored/0.1.0-18933d9.jsonl"), "utf8")
+  .trimEnd()
+  .split("\n");
+const stored = texts.map((text) => ({ before: JSON.parse(text), stream: restoreStream(text)! }));
+const comments = stored.filter(({ stream }) => stream.destinationType === "pullRequestComment" && stream.identity.subject === "");
+
+/** Shows the stream the commit that it has told last, in `phase`. Each range has the pull request 999. */
+function firstOutcome({ stream }: (typeof stored)[number], phase: Rollout["phase"]) {
+  const [rule, now] = [sampleRule("pullRequestComment"), stream.lastSentMs + 1];
+  const rollout = sampleRollout(stream.acknowledged!.commit, phase);
+  const journal = observe(stream.journal, rollout, { seenCommitsMax, now });
+  const pullRequests = (_: string, head: string) => [{ number: 999, mergeCommit: head, headSha: "", title: "", url: "" }];
+  const knowledge = { relation: () => "ahead" as const, ...listing(pullRequests) };
+  const { ledger } = followLedger({ stream, rule, rollout, journal, knowledge, now });
+  const word = ledger.entries.find((it) => it.number === 999)?.state.word;
+  return { word, isNews: hasNews({ rule, rollout, ledger, received: stream }) };
+}
+
+const told = (event: string) =>
+  comments.filter(({ stream }) => stream.acknowledged?.event === event && stream.journal.turns.at(-1)?.shows === "ended");
+
+test("a success that was told is no news", () => {
+  expect(told("GitRepoReady").length).toBeGreaterThan(0);
+  for (const it of told("GitRepoReady")) expect(firstOutcome(it, "ready").isNews).toBe(false);
+});
+
+test("a failure that was told is no news, but its end during the upgrade is", () => {
+  const failed = told("GitRepoFailed").filter(({ stream }) => stream.ledger.commit !== stream.acknowledged?.commit);
+  expect(failed.length).toBeGreaterThan(0);
+  for (const it of failed) {
+    expect(firstOutcome(it, "failed")).toEqual({ word: "failed", isNews: false });
+    expect(firstOutcome(it, "ready")).toEqual({ word: "deployed", isNews: true });
+  }
+});
+
+test("the pull requests that were told keep a row, which is green only if they came with the last success", () => {
+  const touched = comments.filter(({ before }) => before.touched?.length > 0 && before.queue.length === 0);
+  expect(touched.length).toBeGreaterThan(0);
+  for (const { before, stream } of touched) {
+    const wordOf = (number: number) => (before.deployedRow?.owners?.includes(number) ? "deployed" : "unconfirmed");
+    const { entries } = restoreStream(storeStream(stream))!.ledger;
+    expect(entries.map((it) => [it.number, it.state.word, it.version])).toEqual(
+      before.touched.map((it: number) => [it, wordOf(it), 0]),
+    );
+  }
+});
+
+test("the ledger begins before the changes that a cluster has missed", () => {
+  const missed = stored.filter(({ before }) => before.missed?.[0]?.after && before.queue.length === 0);
+  expect(missed.length).toBeGreaterThan(0);
+  for (const { before, stream } of missed) expect(stream.ledger.commit).toBe(before.missed[0].after);
+});
+
+test("a waiting message still tells the pull requests that it reverts", () => {
+  const { before } = stored.find((it) => it.before.queue.length > 0)!;
+  const pullRequest = { number: 999, mergeCommit: "b", headSha: "", title: "", url: "" };
+  const queue = [{ ...before.queue[0], reverts: [{ commit: "b", by: "c", byName: "#2", pullRequest }] }];
+  const [message] = restoreStream(JSON.stringify({ ...before, queue }))!.queue;
+  expect(concernedBy(message!).at(-1)).toMatchObject({ number: 999, state: { word: "reverted", by: ["#2"] } });
+});
