@@ -1,5 +1,15 @@
-import { type Departure, type Entry, type EntryState, type Ledger, type Moment, type Word } from "./ledger.ts";
-import { hasLeft, isGreen, isOpen, nameOf, withEntries } from "./ledger.ts";
+import {
+  type Departure,
+  type Entry,
+  type EntryState,
+  type Ledger,
+  type Moment,
+  hasLeft,
+  isGreen,
+  isOpen,
+  nameOf,
+  withEntries,
+} from "./ledger.ts";
 
 /** A change that becomes unhealthy within this time after its success turns red. A later failure is blamed on the cluster. */
 export const unhealthyAfterSuccessMs = 3_600_000;
@@ -88,6 +98,14 @@ export function afterFailure(before: Ledger, trouble: Trouble, sign: string): Le
   });
 }
 
+/** A rollout failed while the git host could not be asked, and Fleet has gone on. Nobody is told, but green needs evidence now. */
+export function afterUnseenFailure(ledger: Ledger): Ledger {
+  return withEntries(ledger, (it) => {
+    const isSuspect = it.state.word === "open" && it.part === "own" && it.state.hasFailed !== true;
+    return isSuspect ? { ...it, state: { ...it.state, hasFailed: true } } : it;
+  });
+}
+
 /** The states that entries got with this commit are no news: the receiver has them, or else did not ask for them. */
 export function withoutNews(ledger: Ledger, { commit, isLeftOut }: Pick<Entry, "commit" | "isLeftOut">): Ledger {
   return withEntries(ledger, (it) => {
@@ -114,10 +132,7 @@ function suspicion({ entries, lastChange }: Ledger, trouble: Trouble): (entry: E
   };
 }
 
-const runningWords = { whole: "deployed", part: "changed", unknown: "unconfirmed", undone: "reverted" } satisfies Record<
-  string,
-  Word
->;
+const runningWords = { whole: "deployed", part: "changed", unknown: "unconfirmed", undone: "reverted" } as const;
 
 /** `arriving` are the entries whose change runs for the first time, or again after a failure. */
 function onceRunning(entry: Entry, { arriving, sign }: { arriving: readonly Entry[]; sign: string }): Said {

@@ -4,10 +4,10 @@ import { isOfSameRef, withReturns } from "../../../history/visits.ts";
 import type { Rule } from "../../../notification/rule.ts";
 import { bounded } from "../../../pull-requests/bounded.ts";
 import { placing } from "../../../pull-requests/folders.ts";
-import { type Departure, type Entry, type Ledger, type Moment, hasLeft } from "../../../pull-requests/ledger.ts";
+import { type Departure, type Entry, type Ledger, type Moment } from "../../../pull-requests/ledger.ts";
 import { type Move, moved } from "../../../pull-requests/move.ts";
 import { withParts } from "../../../pull-requests/parts.ts";
-import { afterFailure, afterSuccess, whileUnderWay, withoutNews } from "../../../pull-requests/words.ts";
+import { afterFailure, afterSuccess, afterUnseenFailure, whileUnderWay, withoutNews } from "../../../pull-requests/words.ts";
 import type { Rollout } from "../../../rollout/rollout.ts";
 import { type Journal, type SeenCommit, hasRun, isDealtWith } from "../../stream/journal.ts";
 import { receivedBy } from "../../stream/received.ts";
@@ -96,7 +96,7 @@ function judgedAt(turn: SeenCommit, arrived: Ledger, following: Following): Ledg
   const ledger = withShownChange(whileUnderWay(arrived, moment), { turn, rule, isFinal });
   const sign = signOf(rule);
   if (!isCurrent) {
-    if (turn.outcome !== "ran") return ledger;
+    if (turn.outcome !== "ran") return turn.outcome === "failed" && turn.change === "some" ? afterUnseenFailure(ledger) : ledger;
     const unheard = { ...moment, ready: moment.total - (moment.offline?.count ?? 0), departureFrom: () => undefined };
     const ran = ledger.runs === commit ? ledger : afterSuccess(ledger, unheard, sign);
     // Until a commit is replaced, `when` may still let its success through.
@@ -143,7 +143,7 @@ function withShownChange(ledger: Ledger, { turn, rule, isFinal }: { turn: SeenCo
 function departuresTo(commit: string, { entries }: Ledger, { journal, knowledge }: Following): Map<string, Departure> | null {
   const order = withReturns((base, head) => knowledge.relation(base, head), journal.visits);
   const departures = new Map<string, Departure>();
-  for (const { leftWith: from, state } of entries.filter(hasLeft)) {
+  for (const { leftWith: from, state } of entries) {
     if (from === undefined || state.word === "rolledBack") continue;
     const relation = order(from, commit);
     if (relation === "unknownYet") return null;
