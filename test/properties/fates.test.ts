@@ -2,8 +2,10 @@ import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { sampleRollout } from "../samples/rollout.ts";
 import { fatesToReport } from "../../src/core/delivery/deciding/fates.ts";
+import { withTip } from "../../src/core/delivery/deciding/tip.ts";
 import { type SeenCommit, emptyJournal, observe, shown } from "../../src/core/delivery/stream/journal.ts";
 import { KnownCommits } from "../../src/core/history/known-commits.ts";
+import { visitsAfter } from "../../src/core/history/visits.ts";
 import type { CommitNode } from "../../src/core/history/relation.ts";
 import { type GitGraph, GitGraphs } from "./git-graph.ts";
 import { randomHistories } from "./random-history.ts";
@@ -68,4 +70,38 @@ describe("once a commit runs, the statuses of the other commits are correct, on 
     const found = new Set(samples.flatMap(([history, walk]) => [...shownAtLast(history, walk).values()].map((it) => it.shows)));
     expect([...found]).toEqual(expect.arrayContaining(["ended", "deployed", "rolledBack", "switched"]));
   });
+});
+
+test("the journal's tip changes no fate, whatever steps Fleet takes and whichever messages arrive", () => {
+  const longWalks = fc.array(walks, { minLength: 3, maxLength: 5 }).map((it) => it.flat());
+  let savedCount = 0;
+  const property = fc.property(randomHistories, longWalks, (history, walk) => {
+    const commits = new KnownCommits();
+    commits.add(history);
+    let askedCount = 0;
+    const relation = (base: string, head: string) => (askedCount++, commits.relation({ base, head }) ?? "unknownYet");
+    let journal = emptyJournal;
+    for (const { place, phase, isTold } of walk) {
+      const [commit, isReady] = [at(history, place), phase === "ready"];
+      const key = { gitRepoUid: "u", commit, generation: 1, forceSyncGeneration: 0 };
+      const visits = visitsAfter(journal.visits ?? [], {
+        commit,
+        ref: null,
+        isNew: journal.turns.at(-1)?.commit !== commit,
+        isReady,
+      });
+      journal = { ...observe(journal, sampleRollout(commit, phase, { key }), { seenCommitsMax: 6, now: 1 }), visits };
+      const withoutTip = { ...journal, turns: journal.turns.map((it) => ({ ...it, isTip: undefined })) };
+      askedCount = 0;
+      const fates = fatesToReport(withoutTip, { isReady }, { relation });
+      const fullCount = askedCount;
+      expect(fatesToReport(journal, { isReady }, { relation })).toEqual(fates);
+      if (askedCount < 2 * fullCount) savedCount += 1;
+      const words = new Map<string, SeenCommit["shows"]>(fates.map((it) => [it.commit, it.fate]));
+      if (isTold) journal = shown(journal, words.set(commit, phase === "deploying" ? "pending" : "ended"));
+      journal = withTip(journal, { relation });
+    }
+  });
+  fc.assert(property, { numRuns: 1_000 });
+  expect(savedCount).toBeGreaterThan(0);
 });

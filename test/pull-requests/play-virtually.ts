@@ -39,7 +39,7 @@ export async function playVirtually(story: Story, seed: number, startHost: Start
 }
 
 /** Most of a story's time goes into starting git, and the range between two commits never changes. */
-function rememberRanges(git: GitRepository): void {
+export function rememberRanges(git: GitRepository): void {
   const range = git.range.bind(git);
   const known = new Map<string, ReturnType<typeof range>>();
   git.range = (base, head) => {

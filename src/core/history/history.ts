@@ -105,6 +105,10 @@ export class History {
     return this.#revision;
   }
 
+  visitedCount(repository: Repository): number {
+    return this.#commitsOf(repository).visitedCount;
+  }
+
   /** The relation of `head` to `base`. Without a repository there is no host to ask, so only equality is known. */
   relation({ repository, base, head }: Pair, now: number): RelationOrUnknown {
     if (base === head) return "same";
@@ -192,7 +196,7 @@ export class History {
 
   /** Returns the due questions, oldest first, as many as each owner has room for. Each is in flight until `answer`. */
   takeDue(now: number): Inquiry[] {
-    return this.#open.takeDue(now);
+    return this.#open.takeDue(now, (it) => it.kind === "relation" && this.#commitsOf(it.repository).relation(it) !== null);
   }
 
   /** The time when the next question is due; Infinity if none is due before an answer comes. */

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { KnownCommits, knownCommitsMax } from "./known-commits.ts";
-import type { CommitNode } from "./relation.ts";
+import type { CommitNode, Relation } from "./relation.ts";
 
 /** Random DAGs: each commit has up to three parents among the earlier ones; none makes it a root (merges, criss-cross, octopus). */
 const graphs = fc.array(fc.array(fc.nat(1_000), { maxLength: 3 }), { minLength: 2, maxLength: 14 }).map((rows) =>
@@ -24,7 +24,7 @@ function ancestors(graph: readonly CommitNode[], sha: string): Set<string> {
   return found;
 }
 
-function twin(graph: readonly CommitNode[], { base, head }: { base: string; head: string }): string {
+function twin(graph: readonly CommitNode[], { base, head }: { base: string; head: string }): Relation {
   if (base === head) return "same";
   if (ancestors(graph, head).has(base)) return "ahead";
   return ancestors(graph, base).has(head) ? "behind" : "diverged";
@@ -57,6 +57,38 @@ describe("KnownCommits", () => {
       }),
       { numRuns: 200 },
     );
+  });
+
+  test("what follows from the host's answers and from parents, in any order, is true", () => {
+    const facts = fc.array(fc.tuple(fc.nat(), fc.nat(), fc.boolean()), { maxLength: 20 });
+    fc.assert(
+      fc.property(graphs, facts, (graph, learnt) => {
+        const commits = new KnownCommits();
+        for (const [one, other, isAnswer] of learnt) {
+          const [node, { sha: head }] = [graph[one % graph.length]!, graph[other % graph.length]!];
+          const pair = { base: node.sha, head };
+          if (isAnswer) commits.addRelation(pair, twin(graph, pair));
+          else commits.add([node]);
+          for (const { sha: base } of graph)
+            expect([null, twin(graph, { base, head })]).toContain(commits.relation({ base, head }));
+        }
+      }),
+      { numRuns: 200 },
+    );
+  });
+
+  test("a new commit costs the same after 1,000 others, and needs no answer about one that was left behind", () => {
+    const commits = new KnownCommits();
+    commits.add([{ sha: "left", parents: ["root"] }]);
+    commits.addRelation({ base: "left", head: "c0" }, "diverged");
+    const costs = Array.from({ length: 1_000 }, (_, index) => {
+      const [head, before] = [`c${index + 1}`, commits.visitedCount];
+      expect(commits.relation({ base: `c${index}`, head })).toBeNull();
+      commits.add([{ sha: head, parents: [`c${index}`] }]);
+      expect(["c0", "left"].map((base) => commits.relation({ base, head }))).toEqual(["ahead", "diverged"]);
+      return commits.visitedCount - before;
+    });
+    expect(costs.at(-1)).toBe(costs[10]);
   });
 
   test("a relation from GitHub is known in both directions", () => {

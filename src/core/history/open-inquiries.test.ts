@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { limits } from "../limits.ts";
 import type { Inquiry } from "./inquiry.ts";
 import { OpenInquiries } from "./open-inquiries.ts";
@@ -51,4 +51,33 @@ test("an owner's routine questions go one at a time, and take no place from its 
   expect(inquiries.takeDue(0)).toEqual(awaited);
   inquiries.close(inquiries.settle(routine[0]!)!);
   expect(inquiries.takeDue(0)).toEqual([routine[1]]);
+});
+
+describe("a comparison with the newest commit of an open range", () => {
+  const pair = { repository: { host: "github.com", owner: "acme", name: "shop" }, base: "a", head: "b" };
+  const range: Inquiry = { kind: "pullRequests", ...pair, branch: "main" };
+  const comparison: Inquiry = { kind: "relation", ...pair };
+  const begun = () => {
+    const inquiries = new OpenInquiries();
+    for (const it of [range, comparison]) inquiries.want(it, 0);
+    expect(inquiries.takeDue(0)).toEqual([range]);
+    return inquiries;
+  };
+
+  test("is not asked if the range settles it", () => {
+    const inquiries = begun();
+    inquiries.close(inquiries.settle(range)!);
+    expect([inquiries.takeDue(1, () => true), inquiries.takeDue(60_000)]).toEqual([[], []]);
+  });
+
+  test("is asked as soon as the range has failed", () => {
+    const inquiries = begun();
+    inquiries.pause(Object.assign(inquiries.settle(range)!, { notBeforeMs: 60_000 }));
+    expect(inquiries.takeDue(1)).toEqual([comparison]);
+  });
+
+  test("waits 5 s at most", () => {
+    const inquiries = begun();
+    expect([inquiries.takeDue(4_999), inquiries.takeDue(5_000)]).toEqual([[], [comparison]]);
+  });
 });

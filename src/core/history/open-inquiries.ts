@@ -1,6 +1,9 @@
 import { limits } from "../limits.ts";
 import { type Inquiry, type OpenInquiry, inquiryKey, isForgotten, isRoutine } from "./inquiry.ts";
-import { ownerKey } from "./parse-repository.ts";
+import { ownerKey, repositoryKey } from "./parse-repository.ts";
+
+/** A comparison waits this long for a range to the same commit. A long range must not hold back a pending status. */
+const rangeAwaitedMs = 5_000;
 
 interface OwnerQueue {
   /** Questions that wait only for room, oldest first. */
@@ -18,6 +21,8 @@ export class OpenInquiries {
   /** Only owners with a question that waits or is in flight. */
   readonly #queues = new Map<string, OwnerQueue>();
   readonly #paused = new Set<OpenInquiry>();
+  /** By the newest commit of a range that has had no answer: the comparisons that its parents will probably settle. */
+  readonly #behindRange = new Map<string, OpenInquiry[]>();
   /** No pause ends before this time. */
   #resumeAtMs = Infinity;
 
@@ -28,7 +33,7 @@ export class OpenInquiries {
     if (open === undefined) {
       open = { inquiry, notBeforeMs: now, wantedMs: now, calledMs: 0, failures: 0, unknownSinceMs: Infinity, hopeless: false };
       this.#byKey.set(key, open);
-      this.#queueOf(inquiry).waiting.add(open);
+      this.#enqueue(open);
       this.#forgetOldest();
     }
     open.wantedMs = now;
@@ -36,7 +41,7 @@ export class OpenInquiries {
   }
 
   /** Returns the due questions, as many as each owner has room for. Each is in flight until `settle`. */
-  takeDue(now: number): Inquiry[] {
+  takeDue(now: number, isAnswered: (inquiry: Inquiry) => boolean = () => false): Inquiry[] {
     if (this.#resumeAtMs <= now) this.#resume(now);
     const due: Inquiry[] = [];
     for (const [owner, queue] of this.#queues) {
@@ -44,7 +49,7 @@ export class OpenInquiries {
         if (!hasRoom(queue)) break;
         queue.waiting.delete(open);
         if (open.notBeforeMs > now) this.pause(open);
-        else if (isForgotten(open, now)) this.close(open);
+        else if (isForgotten(open, now) || isAnswered(open.inquiry)) this.close(open);
         else {
           queue.inFlight += 1;
           due.push(open.inquiry);
@@ -66,6 +71,7 @@ export class OpenInquiries {
   /** Ends a question's flight; `pause` or `close` must follow. undefined if the question was forgotten meanwhile. */
   settle(inquiry: Inquiry): OpenInquiry | undefined {
     this.#queueOf(inquiry).inFlight -= 1;
+    this.#release(inquiry);
     return this.#byKey.get(inquiryKey(inquiry));
   }
 
@@ -79,11 +85,35 @@ export class OpenInquiries {
     this.#byKey.delete(inquiryKey(open.inquiry));
     this.#queueOf(open.inquiry).waiting.delete(open);
     this.#paused.delete(open);
+    this.#release(open.inquiry);
   }
 
   retryFailed(now: number): void {
     for (const open of this.#paused) if (open.hopeless || open.failures > 0) open.notBeforeMs = now;
     this.#resume(now);
+  }
+
+  #enqueue(open: OpenInquiry): void {
+    const { inquiry } = open;
+    if (inquiry.kind === "pullRequests" && inquiry.base !== "" && !this.#behindRange.has(headKey(inquiry)))
+      this.#behindRange.set(headKey(inquiry), []);
+    const held = inquiry.kind === "relation" ? this.#behindRange.get(headKey(inquiry)) : undefined;
+    if (held === undefined) return void this.#queueOf(inquiry).waiting.add(open);
+    held.push(open);
+    open.notBeforeMs += rangeAwaitedMs;
+    this.pause(open);
+  }
+
+  /** Any answer about a range ends the wait of its comparisons. One that was asked meanwhile keeps its own pause. */
+  #release(inquiry: Inquiry): void {
+    if (inquiry.kind !== "pullRequests") return;
+    for (const open of this.#behindRange.get(headKey(inquiry)) ?? []) {
+      const isUnasked = open.failures === 0 && open.unknownSinceMs === Infinity && !open.hopeless;
+      if (!isUnasked || !this.#paused.delete(open)) continue;
+      open.notBeforeMs -= rangeAwaitedMs;
+      this.#queueOf(open.inquiry).waiting.add(open);
+    }
+    this.#behindRange.delete(headKey(inquiry));
   }
 
   #resume(now: number): void {
@@ -111,6 +141,10 @@ export class OpenInquiries {
     this.#queues.set(owner, queue);
     return queue;
   }
+}
+
+function headKey({ repository, head }: Extract<Inquiry, { head: string }>): string {
+  return `${repositoryKey(repository)} ${head}`;
 }
 
 function hasRoom({ inFlight, inFlightMax }: OwnerQueue): boolean {

@@ -53,8 +53,8 @@ test("a project with merge requests switched off has none", async () => {
 test("a long range costs one request for each landing, and none for the commits of its branch", async () => {
   for (let count = 0; count < 3; count += 1) await merged("merge", 4);
   expect(landingsIn(await since(first)).map((it) => it.pullRequest?.number)).toEqual([1, 2, 3]);
-  // The project, the relation, the commits and the merge requests, and three diffs.
-  expect(server.project.requests).toHaveLength(7);
+  // The project, the commits and the merge requests, and three diffs.
+  expect(server.project.requests).toHaveLength(6);
 });
 
 test("a question that needs more requests than the rate limit allows goes on where it stopped", async () => {

@@ -56,9 +56,19 @@ function gitLabCommits(project: Project): Commits {
   const { api, root, id } = project;
   return {
     async *list(base, head) {
-      // A range with an unknown commit must fail, and not pass for an empty one.
-      await relation(project, base, head);
-      yield* api.list(`${root}/repository/commits`, answers.commits, { ref_name: `${base}..${head}`, order: "topo" });
+      const range = { ref_name: `${base}..${head}`, order: "topo" };
+      let isEmpty = true;
+      try {
+        for await (const commit of api.list(`${root}/repository/commits`, answers.commits, range)) {
+          isEmpty = false;
+          yield commit;
+        }
+      } catch (error) {
+        if (isAnswer(error, 500)) await relation(project, base, head);
+        throw error;
+      }
+      // A range with an unknown commit must fail as such, and not pass for an empty one or for an outage.
+      if (isEmpty) await relation(project, base, head);
     },
     get: (sha) => api.get(root + path`/repository/commits/${sha}`, answers.commit, { stats: "false" }),
     async *ownCommits(number) {

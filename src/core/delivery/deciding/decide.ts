@@ -9,7 +9,7 @@ import { isMutedFor, type Rule } from "../../notification/rule.ts";
 import type { Rollout } from "../../rollout/rollout.ts";
 import { isSkipped } from "./change/commit-change.ts";
 import type { Followed } from "./change/follow-ledger.ts";
-import { isNaming, withEvidence } from "./change/pull-request-news.ts";
+import { isNaming, namesPullRequests, withEvidence } from "./change/pull-request-news.ts";
 import { bareMessage, withPullRequests } from "./draft.ts";
 import { fatesToReport } from "./fates.ts";
 import type { Knowledge } from "./knowledge.ts";
@@ -77,6 +77,7 @@ export function decide(
   now: number,
 ): Decision {
   const { commit } = rollout.key;
+  if (!isBehind) askForRange({ stream, rule, rollout, ledger }, knowledge);
   const received = withRunningUnreported(receivedBy(stream, rule), { commit, attempt: stream.journal.attempt }, knowledge);
   const positions = possiblePositions(received);
   const { marksCommits, keepsRollouts } = traitsOf(rule.config.type);
@@ -120,6 +121,13 @@ export function decide(
   // A success of another commit needs the ledger too.
   const awaitsLedger = isBehind && (isNaming(draft) || fates.some(({ fate }) => fate === "deployed" || fate === "ran"));
   return decideDraft(draft, { knowledge, historyDeadlineMs, awaitsLedger }, now);
+}
+
+/** A ledger may ask for a new commit's range only with its outcome. If it is asked now, its parents save the comparisons. */
+function askForRange({ stream, rule, rollout, ledger }: Pass & Pick<Followed, "ledger">, knowledge: Knowledge): void {
+  const { commit } = rollout.key;
+  const isPutOff = namesPullRequests(rule) && knowledge.preview === undefined && ledger.commit !== "" && ledger.commit !== commit;
+  if (isPutOff && stream.journal.turns.at(-1)?.commit !== commit) knowledge.landings(ledger.commit, commit);
 }
 
 /** Every state of a newly created GitRepo is news: its rollout may have started between two passes. */

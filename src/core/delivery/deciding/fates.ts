@@ -3,6 +3,7 @@ import { isOfSameRef, withReturns } from "../../history/visits.ts";
 import { limits } from "../../limits.ts";
 import type { Fate } from "../../message/message.ts";
 import type { Knowledge } from "./knowledge.ts";
+import { unsettledTurns } from "./tip.ts";
 import { type Journal, type SeenCommit, hasRun, isOpen, isWithoutSuccess, showsSuccess } from "../stream/journal.ts";
 
 interface Found {
@@ -27,7 +28,7 @@ export function fatesToReport(
   if (revision !== undefined && known?.isReady === isReady && known.revision === revision) return known.fates;
   const others = journal.turns.slice(0, -1);
   const crowded = new Set(others.filter(isOpen).slice(0, -limits.replacedMax));
-  const fates = others.flatMap((turn): readonly Fate[] => {
+  const fates = unsettledTurns(journal, relation).flatMap((turn): readonly Fate[] => {
     if (turn.shows === "" && (!hasRun(turn) || (turn.isLeftOut === true && turn.change === "none"))) return [];
     const dueFate = fateOf(turn, journal, relation);
     // A further attempt at the running commit can wait for days. A pending commit then says what it waits for.

@@ -30,6 +30,7 @@ export const storedJournal = z.object({
       mayHaveComeEarlier: z.literal(true).optional(),
       isRecovery: z.literal(true).optional(),
       isLeftOut: z.literal(true).optional(),
+      isTip: z.literal(true).optional(),
     } satisfies Record<keyof SeenCommit, z.ZodType>),
   ),
   runs: z.string(),

@@ -37,6 +37,8 @@ export interface SeenCommit {
   readonly isRecovery?: true | undefined;
   /** Set if the rule did not ask for the commit's outcome. The stream goes on as if it had been sent. */
   readonly isLeftOut?: true | undefined;
+  /** Set on one commit at most: no earlier turn descends from it (deciding/tip.ts). A commit that returns loses it. */
+  readonly isTip?: true | undefined;
 }
 
 /** Commits remembered by a stream that marks commits, waiting ones included. At 90 bytes each, a seventh of a Delivery. */
