@@ -9,6 +9,8 @@ export interface Move {
   /** The landings that only the new commit has, and those that only the ledger's has. Oldest first. */
   readonly gained: readonly Landing[];
   readonly lost: readonly Landing[];
+  /** The commits of a lost merge's branch that the new commit still has. Only their lines count. */
+  readonly kept?: readonly Landing[];
   /** False if the two lists do not begin at the same commit, or could not be had. Their lines then prove nothing. */
   readonly isExact: boolean;
 }
@@ -21,9 +23,9 @@ export interface Reading {
 
 /** Brings the ledger to another commit. No word changes, except that a landing which comes is open. */
 export function moved(ledger: Ledger, move: Move, reading: Reading): Ledger {
-  const { to, gained, lost, isExact } = move;
+  const { to, gained, lost, kept = [], isExact } = move;
   const moving = new Moving(ledger, to, reading);
-  moving.leave(lost, `the rollback to ${to.commit.slice(0, 7)}`);
+  moving.leave({ lost, kept }, `the rollback to ${to.commit.slice(0, 7)}`);
   if (!isExact) moving.doubtAll();
   for (const landing of gained) moving.arrive(landing);
   return { ...ledger, commit: to.commit, version: ledger.version + 1, entries: [...moving.entries.values()] };
@@ -47,7 +49,7 @@ class Moving {
     this.#reading = reading;
   }
 
-  leave(lost: readonly Landing[], name: string): void {
+  leave({ lost, kept }: Record<"lost" | "kept", readonly Landing[]>, name: string): void {
     const all = withCarried(lost).filter((it) => it.isPart !== true);
     const isExplained = all.some((it) => this.#placeOf(it) === "inside");
     for (const landing of all) {
@@ -64,6 +66,7 @@ class Moving {
         });
     }
     for (const landing of lost.toReversed()) this.#apply(landing, { diff: wholeDiff(landing), sign: -1, name });
+    for (const landing of kept) this.#apply(landing, { diff: wholeDiff(landing), sign: 1, name });
     // A removal is "whole" again once the line that it removed has left too. Only a landing that comes can bring it back.
     for (const it of this.entries.values()) if (it.leftWith === this.#from.commit) this.#put({ ...it, content: "undone" });
   }

@@ -83,7 +83,12 @@ function moveBetween(base: string, head: string, knowledge: Knowledge): Omit<Mov
   const lost = knowledge.landings(head, base);
   if (lost === "unknownYet") return lost;
   if (lost === "unknownEver") return { gained: gained.landings, lost: [], isExact: false };
-  return { gained: gained.landings, lost: lost.landings, isExact: lost.root === gained.root };
+  const move = { gained: gained.landings, lost: lost.landings, isExact: lost.root === gained.root };
+  if (move.isExact || gained.root !== head || lost.root === "") return move;
+  // Fleet went back into a merged branch. The merge has left, but the branch's commits up to `head` still run.
+  const branch = knowledge.landings(lost.root, head);
+  if (branch === "unknownYet") return branch;
+  return branch !== "unknownEver" && branch.root === lost.root ? { ...move, kept: branch.landings, isExact: true } : move;
 }
 
 /** Gives the words that follow from what Fleet did with the ledger's commit. null: an answer is missing. */
