@@ -2,6 +2,7 @@ import { writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { hasRealServer } from "./api-server.ts";
 import type { Figure, FigureResult } from "./figure.ts";
+import { aged } from "./figures/aged.ts";
 import { burst, largeBurst } from "./figures/burst.ts";
 import { deadReceiver } from "./figures/dead-receiver.ts";
 import { latency } from "./figures/latency.ts";
@@ -30,6 +31,7 @@ const figures: readonly Figure[] = [
   slowReceivers,
   deadReceiver,
   monorepo,
+  aged,
   history,
   scale,
   growth,

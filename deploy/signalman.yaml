@@ -202,7 +202,7 @@ spec:
               memory: 512Mi
             requests:
               cpu: 100m
-              memory: 200Mi
+              memory: 240Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

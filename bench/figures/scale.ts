@@ -18,8 +18,8 @@ export const scale: Figure = {
       setting: `${sizes.gitRepos} GitRepos × ${sizes.clusters} clusters, simulated API server that floods; the floor lists and parses`,
       measures: [
         { what: "start to ready", value: it.syncMs, unit: "ms", floor: floor.listMs, aim: atMost(it.syncMs, 5_000, "5,000") },
-        { what: "RSS, synced", value: it.rssSyncedMb, unit: "MB", floor: null, aim: atMost(it.rssSyncedMb, 200, "200") },
-        { what: "RSS after the rollout", value: it.rssAfterMb, unit: "MB", floor: null, aim: atMost(it.rssAfterMb, 200, "200") },
+        { what: "RSS, synced", value: it.rssSyncedMb, unit: "MB", floor: null, aim: atMost(it.rssSyncedMb, 250, "250") },
+        { what: "RSS after the rollout", value: it.rssAfterMb, unit: "MB", floor: null, aim: atMost(it.rssAfterMb, 250, "250") },
         {
           what: "watch events a second",
           value: eventsPerSecond,

@@ -82,7 +82,7 @@ replicas: 2
 resources:
   requests:
     cpu: 100m
-    memory: 200Mi
+    memory: 240Mi
   limits:
     memory: 512Mi
 

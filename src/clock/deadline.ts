@@ -8,7 +8,9 @@ export class Deadline {
   readonly #controller = new AbortController();
   readonly #parent: AbortSignal;
   readonly #cancelWake: () => void;
-  readonly #onAbort = () => this.#controller.abort();
+  readonly #onAbort = () => this.#abort();
+  /** Rejects each running `race`. A listener on the signal would do, but is dear for something that every message needs. */
+  readonly #races = new Set<(error: Error) => void>();
   #isOver = false;
 
   /** `afterMs` Infinity: ended by the caller alone. */
@@ -30,15 +32,13 @@ export class Deadline {
 
   /** Returns the result of `work`, or rejects when `signal` is aborted. For work that cannot be aborted itself. */
   async race<T>(work: Promise<T>): Promise<T> {
-    const { signal } = this.#controller;
     const { promise: ended, reject } = Promise.withResolvers<never>();
-    const onAbort = () => reject(new Error("given up"));
-    if (signal.aborted) onAbort();
-    signal.addEventListener("abort", onAbort, { once: true });
+    this.#races.add(reject);
+    if (this.signal.aborted) this.#abort();
     try {
       return await Promise.race([work, ended]);
     } finally {
-      signal.removeEventListener("abort", onAbort);
+      this.#races.delete(reject);
     }
   }
 
@@ -46,11 +46,16 @@ export class Deadline {
   expire(): void {
     if (this.#controller.signal.aborted) return;
     this.#isOver = true;
-    this.#controller.abort();
+    this.#abort();
   }
 
   release(): void {
     this.#cancelWake();
     this.#parent.removeEventListener("abort", this.#onAbort);
+  }
+
+  #abort(): void {
+    this.#controller.abort();
+    for (const reject of this.#races) reject(new Error("given up"));
   }
 }

@@ -17,6 +17,7 @@ export function withPages(rules: readonly Rule[], { repo, namespace }: SelectedG
     const { hosts, webUrl } = siteOf(account) ?? ownSite;
     return hosts.has(repository.host) ? { host: hostNameOf(account), webUrl } : undefined;
   };
+  if (!ownSite.hosts.has(repository.host) && rules.every((it) => it.account === null)) return rules;
   return rules.map((rule) => {
     // A tenant's Notification must not choose where the links of a final destination lead.
     const trusted = rules.filter((it) => rule.isFinal !== true || !isOfTenant(it.account, namespace));
