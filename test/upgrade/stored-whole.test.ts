@@ -30,8 +30,12 @@ const migrated = new Set([
   "departed",
 ]);
 
+/** 18933d9d wrote these for a downgrade to 0.1.0. They repeat its journal. */
+const repeated = new Set(["ran", "mayHaveRan", "runs", "ranBefore", "readyAttempt", "replaced"]);
+
 function withoutMigrated(json: string): string {
-  return JSON.stringify(JSON.parse(json), (name, value: unknown) => (migrated.has(name) ? undefined : value));
+  const fields = Object.entries(JSON.parse(json) as object).filter(([name]) => !repeated.has(name));
+  return JSON.stringify(Object.fromEntries(fields), (name, value: unknown) => (migrated.has(name) ? undefined : value));
 }
 
 describe.each(readdirSync(join(folder, "histories")))("what %s stored", (file) => {
@@ -64,8 +68,9 @@ describe.each(readdirSync(join(folder, "histories")))("what %s stored", (file) =
 
   test("every stream is written again with all that it had", () => {
     for (const text of streams) {
-      const stream = restoreStream(text);
-      expect(stream && withErrorsAsFlags(storeStream(stream)), text).toMatchObject(withErrorsAsFlags(withoutMigrated(text)));
+      const written = storeStream(restoreStream(text)!);
+      const unpacked = JSON.stringify({ ...JSON.parse(written), history: restoreStream(written)?.journal });
+      expect(withErrorsAsFlags(unpacked), text).toMatchObject(withErrorsAsFlags(withoutMigrated(text)));
     }
   });
 

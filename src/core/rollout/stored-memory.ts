@@ -99,6 +99,18 @@ export function storeMemory(memory: RolloutMemory): { readonly text: string; rea
   return { text: JSON.stringify(value), changesMs: alarm.nextMs };
 }
 
+/** The fields that every commit goes through, also one that changes nothing. */
+const progressFields = new Set(["commit", "startedMs", "commitMs", "held", "applied", "confirmed", "wanted"]);
+
+/** True if two texts of `storeMemory` have the same assignments, failures and long waits. */
+export function differsOnlyInProgress(one: string, other: string): boolean {
+  const lasting = (text: string) =>
+    JSON.stringify(parseJson(text), (name, value: unknown) =>
+      progressFields.has(name) || (name === "job" && value !== "failed") ? undefined : value,
+    );
+  return parseJson(one) !== null && lasting(one) === lasting(other);
+}
+
 function hasOpenChange({ bundles, deployments }: RolloutMemory): boolean {
   return [...bundles.values(), ...deployments.values()].some((it) => it.changedBy !== "");
 }

@@ -4,7 +4,6 @@ import type { Knowledge } from "./knowledge.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { meansDeployed } from "../stream/event-meaning.ts";
 import { type Received, endFailure, endAcknowledged, runUnreported } from "../stream/received.ts";
-import { type DeliveryState, markUnsaved } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { type ReceiverPosition, positionAfter } from "../stream/receiver-position.ts";
 import type { Pass } from "./pass.ts";
@@ -15,19 +14,19 @@ import { endThreadOfFailure } from "../stream/thread.ts";
 
 /**
  * Counts a success that the receiver did not ask for as reported, so that the next failure is news again. If the receiver got no
- * message about this commit, its position stays, and the commit becomes `runningUnreported`.
+ * message about this commit, its position stays, and the commit becomes `runningUnreported`. Returns true if the stream changed.
  */
-export function noteReady(state: DeliveryState, { stream, rule, rollout }: Pass, now: number): void {
+export function noteReady({ stream, rule, rollout }: Pass): boolean {
   const position = lastPosition(stream, rule);
   const isRecovered = position?.commit === rollout.key.commit && !meansDeployed(position.event);
   const running = position?.commit === rollout.key.commit ? "" : rollout.key.commit;
   const isNoted = ((lastKeptMessage(stream, rule) ?? stream).runningUnreported ?? "") === running && !isRecovered;
-  if (traitsOf(stream.destinationType).marksCommits || isNoted) return;
+  if (traitsOf(stream.destinationType).marksCommits || isNoted) return false;
   endFailure(stream);
   if (lastKeptMessage(stream, rule) === undefined) endThreadOfFailure(stream);
   noteRunningUnreported(stream, rule, running);
   if (isRecovered) endLast(stream, rule, "GitRepoReady");
-  markUnsaved(state, stream, { isUrgent: false, now });
+  return true;
 }
 
 /**

@@ -1,5 +1,6 @@
 import { z } from "zod";
-import { type Journal, type SeenCommit, hasRun, isOpen, showsSuccess } from "../stream/journal.ts";
+import type { Journal, SeenCommit } from "../stream/journal.ts";
+import { packTurns, packVisits, unpackTurns, unpackVisits } from "./packed-journal.ts";
 import type { ReceiverPosition } from "../stream/receiver-position.ts";
 import type { LastRun } from "../stream/last-run.ts";
 import type { BundleFacts } from "../../rollout/rollout.ts";
@@ -39,12 +40,26 @@ export const storedJournal = z.object({
   openSinceMs: z.number().optional(),
   visits: z.array(z.object({ commit: z.string(), ref: z.string(), state: z.string() })).optional(),
   lastRun: lastRun.optional(),
+  packedTurns: z.string().optional(),
+  packedVisits: z.string().optional(),
 });
 
-/**
- * The fields that 0.1.0 stores instead of a journal. They are still written for one release, to allow a downgrade: 0.1.0
- * continues from them, and drops a stream that lacks them.
- */
+/** Every save serializes each stream of a Delivery, and most journals have not changed. */
+const stored = new WeakMap<Journal, unknown>();
+
+export function storeJournal(journal: Journal): unknown {
+  const known = stored.get(journal) ?? { ...journal, ...packTurns(journal), ...packVisits(journal) };
+  stored.set(journal, known);
+  return known;
+}
+
+export function restoreJournal({ packedTurns, packedVisits, ...fields }: z.infer<typeof storedJournal>): Journal {
+  const journal = fields as Journal;
+  const { turns, visits } = journal;
+  return { ...journal, turns: unpackTurns(packedTurns, turns), ...(visits && { visits: unpackVisits(packedVisits, visits) }) };
+}
+
+/** The fields that 0.1.0 stored instead of a journal. */
 export interface FormerFields {
   /** `ran`: the last commit reported as deployed. `mayHaveRan`: a later commit that may have been reported so. */
   readonly ran: string;
@@ -55,18 +70,6 @@ export interface FormerFields {
   readonly readyAttempt: string;
   /** Commits that wait for a later commit's outcome. */
   readonly replaced: readonly { readonly commit: string; readonly shown: boolean }[];
-}
-
-export function formerFieldsOf({ turns, runs, attempt }: Journal): FormerFields {
-  const last = (is: (turn: SeenCommit) => boolean) => turns.findLast(is)?.commit ?? "";
-  return {
-    ran: last(showsSuccess),
-    mayHaveRan: last((it) => hasRun(it) && it.shows === "unknown"),
-    runs,
-    ranBefore: turns.filter((it) => it.commit !== runs && hasRun(it) && !showsSuccess(it)).map(({ commit }) => commit),
-    readyAttempt: attempt,
-    replaced: turns.filter(isOpen).map(({ commit, shows }) => ({ commit, shown: shows === "waiting" })),
-  };
 }
 
 const ran = { outcome: "ran", shows: "ended" } as const;

@@ -9,7 +9,7 @@ import type { Message } from "../../message/message.ts";
 import { meansFailed } from "../stream/event-meaning.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import { type FormerFields, formerFieldsOf, journalOf, storedJournal } from "./stored-journal.ts";
+import { journalOf, restoreJournal, storeJournal, storedJournal } from "./stored-journal.ts";
 import { rereadErrors } from "./stored-errors.ts";
 import { restoreMessage, storedMessage, storedRow, storeMessage } from "./stored-message.ts";
 import { untoldIn } from "./intent.ts";
@@ -92,9 +92,7 @@ const storedStream = z.object({
 export function storeStream(stream: StreamState): string {
   // Another shard may take over the stream only when no message is in flight.
   const isStillOurs = stream.orphanedFor === "moved" && stream.front.phase === "sending";
-  const stored: Readonly<
-    Record<Exclude<keyof z.infer<typeof storedStream>, "missed" | "touched"> | keyof FormerFields, unknown>
-  > = {
+  const stored: Readonly<Record<Exclude<keyof z.infer<typeof storedStream>, "missed" | "touched">, unknown>> = {
     identity: stream.identity,
     gitRepoUid: stream.gitRepoUid,
     repo: stream.repo,
@@ -111,15 +109,14 @@ export function storeStream(stream: StreamState): string {
     deployed: stream.deployedCommit,
     unheard: stream.runningUnreported,
     hasOpenFailure: stream.hasOpenFailure || undefined,
-    history: stream.journal,
-    ...formerFieldsOf(stream.journal),
+    history: storeJournal(stream.journal),
     sequence: stream.sequence,
     installation: stream.installation || undefined,
     queue: keptQueue(stream).map(storeMessage),
     unanswered: stream.unanswered && storeMessage(stream.unanswered),
     triedSinceMs: stream.triedSinceMs,
     shownText: stream.shownText,
-    // 0.1.0 does not know the state "removed" and would drop the stream. The row is no longer needed anyway.
+    // The row of a removed GitRepo is no longer needed.
     row: stream.row?.state === "removed" ? null : stream.row,
     ledger: isAboutRollouts(stream.identity) ? storeLedger(stream.ledger) : undefined,
     told: stream.toldVersion || undefined,
@@ -159,7 +156,7 @@ export function restoreStream(text: string): StreamState | null {
   if (parsed === null) return null;
   const { deployed, missed, touched, ledger, told, ...rest } = parsed;
   const { unheard, rollout, queue, unanswered, errorsRead, history, ...stored } = rest;
-  const journal = history ?? journalOf(JSON.parse(text));
+  const journal = history === undefined ? journalOf(JSON.parse(text)) : restoreJournal(history);
   const stream: StreamState = {
     ...newStream(stored.identity),
     ...({ ...stored, journal } as Pick<StreamState, keyof typeof stored | "journal">),

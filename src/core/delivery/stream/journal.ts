@@ -41,7 +41,7 @@ export interface SeenCommit {
   readonly isTip?: true | undefined;
 }
 
-/** Commits remembered by a stream that marks commits, waiting ones included. At 90 bytes each, a seventh of a Delivery. */
+/** Commits remembered by a stream that marks commits, waiting ones included. */
 export const seenCommitsMax = 100;
 /** The same for a stream that marks no commits: a webhook's queue may fill all but 8 KiB of a Delivery. */
 export const unmarkedSeenCommitsMax = 8;
@@ -116,6 +116,21 @@ function changeShownBy(rollout: Rollout, turns: readonly SeenCommit[]): SeenComm
 /** True if the last outcome among `turns` is a failure. */
 function isFailing(turns: readonly SeenCommit[]): boolean {
   return (turns.findLast((it) => it.outcome !== "open")?.outcome ?? "ran") !== "ran";
+}
+
+/**
+ * True if all that `after` adds to `before` is about commits that have changed nothing so far, and of which nobody was told. A
+ * process that starts without that knowledge takes them for commits that came while it was stopped, and has nothing to say either.
+ */
+export function isQuietStep(before: Journal, after: Journal): boolean {
+  const loud = after.turns.findLast((it) => !isQuiet(it));
+  if (loud === after.turns.at(-1) || (loud !== undefined && loud.outcome !== "ran")) return false;
+  return after.turns.every((it) => isQuiet(it) || before.turns.includes(it));
+}
+
+function isQuiet({ shows, change, outcome, isRecovery }: SeenCommit): boolean {
+  if (shows !== "" || change === "some" || isRecovery === true) return false;
+  return outcome === "open" || (outcome === "ran" && change === "none");
 }
 
 /** Records that the rule did not ask for the current commit's outcome. A degradation says nothing about the success before it. */

@@ -9,7 +9,7 @@ import type { StreamState } from "./stream.ts";
 export const deliveryBytesMax = 65_536;
 /** An acknowledgement that no other write carries is written after this quiet time. */
 export const acknowledgementFlushMs = 1_000;
-/** The same for a history, which ignores a message that it has had. */
+/** The same for commits that changed nothing, and for a history, which ignores a message that it has had. */
 export const unhurriedFlushMs = 3_600_000;
 
 /**
@@ -31,8 +31,8 @@ export interface Part {
   readonly streams: Map<string, StreamState>;
   dirtySinceMs: number;
   isUrgent: boolean;
-  /** True if every change since the last write came by `markUnsavedInTime`. */
-  isUnhurried: boolean;
+  /** How long the change at `dirtySinceMs` may wait for a write. Of all unsaved changes, it is the one that is due first. */
+  flushMs: number;
   /** Each stream's `stored` value in the write in flight; null if no write is in flight. */
   saving: ReadonlyMap<string, StreamState["stored"]> | null;
   notBeforeMs: number;
@@ -49,6 +49,11 @@ export interface Part {
 
 /** A part takes new streams up to this size. The rest of `deliveryBytesMax` is room for them to grow. */
 const fillBytes = deliveryBytesMax / 2;
+/**
+ * Streams that are larger than this on average do not share a Delivery, because etcd stores the whole object at each write. A new
+ * stream with a waiting message is smaller, so a burst still shares its writes.
+ */
+const sharedStreamBytesMax = 6_144;
 
 export function digest(streams: readonly string[]): string {
   return hash("sha256", streams.join("\n"), "base64url");
@@ -84,7 +89,7 @@ export function newPart(group: PartGroup, part: number): Omit<Part, "place"> {
     streams: new Map(),
     dirtySinceMs: Infinity,
     isUrgent: false,
-    isUnhurried: false,
+    flushMs: acknowledgementFlushMs,
     saving: null,
     notBeforeMs: 0,
     failures: 0,
@@ -106,18 +111,22 @@ export function split(part: Part, to: Part): void {
   part.after = to;
 }
 
-/** True if a part does not fit into one Delivery. A single stream always fits (`queuedBytesMax`). */
+/** True if a part's streams are to be divided. A single stream always fits (`queuedBytesMax`). */
 export function isOverfull(part: Part): boolean {
-  return part.bytes > deliveryBytesMax && part.streams.size > 1;
+  return (part.bytes > deliveryBytesMax || hasLargeStreams(part)) && part.streams.size > 1;
 }
 
 export function hasSpace(part: Part): boolean {
-  return part.bytes < fillBytes;
+  return part.bytes < fillBytes && !hasLargeStreams(part);
+}
+
+function hasLargeStreams({ bytes, streams }: Part): boolean {
+  return bytes > Math.max(streams.size, 1) * sharedStreamBytesMax;
 }
 
 /** The time to write the part; Infinity if it is clean or must wait for a write. `isEnding` makes every write urgent. */
 export function saveDueMs(part: Part, { isEnding }: { isEnding: boolean }): number {
   if (part.saving !== null || part.dirtySinceMs === Infinity || part.after !== null) return Infinity;
-  const quietMs = part.isUrgent || isEnding ? 0 : part.isUnhurried ? unhurriedFlushMs : acknowledgementFlushMs;
+  const quietMs = part.isUrgent || isEnding ? 0 : part.flushMs;
   return Math.max(part.dirtySinceMs + quietMs, part.notBeforeMs);
 }

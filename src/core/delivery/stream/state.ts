@@ -1,5 +1,5 @@
 import { type Address, Endpoints } from "./endpoint.ts";
-import { type Part, type PartGroup, hasSpace, newPart, partGroup } from "./part.ts";
+import { type Part, type PartGroup, acknowledgementFlushMs, hasSpace, newPart, partGroup, unhurriedFlushMs } from "./part.ts";
 import { postponeGivingUp, becomeQueued } from "./front.ts";
 import { type StreamIdentity, type StreamState, gitRepoNameOf, isUnhurried, newStream, streamKey } from "./stream.ts";
 import { StreamIndex } from "./stream-index.ts";
@@ -169,17 +169,34 @@ export function markUnsaved(
  * A process that dies before that is followed by one that sends the message again.
  */
 export function markUnsavedInTime(state: DeliveryState, stream: StreamState, now: number): void {
-  const part = state.partOf.get(stream.key);
-  if (part === undefined) return;
-  const mayWait = isUnhurried(stream) && (part.isUnhurried || part.dirtySinceMs === Infinity);
-  markDirty(state, part, { isUrgent: false, now });
-  part.isUnhurried = mayWait;
+  markUnsavedWithin(state, stream, { flushMs: flushMsOf(stream), now });
 }
 
-export function markDirty(state: DeliveryState, part: Part, { isUrgent, now }: { isUrgent: boolean; now: number }): void {
-  part.dirtySinceMs = Math.min(part.dirtySinceMs, now);
+/** How long a step of a rollout may usually stay unsaved. */
+export function flushMsOf(stream: StreamState): number {
+  return isUnhurried(stream) ? unhurriedFlushMs : acknowledgementFlushMs;
+}
+
+/** Notes a change that the next write takes along. That comes after `flushMs` at the latest. */
+export function markUnsavedWithin(
+  state: DeliveryState,
+  stream: StreamState,
+  { flushMs, now }: { flushMs: number; now: number },
+): void {
+  const part = state.partOf.get(stream.key);
+  if (part !== undefined) markDirty(state, part, { isUrgent: false, flushMs, now });
+}
+
+export function markDirty(
+  state: DeliveryState,
+  part: Part,
+  { isUrgent, flushMs = acknowledgementFlushMs, now }: { isUrgent: boolean; flushMs?: number; now: number },
+): void {
+  if (now + flushMs < part.dirtySinceMs + part.flushMs) {
+    part.dirtySinceMs = now;
+    part.flushMs = flushMs;
+  }
   part.isUrgent ||= isUrgent;
-  part.isUnhurried = false;
   state.unwritten.add(part);
 }
 
