@@ -30,7 +30,7 @@ const migrated = new Set([
   "departed",
 ]);
 
-/** 18933d9d wrote these for a downgrade to 0.1.0. They repeat its journal. */
+/** These are written for a downgrade to 0.1.0. They repeat a part of the journal. */
 const repeated = new Set(["ran", "mayHaveRan", "runs", "ranBefore", "readyAttempt", "replaced"]);
 
 function withoutMigrated(json: string): string {
