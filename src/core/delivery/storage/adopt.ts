@@ -12,7 +12,7 @@ import { type ReceiverPosition, possiblePositions } from "../stream/receiver-pos
 import { raiseRevision, noteStoredSequence } from "../stream/saves.ts";
 import { adoptPossible, adoptReceived } from "../stream/received.ts";
 import { followGitRepo } from "../stream/attachment.ts";
-import { adoptObserved } from "../stream/observed.ts";
+import { adoptObserved, recordLedger } from "../stream/observed.ts";
 import { adoptRows } from "../stream/rows.ts";
 import { adoptThread } from "../stream/thread.ts";
 
@@ -55,10 +55,21 @@ function adoptStream(state: DeliveryState, { stream, other }: { stream: StreamSt
   if (isElsewhere && !isSending) dropQueue(stream);
   if (isFurther) continueFrom(stream, other);
   else adoptPossible(stream, { possible: unknown, hasOpenFailure: other.hasOpenFailure });
-  adoptQueue(stream, other, { isFurther });
+  // Waiting messages say up to which version they tell a ledger. If only the former holder has such messages, its ledger goes on.
+  const isLevel = !isSending && lastFinishedSequence(other) === lastFinishedSequence(stream);
+  const isLedgerTheirs = isFurther || (isLevel && isTellingLedger(other) && !isTellingLedger(stream));
+  if (isLedgerTheirs) {
+    recordLedger(stream, other.ledger);
+    adoptReceived(stream, { ...stream, toldVersion: other.toldVersion });
+  }
+  adoptQueue(stream, other, { isLedgerTheirs });
   // Decide again with the adopted state. That also queues the unplaced messages.
   if (followsHistory(stream)) state.toJudge.add(stream.gitRepoUid);
   if (!isSending) awaitOtherProcess(stream, now);
+}
+
+function isTellingLedger({ queue }: StreamState): boolean {
+  return queue.some((it) => it.ledgerVersion !== undefined);
 }
 
 /** The sequence number of the last finished message; 0 if none was stored or sent. */
@@ -90,16 +101,18 @@ function laterThan(acknowledged: ReceiverPosition | null, other: StreamState): r
  * Merges the queues. The former holder's messages keep their numbers and ids, because it may have sent the first. Our unstored
  * messages were never sent, so they go behind. A stored message that the former holder no longer has was delivered.
  */
-function adoptQueue(stream: StreamState, other: StreamState, { isFurther }: { isFurther: boolean }): void {
+function adoptQueue(stream: StreamState, other: StreamState, { isLedgerTheirs }: { isLedgerTheirs: boolean }): void {
   // The versions of one process's ledger mean nothing in the other's.
   const ofOtherLedger = ({ ledgerVersion: _version, ...message }: Message): Message => message;
   const [front] = stream.queue;
   const inFlight = stream.front.phase === "sending" && front !== undefined ? [front] : [];
   const isOwn = (it: Message) => !inFlight.includes(it) && (it.sequence === 0 || it.sequence > stream.stored.sequence);
-  const own = stream.queue.filter(isOwn).map((it): Message => ({ ...(isFurther ? ofOtherLedger(it) : it), id: "", sequence: 0 }));
+  const own = stream.queue
+    .filter(isOwn)
+    .map((it): Message => ({ ...(isLedgerTheirs ? ofOtherLedger(it) : it), id: "", sequence: 0 }));
   const theirs = other.queue
     .filter((it) => !inFlight.some(({ id }) => id === it.id))
-    .map((it) => (isFurther ? it : ofOtherLedger(it)));
+    .map((it) => (isLedgerTheirs ? it : ofOtherLedger(it)));
   // The former holder may have sent a message that it withdrew. A repeat must use the same id.
   const unanswered = other.unanswered ?? stream.unanswered;
   const sequence = Math.max(stream.stored.sequence, other.sequence);
