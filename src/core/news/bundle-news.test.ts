@@ -50,6 +50,7 @@ function deliverAll(state: CoreState, at: number): readonly Message[] {
   const feed = (input: Parameters<typeof step>[1]): void => {
     for (const effect of step(state.delivery, input, at)) {
       if (effect.kind === "save") feed({ kind: "saved", namespace: effect.document.namespace, name: effect.document.name });
+      if (effect.kind === "remove") feed({ kind: "saved", namespace: effect.namespace, name: effect.name });
       if (effect.kind !== "send") continue;
       sent.push(effect.send.message);
       feed({ kind: "sent", stream: effect.send.stream, outcome: { kind: "delivered" } });
