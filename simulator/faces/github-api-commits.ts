@@ -1,3 +1,4 @@
+import { RecordedHistory } from "../world/git-recorded-history.ts";
 import { commitDiff, type PatchedFile } from "../world/git-commit-diff.ts";
 import { combinedState, type CommitStatusDraft } from "../world/github-commit-status.ts";
 import { GitHubError, notFound } from "../world/github-error.ts";
@@ -76,15 +77,16 @@ export function getCombinedStatus(request: OperationRequest): OperationAnswer {
 /** A commit's files come in pages of 300, up to 3,000 (github-facts §1.6). The size of the largest patch is assumed. */
 const commitFiles = { perPage: 300, listedMax: 3_000, patchBytesMax: 2 ** 20 };
 
-/** The commit with its files; its SHA alone with `Accept: application/vnd.github.sha`. A recorded history has no files. */
+/** The commit with its files; its SHA alone with `Accept: application/vnd.github.sha`. */
 export async function getCommit(request: OperationRequest): Promise<OperationAnswer> {
   const repository = repositoryOf(request);
   const sha = commitOf(request, parameter(request, "ref"));
   if (/application\/vnd\.github\.(v3\.)?sha/.test(request.headers["accept"] ?? "")) {
     return ok(sha, { "content-type": "application/vnd.github.sha; charset=utf-8" });
   }
-  if (!repository.hasFiles) return ok(shapeOf(sha, repository, request));
-  const all = await commitDiff(repository.git, sha);
+  const { history } = repository;
+  const all = history instanceof RecordedHistory ? history.diffs.get(sha) : await commitDiff(repository.git, sha);
+  if (all === undefined) return ok(shapeOf(sha, repository, request));
   const { entries, headers } = pageOf(all.slice(0, commitFiles.listedMax), request, commitFiles.perPage);
   const files = entries.map((it) => fileShape(it, `${request.urls.web}/${repository.fullName}/blob/${sha}`));
   return ok({ ...shapeOf(sha, repository, request), files }, headers);

@@ -1,3 +1,4 @@
+import type { PatchedFile } from "./git-commit-diff.ts";
 import { branchName, resolveReference, type GitCommit, type GitComparison, type GitHistory } from "./git-history.ts";
 
 /** A commit as a recording's first line has it (docs/reference/recordings.md#the-format). */
@@ -14,6 +15,8 @@ export interface RecordedCommit {
 export class RecordedHistory implements GitHistory {
   readonly #commits = new Map<string, GitCommit>();
   readonly #branches = new Map<string, string>();
+  /** By commit. A test may state what a commit has changed; a recording does not. */
+  readonly diffs = new Map<string, readonly PatchedFile[]>();
 
   constructor(commits: readonly RecordedCommit[], branches: Readonly<Record<string, string>>) {
     for (const commit of commits) this.add(commit);

@@ -72,10 +72,6 @@ export class GitHubRepository {
     return `${this.owner.login}/${this.name}`;
   }
 
-  get hasFiles(): boolean {
-    return this.#git !== null;
-  }
-
   /** The real git repository. Throws for a recorded history, which cannot be committed to. */
   get git(): GitRepository {
     if (this.#git !== null) return this.#git;
