@@ -29,6 +29,14 @@ export class RecordedHistory implements GitHistory {
     this.#commits.set(commit.sha, { ...commit, ...made });
   }
 
+  /** States that the commit has added lines to a file. Each line of `patch` begins with "+". */
+  addLines(sha: string, { path, patch }: { path: string; patch: string }): void {
+    const additions = patch.split("\n").length;
+    const hunks = `@@ -0,0 +1,${additions} @@\n${patch}\n`;
+    const file = { path, formerPath: path, blob: sha, isContentSame: false, isBinary: false };
+    this.diffs.set(sha, [...(this.diffs.get(sha) ?? []), { ...file, status: "modified", hunks, additions, deletions: 0 }]);
+  }
+
   lookup(sha: string): GitCommit | null {
     return this.#commits.get(sha) ?? null;
   }

@@ -55,6 +55,7 @@ export class PlayedFleet {
     if (!isThere) await this.#github.createRepository(`acme/${name}`, { history: new RecordedHistory([], {}) });
     const history = this.#github.repository(`acme/${name}`).history as RecordedHistory;
     history.add({ sha, parents: parent === null ? [] : [parent], message: text });
+    history.addLines(sha, { path: "app/values.yaml", patch: `+${text}` });
     await history.setBranch("main", sha);
     this.#git.push(repoOf(name), { sha, tree: new Map([["app", { manifest: text, outcome }]]) });
     return sha;

@@ -17,8 +17,6 @@ import { Fleet } from "../../../simulator/world/fleet.ts";
 import { fleetObjectsIn } from "../../../simulator/world/fleet-objects.ts";
 import { fastTimings } from "../../../simulator/world/fleet-timings.ts";
 import type { GitHubRequest } from "../../../simulator/world/github.ts";
-import type { FileDiff } from "../../../src/ports/git-host.ts";
-import type { PatchedFile } from "../../../simulator/world/git-commit-diff.ts";
 import { RecordedHistory } from "../../../simulator/world/git-recorded-history.ts";
 import { createReceiverWorld, type ReceiverWorld } from "../../../simulator/world/receiver.ts";
 import { MirroredObjects } from "../mirrored-objects.ts";
@@ -225,7 +223,7 @@ export class ChaosWorld {
     const pullRequest =
       merged === null ? null : { number: merged.number, headSha: merged.headSha, mergeCommit: sha, title: "Change", url: "" };
     const commit = repository.add({ sha, parents, tree, pushedMs: nowMs, knownMs: nowMs, pullRequest });
-    history.diffs.set(sha, repository.lines.diff(sha).map(patchedFileOf));
+    for (const { path, patch } of repository.lines.diff(sha)) history.addLines(sha, { path, patch: patch ?? "" });
     if (outcome === null) return commit;
     await history.setBranch("main", sha);
     repository.moveHead(sha, nowMs);
@@ -283,11 +281,3 @@ const badOutcomes: readonly BundleOutcome[] = [
   { kind: "applyFails", message: "spec.selector: field is immutable" },
 ];
 const hookEvents = ["GitRepoDeploying", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded"];
-
-/** The commits of this world only add lines. */
-function patchedFileOf({ path, patch }: FileDiff): PatchedFile {
-  const additions = patch?.split("\n").length ?? 0;
-  const hunks = `@@ -0,0 +1,${additions} @@\n${patch}\n`;
-  const file = { path, formerPath: path, blob: "0".repeat(40), isContentSame: false, isBinary: false };
-  return { ...file, status: "modified", hunks, additions, deletions: 0 };
-}
