@@ -4,15 +4,18 @@ import { type Entry, type Ledger, type Moment, idOf, nameOf } from "./ledger.ts"
 import { type Diff, type LaterChange, diffOf, diffWithout, inDoubt, linesOf, traceAfter, traceOf } from "./trace.ts";
 
 /** How Fleet's commit differs from the ledger's. */
-export interface Move {
-  readonly to: Moment;
+export interface Way {
   /** The landings that only the new commit has, and those that only the ledger's has. Oldest first. */
   readonly gained: readonly Landing[];
   readonly lost: readonly Landing[];
-  /** The commits of a lost merge's branch that the new commit still has. Only their lines count. */
-  readonly kept?: readonly Landing[];
-  /** False if the two lists do not begin at the same commit, or could not be had. Their lines then prove nothing. */
+  /** From the commit at which `lost` begins to that at which `gained` does. Both commits have its landings, so only its lines count. */
+  readonly between?: Way;
+  /** False if the lists leave a gap, or could not be had. Their lines then prove nothing. */
   readonly isExact: boolean;
+}
+
+export interface Move extends Way {
+  readonly to: Moment;
 }
 
 export interface Reading {
@@ -23,9 +26,9 @@ export interface Reading {
 
 /** Brings the ledger to another commit. No word changes, except that a landing which comes is open. */
 export function moved(ledger: Ledger, move: Move, reading: Reading): Ledger {
-  const { to, gained, lost, kept = [], isExact } = move;
+  const { to, gained, isExact } = move;
   const moving = new Moving(ledger, to, reading);
-  moving.leave({ lost, kept }, `the rollback to ${to.commit.slice(0, 7)}`);
+  moving.leave(move, `the rollback to ${to.commit.slice(0, 7)}`);
   if (!isExact) moving.doubtAll();
   for (const landing of gained) moving.arrive(landing);
   return { ...ledger, commit: to.commit, version: ledger.version + 1, entries: [...moving.entries.values()] };
@@ -49,7 +52,7 @@ class Moving {
     this.#reading = reading;
   }
 
-  leave({ lost, kept }: Record<"lost" | "kept", readonly Landing[]>, name: string): void {
+  leave({ lost, between }: Way, name: string): void {
     const all = withCarried(lost).filter((it) => it.isPart !== true);
     const isExplained = all.some((it) => this.#placeOf(it) === "inside");
     for (const landing of all) {
@@ -65,10 +68,15 @@ class Moving {
           leftWith: this.#from.commit,
         });
     }
-    for (const landing of lost.toReversed()) this.#apply(landing, { diff: wholeDiff(landing), sign: -1, name });
-    for (const landing of kept) this.#apply(landing, { diff: wholeDiff(landing), sign: 1, name });
+    this.#applyLines({ lost, between, gained: [] }, name);
     // A removal is "whole" again once the line that it removed has left too. Only a landing that comes can bring it back.
     for (const it of this.entries.values()) if (it.leftWith === this.#from.commit) this.#put({ ...it, content: "undone" });
+  }
+
+  #applyLines({ lost, between, gained }: Pick<Way, "lost" | "gained"> & { between?: Way | undefined }, name: string): void {
+    for (const landing of lost.toReversed()) this.#apply(landing, { diff: wholeDiff(landing), sign: -1, name });
+    if (between !== undefined) this.#applyLines(between, name);
+    for (const landing of gained) this.#apply(landing, { diff: wholeDiff(landing), sign: 1, name });
   }
 
   doubtAll(): void {

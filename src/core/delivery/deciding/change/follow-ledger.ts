@@ -5,7 +5,7 @@ import type { Rule } from "../../../notification/rule.ts";
 import { bounded } from "../../../pull-requests/bounded.ts";
 import { placing } from "../../../pull-requests/folders.ts";
 import { type Departure, type Entry, type Ledger, type Moment } from "../../../pull-requests/ledger.ts";
-import { type Move, moved } from "../../../pull-requests/move.ts";
+import { type Way, moved } from "../../../pull-requests/move.ts";
 import { withParts } from "../../../pull-requests/parts.ts";
 import { afterFailure, afterSuccess, afterUnseenFailure, whileUnderWay, withoutNews } from "../../../pull-requests/words.ts";
 import type { Rollout } from "../../../rollout/rollout.ts";
@@ -76,7 +76,7 @@ function movedTo(turn: SeenCommit, ledger: Ledger, following: Following): Ledger
   return bounded(hasGap ? { ...next, gapVersion: next.version } : next, bounds);
 }
 
-function moveBetween(base: string, head: string, knowledge: Knowledge): Omit<Move, "to"> | "unknownYet" | "unknownEver" {
+function moveBetween(base: string, head: string, knowledge: Knowledge): Way | "unknownYet" | "unknownEver" {
   const gained = knowledge.landings(base, head);
   if (typeof gained === "string") return gained;
   if (base === "" || gained.root === base) return { gained: gained.landings, lost: [], isExact: true };
@@ -84,11 +84,12 @@ function moveBetween(base: string, head: string, knowledge: Knowledge): Omit<Mov
   if (lost === "unknownYet") return lost;
   if (lost === "unknownEver") return { gained: gained.landings, lost: [], isExact: false };
   const move = { gained: gained.landings, lost: lost.landings, isExact: lost.root === gained.root };
-  if (move.isExact || gained.root !== head || lost.root === "") return move;
-  // Fleet went back into a merged branch. The merge has left, but the branch's commits up to `head` still run.
-  const branch = knowledge.landings(lost.root, head);
-  if (branch === "unknownYet") return branch;
-  return branch !== "unknownEver" && branch.root === lost.root ? { ...move, kept: branch.landings, isExact: true } : move;
+  const isShorter = gained.root !== head || lost.root !== base;
+  if (move.isExact || !isShorter || gained.root === "" || lost.root === "") return move;
+  // The lists begin at different commits if Fleet was pinned into a merged branch. The way between those two closes the gap.
+  const between = moveBetween(lost.root, gained.root, knowledge);
+  if (between === "unknownYet") return between;
+  return between === "unknownEver" ? move : { ...move, between, isExact: between.isExact };
 }
 
 /** Gives the words that follow from what Fleet did with the ledger's commit. null: an answer is missing. */
