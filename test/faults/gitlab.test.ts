@@ -2,7 +2,7 @@ import { simulatedGitLab } from "../contract/host-under-test.ts";
 import { failEachRequest } from "./each-request.ts";
 import type { MergedRepository } from "./merged-repository.ts";
 
-failEachRequest(mergedOnGitLab, [/\/user /, /merge_base/, /PUT .*notes/]);
+failEachRequest(mergedOnGitLab, [/\/user /, /\/diff /, /PUT .*notes/]);
 
 async function mergedOnGitLab(): Promise<MergedRepository> {
   const host = await simulatedGitLab();
