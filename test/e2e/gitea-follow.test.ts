@@ -67,7 +67,7 @@ test("the original pull request hears of its backport, and of the backport's rev
   const original = await merge(shop, "one", { method: "merge" });
   await says(shop, original, "dev ✅ Deployed");
   const message = `one\n\n(cherry picked from commit ${original.head})`;
-  const copy = await merge(shop, "backport", { into: "production", message, method: "merge" });
+  const copy = await merge(shop, "backport", { files: { "app/one.yaml": "one" }, into: "production", message, method: "merge" });
   await says(shop, original, "dev ✅ Deployed; prod ✅ Deployed (as #2)");
   await says(shop, copy, "prod ✅ Deployed");
   const revert = await shop.git.revert(copy.sha, { branch: "production" });
