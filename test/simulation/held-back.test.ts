@@ -30,7 +30,7 @@ test("a report that waits for history after an error shows within a minute, also
     relation: async (...asked) => (isBroken ? error : await real.relation(...asked)),
     branchHead: async (...asked) => await real.branchHead(...asked),
     pullRequest: async (...asked) => await real.pullRequest(...asked),
-    pullRequests: async (...asked) => await real.pullRequests(...asked),
+    pullRequests: async (...asked) => (isBroken ? error : await real.pullRequests(...asked)),
   });
   const played = await Monorepo.start({ gitRepos: 1, spec, seams: { host } });
   played.merge(["app0"]);
