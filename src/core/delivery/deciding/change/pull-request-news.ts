@@ -1,5 +1,6 @@
 import { hosts } from "../../../destination/hosts.ts";
 import { traitsOf } from "../../../destination/traits.ts";
+import { mayAskFor } from "../../../message/asks-for.ts";
 import { reportedPullRequest } from "../../../message/compose.ts";
 import type { Fate, Message, NamedPullRequest } from "../../../message/message.ts";
 import { fateOfState } from "../../../message/pull-request-view.ts";
@@ -21,8 +22,8 @@ const namingEvents: readonly EventType[] = [
 ];
 
 /** True if some message of the rule can name pull requests. */
-export function namesPullRequests({ config, events }: Rule): boolean {
-  return traitsOf(config.type).namesPullRequests && namingEvents.some((it) => events.has(it));
+export function namesPullRequests(rule: Rule): boolean {
+  return traitsOf(rule.config.type).namesPullRequests && namingEvents.some((type) => mayAskFor(rule, { type }));
 }
 
 /** A history also lists the pull requests of a rollout that has just begun. */
