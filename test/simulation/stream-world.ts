@@ -57,6 +57,7 @@ export class StreamWorld {
   rest(limitMs: number): boolean {
     const endMs = this.now + limitMs;
     for (let turns = 0; turns < 10_000; turns += 1) {
+      if (this.#state.toJudge.size > 0) this.#look();
       const next = dueMs(this.#state);
       if (next === Infinity) return true;
       if (next > endMs) return false;
@@ -76,6 +77,8 @@ export class StreamWorld {
       pullRequest: withoutLandings.pullRequest,
     };
     const rollout = sampleRollout(commit, phase);
+    // As in the core, a GitRepo that was judged holds back no stream.
+    this.#state.toJudge.clear();
     const { effects } = consider(this.#state, { rule: this.#rule, rollout, memory: "", knowledge }, this.now);
     this.#perform(effects);
     this.#feed(null);
