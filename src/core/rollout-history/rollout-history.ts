@@ -1,12 +1,16 @@
+import type { Version } from "../fleet/version.ts";
 import type { Changes } from "../message/changes.ts";
 import type { GateTime } from "../message/for-history.ts";
 
-export type { GateTime };
+export type { GateTime, Version };
 
 /** What is known of one GitRepo on one target. Times are milliseconds since 1970. All texts and URLs are untrusted. */
 export interface RolloutHistory {
   readonly namespace: string;
-  /** The name of the GitRepo, not that of the Kubernetes object. */
+  /**
+   * The name of the GitRepo, not that of the Kubernetes object. A HelmOp is `helmop/NAME`: its `repo` is the chart, its `branch`
+   * the version or range that it asks for, and each `commit` a version of the chart.
+   */
   readonly gitRepo: string;
   /** "" for the unnamed target. */
   readonly target: string;
@@ -41,8 +45,33 @@ export interface RolloutHistory {
 export const currentStates = ["deploying", "waiting", "deployed", "failed", "degraded", "removed", "unknown"] as const;
 export type CurrentState = (typeof currentStates)[number];
 
-export interface CurrentCommit {
+/** What a team recognises a commit by, on one target. A history that an earlier version wrote has neither field. */
+export interface Recognised {
+  /**
+   * The pin first, then charts, then images. A name comes twice if bundles or clusters differ. The list has only what is certain,
+   * and at most the first few, so a name that is missing proves nothing. Absent if no version is known.
+   */
+  readonly versions?: readonly Version[] | undefined;
+  /** Absent if that is not known. The commit's own `title` may then be that of another app's change. */
+  readonly lastChange?: LastChange | undefined;
+}
+
+/** The newest pull request or push, up to a commit, that changed the target. */
+export interface LastChange {
+  /** Absent for a push. */
+  readonly number?: number | undefined;
+  /** The pushed commit, or the pull request's merge commit. */
   readonly commit: string;
+  /** The pull request's title and the login that opened it, or the pushed commit's first line and author. Each may be "". */
+  readonly title: string;
+  readonly author: string;
+  /** "" if it is not known. */
+  readonly url: string;
+}
+
+export interface CurrentCommit extends Recognised {
+  readonly commit: string;
+  /** The first line of the commit's message. In a monorepo it may be about another app: people are shown `lastChange`. */
   readonly title: string;
   readonly state: CurrentState;
   /** When this state began. A commit that changes nothing does not move it. */
@@ -53,7 +82,7 @@ export interface CurrentCommit {
   readonly cause: string;
 }
 
-export interface RunningCommit {
+export interface RunningCommit extends Recognised {
   readonly commit: string;
   readonly title: string;
   /** When its content began to run on every cluster. A commit that changes nothing does not move it. */
@@ -72,7 +101,7 @@ export interface RunningCommit {
 export const outcomes = ["deploying", "deployed", "failed", "replaced", "degraded", "recovered", "rolledBack"] as const;
 export type RolloutOutcome = (typeof outcomes)[number];
 
-export interface PastRollout {
+export interface PastRollout extends Recognised {
   readonly commit: string;
   /** The first line of the commit's message, and its author. Each is "" if the git host could not be asked. */
   readonly title: string;
@@ -101,7 +130,11 @@ export interface PastRollout {
   readonly pullRequests: readonly PastPullRequest[];
   /** The pull requests that no longer run once this rollout is deployed. */
   readonly takenAway: readonly TakenAway[];
-  /** Set if either list may lack some: the git host could not be asked, or there were too many. Older ones may then be gone. */
+  /** The commits without a pull request that it brings, oldest first, by the rule of `pullRequests`. Absent if an earlier version wrote it. */
+  readonly pushes?: readonly PastPush[] | undefined;
+  /** The pushes that no longer run once this rollout is deployed. Absent if there are none. */
+  readonly pushesTakenAway?: readonly (PastPush & Pick<TakenAway, "by">)[] | undefined;
+  /** Set if any of these lists may lack some: the git host could not be asked, or there were too many. Older ones may then be gone. */
   readonly mayLackPullRequests?: true | undefined;
   /** Absent if Fleet's objects did not show them. */
   readonly changes?: Changes | undefined;
@@ -124,6 +157,15 @@ export interface PastPullRequest {
   readonly mergeCommit: string;
   /** The login that opened it. */
   readonly author?: string | undefined;
+}
+
+export interface PastPush {
+  readonly commit: string;
+  /** The first line of its message, and its author. Each is "" if the git host could not be asked. */
+  readonly title: string;
+  readonly author: string;
+  /** "" if the server's pages are not known. */
+  readonly url: string;
 }
 
 export interface TakenAway extends PastPullRequest {
