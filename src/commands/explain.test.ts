@@ -51,6 +51,14 @@ destinations:
 - { name: status, github: { commitStatus: {} } }
 `;
 
+test("a tenant who may not list the clusters' objects is pointed to `status`", async () => {
+  const fault = { kind: "status", code: 403, reason: "Forbidden", message: "bundledeployments is forbidden" } as const;
+  kubernetes.faults.add({ fault, when: (it) => it.kind?.plural === "bundledeployments" });
+  const { exitCode, stderr } = await explained("team-shop/shop");
+  expect(exitCode).toBe(1);
+  expect(stderr).toMatch(/bundledeployments is forbidden.*"signalman status".*\[ClusterForbidden]/);
+});
+
 describe("explain --notifications", () => {
   test("each rule with its fields and where they come from, what is muted, what is wrong, and what is about others", async () => {
     addGitRepo("fleet-default");

@@ -42,12 +42,16 @@ export async function explain(invocation: Invocation): Promise<number> {
     stdout.write(text);
     return isOk ? 0 : 1;
   } catch (error) {
-    stderr.write(`signalman explain: ${clusterProblem(error)}\n`);
+    stderr.write(`signalman explain: ${clusterProblem(error, { forbidden })}\n`);
     return 1;
   } finally {
     await connections.close();
   }
 }
+
+/** No role in one namespace can allow `explain`, because BundleDeployments are in the namespaces of their clusters. */
+const forbidden =
+  'explain reads beyond your namespace. Use an administrator\'s kubeconfig, or run "signalman status", which the role signalman-viewer allows.';
 
 interface Asked {
   readonly namespace: string;

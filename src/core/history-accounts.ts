@@ -66,7 +66,7 @@ function isOfPlatform({ identity }: Notification): boolean {
 
 /** The namespaces of the Secrets that a Notification names for git hosts. */
 function namespacesOfSecrets({ identity, spec }: Notification): readonly string[] {
-  const { destinations, targets = [] }: WrittenSpec = spec;
+  const { destinations = [], targets = [] }: WrittenSpec = spec;
   return [...destinations, ...targets.flatMap((it) => it.destinations ?? [])].flatMap((destination) => {
     const { auth, tls } = chosenHost(destination)?.written ?? {};
     const secrets = [auth?.tokenSecretRef, auth?.appSecretRef, tls?.caSecretRef].filter((it) => it !== undefined);

@@ -154,3 +154,30 @@ test("an invalid override suspends the ClusterNotification in its namespace unti
   const notification = { kind: "Notification", namespace: "team-a", name: "platform" } as const;
   expect(reported({ kind: "remove", notification })[0]).toBe("other sent, platform sent");
 });
+
+test.each([
+  ["only adds targets", { targets: [{ name: "prod", match: { clusterName: "c0" } }] }, 1],
+  ["selects other GitRepos", { gitRepos: { names: ["pay"] }, timing: { settle: "1m" } }, 0],
+])("an override that %s is accepted, and counts the streams that it applies to", (_, spec, total) => {
+  const written = (kind: string, metadata: object, content: object): CoreInput => {
+    const object = { apiVersion: "signalman.dev/v1alpha1", kind, metadata: { name: "platform", ...metadata }, spec: content };
+    return { kind: "notification", change: { kind: "put", object } };
+  };
+  const destinations = [{ name: "hook", webhook: { url: "https://hooks.example.com/a" } }];
+  const player = new CorePlayer(
+    written("ClusterNotification", {}, { destinations }),
+    written("Notification", { namespace: "fleet-default" }, spec),
+    ...put({ ...cluster("c0"), kind: "Cluster" }, "c0"),
+    ...modifiedRollout({ gitRepo: "shop", commit: shaOf("shop"), repo: "https://git.example.com/acme/shop", clusters: ["c0"] }),
+  );
+  player.pass(60_000);
+  const reportOf = (kind: string) => player.reports.findLast((it) => it.notification.kind === kind);
+  expect(reportOf("Notification")).toMatchObject({ isRefused: false, problems: [], streams: { total } });
+  expect(reportOf("ClusterNotification")).toMatchObject({ streams: { total: 1 } });
+});
+
+test("a Notification without destinations has a problem if there is nothing to override", () => {
+  const object = { ...writtenNotification([], "failure"), spec: { targets: [{ name: "prod", match: { clusterName: "c0" } }] } };
+  const player = new CorePlayer({ kind: "notification", change: { kind: "put", object } });
+  expect(player.report?.problems).toMatchObject([{ code: "MissingField", path: ["spec", "destinations"] }]);
+});

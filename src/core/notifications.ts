@@ -20,7 +20,7 @@ import { isPlatformNamespace } from "./notification/resolving/repository-policy.
 import { isMutedFor, type NotificationIdentity, type Rule } from "./notification/rule.ts";
 import { type KnownNotification, keyOf } from "./state/notification-set.ts";
 import { followAccounts } from "./history-accounts.ts";
-import { placeProblems, shownBy, warnGitRepos } from "./problem-owners.ts";
+import { overriddenStreams, placeProblems, shownBy, warnGitRepos } from "./problem-owners.ts";
 
 /** A Notification's status is written at most this often. */
 const reportMs = 10_000;
@@ -104,9 +104,10 @@ export function reportNotifications(state: CoreState, now: number): CoreEffect[]
   state.reportAtMs = now + reportMs;
   const ownStreams = [...state.delivery.streams.values()].filter((it) => it.orphanedFor !== "moved");
   const streams = Map.groupBy(ownStreams, (it) => keyOf(shownBy(state, it)));
+  const overridden = overriddenStreams(state, ownStreams);
   const effects = warnGitRepos(state);
   for (const [key, known] of state.notifications.known) {
-    const report = reportOf(state, { known, streams: streams.get(key) ?? [] });
+    const report = reportOf(state, { known, streams: streams.get(key) ?? [], overridden: overridden.get(key) ?? [] });
     const text = JSON.stringify(report);
     if (text === known.reported) continue;
     known.reported = text;
@@ -179,15 +180,18 @@ function put(known: Map<string, KnownNotification>, object: unknown): Notificati
   return identity;
 }
 
+/** The `overridden` streams are only counted. Their errors stay with the ClusterNotification (`shownBy`). */
 function reportOf(
   state: CoreState,
-  { known, streams }: { known: KnownNotification; streams: readonly StreamState[] },
+  { known, streams, overridden }: { known: KnownNotification } & Record<"streams" | "overridden", readonly StreamState[]>,
 ): NotificationReport {
   const isOurs = (it: { notification: NotificationIdentity }) => keyOf(it.notification) === keyOf(known.identity);
   const others = [...state.notifications.resolution.problems, ...[...state.notifications.conflicts.values()].flat()];
   // Several GitRepos or targets may have the very same problem.
   const found = new Map(others.filter(isOurs).map(({ problem }) => [JSON.stringify(problem), problem])).values();
-  const failing = streams.filter((it) => reportedFailureOf(state.delivery, it) !== "");
+  const isFailing = (it: StreamState) => reportedFailureOf(state.delivery, it) !== "";
+  const failing = streams.filter(isFailing);
+  const counted = [...streams, ...overridden];
   const news = [...state.delivery.undecided.values()].filter((it) => isOurs({ notification: shownBy(state, it) }));
   const [first] = failing;
   return {
@@ -197,8 +201,8 @@ function reportOf(
     problems: [...known.problems, ...found].slice(0, limits.problemsMax),
     isRefused: known.notification === null,
     failing: failingOf(state, { failing, news }) ?? badReferences(state.references.problemsOf(isOurs)),
-    streams: { total: streams.length, pending: streams.filter(owesReport).length, failing: failing.length },
-    lastSentMs: Math.max(0, ...streams.map((it) => it.lastSentMs)),
+    streams: { total: counted.length, pending: counted.filter(owesReport).length, failing: counted.filter(isFailing).length },
+    lastSentMs: Math.max(0, ...counted.map((it) => it.lastSentMs)),
     lastError: first === undefined ? "" : reportedFailureOf(state.delivery, first),
   };
 }

@@ -2,6 +2,7 @@ import type { StreamState } from "./delivery/stream/stream.ts";
 import type { GitRepoRecord } from "./fleet/record.ts";
 import { nameOf } from "./notification/resolving/context-conflicts.ts";
 import { finalNamesOf } from "./notification/resolving/final-destinations.ts";
+import { compileMatcher } from "./notification/resolving/match.ts";
 import { destinationsIn } from "./notification/resolving/target-set.ts";
 import { isPlatformNamespace } from "./notification/resolving/repository-policy.ts";
 import type { NotificationIdentity } from "./notification/rule.ts";
@@ -57,6 +58,25 @@ export function shownBy(
 ): NotificationIdentity {
   const isTenants = rule?.inheritsNoSecret === true || (conditionError !== "" && hasWhenOfTenant(state, identity));
   return isTenants ? overrideOf(identity.notification, identity.gitRepoNamespace) : identity.notification;
+}
+
+/** The streams that a ClusterNotification shows, by the key of the Notification that overrides it for their GitRepo. */
+export function overriddenStreams(state: CoreState, streams: readonly StreamState[]): ReadonlyMap<string, readonly StreamState[]> {
+  const inherited = streams.filter((it) => it.rule?.isFinal !== true && shownBy(state, it).kind === "ClusterNotification");
+  const byOverride = Map.groupBy(inherited, ({ identity }) => keyOf(overrideOf(identity.notification, identity.gitRepoNamespace)));
+  return new Map(
+    [...byOverride].flatMap(([key, candidates]) => {
+      const override = state.notifications.known.get(key)?.notification ?? null;
+      if (override === null) return [];
+      const selects = compileMatcher(override);
+      // The stream of a cluster or of a group has no GitRepo to select.
+      const isSelected = ({ gitRepoUid }: StreamState) => {
+        const view = state.inventory.view(gitRepoUid);
+        return view === null || selects(view.gitRepo);
+      };
+      return [[key, candidates.filter(isSelected)] as const];
+    }),
+  );
 }
 
 function hasWhenOfTenant({ notifications: { known } }: CoreState, identity: StreamState["identity"]): boolean {

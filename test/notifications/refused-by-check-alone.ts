@@ -4,6 +4,7 @@ const handlebars = "a schema cannot read Handlebars";
 /** The cases that `check` refuses and the API server accepts, by title, with the reason. Verified by test/e2e/crds.test.ts. */
 export const refusedByCheckAlone: Readonly<Record<string, string>> = {
   "a ClusterNotification in a namespace": "the server takes the namespace of a cluster-scoped object away",
+  "an empty spec": "every field of an override is optional",
   "a destination without a type": override,
   "on with nothing": "the server leaves out a field that is null",
   "a grace without a gate": override,

@@ -38,7 +38,7 @@ interface PlacedWebhook {
   readonly written: WrittenWebhook;
 }
 
-function webhooksIn({ destinations, targets = [] }: WrittenSpec): readonly PlacedWebhook[] {
+function webhooksIn({ destinations = [], targets = [] }: WrittenSpec): readonly PlacedWebhook[] {
   const webhooks = (all: readonly WrittenDestination[], place: Pick<PlacedWebhook, "target" | "path">) =>
     all.flatMap(({ name, webhook: written }, index) =>
       written === undefined ? [] : [{ ...place, written, destination: name, path: [...place.path, "destinations", index] }],

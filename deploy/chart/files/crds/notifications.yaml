@@ -32,8 +32,6 @@ spec:
               type: object
             spec:
               type: object
-              required:
-                - destinations
               properties:
                 suspend:
                   description: true mutes the whole Notification. Default false.
@@ -234,7 +232,8 @@ spec:
                                   pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
                                   maxLength: 63
                 destinations:
-                  description: "The destinations that receive messages: 1 to 20."
+                  description: "The destinations that receive messages: 1 to 20. Optional if a target or the ClusterNotification of the same name
+                    has some."
                   type: array
                   minItems: 1
                   maxItems: 20

@@ -27,7 +27,11 @@ type Found = NotificationProblem["problem"];
 
 /** A destination may be incomplete if a target completes it. It then makes no rule for clusters outside of all targets. */
 function ofDestinations({ identity }: Notification, { spec, above }: Levels): readonly Found[] {
-  return spec.destinations.flatMap((written, index) => {
+  if (above === null && [spec, ...(spec.targets ?? [])].every((it) => it.destinations === undefined)) {
+    const message = `A Notification needs a destination. Add "destinations". No ClusterNotification "${identity.name}" has some to inherit.`;
+    return [{ code: "MissingField", path: ["spec", "destinations"], message }];
+  }
+  return (spec.destinations ?? []).flatMap((written, index) => {
     const isWholeInTarget = (spec.targets ?? []).some((target) => {
       const whole = wholeDestination({ spec, above }, { target: target.name, destination: written.name });
       return whole !== null && incompletenessOf(whole).length === 0;
@@ -63,7 +67,7 @@ function lacks(
 ): readonly Found[] {
   const whole = wholeDestination(levels, { target, destination: written.name });
   const isInherited = destinationsIn(levels.above, target).some((it) => it.name === written.name);
-  const isOverriding = isInherited || (target !== "" && levels.spec.destinations.some((it) => it.name === written.name));
+  const isOverriding = isInherited || (target !== "" && (levels.spec.destinations ?? []).some((it) => it.name === written.name));
   const remedy = isOverriding ? "" : `No ClusterNotification "${name}" has a destination "${written.name}" to inherit from.`;
   return incompletenessOf(whole ?? written, { written, remedy }).map((it) => {
     return { code: it.code, path: [...path, ...(it.path ?? [])], message: it.message };

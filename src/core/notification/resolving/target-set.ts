@@ -33,7 +33,7 @@ export function undivided(standards: Pick<Target, "timing" | "modified">): Targe
 export function destinationsIn(spec: WrittenSpec | null, target: string): readonly WrittenDestination[] {
   if (spec === null) return [];
   const changes = new Map(targetOf(spec, target)?.destinations?.map((it) => [it.name, it]));
-  const changed = spec.destinations.map((destination) => {
+  const changed = (spec.destinations ?? []).map((destination) => {
     const change = changes.get(destination.name);
     changes.delete(destination.name);
     return change === undefined ? destination : mergeDestination(destination, change);

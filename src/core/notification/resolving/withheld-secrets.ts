@@ -43,6 +43,6 @@ function pathOf(spec: WrittenSpec, { target, destination }: { target: string; de
   const place = spec.targets?.findIndex((it) => it.name === target) ?? -1;
   const inTarget = spec.targets?.[place]?.destinations?.findIndex((it) => it.name === destination) ?? -1;
   if (inTarget !== -1) return ["spec", "targets", place, "destinations", inTarget];
-  const index = spec.destinations.findIndex((it) => it.name === destination);
+  const index = spec.destinations?.findIndex((it) => it.name === destination) ?? -1;
   return index === -1 ? ["spec"] : ["spec", "destinations", index];
 }

@@ -39,10 +39,10 @@ test("the error for every bad Notification says where, what was found, what is a
     UnusedField metadata.namespace: A ClusterNotification has no namespace. Remove it.
 
     # an empty spec
-    MissingField spec.destinations: "destinations" is required. Add it: a list.
+    MissingField spec.destinations: The spec is empty. Add "destinations", or a field that overrides the ClusterNotification of the same name.
 
     # no destinations
-    TooFew spec.destinations: The list is empty. Add an entry.
+    TooFew spec.destinations: The list is empty. Add an entry, or remove the field.
 
     # a misspelt field
     UnknownField spec.destination: There is no field "destination" here. Did you mean "destinations"?
@@ -51,7 +51,7 @@ test("the error for every bad Notification says where, what was found, what is a
     UnknownField spec.slack: There is no field "slack" here. Allowed: suspend, timing, maxOffline, modified, gitRepos, helmOps, destinations, targets.
 
     # spec is a text
-    WrongType spec: Found "yes please"; expected an object. Add its required fields: destinations.
+    WrongType spec: Found "yes please"; expected an object. Write one of its fields under it: suspend, timing, maxOffline, modified, gitRepos, helmOps, destinations, targets.
 
     # suspend in quotes
     WrongType spec.suspend: Found "true"; expected true or false. Remove the quotes.

@@ -3,7 +3,7 @@ import type { WrittenDestination } from "./written-destination.ts";
 import { chosenHost } from "../../destination/written-host.ts";
 
 interface WrittenDestinations {
-  readonly destinations: readonly WrittenDestination[];
+  readonly destinations?: readonly WrittenDestination[] | undefined;
   readonly targets?: readonly { readonly destinations?: readonly WrittenDestination[] | undefined }[] | undefined;
 }
 
@@ -20,7 +20,7 @@ type Shared = keyof typeof shared;
  * All targets of a Notification share a destination's comment, so they must agree on its body and account. Two bodies would
  * overwrite each other, and two authors cannot edit one comment.
  */
-export function complainOfComments({ destinations, targets = [] }: WrittenDestinations): readonly Complaint[] {
+export function complainOfComments({ destinations = [], targets = [] }: WrittenDestinations): readonly Complaint[] {
   const inherited = new Set(destinations.map((it) => it.name));
   return (Object.keys(shared) as Shared[]).flatMap((field) => {
     const first = new Map(destinations.map((it) => [it.name, textOf(it, field)]));

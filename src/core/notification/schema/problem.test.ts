@@ -4,8 +4,8 @@ import { toldOf } from "../../../../test/notifications/told-of.ts";
 const head = "apiVersion: signalman.dev/v1alpha1\nkind: Notification\nmetadata: { name: x }\n";
 
 test.each([
-  ["spec:", "Found nothing; expected an object. Add its required fields: destinations."],
-  ["spec: { destinations: }", "Found nothing; expected a list. Write a value."],
+  ["spec:", "Found nothing; expected an object. Write one of its fields under it: suspend, "],
+  ["spec: { destinations: }", "Found nothing; expected a list. Write a value, or remove the field."],
   [
     "spec: { timing: , destinations: [{ name: a, github: { commitStatus: {} } }] }",
     "Write {} to set no fields, or remove the field.",

@@ -39,16 +39,25 @@ const clusterDestinations = checked(z.array(clusterDestinationSchema).min(1).max
   complain: (list) => complainOfNames("Destination", list),
 });
 
+const emptySpec = {
+  code: "MissingField",
+  path: ["destinations"],
+  message: 'The spec is empty. Add "destinations", or a field that overrides the ClusterNotification of the same name.',
+} as const;
+
 /** `spec` of a Notification. */
 export const notificationSpecSchema = checked(
   z.strictObject({
     ...common,
     gitRepos: gitReposSchema.optional(),
     helmOps: helmOpsSchema.optional(),
-    destinations: destinations.meta(listMeta).describe(listDescription),
+    destinations: destinations
+      .meta(listMeta)
+      .optional()
+      .describe(`${listDescription} Optional if a target or the ClusterNotification of the same name has some.`),
     targets: targetsSchema.optional(),
   }),
-  { complain: complainOfComments },
+  { complain: (spec) => (Object.keys(spec).length === 0 ? [emptySpec] : complainOfComments(spec)) },
 );
 
 /** `spec` of a ClusterNotification. */

@@ -21,6 +21,6 @@ export interface WrittenTarget extends WrittenStandards {
 
 /** The part of a `spec`, of either kind, that becomes rules. */
 export interface WrittenSpec extends WrittenStandards {
-  readonly destinations: readonly WrittenDestination[];
+  readonly destinations?: readonly WrittenDestination[] | undefined;
   readonly targets?: readonly WrittenTarget[] | undefined;
 }
