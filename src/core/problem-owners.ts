@@ -61,9 +61,14 @@ export function shownBy(
 }
 
 /** The streams that a ClusterNotification shows, by the key of the Notification that overrides it for their GitRepo. */
-export function overriddenStreams(state: CoreState, streams: readonly StreamState[]): ReadonlyMap<string, readonly StreamState[]> {
+export function overriddenStreams(
+  state: CoreState,
+  streams: readonly StreamState[],
+): ReadonlyMap<string, readonly StreamState[]> {
   const inherited = streams.filter((it) => it.rule?.isFinal !== true && shownBy(state, it).kind === "ClusterNotification");
-  const byOverride = Map.groupBy(inherited, ({ identity }) => keyOf(overrideOf(identity.notification, identity.gitRepoNamespace)));
+  const byOverride = Map.groupBy(inherited, ({ identity }) =>
+    keyOf(overrideOf(identity.notification, identity.gitRepoNamespace)),
+  );
   return new Map(
     [...byOverride].flatMap(([key, candidates]) => {
       const override = state.notifications.known.get(key)?.notification ?? null;

@@ -51,7 +51,8 @@ test.each(inLanguage("jsonl").map(placed))("$place: each line is JSON", ({ text 
 test.each(notifications)("$place: every template renders for every event", ({ text }) => {
   for (const raw of parseAllDocuments(text).map((it) => it.toJS() as unknown)) {
     const parsed = parseNotification(raw);
-    const destinations: readonly WrittenDestination[] = parsed.kind === "valid" ? parsed.notification.spec.destinations : [];
+    const destinations: readonly WrittenDestination[] =
+      parsed.kind === "valid" ? (parsed.notification.spec.destinations ?? []) : [];
     for (const { webhook } of destinations) {
       if (webhook?.body === undefined) continue;
       const escaping = escapingOf(webhook.contentType ?? "application/json");

@@ -186,8 +186,8 @@ test("webhooks.md documents every helper", () => {
   expect(new Set(told)).toEqual(new Set(helperNames));
 });
 
-test("README.md: the demo's output comes from its story", () => {
-  const blocks = documents.get("README.md")?.blocks ?? [];
+test("demo.md: the demo's output comes from its story", () => {
+  const blocks = documents.get("docs/guide/demo.md")?.blocks ?? [];
   const told = blocks.find(({ info, text }) => info === "text" && text.includes("  Fleet  "));
   const title = told?.text.split("\n")[0] ?? "?";
   expect(readFileSync(join(root, "simulator/story/demo-story.ts"), "utf8")).toContain(JSON.stringify(title));
@@ -199,8 +199,8 @@ test("the Secret that setup creates, and that github.md creates by hand, is the 
   expect(readFileSync(join(root, "deploy/signalman.yaml"), "utf8")).toContain(`name: ${secretName}`);
 });
 
-test("the README's table has every verb", () => {
-  const told = [...textOf("README.md").matchAll(/^\| `([a-z]+)[^`]*` \|/gm)].map(([, verb]) => verb);
+test("the index has every verb", () => {
+  const told = [...textOf("docs/README.md").matchAll(/^\| `([a-z]+)[^`]*` \|/gm)].map(([, verb]) => verb);
   expect(told).toEqual([...verbs]);
 });
 

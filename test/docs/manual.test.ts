@@ -20,3 +20,14 @@ test("pages run and install only the reader's own copy, at this version", () => 
   const pinned = sources.map(([, owner, rest = ""]) => `${owner} ${rest.split(/[@#=]/)[1]}`);
   expect(new Set(pinned)).toEqual(new Set([`YOUR-ORG v${version}`]));
 });
+
+test("the README installs with the commands that the first hour begins with", () => {
+  const commandsOf = (file: string) => {
+    const commands =
+      textsOf(file)
+        .join("")
+        .match(/(?<=```sh\n)[^`]+/g) ?? [];
+    return commands.filter((it) => !it.startsWith("npm "));
+  };
+  expect(commandsOf("README.md")).toEqual(commandsOf("docs/guide/first-hour.md").slice(0, 3));
+});

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { until } from "../e2e/until.ts";
-import { apply, left, namespace, rolledOut, shell } from "./cluster.ts";
+import { apply, get, left, namespace, rolledOut, shell } from "./cluster.ts";
 import { Reader } from "./reader.ts";
 import { Stage } from "./stage.ts";
 
@@ -8,8 +8,6 @@ let stage: Stage;
 let operations: Reader;
 beforeAll(async () => {
   stage = await Stage.start();
-  const labels = { "pod-security.kubernetes.io/enforce": "restricted" };
-  await apply({ apiVersion: "v1", kind: "Namespace", metadata: { name: namespace, labels } });
   operations = new Reader("docs/guide/operating.md", "Update, go back, uninstall", { TAG: "0.1.0" });
 });
 afterAll(async () => stage?.stop());
@@ -20,11 +18,17 @@ async function expectReported(): Promise<void> {
   await until("GitHub shows it", () => stage.status("shop", sha) === "success Deployed to 2/2 clusters");
 }
 
-test("README.md installs it: by its chart, under restricted Pod Security", async () => {
+test("README.md installs it: by its chart, under restricted Pod Security, also if the App's keys come late", async () => {
   const readme = new Reader("README.md", "Install", { GITHUB_API_URL: stage.gitHubUrl });
   await readme.runs("docker build");
-  await readme.runs("helm upgrade --install");
   await readme.runs("bin/signalman setup");
+  await shell(`kubectl label namespace ${namespace} pod-security.kubernetes.io/enforce=restricted`);
+  // first-hour.test.ts installs with the keys in place. Here the running Pods have to notice them.
+  const secret = { apiVersion: "v1", kind: "Secret", metadata: { name: "signalman-github-app", namespace } };
+  const { data } = await get<{ data: object }>(`secret ${secret.metadata.name} --namespace=${namespace}`);
+  await shell(`kubectl delete secret ${secret.metadata.name} --namespace=${namespace}`);
+  await readme.runs("helm upgrade --install");
+  await apply({ ...secret, data });
   readme.isDone();
   await stage.fleet.commit("shop");
   stage.github.install("acme/shop");

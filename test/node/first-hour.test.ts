@@ -69,6 +69,7 @@ test("it leads on to a Slack message, with a tenant's rights for the Notificatio
   const sha = await merge(2);
   await until("Slack has a message", () => chat().length > 0);
   expect(chat()).toEqual([expect.stringContaining(String(shownMessage).replace("4f2a91c", sha.slice(0, 7)))]);
+  expect(await page.runs("bin/signalman status", { KUBECONFIG: tenant })).toContain("shop");
   expect(await page.runs("kubectl get", { KUBECONFIG: tenant })).toMatch(/^delivery.* slack /m);
   page.isDone();
 });

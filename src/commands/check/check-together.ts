@@ -29,8 +29,15 @@ export function checkTogether(checked: readonly CheckedNotification[]): readonly
     const { problems } = resolveRules(isCluster ? [notification] : [...upper, notification]);
     const own = problems.filter((it) => it.notification === notification.identity).map(({ problem }) => problem);
     const above = isCluster ? null : (upper.find((it) => it.identity.name === notification.identity.name) ?? null);
-    return [...own, ...ownConflicts(notification), ...tryTemplates(notification, above)].map((it) => one.place(it));
+    // Such an override has nothing to check above it, and the chart's ClusterNotification is in no file.
+    const found = overridesOnlySettings(notification) ? own.filter((it) => it.path.join(".") !== "spec.destinations") : own;
+    return [...found, ...ownConflicts(notification), ...tryTemplates(notification, above)].map((it) => one.place(it));
   });
+}
+
+/** True if the Notification has no destinations, but does more than select GitRepos. */
+function overridesOnlySettings({ spec }: Notification): boolean {
+  return spec.destinations === undefined && Object.keys(spec).some((it) => it !== "gitRepos" && it !== "helmOps");
 }
 
 /**
