@@ -45,6 +45,15 @@ test("after three failures a diff is unreadable, and so are those before it", as
   expect([0, 1, 2].map(requestsFor)).toEqual([0, 3, 1]);
 });
 
+test("an outage that begins after the range was read makes no diff unreadable, however long it lasts", async () => {
+  github.world.fault({ kind: "serverError", status: 502, match: diffOf(2), times: 1 });
+  expect(await answers(1)).toEqual(["unavailable"]);
+  github.world.fault({ kind: "serverError", status: 503 });
+  expect(await answers(5)).toEqual(Array<string>(5).fill("unavailable"));
+  github.world.faults.clear();
+  expect(await answers(1)).toEqual(["a b c"]);
+});
+
 test("the failures of different diffs do not add up", async () => {
   for (const index of [0, 1, 2]) github.world.fault({ kind: "serverError", status: 502, match: diffOf(index), times: 1 });
   expect(await answers(4)).toEqual(["unavailable", "unavailable", "unavailable", "a b c"]);
@@ -69,7 +78,7 @@ test("of over 300 commits, the older ones are not asked for, and are unreadable"
   const shas = Array.from({ length: 302 }, (_, index) => String(index));
   const asked: string[] = [];
   const history = { diff: async (sha: string) => (asked.push(sha), []) };
-  const files = await new CommitDiffs().of(shas, "", { history, recall: forgetful, triesFor: () => 1 });
+  const files = await new CommitDiffs().of(shas, "", { history, recall: forgetful, triesFor: async () => 1 });
   expect(asked.toReversed()).toEqual(shas.slice(2));
   expect(files).toEqual([null, null, ...Array.from({ length: 300 }, () => [])]);
 });

@@ -12,13 +12,17 @@ interface Source {
   readonly history: Pick<HostHistory, "diff">;
   readonly recall: Recall;
   /** How often a diff may fail with this error before it counts as unreadable. */
-  readonly triesFor: (error: unknown) => number;
+  readonly triesFor: (error: unknown) => Promise<number>;
 }
 
-/** A rate limit and rejected credentials are waited out. A lasting 403 would end the whole question, so it gets no second try. */
-export function diffTriesFor(failure: HostFailure): number {
+/**
+ * Only a failure of the diff itself counts. A rate limit, rejected credentials and an outage of the whole host are waited out.
+ * A lasting 403 would end the whole question, so it gets no second try.
+ */
+export async function diffTriesFor(failure: HostFailure, isHostUp: () => Promise<boolean>): Promise<number> {
   if (failure.kind === "limited" || (failure.kind === "refused" && failure.status === 401)) return Infinity;
-  return failure.kind === "refused" && failure.status === 403 ? 1 : triesMax;
+  if (failure.kind === "refused" && failure.status === 403) return 1;
+  return (await isHostUp()) ? triesMax : Infinity;
 }
 
 /** Reads each commit's diff once, for all streams and all ranges. */
@@ -35,7 +39,7 @@ export class CommitDiffs {
         found.set(sha, await recall(`diff ${sha}`, async () => (await history.diff(sha))?.map(changedFileOf) ?? null));
         this.#failures.delete(key);
       } catch (error) {
-        const tries = triesFor(error);
+        const tries = await triesFor(error);
         if (tries === Infinity || this.#countFailure(key) < tries) throw error;
         break;
       }

@@ -68,7 +68,8 @@ export class HistoryReader implements RepositoryHost {
       const failureOf = (error: unknown) => host.failureOf(error, this.#clock.now());
       const isUnknownCommit = (error: unknown) => mayBeUnknownCommit(failureOf(error));
       const picks = withOriginals ? new CherryPicks(history, isUnknownCommit) : null;
-      const triesFor = (error: unknown) => (signal.aborted ? Infinity : diffTriesFor(failureOf(error)));
+      const isHostUp = async () => (await this.#checkFailure({ repository: question.repository, host, signal })) === null;
+      const triesFor = async (error: unknown) => (signal.aborted ? Infinity : await diffTriesFor(failureOf(error), isHostUp));
       const key = `${repositoryKey(question.repository)} ${base} ${head}`;
       const filesOf = (commits: readonly string[]) => this.#diffs.of(commits, key, { history, recall, triesFor });
       return { kind: "pullRequests", ...(await landingsOf(history, { base, head, branch, picks, filesOf })) };
@@ -153,13 +154,18 @@ export class HistoryReader implements RepositoryHost {
   }
 
   /** True if the host says that there is no such repository; false if it is there, or the host does not say. */
-  async #isMissing({ host, repository, signal }: Asker): Promise<boolean> {
+  async #isMissing(asker: Asker): Promise<boolean> {
+    const failure = await this.#checkFailure(asker);
+    return failure?.kind === "refused" && failure.status === 404;
+  }
+
+  /** Asks for the repository itself. null if the host answers. */
+  async #checkFailure({ host, repository, signal }: Asker): Promise<HostFailure | null> {
     try {
       await (await host.open(repository, signal)).check();
-      return false;
+      return null;
     } catch (error) {
-      const failure = host.failureOf(error, this.#clock.now());
-      return failure.kind === "refused" && failure.status === 404;
+      return host.failureOf(error, this.#clock.now());
     }
   }
 
