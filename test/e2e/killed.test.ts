@@ -34,6 +34,8 @@ describe(`killed with SIGKILL ${kills} times on the way`, () => {
     await Promise.all(
       played.map(async ({ recording, file }) => {
         const history = await stage.prepare(recording, speed);
+        // A commit shares a later one's success only if its lines are still there, and these recordings have no diffs.
+        for (const { sha } of recording.meta.git) history.addLines(sha, { path: "values.yaml", patch: `+${sha}` });
         // No process may live long enough to see a rollout. The GitRepo is then news only if it is younger than the
         // Notification, and Kubernetes counts whole seconds.
         await delay(1_000);
