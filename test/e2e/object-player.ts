@@ -136,9 +136,13 @@ export class ObjectPlayer {
     const status = mergePatchBetween({ status: before.status ?? {} }, { status: object.status ?? {} });
     if (status === undefined) return;
     if (object.kind === "Job") return this.#patch(`${path}/status`, status);
-    const { body } = accepted(path, await this.#client.get(path));
-    const put = { ...body, status: object.status };
-    accepted(path, await this.#client.request("PUT", `${path}/status`, { body: put }));
+    const put = async () => {
+      const { body } = accepted(path, await this.#client.get(path));
+      return await this.#client.request("PUT", `${path}/status`, { body: { ...body, status: object.status } });
+    };
+    // A test may change the object between the read and the write. Fleet then reads it again.
+    const answer = await put();
+    accepted(path, answer.code === 409 ? await put() : answer);
   }
 
   /** Removes the object's finalizers and the object. */
