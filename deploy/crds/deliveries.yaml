@@ -75,7 +75,7 @@ spec:
                   type: string
                   maxLength: 253
                 part:
-                  description: The number of this part. A part holds at most 64 KiB; more streams go into another part.
+                  description: The number of this part. A part holds at most 80 KiB; more streams go into another part.
                   type: integer
                   minimum: 0
                   maximum: 9007199254740991

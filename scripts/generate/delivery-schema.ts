@@ -16,7 +16,7 @@ export const deliverySpecSchema = z
       .describe("The Notification that defines the destination."),
     destination: name("spec.destinations[].name of the Notification."),
     shard: name('The shard that writes this Delivery; "" for the GitRepos without the label fleet.cattle.io/shard-ref.'),
-    part: count("The number of this part. A part holds at most 64 KiB; more streams go into another part."),
+    part: count("The number of this part. A part holds at most 80 KiB; more streams go into another part."),
     pending: count("Streams with messages still to send."),
     failing: count("Streams that cannot send their messages."),
     // Absent in what an earlier version stores, which may run beside this one while it is replaced.

@@ -6,7 +6,7 @@ import type { StreamState } from "./stream.ts";
  * The streams of one Delivery, as text. Escaped quotes make the object a fifth larger. Such a write takes about 10 ms; etcd's
  * own limit is 1.5 MB.
  */
-export const deliveryBytesMax = 65_536;
+export const deliveryBytesMax = 81_920;
 /** An acknowledgement that no other write carries is written after this quiet time. */
 export const acknowledgementFlushMs = 1_000;
 /** The same for commits that changed nothing, and for a history, which ignores a message that it has had. */
@@ -47,8 +47,11 @@ export interface Part {
   after: Part | null;
 }
 
-/** A part takes new streams up to this size. The rest of `deliveryBytesMax` is room for them to grow. */
-const fillBytes = deliveryBytesMax / 2;
+/**
+ * A part takes new streams up to this size. The rest of `deliveryBytesMax` is room for a message to each of them at once: in a
+ * burst, a split would double the writes.
+ */
+const fillBytes = 32_768;
 /**
  * Streams that are larger than this on average do not share a Delivery, because etcd stores the whole object at each write. A new
  * stream with a waiting message is smaller, so a burst still shares its writes.
