@@ -77,7 +77,7 @@ describe(`${gitRepoCount * rolloutsOfEach} rollouts of ${gitRepoCount} GitRepos 
       const [first = ""] = violations();
       const concerned = world.gitRepos.find(({ name }) => first.includes(name));
       const story = concerned === undefined ? "" : storyOf(observe(world, replicas.startsMs), concerned.name);
-      expect(violations(), `${story}\n${replicas.lastWords}`).toEqual([]);
+      expect(violations(), `${first}\n${story}\n${replicas.lastWords}`).toEqual([]);
       expect(oneSender(replicas)).toEqual([]);
       expect(stage.github.violations).toEqual([]);
       expect(new Set(replicas.exitCodes)).toEqual(new Set([0]));
