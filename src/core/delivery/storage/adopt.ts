@@ -57,12 +57,12 @@ function adoptStream(state: DeliveryState, { stream, other }: { stream: StreamSt
   else adoptPossible(stream, { possible: unknown, hasOpenFailure: other.hasOpenFailure });
   // Waiting messages say up to which version they tell a ledger. If only the former holder has such messages, its ledger goes on.
   const isLevel = !isSending && lastFinishedSequence(other) === lastFinishedSequence(stream);
-  const isLedgerTheirs = isFurther || (isLevel && isTellingLedger(other) && !isTellingLedger(stream));
-  if (isLedgerTheirs) {
+  const isOnlyTeller = !isFurther && isLevel && isTellingLedger(other) && !isTellingLedger(stream);
+  if (isOnlyTeller) {
     recordLedger(stream, other.ledger);
     adoptReceived(stream, { ...stream, toldVersion: other.toldVersion });
   }
-  adoptQueue(stream, other, { isLedgerTheirs });
+  adoptQueue(stream, other, { isLedgerTheirs: isFurther || isOnlyTeller });
   // Decide again with the adopted state. That also queues the unplaced messages.
   if (followsHistory(stream)) state.toJudge.add(stream.gitRepoUid);
   if (!isSending) awaitOtherProcess(stream, now);

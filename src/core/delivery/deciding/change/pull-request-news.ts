@@ -21,9 +21,15 @@ const namingEvents: readonly EventType[] = [
   "GitRepoRolledBack",
 ];
 
+/** A cache, because every pass asks, and the answer costs up to five evaluations of `when`. */
+const namingRules = new WeakMap<Rule, boolean>();
+
 /** True if some message of the rule can name pull requests. */
 export function namesPullRequests(rule: Rule): boolean {
-  return traitsOf(rule.config.type).namesPullRequests && namingEvents.some((type) => mayAskFor(rule, { type }));
+  if (!traitsOf(rule.config.type).namesPullRequests) return false;
+  const names = namingRules.get(rule) ?? namingEvents.some((type) => mayAskFor(rule, { type }));
+  namingRules.set(rule, names);
+  return names;
 }
 
 /** A history also lists the pull requests of a rollout that has just begun. */
