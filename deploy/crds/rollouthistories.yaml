@@ -60,6 +60,37 @@ spec:
                 branch:
                   description: The branch that the GitRepo follows, or the revision that it is pinned to.
                   type: string
+                isPinned:
+                  description: Set if branch is a revision.
+                  type: boolean
+                  enum:
+                    - true
+                labels:
+                  description: The GitRepo's labels signalman.dev/app, signalman.dev/stage and signalman.dev/stage-order.
+                  type: object
+                  properties:
+                    app:
+                      type: string
+                    stage:
+                      type: string
+                    order:
+                      type: number
+                clusters:
+                  description: The target's clusters. key is NAMESPACE/NAME if that differs. One that is behind did not run the current commit well.
+                  type: array
+                  items:
+                    type: object
+                    required:
+                      - name
+                    properties:
+                      name:
+                        type: string
+                      key:
+                        type: string
+                      isBehind:
+                        type: boolean
+                        enum:
+                          - true
                 paths:
                   description: The first folders that the GitRepo reads. Absent for the whole repository.
                   type: array

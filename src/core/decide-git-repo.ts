@@ -94,7 +94,8 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
     }
     const { repo, branch, namespace, paths } = gitRepo;
     const knowledge = knowledgeOf(state, { repo, branch, namespace, paths, rule }, now);
-    const pass = { rule, rollout, memory: kept, knowledge, judgement, view, gate: gateTimeFor(state, { rule, rules, rollout }) };
+    const ofHistory = { gate: gateTimeFor(state, { rule, rules, rollout }), eachCluster: judgement.eachCluster };
+    const pass = { rule, rollout, memory: kept, knowledge, judgement, view, ...ofHistory };
     const considered =
       healthyForMsOf(rule) > 0 ? decideGate(state, pass, now) : considerConcerned(state, { ...pass, rules, division }, now);
     kept = "";

@@ -6,7 +6,7 @@ import { listEach } from "./list-each.ts";
 import { Reflector, type ReflectorOptions } from "./reflector.ts";
 import { resourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
-import { fromHistoryObject } from "./rollout-history-object.ts";
+import { fromHistoryObject, historyLeaseAnnotation } from "./rollout-history-object.ts";
 
 interface Scope {
   /** Absent or "": all namespaces. */
@@ -35,5 +35,7 @@ export function watchRolloutHistories({
 
 function historyOf(object: unknown): RolloutHistory | null {
   const kept = fromHistoryObject(object as KubernetesObject);
-  return kept && shownHistory(kept);
+  const lease = (object as KubernetesObject).metadata.annotations?.[historyLeaseAnnotation];
+  // A copy would unpack the rollouts.
+  return kept && Object.assign(shownHistory(kept), lease !== undefined && { lease });
 }

@@ -9,6 +9,8 @@ import { rolloutHistorySpecSchema } from "./rollout-history-schema.ts";
 export const historyShardLabel = "signalman.dev/shard";
 export const historyEndAnnotation = "signalman.dev/ended";
 export const historyGrantAnnotation = "signalman.dev/granted";
+/** NAMESPACE/NAME of the writer's Lease, which tells a reader whether anybody still writes. */
+export const historyLeaseAnnotation = "signalman.dev/lease";
 /** A history without this has an earlier version's errors, which `kubectl get` shows until it is written again. */
 export const errorsReadAnnotation = "signalman.dev/errors-read";
 
@@ -17,7 +19,7 @@ export const errorsReadAnnotation = "signalman.dev/errors-read";
  * they would make the API server decode, check and send ten times the bytes for each list.
  */
 export function toHistoryObject(kept: KeptHistory, shard = "") {
-  const { namespace, rollouts, isGranted, ...fields } = kept.history;
+  const { namespace, rollouts, isGranted, lease, ...fields } = kept.history;
   const { last, unkeptMs } = kept;
   const { running, current } = shownHistory(kept);
   const summary = {
@@ -38,6 +40,7 @@ export function toHistoryObject(kept: KeptHistory, shard = "") {
       annotations: {
         ...(endedMs !== undefined && { [historyEndAnnotation]: isoSecond(endedMs) }),
         ...(isGranted && { [historyGrantAnnotation]: "true" }),
+        ...(lease !== undefined && { [historyLeaseAnnotation]: lease }),
         [errorsReadAnnotation]: "true",
       },
     },

@@ -15,6 +15,15 @@ export const rolloutHistorySpecSchema = z
     targetIndex: z.number().describe("The target's place in its Notification, from 0."),
     repo: text.describe("spec.repo of the GitRepo, without credentials."),
     branch: text.describe("The branch that the GitRepo follows, or the revision that it is pinned to."),
+    isPinned: flag.describe("Set if branch is a revision."),
+    labels: z
+      .object({ app: text.optional(), stage: text.optional(), order: z.number().optional() })
+      .optional()
+      .describe("The GitRepo's labels signalman.dev/app, signalman.dev/stage and signalman.dev/stage-order."),
+    clusters: z
+      .array(z.object({ name: text, key: text.optional(), isBehind: flag }))
+      .optional()
+      .describe("The target's clusters. key is NAMESPACE/NAME if that differs. One that is behind did not run the current commit well."),
     paths: z.array(text).optional().describe("The first folders that the GitRepo reads. Absent for the whole repository."),
     summary: z
       .object({ runs: text, state: text, clusters: text, since: text, cause: text })

@@ -10,6 +10,7 @@ import {
   fromHistoryObject,
   historyEndAnnotation,
   historyGrantAnnotation,
+  historyLeaseAnnotation,
   historyShardLabel,
   toHistoryObject,
 } from "./rollout-history-object.ts";
@@ -40,8 +41,11 @@ interface Sweep {
 export class KubernetesHistoryStore implements HistoryStore {
   readonly #client: KubernetesClient;
   readonly #shard: string;
+  readonly #lease: string | undefined;
 
-  constructor({ client, shard }: { client: KubernetesClient; shard: string }) {
+  /** `lease`: NAMESPACE/NAME of this process's Lease. */
+  constructor({ client, shard, lease }: { client: KubernetesClient; shard: string; lease?: string }) {
+    this.#lease = lease;
     this.#client = client;
     this.#shard = shard;
   }
@@ -53,7 +57,7 @@ export class KubernetesHistoryStore implements HistoryStore {
   /**
    * Does what no message can: it marks the histories of this shard that nobody keeps any more, takes that mark from those that
    * are kept again, notes a grant that has come or gone, and deletes those that ended long ago.
-   * It writes those of an earlier version again, without what their errors may quote of a Secret.
+   * It writes those of an earlier version again, without what their errors may quote of a Secret, and those that name another Lease.
    * It looks at all of them, and then throws the first error.
    */
   async sweep({ isKept, isGranted, now }: Sweep, signal: AbortSignal): Promise<void> {
@@ -77,7 +81,7 @@ export class KubernetesHistoryStore implements HistoryStore {
             signal,
             preconditions: { resourceVersion },
           });
-        else if (annotations?.[errorsReadAnnotation] === undefined) await this.#update(address, (kept) => kept, signal);
+        else if (annotations?.[errorsReadAnnotation] === undefined || annotations[historyLeaseAnnotation] !== this.#lease) await this.#update(address, (kept) => kept, signal);
       } catch (error) {
         errors.push(error);
       }
@@ -123,7 +127,7 @@ export class KubernetesHistoryStore implements HistoryStore {
 
   /** Keeps the labels and annotations that others, such as a backup tool, have put on the object. */
   async #write(kept: KeptHistory, stored: KubernetesObject | null, signal: AbortSignal): Promise<void> {
-    const object = toHistoryObject(kept, this.#shard);
+    const object = toHistoryObject({ ...kept, history: { ...kept.history, lease: this.#lease } }, this.#shard);
     const { namespace, name, labels, annotations } = object.metadata;
     const options = { signal, isMetadataEnough: true };
     if (stored === null) {

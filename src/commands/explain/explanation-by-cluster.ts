@@ -11,7 +11,7 @@ export interface ExplanationByCluster {
   /** What concerns no single cluster. */
   readonly notes: readonly string[];
   /** Trouble first. */
-  readonly clusters: readonly (Omit<ClusterVerdict, "reasons"> & { readonly waitsFor: readonly string[] })[];
+  readonly clusters: readonly (Omit<ClusterVerdict, "key" | "reasons"> & { readonly waitsFor: readonly string[] })[];
 }
 
 const troubleFirst: readonly ClusterVerdict["status"][] = ["failed", "offline", "updating", "paused", "ready"];

@@ -74,7 +74,7 @@ export async function startSignalman(settings: Settings, log: Log): Promise<Sign
       identity,
       onAcquired(held) {
         metrics.count("signalman_lease_transitions_total", {});
-        term = new Term(options, held);
+        term = new Term({ ...options, lease: `${place.namespace}/${place.name}` }, held);
         held.addEventListener("abort", () => {
           // A standby need not remember what the holder knew.
           term = null;

@@ -28,6 +28,7 @@ async function startTerm() {
       instance: { name: "", cluster: "c", shard: "" },
       settings: { repositoryPolicy: [], agentCheckinIntervalMs: 900_000, boardUrl: "", gheHost: "", gitHubApiUrl: "" },
       identity: "one",
+      lease: "signalman/signalman",
     },
     held.signal,
   );

@@ -54,6 +54,8 @@ export interface TermOptions {
   readonly settings: Pick<Settings, "repositoryPolicy" | "agentCheckinIntervalMs" | "boardUrl"> & SiteSettings;
   /** Which process this is. */
   readonly identity: string;
+  /** NAMESPACE/NAME. */
+  readonly lease: string;
 }
 
 /**
@@ -76,7 +78,7 @@ export class Term {
     const { clock, instance, settings, github, kubernetes: client } = options;
     const installation = new Installation(instance.cluster);
     this.#store = new KubernetesDeliveryStore({ client, shard: instance.shard, installation, nonce: randomUUID });
-    this.#histories = new KubernetesHistoryStore({ client, shard: instance.shard });
+    this.#histories = new KubernetesHistoryStore({ client, shard: instance.shard, lease: options.lease });
     this.#state = newCoreState({
       shard: instance.shard,
       installation: instance.name,

@@ -7,7 +7,7 @@ import { finishByRule } from "../delivery/stream/attachment.ts";
 import { asksForOriginals, asksForPreviews, sourcesOf } from "../delivery/stream/followed.ts";
 import { streamsNamed } from "../delivery/stream/state.ts";
 import { parseRepository } from "../history/parse-repository.ts";
-import type { GateTime } from "../message/for-history.ts";
+import type { Draft } from "../delivery/deciding/pass.ts";
 import { shortSha } from "../message/names.ts";
 import { printable } from "../fields/found.ts";
 import type { CoreState } from "../state/core-state.ts";
@@ -31,12 +31,12 @@ import { sourceConcerns } from "./sources.ts";
  */
 export function considerConcerned(
   state: CoreState,
-  judged: JudgedRule & { readonly memory: string; readonly knowledge: Knowledge; readonly gate?: GateTime | undefined },
+  judged: JudgedRule & { readonly memory: string; readonly knowledge: Knowledge } & Pick<Draft, "gate" | "eachCluster">,
   now: number,
 ): Considered {
-  const { rule, rollout, memory, knowledge, gate } = judged;
+  const { rule, rollout, memory, knowledge, gate, eachCluster } = judged;
   if (asksForOriginals(rule)) noteUnknownOriginals(state, judged);
-  const own = consider(state.delivery, { rule, rollout, memory, knowledge, gate }, now);
+  const own = consider(state.delivery, { rule, rollout, memory, knowledge, gate, eachCluster }, now);
   if (!asksForPreviews(rule) && sourcesOf(rule).length === 0) return own;
   const followed = considerFollowed(state, judged, now);
   return {

@@ -2,6 +2,7 @@ import { limits } from "../limits.ts";
 import type { Failure } from "../rollout/rollout.ts";
 import { errorBlock } from "./error-text.ts";
 import { listNames } from "./names.ts";
+import type { PlacedCluster } from "./placement.ts";
 
 /** Room for two of the longest messages that are kept of a Fleet object. */
 const errorMax = 2 * limits.conditionMessageMax + 400;
@@ -20,6 +21,8 @@ export interface ForHistory {
   /** Set if the git host could not name the pull requests. */
   readonly mayLackPullRequests?: true | undefined;
   readonly gate?: GateTime | undefined;
+  /** The target's clusters. They are not stored with a waiting message, because they would fill its Delivery. */
+  readonly clusters?: readonly PlacedCluster[] | undefined;
   /** See `GitRepoRecord.paths`. */
   readonly paths?: readonly string[] | undefined;
 }

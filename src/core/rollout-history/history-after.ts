@@ -1,6 +1,7 @@
 import { followedBranch } from "../fleet/followed-branch.ts";
 import { limits } from "../limits.ts";
 import type { Message } from "../message/message.ts";
+import { stageLabelsOf } from "../message/placement.ts";
 import { progress } from "../message/progress.ts";
 import { writeSentence } from "../message/sentence.ts";
 import type { Rule } from "../notification/rule.ts";
@@ -38,10 +39,11 @@ function isOutdated(last: KeptHistory["last"], { message, writer }: Told): boole
 function changed(before: RolloutHistory | null, { message, rule }: Told): RolloutHistory | null {
   const { event, gitRepo, rollout, createdMs, isRestated } = message;
   if (event === "GitRepoRemoved") return before && removed(before, message);
-  const { gate, paths } = detailsOf(message);
-  // The event is old then, and may not be the rollout's phase. Only the gate is news.
+  const { gate, paths, clusters = before?.clusters } = detailsOf(message);
+  const placement = { labels: stageLabelsOf(gitRepo), isPinned: gitRepo.revision !== "" || undefined, clusters } as const;
+  // The event is old then, and may not be the rollout's phase. Only the gate and the placement are news.
   if (isRestated === true && event !== "GitRepoDeploying" && event !== "GitRepoWaiting")
-    return before?.current.commit === rollout.key.commit ? { ...before, gate } : null;
+    return before?.current.commit === rollout.key.commit ? { ...before, ...placement, gate } : null;
   const rollouts = rolloutsAfter(before ?? { rollouts: [] }, message);
   const current = currentOf(message, { before: before?.current, rollouts });
   return {
@@ -52,6 +54,7 @@ function changed(before: RolloutHistory | null, { message, rule }: Told): Rollou
     repo: gitRepo.repo,
     branch: followedBranch(gitRepo),
     paths,
+    ...placement,
     isGranted: rule.isGranted,
     // A history whose rollouts cannot be read begins again.
     knownSinceMs: before !== null && before.rollouts.length > 0 ? before.knownSinceMs : (rollouts[0]?.startedMs ?? createdMs),

@@ -1,8 +1,9 @@
 import type { Version } from "../fleet/version.ts";
 import type { Changes } from "../message/changes.ts";
 import type { GateTime } from "../message/for-history.ts";
+import type { PlacedCluster, StageLabels } from "../message/placement.ts";
 
-export type { GateTime, Version };
+export type { GateTime, PlacedCluster, StageLabels, Version };
 
 /** What is known of one GitRepo on one target. Times are milliseconds since 1970. All texts and URLs are untrusted. */
 export interface RolloutHistory {
@@ -20,6 +21,13 @@ export interface RolloutHistory {
   readonly repo: string;
   /** The branch that the GitRepo follows, or the revision that it is pinned to. */
   readonly branch: string;
+  /** Set if `branch` is a revision. */
+  readonly isPinned?: true | undefined;
+  readonly labels?: StageLabels | undefined;
+  /** The first 2,000 of the target's clusters. Absent if an earlier version wrote the history. */
+  readonly clusters?: readonly PlacedCluster[] | undefined;
+  /** Only for readers: NAMESPACE/NAME of the Lease of the process that writes it. Absent if an earlier version wrote it. */
+  readonly lease?: string | undefined;
   /** The folders that the GitRepo reads; absent for the whole repository. GitRepos of the same folders can be stages of one app. */
   readonly paths?: readonly string[] | undefined;
   /** Set for a tenant that has a grant for the repository. Without it, a tenant's history is no stage of another namespace's app. */

@@ -1,5 +1,6 @@
+import { clusterKeyOf } from "../fleet/record-key.ts";
 import { limits } from "../limits.ts";
-import { type Judged, isLabelled } from "./judged.ts";
+import { type Judged, type JudgedDeployment, isLabelled } from "./judged.ts";
 import type { ClusterCounts, Reason } from "./rollout.ts";
 import { reasonsOf } from "./waits.ts";
 
@@ -10,6 +11,8 @@ const severity = { ready: 0, updating: 1, paused: 2, offline: 3, failed: 4 } as 
 /** One cluster of a target, with all that it waits for. */
 export interface ClusterVerdict {
   readonly name: string;
+  /** NAMESPACE/NAME of Fleet's Cluster; "" while it has no BundleDeployment. */
+  readonly key: string;
   readonly status: Status;
   readonly reasons: readonly Reason[];
 }
@@ -18,11 +21,11 @@ export interface ClusterVerdict {
 export function listClusters(judged: readonly Judged[], failing: ReadonlySet<Judged>): readonly ClusterVerdict[] {
   const { clusters, statusOf } = worstByCluster(judged, failing);
   const byCluster = Map.groupBy(judged, (it) => it.clusterId);
-  return [...clusters].map(([id, it]) => ({
-    name: it.cluster,
-    status: statusOf(it),
-    reasons: reasonsOf(byCluster.get(id) ?? []),
-  }));
+  return [...clusters].map(([id, it]) => {
+    const own = byCluster.get(id) ?? [];
+    const { deployment } = own.find((one): one is JudgedDeployment => "deployment" in one) ?? {};
+    return { name: it.cluster, key: deployment ? clusterKeyOf(deployment) : "", status: statusOf(it), reasons: reasonsOf(own) };
+  });
 }
 
 function worstByCluster(judged: readonly Judged[], failing: ReadonlySet<Judged>) {

@@ -72,7 +72,7 @@ export function silenceAtFirst({ stream, rule, rollout }: Pass, now: number): De
  * rollout. `knowledge` comes from `withHistoryDeadline`.
  */
 export function decide(
-  { stream, rule, rollout, journal, ledger, isBehind, gate }: Pass & Followed & Pick<Draft, "journal" | "gate">,
+  { stream, rule, rollout, journal, ledger, isBehind, ...ofHistory }: Pass & Followed & Pick<Draft, "journal" | "gate" | "eachCluster">,
   knowledge: Knowledge,
   now: number,
 ): Decision {
@@ -98,7 +98,7 @@ export function decide(
   const fates = rollout.former?.hasSettled === false ? all.filter(({ fate }) => fate !== "failed") : all;
   const event =
     news ??
-    (keepsRollouts ? restatedForHistory({ received, journal, gate }) : restatedEvent(positions, { rule, rollout, fates }));
+    (keepsRollouts ? restatedForHistory({ received, rollout, journal, ...ofHistory }) : restatedEvent(positions, { rule, rollout, fates }));
   if (event === null) return nothing("said");
   if (!mayAskFor(rule, { type: event })) return nothing("notAsked");
   const isRestated = news === null;
@@ -114,7 +114,7 @@ export function decide(
     ledger,
     fates: withEvidence(fates, ledger),
     isRestated,
-    gate,
+    ...ofHistory,
   };
   const pendingWakeAtMs = pendingDueMs(draft, now);
   if (pendingWakeAtMs > now) return nothing("tooSoon", pendingWakeAtMs);

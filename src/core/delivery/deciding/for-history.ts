@@ -2,6 +2,7 @@ import { limits } from "../../limits.ts";
 import { reportedText } from "../../message/compose.ts";
 import { type ForHistory, restatedText, wholeError } from "../../message/for-history.ts";
 import type { Message } from "../../message/message.ts";
+import { type PlacedCluster, placedClusters, placementTexts } from "../../message/placement.ts";
 import { concernedBy } from "../../message/pull-request-view.ts";
 import type { EventType } from "../../notification/rule.ts";
 import { cut } from "../../template/cut.ts";
@@ -28,18 +29,28 @@ export function withHistoryDetails(draft: Draft, bare: Message, knowledge: Knowl
     readyMs: (rollout.phase === "ready" && journal.readyMs) || undefined,
     mayLackPullRequests: isGuessed || concernedBy(message).length >= limits.pullRequestsMax || undefined,
     gate,
+    clusters: clustersOf(draft),
     paths: rollout.gitRepo.paths?.slice(0, pathsMax).map((it) => cut(it, pathMax)),
   };
   return { ...message, forHistory };
 }
 
-/** The event to send again if the gate's time has changed, or the commit has turned out to be a change; else null. */
+function clustersOf({ rollout, eachCluster }: Pick<Draft, "rollout" | "eachCluster">): readonly PlacedCluster[] | undefined {
+  return eachCluster && placedClusters(eachCluster(), rollout.gitRepo.namespace);
+}
+
+/** The event to send again if the gate's time, the labels or the clusters have changed, or the commit has turned out to be a change. */
 export function restatedForHistory({
   received: { acknowledged, shownText },
   journal,
   gate,
-}: Pick<Draft, "received" | "journal" | "gate">): EventType | null {
+  rollout,
+  eachCluster,
+}: Pick<Draft, "received" | "journal" | "gate" | "rollout" | "eachCluster">): EventType | null {
   if (acknowledged === null || acknowledged.event === "any") return null;
-  if (shownText === restatedText({ change: journal.turns.at(-1)?.change, gate })) return null;
+  // Clusters arrive one by one during a rollout, and flap during a crash loop. Neither may cost a write each time.
+  const compared = { deploying: 1, failed: 2, ready: 3 }[rollout.phase];
+  const placement = placementTexts(rollout.gitRepo, compared > 1 ? clustersOf({ rollout, eachCluster }) : []).slice(0, compared);
+  if (shownText.startsWith([restatedText({ change: journal.turns.at(-1)?.change, gate }), ...placement].join(" "))) return null;
   return acknowledged.event === "GitRepoRolledBack" ? "GitRepoReady" : acknowledged.event;
 }

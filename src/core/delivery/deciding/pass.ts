@@ -3,6 +3,7 @@ import type { Admitted } from "../../history/admit.ts";
 import type { GateTime } from "../../message/for-history.ts";
 import type { Fate } from "../../message/message.ts";
 import type { EventType, Rule } from "../../notification/rule.ts";
+import type { ClusterVerdict } from "../../rollout/count-clusters.ts";
 import type { Rollout } from "../../rollout/rollout.ts";
 import type { Journal } from "../stream/journal.ts";
 import type { Received } from "../stream/received.ts";
@@ -31,4 +32,6 @@ export interface Draft extends Pass {
   readonly isRestated: boolean;
   /** Only for a history: the gate of its target. */
   readonly gate?: GateTime | undefined;
+  /** Only a history asks for the clusters of its target. */
+  readonly eachCluster?: (() => readonly ClusterVerdict[]) | undefined;
 }

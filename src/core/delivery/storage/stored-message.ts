@@ -186,7 +186,7 @@ export const storedMessage = z.looseObject({
       mayLackPullRequests: z.literal(true).optional(),
       gate: storedGateTime.optional(),
       paths: texts.optional(),
-    } satisfies Shape<ForHistory>)
+    } satisfies Shape<Omit<ForHistory, "clusters">>)
     .optional(),
   endedIn: event.optional(),
   unheard: text.optional(),
@@ -198,7 +198,8 @@ export const storedMessage = z.looseObject({
 
 /** `storeMessage` and `restoreMessage` translate the two fields that the stored format, v1alpha1, names differently. */
 export function storeMessage({ runningUnreported, rollout: { confirming, ...rollout }, ...message }: Message): unknown {
-  return { ...message, rollout: { ...rollout, holding: confirming }, unheard: runningUnreported };
+  const forHistory = message.forHistory && { ...message.forHistory, clusters: undefined };
+  return { ...message, forHistory, rollout: { ...rollout, holding: confirming }, unheard: runningUnreported };
 }
 
 export function restoreMessage({ unheard, rollout: { holding, ...rollout }, ...stored }: z.infer<typeof storedMessage>): Message {

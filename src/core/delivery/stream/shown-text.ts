@@ -1,6 +1,7 @@
 import { limits } from "../../limits.ts";
 import { restatedText } from "../../message/for-history.ts";
 import type { Message } from "../../message/message.ts";
+import { placementTexts } from "../../message/placement.ts";
 import { statusDescription } from "../../message/status-description.ts";
 import type { DestinationConfig } from "../../notification/rule.ts";
 import { traitsOf } from "../../destination/traits.ts";
@@ -8,7 +9,7 @@ import { traitsOf } from "../../destination/traits.ts";
 /** The text shown beside the event. On a git host, a change of this text alone is reported. "" if the receiver gets events only. */
 export function shownText(type: DestinationConfig["type"] | "", message: Message): string {
   if (traitsOf(type).followsText === "never") return "";
-  if (traitsOf(type).keepsRollouts) return restatedText(message.forHistory);
+  if (traitsOf(type).keepsRollouts) return [restatedText(message.forHistory), ...placementTexts(message.gitRepo, message.forHistory?.clusters)].join(" ");
   const { state, description } = statusDescription(message);
   return `${state} ${description}`;
 }
