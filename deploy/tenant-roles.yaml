@@ -28,3 +28,33 @@ rules:
   - apiGroups: [signalman.dev]
     resources: [deliveries, rollouthistories]
     verbs: [get, list, watch]
+---
+# `status`, `history` and the board read the Leases to see whether Signalman is running. A Lease shows a Pod's name and two times.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: signalman-lease-reader
+  namespace: signalman
+  labels:
+    app.kubernetes.io/name: signalman
+rules:
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    resourceNames: [signalman]
+    verbs: [get]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: signalman-lease-reader
+  namespace: signalman
+  labels:
+    app.kubernetes.io/name: signalman
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: signalman-lease-reader
+subjects:
+  - apiGroup: rbac.authorization.k8s.io
+    kind: Group
+    name: "system:authenticated"

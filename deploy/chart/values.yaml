@@ -108,6 +108,9 @@ logLevel: info
 # More environment variables for `run`, by name: docs/reference/settings.md.
 env: {}
 
+# The groups that may read Signalman's Leases. `status`, `history` and the board tell by them whether Signalman is running.
+leaseReaderGroups: ["system:authenticated"]
+
 board:
   # Runs the board as a Deployment of its own, for all namespaces. It has no login and no Ingress: docs/guide/security.md.
   enabled: false

@@ -50,7 +50,7 @@ const plainManifests: Readonly<Record<string, PlainManifest>> = {
 `,
   },
   "deploy/tenant-roles.yaml": {
-    templates: ["tenant-roles.yaml"],
+    templates: ["tenant-roles.yaml", "lease-reader.yaml"],
     set: [],
     head: "# Roles for the people who write or read Notifications. Bind them in a workspace: docs/guide/rancher.md.\n",
   },

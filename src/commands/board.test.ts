@@ -60,6 +60,19 @@ test("with a namespace it reads and shows no other, and it never writes", async 
   expect(new Set(kubernetes.requests.map((it) => `${it.method} ${it.namespace}`))).toEqual(new Set(["GET team-pay"]));
 });
 
+test("it says since when run has not been seen, and shows what Fleet counts meanwhile", async () => {
+  writeHistories(objects, [sampleHistory({ lease: "fleet-default/signalman" })]);
+  const options = { nowMs: 0, namespace: "fleet-default" };
+  objects.create(kinds.lease, { metadata: { name: "signalman" }, spec: { renewTime: "2020-01-01T00:00:00.000000Z" } }, options);
+  const gitRepo = objects.create(kinds.gitRepo, { metadata: { name: "shop" } }, options);
+  objects.replace(kinds.gitRepo, { ...gitRepo, status: { desiredReadyClusters: 3 } }, { ...options, subresource: "status" });
+  await start();
+  await eventually().toMatchObject({
+    writers: { silent: [{ lastSeenMs: Date.UTC(2020, 0, 1) }] },
+    view: { apps: [{ stages: [{ state: "unready", present: { ready: 0, total: 3 }, isStale: true }] }] },
+  });
+});
+
 test("a missing right gives the remedy, and the board goes on once it is granted", async () => {
   writeHistories(objects, [sampleHistory()]);
   const grant = forbid("rollouthistories");

@@ -30,16 +30,18 @@ const ofTeam = sampleHistory({
 const everything = [...stagedHistories, ofTeam];
 
 describe("the table of apps and stages", () => {
-  test("has trouble first, and needs only one list of histories", async () => {
+  test("has trouble first, and needs only one list of each kind", async () => {
     const { shown, api } = await historyTerminal(everything);
     expect(await shown(status)).toMatchInlineSnapshot(`
-      "APP   STAGE    RUNS     SINCE       STATE           CLUSTERS  GATE         TITLE
-      pay   -        78b3ba1  11 h ago    failed 3ae9238  2/3       -            Take cards
+      "APP   STAGE    RUNS     SINCE       STATE           GATE         TITLE
+      pay   -        78b3ba1  11 h ago    failed 3ae9238  -            Take cards
         for 29 min: 1/3 clusters failed: c1: spec.selector: field is immutable
-      shop  staging  224f844  89 min ago  deployed        3/3       31 min left  Add wish lists
-      shop  prod     6ee34ae  3 h ago     deployed        3/3       -            Revert "Cache prices""
+        with Rename web
+      shop  staging  224f844  89 min ago  deployed        31 min left  Add wish lists
+      shop  prod     6ee34ae  3 h ago     deployed        -            Revert "Cache prices""
     `);
-    expect(api.requests.map((it) => `${it.verb} ${it.namespace} ${it.plural}`)).toEqual(["list fleet-default rollouthistories"]);
+    const lists = ["gitrepos", "helmops", "rollouthistories"].map((it) => `fleet-default/${it}`);
+    expect(api.requests.map((it) => /namespaces\/([^?]*)/.exec(it.path)?.[1] ?? "").sort()).toEqual(lists);
   });
 
   test("shows the other states, and GitRepos of two branches as one app", async () => {
@@ -61,23 +63,25 @@ describe("the table of apps and stages", () => {
       sampleHistory({ gitRepo: "old", running: undefined, current: { ...current, state: "removed" } }),
     ]);
     expect(await shown(status)).toMatchInlineSnapshot(`
-      "APP   STAGE         RUNS       SINCE          STATE              CLUSTERS  TITLE
-      new   -             not known  -              failed 3ae9238     2/3
+      "APP   STAGE         RUNS       SINCE          STATE              TITLE
+      new   -             not known  -              failed 3ae9238
         for 29 min: 1/3 clusters failed: c1: shop-web: Deployment.apps "web": spec.selector: field is immutable
-      cart  cart-staging  78b3ba1    11 h ago       deploying 3ae9238  ?/3       Change 2 (#2)
+        with Change 13 (#13)
+      cart  cart-staging  78b3ba1    11 h ago       deploying 3ae9238  Change 2 (#2)
         for 30 min: Change 13 (#13)
-      cart  cart-prod     0f98b1f    over 12 h ago  deployed           3/3       Change 1 (#1)
-      old   -             nothing    -              removed            -
+      cart  cart-prod     0f98b1f    over 12 h ago  deployed           Change 1 (#1)
+      old   -             nothing    -              removed
         for 11 h"
     `);
     expect(await shown(status, "cart-prod")).toMatchInlineSnapshot(`
-      "APP   STAGE         RUNS     SINCE          STATE              CLUSTERS  TITLE
-      cart  cart-staging  78b3ba1  11 h ago       deploying 3ae9238  ?/3       Change 2 (#2)
+      "APP   STAGE         RUNS     SINCE          STATE              TITLE
+      cart  cart-staging  78b3ba1  11 h ago       deploying 3ae9238  Change 2 (#2)
         for 30 min: Change 13 (#13)
-      cart  cart-prod     0f98b1f  over 12 h ago  deployed           3/3       Change 1 (#1)
+      cart  cart-prod     0f98b1f  over 12 h ago  deployed           Change 1 (#1)
 
       cart-staging has, and cart-prod lacks:
-        #2 Change 2"
+        #2 Change 2
+        There may be more, which the history does not show."
     `);
   });
 

@@ -1,18 +1,32 @@
 import { presentAppsOf } from "../core/rollout-history/questions/apps.ts";
+import { clusterNamesOf, contentsOf } from "../core/rollout-history/questions/on-cluster.ts";
+import { nearest } from "../core/template/suggest.ts";
 import type { Invocation } from "./invocation.ts";
-import { appsAnswer } from "./status/apps-answer.ts";
+import { appsAnswer, clusterAnswer } from "./status/apps-answer.ts";
 import { changeAnswer } from "./status/change-answer.ts";
-import { answerFromHistory } from "./terminal/answer-from-history.ts";
+import { type Found, answerFromHistory } from "./terminal/answer-from-history.ts";
 
-/** `status [NS/GITREPO]`: what runs on each stage of each app. With `--pull-request` or `--commit`: where that change is. */
+/**
+ * `status [NS/GITREPO]`: what runs on each stage of each app. With `--cluster`: what runs there. With `--pull-request` or
+ * `--commit`: where that change is.
+ */
 export function status(invocation: Invocation): Promise<number> {
-  return answerFromHistory("status", invocation, ({ askedPullRequest, askedCommit }, view) => {
-    if (askedPullRequest !== null && askedCommit !== null)
-      return { code: "SettingConflict", message: "--pull-request and --commit are both given. Keep one." };
+  return answerFromHistory("status", invocation, ({ askedPullRequest, askedCommit, askedCluster }, view) => {
+    const flags = { "--pull-request": askedPullRequest, "--commit": askedCommit, "--cluster": askedCluster || null };
+    const [one, other] = Object.entries(flags).flatMap(([flag, value]) => (value === null ? [] : flag));
+    if (other !== undefined) return { code: "SettingConflict", message: `${one} and ${other} are both given. Keep one.` };
     const asked = askedPullRequest ?? askedCommit;
-    return ({ all, named }) => {
-      const apps = presentAppsOf(all).filter(({ stages }) => named === null || stages.some((it) => named.includes(it.history)));
-      return asked === null ? appsAnswer(apps, { showsLacking: named !== null }, view) : changeAnswer(apps, asked, view);
+    return ({ all, named, cluster, present }: Found) => {
+      const isNamed = new Set(named ?? all);
+      const apps = presentAppsOf(all, present).filter(({ stages }) => stages.some((it) => isNamed.has(it.history)));
+      if (asked !== null) return changeAnswer(apps, asked, view);
+      if (cluster === "") return appsAnswer(apps, { showsLacking: named !== null }, view);
+      const contents = contentsOf(apps, cluster, present);
+      if (contents.apps.length > 0) return clusterAnswer(cluster, contents, view);
+      const meant = nearest(cluster, clusterNamesOf(apps));
+      const remedy =
+        meant === null ? "Its GitRepos may be in another namespace (use -A), or have no history." : `Did you mean ${meant}?`;
+      return `no history names the cluster ${cluster}. ${remedy}`;
     };
   });
 }

@@ -23,7 +23,9 @@ export const rolloutHistorySpecSchema = z
     clusters: z
       .array(z.object({ name: text, key: text.optional(), isBehind: flag }))
       .optional()
-      .describe("The target's clusters. key is NAMESPACE/NAME if that differs. One that is behind did not run the current commit well."),
+      .describe(
+        "The target's clusters. key is NAMESPACE/NAME if that differs. One that is behind did not run the current commit well.",
+      ),
     paths: z.array(text).optional().describe("The first folders that the GitRepo reads. Absent for the whole repository."),
     summary: z
       .object({ runs: text, state: text, clusters: text, since: text, cause: text })

@@ -81,7 +81,8 @@ export class KubernetesHistoryStore implements HistoryStore {
             signal,
             preconditions: { resourceVersion },
           });
-        else if (annotations?.[errorsReadAnnotation] === undefined || annotations[historyLeaseAnnotation] !== this.#lease) await this.#update(address, (kept) => kept, signal);
+        else if (annotations?.[errorsReadAnnotation] === undefined || annotations[historyLeaseAnnotation] !== this.#lease)
+          await this.#update(address, (kept) => kept, signal);
       } catch (error) {
         errors.push(error);
       }

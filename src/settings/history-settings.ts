@@ -73,6 +73,15 @@ export const historySettings = {
     usedBy: ["status"],
     description: "Shows where this commit is: at least 4 characters of its SHA, its URL, or the version of a HelmOp's chart.",
   },
+  askedCluster: {
+    flag: "cluster",
+    variable: null,
+    placeholder: "NAME",
+    parse: parseText,
+    fallback: "",
+    usedBy: ["status"],
+    description: "Shows what runs on this downstream cluster: its name in Rancher, or in Fleet.",
+  },
   askedTime: {
     flag: "at",
     variable: null,

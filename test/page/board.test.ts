@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type KubernetesApi, startKubernetesApi } from "../../simulator/faces/kubernetes-api.ts";
 import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
 import { closed, listen, urlOf } from "../../src/http/listening.ts";
-import { startSampleBoard, writeHistories } from "../samples/board.ts";
+import { startSampleBoard, writeFleetCounts, writeHistories } from "../samples/board.ts";
 import { busyWeeks } from "../samples/busy-weeks.ts";
 import { sampleCommit, sampleHistory, samplePastRollout, samplePullRequest } from "../samples/rollout-history.ts";
 import { startChromium } from "./chromium.ts";
@@ -14,6 +14,7 @@ const prefix = "/api/v1/namespaces/signalman/services/http:signalman-board:80/pr
 const hostile = `<img src=x onerror=alert(1)><script>alert(2)</script> "><b>bold</b> &amp; \u202e${"W".repeat(200)}`;
 const views = {
   board: "",
+  cluster: "?cluster=lisbon",
   app: "?app=fleet-default/shop",
   rollout: `?app=fleet-default/shop&target=production&commit=${sampleCommit(413)}`,
   "hostile app": "?app=fleet-default/hostile",
@@ -44,14 +45,25 @@ function hostileHistory() {
     compareUrl: url,
     failure: { sinceMs: Date.now() - 500_000, cause: hostile, error: `${hostile}\nsecond line` },
     pullRequests: [samplePullRequest(1, { title: hostile, author: hostile, url })],
+    versions: [{ kind: "image", name: hostile, version: hostile }],
+    lastChange: { number: 1, commit: sampleCommit(1), title: hostile, author: hostile, url },
+    pushes: [{ commit: sampleCommit(2), title: hostile, author: hostile, url }],
     changes: { added: [], changed, removed: [], addedCount: 0, changedCount: 1, removedCount: 0 },
   });
-  return sampleHistory({ gitRepo: "hostile", repo: url, branch: hostile, rollouts: [rollout] });
+  const history = sampleHistory({
+    gitRepo: "hostile",
+    repo: url,
+    branch: hostile,
+    clusters: [{ name: hostile }],
+    rollouts: [rollout],
+  });
+  return { ...history, current: { ...history.current, versions: rollout.versions, lastChange: rollout.lastChange } };
 }
 
 beforeAll(async () => {
   kubernetes = await startKubernetesApi(objects);
   writeHistories(objects, [...busyWeeks(Date.now()), hostileHistory()]);
+  writeFleetCounts(objects, busyWeeks(Date.now()));
   board = await startSampleBoard(kubernetes.kubeconfig);
   // Every test goes through this proxy, which strips a prefix and passes on only whole answers.
   const relay = createServer(({ url = "" }, response) => {
@@ -93,12 +105,30 @@ async function shows(place: string, text: string | RegExp): Promise<void> {
 }
 
 describe("the board, in a browser and below a prefix", () => {
-  test("has trouble first, what a stage lacks, and the gate's time", async () => {
+  test("has trouble first, the versions, the last change, what a stage lacks, and the gate's time", async () => {
     await open(views.board);
-    await shows(".app h2", "hostile shop payments search website");
+    await shows(".app h2", "hostile shop payments postgres search website");
     const shop = ".app:nth-child(2) .stage";
-    await shows(`${shop}:nth-child(2)`, /^staging Deployed .* Gate opens in \d h/);
-    await shows(`${shop}:nth-child(3)`, /^production Failed .*field is immutable.* Lacks 4 changes of staging #414 /);
+    await shows(
+      `${shop}:nth-child(2)`,
+      /^staging shop: ?2\.13\.0 Deployed .* 1\/1 ready #414 Retry .* by octocat Gate opens in \d h/,
+    );
+    await shows(
+      `${shop}:nth-child(3)`,
+      /^production shop: ?2\.12\.0 Failed .*field is immutable.* Lacks 4 changes of staging #414 /,
+    );
+    await shows(
+      ".app:nth-child(5)",
+      /Bump search to 5.5.0 by renovate\[bot\].* Lacks 1 version of search-staging search:5.5.0 in place of 5.4.0/,
+    );
+  });
+
+  test("shows one cluster, and all again", async () => {
+    await page.getByRole("combobox").selectOption("lab");
+    await shows("h1", "What runs on lab");
+    await shows(".stage-name", /^dev payments-dev$|^payments-dev dev$/);
+    await page.getByRole("combobox").selectOption("");
+    await shows("h1", "What runs where");
   });
 
   test("is filtered, and the filter is part of the address", async () => {
@@ -142,7 +172,7 @@ describe("the board, in a browser and below a prefix", () => {
     await follow(/^shop$/);
     await eventually(() => page.title()).toBe("fleet-default/shop · Signalman");
     await follow(/#415/);
-    await shows("h1", "Update the base image (#415)");
+    await shows("h1", /^Update the base image$/);
   });
 
   test.each(["board", "hostile app", "hostile rollout"] as const)("hostile texts stay text: %s", async (name) => {
@@ -199,5 +229,13 @@ describe("the board, in a browser and below a prefix", () => {
     proxyStatus = 0;
     await shows("#currency", "Live");
     expect(await page.getByRole("alert").count()).toBe(0);
+  });
+
+  test("says at the top that run is not running", async () => {
+    writeHistories(objects, [sampleHistory({ gitRepo: "unwritten", lease: "fleet-default/signalman-shard-eu" })]);
+    await open("?find=unwritten");
+    await shows("[role=alert]", /^Signalman's shard eu is not running.* unwritten may be out of date/);
+    await shows("#currency", "Not current");
+    expect(await page.locator(".stage.unseen").count()).toBe(1);
   });
 });

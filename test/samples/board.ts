@@ -7,6 +7,7 @@ import { type Board, startBoard } from "../../src/commands/board/start-board.ts"
 import type { RolloutHistory } from "../../src/core/rollout-history/rollout-history.ts";
 import { toHistoryObject } from "../../src/kubernetes/rollout-history-object.ts";
 import type { Settings } from "../../src/settings/settings.ts";
+import { sampleFleetCounts } from "./busy-weeks.ts";
 import { sampleSettings } from "./settings.ts";
 
 /** Stores histories as Signalman would, in place of those with the same names. */
@@ -21,6 +22,22 @@ export function writeHistories(objects: KubernetesObjects, histories: readonly R
     const written = JSON.parse(JSON.stringify(object)) as typeof object;
     if (stored === undefined) objects.create(kinds.rolloutHistory, written, options);
     else objects.replace(kinds.rolloutHistory, { ...stored, spec: written.spec }, options);
+  }
+}
+
+/** Stores the GitRepos and HelmOps of these histories, with the counts that Fleet would have for them. */
+export function writeFleetCounts(objects: KubernetesObjects, histories: readonly RolloutHistory[]): void {
+  for (const [place, { ready, total, isReadyOn }] of sampleFleetCounts(histories)) {
+    const [namespace = "", ...names] = place.split("/");
+    const [kind, options] = [names.length > 1 ? kinds.helmOp : kinds.gitRepo, { nowMs: Date.now(), namespace }];
+    const perCluster = [...isReadyOn].map(([key, isReady]) => [key, { desiredReady: 1, ready: Number(isReady) }] as const);
+    const status = {
+      readyClusters: ready,
+      desiredReadyClusters: total,
+      perClusterResourceCounts: Object.fromEntries(perCluster),
+    };
+    const created = objects.create(kind, { metadata: { name: names.at(-1) ?? "" } }, options);
+    objects.replace(kind, { ...created, status }, { ...options, subresource: "status" });
   }
 }
 

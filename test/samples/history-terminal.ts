@@ -15,11 +15,14 @@ import { stagedNowMs } from "./staged-histories.ts";
 const kind = kinds.rolloutHistory;
 
 /**
- * A terminal in UTC at `stagedNowMs`, until the test ends. Its cluster has these histories and none of Fleet's kinds; with null it
- * lacks the CRD too. The current context has the namespace `fleet-default`, and the context `team` has `team-a`.
+ * A terminal in UTC at `stagedNowMs`, until the test ends. Its cluster has these histories and nothing else; with null it
+ * lacks the CRDs too. The current context has the namespace `fleet-default`, and the context `team` has `team-a`.
  */
 export async function historyTerminal(histories: readonly RolloutHistory[] | null) {
-  const objects = new KubernetesObjects({ nowMs: 0, kinds: histories === null ? [kinds.namespace] : [kinds.namespace, kind] });
+  const objects = new KubernetesObjects({
+    nowMs: 0,
+    kinds: histories === null ? [kinds.namespace] : [kinds.namespace, kind, kinds.lease, kinds.gitRepo],
+  });
   for (const name of new Set(histories?.map((it) => it.namespace)))
     objects.create(kinds.namespace, { metadata: { name } }, { nowMs: 0 });
   for (const it of histories ?? []) objects.create(kind, sampleHistoryObject(it), { nowMs: 0, namespace: it.namespace });
@@ -52,5 +55,5 @@ export async function historyTerminal(histories: readonly RolloutHistory[] | nul
       .replaceAll(new URL(api.url).host, "127.0.0.1:6443")
       .trimEnd();
   };
-  return { api, env, run, shown };
+  return { api, objects, env, run, shown };
 }

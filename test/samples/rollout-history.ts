@@ -44,6 +44,7 @@ export function samplePastRollout(number: number, changes: Partial<PastRollout> 
     ...(["failed", "degraded", "recovered"].includes(outcome) && { failure }),
     pullRequests: [samplePullRequest(number)],
     takenAway: [],
+    pushes: [],
     changes: { added: [], changed, removed: [], addedCount: 0, changedCount: 1, removedCount: 0 },
     ...changes,
   };

@@ -7,6 +7,7 @@ import type {
   GitRepoRecord,
   JobRecord,
 } from "../../src/core/fleet/record.ts";
+import type { Message } from "../../src/core/message/message.ts";
 import type { EventType } from "../../src/core/notification/rule.ts";
 import type { CoreInput } from "../../src/core/step.ts";
 import { CorePlayer } from "./core-player.ts";
@@ -65,6 +66,10 @@ export class ShopStory {
       const about = [event, this.#names.get(commit) ?? commit, cluster?.name ?? ""].join(" ").trim();
       return [target === "" ? about : `${target}: ${about}`];
     });
+  }
+
+  get delivered(): readonly Message[] {
+    return this.#player.notes.flatMap((note) => (note.kind === "delivered" ? note.message : []));
   }
 
   /** The delivery error in the Notification's status. */

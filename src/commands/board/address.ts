@@ -12,12 +12,14 @@ export interface Address {
   readonly started?: string;
   /** One of `periods`. Default: all that is known. */
   readonly period?: string;
+  /** On the board: only what runs on this cluster. */
+  readonly cluster?: string;
   /** The board's filter, and its page from 1. */
   readonly find?: string;
   readonly page?: string;
 }
 
-const names = ["app", "target", "commit", "started", "period", "find", "page"] as const;
+const names = ["app", "target", "commit", "started", "period", "cluster", "find", "page"] as const;
 
 export function readAddress(query: URLSearchParams): Address {
   return Object.fromEntries(names.map((name) => [name, query.get(name)?.trim() ?? ""]).filter(([, value]) => value !== ""));

@@ -1,6 +1,5 @@
 import type { Clock } from "../../clock/clock.ts";
 import { pause } from "../../clock/pause.ts";
-import { type App, presentAppsOf } from "../../core/rollout-history/questions/apps.ts";
 import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import type { KubernetesClient } from "../../kubernetes/client.ts";
 import { tryList } from "../../kubernetes/list-each.ts";
@@ -16,7 +15,7 @@ const lookEveryMs = 20;
 
 export interface Reading {
   /** null before the first list. */
-  readonly apps: readonly App[] | null;
+  readonly histories: readonly RolloutHistory[] | null;
   /** Why they are missing or may be old, with the remedy; "" if they are current, or still being read for the first time. */
   readonly problem: string;
   readonly lastHeardMs: number;
@@ -36,7 +35,7 @@ export class FollowedHistories {
   readonly #byUid = new Map<string, RolloutHistory>();
   readonly #reflector: Reflector<RolloutHistory>;
   readonly #stopping = new AbortController();
-  #apps: readonly App[] | null = null;
+  #all: readonly RolloutHistory[] | null = null;
   #reading: Promise<Reading> | null = null;
   /** The histories count as current once the server was heard at or after this time. */
   #doubtMs: number;
@@ -56,7 +55,7 @@ export class FollowedHistories {
       onChange: (change) => {
         if (change.kind === "put") this.#byUid.set(change.uid, change.record);
         else this.#byUid.delete(change.uid);
-        this.#apps = null;
+        this.#all = null;
       },
       onProblem: (problem) => (this.#watchProblem = problem),
       onRecovered: () => (this.#watchProblem = null),
@@ -64,7 +63,7 @@ export class FollowedHistories {
   }
 
   get all(): readonly RolloutHistory[] {
-    return [...this.#byUid.values()];
+    return (this.#all ??= [...this.#byUid.values()]);
   }
 
   /** Takes a few seconds only if the server is silent. */
@@ -83,8 +82,7 @@ export class FollowedHistories {
     const problem = isHeard ? "" : await this.#problem();
     if (problem !== "" && problem !== this.#warned && !this.#stopping.signal.aborted) this.#options.warn(problem);
     this.#warned = problem;
-    const apps = stats.lists === 0 ? null : (this.#apps ??= presentAppsOf(this.all));
-    return { apps, problem, lastHeardMs: stats.lastHeardMs };
+    return { histories: stats.lists === 0 ? null : this.all, problem, lastHeardMs: stats.lastHeardMs };
   }
 
   async #hears(): Promise<boolean> {

@@ -1,27 +1,48 @@
 import { type App, gitRepoOf, type Stage } from "../../core/rollout-history/questions/apps.ts";
 import { lackingIn } from "../../core/rollout-history/questions/lacking.ts";
+import { remarkOn } from "../../core/rollout-history/questions/on-cluster.ts";
+import { titleOf } from "../../core/rollout-history/questions/recognised.ts";
 import type { PastRollout, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import type { Address } from "./address.ts";
 import type { StageNow } from "./views.ts";
 
-/** The stages of an app, each with at most `listedMax` of the changes that it lacks. */
+/** The stages of an app, each with at most `listedMax` of the changes or versions that it lacks. */
 export function stagesNow(app: App, listedMax: number): readonly StageNow[] {
-  const lacking = lackingIn(app).filter((it) => it.changes.length > 0 || !it.isComplete);
+  const lacking = new Map(lackingIn(app).map((it) => [it.to, it]));
   return app.stages.map((stage) => {
-    const found = lacking.find((it) => it.to === stage);
+    const found = lacking.get(stage);
     if (found === undefined) return stageNow(stage);
-    const { from, changes, isComplete } = found;
+    const { from, changes, versions, isComplete } = found;
+    const count = changes.length + (versions?.length ?? 0);
+    const listed = { changes: changes.slice(0, listedMax), versions: versions?.slice(0, listedMax) };
     return {
       ...stageNow(stage),
-      lacks: { from: from.name, count: changes.length, changes: changes.slice(0, listedMax), isComplete },
+      ...((count > 0 || !isComplete) && { lacks: { from: from.name, count, ...listed, isComplete } }),
     };
   });
 }
 
 /** It leaves `rollouts` alone, which are unpacked only when they are read. */
-export function stageNow({ name, history }: Stage): StageNow {
-  const { target, current, running, gate } = history;
-  return { name: name || "all clusters", app: gitRepoOf(history), target, current, running, gate };
+export function stageNow(stage: Stage): StageNow {
+  const { name, history, state, present, isStale, onCluster } = stage;
+  const { target, gate } = history;
+  const { clusters: _stored, ...current } = history.current;
+  const running = onCluster === undefined ? history.running : onCluster.runs;
+  // A cluster that was left out may have neither the commit's versions nor its change.
+  const isLeftOut = onCluster !== undefined && running === undefined && current.state === "deployed";
+  const recognised = isLeftOut ? { title: "", versions: undefined, lastChange: undefined } : { title: titleOf(current, history) };
+  return {
+    name: name || (onCluster ? "" : "all clusters"),
+    app: gitRepoOf(history),
+    target,
+    state,
+    present,
+    isStale,
+    current: { ...current, ...recognised },
+    running: running && running !== history.current ? { ...running, title: titleOf(running, history) } : undefined,
+    gate,
+    remark: remarkOn(stage) || undefined,
+  };
 }
 
 /** The address of a rollout. It names the start only if the commit came again later. */

@@ -1,5 +1,5 @@
 import { systemClock } from "../../clock/system-clock.ts";
-import { gitRepoOf } from "../../core/rollout-history/questions/apps.ts";
+import { gitRepoOf, presentAppsOf } from "../../core/rollout-history/questions/apps.ts";
 import type { Settings } from "../../settings/settings.ts";
 import { Connections } from "../connections.ts";
 import { noHistory, shownNamespace } from "../history-scope.ts";
@@ -7,6 +7,7 @@ import { readAddress } from "./address.ts";
 import { type BoardServer, startBoardServer } from "./board-server.ts";
 import { FollowedHistories } from "./followed-histories.ts";
 import { LiveClusters } from "./live-clusters.ts";
+import { LivePresent } from "./live-present.ts";
 import { loadPageFiles } from "./page-files.ts";
 import { viewAt } from "./view-at.ts";
 import type { Answer, ClustersAnswer, View } from "./views.ts";
@@ -24,17 +25,22 @@ export async function startBoard(settings: Settings, warn: (text: string) => voi
   const scope = namespace === "" ? "all namespaces" : `namespace ${namespace}`;
   const histories = new FollowedHistories({ client, namespace, clock: systemClock, warn });
   const clusters = new LiveClusters({ client, clock: systemClock, checkinIntervalMs: settings.agentCheckinIntervalMs });
+  const live = new LivePresent({ client, namespace, clock: systemClock });
   const stop = async () => {
     clusters.stop();
+    live.stop();
     await histories.stop();
     await connections.close();
   };
   const empty: View = { kind: "nothing", title: "No rollouts yet", text: asSentence(noHistory(namespace)) };
   const questions = {
     "view.json": async (query: URLSearchParams): Promise<Answer> => {
-      const { apps, problem, lastHeardMs } = await histories.read();
-      const view = apps && (apps.length === 0 ? empty : viewAt(readAddress(query), { apps, now: systemClock.now() }));
-      return { scope, view, problem: asSentence(problem), ...(problem !== "" && { lastHeardMs }) };
+      const [{ histories: all, problem, lastHeardMs }, counts] = await Promise.all([histories.read(), live.counts()]);
+      const writers = all === null || problem !== "" ? undefined : await live.writers(all);
+      const present = { counts, silent: new Set(writers?.silent.map((it) => it.lease)) };
+      const known = { apps: presentAppsOf(all ?? [], present), present, now: systemClock.now() };
+      const view = all && (all.length === 0 ? empty : viewAt(readAddress(query), known));
+      return { scope, view, problem: asSentence(problem), ...(writers && { writers }), ...(problem !== "" && { lastHeardMs }) };
     },
     "clusters.json": async (query: URLSearchParams): Promise<ClustersAnswer> => {
       const { app, target = "" } = readAddress(query);
@@ -47,7 +53,7 @@ export async function startBoard(settings: Settings, warn: (text: string) => voi
     const onError = (error: unknown) => warn(error instanceof Error ? (error.stack ?? error.message) : String(error));
     const server = await startBoardServer({ host: settings.boardHost, port: settings.boardPort, files, questions, onError });
     // The terminal names a problem before anybody opens the page.
-    void histories.read().then(({ apps }) => apps?.length === 0 && warn(noHistory(namespace)), onError);
+    void histories.read().then(({ histories: all }) => all?.length === 0 && warn(noHistory(namespace)), onError);
     return { ...server, scope, close: async () => void (await Promise.all([server.close(), stop()])) };
   } catch (error) {
     await stop();

@@ -56,6 +56,33 @@ describe("the board of 500 GitRepos", () => {
   });
 });
 
+test("a cluster has a view of its own, and the filter finds it", () => {
+  const on = (gitRepo: string, ...names: string[]) => sampleHistory({ gitRepo, clusters: names.map((name) => ({ name })) });
+  const histories = [on("shop-staging", "berlin", "b", "c"), on("shop-prod", "lisbon", "b", "c"), on("pay", "lisbon", "b", "c")];
+  const cells = (address: Address) =>
+    (shown(address, ...histories) as BoardView).apps.map((it) => it.stages.map((one) => one.app));
+  expect(cells({ cluster: "Berlin" })).toEqual([["fleet-default/shop-staging"]]);
+  expect(cells({ cluster: "lisbon", find: "pay" })).toEqual([["fleet-default/pay"]]);
+  expect(cells({ find: "berlin" })).toEqual([["fleet-default/shop-staging", "fleet-default/shop-prod"]]);
+  expect(shown({ cluster: "rome" }, ...histories)).toMatchObject({ apps: [], clusters: ["b", "berlin", "c", "lisbon"] });
+  expect(shown({ app }, ...histories)).toMatchObject({ kind: "app", name: "shop" });
+});
+
+test("a cell of a monorepo's app never bears the title of another app's commit", () => {
+  const { current, running } = sampleHistory();
+  const lastChange = { number: 1, commit: sampleCommit(1), title: "Add wish lists", author: "dana", url: "" };
+  for (const own of [{ lastChange }, {}]) {
+    const head = { title: "Take cards", ...own };
+    const history = sampleHistory({
+      paths: ["shop"],
+      current: { ...current, ...head },
+      running: running && { ...running, ...head },
+    });
+    const text = JSON.stringify(shown({}, history));
+    expect([text.includes("Take cards"), text.includes("Add wish lists")]).toEqual([false, "lastChange" in own]);
+  }
+});
+
 test("a period lists its own rollouts, and draws what ran at its beginning", () => {
   const rollouts = [rollout(40), rollout(3, { outcome: "failed" }), rollout(2), rollout(1)];
   const [stage] = (shown({ app, period: "24h" }, sampleHistory({ rollouts })) as AppView).stages;

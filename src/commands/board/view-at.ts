@@ -1,11 +1,15 @@
 import { parseSourceName } from "../../core/fleet/helm-op.ts";
+import { repositoryKeyOf } from "../../core/history/parse-repository.ts";
 import { type App, gitRepoOf, type Stage } from "../../core/rollout-history/questions/apps.ts";
 import { figuresOf } from "../../core/rollout-history/questions/figures.ts";
+import { clusterNamesOf, contentsOf } from "../../core/rollout-history/questions/on-cluster.ts";
+import { type Present, nothingPresent } from "../../core/rollout-history/questions/present.ts";
+import { numberText, versionText } from "../../core/rollout-history/questions/recognised.ts";
 import type { PastRollout, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import { nearest } from "../../core/template/suggest.ts";
 import { type Address, periods } from "./address.ts";
 import { rolloutView } from "./rollout-view.ts";
-import { addressOf, stagesNow } from "./stages-now.ts";
+import { addressOf, stageNow, stagesNow } from "./stages-now.ts";
 import type { AppView, BoardView, ListedRollout, NothingView, View } from "./views.ts";
 
 /** What a stage lacks is read from its rollouts, which take about 10 ms for each app to unpack. */
@@ -13,12 +17,24 @@ const appsOnPage = 25;
 /** The board has room for this many of the changes that a stage lacks. An app's view lists more. */
 const lackingListed = { board: 3, app: 20 };
 
-/** The view that an address names. `apps` are sorted, trouble first. */
-export function viewAt(address: Address, { apps, now }: { apps: readonly App[]; now: number }): View {
-  if (address.app === undefined) return boardView(apps, address);
+/** A longer menu helps nobody. The address takes any cluster. */
+const clustersListed = 300;
+
+interface Known {
+  /** Sorted, trouble first. */
+  readonly apps: readonly App[];
+  readonly present?: Present;
+  readonly now: number;
+}
+
+/** The view that an address names. */
+export function viewAt(address: Address, known: Known): View {
+  const { apps, now } = known;
+  if (address.app === undefined) return boardView(known, address);
   const named = parseSourceName(address.app);
   const isNamed = ({ history }: Stage) => history.namespace === named?.namespace && history.gitRepo === named.name;
-  const app = apps.find((it) => it.stages.some(isNamed));
+  const isCalled = (it: App) => address.commit === undefined && it.namespace === named?.namespace && it.name === named.name;
+  const app = apps.find((it) => it.stages.some(isNamed)) ?? apps.find(isCalled);
   if (app === undefined) return noApp(address.app, apps);
   if (address.commit === undefined) return appView(app, { period: address.period ?? "", now });
   const stage = app.stages.find((it) => isNamed(it) && it.history.target === (address.target ?? ""));
@@ -28,19 +44,31 @@ export function viewAt(address: Address, { apps, now }: { apps: readonly App[]; 
   return { kind: "nothing", title: "This target is not known", text: `${address.app} has no history of ${target}.`, link };
 }
 
-function boardView(all: readonly App[], address: Address): BoardView {
-  const words = (address.find ?? "").toLowerCase().split(/\s+/);
-  const matching = all.filter(({ stages }) => {
-    const text = stages.map(({ history }) => `${gitRepoOf(history)} ${history.target} ${history.current.state}`).join(" ");
-    return words.every((word) => text.toLowerCase().includes(word));
-  });
+function boardView({ apps: all, present = nothingPresent }: Known, address: Address): BoardView {
+  const { cluster, find } = address;
+  const { apps: shown, unlistedCount } =
+    cluster === undefined ? { apps: all, unlistedCount: 0 } : contentsOf(all, cluster, present);
+  const words = find?.toLowerCase().split(/\s+/);
+  const matching = words === undefined ? shown : shown.filter((it) => hasWords(it, words));
   const pages = Math.max(1, Math.ceil(matching.length / appsOnPage));
   const page = Math.min(pages, Math.max(1, Number.parseInt(address.page ?? "", 10) || 1));
-  const apps = matching
-    .slice((page - 1) * appsOnPage, page * appsOnPage)
-    .map((app) => ({ namespace: app.namespace, name: app.name, stages: stagesNow(app, lackingListed.board) }));
+  const apps = matching.slice((page - 1) * appsOnPage, page * appsOnPage).map((app) => ({
+    namespace: app.namespace,
+    name: app.name,
+    stages: cluster === undefined ? stagesNow(app, lackingListed.board) : app.stages.map(stageNow),
+  }));
   const counts = [...Map.groupBy(matching, (it) => it.state)].map(([state, { length }]) => ({ state, count: length }));
-  return { kind: "board", apps, page, pages, counts };
+  return { kind: "board", apps, page, pages, counts, clusters: clusterNamesOf(all).slice(0, clustersListed), unlistedCount };
+}
+
+function hasWords({ name, stages }: App, words: readonly string[]): boolean {
+  const texts = stages.flatMap(({ name: stage, state, history }) => [
+    `${gitRepoOf(history)} ${stage} ${state === "unready" ? "not ready" : state}`,
+    ...(history.current.versions ?? []).map(versionText),
+    ...(history.clusters ?? []).map((it) => it.name),
+  ]);
+  const text = `${name} ${texts.join(" ")}`.toLowerCase();
+  return words.every((it) => text.includes(it));
 }
 
 function appView(app: App, { period, now }: { period: string; now: number }): AppView {
@@ -62,15 +90,29 @@ function appView(app: App, { period, now }: { period: string; now: number }): Ap
       before: (ranBefore === -1 ? older : older.slice(0, ranBefore + 1)).map((it) => listed(it, history)),
     };
   });
-  return { kind: "app", namespace: app.namespace, name: app.name, repo: histories[0]?.repo ?? "", fromMs, stages };
+  const repos = [...new Map(histories.map((it) => [repositoryKeyOf(it.repo), it.repo])).values()];
+  return { kind: "app", namespace: app.namespace, name: app.name, repos, fromMs, stages };
 }
 
 function listed(rollout: PastRollout, history: RolloutHistory): ListedRollout {
-  const { commit, title, author, outcome, startedMs, endedMs, deployedMs, removedMs, wasFound, rolledBackFrom } = rollout;
-  const { failure: whole } = rollout;
+  const { commit, versions, outcome, startedMs, endedMs, deployedMs, removedMs, wasFound, rolledBackFrom } = rollout;
+  const { failure: whole, lastChange } = rollout;
+  const { author } = lastChange ?? rollout;
+  const title = lastChange === undefined ? rollout.title : `${numberText(lastChange)} ${lastChange.title}`.trim();
   const failure = whole && { sinceMs: whole.sinceMs, untilMs: whole.untilMs, cause: whole.cause };
   const times = { startedMs, endedMs, deployedMs, removedMs };
-  return { commit, title, author, outcome, ...times, wasFound, rolledBackFrom, failure, address: addressOf(history, rollout) };
+  return {
+    commit,
+    title,
+    author,
+    versions,
+    outcome,
+    ...times,
+    wasFound,
+    rolledBackFrom,
+    failure,
+    address: addressOf(history, rollout),
+  };
 }
 
 function noApp(asked: string, apps: readonly App[]): NothingView {

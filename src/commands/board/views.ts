@@ -1,7 +1,16 @@
+import type { Stage, StageState } from "../../core/rollout-history/questions/apps.ts";
 import type { Change } from "../../core/rollout-history/questions/change.ts";
 import type { Figures } from "../../core/rollout-history/questions/figures.ts";
-import type { CurrentState, PastFailure, PastRollout, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
+import type { LackingVersion } from "../../core/rollout-history/questions/lacking.ts";
+import type {
+  CurrentCommit,
+  PastFailure,
+  PastRollout,
+  RolloutHistory,
+  RunningCommit,
+} from "../../core/rollout-history/rollout-history.ts";
 import type { ExplanationByCluster } from "../explain/explanation-by-cluster.ts";
+import type { Writers } from "../history-writers.ts";
 import type { Address } from "./address.ts";
 
 /** What the page gets from `view.json`. A view holds only what it shows, because all histories together are many megabytes. */
@@ -12,6 +21,8 @@ export interface Answer {
   readonly problem: string;
   /** With a problem: when the cluster was last heard. */
   readonly lastHeardMs?: number;
+  /** Whether `run` still writes the histories. Absent with a problem. */
+  readonly writers?: Writers;
   /** null before the histories were read. */
   readonly view: View | null;
 }
@@ -25,7 +36,11 @@ export interface BoardView {
   readonly page: number;
   readonly pages: number;
   /** How many apps match, by their worst state. Trouble comes first. */
-  readonly counts: readonly { readonly state: CurrentState; readonly count: number }[];
+  readonly counts: readonly { readonly state: StageState; readonly count: number }[];
+  /** The first few hundred clusters, to choose one from. */
+  readonly clusters: readonly string[];
+  /** With a cluster: the number of stages that it may have too, because their history does not list all their clusters. */
+  readonly unlistedCount: number;
 }
 
 export interface BoardApp {
@@ -35,8 +50,12 @@ export interface BoardApp {
 }
 
 /** A stage as it is now. */
-export interface StageNow extends Pick<RolloutHistory, "target" | "current" | "running" | "gate"> {
-  readonly name: string;
+export interface StageNow extends Pick<RolloutHistory, "target" | "gate">, Pick<Stage, "name" | "state" | "present" | "isStale"> {
+  /** The titles are those of the stage's last change. The stored counts are left out, because they are not the present ones. */
+  readonly current: Omit<CurrentCommit, "clusters">;
+  readonly running?: RunningCommit | undefined;
+  /** One line on clusters that differ from the rest. */
+  readonly remark?: string | undefined;
   /** NAMESPACE/GITREPO. */
   readonly app: string;
   /** What the stage before runs and this one does not. Absent if that is known to be nothing. */
@@ -45,6 +64,8 @@ export interface StageNow extends Pick<RolloutHistory, "target" | "current" | "r
     readonly count: number;
     /** The newest few. */
     readonly changes: readonly Change[];
+    /** Set if only versions can be compared. */
+    readonly versions?: readonly LackingVersion[] | undefined;
     readonly isComplete: boolean;
   };
 }
@@ -53,7 +74,8 @@ export interface AppView {
   readonly kind: "app";
   readonly namespace: string;
   readonly name: string;
-  readonly repo: string;
+  /** Or the charts of HelmOps. */
+  readonly repos: readonly string[];
   /** Where the timeline begins. It ends now. */
   readonly fromMs: number;
   readonly stages: readonly AppStage[];
@@ -69,7 +91,7 @@ export interface AppStage extends StageNow, Pick<RolloutHistory, "branch" | "kno
 
 export interface ListedRollout extends Omit<
   PastRollout,
-  "commitUrl" | "compareUrl" | "failure" | "pullRequests" | "takenAway" | "changes"
+  "commitUrl" | "compareUrl" | "failure" | "pullRequests" | "takenAway" | "pushes" | "pushesTakenAway" | "changes" | "lastChange"
 > {
   readonly address: Address;
   readonly failure?: Omit<PastFailure, "error"> | undefined;

@@ -1,11 +1,18 @@
 import { shortSha } from "../../core/message/names.ts";
-import type { App, Stage } from "../../core/rollout-history/questions/apps.ts";
+import { type App, type Stage, hasEnded, worstOf } from "../../core/rollout-history/questions/apps.ts";
 import type { Change } from "../../core/rollout-history/questions/change.ts";
 import { type Lacking, lackingIn } from "../../core/rollout-history/questions/lacking.ts";
-import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
+import { type ClusterContents, remarkOn } from "../../core/rollout-history/questions/on-cluster.ts";
+import { numberText, titleOf, versionText } from "../../core/rollout-history/questions/recognised.ts";
+import type { Recognised, RolloutHistory, RunningCommit } from "../../core/rollout-history/rollout-history.ts";
+import { cut } from "../../core/template/cut.ts";
 import { duration } from "../explain/duration.ts";
 import { type Row, line, table } from "../terminal/table.ts";
-import { type Answer, type View, agoText, numberText, placeJson, timeJson } from "../terminal/view.ts";
+import { type Answer, type View, agoText, placeJson, timeJson } from "../terminal/view.ts";
+
+/** These keep one long cell from widening every row. `-o wide` shows all. */
+const versionsWidth = 36;
+const authorMax = 20;
 
 /** The table of apps and stages. Only `showsLacking` makes it unpack any rollouts, so it stays quick for many apps. */
 export function appsAnswer(apps: readonly App[], { showsLacking }: { readonly showsLacking: boolean }, view: View): Answer {
@@ -18,11 +25,22 @@ export function appsAnswer(apps: readonly App[], { showsLacking }: { readonly sh
     json: () => ({
       apps: apps.map((app) => ({
         name: app.name,
-        state: app.state,
+        state: worstOf(app.stages.map((it) => (it.state === "unready" ? "deployed" : it.state))),
         stages: app.stages.map(stageJson),
         ...(showsLacking && { lacking: lackingIn(app).map(lackingJson) }),
       })),
     }),
+  };
+}
+
+/** The same table, with the stages of one cluster. */
+export function clusterAnswer(cluster: string, { apps, unlistedCount }: ClusterContents, view: View): Answer {
+  const { text, json } = appsAnswer(apps, { showsLacking: false }, view);
+  const stages = unlistedCount === 1 ? "1 stage does" : `${unlistedCount} stages do`;
+  const more = unlistedCount === 0 ? "" : `There may be more: the history of ${stages} not list all clusters.\n`;
+  return {
+    text: () => `${line(`On the cluster ${cluster}:`)}${text()}${more}`,
+    json: () => ({ cluster, ...json(), isComplete: unlistedCount === 0 }),
   };
 }
 
@@ -32,31 +50,57 @@ export function stageCells(app: App, { name, history }: Stage, { showsNamespaces
 }
 
 function rowOf(app: App, stage: Stage, view: View): Row {
-  const { history } = stage;
-  const { running, current, knownSinceMs } = history;
-  const { total, ready } = current.clusters;
-  const isEnded = current.state === "removed" || current.state === "unknown";
-  // The history does not follow a rollout's progress, so its count of ready clusters would be out of date.
-  const clusters = current.state === "deploying" ? `?/${total}` : `${ready}/${total}`;
-  const about = isEnded ? current.cause : current.cause || current.title;
-  // The state is that of Fleet's commit, and must not be read as that of an older one that still runs.
-  const other = isEnded || current.commit === running?.commit ? "" : shortSha(current.commit);
+  const { history, present, onCluster } = stage;
+  const { current, knownSinceMs } = history;
+  const runs = onCluster === undefined ? history.running : onCluster.runs;
+  const sinceMs = runs === current ? undefined : runs?.sinceMs;
+  const author = runs?.lastChange?.author ?? "";
   return {
     cells: {
       ...stageCells(app, stage, view),
-      RUNS: running === undefined ? (current.state === "removed" ? "nothing" : "not known") : shortSha(running.commit),
-      SINCE: `${running !== undefined && running.sinceMs <= knownSinceMs ? "over " : ""}${agoText(running?.sinceMs, view)}`,
-      STATE: current.state === "unknown" ? "not known" : `${current.state} ${other}`,
-      CLUSTERS: isEnded ? "" : clusters,
+      VERSION: versionsText(runs, view.width === Infinity ? Infinity : versionsWidth),
+      RUNS: runs === undefined ? (current.state === "removed" ? "nothing" : "not known") : shortSha(runs.commit),
+      SINCE: `${sinceMs !== undefined && sinceMs <= knownSinceMs ? "over " : ""}${agoText(sinceMs, view)}`,
+      STATE: stateText(stage, runs?.commit),
+      CLUSTERS: present === undefined ? "" : `${present.ready}/${present.total}`,
       GATE: gateText(history, view),
-      TITLE: running?.title ?? "",
+      AUTHOR: view.width === Infinity ? author : cut(author, authorMax),
+      TITLE: runs === undefined ? "" : changeText(runs, history),
     },
-    notes: [
-      current.state === "deployed"
-        ? current.cause
-        : `for ${duration(view.now - current.sinceMs)}${about === "" ? "" : `: ${about}`}`,
-    ],
+    notes: [...notesOf(history, view), remarkOn(stage)],
   };
+}
+
+/** The state is that of Fleet's commit, and must not be read as that of an older one that still runs. */
+function stateText({ state, history }: Stage, running: string | undefined): string {
+  const { commit } = history.current;
+  if (state === "unknown") return "not known";
+  if (state === "unready") return "not ready now";
+  return state === "removed" || commit === running ? state : `${state} ${shortSha(commit)}`;
+}
+
+function notesOf(history: RolloutHistory, { now }: View): readonly string[] {
+  const { current, running } = history;
+  if (current.state === "deployed") return [current.cause];
+  const author = current.lastChange?.author ? ` (${current.lastChange.author})` : "";
+  const isNews = !hasEnded(history) && current.commit !== running?.commit;
+  const brought = isNews
+    ? [versionsText(current, Infinity), changeText(current, history) + author].filter(Boolean).join(", ")
+    : "";
+  const about = current.cause || brought;
+  const since = `for ${duration(now - current.sinceMs)}${about === "" ? "" : `: ${about}`}`;
+  return [since, current.cause !== "" && brought !== "" ? `with ${brought}` : ""];
+}
+
+/** As many whole versions as fit, and the number of the others. */
+function versionsText({ versions = [] }: Recognised = {}, width: number): string {
+  const texts = [...new Set(versions.map(versionText))];
+  const shown = texts.filter((_, index) => index === 0 || texts.slice(0, index + 1).join(", ").length <= width);
+  return `${cut(shown.join(", "), width)}${shown.length < texts.length ? ` +${texts.length - shown.length}` : ""}`;
+}
+
+function changeText(commit: Omit<RunningCommit, "sinceMs">, history: RolloutHistory): string {
+  return `${commit.lastChange === undefined ? "" : numberText(commit.lastChange)} ${titleOf(commit, history)}`.trim();
 }
 
 function gateText({ gate, current }: RolloutHistory, { now }: View): string {
@@ -66,11 +110,18 @@ function gateText({ gate, current }: RolloutHistory, { now }: View): string {
   return gate.state === "pending" && opensAtMs > now ? `${duration(opensAtMs - now)} left` : gate.state;
 }
 
-function lackingText({ from, to, changes, isComplete }: Lacking, { width }: View): string {
-  if (changes.length === 0) return isComplete ? "" : `\n${line(`What ${from.name} has and ${to.name} lacks is not known.`)}`;
-  const lines = changes.map((it) => `  ${line(`${changeName(it)} ${it.title}`, width - 2)}`);
-  const more = isComplete ? "" : "  There may be more, which the history does not show.\n";
-  return `\n${line(`${from.name} has, and ${to.name} lacks:`)}${lines.join("")}${more}`;
+function lackingText({ from, to, changes, versions, isComplete }: Lacking, { width }: View): string {
+  const items = [
+    ...changes.map((it) => `${changeName(it)} ${it.title}`),
+    ...(versions ?? []).map(({ version, instead }) => `${versionText(version)} (${to.name} runs ${instead.join(", ")})`),
+  ];
+  if (items.length > 0) {
+    const more = isComplete ? "" : "  There may be more, which the history does not show.\n";
+    return `\n${line(`${from.name} has, and ${to.name} lacks:`)}${items.map((it) => `  ${line(it, width - 2)}`).join("")}${more}`;
+  }
+  if (isComplete) return versions === undefined ? "" : `\n${line(`${to.name} runs the same versions as ${from.name}.`)}`;
+  const why = versions === undefined ? "" : ": they have different sources, and not all their versions are known";
+  return `\n${line(`What ${from.name} has and ${to.name} lacks is not known${why}.`)}`;
 }
 
 export function changeName(change: Change): string {
@@ -81,22 +132,30 @@ export function changeJson({ repository, number, commit, title, url }: Change): 
   return { repository, pullRequest: number ?? null, commit, title, url };
 }
 
-function lackingJson({ from, to, changes, isComplete }: Lacking): object {
-  return { from: from.name, to: to.name, changes: changes.map(changeJson), isComplete };
+function lackingJson({ from, to, changes, versions, isComplete }: Lacking): object {
+  const differing = versions?.map(({ version, instead }) => ({ ...version, instead })) ?? null;
+  return { from: from.name, to: to.name, changes: changes.map(changeJson), versions: differing, isComplete };
 }
 
-function stageJson({ name, history }: Stage): object {
-  const { repo, branch, running, gate, knownSinceMs } = history;
-  const { state, commit, title, clusters, cause, sinceMs } = history.current;
+function stageJson({ name, history, present, onCluster }: Stage): object {
+  const { repo, branch, current, gate, knownSinceMs } = history;
+  const runs = onCluster === undefined ? history.running : onCluster.runs;
+  const { state, clusters, cause } = current;
   return {
     name,
     ...placeJson(history),
     repo,
     branch,
-    running:
-      running === undefined ? null : { commit: running.commit, title: running.title, sinceTime: timeJson(running.sinceMs) },
-    current: { state, commit, title, clusters, cause, sinceTime: timeJson(sinceMs) },
+    running: runs === undefined ? null : { ...commitJson(runs, history), ...(runs === current && { sinceTime: null }) },
+    current: { state, ...commitJson(current, history), clusters, cause },
+    present: present ?? null,
+    ...(onCluster && { remark: onCluster.remark }),
     gate: gate === undefined ? null : { commit: gate.commit, state: gate.state, opensTime: timeJson(gate.opensAtMs) },
     knownSinceTime: timeJson(knownSinceMs),
   };
+}
+
+function commitJson(it: RunningCommit, history: RolloutHistory): object {
+  const { commit, versions = [], lastChange = null, sinceMs } = it;
+  return { commit, title: titleOf(it, history), versions, lastChange, sinceTime: timeJson(sinceMs) };
 }

@@ -2,17 +2,22 @@ import type { Writable } from "node:stream";
 import { systemClock } from "../../clock/system-clock.ts";
 import { helmOpRecordName, parseSourceName } from "../../core/fleet/helm-op.ts";
 import { historyName } from "../../core/rollout-history/kept-history.ts";
-import { appsOf, gitRepoOf } from "../../core/rollout-history/questions/apps.ts";
+import { type App, appsOf, gitRepoOf } from "../../core/rollout-history/questions/apps.ts";
+import { contentsOf } from "../../core/rollout-history/questions/on-cluster.ts";
+import { type Present, nothingPresent } from "../../core/rollout-history/questions/present.ts";
 import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import { nearest } from "../../core/template/suggest.ts";
+import { listFleetCounts } from "../../kubernetes/read-present.ts";
 import { printSettings } from "../../settings/print-settings.ts";
 import type { SettingProblem } from "../../settings/setting-problem.ts";
 import { type Settings, readSettings } from "../../settings/settings.ts";
 import { Connections } from "../connections.ts";
 import { historyProblem, noHistory, shownNamespace } from "../history-scope.ts";
+import { type SilentWriter, writersOf } from "../history-writers.ts";
 import type { Invocation } from "../invocation.ts";
+import { silenceText } from "../silence-text.ts";
 import { line, printableJson } from "./table.ts";
-import type { Answer, View } from "./view.ts";
+import { type Answer, type View, timeJson, timeText } from "./view.ts";
 
 /** The width of lines that do not go to a terminal. */
 const pipeWidth = 160;
@@ -22,10 +27,13 @@ export interface Found {
   readonly all: readonly RolloutHistory[];
   /** The histories of the GitRepo that was named; null if none was. */
   readonly named: readonly RolloutHistory[] | null;
+  /** The cluster that was named; "" if none was. */
+  readonly cluster: string;
+  readonly present: Present;
 }
 
-/** Reads a verb's own settings. It refuses them before the cluster is asked, or returns how to answer. */
-export type Question = (settings: Settings, view: View) => SettingProblem | ((found: Found) => Answer);
+/** Reads a verb's own settings. It refuses them before the cluster is asked, or returns how to answer, or why that cannot be done. */
+export type Question = (settings: Settings, view: View) => SettingProblem | ((found: Found) => Answer | string);
 
 /** What `status` and `history` share. Exit codes: 0 answered, also with "not known"; 1 not readable, or no such GitRepo; 2 wrong usage. */
 export async function answerFromHistory(verb: "status" | "history", invocation: Invocation, question: Question): Promise<number> {
@@ -36,7 +44,8 @@ export async function answerFromHistory(verb: "status" | "history", invocation: 
   const { settings, operands } = read;
   const asked = askedGitRepo(operands, settings);
   if ("code" in asked) return refuse(asked);
-  const answerOf = question(settings, viewOf(settings, stdout));
+  const view = viewOf(settings, stdout);
+  const answerOf = question(settings, view);
   if (typeof answerOf !== "function") return refuse(answerOf);
   const say = (message: string) => stderr.write(line(`signalman ${verb}: ${message}`));
   const connections = new Connections(settings);
@@ -47,21 +56,46 @@ export async function answerFromHistory(verb: "status" | "history", invocation: 
       import("../../kubernetes/rollout-histories.ts"),
     ]);
     namespace ||= shownNamespace(settings, client);
+    const showsCounts = verb === "status" && settings.askedPullRequest === null && settings.askedCommit === null;
+    const counting = showsCounts ? listFleetCounts(client, namespace, signal) : nothingPresent.counts;
     const all = await listRolloutHistories(client, { namespace }, signal);
-    const named = asked.name === "" ? null : historiesNamed(asked.name, all);
+    const [counts, { silent, doubt }] = await Promise.all([counting, writersOf(all, { client, now: view.now, signal })]);
+    const found = foundOf(all, { ...asked, cluster: settings.askedCluster, mayBeCluster: showsCounts });
     if (all.length === 0) say(noHistory(namespace));
-    else if (named?.length === 0) say(noSuchHistory({ namespace, name: asked.name }, all));
-    if (named?.length === 0) return 1;
-    const { text, json } = answerOf({ all, named });
-    if (settings.historyOutput === "json") stdout.write(printableJson(json()));
-    else if (all.length > 0) stdout.write(text());
-    return 0;
+    else if (found.named?.length === 0) say(noSuchHistory({ namespace, name: asked.name }, all));
+    if (found.named?.length === 0) return 1;
+    const answer = answerOf({ ...found, present: { counts, silent: new Set(silent.map((it) => it.lease)) } });
+    if (typeof answer === "string") say(answer);
+    else if (settings.historyOutput === "json") stdout.write(printableJson({ ...silentJson(silent), ...answer.json() }));
+    else if (all.length > 0) stdout.write(silent.map((it) => silentLine(it, view)).join("") + answer.text());
+    if (doubt !== "") say(doubt);
+    return typeof answer === "string" ? 1 : 0;
   } catch (error) {
     say(historyProblem(error, namespace));
     return 1;
   } finally {
     await connections.close();
   }
+}
+
+function silentLine(writer: SilentWriter, view: View): string {
+  return `${line(silenceText(writer, view.now, (ms) => timeText(ms, view)))}\n`;
+}
+
+function silentJson(silent: readonly SilentWriter[]): object {
+  const notRunning = silent.map(({ lease, lastSeenMs }) => ({ lease, lastSeenTime: timeJson(lastSeenMs ?? undefined) }));
+  return notRunning.length === 0 ? {} : { notRunning };
+}
+
+/** A name that no GitRepo and no app has may be a cluster's. */
+function foundOf(
+  all: readonly RolloutHistory[],
+  { name, cluster, mayBeCluster }: { readonly name: string; readonly cluster: string; readonly mayBeCluster: boolean },
+): Omit<Found, "present"> {
+  const named = name === "" ? null : historiesNamed(name, all);
+  const isCluster =
+    named?.length === 0 && cluster === "" && mayBeCluster && contentsOf(appsOf(all), name, nothingPresent).apps.length > 0;
+  return isCluster ? { all, named: null, cluster: name } : { all, named, cluster };
 }
 
 function viewOf({ historyOutput, allNamespaces }: Settings, stdout: Writable & { readonly columns?: number }): View {
@@ -108,15 +142,17 @@ function historiesNamed(name: string, all: readonly RolloutHistory[]): readonly 
     const namespaces = new Set(found.map((it) => it.namespace));
     return [...found, ...more.filter((it) => !namespaces.has(it.namespace))];
   };
-  const apps = appsOf(all).filter((app) => app.name === name && app.stages.every((it) => it.history.gitRepo !== name));
+  const isCalled = (app: App) => [name, helmOpRecordName(name)].some((it) => it.toLowerCase() === app.name.toLowerCase());
+  const apps = appsOf(all).filter((app) => isCalled(app) && app.stages.every((it) => it.history.gitRepo !== name));
   const ofApp = apps.flatMap((app) => app.stages.map((it) => it.history));
   const ofObject = all.filter((it) => historyName(it) === name);
   return besides(besides(ofGitRepo, ofApp), ofObject);
 }
 
 function noSuchHistory({ namespace, name }: AskedGitRepo, all: readonly RolloutHistory[]): string {
-  const near = nearest(name, new Set(all.map((it) => it.gitRepo)));
-  const meant = all.find((it) => it.gitRepo === near);
+  const known = [...all, ...appsOf(all).map((it) => ({ namespace: it.namespace, gitRepo: it.name }))];
+  const near = nearest(name, new Set(known.map((it) => it.gitRepo)));
+  const meant = known.find((it) => it.gitRepo === near);
   const remedy =
     meant === undefined
       ? '"signalman status -A" lists the GitRepos that have one. Any other needs a Notification with "history: {}" that selects it.'

@@ -1,6 +1,8 @@
 import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import { duration } from "../explain/duration.ts";
 
+export { numberText } from "../../core/rollout-history/questions/recognised.ts";
+
 /** How an answer is shown. */
 export interface View {
   readonly now: number;
@@ -37,9 +39,4 @@ export function timeJson(ms: number | undefined): string | null {
 
 export function placeJson({ namespace, gitRepo, target }: RolloutHistory): object {
   return { namespace, gitRepo, target };
-}
-
-/** `#12`, or `!12` on GitLab. */
-export function numberText({ number, url }: { readonly number?: number | undefined; readonly url: string }): string {
-  return `${url.includes("/merge_requests/") ? "!" : "#"}${number}`;
 }

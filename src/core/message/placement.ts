@@ -1,9 +1,12 @@
 import { hash } from "node:crypto";
 import type { ClusterVerdict } from "../rollout/count-clusters.ts";
-import type { MessageGitRepo } from "./message.ts";
 
 /** At some 80 bytes each, they leave a history far below etcd's limit. */
 const clustersMax = 2_000;
+
+interface Labelled {
+  readonly labels?: Readonly<Record<string, string>> | undefined;
+}
 
 /** What the labels of a GitRepo say about its place among apps and stages. */
 export interface StageLabels {
@@ -23,7 +26,7 @@ export interface PlacedCluster {
 }
 
 /** undefined if it has none of the labels. An order that is no whole number is ignored. */
-export function stageLabelsOf({ labels = {} }: Pick<MessageGitRepo, "labels">): StageLabels | undefined {
+export function stageLabelsOf({ labels = {} }: Labelled): StageLabels | undefined {
   const [app, stage, order = ""] = ["app", "stage", "stage-order"].map((it) => labels[`signalman.dev/${it}`]);
   const found = { ...(app && { app }), ...(stage && { stage }), ...(/^\d{1,9}$/.test(order) && { order: Number(order) }) };
   return Object.keys(found).length === 0 ? undefined : found;
@@ -42,7 +45,7 @@ export function placedClusters(verdicts: readonly ClusterVerdict[], namespace: s
 }
 
 /** One short text each for the labels, for the names of the clusters, and for those that are behind. */
-export function placementTexts(gitRepo: Pick<MessageGitRepo, "labels">, clusters: readonly PlacedCluster[] = []): string[] {
+export function placementTexts(gitRepo: Labelled, clusters: readonly PlacedCluster[] = []): string[] {
   const parts = [stageLabelsOf(gitRepo) ?? {}, clusters.map((it) => [it.name, it.key]), clusters.filter((it) => it.isBehind)];
   return parts.map((it) => hash("sha1", JSON.stringify(it), "base64url").slice(0, 8));
 }

@@ -26,7 +26,7 @@ test("it only reads, and gets no Secret", () => {
   expect(new Set(rules.flatMap((it) => it.verbs))).toEqual(new Set(["get", "list", "watch"]));
   expect(rules.flatMap((it) => it.resources).join()).not.toMatch(/secret|\*/);
   const bound = [...objects].filter(([, it]) => JSON.stringify(it["subjects"] ?? []).includes("signalman-board"));
-  expect(bound.map(([key]) => key)).toEqual(["ClusterRoleBinding signalman-board"]);
+  expect(bound.map(([key]) => key)).toEqual(["ClusterRoleBinding signalman-board", "RoleBinding signalman-lease-reader"]);
   expect(JSON.stringify(podsOf(objects, "signalman-board"))).not.toMatch(/secret/i);
 });
 

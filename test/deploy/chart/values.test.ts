@@ -25,11 +25,29 @@ describe("what is installed", () => {
       "Deployment signalman",
       "PodDisruptionBudget signalman",
       "Role signalman",
+      "Role signalman-lease-reader",
       "RoleBinding signalman",
+      "RoleBinding signalman-lease-reader",
       "Service signalman",
       "ServiceAccount signalman",
     ]);
     expect(podsOf(byDefault).containers[0].args).toEqual(["run", "--no-app"]);
+  });
+
+  test("the Lease of each shard may be read, by the groups that are named", () => {
+    const objects = render({ set: ["shards={eu}", "leaseReaderGroups={developers}"] });
+    expect(objects.get("Role signalman-lease-reader")?.["rules"]).toEqual([
+      {
+        apiGroups: ["coordination.k8s.io"],
+        resources: ["leases"],
+        resourceNames: ["signalman", "signalman-shard-eu"],
+        verbs: ["get"],
+      },
+    ]);
+    expect(objects.get("RoleBinding signalman-lease-reader")?.["subjects"]).toMatchObject([
+      { kind: "Group", name: "developers" },
+    ]);
+    expect(render({ set: ["leaseReaderGroups=null"] }).has("RoleBinding signalman-lease-reader")).toBe(false);
   });
 
   test("the CRDs outlive the release", () => {

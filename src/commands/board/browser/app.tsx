@@ -3,11 +3,11 @@ import { type Address, linkTo, periods } from "../address.ts";
 import type { AppStage, AppView } from "../views.ts";
 import { Mark } from "./marks.tsx";
 import { Stages } from "./stage.tsx";
-import { counted, Outside, Section, Sha, Time } from "./texts.tsx";
+import { counted, Outside, Section, Sha, Time, Versions } from "./texts.tsx";
 import { Timeline } from "./timeline.tsx";
 
 export function App({ view, address }: { view: AppView; address: Address }) {
-  const { name, namespace, repo, stages } = view;
+  const { name, namespace, repos, stages } = view;
   const choices = (
     <nav class="periods" aria-label="Period">
       {[...Object.keys(periods), ""].map((period) => (
@@ -26,7 +26,11 @@ export function App({ view, address }: { view: AppView; address: Address }) {
           </nav>
           <h1>{name}</h1>
           <p class="row soft">
-            <Outside url={repo}>{repo.replace(/^https:\/\//, "")}</Outside>
+            {repos.map((it) => (
+              <Outside key={it} url={it}>
+                {it.replace(/^https:\/\//, "")}
+              </Outside>
+            ))}
             <code>{[...new Set(stages.map((it) => it.branch))].join(", ")}</code>
           </p>
         </div>
@@ -106,7 +110,7 @@ function Rollouts({ stages }: { stages: readonly AppStage[] }) {
       <table>
         <thead>
           <tr>
-            {["Outcome", ...(stages.length > 1 ? ["Stage"] : []), "Commit", "Author", "Began", "Took"].map((it) => (
+            {["Outcome", ...(stages.length > 1 ? ["Stage"] : []), "Change", "Author", "Began", "Took"].map((it) => (
               <th key={it}>{it}</th>
             ))}
           </tr>
@@ -123,6 +127,7 @@ function Rollouts({ stages }: { stages: readonly AppStage[] }) {
                   <Sha commit={it.commit} /> {it.rolledBackFrom !== undefined && "Back to: "}
                   <bdi>{it.title}</bdi>
                 </a>
+                <Versions versions={it.versions} />
                 {it.failure && <p class="cause bad">{it.failure.cause}</p>}
               </td>
               <td class="soft author">{it.author}</td>

@@ -1,5 +1,5 @@
 import type { ExplanationByCluster } from "../../explain/explanation-by-cluster.ts";
-import { queryOf } from "../address.ts";
+import { linkTo, queryOf } from "../address.ts";
 import type { ClustersAnswer, StageNow } from "../views.ts";
 import { Mark } from "./marks.tsx";
 import { Section, Sha } from "./texts.tsx";
@@ -44,7 +44,7 @@ function Verdict({ view, commit }: { view: ExplanationByCluster; commit: string 
                   <Mark state={status} />
                 </td>
                 <th scope="row" class="tight">
-                  {name}
+                  <a href={linkTo({ cluster: name })}>{name}</a>
                 </th>
                 <td class="wide">
                   {waitsFor.map((it) => (
@@ -61,7 +61,9 @@ function Verdict({ view, commit }: { view: ExplanationByCluster; commit: string 
           <Mark state="ready" />
           <ul>
             {ready.map(({ name }) => (
-              <li key={name}>{name}</li>
+              <li key={name}>
+                <a href={linkTo({ cluster: name })}>{name}</a>
+              </li>
             ))}
           </ul>
         </div>

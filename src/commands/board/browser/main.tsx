@@ -1,6 +1,7 @@
 import { render } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { shortSha } from "../../../core/message/names.ts";
+import { silenceText } from "../../silence-text.ts";
 import { type Address, linkTo, queryOf } from "../address.ts";
 import type { Answer, View } from "../views.ts";
 import { App } from "./app.tsx";
@@ -8,7 +9,7 @@ import { Board } from "./board.tsx";
 import { Mark } from "./marks.tsx";
 import { useAddress } from "./navigation.ts";
 import { Rollout } from "./rollout.tsx";
-import { Time } from "./texts.tsx";
+import { Time, timeText } from "./texts.tsx";
 import { useAnswer } from "./use-answer.ts";
 
 function Page() {
@@ -16,6 +17,8 @@ function Page() {
   const { answer, question, answeredMs, failure } = useAnswer<Answer>(`view.json${queryOf(address)}`);
   const problem = failure || (answer?.problem ?? "");
   const currentAtMs = answer?.lastHeardMs ?? answeredMs;
+  const { silent = [], doubt = "" } = (problem === "" && answer?.writers) || {};
+  const isUnseen = silent.some((it) => it.gitRepos === "");
   const main = useRef<HTMLElement>(null);
   // The former view stays until the next has come, so titles and the focus follow the answer and not the address.
   const shown = new URLSearchParams(question.split("?")[1]);
@@ -40,7 +43,7 @@ function Page() {
         </a>
         <span class="scope">{answer?.scope}</span>
         <span id="currency" role="status">
-          {problem !== "" ? <Mark state="stale" /> : answer === null ? "Loading" : <Mark state="live" />}
+          {problem !== "" || silent.length > 0 ? <Mark state="stale" /> : answer === null ? "Loading" : <Mark state="live" />}
         </span>
       </header>
       {problem !== "" && (
@@ -53,7 +56,15 @@ function Page() {
           {problem}
         </div>
       )}
-      <main ref={main} tabIndex={-1} class={problem === "" ? "" : "stale"}>
+      {silent.length > 0 && (
+        <div class="problem" role="alert">
+          {silent.map((it) => (
+            <p key={it.lease}>{silenceText(it, Date.now(), timeText)}</p>
+          ))}
+        </div>
+      )}
+      <main ref={main} tabIndex={-1} class={problem === "" ? (isUnseen ? "unseen" : "") : "stale"}>
+        {doubt !== "" && <p class="soft">Note: {doubt}</p>}
         {answer?.view && <Shown view={answer.view} address={address} />}
       </main>
     </>

@@ -31,6 +31,7 @@ const states = {
   rolledBack: ["Rolled back", "wait", square, "back"],
   failed: ["Failed", "bad", square, "cross"],
   degraded: ["Degraded", "bad", triangle, "bang"],
+  unready: ["Not ready now", "wait", triangle, "bang"],
   replaced: ["Replaced", "plain", circle, "skip"],
   removed: ["Removed", "plain", circle, "dash"],
   unknown: ["Not known", "plain", square, "dash"],

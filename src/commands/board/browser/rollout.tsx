@@ -1,16 +1,19 @@
 import type { ComponentChildren } from "preact";
 import type { BeforeAndAfter, Changes } from "../../../core/message/changes.ts";
-import type { PastPullRequest, PastRollout } from "../../../core/rollout-history/rollout-history.ts";
+import { numberText } from "../../../core/rollout-history/questions/recognised.ts";
+import type { PastPullRequest, PastPush, PastRollout } from "../../../core/rollout-history/rollout-history.ts";
 import { duration } from "../../explain/duration.ts";
 import { linkTo } from "../address.ts";
 import type { RolloutView } from "../views.ts";
 import { Clusters } from "./clusters.tsx";
 import { Mark } from "./marks.tsx";
-import { counted, Outside, Section, Sha, Time } from "./texts.tsx";
+import { counted, Outside, Section, Sha, Time, Versions } from "./texts.tsx";
 
 export function Rollout({ view }: { view: RolloutView }) {
   const { appName, stage, rollout, older, newer } = view;
-  const { commit, title } = rollout ?? stage.current;
+  const { commit, title: own, lastChange, versions } = rollout ?? stage.current;
+  const title = lastChange?.title || own;
+  const author = lastChange?.author ?? rollout?.author;
   return (
     <>
       <div class="heading">
@@ -19,12 +22,14 @@ export function Rollout({ view }: { view: RolloutView }) {
             <a href={linkTo({})}>All apps</a> / <a href={linkTo({ app: stage.app })}>{appName}</a> / {stage.name}
           </nav>
           <h1>{title || <Sha commit={commit} />}</h1>
+          <Versions versions={versions} listedMax={Infinity} />
           <p class="row" id="outcome">
             <Mark state={rollout?.outcome ?? stage.current.state} />
             <Outside url={rollout?.commitUrl ?? ""}>
               <Sha commit={commit} />
             </Outside>
-            {rollout?.author && <bdi>{rollout.author}</bdi>}
+            {lastChange?.number !== undefined && <Outside url={lastChange.url}>{numberText(lastChange)}</Outside>}
+            {author && <bdi>{author}</bdi>}
             {rollout?.compareUrl && <Outside url={rollout.compareUrl}>Compare</Outside>}
           </p>
         </div>
@@ -136,21 +141,25 @@ const takenTexts = {
   doubt: "not confirmed: a later change may have removed it",
 } as const;
 
-function PullRequests({ rollout: { pullRequests, takenAway, mayLackPullRequests } }: { rollout: PastRollout }) {
-  const item = ({ number, url, title, author }: PastPullRequest, remark: ComponentChildren = author) => (
-    <li key={number}>
-      <Outside url={url}>#{number}</Outside> <bdi>{title}</bdi> <bdi class="soft">{remark}</bdi>
+function PullRequests({ rollout }: { rollout: PastRollout }) {
+  const { pullRequests, pushes = [], pushesTakenAway = [], mayLackPullRequests } = rollout;
+  const brought = [...pullRequests, ...pushes];
+  const takenAway = [...rollout.takenAway, ...pushesTakenAway];
+  const item = (it: PastPullRequest | PastPush, remark: ComponentChildren = it.author) => (
+    <li key={"number" in it ? it.number : it.commit}>
+      <Outside url={it.url}>{"number" in it ? numberText(it) : <Sha commit={it.commit} />}</Outside> <bdi>{it.title}</bdi>{" "}
+      <bdi class="soft">{remark}</bdi>
     </li>
   );
   return (
-    <Section id="pull-requests" title="Pull requests">
+    <Section id="pull-requests" title="Pull requests and pushes">
       <ul class="list">
-        {pullRequests.map((it) => item(it))}
+        {brought.map((it) => item(it))}
         {takenAway.map((it) => item(it, <strong>{takenTexts[it.by]}</strong>))}
         {mayLackPullRequests === true ? (
           <li class="soft">Some may be missing: the git host could not be asked, or there were too many.</li>
         ) : (
-          pullRequests.length + takenAway.length === 0 && <li class="soft">None.</li>
+          brought.length + takenAway.length === 0 && <li class="soft">None.</li>
         )}
       </ul>
     </Section>

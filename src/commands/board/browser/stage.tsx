@@ -1,8 +1,11 @@
+import { shortSha } from "../../../core/message/names.ts";
+import { numberText, versionText } from "../../../core/rollout-history/questions/recognised.ts";
+import type { Recognised } from "../../../core/rollout-history/rollout-history.ts";
 import { duration } from "../../explain/duration.ts";
 import { linkTo } from "../address.ts";
 import type { StageNow } from "../views.ts";
 import { Mark, toneOf } from "./marks.tsx";
-import { counted, Outside, Sha, Since, Time } from "./texts.tsx";
+import { counted, Outside, Sha, Since, Time, Versions } from "./texts.tsx";
 
 /** The stages of an app side by side, in the order in which a change passes them. */
 export function Stages({ stages }: { stages: readonly StageNow[] }) {
@@ -16,30 +19,41 @@ export function Stages({ stages }: { stages: readonly StageNow[] }) {
 }
 
 function Stage({ stage }: { stage: StageNow }) {
-  const { name, current, running, gate, lacks, app, target } = stage;
-  const { state, clusters, commit, title, cause } = current;
-  // The counts do not follow the progress of a rollout.
-  const isCounted = state === "deployed" || state === "failed" || state === "degraded";
+  const { name, state, present, isStale, current, running, gate, lacks, remark, app, target } = stage;
+  const { commit, title, cause, lastChange } = current;
+  const hasEnded = state === "removed" || state === "unknown";
   return (
-    <li class={`stage ${toneOf(state)}`}>
+    <li class={`stage ${toneOf(state)} ${isStale === true ? "unseen" : ""}`}>
       <p class="stage-name">{name}</p>
+      {!hasEnded && <Versions {...current} />}
       <p class="row">
         <Mark state={state} />
         <span class="soft">
-          <Since ms={current.sinceMs} />
-          {isCounted && ` · ${clusters.ready}/${clusters.total} ready`}
-          {isCounted && clusters.offline > 0 && `, ${clusters.offline} offline`}
+          {state === current.state && <Since ms={current.sinceMs} />}
+          {state === current.state && present && " · "}
+          {present && `${present.ready}/${present.total} ready`}
         </span>
       </p>
       <a class="commit" href={linkTo({ app, target, commit })} title={title}>
-        <Sha commit={commit} /> <bdi>{title}</bdi>
+        {lastChange?.number === undefined ? (
+          <Sha commit={lastChange?.commit ?? commit} />
+        ) : (
+          <span class="sha">{numberText(lastChange)}</span>
+        )}{" "}
+        <bdi>{title}</bdi>
       </a>
+      {lastChange?.author && (
+        <p class="commit soft">
+          by <bdi>{lastChange.author}</bdi>
+        </p>
+      )}
       {cause !== "" && <p class="cause">{cause}</p>}
+      {remark && <p class="soft">{remark}</p>}
       {running !== undefined && running.commit !== commit && (
         <p class="commit soft">
           Last deployed:{" "}
           <a href={linkTo({ app, target, commit: running.commit })} title={running.title}>
-            <Sha commit={running.commit} />
+            <code class="sha">{versionsNotIn(running, current) || shortSha(running.commit)}</code>
           </a>
         </p>
       )}
@@ -47,6 +61,14 @@ function Stage({ stage }: { stage: StageNow }) {
       {lacks !== undefined && <Lacks lacks={lacks} />}
     </li>
   );
+}
+
+function versionsNotIn({ versions = [] }: Recognised, other: Recognised): string {
+  const others = new Set(other.versions?.map(versionText));
+  return versions
+    .map(versionText)
+    .filter((it) => !others.has(it))
+    .join(", ");
 }
 
 /** Only Signalman opens a gate. A time that has gone by in the browser does not. */
@@ -78,21 +100,28 @@ function Gate({ gate, commit }: { gate: NonNullable<StageNow["gate"]>; commit: s
   );
 }
 
-function Lacks({ lacks: { from, count, changes, isComplete } }: { lacks: NonNullable<StageNow["lacks"]> }) {
+function Lacks({ lacks: { from, count, changes, versions, isComplete } }: { lacks: NonNullable<StageNow["lacks"]> }) {
+  if (count === 0 && versions !== undefined) return <p class="soft">Not all versions can be compared with {from}</p>;
   if (count === 0) return <p class="lacks soft">What it lacks of {from} is not known</p>;
+  const moreCount = count - changes.length - (versions?.length ?? 0);
   return (
     <div class="lacks">
       <strong>
         Lacks {isComplete ? "" : "at least "}
-        {counted(count, "change")} of {from}
+        {counted(count, versions === undefined ? "change" : "version")} of {from}
       </strong>
       <ul>
-        {changes.map(({ number, commit, title, url }) => (
-          <li key={number ?? commit} title={title}>
-            <Outside url={url}>{number === undefined ? <Sha commit={commit} /> : `#${number}`}</Outside> <bdi>{title}</bdi>
+        {changes.map((it) => (
+          <li key={it.number ?? it.commit} title={it.title}>
+            <Outside url={it.url}>{numberText(it) || <Sha commit={it.commit} />}</Outside> <bdi>{it.title}</bdi>
           </li>
         ))}
-        {count > changes.length && <li>and {count - changes.length} more</li>}
+        {versions?.map(({ version, instead }) => (
+          <li key={versionText(version)} title={version.name}>
+            <code>{versionText(version)}</code> in place of <code>{instead.join(", ")}</code>
+          </li>
+        ))}
+        {moreCount > 0 && <li>and {moreCount} more</li>}
       </ul>
     </div>
   );

@@ -1,5 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { shortSha } from "../../../core/message/names.ts";
+import { versionText } from "../../../core/rollout-history/questions/recognised.ts";
+import type { Recognised } from "../../../core/rollout-history/rollout-history.ts";
 import { duration } from "../../explain/duration.ts";
 
 const dayAndTime = new Intl.DateTimeFormat(undefined, { month: "short", day: "numeric", hour: "2-digit", minute: "2-digit" });
@@ -26,9 +28,26 @@ export function Sha({ commit }: { commit: string }) {
   return <code class="sha">{shortSha(commit)}</code>;
 }
 
+/** The pin, charts and images of a commit; nothing if none is known. */
+export function Versions({ versions = [], listedMax = 4 }: Pick<Recognised, "versions"> & { listedMax?: number }) {
+  if (versions.length === 0) return null;
+  const others = versions.slice(listedMax).map(versionText);
+  return (
+    <ul class="versions">
+      {versions.slice(0, listedMax).map((it) => (
+        <li key={`${it.kind} ${it.name} ${it.version}`} title={it.name}>
+          {versionText(it).slice(0, -it.version.length)}
+          <strong>{it.version}</strong>
+        </li>
+      ))}
+      {others.length > 0 && <li title={others.join("\n")}>+{others.length}</li>}
+    </ul>
+  );
+}
+
 /** A link to the git host. The address is untrusted, so anything but a web address gives plain text. */
 export function Outside({ url, children }: { url: string; children: ComponentChildren }) {
-  if (!/^https?:\/\//i.test(url)) return <span>{children}</span>;
+  if (!/^https?:\/\/\S+$/i.test(url)) return <span>{children}</span>;
   return (
     <a href={url} rel="noreferrer">
       {children}

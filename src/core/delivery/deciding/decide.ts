@@ -72,7 +72,15 @@ export function silenceAtFirst({ stream, rule, rollout }: Pass, now: number): De
  * rollout. `knowledge` comes from `withHistoryDeadline`.
  */
 export function decide(
-  { stream, rule, rollout, journal, ledger, isBehind, ...ofHistory }: Pass & Followed & Pick<Draft, "journal" | "gate" | "eachCluster">,
+  {
+    stream,
+    rule,
+    rollout,
+    journal,
+    ledger,
+    isBehind,
+    ...ofHistory
+  }: Pass & Followed & Pick<Draft, "journal" | "gate" | "eachCluster">,
   knowledge: Knowledge,
   now: number,
 ): Decision {
@@ -98,7 +106,9 @@ export function decide(
   const fates = rollout.former?.hasSettled === false ? all.filter(({ fate }) => fate !== "failed") : all;
   const event =
     news ??
-    (keepsRollouts ? restatedForHistory({ received, rollout, journal, ...ofHistory }) : restatedEvent(positions, { rule, rollout, fates }));
+    (keepsRollouts
+      ? restatedForHistory({ received, rollout, journal, ...ofHistory })
+      : restatedEvent(positions, { rule, rollout, fates }));
   if (event === null) return nothing("said");
   if (!mayAskFor(rule, { type: event })) return nothing("notAsked");
   const isRestated = news === null;

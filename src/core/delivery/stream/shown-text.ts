@@ -9,7 +9,8 @@ import { traitsOf } from "../../destination/traits.ts";
 /** The text shown beside the event. On a git host, a change of this text alone is reported. "" if the receiver gets events only. */
 export function shownText(type: DestinationConfig["type"] | "", message: Message): string {
   if (traitsOf(type).followsText === "never") return "";
-  if (traitsOf(type).keepsRollouts) return [restatedText(message.forHistory), ...placementTexts(message.gitRepo, message.forHistory?.clusters)].join(" ");
+  if (traitsOf(type).keepsRollouts)
+    return [restatedText(message.forHistory), ...placementTexts(message.gitRepo, message.forHistory?.clusters)].join(" ");
   const { state, description } = statusDescription(message);
   return `${state} ${description}`;
 }

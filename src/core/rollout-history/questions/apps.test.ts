@@ -48,8 +48,8 @@ test("a tenant's GitRepo is a stage of another namespace's app only with a grant
   const platform = [{ gitRepo: "shop-staging" }, { gitRepo: "shop-prod", branch: "prod" }];
   const tenant = { namespace: "team-a", gitRepo: "dev", branch: "dev" };
   const own = { ...tenant, gitRepo: "live", branch: "live" };
-  expect(shown(...platform, tenant, own)).toEqual(["shop: shop-staging > shop-prod", "live: dev > live"]);
-  expect(shown(...platform, { ...tenant, isGranted: true })).toEqual(["shop-prod: dev > shop-staging > shop-prod"]);
+  expect(shown(...platform, tenant, own)).toEqual(["shop: shop-staging > shop-prod", "shop: dev > live"]);
+  expect(shown(...platform, { ...tenant, isGranted: true })).toEqual(["shop: dev > shop-staging > shop-prod"]);
 });
 
 test("a tenant without a grant does not describe a change that the platform knows", () => {

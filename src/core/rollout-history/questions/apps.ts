@@ -1,9 +1,12 @@
-import { repositoryKeyOf } from "../../history/parse-repository.ts";
 import { helmOpNameOf } from "../../fleet/helm-op.ts";
-import { isPlatformNamespace } from "../../fleet/platform-namespace.ts";
-import type { CurrentState, RolloutHistory } from "../rollout-history.ts";
+import type { CurrentCommit, CurrentState, RolloutHistory, RunningCommit } from "../rollout-history.ts";
+import { type Present, type PresentCounts, nothingPresent, presentCounts } from "./present.ts";
+import { groupedByApp } from "./same-app.ts";
+import { inStageOrder } from "./stage-order.ts";
 
-/** One GitRepo with its targets, or the GitRepos that read the same folders of one repository from different branches. */
+export { ownerOf } from "./same-app.ts";
+
+/** What a team calls an app: one GitRepo with its targets, or the GitRepos of its stages (same-app.ts). */
 export interface App {
   /** That of its first stage. */
   readonly namespace: string;
@@ -11,26 +14,53 @@ export interface App {
   /** In the order in which a change passes them. Never empty. */
   readonly stages: readonly Stage[];
   /** The worst state among its stages. */
-  readonly state: CurrentState;
+  readonly state: StageState;
 }
+
+/** "unready": it was deployed, and Fleet now counts a cluster as not ready. That is no verdict: it may be over in a moment. */
+export type StageState = CurrentState | "unready";
 
 export interface Stage {
   /** Unique in its app. It is "" if the app has only the unnamed target. */
   readonly name: string;
   readonly history: RolloutHistory;
+  readonly state: StageState;
+  /** See `Placed.step`. */
+  readonly step: string;
+  /** Absent if the reader may not see them. */
+  readonly present?: PresentCounts | undefined;
+  /** Set if the process that writes its history is not running. */
+  readonly isStale?: true | undefined;
+  /** Set in the answer about one cluster. `state` and `present` are then that cluster's. */
+  readonly onCluster?: OnCluster | undefined;
 }
 
-const worstFirst: readonly CurrentState[] = ["failed", "degraded", "waiting", "unknown", "deploying", "deployed", "removed"];
+/** What is known of a stage on one of its clusters. */
+export interface OnCluster {
+  /** Absent if that is not known. During a rollout it is the last commit that reached every cluster. */
+  readonly runs: RunningCommit | CurrentCommit | undefined;
+  /** How the cluster differs from its stage; "" if it does not. */
+  readonly remark: string;
+}
+
+const worstFirst: readonly StageState[] = [
+  "failed",
+  "degraded",
+  "unready",
+  "waiting",
+  "unknown",
+  "deploying",
+  "deployed",
+  "removed",
+];
+
+export function worstOf(states: readonly StageState[]): StageState {
+  return worstFirst.find((it) => states.includes(it)) ?? "removed";
+}
 
 /** Apps in trouble come first, and deleted ones last. Apps of the same state are sorted by namespace and name. */
-export function appsOf(histories: readonly RolloutHistory[]): readonly App[] {
-  const gitRepos = [...Map.groupBy(histories, gitRepoOf).values()];
-  const bySource = Map.groupBy(gitRepos, (targets) => sourceOf(targets[0] as RolloutHistory));
-  const apps = [...bySource.values()].flatMap((same) => {
-    const hasBranches = new Set(same.map(([first]) => first?.branch)).size > 1;
-    return hasBranches ? [appOf(same.flat())] : same.map(appOf);
-  });
-  return apps.sort(
+export function inTroubleOrder(apps: readonly App[]): readonly App[] {
+  return apps.toSorted(
     (one, other) =>
       worstFirst.indexOf(one.state) - worstFirst.indexOf(other.state) ||
       compare(one.namespace, other.namespace) ||
@@ -38,76 +68,79 @@ export function appsOf(histories: readonly RolloutHistory[]): readonly App[] {
   );
 }
 
+export function appsOf(histories: readonly RolloutHistory[], present: Present = nothingPresent): readonly App[] {
+  const sorted = histories.toSorted(
+    (one, other) =>
+      compare(gitRepoOf(one), gitRepoOf(other)) || one.targetIndex - other.targetIndex || compare(one.target, other.target),
+  );
+  const members = [...Map.groupBy(sorted, gitRepoOf).values()].map(memberOf);
+  return inTroubleOrder(groupedByApp(members).map((it) => appOf(it, present)));
+}
+
 /** The apps with their stages of today. A history that nobody keeps, beside one that is kept, is that of a former target. */
-export function presentAppsOf(histories: readonly RolloutHistory[]): readonly App[] {
+export function presentAppsOf(histories: readonly RolloutHistory[], present?: Present): readonly App[] {
   const isKept = (history: RolloutHistory) => history.current.state !== "unknown";
   const kept = new Set(histories.filter(isKept).map(gitRepoOf));
-  return appsOf(histories.filter((it) => isKept(it) || !kept.has(gitRepoOf(it))));
+  const ofToday = histories.filter((it) => isKept(it) || !kept.has(gitRepoOf(it)));
+  return appsOf(ofToday, present);
 }
 
 /** `fleet-default/shop`. */
-export function gitRepoOf({ namespace, gitRepo }: RolloutHistory): string {
+export function gitRepoOf({ namespace, gitRepo }: Pick<RolloutHistory, "namespace" | "gitRepo">): string {
   return `${namespace}/${gitRepo}`;
 }
 
-/** Anybody can name a repository in a GitRepo. So without a grant for it, a tenant's history is the tenant's alone. Else "". */
-export function ownerOf({ namespace, isGranted }: RolloutHistory): string {
-  return isGranted === true || isPlatformNamespace(namespace) ? "" : namespace;
+/** True if nothing runs on the stage, or nobody knows what does. */
+export function hasEnded({ current }: RolloutHistory): boolean {
+  return current.state === "removed" || current.state === "unknown";
 }
 
-/** Many apps share one chart, so HelmOps of the same chart are not stages of each other. */
-function sourceOf(history: RolloutHistory): string {
-  const { repo, paths = [], gitRepo } = history;
-  if (repo === "" || helmOpNameOf(gitRepo) !== null) return gitRepoOf(history);
-  return JSON.stringify([ownerOf(history), repositoryKeyOf(repo), paths.toSorted()]);
+type Member = ReturnType<typeof memberOf>;
+
+/** A GitRepo with the histories of its targets. One that has ended may show former labels or folders. */
+function memberOf(targets: readonly RolloutHistory[]) {
+  const shown = targets.reduce((one, other) => (hasEnded(one) && !hasEnded(other) ? other : one));
+  const { namespace, gitRepo, repo, branch, paths, isPinned, isGranted, labels } = shown;
+  const hasGate = targets.some((it) => it.gate !== undefined);
+  return { namespace, gitRepo, repo, branch, paths, isPinned, isGranted, labels, hasGate, targets };
 }
 
-function appOf(histories: readonly RolloutHistory[]): App {
-  const gated = new Set(histories.filter((it) => it.gate !== undefined).map(gitRepoOf));
-  const sorted = histories.toSorted(
-    (one, other) =>
-      placeOf(one) - placeOf(other) ||
-      Number(gated.has(gitRepoOf(other))) - Number(gated.has(gitRepoOf(one))) ||
-      compare(gitRepoOf(one), gitRepoOf(other)) ||
-      one.targetIndex - other.targetIndex ||
-      compare(one.target, other.target),
-  );
-  const stageName = stageNaming(sorted);
-  return {
-    namespace: sorted[0]?.namespace ?? "",
-    name: appName(sorted),
-    stages: sorted.map((history) => ({ name: stageName(history), history })),
-    state: worstFirst.find((state) => histories.some((it) => it.current.state === state)) ?? "removed",
-  };
+function appOf({ name, members }: { name: string; members: readonly Member[] }, { counts, silent }: Present): App {
+  const nameOf = memberNaming(members);
+  const stages = inStageOrder(members).flatMap(({ member, step }) => {
+    const own = nameOf(member);
+    return member.targets.map((history): Stage => {
+      const { target, current, lease = "" } = history;
+      const unnamed = own || (member.targets.length === 1 ? "" : "(others)");
+      const isWhole = member.targets.filter((it) => !hasEnded(it)).length === 1 && target === "";
+      const present = hasEnded(history) ? undefined : presentCounts(history, { fleet: counts.get(gitRepoOf(history)), isWhole });
+      // The clusters that the success left out are no news.
+      const leftOut = Math.min(current.clusters.offline, history.clusters?.filter((it) => it.isBehind).length ?? Infinity);
+      const isUnready = current.state === "deployed" && present !== undefined && present.ready + leftOut < present.total;
+      return {
+        name: target === "" ? unnamed : own === "" ? target : `${own} (${target})`,
+        history,
+        state: isUnready ? "unready" : current.state,
+        step,
+        present,
+        ...(silent.has(lease) && !hasEnded(history) && { isStale: true }),
+      };
+    });
+  });
+  return { namespace: stages[0]?.history.namespace ?? "", name, stages, state: worstOf(stages.map((it) => it.state)) };
 }
 
-/** Fleet does not know in which order GitRepos get a change, so their usual names decide. Any other name stands before production. */
-const usualNames = [/\b(dev|develop|development)\b/i, /\b(test|testing|qa)\b/i, /\b(stage|staging|uat|pre-?prod)\b/i];
-const production = /\b(prod|production|live)\b/i;
-
-function placeOf({ gitRepo, branch, namespace }: RolloutHistory): number {
-  for (const name of [gitRepo, branch, namespace]) {
-    const place = usualNames.findIndex((it) => it.test(name));
-    if (place !== -1) return place;
-    if (production.test(name)) return usualNames.length + 1;
-  }
-  return usualNames.length;
-}
-
-/** The words with which all its GitRepos' names begin: `shop` for `shop-staging` and `shop-prod`. Else its last GitRepo's name. */
-function appName(histories: readonly RolloutHistory[]): string {
-  const [first = [], ...others] = histories.map((it) => it.gitRepo.split("-"));
-  const end = first.findIndex((word, index) => others.some((it) => it[index] !== word));
-  return (end === -1 ? first : first.slice(0, end)).join("-") || (histories.at(-1)?.gitRepo ?? "");
-}
-
-/** A stage is named by its target. Among several GitRepos, the shortest name that tells them apart comes before that. */
-function stageNaming(histories: readonly RolloutHistory[]): (history: RolloutHistory) => string {
-  const count = new Set(histories.map(gitRepoOf)).size;
-  if (count === 1) return ({ target }) => target || (histories.length === 1 ? "" : "(others)");
-  const namings = [(it: RolloutHistory) => it.gitRepo, (it: RolloutHistory) => it.namespace];
-  const naming = namings.find((it) => new Set(histories.map(it)).size === count) ?? gitRepoOf;
-  return (it) => (it.target === "" ? naming(it) : `${naming(it)} (${it.target})`);
+/** A GitRepo is named by its label. Among several, else by the shortest name that tells them apart. */
+function memberNaming(members: readonly Member[]): (member: Member) => string {
+  const namings = [
+    (it: Member) => (members.length === 1 ? "" : (helmOpNameOf(it.gitRepo) ?? it.gitRepo)),
+    (it: Member) => it.namespace,
+  ];
+  const naming = namings.find((it) => new Set(members.map(it)).size === members.length) ?? gitRepoOf;
+  const wanted = (it: Member) => it.labels?.stage ?? naming(it);
+  const byName = Map.groupBy(members, wanted);
+  return (it) =>
+    it.labels?.stage !== undefined && byName.get(wanted(it))?.length !== 1 ? `${wanted(it)} (${naming(it)})` : wanted(it);
 }
 
 /** `localeCompare` would load collation data, and sort differently on each machine. */

@@ -1,7 +1,10 @@
-import type { PastRollout, RolloutHistory } from "../rollout-history.ts";
-import type { App, Stage } from "./apps.ts";
+import { helmOpNameOf } from "../../fleet/helm-op.ts";
+import { repositoryKeyOf } from "../../history/parse-repository.ts";
+import type { PastRollout, RolloutHistory, Version } from "../rollout-history.ts";
+import { type App, type Stage, gitRepoOf } from "./apps.ts";
 import { type Change, changeOfCommit, changeOfPullRequest } from "./change.ts";
 import { type PresenceState, isDeployed } from "./presence.ts";
+import { shortName } from "./recognised.ts";
 import { whereaboutsIn } from "./whereabouts.ts";
 
 /** What one stage runs, and the next one does not. */
@@ -10,8 +13,16 @@ export interface Lacking {
   readonly to: Stage;
   /** Newest first. */
   readonly changes: readonly Change[];
+  /** Set, and `changes` is empty, if the stages read different folders, repositories or charts. Only versions compare then. */
+  readonly versions?: readonly LackingVersion[] | undefined;
   /** False if there may be more, of which the history cannot tell. */
   readonly isComplete: boolean;
+}
+
+export interface LackingVersion {
+  readonly version: Version;
+  /** What the stage runs in its place. */
+  readonly instead: readonly string[];
 }
 
 const present: ReadonlySet<PresenceState | undefined> = new Set(["runs", "degraded", "ran", "unchanged", "leaving"] as const);
@@ -22,11 +33,34 @@ const inDoubt: ReadonlySet<PresenceState | undefined> = new Set(["unknown", "unc
  * targets, because they are no step on the way to production.
  */
 export function lackingIn({ stages }: App): readonly Lacking[] {
-  const hasNamedTargets = ({ namespace, gitRepo }: RolloutHistory) =>
-    stages.some(({ history: it }) => it.namespace === namespace && it.gitRepo === gitRepo && it.target !== "");
+  const divided = new Set(stages.filter((it) => it.history.target !== "").map((it) => gitRepoOf(it.history)));
   const live = stages.filter(({ history: it }) => it.current.state !== "removed");
-  const steps = live.filter(({ history }) => history.target !== "" || !hasNamedTargets(history));
-  return steps.slice(1).map((to, index) => lackingBetween(steps[index] as Stage, to));
+  const steps = live.filter(({ history }) => history.target !== "" || !divided.has(gitRepoOf(history)));
+  // The regions of production are each compared with staging.
+  const lastOfSteps = steps.filter((it, index) => it.step !== steps[index + 1]?.step);
+  const earlier = new Map(lastOfSteps.slice(1).map((it, index) => [it.step, lastOfSteps[index]]));
+  return steps.slice(1).map((to, index) => {
+    const previous = steps[index] as Stage;
+    const from = gitRepoOf(previous.history) === gitRepoOf(to.history) ? previous : (earlier.get(to.step) ?? previous);
+    return sharesCommits(from.history, to.history) ? lackingBetween(from, to) : lackingVersions(from, to);
+  });
+}
+
+/** A commit means the same on two stages only if they read the same folders of one repository. */
+function sharesCommits(one: RolloutHistory, other: RolloutHistory): boolean {
+  const sourceOf = ({ repo, paths = [] }: RolloutHistory) => JSON.stringify([repositoryKeyOf(repo), paths.toSorted()]);
+  return [one, other].every((it) => helmOpNameOf(it.gitRepo) === null) && sourceOf(one) === sourceOf(other);
+}
+
+/** A name that only one stage shows is not compared, because a list of versions has only what is certain. */
+function lackingVersions(from: Stage, to: Stage): Lacking {
+  const [ahead = [], behind = []] = [from, to].map((it) => it.history.running?.versions);
+  const compared = ahead.map((version) => {
+    const alike = behind.filter((it) => it.kind === version.kind && shortName(it) === shortName(version));
+    return { version, instead: [...new Set(alike.map((it) => it.version))] };
+  });
+  const versions = compared.filter(({ version, instead }) => instead.length > 0 && !instead.includes(version.version));
+  return { from, to, changes: [], versions, isComplete: ahead.length > 0 && compared.every((it) => it.instead.length > 0) };
 }
 
 function lackingBetween(from: Stage, to: Stage): Lacking {
@@ -41,13 +75,19 @@ function lackingBetween(from: Stage, to: Stage): Lacking {
     if (present.has(here) || !(present.has(there) || inDoubt.has(there))) return [];
     return [{ change, isSure: !inDoubt.has(there) && !inDoubt.has(here) }];
   });
-  const isComplete = judged.every((it) => it.isSure) && newer.every((it) => it.mayLackPullRequests !== true);
+  const isListed = (it: PastRollout) => it.mayLackPullRequests !== true && (it.pushes !== undefined || it.wasFound === true);
+  const isComplete = judged.every((it) => it.isSure) && newer.every(isListed);
   return { from, to, changes: judged.filter((it) => it.isSure).map((it) => it.change), isComplete };
 }
 
-/** A rollout without pull requests stands for itself, unless it is a rollback, which brings nothing new. */
+/** A rollout that names nothing stands for itself, unless it is a rollback, which brings nothing new. */
 function changesOf(rollout: PastRollout, history: RolloutHistory): readonly Change[] {
-  const { pullRequests, rolledBackFrom } = rollout;
-  if (pullRequests.length > 0) return pullRequests.map((it) => changeOfPullRequest(it, history)).reverse();
+  const { commit, pullRequests, pushes = [], rolledBackFrom } = rollout;
+  const named = [
+    ...pushes.map((it) => changeOfCommit({ ...it, commitUrl: it.url }, history)),
+    ...pullRequests.map((it) => changeOfPullRequest(it, history)),
+  ].reverse();
+  // The two lists do not say how they interleave. Only the rollout's own commit is known to be the newest.
+  if (named.length > 0) return named.sort((one, other) => Number(other.commit === commit) - Number(one.commit === commit));
   return rolledBackFrom === undefined ? [changeOfCommit(rollout, history)] : [];
 }

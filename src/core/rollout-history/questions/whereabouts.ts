@@ -46,8 +46,10 @@ function presenceByOthers(history: RolloutHistory, change: Change, all: readonly
   const firstSeenMs = Math.min(...arrivals.map((it) => (it.wasFound === true ? -Infinity : it.startedMs)));
   const isWatched = arrivals.length > 0 && rollouts.length > 0 && knownSinceMs <= firstSeenMs;
   const since = rollouts.filter((it) => (it.deployedMs ?? -Infinity) >= firstSeenMs);
-  // A commit has no list that would name it, so any later rollout may have brought it.
-  const incomplete = since.findLast((it) => it.wasFound || it.mayLackPullRequests || change.number === undefined);
+  // Any later rollout may have brought a commit, unless it is a push and the rollout lists its pushes.
+  const isPush = arrivals.some((it) => it.pushes?.some(({ commit }) => commit === change.commit));
+  const wouldList = (it: PastRollout) => change.number !== undefined || (isPush && it.pushes !== undefined);
+  const incomplete = since.findLast((it) => it.wasFound || it.mayLackPullRequests || !wouldList(it));
   const copy = since.findLast((it) => mentions(it, change));
   const commits = new Set(all.flatMap((it) => commitsWith(change, it)));
   const byCommit = presenceAmong(history, commits, isWatched && incomplete === undefined && !copy ? "unchanged" : "runs");

@@ -1,0 +1,38 @@
+# `status`, `history` and the board read the Leases to see whether Signalman is running. A Lease shows a Pod's name and two times.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: signalman-lease-reader
+  namespace: {{ .Release.Namespace }}
+  labels:
+    {{- include "signalman.labels" . | nindent 4 }}
+rules:
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    resourceNames: [signalman{{ range .Values.shards }}, signalman-shard-{{ . }}{{ end }}]
+    verbs: [get]
+{{- if or .Values.leaseReaderGroups (.Values.board).enabled }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: signalman-lease-reader
+  namespace: {{ .Release.Namespace }}
+  labels:
+    {{- include "signalman.labels" . | nindent 4 }}
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: signalman-lease-reader
+subjects:
+  {{- range .Values.leaseReaderGroups }}
+  - apiGroup: rbac.authorization.k8s.io
+    kind: Group
+    name: {{ quote . }}
+  {{- end }}
+  {{- if (.Values.board).enabled }}
+  - kind: ServiceAccount
+    name: signalman-board
+    namespace: {{ .Release.Namespace }}
+  {{- end }}
+{{- end }}

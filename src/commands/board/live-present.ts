@@ -1,0 +1,65 @@
+import type { Clock } from "../../clock/clock.ts";
+import { pause } from "../../clock/pause.ts";
+import type { Present } from "../../core/rollout-history/questions/present.ts";
+import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
+import type { KubernetesClient } from "../../kubernetes/client.ts";
+import { listFleetCounts } from "../../kubernetes/read-present.ts";
+import { type Writers, writersOf } from "../history-writers.ts";
+
+/** An answer is kept for ten times as long as it took, within these bounds, so that open pages do not load the API server. */
+const keptMs = { min: 3_000, max: 30_000 };
+/** A view waits this long for newer counts. It then shows the former ones, unless they are too old to be called present. */
+const patienceMs = 500;
+const ageMaxMs = 40_000;
+
+interface Options {
+  readonly client: KubernetesClient;
+  /** "" for all. */
+  readonly namespace: string;
+  readonly clock: Clock;
+}
+
+/** Fleet's counts and the Leases of `run`. They are read only while a page asks, and shared by all pages. */
+export class LivePresent {
+  readonly #options: Options;
+  readonly #stopping = new AbortController();
+  #counts: { readonly value: Present["counts"]; readonly readMs: number } | null = null;
+  #counting = { done: Promise.resolve(), untilMs: 0 };
+  #writers: { readonly answer: Promise<Writers>; readonly untilMs: number } | null = null;
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  /** Never rejects. */
+  async counts(): Promise<Present["counts"]> {
+    const { clock } = this.#options;
+    if (this.#counting.untilMs <= clock.now()) this.#counting = { done: this.#count(), untilMs: Infinity };
+    const over = new AbortController();
+    await Promise.race([this.#counting.done, pause({ clock, ms: patienceMs, signal: over.signal })]).finally(() => over.abort());
+    return this.#counts !== null && clock.now() - this.#counts.readMs < ageMaxMs ? this.#counts.value : new Map();
+  }
+
+  /** Never rejects. */
+  writers(histories: readonly RolloutHistory[]): Promise<Writers> {
+    const { client, clock } = this.#options;
+    const now = clock.now();
+    if (this.#writers === null || this.#writers.untilMs <= now)
+      this.#writers = { answer: writersOf(histories, { client, now, signal: this.#stopping.signal }), untilMs: now + keptMs.min };
+    return this.#writers.answer;
+  }
+
+  stop(): void {
+    this.#stopping.abort();
+  }
+
+  async #count(): Promise<void> {
+    const { client, clock, namespace } = this.#options;
+    const readMs = clock.now();
+    const value = await listFleetCounts(client, namespace, this.#stopping.signal);
+    // A reader without the right would otherwise fill the audit log with refusals.
+    const wantedMs = value.size === 0 ? keptMs.max : 10 * (clock.now() - readMs);
+    this.#counting.untilMs = clock.now() + Math.min(keptMs.max, Math.max(keptMs.min, wantedMs));
+    this.#counts = { value, readMs };
+  }
+}

@@ -1,0 +1,16 @@
+import { duration } from "./explain/duration.ts";
+import type { SilentWriter } from "./history-writers.ts";
+
+/** The warning above an answer whose histories nobody writes, in the terminal and on the board. */
+export function silenceText(
+  { lease, lastSeenMs, gitRepos }: SilentWriter,
+  now: number,
+  timeText: (ms: number) => string,
+): string {
+  const [, shard] = /\/signalman-shard-(.*)/.exec(lease) ?? [];
+  const who = shard === undefined ? "Signalman" : `Signalman's shard ${shard}`;
+  const shown = gitRepos === "" ? "What follows" : `What is shown of ${gitRepos}`;
+  if (lastSeenMs === null) return `${who} is not running: its Lease ${lease} is gone. ${shown} may be out of date.`;
+  const since = `${timeText(lastSeenMs)}, ${duration(now - lastSeenMs)} ago`;
+  return `${who} has not been seen since ${since}. ${shown} is the state of that time, and may be out of date.`;
+}

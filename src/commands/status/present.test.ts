@@ -1,0 +1,136 @@
+import { describe, expect, test } from "vitest";
+import { kinds } from "../../../simulator/world/kubernetes-kind.ts";
+import { historyTerminal } from "../../../test/samples/history-terminal.ts";
+import { sampleHistory, samplePastRollout } from "../../../test/samples/rollout-history.ts";
+import { stagedNowMs } from "../../../test/samples/staged-histories.ts";
+import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
+import { history } from "../history.ts";
+import { status } from "../status.ts";
+
+const options = { nowMs: 0, namespace: "fleet-default" };
+const forbidden = { kind: "status", code: 403, reason: "Forbidden", message: "forbidden" } as const;
+
+describe("whether run is running", () => {
+  const written = (gitRepo: string, lease: string) => sampleHistory({ gitRepo, lease: `fleet-default/${lease}` });
+
+  async function terminal(histories: readonly RolloutHistory[], secondsAgo: Readonly<Record<string, number>>) {
+    const started = await historyTerminal(histories);
+    for (const [name, seconds] of Object.entries(secondsAgo)) {
+      const spec = { renewTime: new Date(stagedNowMs - seconds * 1_000).toISOString().replace("Z", "000Z") };
+      started.objects.create(kinds.lease, { metadata: { name }, spec }, options);
+    }
+    return started;
+  }
+
+  test("every answer begins with the time when it was last seen", async () => {
+    const { shown, run } = await terminal([written("shop", "signalman")], { signalman: 480 });
+    const top = /^Signalman has not been seen since 2026-11-02 22:22:00 UTC, 8 min ago\. What follows is the state of that time/;
+    expect(await shown(status)).toMatch(top);
+    expect(await shown(status, "--pull-request=1")).toMatch(top);
+    expect(await shown(history, "shop")).toMatch(top);
+    expect(JSON.parse((await run(status, "-ojson")).stdout)).toMatchObject({
+      notRunning: [{ lease: "fleet-default/signalman", lastSeenTime: "2026-11-02T22:22:00.000Z" }],
+    });
+  });
+
+  const { current } = sampleHistory();
+  const removed = { ...written("old", "signalman-shard-old"), current: { ...current, state: "removed" } } as const;
+  test.each([
+    ["59 s are no absence", [], { signalman: 59 }, /^APP/],
+    ["a Lease that is gone", [], {}, /^Signalman is not running: its Lease fleet-default\/signalman is gone/],
+    [
+      "one shard",
+      [written("pay", "signalman-shard-eu")],
+      { signalman: 1, "signalman-shard-eu": 60 },
+      /^Signalman's shard eu has .* shown of pay is/,
+    ],
+    ["a retired shard's removed GitRepo needs no writer", [removed], { signalman: 1 }, /^APP/],
+  ])("%s", async (_, others, leases, top) => {
+    const { shown } = await terminal([written("shop", "signalman"), ...others], leases);
+    expect(await shown(status)).toMatch(top);
+  });
+
+  test("a reader who may not get the Lease is told so, and still gets the answer", async () => {
+    const { run, api } = await terminal([written("shop", "signalman")], { signalman: 1 });
+    api.faults.add({ fault: forbidden, when: (it) => it.kind?.plural === "leases" });
+    expect(await run(status)).toEqual({
+      exitCode: 0,
+      stdout: expect.stringMatching(/^APP/) as string,
+      stderr: expect.stringMatching(/whether Signalman is running is not known.*signalman-lease-reader/) as string,
+    });
+  });
+});
+
+const staged = [
+  sampleHistory({ target: "staging", clusters: [{ name: "berlin" }, { name: "b2" }, { name: "b3" }] }),
+  sampleHistory({
+    target: "prod",
+    targetIndex: 1,
+    clusters: [{ name: "Lisbon", key: "fleet-default/c-m-7x" }, { name: "l2" }, { name: "l3" }],
+  }),
+];
+
+/** `unready` has a resource that is not ready. Fleet counts `readyClusters` of the six. */
+async function withFleet(histories: readonly RolloutHistory[], readyClusters: number, unready = "") {
+  const started = await historyTerminal(histories);
+  const counts = ["berlin", "b2", "b3", "c-m-7x", "l2", "l3"].map((it) => [
+    `fleet-default/${it}`,
+    { desiredReady: 2, ready: it === unready ? 1 : 2 },
+  ]);
+  const counted = { desiredReadyClusters: 6, readyClusters, perClusterResourceCounts: Object.fromEntries(counts) as object };
+  const gitRepo = started.objects.create(kinds.gitRepo, { metadata: { name: "shop" } }, options);
+  started.objects.replace(kinds.gitRepo, { ...gitRepo, status: counted }, { ...options, subresource: "status" });
+  const states = async (...args: string[]) =>
+    [...(await started.shown(status, ...args)).matchAll(/ago +(.*?) +Change/g)].map((it) => it[1]?.replaceAll(/ +/g, " "));
+  return { ...started, states };
+}
+
+describe("the counts are Fleet's present ones, or none", () => {
+  test.each([
+    ["all is well", staged, 6, "", ["deployed 3/3", "deployed 3/3"]],
+    ["a crash loop", [sampleHistory()], 5, "l2", ["not ready now 5/6"]],
+    ["a crash loop on one target", staged, 5, "c-m-7x", ["deployed 3/3", "not ready now 2/3"]],
+    ["trouble that Fleet shows on no cluster", staged, 5, "", ["deployed", "deployed"]],
+  ])("%s", async (...[, histories, ready, unready, expected]) => {
+    expect(await (await withFleet(histories, ready, unready)).states()).toEqual(expected);
+  });
+
+  test("a reader who may not list GitRepos gets none", async () => {
+    const { api, states } = await withFleet(staged, 6);
+    api.faults.add({ fault: forbidden, when: (it) => it.kind?.plural === "gitrepos" });
+    expect(await states()).toEqual(["deployed", "deployed"]);
+  });
+});
+
+describe("what runs on a cluster", () => {
+  test("is found by each of its names, with the cluster's own health", async () => {
+    const { states } = await withFleet(staged, 5, "c-m-7x");
+    for (const args of [["lisbon"], ["--cluster=c-m-7x"], ["shop", "--cluster", "fleet-default/c-m-7x"]])
+      expect(await states(...args)).toEqual(["not ready now 0/1"]);
+    expect(await states("l2")).toEqual(["deployed 1/1"]);
+  });
+
+  test("is not what its stage runs if it was left out, or ran what fails elsewhere", async () => {
+    const rollouts = [samplePastRollout(3, { outcome: "failed" }), samplePastRollout(1)];
+    const { shown } = await historyTerminal([
+      sampleHistory({ clusters: [{ name: "berlin", isBehind: true }] }),
+      sampleHistory({ gitRepo: "pay", rollouts, clusters: [{ name: "berlin" }] }),
+      sampleHistory({ gitRepo: "earlier" }),
+    ]);
+    expect(await shown(status, "berlin")).toMatchInlineSnapshot(`
+      "On the cluster berlin:
+      APP   RUNS       STATE            TITLE
+      pay   512572f    failed           Change 3 (#3)
+        for 10 h: 1/3 clusters failed: c1: shop-web: Deployment.apps "web": spec.selector: field is immutable
+        with Change 3 (#3)
+        berlin ran it well when the stage failed
+      shop  not known  waiting 78b3ba1
+        berlin was left out, and may run an older commit
+      There may be more: the history of 1 stage does not list all clusters."
+    `);
+    expect(await shown(status, "--cluster=berln")).toMatchInlineSnapshot(`
+      "signalman status: no history names the cluster berln. Did you mean berlin?
+      exit 1"
+    `);
+  });
+});

@@ -1,0 +1,37 @@
+import type { RolloutHistory } from "../rollout-history.ts";
+
+/** Clusters, as Fleet counts them now. */
+export interface PresentCounts {
+  readonly ready: number;
+  readonly total: number;
+}
+
+/** What the status of a GitRepo or HelmOp says now. */
+export interface FleetCounts extends PresentCounts {
+  /** By NAMESPACE/NAME of the cluster: whether all its resources are ready. */
+  readonly isReadyOn: ReadonlyMap<string, boolean>;
+}
+
+/** What a reader learns beside the histories. */
+export interface Present {
+  /** By NAMESPACE/GITREPO. It lacks those that the reader may not see. */
+  readonly counts: ReadonlyMap<string, FleetCounts>;
+  /** The Leases of the processes that are not running. */
+  readonly silent: ReadonlySet<string>;
+}
+
+export const nothingPresent: Present = { counts: new Map(), silent: new Set() };
+
+/** Fleet's count of a stage's clusters; undefined if its status does not tell. `isWhole`: they are all of the GitRepo's. */
+export function presentCounts(
+  { namespace, clusters }: Pick<RolloutHistory, "namespace" | "clusters">,
+  { fleet, isWhole }: { readonly fleet: FleetCounts | undefined; readonly isWhole: boolean },
+): PresentCounts | undefined {
+  if (fleet === undefined || fleet.total === 0) return undefined;
+  if (isWhole) return { ready: fleet.ready, total: fleet.total };
+  const states = (clusters ?? []).map((it) => fleet.isReadyOn.get(it.key ?? `${namespace}/${it.name}`));
+  // A cluster can be in trouble without a resource that is, for example if Helm refuses the release.
+  const isExplained = [...fleet.isReadyOn.values()].filter((it) => !it).length >= fleet.total - fleet.ready;
+  if (states.length === 0 || states.includes(undefined) || !isExplained) return undefined;
+  return { ready: states.filter(Boolean).length, total: states.length };
+}

@@ -1,0 +1,25 @@
+import type { CurrentCommit, LastChange, Recognised, RolloutHistory, Version } from "../rollout-history.ts";
+
+type Titled = Recognised & Pick<CurrentCommit, "commit" | "title">;
+
+/** The title to show for a commit of a stage. In a GitRepo that reads only some folders, the commit's own may be another app's. */
+export function titleOf({ lastChange, title }: Titled, { paths }: Pick<RolloutHistory, "paths">): string {
+  return lastChange?.title ?? (paths === undefined ? title : "");
+}
+
+/** `#12`, or `!12` on GitLab; "" for a push. */
+export function numberText({ number, url }: Pick<LastChange, "number" | "url">): string {
+  return number === undefined ? "" : `${url.includes("/merge_requests/") ? "!" : "#"}${number}`;
+}
+
+/** Without its registry, which often differs between stages. */
+export function shortName({ name }: Pick<Version, "name">): string {
+  return name.split(/[/ ]/).at(-1) ?? "";
+}
+
+/** A pin is `v2`, a chart `chart shop 1.2.0`, and an image `web:1.2.0`. */
+export function versionText(it: Version): string {
+  if (it.kind === "pin") return it.version;
+  if (it.kind === "chart") return ["chart", shortName(it), it.version].filter(Boolean).join(" ");
+  return [shortName(it), it.version].filter(Boolean).join(it.version.includes(":") ? "@" : ":");
+}

@@ -1,0 +1,51 @@
+import { type Source, commonWords, without, wordsOfName } from "./same-app.ts";
+import { stageFolderOf, stageWordIn, unknownPlace, wordsOf } from "./stage-words.ts";
+
+/** A GitRepo of an app. Those with the same `step` get a change side by side, as the regions of production do. */
+export interface Placed<Member> {
+  readonly member: Member;
+  readonly step: string;
+}
+
+/**
+ * Orders the GitRepos of one app, which come sorted by name. Fleet does not know in which order they get a change. So their labels
+ * decide, and else their usual names. Among equals, one with a gate is first.
+ */
+export function inStageOrder<Member extends Source & { readonly hasGate: boolean }>(
+  members: readonly Member[],
+): Placed<Member>[] {
+  const common = commonWords(members.map(wordsOfName));
+  const guessed = members
+    .map((member) => ({ member, place: guessedPlace(member, { members, common }), order: member.labels?.order }))
+    .sort((one, other) => one.place - other.place || Number(other.member.hasGate) - Number(one.member.hasGate));
+  const sorted = guessed.filter((it) => it.order === undefined);
+  const labelled = guessed.filter((it) => it.order !== undefined).sort((one, other) => (one.order ?? 0) - (other.order ?? 0));
+  let next = 0;
+  for (const it of labelled) {
+    // Beside stages without the label, a small number is a position. One such as 20 orders only the stages that have a number.
+    const later = sorted.findIndex((other) => other.order === undefined && other.place > it.place);
+    const { order = 0 } = it;
+    const wanted = order <= members.length ? order - 1 : later === -1 ? sorted.length : later;
+    next = Math.min(Math.max(next, wanted), sorted.length);
+    sorted.splice(next, 0, it);
+    next += 1;
+  }
+  return sorted.map(({ member, place, order }) => ({ member, step: String(order ?? `${place} ${member.hasGate}`) }));
+}
+
+/** Only what differs between the GitRepos can name a stage. So `dev` says nothing in `dev-portal-staging` and `dev-portal`. */
+function guessedPlace(source: Source, { members, common }: { members: readonly Source[]; common: readonly string[] }): number {
+  const { labels, paths = [], branch, namespace, repo } = source;
+  const placeIn = (name: string) => stageWordIn(wordsOf(name))?.place;
+  const ownPaths = paths.filter((path) => members.some((it) => it.paths?.includes(path) !== true));
+  const places = [
+    placeIn(labels?.stage ?? ""),
+    stageWordIn(without(wordsOfName(source), common))?.place,
+    ...ownPaths.map((it) => stageFolderOf(it)?.place),
+    // A pin such as `v2-dev` changes with each promotion, and the order must not.
+    source.isPinned === true || members.every((it) => it.branch === branch) ? undefined : placeIn(branch),
+    members.every((it) => it.namespace === namespace) ? undefined : placeIn(namespace),
+    members.every((it) => it.repo === repo) ? undefined : placeIn(repo.split("/").at(-1) ?? ""),
+  ];
+  return places.find((it) => it !== undefined && it !== unknownPlace) ?? unknownPlace;
+}

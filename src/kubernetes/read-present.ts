@@ -1,0 +1,56 @@
+import { helmOpRecordName } from "../core/fleet/helm-op.ts";
+import { nameOf, numberOf, objectOf, timeMsOf } from "../core/fleet/raw-value.ts";
+import type { FleetCounts, Present } from "../core/rollout-history/questions/present.ts";
+import type { KubernetesClient } from "./client.ts";
+import { KubernetesError } from "./kubernetes-error.ts";
+import { listEach } from "./list-each.ts";
+import { resourcePath } from "./resource-path.ts";
+import { resources } from "./resources.ts";
+
+/** An answer from the history does not wait longer for what only adds to it. */
+const patienceMs = 3_000;
+
+/** Fleet's counts of the GitRepos and HelmOps of a namespace ("" for all). Never rejects: what cannot be read is left out. */
+export async function listFleetCounts(
+  client: KubernetesClient,
+  namespace: string,
+  signal: AbortSignal,
+): Promise<Present["counts"]> {
+  const counts = new Map<string, FleetCounts>();
+  const kinds = [
+    { resource: resources.gitRepos, recordName: (name: string) => name },
+    { resource: resources.helmOps, recordName: helmOpRecordName },
+  ];
+  const lists = kinds.map(({ resource, recordName }) => {
+    const onItem = (object: unknown) => {
+      const { metadata, status } = objectOf(object);
+      const { namespace: own, name } = objectOf(metadata);
+      counts.set(`${nameOf(own)}/${recordName(nameOf(name))}`, countsOf(status));
+    };
+    return listEach(client, { resource, namespace, onItem }, AbortSignal.any([signal, AbortSignal.timeout(patienceMs)]));
+  });
+  await Promise.allSettled(lists);
+  return counts;
+}
+
+function countsOf(status: unknown): FleetCounts {
+  const { readyClusters, desiredReadyClusters, perClusterResourceCounts } = objectOf(status);
+  const clusters = Object.entries(objectOf(perClusterResourceCounts)).map(([key, resourceCounts]) => {
+    const { ready, desiredReady } = objectOf(resourceCounts);
+    return [key, numberOf(ready) >= numberOf(desiredReady)] as const;
+  });
+  return { ready: numberOf(readyClusters), total: numberOf(desiredReadyClusters), isReadyOn: new Map(clusters) };
+}
+
+/** When the Lease NAMESPACE/NAME was last renewed; null if there is none. Throws KubernetesError if it cannot be read. */
+export async function leaseRenewedMs(client: KubernetesClient, lease: string, signal: AbortSignal): Promise<number | null> {
+  const [, namespace, name] = /^([a-z0-9-]+)\/(signalman[\w.-]*)$/.exec(lease) ?? [];
+  if (namespace === undefined || name === undefined) return null;
+  try {
+    const { spec } = await client.get(resourcePath(resources.leases, { namespace, name }), { signal, timeoutMs: patienceMs });
+    return timeMsOf(objectOf(spec)["renewTime"]) || null;
+  } catch (error) {
+    if (error instanceof KubernetesError && error.status === 404) return null;
+    throw error;
+  }
+}
