@@ -3,19 +3,24 @@
  * Chromium (`CHROMIUM`, or /usr/bin/chromium).
  */
 import { join } from "node:path";
-import { startDemoWorld } from "../simulator/demo-world.ts";
+import { startKubernetesApi } from "../simulator/faces/kubernetes-api.ts";
+import { KubernetesObjects } from "../simulator/world/kubernetes-objects.ts";
 import { startChromium } from "../test/page/chromium.ts";
-import { startSampleBoard, writeHistories } from "../test/samples/board.ts";
+import { startSampleBoard, writeFleetCounts, writeHistories } from "../test/samples/board.ts";
 import { busyWeeks } from "../test/samples/busy-weeks.ts";
 
-const world = await startDemoWorld();
-writeHistories(world.objects, busyWeeks(Date.now()));
-const board = await startSampleBoard(world.kubeconfig);
+const objects = new KubernetesObjects({ nowMs: 0 });
+const kubernetes = await startKubernetesApi(objects);
+const histories = busyWeeks(Date.now());
+writeHistories(objects, histories);
+writeFleetCounts(objects, histories);
+const board = await startSampleBoard(kubernetes.kubeconfig);
 const browser = await startChromium({ colorScheme: "light", viewport: { width: 1_280, height: 600 } });
 try {
   const page = await browser.context.newPage();
   for (const [name, query, last] of [
     ["board", "", ".apps"],
+    ["board-cluster", "?cluster=lisbon", ".apps"],
     ["board-app", "?app=fleet-default/shop", "#figures"],
   ] as const) {
     await page.goto(board.url + query);
@@ -27,5 +32,5 @@ try {
   }
 } finally {
   await Promise.all([browser.close(), board.close()]);
-  await world.close();
+  await kubernetes.close();
 }
