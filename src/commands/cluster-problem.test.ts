@@ -98,8 +98,8 @@ describe("common first errors and their remedies", () => {
     await cluster();
     await change(({ users }) => users.forEach((it) => (it.user = {})));
     expect(await said()).toMatchInlineSnapshot(`
-      "1 signalman explain: clusters.fleet.cattle.io is forbidden: User "system:anonymous" cannot list resource "clusters" in API group "fleet.cattle.io" at the cluster scope. Ask the cluster admin for this permission, or use another kubeconfig. [ClusterForbidden]
-      1 signalman explain: gitrepos.fleet.cattle.io is forbidden: User "system:anonymous" cannot list resource "gitrepos" in API group "fleet.cattle.io" in the namespace "fleet-default". Ask the cluster admin for this permission, or use another kubeconfig. [ClusterForbidden]
+      "1 signalman explain: clusters.fleet.cattle.io is forbidden: User "system:anonymous" cannot list resource "clusters" in API group "fleet.cattle.io" at the cluster scope. explain reads beyond your namespace. Use an administrator's kubeconfig, or run "signalman status", which the role signalman-viewer allows. [ClusterForbidden]
+      1 signalman explain: gitrepos.fleet.cattle.io is forbidden: User "system:anonymous" cannot list resource "gitrepos" in API group "fleet.cattle.io" in the namespace "fleet-default". explain reads beyond your namespace. Use an administrator's kubeconfig, or run "signalman status", which the role signalman-viewer allows. [ClusterForbidden]
       1 signalman render: clusters.fleet.cattle.io is forbidden: User "system:anonymous" cannot list resource "clusters" in API group "fleet.cattle.io" at the cluster scope. Ask the cluster admin for this permission, or use another kubeconfig. [ClusterForbidden]
       "
     `);
