@@ -80,9 +80,8 @@ test("after each success, every word agrees with the values that run", () => {
         if (hasTwin && is !== undefined && walk.some((it) => it.place % history.length < number)) continue;
         if (number > at) expect(is?.word ?? "rolledBack").toBe("rolledBack");
         else if (isLike(number)) expect(is?.word).toBe("deployed");
-        else if (isLike(number - 1)) expect(is?.word).toBe("reverted");
-        else if (was?.word === "failed" || was?.word === "reverted")
-          expect(is?.word !== "deployed" && !(was.hasFailed && isGreen(is!))).toBe(true);
+        else if (isLike(number - 1) || was?.word === "reverted") expect(is?.word).toBe("reverted");
+        else if (was?.word === "failed") expect(is?.word !== "deployed" && !isGreen(is!)).toBe(true);
         else if (was?.word !== "deployed") expect(["changed", "reverted", "unconfirmed"]).toContain(is?.word);
       }
     }

@@ -7,20 +7,19 @@ const statesOf = ({ versions }: BesideGitea, number: number) => versions[number]
 test("hand: a failed pull request that is undone by hand is reverted, and one that is fixed is deployed", async () => {
   const played = await besideGitea("hand", "audit");
   expect([1, 3, 7, 8].map((it) => statesOf(played, it))).toEqual([
-    // #3 brings back the line of #1 that failed, but not its other line. So #1 shares the failure, and then is in doubt.
-    ["❌ Failed", "↩️ Reverted by #2", "❌ Failed (in one rollout with #3)", "⚠️ Not confirmed"],
-    ["❌ Failed (in one rollout with #1)", "✅ Deployed, after #4"],
+    // #3 brings back the line of #1 that failed, but not its other line. So #1 stays reverted, and hears nothing more.
+    ["❌ Failed", "↩️ Reverted by #2"],
+    ["❌ Failed", "✅ Deployed, after #4"],
     undefined,
     ["❌ Failed", "↩️ Reverted by #9"],
   ]);
   expect([1, 7, 8].map((it) => Object.values(played.heads[it] ?? {}))).toEqual([
-    ["error: Not confirmed: 85281c4 runs, and may no longer have this change"],
+    ["failure: Reverted by #2"],
     [],
     ["failure: Reverted by #9"],
   ]);
   expect(played.webhooks.filter((it) => /#[178]\b/.test(it))).toEqual([
     "GitRepoFailed hand 9a36fb9 #1",
-    "GitRepoFailed hand fa959f2 #1 #3",
     "GitRepoFailed hand ba8b95e #8",
   ]);
 });

@@ -41,8 +41,9 @@ export function whileUnderWay(ledger: Ledger, moment: Moment): Ledger {
     const version = ledger.version + 1;
     if (isReverted(entry))
       return word === "reverted" ? entry : said(entry, { ...moment, ...revertedBy(entry), isUnderWay: true }, version);
-    const isWholeAgain = entry.content === "whole" && (word === "changed" || word === "unconfirmed");
-    if (word !== "reverted" && word !== "rolledBack" && !isWholeAgain) return entry;
+    // A later change that repeats only some lines of a reverted one is a change of its own.
+    const isWholeAgain = entry.content === "whole" && (word === "changed" || word === "unconfirmed" || word === "reverted");
+    if (word !== "rolledBack" && !isWholeAgain) return entry;
     const part = entry.part === "own" ? entry.part : undefined;
     return said({ ...entry, part, cameWith: moment.commit }, { ...moment, word: "open", hasFailed }, version);
   });
