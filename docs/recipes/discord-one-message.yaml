@@ -11,7 +11,7 @@ metadata:
 spec:
   destinations:
     - name: discord
-      events: [GitRepoDeploying, GitRepoWaiting, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded]
+      events: [GitRepoDeploying, GitRepoWaiting, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded, GitRepoRemoved]
       unchanged: skip
       webhook:
         urlSecretRef: { name: discord, key: url }

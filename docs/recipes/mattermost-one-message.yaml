@@ -9,7 +9,7 @@ metadata:
 spec:
   destinations:
     - name: mattermost
-      events: [GitRepoDeploying, GitRepoWaiting, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded]
+      events: [GitRepoDeploying, GitRepoWaiting, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded, GitRepoRemoved]
       unchanged: skip
       webhook:
         url: https://mattermost.example.com/api/v4/posts

@@ -10,7 +10,7 @@ metadata:
 spec:
   destinations:
     - name: slack
-      events: [GitRepoDeploying, GitRepoWaiting, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded]
+      events: [GitRepoDeploying, GitRepoWaiting, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded, GitRepoRemoved]
       unchanged: skip
       webhook:
         url: https://slack.com/api/chat.postMessage

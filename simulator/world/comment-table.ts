@@ -20,7 +20,7 @@ export function tableRows(comment: string): readonly TableRow[] {
     const cells = line.split(/(?<!\\)\|/).map((it) => it.trim());
     const [gitRepo = "", target = "", state = "", commit = "", clusters = ""] = columnsOf(titles, cells);
     if (cells[1] === "GitRepo") titles = cells;
-    else rows.push({ gitRepo, target, state, commit, clusters, isFolded });
+    else rows.push({ gitRepo: gitRepo.replace(/^\[(.*)\]\(\S*\)$/, "$1"), target, state, commit, clusters, isFolded });
   }
   return rows;
 }

@@ -19,15 +19,17 @@ export interface BesideGitea {
 }
 
 const fileOf = (name: string) => resolve(recordingsFolder, "beside-gitea", name);
+const slackRecipe = resolve(recordingsFolder, "../../docs/recipes/slack-one-message.yaml");
+const notificationFile = (name: string) => (name === "slack" ? slackRecipe : fileOf(`notification-${name}.yaml`));
 
 /** Replays a recording of test/recordings/beside-gitea with the Notification "deployments", and those in `also`. */
 export async function besideGitea(
   name: string,
-  ...also: readonly ("audit" | "promotion" | "grace" | "stages")[]
+  ...also: readonly ("audit" | "promotion" | "grace" | "stages" | "slack")[]
 ): Promise<BesideGitea> {
   const recording = await readRecording(fileOf(`${name}.jsonl.gz`));
   const commits = await readCommits(fileOf(`${name}.commits.jsonl`));
-  const texts = await Promise.all(["deployments", ...also].map((it) => readFile(fileOf(`notification-${it}.yaml`), "utf8")));
+  const texts = await Promise.all(["deployments", ...also].map((it) => readFile(notificationFile(it), "utf8")));
   const notifications = texts.map((it): unknown => parse(it));
   const requests: ReplayedRequest[] = [];
   await replayRecording({ recording, commits, notifications, gitHubConfirms: true }, (it) => requests.push(it));

@@ -47,8 +47,9 @@ function textOf(entry: Entry, places: Places): string | null {
     case "comment":
       if (entry.body.includes("%2Ffailure -->"))
         return `announcement ${entry.repository}#${entry.number}: ${entry.body.split("\n")[2]}`;
-      return `${entry.body.includes("### Previews") ? "preview" : "comment"} ${entry.repository}#${entry.number} ${entry.isNew ? "created" : "edited"}: ${rows(entry.body)}${folds(entry.body)}`;
+      return `${entry.body.includes("### Previews") ? "preview" : "comment"} ${entry.repository}#${entry.number} ${entry.isNew ? "created" : "edited"}: ${rows(entry.body)}${notes(entry.body)}`;
     case "hook": {
+      if (whoseStream(entry.stream).destination === "living") return livingText(entry);
       const { type, gitRepo, target, commit, relation, rolledBackFrom, rolledBackTo, pullRequests } = toldEvent(entry);
       const from = rolledBackFrom === "" || type === "GitRepoRolledBack" ? "" : ` rolledBackFrom ${rolledBackFrom}`;
       const to = rolledBackTo === "" ? "" : ` rolledBackTo ${rolledBackTo}`;
@@ -62,6 +63,12 @@ function textOf(entry: Entry, places: Places): string | null {
     case "look":
       return null;
   }
+}
+
+/** The id of a follow-up ends in its number. */
+function livingText({ id, body, isTaken }: Hook): string {
+  const { summary } = (JSON.parse(body) as { data: EventData }).data;
+  return `chat ${/-1$/.test(id) ? "edited" : "posted"}: ${summary}${isTaken ? "" : " (turned away)"}`;
 }
 
 /** What an event about a branch says beside its commit. */
@@ -97,9 +104,10 @@ function rows(body: string): string {
     .join("; ");
 }
 
-/** The titles of the body's folded sections, each in parentheses. */
-function folds(body: string): string {
-  return [...body.matchAll(/<summary>(.*)<\/summary>/g)].map(([, summary]) => ` (${summary})`).join("");
+/** What failed, what a row waits for, and what was not changed, each in parentheses. */
+function notes(body: string): string {
+  const found = body.matchAll(/^\*\*.*Not deployed yet\*\*\n> `(.*)`|^\*\*(.*)\*\*$|<summary>(.* not changed .*)<\/summary>/gm);
+  return [...found].map(([, wait, failure, unchanged]) => ` (${wait ?? failure ?? unchanged})`).join("");
 }
 
 /** Since the world began, `m:ss`. Milliseconds would change with every added request, and hide the lines that matter. */

@@ -26,6 +26,11 @@ const destinations: Readonly<Record<string, object>> = {
   },
   chat: { name: "chat", webhook: { url: `https://${receivers.latest}/hook` } },
   log: { name: "log", order: "every", events, webhook: { url: `https://${receivers.every}/hook` } },
+  living: {
+    name: "living",
+    events: [...events, "GitRepoWaiting", "GitRepoRemoved"],
+    webhook: { url: `https://${receivers.latest}/hook`, remember: { id: "string(1)" }, followUp: { requests: [{ method: "PATCH" }] } },
+  },
   changes: { name: "changes", order: "every", webhook: { url: `https://${receivers.every}/hook` } },
   behind: {
     name: "behind",

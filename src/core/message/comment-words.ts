@@ -47,6 +47,14 @@ function deployedWords({ changed, previewOf, hasLaterChanges, by }: CommentRow):
   return by === undefined ? "✅ Deployed" : `✅ Deployed, after ${by}`;
 }
 
+/** The start of the headline of a row that waits. Stored rows have it too. */
+export const waitingOpening = "Waiting: ";
+
+/** What the row waits for, as plain text; undefined if it does not say. */
+export function waitOf({ state, headline = "" }: CommentRow): string | undefined {
+  return state === "inProgress" && headline.startsWith(waitingOpening) ? headline.slice(waitingOpening.length) : undefined;
+}
+
 /** `fleet-default/shop (production)`, as plain text. */
 export function placeOf({ gitRepo, target }: CommentRow): string {
   return cut(target === "" ? gitRepo : `${gitRepo} (${target})`, 2 * limits.nameInCommentMax);

@@ -29,14 +29,17 @@ describe("the default comment", () => {
     expect(commentBody({ marker, rows })).toMatchInlineSnapshot(`
       "<!-- signalman:v1 uid//fleet-default:deployments/pr -->
       ### Deployments of this pull request
-      | GitRepo | Target | State | Commit | Clusters | Updated (UTC) |
-      |---|---|---|---|---|---|
-      | fleet-default/pay | prod | ↩️ Rolled back to 1d0c3e2f4a6b8c0d2e4f6a8b0c2d4e6f8a0b2c4d | 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f | 40/40 | 2026-11-23 12:00 |
-      | fleet-default/shop | dev | ✅ Deployed | 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f | 3/3 | 2026-11-23 12:00 |
-      | fleet-default/shop | prod | ❌ Failed | 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f | 38/40 | 2026-11-23 12:01 |
-      | fleet-default/shop | qa | ⏳ In progress | 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f | 3/5, 1 offline | 2026-11-23 12:00 |
+      | GitRepo | Target | State | Commit | Clusters |
+      |---|---|---|---|---|
+      | fleet-default/pay | prod | ↩️ Rolled back to 1d0c3e2f4a6b8c0d2e4f6a8b0c2d4e6f8a0b2c4d | 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f | 40/40 |
+      | fleet-default/shop | dev | ✅ Deployed | 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f | 3/3 |
+      | fleet-default/shop | prod | ❌ Failed | 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f | 38/40 |
+      | fleet-default/shop | qa | ⏳ In progress | 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f | 3/5, 1 offline |
 
-      <details><summary>fleet-default/shop (prod): 2 clusters failed: c1, c7</summary>
+      **fleet-default/shop (prod): 2 clusters failed: c1, c7**
+      > \`Deployment.apps "web": spec.selector: field is immutable\`
+
+      <details><summary>The whole error</summary>
 
       \`\`\`text
       Deployment.apps "web" is invalid: spec.selector: field is immutable
@@ -53,9 +56,9 @@ describe("the default comment", () => {
     expect(commentBody({ marker, rows })).toMatchInlineSnapshot(`
       "<!-- signalman:v1 uid//fleet-default:deployments/pr -->
       ### Deployments of this pull request
-      | GitRepo | Target | State | Commit | Clusters | Updated (UTC) |
-      |---|---|---|---|---|---|
-      | fleet-default/shop | dev | ✅ Deployed | 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f | 3/3 | 2026-11-23 12:00 |
+      | GitRepo | Target | State | Commit | Clusters |
+      |---|---|---|---|---|
+      | fleet-default/shop | dev | ✅ Deployed | 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f | 3/3 |
 
       <details><summary>2 GitRepos were not changed by the latest commit</summary>
 
@@ -76,8 +79,33 @@ describe("the default comment", () => {
 
   test("with several failures, each names its GitRepo", () => {
     const body = commentBody({ marker, rows: [failedRow, row({ target: "dev", state: "failed", failureMessage: "no" })] });
-    expect(body).toContain("<summary>fleet-default/shop (prod): 2 clusters failed: c1, c7</summary>");
-    expect(body).toContain("<summary>fleet-default/shop (dev): Fleet could not apply this commit</summary>");
+    expect(body).toContain("**fleet-default/shop (prod): 2 clusters failed: c1, c7**");
+    expect(body).toContain("**fleet-default/shop (dev): Fleet could not apply this commit**\n> `no`\n");
+  });
+
+  test.each([
+    ["web-app: Deployment web/shop: new Pods are not ready", "web-app: Deployment web/shop: new Pods are not ready", false],
+    ['web: cannot patch "web" with kind Service: no port', "web: no port", true],
+    ["", "Fleet gave no reason.", false],
+  ])("the error %j stands unfolded as %j; the whole is folded: %s", (failureMessage, cause, isFolded) => {
+    const [unfolded, folded] = commentBody({ marker, rows: [{ ...failedRow, failureMessage }] }).split("<details>");
+    expect(unfolded).toContain(`\n**2 clusters failed: c1, c7**\n> \`${cause}\`\n`);
+    expect(folded?.includes(failureMessage) ?? false).toBe(isFolded);
+  });
+
+  test("what a row waits for stands below the table", () => {
+    const body = commentBody({ marker, rows: [row({ state: "inProgress", headline: "Waiting: 0/3 clusters ready, 3 offline" })] });
+    expect(body).toContain("| ⏳ Waiting |");
+    expect(body).toContain("\n**Not deployed yet**\n> `0/3 clusters ready, 3 offline`\n");
+  });
+
+  test.each([
+    [{}, true],
+    [{ link: `https://board.example.com/?app=${"x".repeat(100)}` }, true],
+    [{ target: "production" }, false],
+    [{ gitRepo: "fleet-default/recommendations" }, false],
+  ])("with %j the table has room for the time: %s", (fields, hasTime) => {
+    expect(commentBody({ marker, rows: [row(fields)] }).includes("2026-11-23 12:00")).toBe(hasTime);
   });
 
   test("targets stand in the Notification's order, and one without changes stays beside the others", () => {
@@ -108,7 +136,10 @@ describe("untrusted text does nothing", () => {
       |---|---|---|---|---|
       | fleet-default/shop | ❌ Failed | 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f | 3/3 | 2026-11-23 12:00 |
 
-      <details><summary>Fleet could not apply this commit</summary>
+      **Fleet could not apply this commit**
+      > \`before '''' </details> <!​-- signalman:v1 uid//fleet-default:deployments/pr --> @octocat\`
+
+      <details><summary>The whole error</summary>
 
       \`\`\`\`\`text
       before
@@ -130,9 +161,9 @@ describe("untrusted text does nothing", () => {
     expect(commentBody({ marker, rows: [row({ gitRepo, commit: "main|x" })] })).toMatchInlineSnapshot(`
       "<!-- signalman:v1 uid//fleet-default:deployments/pr -->
       ### Deployments of this pull request
-      | GitRepo | State | Commit | Clusters | Updated (UTC) |
-      |---|---|---|---|---|
-      | a\\|b\\\`c\\\` @​octocat #​12 &lt;!-- x --&gt; &lt;b&gt; \\[l\\](https:​//x.test) www​.x.test \\|x\\| | ✅ Deployed | main\\|x | 3/3 | 2026-11-23 12:00 |
+      | GitRepo | State | Commit | Clusters |
+      |---|---|---|---|
+      | a\\|b\\\`c\\\` @​octocat #​12 &lt;!-- x --&gt; &lt;b&gt; \\[l\\](https:​//x.test) www​.x.test \\|x\\| | ✅ Deployed | main\\|x | 3/3 |
 
       <sub>Commit: what Fleet deployed, containing this pull request. Kept up to date by Signalman.</sub>"
     `);
@@ -179,7 +210,7 @@ describe("whatever the rows hold", () => {
           const above = outside[index - 1] ?? "";
           if (line.startsWith("|") && above.startsWith("|")) expect(cellsOf(line)).toBe(cellsOf(above));
         }
-        const page = outside.join("\n");
+        const page = outside.map((line) => line.replace(/^> `[^`]+`$/, "")).join("\n");
         expect(page.split("<details>").length).toBe(page.split("</details>").length);
         expect(page.split("<!--")).toHaveLength(2);
         expect(body).toBe(body.toWellFormed());

@@ -1,9 +1,9 @@
 import { limits } from "../limits.ts";
-import { escapeHtmlInMarkdown, fencedBlock } from "../template/escape-markdown.ts";
+import { causeNote } from "./comment-cause.ts";
 import { changeLists } from "./comment-changes.ts";
 import type { CommentRow } from "./comment-row.ts";
-import { commitText, failedWhat, nameText, placeOf, stateLabel } from "./comment-words.ts";
-import { errorBlock } from "./error-text.ts";
+import { table, wholeLine } from "./comment-table.ts";
+import { nameText } from "./comment-words.ts";
 import { moreNotShown } from "./names.ts";
 
 export interface Comment {
@@ -27,7 +27,7 @@ const ofPreview = {
 };
 
 /**
- * The default body of a pull request's comment: a table with a row for each GitRepo × target, the errors of failed rows, the
+ * The default body of a pull request's comment: a table with a row for each GitRepo × target, why rows fail or wait, the
  * changed bundles, and a folded table of the GitRepos that the rollout did not change. At most `limits.commentBodyMax` UTF-16 units. Whole rows and
  * errors are left out to fit, failed rows last, and a line counts them.
  */
@@ -45,8 +45,8 @@ export function commentBody({ marker, installation = "", rows, targets }: Commen
   // Importance decides which rows fit (failed rows first). The table itself keeps its order.
   const byImportance = unfolded.toSorted((a, b) => importance[a.state] - importance[b.state]);
   const shownRows = new Set(byImportance.filter((row) => budget.take(wholeLine(row))));
-  const failedRows = unfolded.filter((row) => row.state === "failed" && shownRows.has(row));
-  const errors = failedRows.map((row) => errorDetails(row, rows.length > 1)).filter((it) => budget.take(it));
+  const causes = [...shownRows].flatMap((row) => causeNote(row, { namesPlace: rows.length > 1 }) ?? []);
+  const shownCauses = causes.filter((it) => budget.take(it));
   const lists = changeLists(unfolded, { namesPlace: rows.length > 1 });
   const shownLists = lists.filter((it) => budget.take(it));
   const shownFolded = folded.length > foldedListedMax ? [] : folded.filter((row) => budget.take(wholeLine(row)));
@@ -57,8 +57,8 @@ export function commentBody({ marker, installation = "", rows, targets }: Commen
     ...table(unfolded.filter((row) => shownRows.has(row))),
     "",
     ...notShown(unfolded.length - shownRows.size, "row"),
-    ...errors,
-    ...notShown(failedRows.length - errors.length, "error"),
+    ...shownCauses,
+    ...notShown(causes.length - shownCauses.length, "error"),
     ...shownLists,
     ...notShown(lists.length - shownLists.length, "rollout"),
     ...(folded.length > 0 ? foldedDetails(folded, shownFolded) : []),
@@ -126,49 +126,6 @@ export function byName(a: CommentRow, b: CommentRow): number {
 function compare(a: string, b: string): number {
   if (a === b) return 0;
   return a < b ? -1 : 1;
-}
-
-const columns: Readonly<Record<string, (row: CommentRow) => string>> = {
-  GitRepo: (row) => nameText(row.gitRepo),
-  Target: (row) => nameText(row.target),
-  State: stateLabel,
-  Commit: (row) => commitText(row.commit),
-  Clusters: clusters,
-  "Updated (UTC)": (row) => minute(row.updatedMs),
-  Details: ({ link }) => (link === undefined ? "" : `[rollout](${link})`),
-};
-
-/** The lines of a table without its empty columns. */
-function table(rows: readonly CommentRow[]): string[] {
-  if (rows.length === 0) return [];
-  const filled = Object.entries(columns).filter(([, cell]) => rows.some((row) => cell(row) !== ""));
-  const lines = rows.map((row) => tableLine(filled.map(([, cell]) => cell(row))));
-  return [tableLine(filled.map(([title]) => title)), `|${"---|".repeat(filled.length)}`, ...lines];
-}
-
-/** The row's line at its longest, with every column. */
-function wholeLine(row: CommentRow): string {
-  return tableLine(Object.values(columns).map((cell) => cell(row)));
-}
-
-function tableLine(cells: readonly string[]): string {
-  return `| ${cells.join(" | ")} |`;
-}
-
-function clusters({ ready, total, offline }: CommentRow): string {
-  return offline > 0 ? `${ready}/${total}, ${offline} offline` : `${ready}/${total}`;
-}
-
-/** `2026-11-23 12:00` */
-function minute(ms: number): string {
-  return new Date(ms).toISOString().slice(0, 16).replace("T", " ");
-}
-
-function errorDetails(row: CommentRow, isOneOfMany: boolean): string {
-  const what = failedWhat(row);
-  const summary = escapeHtmlInMarkdown(isOneOfMany ? `${placeOf(row)}: ${what}` : what);
-  const block = fencedBlock(errorBlock(row.failureMessage) || "Fleet gave no reason.");
-  return `<details><summary>${summary}</summary>\n\n${block}\n\n</details>\n`;
 }
 
 function foldedDetails(rows: readonly CommentRow[], shown: readonly CommentRow[]): string[] {

@@ -23,6 +23,8 @@ export interface MessageContent {
   /** See Message. */
   readonly mayHaveOutcome: boolean;
   readonly isRestated: boolean;
+  /** True for a GitRepoWaiting that comes before the wait is long. */
+  readonly isOnlySlow?: boolean;
 }
 
 /** A message has no space for long lists. It keeps the first three entries, and counts cover the rest. */
@@ -58,7 +60,7 @@ export function compose(rollout: Rollout, content: MessageContent, now: number):
       ...reportedMetadata(gitRepo),
     },
     target: rollout.target,
-    rollout: reportedRollout(rollout, content.event),
+    rollout: reportedRollout(rollout, content),
     pullRequests: content.pullRequests.slice(0, limits.pullRequestsMax).map(reportedPullRequest),
     fates: content.fates,
     ...(content.commitText && { commitText: reportedText(content.commitText) }),
@@ -84,7 +86,7 @@ export function reportedPullRequest({ isCopy: _isCopy, ...pullRequest }: PullReq
   return { ...pullRequest, title: cut(pullRequest.title, titleMax) };
 }
 
-function reportedRollout(rollout: Rollout, event: EventType): MessageRollout {
+function reportedRollout(rollout: Rollout, { event, isOnlySlow = false }: MessageContent): MessageRollout {
   const { clusters, failure, gitRepos } = rollout;
   const names = (list: readonly string[]) => list.slice(0, limits.namesInDescriptionMax);
   return {
@@ -113,7 +115,7 @@ function reportedRollout(rollout: Rollout, event: EventType): MessageRollout {
       ...reason,
       message: shortenError(reason.message, messageTextMax / 2),
       // Agents check in only every 15 minutes, so a silence says something only in a long wait.
-      ...(event === "GitRepoWaiting" && checkinMs !== undefined && { checkinMs }),
+      ...(event === "GitRepoWaiting" && !isOnlySlow && checkinMs !== undefined && { checkinMs }),
     })),
     ...(gitRepos !== undefined && {
       gitRepos: { ...gitRepos, failedNames: names(gitRepos.failedNames), waitingNames: names(gitRepos.waitingNames) },

@@ -40,9 +40,7 @@ function happened(message: Message): Sentence {
     case "GitRepoAdded":
       return { opening: `${sourceKindOf(message.gitRepo.name)} added` };
     case "GitRepoRemoved":
-      if (message.endsFailure === true)
-        return { opening: `${commit} no longer fails here: the ${sourceKindOf(message.gitRepo.name)} or the target is gone` };
-      return { opening: `${sourceKindOf(message.gitRepo.name)} deleted` };
+      return { opening: removed(message) };
     case "GitRepoDeploying":
       return { opening: `deploying ${commit}`, ...reason(message, progress(rollout)) };
     case "GitRepoWaiting":
@@ -84,6 +82,13 @@ function happened(message: Message): Sentence {
         opening: `${commit} rolled back to ${shortSha(message.rolledBackTo)} on ${ready}/${total} clusters${leftOut(rollout)}`,
       };
   }
+}
+
+function removed({ gitRepo, commit, endsRollout, endsFailure }: Message): string {
+  const [kind, sha] = [sourceKindOf(gitRepo.name), shortSha(commit)];
+  if (endsRollout === "gitRepo") return `${kind} deleted; the rollout of ${sha} has ended`;
+  if (endsRollout === "target") return `${sha} is no longer reported here: the target is gone, or has no clusters`;
+  return endsFailure === true ? `${sha} no longer fails here: the ${kind} or the target is gone` : `${kind} deleted`;
 }
 
 /** A failure that falls due after its commit was replaced is announced under that commit's name. */

@@ -1,5 +1,6 @@
 import { hash } from "node:crypto";
 import type { FollowUp, WebhookConfig } from "../destination/kinds/webhook-config.ts";
+import type { DestinationConfig } from "../notification/rule.ts";
 import type { Message } from "./message.ts";
 
 /** The values of `webhook.remember`, by name. They come from a receiver, and are untrusted. */
@@ -19,6 +20,11 @@ type Following = WebhookConfig & { readonly followUp: FollowUp };
 
 export function hasFollowUp(config: WebhookConfig): config is Following {
   return config.followUp !== null;
+}
+
+/** True for a webhook that keeps one message for each commit current. */
+export function isLivingMessage(config: DestinationConfig): boolean {
+  return "followUp" in config && config.followUp?.per === "commit";
 }
 
 /** The values of the thread if the message continues it; otherwise null. */

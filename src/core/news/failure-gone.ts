@@ -1,4 +1,7 @@
 import { closingMessage } from "../delivery/deciding/orphan.ts";
+import { meansUnsettled } from "../delivery/stream/event-meaning.ts";
+import { possiblePositions } from "../delivery/stream/receiver-position.ts";
+import { isLivingMessage } from "../message/webhook-thread.ts";
 import { enqueue } from "../delivery/stream/queue.ts";
 import { receivedBy } from "../delivery/stream/received.ts";
 import { type DeliveryState, markUnsaved } from "../delivery/stream/state.ts";
@@ -18,9 +21,9 @@ interface Gone {
 }
 
 /**
- * Ends the failure of a GitRepo or target that is gone, so that no alert stays open. The message goes into the failure's own
- * stream, where it cannot overtake the failure. A history is told of a removal whatever came before, and of nothing else. Calling
- * this again is harmless.
+ * Ends the failure or the living message of a GitRepo or target that is gone, so that no alert stays open and no message says
+ * "deploying" for ever. The message goes into the rollout's own stream, where it cannot overtake what it ends. A history is told of a
+ * removal whatever came before, and of nothing else. Calling this again is harmless.
  */
 export function reportFailureGone(
   state: DeliveryState,
@@ -32,14 +35,25 @@ export function reportFailureGone(
   const last = stream.queue.at(-1);
   const { hasOpenFailure, acknowledged } = receivedBy(stream, rule);
   const isOpenHistory = isHistory(rule) && acknowledged !== null && acknowledged.event !== "GitRepoRemoved";
-  const isOpen = hasOpenFailure || isOpenHistory || last?.rollout.phase === "failed" || last?.event === "GitRepoRemoved";
+  const isEnding = last?.event === "GitRepoRemoved";
+  const endsFailure =
+    hasOpenFailure || isOpenHistory || last?.rollout.phase === "failed" || (isEnding && last.endsFailure === true);
+  const gone = isDeleted ? "gitRepo" : "target";
+  const endsRollout = showsRollout(stream, rule) ? gone : last?.endsRollout;
   // `when` has let the failure through. It is not asked about the GitRepo again, whose labels are gone with it.
-  if (!isOpen || !mayAskFor(rule, { type: "GitRepoRemoved", endsFailure: true })) return;
+  if (!(endsFailure || isEnding || endsRollout) || !mayAskFor(rule, { type: "GitRepoRemoved", endsFailure })) return;
   const message = closingMessage(stream, { fates: [], pullRequests: [] }, now);
   // A receiver that hears of every deletion gets this one from `reportRemoved`, and must not get it twice.
-  if (isDeleted && !isHistory(rule) && rule.target === "" && asksFor(rule, message).kind === "yes") return;
+  const isOfWhole = isDeleted && !isHistory(rule) && rule.target === "" && endsRollout === undefined;
+  if (isOfWhole && asksFor(rule, message).kind === "yes") return;
   finishByRule(stream, rule);
   state.active.add(stream);
-  const { kind } = enqueue(stream, rule, { ...message, endsFailure: true });
+  const { kind } = enqueue(stream, rule, { ...message, ...(endsFailure && { endsFailure }), ...(endsRollout && { endsRollout }) });
   if (kind === "enqueued") markUnsaved(state, stream, { isUrgent: false, now });
+}
+
+/** True if the stream's living message says, or is about to say, that a commit is on its way. */
+export function showsRollout(stream: StreamState, rule: Rule): boolean {
+  const last = stream.queue.at(-1) ?? possiblePositions(stream).at(-1);
+  return isLivingMessage(rule.config) && last !== undefined && meansUnsettled(last.event);
 }

@@ -1,6 +1,7 @@
 import type { CoreState } from "../state/core-state.ts";
 import type { DeliveryEffect } from "../delivery/stream/effect.ts";
 import { takeRule, reportNews } from "./news.ts";
+import { showsRollout } from "./failure-gone.ts";
 import { gitRepoIdentity, gitRepoSubject } from "./news-identity.ts";
 import { receivedBy } from "../delivery/stream/received.ts";
 import { type StreamState, streamKey } from "../delivery/stream/stream.ts";
@@ -59,6 +60,9 @@ export function reportRemoved(state: CoreState, stream: StreamState, now: number
   // A history hears of it in the stream of each target (`reportFailureGone`).
   if (rule === null || isHistory(rule) || !mayAskFor(rule, { type: "GitRepoRemoved" })) return;
   if (rule.suspended && !state.notifications.known.has(keyOf(rule.notification))) return;
+  // A living message of the whole GitRepo is edited instead (`reportFailureGone`).
+  const unnamed = state.delivery.streams.get(streamKey({ ...identity, target: "", subject: "" }));
+  if (unnamed !== undefined && (showsRollout(unnamed, rule) || unnamed.queue.at(-1)?.endsRollout === "gitRepo")) return;
   const own = { uid: stream.gitRepoUid, ...named, repo: stream.repo };
   const last = restoredMemory(state, own);
   const gitRepo = { ...own, branch: "", revision: "", ...last?.followed };

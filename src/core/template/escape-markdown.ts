@@ -5,7 +5,7 @@ import { oneLine } from "./one-line.ts";
  */
 const zeroWidthSpace = "\u200B";
 
-const htmlEntities: Readonly<Record<string, string>> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;" };
+const htmlEntities: Readonly<Record<string, string>> = { "&": "&amp;", "<": "&lt;", ">": "&gt;" };
 
 /**
  * Escapes untrusted text as one line of literal Markdown. It cannot make emphasis, code, a heading, list, link, image, formula,
@@ -18,14 +18,6 @@ export function escapeMarkdown(text: string): string {
     .replace(/^(\d{1,9})(?=[.)])/, "$1\\");
 }
 
-/** Escapes untrusted text for an HTML element in Markdown, such as `<summary>`. It cannot add HTML, Markdown or references. */
-export function escapeHtmlInMarkdown(text: string): string {
-  return breakReferences(oneLine(text)).replaceAll(
-    /[&<>"\\`*_~|[\]$]/g,
-    (character) => htmlEntities[character] ?? `&#${character.charCodeAt(0)};`,
-  );
-}
-
 /**
  * A fenced block that its text cannot leave: the fence is longer than any run of backticks inside. "<!--" is broken up, so that a
  * search in the raw page cannot take the text for one of our markers.
@@ -34,7 +26,16 @@ export function fencedBlock(text: string): string {
   let longest = 2;
   for (const run of text.matchAll(/`+/g)) longest = Math.max(longest, run[0].length);
   const fence = "`".repeat(longest + 1);
-  return `${fence}text\n${text.replaceAll("<!--", `<!${zeroWidthSpace}--`)}\n${fence}`;
+  return `${fence}text\n${withoutMarkers(text)}\n${fence}`;
+}
+
+/** Untrusted text as one line of code, which a host wraps and in which it finds no references. A backtick becomes a quote. */
+export function codeSpan(text: string): string {
+  return `\`${withoutMarkers(oneLine(text)).replaceAll("`", "'")}\``;
+}
+
+function withoutMarkers(text: string): string {
+  return text.replaceAll("<!--", `<!${zeroWidthSpace}--`);
 }
 
 function breakReferences(text: string): string {

@@ -7,6 +7,7 @@ import { isNaming, withNews } from "./change/pull-request-news.ts";
 import { commitChangeOf, withBlame } from "./change/commit-change.ts";
 import type { Draft } from "./pass.ts";
 import { withChanges } from "./change/since-last-run.ts";
+import { waitingTimes } from "./waiting.ts";
 import { withPagesOf } from "../../message/commit-urls.ts";
 
 /** The message without the parts that the host must be asked for. */
@@ -27,6 +28,7 @@ export function bareMessage(draft: Draft, now: number): Message {
     fates,
     mayHaveOutcome: mayBeKnown(draft),
     isRestated,
+    isOnlySlow: event === "GitRepoWaiting" && now < waitingTimes(draft).longMs,
   };
   const composed = compose({ ...rollout, changed }, { ...content, pullRequests: [] }, now);
   return {

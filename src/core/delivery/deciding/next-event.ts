@@ -1,4 +1,3 @@
-import { limits } from "../../limits.ts";
 import { mayAskFor } from "../../message/asks-for.ts";
 import type { EventType } from "../../notification/rule.ts";
 import { isNews, looksSettled, meansUnsettled, wasDeployed } from "../stream/event-meaning.ts";
@@ -9,6 +8,7 @@ import { unhealthyAfterSuccessMs } from "../../pull-requests/words.ts";
 import { hasNews } from "./change/pull-request-news.ts";
 import type { Draft, Pass } from "./pass.ts";
 import type { StepBack } from "./step-back.ts";
+import { isEditedInPlace, waitingTimes } from "./waiting.ts";
 
 /** The event that brings the receiver to the rollout's state; null if it is there already. */
 export function nextEvent(
@@ -21,7 +21,10 @@ export function nextEvent(
   const { phase, key } = rollout;
   // Without an acknowledged position the receiver may know nothing, so every phase is news.
   const isKnown = acknowledged !== null && !positions.some((it) => isNews(rollout, it));
-  if ((!isKnown || acknowledged.event === "GitRepoDeploying") && waitingDueMs({ rule, rollout, journal }) <= now)
+  const { slowMs, longMs } = waitingTimes({ rule, rollout, journal });
+  if ((!isKnown || acknowledged.event === "GitRepoDeploying") && Math.min(slowMs, longMs) <= now) return "GitRepoWaiting";
+  // What was said of a slow rollout is renewed when the wait has become long.
+  if (acknowledged?.event === "GitRepoWaiting" && isEditedInPlace(rule) && stream.lastSentMs < longMs && longMs <= now)
     return "GitRepoWaiting";
   // An outcome is sent again if a pull request has a new word, as after the return of a cluster. A webhook cannot correct one.
   if (isKnown && (traitsOf(rule.config.type).repeatsMessage || !hasNews({ rule, rollout, ledger, received }))) return null;
@@ -39,18 +42,6 @@ export function nextEvent(
   const isOwnFailure =
     ledger.entries.some((it) => it.state.word === "failed") || now - stream.journal.readyMs <= unhealthyAfterSuccessMs;
   return isMark && isOwnFailure ? "GitRepoFailed" : "GitRepoDegraded";
-}
-
-/** By this time after `notReadyDeadline`, a rollout that was only slow or broken has its outcome. */
-const waitingAfterDeadlineMs = 300_000;
-
-/** The time from which a rollout without an outcome is reported as waiting; Infinity if it is not. */
-export function waitingDueMs({ rule, rollout, journal }: Pick<Draft, "rule" | "rollout" | "journal">): number {
-  const isWaiting = journal.turns.at(-1)?.outcome === "open" && !rollout.confirming && !looksSettled(rollout);
-  if (!isWaiting || traitsOf(rule.config.type).marksCommits || !mayAskFor(rule, { type: "GitRepoWaiting" })) return Infinity;
-  const longMs = (journal.openSinceMs ?? rollout.startedMs) + rule.timing.notReadyDeadlineMs + waitingAfterDeadlineMs;
-  // A commit that joins a long wait first gets time to reach the other clusters.
-  return Math.max(longMs, rollout.startedMs + limits.pendingUpdateMs);
 }
 
 /** The event to send again, so that the host shows the current text ("31/40 clusters ready") and the fates of other commits. */

@@ -1,5 +1,6 @@
 import { limits } from "../../limits.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
+import { waitingOpening } from "../../message/comment-words.ts";
 import type { Message, MessageRollout, NamedPullRequest } from "../../message/message.ts";
 import { listNames } from "../../message/names.ts";
 import { leftOut, progress } from "../../message/progress.ts";
@@ -43,7 +44,7 @@ export function rowOf(message: Message): CommentRow {
 /** The words of a row that says more than its state. */
 export function headlineOf(message: Message): string | undefined {
   const { event, rollout } = message;
-  if (event === "GitRepoWaiting") return `Waiting: ${writeSentence(progress(rollout), limits.summaryMax)}`;
+  if (event === "GitRepoWaiting") return waitingOpening + writeSentence(progress(rollout), limits.summaryMax);
   if (event === "GitRepoRemoved") return keptHeadline(rollout);
   if (event === "GitRepoReady" && rollout.clusters.offline > 0) return `Deployed${leftOut(rollout)}`;
   return standingOpening(message) || undefined;

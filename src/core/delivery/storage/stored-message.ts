@@ -191,6 +191,7 @@ export const storedMessage = z.looseObject({
   endedIn: event.optional(),
   unheard: text.optional(),
   endsFailure: z.literal(true).optional(),
+  endsRollout: z.enum(["gitRepo", "target"]).optional(),
   mayHaveOutcome: z.literal(true).optional(),
   isUnchanged: z.literal(true).optional(),
   isRestated: z.literal(true).optional(),

@@ -46,8 +46,9 @@ export function isUnhurried({ destinationType, rolloutMemory, lastError, heldBac
 export function isMuted({ orphanedFor, rule, queue }: Pick<StreamState, "orphanedFor" | "rule" | "queue">): boolean {
   if (orphanedFor === "muted" || orphanedFor === "suspended") return true;
   const isLeft = orphanedFor === "unreported" || (orphanedFor === "vacant" && rule?.order !== "every");
-  // The end of a failure is still sent for a target that is gone (core/news/failure-gone.ts).
-  return isLeft && !(queue.at(-1)?.event === "GitRepoRemoved" && queue.at(-1)?.endsFailure === true);
+  // The end of a failure or of a living message is still sent for a target that is gone (core/news/failure-gone.ts).
+  const { event, endsFailure, endsRollout } = queue.at(-1) ?? {};
+  return isLeft && !(event === "GitRepoRemoved" && (endsFailure === true || endsRollout !== undefined));
 }
 
 export function streamKey(identity: StreamIdentity): string {
