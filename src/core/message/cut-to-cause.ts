@@ -1,4 +1,5 @@
 import { cut, ellipsis, lengthOf } from "../template/cut.ts";
+import { betweenErrors } from "./joined-errors.ts";
 
 /** `spec.template.spec.containers[0].resources.requests:`, with its last two parts as a group. */
 const fieldPath = /(?<=^| )(?:spec|metadata)(?:\.[\w[\]]+)+\.([\w[\]]+\.[\w[\]]+)(?=:)/g;
@@ -19,6 +20,32 @@ const causeStartMin = 24;
  * its value. Any other begins with where it happened and ends with its cause, so it loses its middle.
  */
 export function cutToCause(error: string, max: number): string {
+  if (lengthOf(error) <= max) return error;
+  const errors = error.split(betweenErrors);
+  return errors.length > 1 ? cutErrors(errors, max) : cutError(error, max);
+}
+
+/** Places are named for this many of the errors that have no room. */
+const placesMax = 2;
+
+/** Keeps the first errors whole, and of the next ones their places. No cut may put one error's cause behind another's place. */
+function cutErrors(errors: readonly string[], max: number): string {
+  const restFrom = (index: number) => {
+    const places = errors.slice(index, index + placesMax).map((it) => `${/^[^:]*: /.exec(it)?.[0] ?? ""}${ellipsis}`);
+    return ["", ...places, ...(errors.length > index + placesMax ? [ellipsis] : [])].join(betweenErrors);
+  };
+  let fitting = "";
+  for (let count = 1; count < errors.length; count += 1) {
+    const text = errors.slice(0, count).join(betweenErrors) + restFrom(count);
+    if (lengthOf(text) > max) break;
+    fitting = text;
+  }
+  if (fitting !== "") return fitting;
+  const rest = [restFrom(1), betweenErrors + ellipsis].find((it) => lengthOf(it) <= max / 4) ?? "";
+  return cutError(errors[0] ?? "", max - lengthOf(rest)) + rest;
+}
+
+function cutError(error: string, max: number): string {
   if (lengthOf(error) <= max) return error;
   const short = error.replaceAll(fieldPath, `${ellipsis}$1`);
   if (lengthOf(short) <= max) return short;

@@ -3,6 +3,7 @@ import { limits } from "../limits.ts";
 import { cut } from "../template/cut.ts";
 import { oneLine, printable } from "../template/one-line.ts";
 import { cutToCause } from "./cut-to-cause.ts";
+import { betweenErrors, joinedErrors } from "./joined-errors.ts";
 
 /** Go wraps errors as `action: cause: cause`. These patterns match actions that mean nothing to a user of Fleet. */
 const wrappers = [
@@ -29,7 +30,13 @@ const wrappers = [
  */
 export function errorLine(message: string): string {
   const own = lastLogLine(splitHint(message)[0].slice(0, 2 * limits.conditionMessageMax));
-  return rephrase(unwrap(oneLine(withoutAdvice(own))));
+  const joined = joinedErrors(own);
+  if (joined === null) return causeOf(own);
+  return joined.map(({ place, error }) => (place === "" ? causeOf(error) : `${place}: ${causeOf(error)}`)).join(betweenErrors);
+}
+
+function causeOf(error: string): string {
+  return rephrase(unwrap(oneLine(withoutAdvice(error))));
 }
 
 /** `shop-web: the cause`; "" for an empty message. */
@@ -95,6 +102,7 @@ function rephrase(line: string): string {
       .replace(/ReplicaSet "[^"]*" has timed out progressing, /, "new Pods are not ready, ")
       .replace(/(targeting error: cluster \S+) in namespace \S+: (?:failed to render helm values template: )?/, "$1: ")
       .replace(/template: values:\d+:\d+: executing "values" at <[^>]*>: /, "")
+      .replace(/^waiting for dependent bundle\(s\) to reach an accepted state: (.*)/, (_, list: string) => dependencies(list))
       .replace(/Pending termination: \d+/, "new Pods are not ready")
       .replace(/^Get "([^"?]*)[^"]*": dial tcp \S+: /, "$1: ")
       // Fleet omits the opening bracket in some messages.
@@ -102,4 +110,10 @@ function rephrase(line: string): string {
       .replace(/[\s.]*, skipping submodule clone$/, "")
       .trim()
   );
+}
+
+/** Fleet 0.16.1's words for `db (state: NotReady, accepted: Ready); queue (…)`. They have only the names, and so survive a cut. */
+function dependencies(list: string): string {
+  const names = [...list.matchAll(/(?<=^|; )[-a-z0-9.]+(?= \(state: )/g)].map(([name]) => name);
+  return `dependent bundle(s) are not ready: [${names.join(" ")}]`;
 }

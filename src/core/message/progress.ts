@@ -119,6 +119,6 @@ function dependencyOf(message: string): string {
     const name = /bundle-name=([^,]+)/.exec(labels)?.[1] ?? `with labels ${labels}`;
     return `dependsOn: bundle ${name} does not exist on the cluster`;
   }
-  const bundles = /not ready: \[([^\]]*)\]/.exec(message)?.[1];
+  const bundles = /not ready: \[([^\]]+)\]/.exec(errorLine(message))?.[1];
   return `waiting for ${bundles?.split(" ").join(", ") ?? "another bundle"}`;
 }

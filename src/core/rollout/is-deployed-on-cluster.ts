@@ -71,7 +71,7 @@ function namesContent({ contentIsManifest, contentName }: BundleDeploymentRecord
  * Recognizes a wait for a dependency. Like an error, it comes as Deployed=False and is retried every 15 s (fleet-facts §2.1).
  * Newer versions of Fleet have a separate state for it.
  */
-const dependency = /dependent bundle\(s\) are not ready|no bundles matching labels|waiting for dependenc/i;
+const dependency = /dependent bundle\(s\) (?:are not ready|to reach)|no bundles matching labels|waiting for dependenc/i;
 
 function notApplied({ deployed }: BundleDeploymentRecord): Broken {
   if (deployed?.status !== "False") return broken("WaitApplied");

@@ -42,7 +42,8 @@ function sameFailureBefore({ failedJob, job, key }: RolloutMemory): RolloutMemor
   return failedJob?.cause === causeOf(job.message) && failedJob.commit !== key?.commit ? failedJob : null;
 }
 
-/** A digest of a Job's log without its timestamps. */
+/** A digest of a Job's log without its timestamps. Fleet joins the errors of several folders in any order. */
 function causeOf(message: string): string {
-  return hash("sha1", message.replaceAll(/\d{4}-\d\d-\d\dT[\d:.]+/g, ""), "base64url");
+  const lines = message.replaceAll(/\d{4}-\d\d-\d\dT[\d:.]+/g, "").split("\n");
+  return hash("sha1", lines.sort().join("\n"), "base64url");
 }

@@ -21,6 +21,9 @@ const rootedPath = raw`(?:…[A-Za-z]+|\.?(?:spec|metadata|data|stringData|binar
 const refusal = raw`(?:Invalid|Required|Unsupported|Duplicate) value|Forbidden|Not found|Too (?:long|many)|field not declared`;
 const invalidObject = raw`${kind}${group} "${name}?" is invalid`;
 
+const bundleState = "(?:Ready|NotReady|WaitApplied|ErrApplied|OutOfSync|Pending|Modified|WaitingForDependency)";
+const dependency = raw`${name} \(state: ${bundleState}, accepted: ${bundleState}(?:, ${bundleState}){0,8}\)`;
+
 /** The forms that pass also in an author's own words. Each has a root or a shape that a value hardly has by chance. */
 const unmistakables = [
   invalidObject,
@@ -71,6 +74,7 @@ const fields = [
 /** The forms of causes whose names and numbers are the cluster's or a schema's, and no chart's values. */
 const causes = [
   raw`dependent bundle\(s\) are not ready: \[[-a-z0-9. ]{0,1000}\]`,
+  raw`waiting for dependent bundle\(s\) to reach an accepted state: ${dependency}(?:; ${dependency}){0,50}`,
   raw`no bundles matching labels [-\w./=,!() ]{1,1000}? in namespace ${name}`,
   raw`key [-\w.]{1,253} is missing from (?:secret|configmap) ${placedName}, can't use it in valuesFrom`,
   raw`cluster ${name} in namespace ${name}(?=: )`,

@@ -88,6 +88,7 @@ test.each([
   'secrets "web-values" not found',
   "key values.yaml is missing from secret shop/web-values, can't use it in valuesFrom",
   "dependent bundle(s) are not ready: [shop-db shop-queue]",
+  "waiting for dependent bundle(s) to reach an accepted state: infra-postgres (state: NotReady, accepted: Ready); mq (state: WaitingForDependency, accepted: Ready, Modified)",
   "pre-upgrade hooks failed: resource Job/shop/migrate not ready. status: Failed, message: Job Failed. failed: 1/1",
   "pre-upgrade hooks failed: 1 error occurred:\n\t* job migrate failed: BackoffLimitExceeded",
   "not installed: timed out waiting for the condition",
