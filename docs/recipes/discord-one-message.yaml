@@ -2,7 +2,7 @@
 # a failure is also a message of its own.
 # The Secret "discord" has the webhook URL under the key "url". It must end with ?wait=true, or Discord does not answer with
 # the message's id. Discord requires a User-Agent of this form; use your own URL and version.
-# allowed_mentions disables all mentions.
+# allowed_mentions disables all mentions but those of the authors.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata:
@@ -17,11 +17,14 @@ spec:
         urlSecretRef: { name: discord, key: url }
         headers:
           User-Agent: DiscordBot (https://github.com/YOUR-ORG/signalman, 1)
+        # A failure mentions its authors: their logins on the git host, and their user ids in Discord, in quotes.
+        mentions:
+          YOUR-LOGIN: "123456789012345678"
         format: template
         body: |
           {
-            "content": "{{#if installation}}{{md installation}}: {{/if}}{{md summary}}{{#if compareUrl}} · [Compare](<{{compareUrl}}>){{/if}}",
-            "allowed_mentions": { "parse": [] }
+            "content": "{{#if installation}}{{discord installation}}: {{/if}}{{discord summary}}{{#if compareUrl}} · [Compare](<{{compareUrl}}>){{/if}}{{#if rollout.failure}}{{#each mentions}} <@{{id}}>{{/each}}{{/if}}",
+            "allowed_mentions": { "parse": []{{#if mentions}}, "users": [{{#each mentions}}{{json id}}{{#unless @last}}, {{/unless}}{{/each}}]{{/if}} }
           }
         remember:
           id: answer.id

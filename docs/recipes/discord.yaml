@@ -1,7 +1,7 @@
 # Discord: a channel webhook. Discord requires a User-Agent of this form; use your own URL and version.
 # The Secret "discord" has the webhook URL under the key "url". Append ?wait=true to that URL: without it Discord answers
 # before it has saved the message, and reports no error if it loses it.
-# allowed_mentions disables all mentions.
+# allowed_mentions disables all mentions but those of the authors.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata:
@@ -15,6 +15,12 @@ spec:
         urlSecretRef: { name: discord, key: url }
         headers:
           User-Agent: DiscordBot (https://github.com/YOUR-ORG/signalman, 1)
+        # A failure mentions its authors: their logins on the git host, and their user ids in Discord, in quotes.
+        mentions:
+          YOUR-LOGIN: "123456789012345678"
         format: template
         body: |
-          { "content": "{{#if installation}}{{md installation}}: {{/if}}{{md summary}}", "allowed_mentions": { "parse": [] } }
+          {
+            "content": "{{#if installation}}{{discord installation}}: {{/if}}{{discord summary}}{{#if rollout.failure}}{{#each mentions}} <@{{id}}>{{/each}}{{/if}}",
+            "allowed_mentions": { "parse": []{{#if mentions}}, "users": [{{#each mentions}}{{json id}}{{#unless @last}}, {{/unless}}{{/each}}]{{/if}} }
+          }

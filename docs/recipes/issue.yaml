@@ -31,6 +31,8 @@ spec:
           number: answer.number
         followUp:
           per: failure
+          # GitHub redirects from an issue that was transferred. The next failure then opens a new one.
+          lostWhen: status in [301, 302, 307, 308, 404, 410]
           requests:
             # A further failure reopens an issue that was closed too early.
             - method: PATCH

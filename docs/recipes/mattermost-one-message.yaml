@@ -16,11 +16,14 @@ spec:
         auth:
           bearer:
             secretRef: { name: mattermost, key: token }
+        # A failure mentions its authors: their logins on the git host, and their user names in Mattermost.
+        mentions:
+          YOUR-LOGIN: your.name
         format: template
         body: |
           {
             "channel_id": "YOUR-CHANNEL-ID",
-            "message": "{{#if installation}}{{md installation}}: {{/if}}{{md summary}}{{#if compareUrl}} · [Compare]({{compareUrl}}){{/if}}"
+            "message": "{{#if installation}}{{md installation}}: {{/if}}{{md summary}}{{#if rollout.failure}}{{#each mentions}} @{{id}}{{/each}}{{/if}}{{#if compareUrl}} · [Compare]({{compareUrl}}){{/if}}"
           }
         remember:
           id: answer.id
@@ -32,11 +35,11 @@ spec:
             - method: PUT
               path: "{{remembered.id}}/patch"
               body: |
-                { "message": "{{#if installation}}{{md installation}}: {{/if}}{{md summary}}{{#if compareUrl}} · [Compare]({{compareUrl}}){{/if}}" }
+                { "message": "{{#if installation}}{{md installation}}: {{/if}}{{md summary}}{{#if rollout.failure}}{{#each mentions}} @{{id}}{{/each}}{{/if}}{{#if compareUrl}} · [Compare]({{compareUrl}}){{/if}}" }
             - when: rollout.failure != null
               body: |
                 {
                   "channel_id": "{{remembered.channel}}",
                   "root_id": "{{remembered.id}}",
-                  "message": "{{#if installation}}{{md installation}}: {{/if}}{{md summary}}"
+                  "message": "{{#if installation}}{{md installation}}: {{/if}}{{md summary}}{{#if rollout.failure}}{{#each mentions}} @{{id}}{{/each}}{{/if}}"
                 }

@@ -11,6 +11,9 @@ spec:
       unchanged: skip
       webhook:
         urlSecretRef: { name: mattermost, key: url }
+        # A failure mentions its authors: their logins on the git host, and their user names in Mattermost.
+        mentions:
+          YOUR-LOGIN: your.name
         format: template
         body: |
-          { "username": "Fleet", "text": "{{#if installation}}{{md installation}}: {{/if}}{{md summary}}" }
+          { "username": "Fleet", "text": "{{#if installation}}{{md installation}}: {{/if}}{{md summary}}{{#if rollout.failure}}{{#each mentions}} @{{id}}{{/each}}{{/if}}" }

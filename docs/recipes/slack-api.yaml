@@ -17,6 +17,9 @@ spec:
         auth:
           bearer:
             secretRef: { name: slack, key: token }
+        # A failure mentions its authors: their logins on the git host, and their member ids in Slack.
+        mentions:
+          YOUR-LOGIN: U0123456789
         format: template
         body: |
           {
@@ -24,5 +27,8 @@ spec:
             "text": "Fleet: {{type}}",
             "blocks": [
               {"type": "section", "text": {"type": "plain_text", "emoji": false, "text": "{{#if installation}}{{installation}}: {{/if}}{{summary}}"}}
+              {{#if rollout.failure}}{{#if mentions}},
+              {"type": "section", "text": {"type": "mrkdwn", "text": "{{#each mentions}}<@{{id}}> {{/each}}"}}
+              {{/if}}{{/if}}
             ]
           }

@@ -18,6 +18,9 @@ spec:
         auth:
           bearer:
             secretRef: { name: slack, key: token }
+        # A failure mentions its authors: their logins on the git host, and their member ids in Slack.
+        mentions:
+          YOUR-LOGIN: U0123456789
         format: template
         body: |
           {
@@ -25,6 +28,9 @@ spec:
             "text": "Fleet: {{type}}",
             "blocks": [
               {"type": "section", "text": {"type": "plain_text", "emoji": false, "text": "{{#if installation}}{{installation}}: {{/if}}{{summary}}"}}
+              {{#if rollout.failure}}{{#if mentions}},
+              {"type": "section", "text": {"type": "mrkdwn", "text": "{{#each mentions}}<@{{id}}> {{/each}}"}}
+              {{/if}}{{/if}}
               {{#if compareUrl}},
               {"type": "rich_text", "elements": [{"type": "rich_text_section", "elements": [{"type": "link", "url": "{{compareUrl}}", "text": "Compare"}]}]}
               {{/if}}
@@ -48,6 +54,9 @@ spec:
                   "text": "Fleet: {{type}}",
                   "blocks": [
                     {"type": "section", "text": {"type": "plain_text", "emoji": false, "text": "{{#if installation}}{{installation}}: {{/if}}{{summary}}"}}
+                    {{#if rollout.failure}}{{#if mentions}},
+                    {"type": "section", "text": {"type": "mrkdwn", "text": "{{#each mentions}}<@{{id}}> {{/each}}"}}
+                    {{/if}}{{/if}}
                     {{#if compareUrl}},
                     {"type": "rich_text", "elements": [{"type": "rich_text_section", "elements": [{"type": "link", "url": "{{compareUrl}}", "text": "Compare"}]}]}
                     {{/if}}
@@ -62,5 +71,8 @@ spec:
                   "text": "Fleet: {{type}}",
                   "blocks": [
                     {"type": "section", "text": {"type": "plain_text", "emoji": false, "text": "{{#if installation}}{{installation}}: {{/if}}{{summary}}"}}
+                    {{#if rollout.failure}}{{#if mentions}},
+                    {"type": "section", "text": {"type": "mrkdwn", "text": "{{#each mentions}}<@{{id}}> {{/each}}"}}
+                    {{/if}}{{/if}}
                   ]
                 }

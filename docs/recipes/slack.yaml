@@ -11,11 +11,17 @@ spec:
       unchanged: skip
       webhook:
         urlSecretRef: { name: slack, key: url }
+        # A failure mentions its authors: their logins on the git host, and their member ids in Slack.
+        mentions:
+          YOUR-LOGIN: U0123456789
         format: template
         body: |
           {
             "text": "Fleet: {{type}}",
             "blocks": [
               { "type": "section", "text": { "type": "plain_text", "emoji": false, "text": "{{#if installation}}{{installation}}: {{/if}}{{summary}}" } }
+              {{#if rollout.failure}}{{#if mentions}},
+              {"type": "section", "text": {"type": "mrkdwn", "text": "{{#each mentions}}<@{{id}}> {{/each}}"}}
+              {{/if}}{{/if}}
             ]
           }

@@ -12,6 +12,9 @@ spec:
       unchanged: skip
       webhook:
         urlSecretRef: { name: teams, key: url }
+        # A failure mentions its authors: their logins on the git host, and their user principal names.
+        mentions:
+          YOUR-LOGIN: your.name@example.com
         format: template
         body: |
           {
@@ -24,7 +27,19 @@ spec:
                   "version": "1.4",
                   "body": [
                     { "type": "RichTextBlock", "inlines": [{ "type": "TextRun", "text": "{{#if installation}}{{installation}}: {{/if}}{{summary}}" }] }
+                    {{#if rollout.failure}}{{#if mentions}},
+                    { "type": "TextBlock", "wrap": true, "text": "{{#each mentions}}<at>{{login}}</at> {{/each}}" }
+                    {{/if}}{{/if}}
                   ]
+                  {{#if rollout.failure}}{{#if mentions}},
+                  "msteams": {
+                    "entities": [
+                      {{#each mentions}}
+                      { "type": "mention", "text": "<at>{{login}}</at>", "mentioned": { "id": "{{id}}", "name": "{{login}}" } }{{#unless @last}},{{/unless}}
+                      {{/each}}
+                    ]
+                  }
+                  {{/if}}{{/if}}
                 }
               }
             ]

@@ -36,6 +36,25 @@ describe("what an answer means", () => {
     expect(answered(429, { "retry-after": "30" })).toMatchObject({ kind: "retry", notBeforeMs: until, endpointUntilMs: until });
   });
 
+  const reset = (seconds: number) => String(Math.floor(now / 1_000) + seconds);
+  test.each([
+    [403, { "x-ratelimit-remaining": "0", "x-ratelimit-reset": reset(4) }, "", now + 3_300],
+    [429, { "x-ratelimit-remaining": "0", "x-ratelimit-reset": reset(4) }, "", now + 3_300],
+    [403, { "ratelimit-remaining": "0", "ratelimit-reset": "5" }, "", now + 5_000],
+    [403, { "x-ratelimit-remaining": "0", "x-ratelimit-reset": reset(86_400) }, "", now + 3_600_000],
+    [403, { "x-ratelimit-remaining": "0", "x-ratelimit-reset": reset(-4) }, "", 0],
+    [403, { "x-ratelimit-remaining": "0", "x-ratelimit-reset": "soon" }, "", 0],
+    [403, { "retry-after": "3", "x-ratelimit-remaining": "4990" }, "", now + 3_000],
+    [403, { "x-ratelimit-remaining": "4990" }, '{"message": "You have exceeded a secondary rate limit."}', now + 60_000],
+  ])("%i with %j and %j is a rate limit, and is tried again at its end", (status, headers, body, until) => {
+    const outcome = webhookOutcome({ status, headers, body }, { receiver: "hooks.example.com", now });
+    expect(outcome).toMatchObject({ kind: "retry", notBeforeMs: until, endpointUntilMs: until, isTooFast: true });
+  });
+
+  test("403 with requests left is parked", () => {
+    expect(answered(403, { "x-ratelimit-remaining": "4990", "x-ratelimit-reset": reset(4) }).kind).toBe("park");
+  });
+
   test.each([
     [400, "Refused"],
     [401, "Unauthorized"],

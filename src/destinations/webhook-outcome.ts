@@ -1,9 +1,10 @@
 import type { Outcome, ParkCode } from "../core/delivery/stream/outcome.ts";
 import { retryAfterUntil } from "../http/retry-after.ts";
+import { rateLimitUntil } from "./webhook-rate-limit.ts";
 import type { HttpResponse } from "../http/request.ts";
 
-/** Temporary errors below 500 (RFC 9110, 6585, 8470): time-out, too early, too many requests. */
-const passing = new Set([408, 425, 429]);
+/** Temporary errors below 500 (RFC 9110, 8470): time-out and too early. */
+const passing = new Set([408, 425]);
 
 const parkCodes: Readonly<Record<number, ParkCode>> = { 401: "Unauthorized", 403: "Unauthorized", 404: "NotFound", 410: "Gone" };
 
@@ -20,8 +21,8 @@ const remedies: Readonly<Record<ParkCode, string>> = {
 };
 
 /**
- * Maps the HTTP status to an outcome (Standard Webhooks 1.0). Only 2xx is delivered. Temporary errors (408, 409, 425, 429, 5xx) are
- * retried, not before Retry-After. Any other status parks the message. The answer's body is untrusted and is never shown.
+ * Maps the HTTP status to an outcome (Standard Webhooks 1.0). Only 2xx is delivered. Temporary errors (408, 409, 425, 5xx) and rate
+ * limits are retried, not before the time that they name. Any other status parks the message. The answer's body is untrusted and is never shown.
  */
 export function webhookOutcome(response: HttpResponse, { receiver, now }: { receiver: string; now: number }): Outcome {
   const { status, headers } = response;
@@ -36,15 +37,14 @@ export function webhookOutcome(response: HttpResponse, { receiver, now }: { rece
     const notBeforeMs = retryAfterUntil(headers["retry-after"], now);
     return { kind: "retry", reason: answered, notBeforeMs, endpointUntilMs: 0, endpoint: "answered" };
   }
+  const limitMs = rateLimitUntil(response, now);
+  if (limitMs !== null) {
+    const reason = status === 429 ? answered : `${answered}: a rate limit`;
+    return { kind: "retry", reason, notBeforeMs: limitMs, endpointUntilMs: limitMs, isTooFast: true };
+  }
   if (status >= 500 || passing.has(status)) {
     const until = retryAfterUntil(headers["retry-after"], now);
-    return {
-      kind: "retry",
-      reason: answered,
-      notBeforeMs: until,
-      endpointUntilMs: until,
-      ...(status === 429 && { isTooFast: true }),
-    };
+    return { kind: "retry", reason: answered, notBeforeMs: until, endpointUntilMs: until };
   }
   if (status >= 300 && status < 400) {
     return {

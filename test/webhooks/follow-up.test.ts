@@ -68,6 +68,7 @@ describe("per commit", () => {
 
 describe("a follow-up that is refused", () => {
   test.each([
+    [json(301), undefined],
     [json(404), undefined],
     [json(410), undefined],
     [json(200, { error: "gone" }), "answer.error == 'gone'"],

@@ -2,6 +2,8 @@ import { parseRepository } from "../history/parse-repository.ts";
 import { openRecord } from "../template/open-record.ts";
 import type { EventData, SeenData, TemplateContext } from "../template/event-data.ts";
 import type { Message, MessageGitRepo } from "./message.ts";
+import type { WebhookConfig } from "../destination/kinds/webhook-config.ts";
+import { mentionsIn } from "./mentions.ts";
 import { streamName } from "./stream-name.ts";
 import { summary } from "./summary.ts";
 import type { BundleChange, Changes } from "./changes.ts";
@@ -137,12 +139,13 @@ export function eventBody(message: Message, stream: string): string {
 }
 
 /** The data that a template reads: the documented object, plus the envelope fields of `format: event`. */
-export function templateContext(message: Message, stream: string): TemplateContext {
+export function templateContext(message: Message, stream: string, { mentions }: Pick<WebhookConfig, "mentions"> = {}): TemplateContext {
   return {
     ...eventDocument(message),
     timestamp: isoTime(message.createdMs),
     stream: streamName(message, stream),
     sequence: message.sequence,
+    mentions: mentionsIn(message, mentions),
   };
 }
 

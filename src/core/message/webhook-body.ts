@@ -23,7 +23,7 @@ export function webhookBody(config: WebhookConfig, { message, stream }: { messag
     case "cloudevents":
       return { contentType: "application/cloudevents+json; charset=utf-8", body: cloudEvent(message, stream) };
     case "template":
-      return templateBody(config, { source: config.body, context: templateContext(message, stream) });
+      return templateBody(config, { source: config.body, context: templateContext(message, stream, config) });
   }
 }
 

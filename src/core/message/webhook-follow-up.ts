@@ -17,7 +17,7 @@ export interface FollowUpContent {
 export function followUpBody(config: WebhookConfig, { request, message, stream, remembered }: FollowUpContent): WebhookBody {
   if (!hasBody(request.method)) return { contentType: null, body: "" };
   if (request.body === "") return webhookBody(config, { message, stream });
-  return templateBody(config, { source: request.body, context: { ...templateContext(message, stream), remembered } });
+  return templateBody(config, { source: request.body, context: { ...templateContext(message, stream, config), remembered } });
 }
 
 /** A path is rendered behind this, so that it is held to the rules of a URL. It is never requested. */
@@ -25,7 +25,7 @@ const anyOrigin = "https://receiver.invalid/";
 
 /** @throws TemplateError as `renderUrl` does. */
 export function followUpPath(config: WebhookConfig, { request, message, stream, remembered }: FollowUpContent): string {
-  const context = { ...templateContext(message, stream), remembered };
+  const context = { ...templateContext(message, stream, config), remembered };
   const path = renderUrl(config, { source: anyOrigin + request.path, context }).slice(anyOrigin.length);
   // An empty value at the start must not turn a path that is appended into one that replaces.
   return request.path.startsWith("/") ? path : path.replace(/^\/+/, "");

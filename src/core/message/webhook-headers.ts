@@ -16,7 +16,7 @@ export function webhookHeaders(
 ): Readonly<Record<string, string>> {
   const valueOf = (value: string) => {
     if (!isTemplate(value)) return value;
-    const context = templateContext(message, stream);
+    const context = templateContext(message, stream, config);
     return headerText(cut(renderField(config, { source: value, contentType: "text/plain", context }), limits.headerValueMax));
   };
   return Object.fromEntries(Object.entries(config.headers).map(([name, value]) => [name.toLowerCase(), valueOf(value)]));

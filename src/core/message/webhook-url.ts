@@ -11,5 +11,5 @@ import { renderUrl } from "./render-url.ts";
  */
 export function webhookUrl(config: WebhookConfig, { message, stream }: { message: Message; stream: string }): string {
   if (!isTemplate(config.url)) return config.url;
-  return renderUrl(config, { source: config.url, context: templateContext(message, stream) });
+  return renderUrl(config, { source: config.url, context: templateContext(message, stream, config) });
 }

@@ -13,6 +13,7 @@ export function resultOf(helper: HelperName, [one = null]: Shapes): Shape | null
   switch (helper) {
     case "json":
     case "md":
+    case "discord":
     case "short":
     case "date":
       return text;

@@ -9,13 +9,24 @@ const htmlEntities: Readonly<Record<string, string>> = { "&": "&amp;", "<": "&lt
 
 /**
  * Escapes untrusted text as one line of literal Markdown. It cannot make emphasis, code, a heading, list, link, image, formula,
- * HTML, an HTML comment or a new table cell. A git host finds no @mention, #123, !123, GH-123 or bare link in it.
+ * HTML, an HTML comment or a new table cell. A git host finds no @mention, #123, !123, GH-123, bare link or /command in it.
  */
 export function escapeMarkdown(text: string): string {
-  return breakReferences(oneLine(text))
-    .replaceAll(/[\\`*_[\]|~$<>&]/g, (character) => htmlEntities[character] ?? `\\${character}`)
+  return withPlainStart(breakReferences(oneLine(text))
+    .replaceAll(/[\\`*_[\]|~$<>&]/g, (character) => htmlEntities[character] ?? `\\${character}`));
+}
+
+/** The same for Discord, whose Markdown has no entities. */
+export function escapeDiscord(text: string): string {
+  return withPlainStart(breakReferences(oneLine(text)).replaceAll(/[\\`*_[\]|~<>]/g, "\\$&"));
+}
+
+/** The start of a line can make a heading, a list, or one of GitLab's quick actions. */
+function withPlainStart(line: string): string {
+  return line
     .replace(/^(?=[#+\-=])/, "\\")
-    .replace(/^(\d{1,9})(?=[.)])/, "$1\\");
+    .replace(/^(\d{1,9})(?=[.)])/, "$1\\")
+    .replace(/^(?=\/)/, zeroWidthSpace);
 }
 
 /**

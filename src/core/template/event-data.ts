@@ -205,6 +205,16 @@ export const templateContextSchema = seenDataSchema.extend({
   timestamp: time,
   stream: z.string().describe("The stream's name, also sent in the header signalman-stream"),
   sequence: z.number().int().describe("Grows by one with each message of a stream; also sent in the header signalman-sequence"),
+  mentions: z
+    .array(
+      z.strictObject({
+        login: z.string().describe("The author's login on the git host"),
+        id: z.string().describe("The author's id in the chat"),
+      }),
+    )
+    .describe(
+      "The authors of pullRequests that webhook.mentions lists, each once; at most 10. Empty if the failure is older than their changes, or is a change by hand",
+    ),
 });
 export type TemplateContext = z.infer<typeof templateContextSchema>;
 

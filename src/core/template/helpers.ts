@@ -1,6 +1,6 @@
 import { isVersion } from "../fleet/helm-op.ts";
 import type { Escaping } from "./escaping.ts";
-import { escapeMarkdown } from "./escape-markdown.ts";
+import { escapeDiscord, escapeMarkdown } from "./escape-markdown.ts";
 import { limits } from "../limits.ts";
 import { cut } from "./cut.ts";
 import { plainJson, tooDeep } from "./plain-json.ts";
@@ -21,6 +21,7 @@ const whereMarkdownIs: ReadonlySet<Escaping> = new Set<Escaping>(["markdown"]);
  * Calls a template helper:
  * - `json x`: x as JSON, with its quotes; escaped again only in a URL or in Markdown.
  * - `md x`: x as literal text in Markdown (no formatting, mentions, links, HTML comments).
+ * - `discord x`: the same for Discord.
  * - `short sha`: the first 7 characters; a chart's version stays whole.
  * - `date t`: `2026-11-23 12:00 UTC`, from an ISO time or from milliseconds; other values stay unchanged.
  * - `seconds t`: the same time in seconds since 1970; null if t is not a time.
@@ -34,6 +35,8 @@ export function callHelper(name: HelperName, [value, other]: readonly unknown[])
       return { value: plainJson(value), safeIn: whereJsonIs };
     case "md":
       return { value: escapeMarkdown(asText(value)), safeIn: whereMarkdownIs };
+    case "discord":
+      return { value: escapeDiscord(asText(value)), safeIn: nowhere };
     case "short":
       return { value: short(asText(value)), safeIn: nowhere };
     case "date":

@@ -19,6 +19,6 @@ export function withWebhookId(message: Message, stream: string, rule: Rule | nul
 function bodyKey(rule: Rule | null): string {
   if (rule === null || !traitsOf(rule.config.type).repeatsMessage) return "";
   if (!isWebhook(rule.config)) return JSON.stringify(rule.config);
-  const { url, urlSecret, format, contentType, body, followUp } = rule.config;
-  return JSON.stringify([urlSecret ?? url, format, contentType, body, ...(followUp?.requests ?? [])]);
+  const { url, urlSecret, format, contentType, body, followUp, mentions } = rule.config;
+  return JSON.stringify([urlSecret ?? url, format, contentType, body, ...(followUp?.requests ?? []), ...(mentions ? [mentions] : [])]);
 }

@@ -69,6 +69,8 @@ export interface WebhookConfig {
   /** CEL over `answer`; "" if a status of 2xx is enough. */
   readonly deliveredWhen: string;
   readonly followUp: FollowUp | null;
+  /** Ids in the receiver's chat, by logins on the git host in lower case. Absent if there are none. */
+  readonly mentions?: Readonly<Record<string, string>>;
   readonly timeoutMs: number;
 }
 

@@ -7,6 +7,7 @@ import type { WrittenAuth, WrittenSigning, WrittenTls, WrittenWebhook } from "..
 /** Fills in every default of a webhook. `namespace` is the default for its Secrets. */
 export function makeWebhookConfig(webhook: WrittenWebhook, namespace: string): WebhookConfig {
   const { format = "event", timeout, urlSecretRef } = webhook;
+  const mentions = Object.entries(webhook.mentions ?? {}).map(([login, id]) => [login.toLowerCase(), id] as const);
   return {
     type: "webhook",
     url: webhook.url ?? "",
@@ -21,13 +22,14 @@ export function makeWebhookConfig(webhook: WrittenWebhook, namespace: string): W
     tls: tlsOf(webhook.tls, namespace),
     deliveredWhen: webhook.deliveredWhen ?? "",
     followUp: followUpOf(webhook),
+    ...(mentions.length > 0 && { mentions: Object.fromEntries(mentions) }),
     timeoutMs: (timeout === undefined ? null : parseDuration(timeout)) ?? webhookTimeoutDefaultMs,
   };
 }
 
 function followUpOf({ remember = {}, followUp, method: own = "POST" }: WrittenWebhook): FollowUp | null {
   if (followUp === undefined) return null;
-  const { per = "commit", lostWhen = "status in [404, 410]" } = followUp;
+  const { per = "commit", lostWhen = "status in [301, 404, 410]" } = followUp;
   const requests = followUp.requests.map(({ when = "true", method = own, path = "", body = "" }) => ({
     when,
     method,

@@ -88,7 +88,7 @@ export const followUpSchema = z
     )
       .optional()
       .describe(
-        "A CEL expression over `status` and `answer` of a refused follow-up. If it is true, the first request is sent again. Default: status in [404, 410].",
+        "A CEL expression over `status` and `answer` of a refused follow-up. If it is true, the first request is sent again. Default: status in [301, 404, 410].",
       ),
     requests: z
       .array(request)

@@ -10,6 +10,7 @@ import { templateComplaints } from "../../fields/template-complaints.ts";
 import { hasBody, webhookFormats, webhookMethods } from "../../destination/kinds/webhook-config.ts";
 import { authSchema, signingSchema, tlsSchema } from "./webhook-credentials-schema.ts";
 import { complainOfFollowUp, followUpCel, followUpSchema, rememberSchema } from "./webhook-follow-up-schema.ts";
+import { mentionsSchema } from "./webhook-mentions-schema.ts";
 import { webhookUrlSchema } from "../../fields/url-schema.ts";
 import type { WrittenWebhook } from "./written-webhook.ts";
 import { durationText } from "../../fields/duration-schema.ts";
@@ -55,6 +56,7 @@ const fields = (secret: SecretSchema) => ({
   ),
   remember: rememberSchema,
   followUp: followUpSchema,
+  mentions: mentionsSchema,
   timeout: durationText({ minMs: webhookTimeoutMinMs, maxMs: webhookTimeoutMaxMs }).describe(
     "How long one request may take. Default 10s.",
   ),

@@ -44,5 +44,6 @@ export interface WrittenWebhook {
   readonly deliveredWhen?: string | undefined;
   readonly remember?: Readonly<Record<string, string>> | undefined;
   readonly followUp?: WrittenFollowUp | undefined;
+  readonly mentions?: Readonly<Record<string, string>> | undefined;
   readonly timeout?: string | undefined;
 }

@@ -1,0 +1,72 @@
+import { describe, expect, test } from "vitest";
+import { followUpBody } from "../../src/core/message/webhook-follow-up.ts";
+import type { Message } from "../../src/core/message/message.ts";
+import { sampleMessage } from "../../src/core/message/sample-message.ts";
+import { webhookBody } from "../../src/core/message/webhook-body.ts";
+import { makeWebhookConfig } from "../../src/core/notification/resolving/make-webhook-config.ts";
+import type { Failure } from "../../src/core/rollout/rollout.ts";
+import { recipe } from "../samples/recipe.ts";
+import { json, ThreadUnderTest } from "../webhooks/thread-under-test.ts";
+
+const mentions = { Ada: "U1", grace: "U2", linus: "U3" };
+const failure: Failure = { kind: "job", message: "chart requires kubeVersion: >=1.40 <2 && <@1> *a* newer agent", clusters: [] };
+
+function byAuthors(message: Message): Message {
+  const authors = ["ada", "stranger", "constructor", "Grace", "ada"];
+  return { ...message, pullRequests: message.pullRequests.flatMap((it) => authors.map((author) => ({ ...it, author }))) };
+}
+
+const failed = (fields: Partial<Failure> = {}) =>
+  byAuthors(sampleMessage("GitRepoFailed", { rollout: { failure: { ...failure, ...fields } } }));
+
+/** The requests that notify people: the first post, and a living message's reply. Each as compact JSON. */
+function posts(name: string, message: Message): readonly string[] {
+  const config = makeWebhookConfig({ ...recipe(name).webhook, mentions }, "fleet-default");
+  const replies = config.followUp?.requests.slice(1) ?? [];
+  const bodies = [
+    webhookBody(config, { message, stream: "" }),
+    ...replies.map((request) => followUpBody(config, { request, message, stream: "", remembered: {} })),
+  ];
+  return bodies.map(({ body }) => JSON.stringify(JSON.parse(body)));
+}
+
+describe.each([
+  ["slack", '{"type":"mrkdwn","text":"<@U1> <@U2> "}'],
+  ["slack-api", '{"type":"mrkdwn","text":"<@U1> <@U2> "}'],
+  ["slack-one-message", '{"type":"mrkdwn","text":"<@U1> <@U2> "}'],
+  ["discord", ' <@U1> <@U2>","allowed_mentions":{"parse":[],"users":["U1","U2"]}'],
+  ["discord-one-message", '"allowed_mentions":{"parse":[],"users":["U1","U2"]}'],
+  ["mattermost", "agent @U1 @U2"],
+  ["mattermost-one-message", "agent @U1 @U2"],
+  ["teams", '{"type":"mention","text":"<at>Grace</at>","mentioned":{"id":"U2","name":"Grace"}}]'],
+])("%s", (name, shown) => {
+  test("a failure mentions its authors that the table lists, each once", () => {
+    for (const post of posts(name, failed())) expect(post).toContain(shown);
+  });
+
+  test("a success, an older failure and a change by hand mention nobody", () => {
+    const messages = [byAuthors(sampleMessage("GitRepoReady")), failed({ standingSinceMs: 1 }), failed({ isDrift: true })];
+    expect(messages.flatMap((it) => posts(name, it)).join()).not.toMatch(/@U\d|<at>/);
+  });
+});
+
+test.each(["discord", "discord-one-message"])("%s shows an error as Fleet wrote it", (name) => {
+  const { content } = JSON.parse(posts(name, failed())[0] ?? "") as { content: string };
+  expect(content).toContain("\\>=1.40 \\<2 && \\<@\u200B1\\> \\*a\\* newer agent");
+});
+
+test.each([301, 307])("after %i from an issue that was transferred, the next failure opens another", async (status) => {
+  const it = new ThreadUnderTest({ ...recipe("issue").webhook, url: "https://chat.example.com/issues" });
+  it.answers.push(json(201, { number: 1 }), json(status), json(201, { number: 2 }));
+  expect([await it.look("a", "failed"), await it.look("b", "ready"), await it.look("c", "failed")]).toEqual([
+    ["POST /issues"],
+    ["PATCH /issues/1"],
+    ["POST /issues"],
+  ]);
+});
+
+test.each(["/close now", " \n/close", "\u200B/close"])("md begins no quick action of GitLab with %j", (firstLine) => {
+  const config = makeWebhookConfig({ format: "template", contentType: "text/plain", body: "{{md commitMessage}}" }, "");
+  const message = { ...sampleMessage("GitRepoReady"), commitText: { author: "", firstLine } };
+  expect(webhookBody(config, { message, stream: "" }).body).toMatch(/^\u200B\/close/);
+});
