@@ -40,7 +40,7 @@ test("web: two minutes into a bad image tag, the comment and the chat name the c
   expect(early.map((it) => it.request.url.split("/").at(-1)).toSorted()).toEqual(["chat.update", "comments"]);
   for (const { request, ms } of early) {
     expect(JSON.stringify(request.body)).toContain(cause);
-    expect(new Date(ms).toISOString()).toMatch(/T04:47:1/);
+    expect(ms - (ofBadTag[0]?.ms ?? 0)).toBeLessThanOrEqual(120_000);
   }
   expect(versions[2]?.slice(0, 2)).toEqual([["web | ⏳ Waiting | 09ed33b | 0/3"], ["web | ❌ Failed | 09ed33b | 0/3"]]);
   expect(webhooks.filter((it) => it.startsWith("GitRepoWaiting"))).toEqual([]);

@@ -80,23 +80,23 @@ describe("the default comment", () => {
   test("with several failures, each names its GitRepo", () => {
     const body = commentBody({ marker, rows: [failedRow, row({ target: "dev", state: "failed", failureMessage: "no" })] });
     expect(body).toContain("**fleet-default/shop (prod): 2 clusters failed: c1, c7**");
-    expect(body).toContain("**fleet-default/shop (dev): Fleet could not apply this commit**\n> `no`\n");
+    expect(body).toContain("**fleet-default/shop (dev): Fleet could not apply this commit**\n> no\n");
   });
 
   test.each([
-    ["web-app: Deployment web/shop: new Pods are not ready", "web-app: Deployment web/shop: new Pods are not ready", false],
+    ["web-app: Deployment web/shop: new Pods are not ready", "web-app: Deployment web/shop: new Pods are not ready", true],
     ['web: cannot patch "web" with kind Service: no port', "web: no port", true],
     ["", "Fleet gave no reason.", false],
   ])("the error %j stands unfolded as %j; the whole is folded: %s", (failureMessage, cause, isFolded) => {
     const [unfolded, folded] = commentBody({ marker, rows: [{ ...failedRow, failureMessage }] }).split("<details>");
-    expect(unfolded).toContain(`\n**2 clusters failed: c1, c7**\n> \`${cause}\`\n`);
+    expect(unfolded).toContain(`\n**2 clusters failed: c1, c7**\n> ${cause}\n`);
     expect(folded?.includes(failureMessage) ?? false).toBe(isFolded);
   });
 
   test("what a row waits for stands below the table", () => {
     const body = commentBody({ marker, rows: [row({ state: "inProgress", headline: "Waiting: 0/3 clusters ready, 3 offline" })] });
     expect(body).toContain("| ⏳ Waiting |");
-    expect(body).toContain("\n**Not deployed yet**\n> `0/3 clusters ready, 3 offline`\n");
+    expect(body).toContain("\n**Not deployed yet**\n> 0/3 clusters ready, 3 offline\n");
   });
 
   test.each([
@@ -210,7 +210,7 @@ describe("whatever the rows hold", () => {
           const above = outside[index - 1] ?? "";
           if (line.startsWith("|") && above.startsWith("|")) expect(cellsOf(line)).toBe(cellsOf(above));
         }
-        const page = outside.map((line) => line.replace(/^> `[^`]+`$/, "")).join("\n");
+        const page = outside.join("\n");
         expect(page.split("<details>").length).toBe(page.split("</details>").length);
         expect(page.split("<!--")).toHaveLength(2);
         expect(body).toBe(body.toWellFormed());

@@ -37,16 +37,7 @@ export function fencedBlock(text: string): string {
   let longest = 2;
   for (const run of text.matchAll(/`+/g)) longest = Math.max(longest, run[0].length);
   const fence = "`".repeat(longest + 1);
-  return `${fence}text\n${withoutMarkers(text)}\n${fence}`;
-}
-
-/** Untrusted text as one line of code, which a host wraps and in which it finds no references. A backtick becomes a quote. */
-export function codeSpan(text: string): string {
-  return `\`${withoutMarkers(oneLine(text)).replaceAll("`", "'")}\``;
-}
-
-function withoutMarkers(text: string): string {
-  return text.replaceAll("<!--", `<!${zeroWidthSpace}--`);
+  return `${fence}text\n${text.replaceAll("<!--", `<!${zeroWidthSpace}--`)}\n${fence}`;
 }
 
 function breakReferences(text: string): string {
