@@ -1299,7 +1299,7 @@ spec:
                                   - failure
                               lostWhen:
                                 description: "A CEL expression over `status` and `answer` of a refused follow-up. If it is true, the first request is sent again.
-                                  Default: status in [404, 410]."
+                                  Default: status in [301, 404, 410]."
                                 type: string
                                 minLength: 1
                                 maxLength: 1024
@@ -1346,6 +1346,16 @@ spec:
                                       type: string
                                       minLength: 1
                                       maxLength: 32768
+                          mentions:
+                            description: "Maps a login on the git host, in upper or lower case, to that person's id in the chat, like ada: U0123456789.
+                              Templates read the authors of a message's pull requests as mentions. Default: none."
+                            type: object
+                            maxProperties: 500
+                            additionalProperties:
+                              type: string
+                              pattern: ^[A-Za-z0-9][A-Za-z0-9_.@+-]*$
+                              minLength: 1
+                              maxLength: 128
                           timeout:
                             description: How long one request may take. Default 10s.
                             type: string
@@ -2634,7 +2644,7 @@ spec:
                                         - failure
                                     lostWhen:
                                       description: "A CEL expression over `status` and `answer` of a refused follow-up. If it is true, the first request is sent again.
-                                        Default: status in [404, 410]."
+                                        Default: status in [301, 404, 410]."
                                       type: string
                                       minLength: 1
                                       maxLength: 1024
@@ -2681,6 +2691,16 @@ spec:
                                             type: string
                                             minLength: 1
                                             maxLength: 32768
+                                mentions:
+                                  description: "Maps a login on the git host, in upper or lower case, to that person's id in the chat, like ada: U0123456789.
+                                    Templates read the authors of a message's pull requests as mentions. Default: none."
+                                  type: object
+                                  maxProperties: 500
+                                  additionalProperties:
+                                    type: string
+                                    pattern: ^[A-Za-z0-9][A-Za-z0-9_.@+-]*$
+                                    minLength: 1
+                                    maxLength: 128
                                 timeout:
                                   description: How long one request may take. Default 10s.
                                   type: string

@@ -9,6 +9,7 @@ import { recipe } from "../samples/recipe.ts";
 import { json, ThreadUnderTest } from "../webhooks/thread-under-test.ts";
 
 const mentions = { Ada: "U1", grace: "U2", linus: "U3" };
+const remembered = { id: "1", ts: "1", channel: "C1" };
 const failure: Failure = { kind: "job", message: "chart requires kubeVersion: >=1.40 <2 && <@1> *a* newer agent", clusters: [] };
 
 function byAuthors(message: Message): Message {
@@ -25,7 +26,7 @@ function posts(name: string, message: Message): readonly string[] {
   const replies = config.followUp?.requests.slice(1) ?? [];
   const bodies = [
     webhookBody(config, { message, stream: "" }),
-    ...replies.map((request) => followUpBody(config, { request, message, stream: "", remembered: {} })),
+    ...replies.map((request) => followUpBody(config, { request, message, stream: "", remembered })),
   ];
   return bodies.map(({ body }) => JSON.stringify(JSON.parse(body)));
 }

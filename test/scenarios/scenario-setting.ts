@@ -29,7 +29,11 @@ const destinations: Readonly<Record<string, object>> = {
   living: {
     name: "living",
     events: [...events, "GitRepoWaiting", "GitRepoRemoved"],
-    webhook: { url: `https://${receivers.latest}/hook`, remember: { id: "string(1)" }, followUp: { requests: [{ method: "PATCH" }] } },
+    webhook: {
+      url: `https://${receivers.latest}/hook`,
+      remember: { id: "string(1)" },
+      followUp: { requests: [{ method: "PATCH" }] },
+    },
   },
   changes: { name: "changes", order: "every", webhook: { url: `https://${receivers.every}/hook` } },
   behind: {

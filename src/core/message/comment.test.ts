@@ -94,7 +94,10 @@ describe("the default comment", () => {
   });
 
   test("what a row waits for stands below the table", () => {
-    const body = commentBody({ marker, rows: [row({ state: "inProgress", headline: "Waiting: 0/3 clusters ready, 3 offline" })] });
+    const body = commentBody({
+      marker,
+      rows: [row({ state: "inProgress", headline: "Waiting: 0/3 clusters ready, 3 offline" })],
+    });
     expect(body).toContain("| ⏳ Waiting |");
     expect(body).toContain("\n**Not deployed yet**\n> 0/3 clusters ready, 3 offline\n");
   });

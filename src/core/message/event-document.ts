@@ -139,7 +139,11 @@ export function eventBody(message: Message, stream: string): string {
 }
 
 /** The data that a template reads: the documented object, plus the envelope fields of `format: event`. */
-export function templateContext(message: Message, stream: string, { mentions }: Pick<WebhookConfig, "mentions"> = {}): TemplateContext {
+export function templateContext(
+  message: Message,
+  stream: string,
+  { mentions }: Pick<WebhookConfig, "mentions"> = {},
+): TemplateContext {
   return {
     ...eventDocument(message),
     timestamp: isoTime(message.createdMs),

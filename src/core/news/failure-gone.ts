@@ -48,7 +48,11 @@ export function reportFailureGone(
   if (isOfWhole && asksFor(rule, message).kind === "yes") return;
   finishByRule(stream, rule);
   state.active.add(stream);
-  const { kind } = enqueue(stream, rule, { ...message, ...(endsFailure && { endsFailure }), ...(endsRollout && { endsRollout }) });
+  const { kind } = enqueue(stream, rule, {
+    ...message,
+    ...(endsFailure && { endsFailure }),
+    ...(endsRollout && { endsRollout }),
+  });
   if (kind === "enqueued") markUnsaved(state, stream, { isUrgent: false, now });
 }
 

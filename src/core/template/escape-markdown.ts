@@ -12,8 +12,9 @@ const htmlEntities: Readonly<Record<string, string>> = { "&": "&amp;", "<": "&lt
  * HTML, an HTML comment or a new table cell. A git host finds no @mention, #123, !123, GH-123, bare link or /command in it.
  */
 export function escapeMarkdown(text: string): string {
-  return withPlainStart(breakReferences(oneLine(text))
-    .replaceAll(/[\\`*_[\]|~$<>&]/g, (character) => htmlEntities[character] ?? `\\${character}`));
+  return withPlainStart(
+    breakReferences(oneLine(text)).replaceAll(/[\\`*_[\]|~$<>&]/g, (character) => htmlEntities[character] ?? `\\${character}`),
+  );
 }
 
 /** The same for Discord, whose Markdown has no entities. */

@@ -387,7 +387,7 @@ spec:
                           destination's secrets, beside those that say when it is sent. Default: none without a grant, all with
                           one."
                         type: array
-                        maxItems: 57
+                        maxItems: 58
                         items:
                           type: string
                           enum:
@@ -404,6 +404,7 @@ spec:
                             - webhook.deliveredWhen
                             - webhook.remember
                             - webhook.followUp
+                            - webhook.mentions
                             - webhook.timeout
                             - github.commitStatus.context
                             - github.commitStatus.description
@@ -1544,7 +1545,7 @@ spec:
                                   - failure
                               lostWhen:
                                 description: "A CEL expression over `status` and `answer` of a refused follow-up. If it is true, the first request is sent again.
-                                  Default: status in [404, 410]."
+                                  Default: status in [301, 404, 410]."
                                 type: string
                                 minLength: 1
                                 maxLength: 1024
@@ -1591,6 +1592,16 @@ spec:
                                       type: string
                                       minLength: 1
                                       maxLength: 32768
+                          mentions:
+                            description: "Maps a login on the git host, in upper or lower case, to that person's id in the chat, like ada: U0123456789.
+                              Templates read the authors of a message's pull requests as mentions. Default: none."
+                            type: object
+                            maxProperties: 500
+                            additionalProperties:
+                              type: string
+                              pattern: ^[A-Za-z0-9][A-Za-z0-9_.@+-]*$
+                              minLength: 1
+                              maxLength: 128
                           timeout:
                             description: How long one request may take. Default 10s.
                             type: string
@@ -1912,7 +1923,7 @@ spec:
                                 destination's secrets, beside those that say when it is sent. Default: none without a grant, all
                                 with one."
                               type: array
-                              maxItems: 57
+                              maxItems: 58
                               items:
                                 type: string
                                 enum:
@@ -1929,6 +1940,7 @@ spec:
                                   - webhook.deliveredWhen
                                   - webhook.remember
                                   - webhook.followUp
+                                  - webhook.mentions
                                   - webhook.timeout
                                   - github.commitStatus.context
                                   - github.commitStatus.description
@@ -3069,7 +3081,7 @@ spec:
                                         - failure
                                     lostWhen:
                                       description: "A CEL expression over `status` and `answer` of a refused follow-up. If it is true, the first request is sent again.
-                                        Default: status in [404, 410]."
+                                        Default: status in [301, 404, 410]."
                                       type: string
                                       minLength: 1
                                       maxLength: 1024
@@ -3116,6 +3128,16 @@ spec:
                                             type: string
                                             minLength: 1
                                             maxLength: 32768
+                                mentions:
+                                  description: "Maps a login on the git host, in upper or lower case, to that person's id in the chat, like ada: U0123456789.
+                                    Templates read the authors of a message's pull requests as mentions. Default: none."
+                                  type: object
+                                  maxProperties: 500
+                                  additionalProperties:
+                                    type: string
+                                    pattern: ^[A-Za-z0-9][A-Za-z0-9_.@+-]*$
+                                    minLength: 1
+                                    maxLength: 128
                                 timeout:
                                   description: How long one request may take. Default 10s.
                                   type: string

@@ -20,5 +20,12 @@ function bodyKey(rule: Rule | null): string {
   if (rule === null || !traitsOf(rule.config.type).repeatsMessage) return "";
   if (!isWebhook(rule.config)) return JSON.stringify(rule.config);
   const { url, urlSecret, format, contentType, body, followUp, mentions } = rule.config;
-  return JSON.stringify([urlSecret ?? url, format, contentType, body, ...(followUp?.requests ?? []), ...(mentions ? [mentions] : [])]);
+  return JSON.stringify([
+    urlSecret ?? url,
+    format,
+    contentType,
+    body,
+    ...(followUp?.requests ?? []),
+    ...(mentions ? [mentions] : []),
+  ]);
 }

@@ -57,6 +57,7 @@ const changes: Readonly<Record<string, object>> = {
   deliveredWhen: { deliveredWhen: "answer.ok" },
   remember: followUp,
   followUp,
+  mentions: { mentions: { ada: "U1" } },
   timeout: { timeout: "30s" },
 };
 

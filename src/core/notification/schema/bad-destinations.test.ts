@@ -231,7 +231,7 @@ test("the error for every bad destination says where, what was found, what is al
     TemplateJson spec.destinations[0].webhook.body: Line 1, column 10: Text in JSON needs quotes: write "{{x}}" or {{json x}}.
 
     # a template with a helper of nobody
-    TemplateUnknownHelper spec.destinations[0].webhook.body: Line 1, column 1: There is no helper "upper". Allowed: json, md, short, date, seconds, cut, more, eq, lt, gt.
+    TemplateUnknownHelper spec.destinations[0].webhook.body: Line 1, column 1: There is no helper "upper". Allowed: json, md, short, date, seconds, cut, more, eq, lt, gt, discord.
 
     # a header with a line end
     InvalidHeaderValue spec.destinations[0].webhook.headers.X-Env: This is not the value of a header. Use printable ASCII on one line, no space at the start or the end.
