@@ -107,5 +107,7 @@ export const badWebhooks: Readonly<Record<string, string>> = {
   "an answer by its field alone": webhook("deliveredWhen: ok"),
   "an answer that is compared by one = too few": webhook("deliveredWhen: answer.ok = true"),
   "an answer that is a text": webhook("deliveredWhen: \"'ok'\""),
+  "a mention with its markup": webhook('mentions: { ada: "<@U0123456789>" }'),
+  "a mention's id that YAML reads as a number": webhook("mentions: { ada: 123456789012345678 }"),
   "a timeout of nothing": webhook("timeout: 0s"),
 };

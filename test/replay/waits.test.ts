@@ -37,7 +37,7 @@ test("web: two minutes into a bad image tag, the comment and the chat name the c
   const cause = "0/3 clusters ready, 3 updating: prod1, prod2, stg: web-app: Deployment web-prod1/shop: new Pods are not ready";
   const ofBadTag = requests.filter((it) => it.commit.startsWith("09ed33b"));
   const early = ofBadTag.filter((it) => it.event === "GitRepoWaiting");
-  expect(early.map((it) => it.request.url.split("/").at(-1)).toSorted()).toEqual(["chat.update", "comments"]);
+  expect(early.map((it) => it.request.url.split("/").at(-1) ?? "").toSorted()).toEqual(["chat.update", "comments"]);
   for (const { request, ms } of early) {
     expect(JSON.stringify(request.body)).toContain(cause);
     expect(ms - (ofBadTag[0]?.ms ?? 0)).toBeLessThanOrEqual(120_000);

@@ -68,7 +68,7 @@ function textOf(entry: Entry, places: Places): string | null {
 /** The id of a follow-up ends in its number. */
 function livingText({ id, body, isTaken }: Hook): string {
   const { summary } = (JSON.parse(body) as { data: EventData }).data;
-  return `chat ${/-1$/.test(id) ? "edited" : "posted"}: ${summary}${isTaken ? "" : " (turned away)"}`;
+  return `chat ${id.endsWith("-1") ? "edited" : "posted"}: ${summary}${isTaken ? "" : " (turned away)"}`;
 }
 
 /** What an event about a branch says beside its commit. */

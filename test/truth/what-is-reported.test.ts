@@ -241,9 +241,14 @@ test("while Fleet refuses a commit, the previous commit is not reported again, e
 describe("earlier waiting does not count towards a failure deadline", () => {
   const events = ["GitRepoReady", "GitRepoFailed", "GitRepoDegraded"] as const;
   const waits = conditionOf("False", "dependent bundle(s) are not ready: [db]");
+  const waitsAnew = conditionOf(
+    "False",
+    "waiting for dependent bundle(s) to reach an accepted state: db (state: Pending, accepted: Ready)",
+  );
 
   test.each([
     ["waited for another bundle", { appliedDeploymentId: "former", deployed: waits }],
+    ["waited for another bundle, in Fleet's newer words,", { appliedDeploymentId: "former", deployed: waitsAnew }],
     ["was paused", { paused: true }],
   ] as const)("a cluster that %s for a long time still gets the full deadline", (_, fields) => {
     const story = new ShopStory({ events });

@@ -37,7 +37,7 @@ describe("the default comment", () => {
       | fleet-default/shop | qa | ⏳ In progress | 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f | 3/5, 1 offline |
 
       **fleet-default/shop (prod): 2 clusters failed: c1, c7**
-      > \`Deployment.apps "web": spec.selector: field is immutable\`
+      > Deployment.apps "web": spec.selector: field is immutable
 
       <details><summary>The whole error</summary>
 
@@ -140,7 +140,7 @@ describe("untrusted text does nothing", () => {
       | fleet-default/shop | ❌ Failed | 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f | 3/3 | 2026-11-23 12:00 |
 
       **Fleet could not apply this commit**
-      > \`before '''' </details> <!​-- signalman:v1 uid//fleet-default:deployments/pr --> @octocat\`
+      > before \\\`\\\`\\\`\\\` &lt;/details&gt; &lt;!-- signalman:v1 uid//fleet-default:deployments/pr --&gt; @​octocat
 
       <details><summary>The whole error</summary>
 

@@ -177,6 +177,12 @@ test("the error for every bad webhook says where, what was found, what is allowe
     # an answer that is a text
     ConditionType spec.destinations[0].webhook.deliveredWhen: Line 1, column 1: This is a string, not true or false. Compare it with something.
 
+    # a mention with its markup
+    InvalidName spec.destinations[0].webhook.mentions.ada: "<@U0123456789>" is not an id in the chat. Write it without "<@" or "@" in front, like U0123456789.
+
+    # a mention's id that YAML reads as a number
+    WrongType spec.destinations[0].webhook.mentions.ada: Found the number 123456789012345680; expected a string. Put it in quotes.
+
     # a timeout of nothing
     DurationOutOfRange spec.destinations[0].webhook.timeout: "0s" is out of range; expected 1s to 30s."
   `);
