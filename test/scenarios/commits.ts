@@ -92,7 +92,9 @@ export class Commits {
 
   #commit(name: string, { repository, parents, options, merged }: NewCommit): string {
     if (this.#shas.has(name)) throw new Error(`there is a commit "${name}" already`);
-    const sha = (this.#shas.size + 1).toString(16).padStart(7, "c").padEnd(40, "0");
+    // The padding is a digit too, so the commits 0x1 and 0xc1 would have the same SHA.
+    const digits = (this.#shas.size + 1).toString(16);
+    const sha = digits.padStart(7, /^c./.test(digits) ? "d" : "c").padEnd(40, "0");
     this.#shas.set(name, sha);
     const { nowMs } = this.#world;
     const [reverts, picks, unknown] = ["reverts", "picks", "unknown"].map((it) => options.get(it));

@@ -17,7 +17,7 @@ test("late merges write no more bytes than early ones", { timeout: 600_000 }, as
   const [first, , , fourth, last] = fifths;
   expect(Math.max(...fifths.map((it) => it.writes))).toBeLessThan(15);
   expect(Math.max(...fifths.map((it) => it.kB))).toBeLessThan(180);
-  expect(last!.kB).toBeLessThan(140);
+  expect(last!.kB).toBeLessThan(155);
   expect(last!.kB).toBeLessThanOrEqual(first!.kB);
   expect(last!.kB).toBeLessThan(fourth!.kB * 1.1);
 });
