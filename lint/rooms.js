@@ -56,6 +56,7 @@ const edgeRooms = [
 ];
 
 const purePackages = new Set(["zod", "handlebars", "@handlebars/parser", "@bufbuild/cel", "@bufbuild/re2", "ipaddr.js"]);
+const pureImports = new Set(["node:crypto hash", "node:zlib deflateRawSync", "node:zlib inflateRawSync"]);
 const impureGlobals = new Map([
   ["Promise", "describe the work as an effect (core/delivery/stream/effect.ts) and let the engine perform it"],
   ["setTimeout", "return when to wake (`wakeAt`) and let the engine set the timer"],
@@ -124,7 +125,8 @@ const coreIsPure = {
           .slice(0, source.startsWith("@") ? 2 : 1)
           .join("/");
         if (source.startsWith(".") || purePackages.has(name)) return;
-        if (source === "node:crypto" && node.specifiers.every((s) => s.imported?.name === "hash")) return;
+        if (node.specifiers.length > 0 && node.specifiers.every((it) => pureImports.has(`${source} ${it.imported?.name}`)))
+          return;
         report(
           node,
           `no import of "${source}"`,

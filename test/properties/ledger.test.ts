@@ -108,3 +108,9 @@ test("an undoing is noticed for 30 landings and for seven days, and a ledger sta
   ];
   expect(words).toEqual(["reverted", "deployed", "deployed", undefined]);
 });
+
+test("entries that were cut or edited by hand are refused, and do not throw", () => {
+  const stored = storeLedger(played(start, [[0], [1]], { at: 1, isReady: true, ms: 0 })) as { entries: string };
+  const texts = [stored.entries, stored.entries.slice(0, 20), "[]"];
+  expect(texts.map((entries) => storedLedger.safeParse({ ...stored, entries }).success)).toEqual([true, false, false]);
+});

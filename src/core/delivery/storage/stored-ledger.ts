@@ -1,3 +1,4 @@
+import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { z } from "zod";
 import type { CommentRow } from "../../message/comment-row.ts";
 import type { Message } from "../../message/message.ts";
@@ -36,14 +37,35 @@ export const storedLedger = z.object({
   version: number,
   gapVersion: number.optional(),
   isResumed: z.literal(true).optional(),
-  entries: z.array(storedEntry),
+  entries: text.transform(unpacked).pipe(z.array(storedEntry)),
 } satisfies Record<keyof Ledger, z.ZodType>);
 
-/** Every save serializes each stream of a Delivery, and most entries have not changed. */
-const stored = new WeakMap<Entry, unknown>();
+/** Ten times the JSON of a full ledger. */
+const unpackedBytesMax = 1_000_000;
+
+/** Every save serializes each stream of a Delivery, and most ledgers and entries have not changed. */
+const [packedEntries, stored] = [new WeakMap<Ledger["entries"], string>(), new WeakMap<Entry, unknown>()];
 
 export function storeLedger(ledger: Ledger): unknown {
-  return { ...ledger, entries: ledger.entries.map((it) => stored.get(it) ?? storeEntry(it)) };
+  const entries = packedEntries.get(ledger.entries) ?? packed(ledger.entries);
+  packedEntries.set(ledger.entries, entries);
+  return { ...ledger, entries };
+}
+
+/** The entries are two thirds of an old stream, and every write carries them. Deflated, they take less than half of their room. */
+function packed(entries: readonly Entry[]): string {
+  if (entries.length === 0) return "";
+  return deflateRawSync(JSON.stringify(entries.map((it) => stored.get(it) ?? storeEntry(it)))).toString("base64");
+}
+
+/** null for a text that `packed` has not made. */
+function unpacked(base64: string): unknown {
+  if (base64 === "") return [];
+  try {
+    return JSON.parse(inflateRawSync(Buffer.from(base64, "base64"), { maxOutputLength: unpackedBytesMax }).toString());
+  } catch {
+    return null;
+  }
 }
 
 export function restoreLedger(ledger: z.infer<typeof storedLedger>): Ledger {
