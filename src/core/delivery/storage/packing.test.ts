@@ -148,8 +148,13 @@ describe("the packing of streams into parts of a Delivery", () => {
       piled.settle();
       expect(lying().length).toBe(new Set(lying()).size);
     });
-    // Crashes in the midst of a split are rare: always the same stories, of which some have one.
-    fc.assert(property, { numRuns: 60, seed: 1 });
+    // Crashes in the midst of a split are rare, so these stories have one. Two stored streams grow, and a third makes a write due.
+    const fails = (gitRepos: number, size: number) => ({ kind: "fails", gitRepos, first: 0, letter: "x", size }) as const;
+    const times = (length: number, it: Happening) => Array.from({ length }, () => it);
+    const stores = { kind: "stores", isDown: false } as const;
+    const grown = [fails(2, 0), stores, ...times(8, fails(2, limits.conditionMessageMax)), fails(3, 0)];
+    const examples = [1, 2, 3].map((count): [Happening[]] => [[...grown, ...times(count, stores)]]);
+    fc.assert(property, { numRuns: 60, examples });
     expect(copies).toBeGreaterThan(0);
   });
 });
