@@ -165,6 +165,7 @@ clusterNotification:
   # `announceFailures` for each pullRequestComment that does not set it: a failure gets a new comment that mentions the author.
   announceFailures: false
   # Adds the destination `history`, which keeps what runs where and the last rollouts, unless `spec` has one.
+  # It also selects all HelmOps, unless `spec` has `gitRepos`, `helmOps` or a webhook.
   history: false
   # With gitea.apiUrl or gitlab.apiUrl, each git host destination without `apiUrl` and `auth` gets that server and its token.
   spec:

@@ -164,7 +164,8 @@ spec:
                                   pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
                                   maxLength: 63
                 helmOps:
-                  description: "The HelmOps to report, only to webhooks. {} selects all in the Notification's namespace. Default: none."
+                  description: "The HelmOps to report, only to webhooks and the history. {} selects all in the Notification's namespace. Default:
+                    none."
                   type: object
                   properties:
                     names:

@@ -168,6 +168,45 @@ spec:
                           type: number
                     cause:
                       type: string
+                    versions:
+                      description: The pinned tag, the charts' versions and the images' tags, as far as they are certain.
+                      type: array
+                      items:
+                        type: object
+                        required:
+                          - kind
+                          - name
+                          - version
+                        properties:
+                          kind:
+                            type: string
+                            enum:
+                              - pin
+                              - chart
+                              - image
+                          name:
+                            type: string
+                          version:
+                            type: string
+                    lastChange:
+                      description: The newest pull request or push that changed the target.
+                      type: object
+                      required:
+                        - commit
+                        - title
+                        - author
+                        - url
+                      properties:
+                        number:
+                          type: number
+                        commit:
+                          type: string
+                        title:
+                          type: string
+                        author:
+                          type: string
+                        url:
+                          type: string
                 running:
                   description: The last commit that ran on every cluster.
                   type: object
@@ -184,6 +223,45 @@ spec:
                       type: number
                       minimum: 0
                       maximum: 8640000000000000
+                    versions:
+                      description: The pinned tag, the charts' versions and the images' tags, as far as they are certain.
+                      type: array
+                      items:
+                        type: object
+                        required:
+                          - kind
+                          - name
+                          - version
+                        properties:
+                          kind:
+                            type: string
+                            enum:
+                              - pin
+                              - chart
+                              - image
+                          name:
+                            type: string
+                          version:
+                            type: string
+                    lastChange:
+                      description: The newest pull request or push that changed the target.
+                      type: object
+                      required:
+                        - commit
+                        - title
+                        - author
+                        - url
+                      properties:
+                        number:
+                          type: number
+                        commit:
+                          type: string
+                        title:
+                          type: string
+                        author:
+                          type: string
+                        url:
+                          type: string
                 gate:
                   description: The time of the target's gate.
                   type: object

@@ -80,8 +80,7 @@ describe("the table of apps and stages", () => {
       cart  cart-prod     0f98b1f  over 12 h ago  deployed           Change 1 (#1)
 
       cart-staging has, and cart-prod lacks:
-        #2 Change 2
-        There may be more, which the history does not show."
+        #2 Change 2"
     `);
   });
 

@@ -1,6 +1,6 @@
 import type { UnknownOriginal } from "../core/history/copies.ts";
-import type { ChangedFile, Landing, Landings } from "../core/history/landing.ts";
-import type { CommitNode, CommitText, PullRequest } from "../core/history/relation.ts";
+import { type ChangedFile, type Landing, type Landings, withCarried } from "../core/history/landing.ts";
+import type { CommitNode, CommitText, LandedText, PullRequest } from "../core/history/relation.ts";
 import type { FoundCommit } from "../ports/git-host.ts";
 import type { CherryPicks, CommitHistory } from "./cherry-picks.ts";
 
@@ -20,6 +20,7 @@ interface Wanted {
 interface Found extends Landings {
   readonly commits: readonly CommitNode[];
   readonly headText: CommitText | null;
+  readonly texts: readonly (readonly [commit: string, text: LandedText])[];
   readonly unknownOriginals: readonly UnknownOriginal[];
 }
 
@@ -49,13 +50,20 @@ export async function landingsOf(history: CommitHistory, wanted: Wanted): Promis
     const isKnown = parts.length > 0 && parts.every((part): part is readonly ChangedFile[] => part !== null);
     return { ...it, files: isKnown ? parts.flat() : null, carries: carries.map(withFiles) };
   };
+  const landings = outlines.map(withFiles);
+  const ends = new Set(withCarried(landings).flatMap((it) => (it.isPart ? [] : it.commit)));
   return {
-    landings: outlines.map(withFiles),
+    landings,
     root: line[0] === undefined ? head : (line[0].parents[0] ?? ""),
     commits: listed.flatMap(({ sha, parents }) => (parents.length > 0 ? [{ sha, parents }] : [])),
-    headText: tip?.message ? { author: tip.author, firstLine: tip.message.split("\n", 1)[0] ?? "" } : null,
+    headText: tip?.message ? textOf(tip) : null,
+    texts: range.filter((it) => ends.has(it.sha) && it.message).map((it) => [it.sha, { ...textOf(it), mergedMs: it.mergedMs }]),
     unknownOriginals: picks?.unknownOriginals ?? [],
   };
+}
+
+function textOf({ author, message }: FoundCommit): CommitText {
+  return { author, firstLine: message.split("\n", 1)[0] ?? "" };
 }
 
 function commitsOf(outlines: readonly Outline[]): readonly string[] {

@@ -4,7 +4,14 @@ import { sampleCommit, samplePastRollout, samplePullRequest } from "../../test/s
 import type { PastRollout } from "../core/rollout-history/rollout-history.ts";
 import { packRollouts, unpackRollouts } from "./packed-rollouts.ts";
 
-const bundle = { name: "db", sources: [{ name: "cart", before: "a", after: "b" }], keepsResources: true } as const;
+const images = [{ name: "acme/db", before: "1", after: "2" }];
+const bundle = { name: "db", images, sources: [{ name: "cart", before: "a", after: "b" }], keepsResources: true } as const;
+const push = {
+  commit: sampleCommit(7),
+  title: "Bump",
+  author: "Image Bot",
+  url: `https://example.com/commit/${sampleCommit(7)}`,
+};
 
 /** Does not compile if a rollout gets a field that is not tried here. */
 const whole: Required<PastRollout> = {
@@ -17,11 +24,16 @@ const whole: Required<PastRollout> = {
   wasFound: true,
   rolledBackFrom: sampleCommit(10),
   failure: { sinceMs: 4, untilMs: 5, cause: "one line", error: "two\nlines" },
-  pullRequests: [samplePullRequest(9), samplePullRequest(8, { url: "", author: undefined })],
+  pullRequests: [samplePullRequest(9, { mergedMs: 1 }), samplePullRequest(8, { url: "", author: undefined })],
   takenAway: (["rollback", "revert", "rewrite", "overwrite", "doubt"] as const).map((by, index) => ({
     ...samplePullRequest(10 + index),
     by,
   })),
+  pushes: [push],
+  pushesTakenAway: [{ ...push, by: "revert" }],
+  lastChange: push,
+  isCommitIdle: true,
+  versions: [{ kind: "image", name: "acme/db", version: "2" }],
   mayLackPullRequests: true,
   changes: { added: [{ name: "web" }], changed: [], removed: [bundle], addedCount: 11, changedCount: 0, removedCount: 1 },
 };
@@ -34,12 +46,12 @@ test("every field comes back", () => {
     pullRequests: [],
     changes: undefined,
   });
-  const rollouts = [whole, bare, samplePastRollout(2), samplePastRollout(1)];
+  const rollouts = [whole, bare, samplePastRollout(2, { lastChange: { ...push, number: 1 } }), samplePastRollout(1)];
   expect(unpackRollouts(packRollouts(rollouts)).rollouts).toEqual(rollouts);
 });
 
 test("`by` is stored only with values that earlier versions know, because they lose all rollouts over any other", () => {
-  const stored = gunzipSync(Buffer.from(packRollouts([whole]), "base64")).toString();
+  const stored = gunzipSync(Buffer.from(packRollouts([{ ...whole, pushesTakenAway: undefined }]), "base64")).toString();
   expect(stored.match(/(?<="by":")\w+/g)).toEqual(["rollback", "revert", "rewrite", "revert", "revert"]);
 });
 

@@ -1,7 +1,16 @@
 import { gunzipSync, gzipSync } from "node:zlib";
+import { isSameValue } from "../core/fleet/same-record.ts";
+import { type Version, versionKinds } from "../core/fleet/version.ts";
 import type { BundleChange, Changes } from "../core/message/changes.ts";
 import { rereadSentence, rereadWholeError } from "../core/message/former-errors.ts";
-import { type PastPullRequest, type PastRollout, outcomes } from "../core/rollout-history/rollout-history.ts";
+import {
+  type LastChange,
+  type PastPullRequest,
+  type PastPush,
+  type PastRollout,
+  outcomes,
+} from "../core/rollout-history/rollout-history.ts";
+import { type Row, count, optional, refuse, row, text } from "./packed-cells.ts";
 import { rareFieldsSchema, storedTakenAway } from "./rollout-history-schema.ts";
 
 /*
@@ -13,8 +22,6 @@ import { rareFieldsSchema, storedTakenAway } from "./rollout-history-schema.ts";
 /** Far above what Signalman writes (core/rollout-history/bounded.ts). A small text must not unpack to any size. */
 const unpackedBytesMax = 4_194_304;
 
-type Row = readonly unknown[];
-
 export function packRollouts(rollouts: readonly PastRollout[]): string {
   const stems: string[] = [];
   // An address that has the expected end is stored as the place of its beginning among the stems.
@@ -25,7 +32,7 @@ export function packRollouts(rollouts: readonly PastRollout[]): string {
   };
   const rows = rollouts.map((rollout, index): Row => {
     const { commit, title, author, commitUrl, compareUrl, outcome, startedMs, endedMs, deployedMs, ...more } = rollout;
-    const { pullRequests, changes, takenAway, ...others } = more;
+    const { pullRequests, changes, takenAway, pushes, lastChange, versions, ...others } = more;
     const rare = { ...others, ...(takenAway.length > 0 && { takenAway: takenAway.map(storedTakenAway) }) };
     const listed = pullRequests.map((it) => {
       return [
@@ -34,6 +41,7 @@ export function packRollouts(rollouts: readonly PastRollout[]): string {
         address(it.url, String(it.number)),
         it.mergeCommit === commit ? null : it.mergeCommit,
         it.author,
+        it.mergedMs,
       ];
     });
     const addresses = [address(commitUrl, commit), address(compareUrl, `${rollouts[index + 1]?.commit}...${commit}`)];
@@ -49,17 +57,33 @@ export function packRollouts(rollouts: readonly PastRollout[]): string {
       listed,
       changes && changesRow(changes),
     ];
-    return Object.values(rare).some((it) => it !== undefined) ? [...row, rare] : row;
+    const pushRow = (it: PastPush) => [it.commit === commit ? null : it.commit, it.title, it.author, address(it.url, it.commit)];
+    // The last change is nearly always among the rollout's own landings, and is then stored as its place there.
+    const place = landingsOf(rollout).findIndex((it) => isSameValue(it, lastChange));
+    const last = place === -1 ? lastChange && [...pushRow(lastChange), lastChange.number] : place;
+    return [...row, rare, pushes?.map(pushRow), last, versions?.map((it) => [it.kind, it.name, it.version])];
   });
   return gzipSync(JSON.stringify([stems, rows, true])).toString("base64");
 }
 
+function landingsOf({ pullRequests, pushes = [] }: Pick<PastRollout, "pullRequests" | "pushes">): readonly LastChange[] {
+  const merged = pullRequests.map(({ number, mergeCommit, title, author = "", url }) => ({
+    number,
+    commit: mergeCommit,
+    title,
+    author,
+    url,
+  }));
+  return [...merged, ...pushes];
+}
+
 function changesRow({ addedCount, changedCount, removedCount, added, changed, removed }: Changes): Row {
-  const bundleRow = ({ name, chartVersion, sources, keepsResources }: BundleChange) => [
+  const bundleRow = ({ name, chartVersion, images, sources, keepsResources }: BundleChange) => [
     name,
     chartVersion && [chartVersion.before, chartVersion.after],
     sources?.map((it) => [it.name, it.before, it.after]),
     keepsResources,
+    images?.map((it) => [it.name, it.before, it.after]),
   ];
   return [addedCount, changedCount, removedCount, added.map(bundleRow), changed.map(bundleRow), removed.map(bundleRow)];
 }
@@ -104,8 +128,23 @@ function rolloutOf(cells: Row, { olderCommit, address }: Surroundings): PastRoll
     const it = row(listed);
     const number = count(it[0]);
     const url = address(it[2], String(number));
-    return { number, title: text(it[1]), url, mergeCommit: text(it[3] ?? commit), author: optional(it[4], text) };
+    return {
+      number,
+      title: text(it[1]),
+      url,
+      mergeCommit: text(it[3] ?? commit),
+      author: optional(it[4], text),
+      mergedMs: optional(it[5], count),
+    };
   });
+  const pushOf = (listed: unknown): PastPush => {
+    const it = row(listed);
+    const pushed = text(it[0] ?? commit);
+    return { commit: pushed, title: text(it[1]), author: text(it[2]), url: address(it[3], pushed) };
+  };
+  const pushes = optional(cells[12], row)?.map(pushOf);
+  const lastChangeOf = (it: unknown) =>
+    typeof it === "number" ? landingsOf({ pullRequests, pushes })[it] : { ...pushOf(it), number: optional(row(it)[4], count) };
   const rollout = {
     commit,
     title: text(cells[1]),
@@ -119,10 +158,18 @@ function rolloutOf(cells: Row, { olderCommit, address }: Surroundings): PastRoll
     pullRequests,
     takenAway: [],
     changes: optional(cells[10], changesOf),
+    pushes,
+    lastChange: optional(cells[13], lastChangeOf),
+    versions: optional(cells[14], row)?.map(versionOf),
   };
-  if (cells[11] === undefined) return rollout;
+  if (Object.keys(cells[11] ?? {}).length === 0) return rollout;
   const { takenAway = [], ...rare } = rareFieldsSchema.parse(cells[11]);
   return { ...rollout, ...rare, takenAway };
+}
+
+function versionOf(value: unknown): Version {
+  const cells = row(value);
+  return { kind: versionKinds.find((it) => it === cells[0]) ?? refuse(), name: text(cells[1]), version: text(cells[2]) };
 }
 
 function changesOf(value: unknown): Changes {
@@ -139,35 +186,12 @@ function changesOf(value: unknown): Changes {
 
 function bundleOf(value: unknown): BundleChange {
   const cells = row(value);
+  const namedSides = (it: unknown) => ({ name: text(row(it)[0]), before: text(row(it)[1]), after: text(row(it)[2]) });
   return {
     name: text(cells[0]),
     chartVersion: optional(cells[1], (it) => ({ before: text(row(it)[0]), after: text(row(it)[1]) })),
-    sources: optional(cells[2], row)?.map((it) => ({
-      name: text(row(it)[0]),
-      before: text(row(it)[1]),
-      after: text(row(it)[2]),
-    })),
+    images: optional(cells[4], row)?.map(namedSides),
+    sources: optional(cells[2], row)?.map(namedSides),
     keepsResources: cells[3] === true || undefined,
   };
-}
-
-function optional<Value>(value: unknown, read: (value: unknown) => Value): Value | undefined {
-  return value === null || value === undefined ? undefined : read(value);
-}
-
-function row(value: unknown): Row {
-  return Array.isArray(value) ? value : refuse();
-}
-
-function text(value: unknown): string {
-  return typeof value === "string" ? value : refuse();
-}
-
-/** A count or a time. No date can be made of a greater number. */
-function count(value: unknown): number {
-  return typeof value === "number" && value >= 0 && value <= 8.64e15 ? value : refuse();
-}
-
-function refuse(): never {
-  throw new Error("these are no packed rollouts");
 }

@@ -1,11 +1,22 @@
 import { z } from "zod";
-import { storedGateTime } from "../core/delivery/storage/stored-message.ts";
+import { storedGateTime, storedVersion } from "../core/delivery/storage/stored-message.ts";
 import { type TakenAway, currentStates } from "../core/rollout-history/rollout-history.ts";
 
 const text = z.string();
 /** Bounded, because no date can be made of a greater number. */
 const time = z.number().min(0).max(8.64e15);
 const flag = z.literal(true).optional();
+
+const recognised = {
+  versions: z
+    .array(storedVersion)
+    .optional()
+    .describe("The pinned tag, the charts' versions and the images' tags, as far as they are certain."),
+  lastChange: z
+    .object({ number: z.number().optional(), commit: text, title: text, author: text, url: text })
+    .optional()
+    .describe("The newest pull request or push that changed the target."),
+};
 
 /** The spec of a RolloutHistory. The fields are those of core/rollout-history/rollout-history.ts. */
 export const rolloutHistorySpecSchema = z
@@ -39,10 +50,11 @@ export const rolloutHistorySpecSchema = z
         sinceMs: time,
         clusters: z.object({ total: z.number(), ready: z.number(), failed: z.number(), offline: z.number() }),
         cause: text,
+        ...recognised,
       })
       .describe("Fleet's current commit, even if it changed nothing."),
     running: z
-      .object({ commit: text, title: text, sinceMs: time })
+      .object({ commit: text, title: text, sinceMs: time, ...recognised })
       .optional()
       .describe("The last commit that ran on every cluster."),
     gate: storedGateTime.optional().describe("The time of the target's gate."),
@@ -75,5 +87,17 @@ export const rareFieldsSchema = z.object({
   rolledBackFrom: text.optional(),
   failure: z.object({ sinceMs: time, untilMs: time.optional(), cause: text, error: text }).optional(),
   takenAway: z.array(takenAway).optional(),
+  pushesTakenAway: z
+    .array(
+      z.object({
+        commit: text,
+        title: text,
+        author: text,
+        url: text,
+        by: z.enum(["rollback", "revert", "rewrite", "overwrite", "doubt"]).catch("doubt"),
+      }),
+    )
+    .optional(),
   mayLackPullRequests: flag,
+  isCommitIdle: flag,
 });

@@ -12,6 +12,7 @@ import { Reflector, type ReflectorProblem } from "./reflector.ts";
 import type { ReflectorStats } from "./reflector-stats.ts";
 import { type KubernetesResource, resourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
+import { KnownVersions } from "./versions/bundle-versions.ts";
 import { type SpanOptions, followSpan } from "./watched-span.ts";
 
 export interface WatchFleetOptions {
@@ -115,13 +116,15 @@ function reflectFleetKind(
   const { shard, checkinIntervalMs, onFleetChange } = options;
   const report = (change: RecordChange) => onFleetChange(shard === null ? change : forShard(change, shard));
   const fed = new FedDeployments();
+  const versions = new KnownVersions();
   return new Reflector<FleetRecord>({
     ...shared(resource, options),
     ...(isSharded && shard !== null ? { labelSelector: shard === "" ? `!${shardLabel}` : `${shardLabel}=${shard}` } : {}),
-    project: (object) => project(object, { kind, checkinIntervalMs, fed }),
+    project: (object) => project(object, { kind, checkinIntervalMs, fed, versionsOf: versions.of }),
     onChange(change) {
       if (change.kind === "put") return report({ kind: "put", record: change.record });
       fed.forget(change.uid);
+      versions.forget(change.uid);
       report({ kind: "remove", recordKind: recordKindOf(kind), uid: change.uid });
     },
   });

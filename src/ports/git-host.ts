@@ -78,8 +78,9 @@ export interface FoundCommit extends ListedCommit {
   readonly author: string;
   /** The pull request that brought the commit. */
   readonly pullRequest: PullRequest | null;
-  /** The branch into which that was merged. */
+  /** The branch into which that was merged, and when. */
   readonly target?: string;
+  readonly mergedMs?: number | undefined;
   /** For the last commit of a squash or a rebase: the commits of the pull request's branch, oldest first. */
   readonly ownCommits?: readonly ListedCommit[];
   /** The pull requests that ended with this very commit, because they brought it to another branch by a fast-forward. */

@@ -62,8 +62,8 @@ describe("of two Notifications", () => {
     ]);
   });
 
-  test("none keeps a history of a HelmOp", () => {
-    expect(rulesOf("helmop/shop")).toEqual({ writers: [], problems: [] });
+  test("the older one keeps the history of a HelmOp too", () => {
+    expect(rulesOf("helmop/shop")).toMatchObject({ writers: ["first"], problems: [{ problem: { code: "ContextConflict" } }] });
   });
 });
 

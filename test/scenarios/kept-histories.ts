@@ -56,7 +56,13 @@ export class KeptHistories {
       return `#${number}: ${joined(found.map((it) => `${historyName(it.stage.history)} ${it.doubt ?? it.state}`)) || "not known"}`;
     });
     const lacking = apps.flatMap(lackingIn).filter((it) => it.changes.length > 0);
-    return [...places, ...lacking.map((it) => `${it.to.name} lacks ${it.changes.map(({ number }) => `#${number}`).join(" ")}`)];
+    return [
+      ...places,
+      ...lacking.map(
+        (it) =>
+          `${it.to.name} lacks ${it.changes.map(({ number, commit }) => (number === undefined ? commit : `#${number}`)).join(" ")}`,
+      ),
+    ];
   }
 
   takeWrites(): number {
@@ -84,7 +90,7 @@ function headOf({ current, running, gate, knownSinceMs }: RolloutHistory, time: 
 }
 
 function lineOf(rollout: PastRollout, time: Time): string {
-  const { commit, outcome, startedMs, endedMs, deployedMs, removedMs, failure, changes } = rollout;
+  const { commit, outcome, startedMs, endedMs, deployedMs, removedMs, failure, changes, lastChange } = rollout;
   return joined([
     `${commit} ${outcome} ${time(startedMs)}-${endedMs === undefined ? "" : time(endedMs)}`,
     rollout.wasFound && "found",
@@ -93,6 +99,9 @@ function lineOf(rollout: PastRollout, time: Time): string {
     rollout.rolledBackFrom && `back from ${rollout.rolledBackFrom}`,
     ...rollout.pullRequests.map((it) => `+#${it.number}`),
     ...rollout.takenAway.map((it) => `-#${it.number} by ${it.by}`),
+    ...(rollout.pushes ?? []).map((it) => `+${it.commit}`),
+    ...(rollout.pushesTakenAway ?? []).map((it) => `-${it.commit} by ${it.by}`),
+    lastChange && `last ${lastChange.number === undefined ? lastChange.commit : `#${lastChange.number}`}`,
     rollout.mayLackPullRequests && "may lack some",
     changes?.changed.map((it) => it.name).join(" "),
     failure &&

@@ -108,7 +108,8 @@ class Player {
     questions: () => void this.#printed.push(`${receivedMark}routine questions so far: ${this.#world.questions.routineCount}`),
     rollouts: () =>
       void this.#printed.push(...this.#histories.lines(this.#startMs).map((it) => receivedMark + this.#commits.named(it))),
-    where: (numbers) => void this.#printed.push(...this.#histories.whereabouts(numbers).map((it) => receivedMark + it)),
+    where: (numbers) =>
+      void this.#printed.push(...this.#histories.whereabouts(numbers).map((it) => receivedMark + this.#commits.named(it))),
     writes: () => void this.#printed.push(`${receivedMark}${this.#histories.takeWrites()} writes for the history`),
     pause: ([name = ""]) => this.#world.fleet.setPaused(name, true),
     unpause: ([name = ""]) => this.#world.fleet.setPaused(name, false),

@@ -26,6 +26,9 @@ metadata:
 {{- if $lacksHistory }}
 {{- $_ := set $spec "destinations" (append ($spec.destinations | default list) (dict "name" "history" "history" dict)) }}
 {{- end }}
+{{- /* A webhook would begin to report HelmOps too, so beside one they are selected only by hand. */}}
+{{- $selectsHelmOps := and .Values.clusterNotification.history (not (hasKey $spec "helmOps")) (not (hasKey $spec "gitRepos")) }}
+{{- if and $selectsHelmOps (not (contains "\"webhook\":" (toJson $spec))) }}{{ $_ := set $spec "helmOps" dict }}{{ end }}
 {{- if .Values.clusterNotification.announceFailures }}
 {{- range $destination := $spec.destinations }}
 {{- range $name := list "github" "gitea" "gitlab" }}

@@ -4,7 +4,7 @@ import { type Moment, ranAt } from "../../core/rollout-history/questions/ran-at.
 import type { RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import { table } from "../terminal/table.ts";
 import { type Answer, type View, agoText, placeJson, timeJson, timeText } from "../terminal/view.ts";
-import { placeCellsAmong, rolloutJson } from "./rollouts-answer.ts";
+import { changeOf, placeCellsAmong, rolloutJson, versionCell } from "./rollouts-answer.ts";
 
 /** What ran on each stage at a time. The first line shows how the time was understood. */
 export function momentAnswer(histories: readonly RolloutHistory[], atMs: number, view: View): Answer {
@@ -22,10 +22,11 @@ export function momentAnswer(histories: readonly RolloutHistory[], atMs: number,
           ran?.deployedMs === undefined ? "" : `${ran.wasFound === true ? "before " : ""}${timeText(ran.deployedMs, view)}`;
         const cells = {
           ...placeCells(history),
+          VERSION: versionCell(ran ?? {}, view),
           RAN: ran === undefined ? (state === "removed" ? "nothing" : "not known") : shortSha(ran.commit),
           SINCE: since,
           STATE: state === "unknown" ? "" : `${state} ${shortSha(underWay?.commit ?? "")}`,
-          TITLE: ran?.title ?? "",
+          TITLE: ran === undefined ? "" : changeOf(ran).title,
         };
         return { cells, notes: [state === "unknown" ? whyUnknown(history, atMs, view) : noteOf(moment)] };
       });
@@ -47,7 +48,7 @@ export function momentAnswer(histories: readonly RolloutHistory[], atMs: number,
 
 function noteOf({ underWay, cause }: Moment): string {
   if (underWay === undefined) return cause;
-  const about = cause || underWay.title;
+  const about = cause || changeOf(underWay).title;
   return `some clusters may have run ${shortSha(underWay.commit)}${about === "" ? "" : `: ${about}`}`;
 }
 

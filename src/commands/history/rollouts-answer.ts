@@ -1,5 +1,7 @@
 import { shortSha } from "../../core/message/names.ts";
 import { gitRepoOf } from "../../core/rollout-history/questions/apps.ts";
+import { figuresOf } from "../../core/rollout-history/questions/figures.ts";
+import { versionText } from "../../core/rollout-history/questions/recognised.ts";
 import type { PastRollout, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import { cut } from "../../core/template/cut.ts";
 import { duration } from "../explain/duration.ts";
@@ -8,7 +10,8 @@ import { type Answer, type View, numberText, placeJson, timeJson, timeText } fro
 
 /** These keep one long cell from widening every row. `-o wide` shows all. */
 const authorMax = 20;
-const pullRequestsMax = 3;
+const landingsMax = 3;
+const versionsMax = 36;
 
 /** The rollouts of all these histories in one list, newest first. */
 export function rolloutsAnswer(histories: readonly RolloutHistory[], view: View): Answer {
@@ -30,9 +33,15 @@ export function rolloutsAnswer(histories: readonly RolloutHistory[], view: View)
         ...placeJson(it),
         state: it.current.state,
         knownSinceTime: timeJson(it.knownSinceMs),
+        figures: figuresJson(it, view),
       })),
     }),
   };
+}
+
+function figuresJson(history: RolloutHistory, { now }: View): object {
+  const { fromMs, ...figures } = figuresOf(history, now);
+  return { fromTime: timeJson(fromMs), ...figures };
 }
 
 /** The columns that tell these histories apart. */
@@ -45,27 +54,47 @@ export function placeCellsAmong(histories: readonly RolloutHistory[], view: View
   });
 }
 
-function rolloutCells(rollout: PastRollout, { width }: View): Row["cells"] {
-  const { commit, outcome, startedMs, endedMs, wasFound, author, title, pullRequests, mayLackPullRequests } = rollout;
-  const shown = width === Infinity ? pullRequests : pullRequests.slice(0, pullRequestsMax);
-  const more = pullRequests.length > shown.length ? [`+${pullRequests.length - shown.length}`] : [];
+function rolloutCells(rollout: PastRollout, view: View): Row["cells"] {
+  const { commit, outcome, startedMs, endedMs, wasFound, pullRequests, pushes = [], mayLackPullRequests } = rollout;
+  const { width } = view;
+  const brought = [...pullRequests.map(numberText), ...pushes.map((it) => shortSha(it.commit))];
+  const shown = width === Infinity ? brought : brought.slice(0, landingsMax);
+  const more = brought.length > shown.length ? [`+${brought.length - shown.length}`] : [];
+  const { title, author } = changeOf(rollout);
   return {
+    VERSION: versionCell(rollout, view),
     COMMIT: shortSha(commit),
     OUTCOME: outcome === "rolledBack" ? "rolled back" : outcome,
     TOOK: endedMs === undefined || wasFound === true ? "" : duration(endedMs - startedMs),
-    BRINGS: [...shown.map(numberText), ...more, ...(mayLackPullRequests === true ? ["?"] : [])].join(","),
+    BRINGS: [...shown, ...more, ...(mayLackPullRequests === true ? ["?"] : [])].join(","),
     AUTHOR: width === Infinity ? author : cut(author, authorMax),
     TITLE: title,
   };
 }
 
+/** The last change of the app. An earlier version recorded none, and the commit stands for it unless that is known to be idle. */
+export function changeOf({ lastChange, title, author, isCommitIdle }: PastRollout): { title: string; author: string } {
+  return lastChange ?? (isCommitIdle === true ? { title: "", author: "" } : { title, author });
+}
+
+export function versionCell({ versions = [] }: Pick<PastRollout, "versions">, { width }: View): string {
+  const text = versions.map(versionText).join(", ");
+  const [first] = versions;
+  if (width === Infinity || text.length <= versionsMax || first === undefined) return text;
+  return `${cut(versionText(first), versionsMax)}${versions.length > 1 ? ` +${versions.length - 1}` : ""}`;
+}
+
 function notesOf(
-  { wasFound, rolledBackFrom, takenAway, failure, removedMs, deployedMs }: PastRollout,
+  { wasFound, rolledBackFrom, takenAway, pushesTakenAway = [], failure, removedMs, deployedMs }: PastRollout,
   view: View,
 ): readonly string[] {
   const until = failure?.untilMs === undefined ? "" : ` until ${timeText(failure.untilMs, view)}`;
-  const taken = takenAway.flatMap((it) => (it.by === "doubt" ? [] : `${numberText(it)} (${it.by})`)).join(", ");
-  const doubted = takenAway.flatMap((it) => (it.by === "doubt" ? numberText(it) : [])).join(", ");
+  const gone = [
+    ...takenAway.map((it) => ({ name: numberText(it), by: it.by })),
+    ...pushesTakenAway.map((it) => ({ name: shortSha(it.commit), by: it.by })),
+  ];
+  const taken = gone.flatMap(({ name, by }) => (by === "doubt" ? [] : `${name} (${by})`)).join(", ");
+  const doubted = gone.flatMap(({ name, by }) => (by === "doubt" ? name : [])).join(", ");
   return [
     removedMs === undefined ? "" : `removed at ${timeText(removedMs, view)}`,
     failure === undefined ? "" : `failed${until}: ${failure.cause}`,
@@ -111,8 +140,12 @@ export function rolloutJson(rollout: PastRollout): object {
             sinceTime: timeJson(failure.sinceMs),
             untilTime: timeJson(failure.untilMs),
           },
-    pullRequests,
+    pullRequests: pullRequests.map(({ mergedMs, ...it }) => ({ ...it, mergedTime: timeJson(mergedMs) })),
     takenAway,
+    pushes: rollout.pushes ?? null,
+    pushesTakenAway: rollout.pushesTakenAway ?? [],
+    versions: rollout.versions ?? [],
+    lastChange: rollout.lastChange ?? null,
     mayLackPullRequests: rollout.mayLackPullRequests ?? false,
     changes: rollout.changes ?? null,
   };

@@ -1,7 +1,10 @@
 import { annotationsOf } from "../../core/fleet/annotations.ts";
 import { FedDeployments, isFedBySecret } from "../../core/fleet/errors/error-source.ts";
+import { gitValuesOf } from "../../core/fleet/helm-values.ts";
 import { type RawObject, listOf, objectOf } from "../../core/fleet/raw-value.ts";
+import { variantOf } from "../../core/fleet/version.ts";
 import { addressWithoutCredentials } from "../../core/fleet/without-credentials.ts";
+import { versionsOf } from "../../kubernetes/versions/bundle-versions.ts";
 import { stripStatus } from "./strip-status.ts";
 
 /** `helm.valuesFrom` in a recording, if a Secret feeds the bundle. The Secret's name is not needed. */
@@ -59,13 +62,26 @@ function reducedSpec(kind: string, spec: RawObject, isFed: boolean): RawObject {
     case "Bundle": {
       const isOfHelmOp = spec["helmOpOptions"] !== undefined;
       const helm = { ...(isOfHelmOp && chartOf(spec)), valuesFrom };
-      return { helm, ...(isOfHelmOp && { helmOpOptions: {} }), resources: { count: listOf(spec["resources"]).length }, targets };
+      const resources = { count: listOf(spec["resources"]).length, versions: versionsOf({ spec }) };
+      // Of the values, a replay needs only whether they are from git, and whether targets may have their own.
+      const gitValues = gitValuesOf(spec);
+      return {
+        helm,
+        ...(isOfHelmOp && { helmOpOptions: {} }),
+        resources,
+        targets: gitValues === "byTarget" ? targets?.map((it) => ({ ...it, helm: {} })) : targets,
+        ...(gitValues !== undefined && { valuesHash: "not recorded" }),
+      };
     }
     case "BundleDeployment": {
       const chartOptions = spec["helmChartOptions"];
       const reduced = (options: RawObject) => {
         const helm = chartOptions === undefined ? pick(objectOf(options["helm"]), "version") : chartOf(options);
-        return { helm: { ...helm, valuesFrom }, ...pick(options, "keepResources") };
+        return {
+          helm: { ...helm, valuesFrom },
+          variant: (chartOptions === undefined && variantOf(options)) || undefined,
+          ...pick(options, "keepResources"),
+        };
       };
       return {
         helmChartOptions: chartOptions,

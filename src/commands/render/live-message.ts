@@ -1,5 +1,6 @@
 import { pullRequestsIn } from "../../core/history/landing.ts";
 import type { StreamState } from "../../core/delivery/stream/stream.ts";
+import { emptyLedger } from "../../core/pull-requests/ledger.ts";
 import { withWebhookId } from "../../core/delivery/stream/webhook-id.ts";
 import { parseRepository } from "../../core/history/parse-repository.ts";
 import { composeNews } from "../../core/message/compose-news.ts";
@@ -44,7 +45,7 @@ export async function liveMessage(input: MessageInput, signal: AbortSignal): Pro
   const composed =
     content === null
       ? composeNews({ event, target: "", gitRepo, key: null, startedMs: gitRepo.creationMs, failure: "" }, now)
-      : withChanges(compose(rollout, content, now), { journal, rollout });
+      : withChanges(compose(rollout, content, now), { journal, rollout, ledger: emptyLedger });
   const message = { ...withPagesOf(rule, composed), sequence: (stream?.sequence ?? 0) + 1 };
   return { message: withWebhookId(message, streamKeyOf(rule, message), rule), unknown };
 }

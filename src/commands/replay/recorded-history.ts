@@ -69,7 +69,8 @@ export class RecordedHistory implements HostHistory {
       }));
       return { sha, parents, message, author, requests };
     });
-    return withPullRequests(commits, branch);
+    // A recording has the order of the merges, and not their times.
+    return withPullRequests(commits, branch).map(({ mergedMs: _place, ...it }) => it);
   }
 
   async openPullRequests(): Promise<never> {

@@ -2,7 +2,7 @@ import { shortSha } from "../../core/message/names.ts";
 import type { App } from "../../core/rollout-history/questions/apps.ts";
 import type { Change } from "../../core/rollout-history/questions/change.ts";
 import { type AskedChange, appsOfChange, findChanges } from "../../core/rollout-history/questions/find-changes.ts";
-import type { PresenceState } from "../../core/rollout-history/questions/presence.ts";
+import { type PresenceState, presenceIn } from "../../core/rollout-history/questions/presence.ts";
 import { type Whereabouts, whereaboutsIn } from "../../core/rollout-history/questions/whereabouts.ts";
 import { line, table } from "../terminal/table.ts";
 import { type Answer, type View, agoText, placeJson, timeJson, timeText } from "../terminal/view.ts";
@@ -22,7 +22,7 @@ export function changeAnswer(apps: readonly App[], asked: AskedChange, view: Vie
   const followed = findChanges(histories, asked).map((change): Followed => {
     const places = appsOf(change).map((app) => whereaboutsIn(app, change).map((it) => ({ ...it, app })));
     // In a monorepo every app runs the newest commit, so those that it did not change are only counted.
-    const changed = places.filter((ofApp) => ofApp.some((it) => it.state !== "unchanged"));
+    const changed = places.filter((ofApp) => ofApp.some((it) => presenceIn(it.stage.history, change) !== null));
     const shown = changed.length > 0 ? changed : places.filter((it) => it.length > 0);
     return { change, places: shown.flat(), otherApps: places.length - shown.length };
   });

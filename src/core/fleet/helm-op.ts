@@ -92,7 +92,7 @@ export function chartOf(helm: RawObject): Chart {
 }
 
 /** True for "1.2.3" and "v1.2.3-rc.1", and not for "1.x" or ">= 1". */
-function isExact(text: string): boolean {
+export function isExact(text: string): boolean {
   return text.length <= versionMax && /^v?\d+\.\d+\.\d+(?:[-+][-+.0-9a-z]+)?$/i.test(text);
 }
 

@@ -7,6 +7,7 @@ import { readMetadata } from "./metadata.ts";
 import { clusterVersionOf } from "./project-helm-op.ts";
 import { type RawObject, flagOf, listOf, nameOf, objectOf, timeMsOf } from "./raw-value.ts";
 import type { BundleDeploymentRecord } from "./record.ts";
+import { variantOf } from "./version.ts";
 
 /** A resource has one text for each of its conditions. */
 const detailsMax = 20;
@@ -69,9 +70,10 @@ export function projectBundleDeployment(
 }
 
 /** The version that the cluster is to run, also while it is paused and keeps another. */
-function stagedVersionOf(spec: RawObject): Pick<BundleDeploymentRecord, "chartVersion"> {
-  const chartVersion = nameOf(objectOf(objectOf(spec["stagedOptions"] ?? spec["options"])["helm"])["version"]);
-  return chartVersion === "" ? {} : { chartVersion };
+function stagedVersionOf(spec: RawObject): Pick<BundleDeploymentRecord, "chartVersion" | "variant"> {
+  const options = objectOf(spec["stagedOptions"] ?? spec["options"]);
+  const [chartVersion, variant] = [nameOf(objectOf(options["helm"])["version"]), variantOf(options)];
+  return { ...(chartVersion !== "" && { chartVersion }), ...(variant !== "" && { variant }) };
 }
 
 /** `Deployment shop/web: Replicas: 0/1`. Prefers a failed resource to one that is still progressing. */

@@ -1,6 +1,6 @@
 import type { FedDeployments } from "./errors/error-source.ts";
 import { projectBundleDeployment } from "./project-bundle-deployment.ts";
-import { projectBundle } from "./project-bundle.ts";
+import { type VersionsOf, projectBundle } from "./project-bundle.ts";
 import { projectClusterGroup } from "./project-cluster-group.ts";
 import { projectCluster } from "./project-cluster.ts";
 import { projectGitRepo } from "./project-git-repo.ts";
@@ -26,6 +26,8 @@ export interface ProjectOptions {
   readonly checkinIntervalMs?: number | undefined;
   /** What earlier versions of the objects have shown. Whoever follows changes keeps one. */
   readonly fed?: FedDeployments | undefined;
+  /** Reads a Bundle's files (kubernetes/versions). Without it, Bundles have no versions. */
+  readonly versionsOf?: VersionsOf | undefined;
 }
 
 /**

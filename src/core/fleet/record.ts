@@ -1,5 +1,7 @@
 import type { ErrorText } from "./errors/read-error.ts";
+import type { GitValues } from "./helm-values.ts";
 import type { LabelSelector } from "./label-selector.ts";
+import type { BundleVersions } from "./version.ts";
 import type { Withheld } from "./withheld.ts";
 
 /**
@@ -99,6 +101,10 @@ export interface BundleRecord {
   readonly awaitsVersion?: true;
   /** See `source-labels.ts`. */
   readonly sourceLabels?: Readonly<Record<string, string>>;
+  /** Absent if its files show none, or nobody has asked (`ProjectOptions.versionsOf`). */
+  readonly versions?: BundleVersions;
+  /** See `gitValuesOf`. */
+  readonly gitValues?: GitValues;
   /** `spec.keepResources`: the agents leave its resources on the clusters when it is removed. */
   readonly keepsResources?: true;
   readonly deleting: boolean;
@@ -130,6 +136,8 @@ export interface BundleDeploymentRecord {
   readonly commit: string | null;
   /** `helm.version` for this cluster, which may be a range. A chart in the git repository has none. */
   readonly chartVersion?: string;
+  /** `variantOf` the options that the cluster is to run. Absent for "". */
+  readonly variant?: string;
   /** `keepResources` for this cluster. A target can set it without its Bundle. */
   readonly keepsResources?: true;
   /** Label `fleet.cattle.io/content-name`; "" on Fleet 0.13. */

@@ -38,6 +38,7 @@ export class StringPool {
       stagedDeploymentId: record.stagedDeploymentId === deploymentId ? deploymentId : this.share(record.stagedDeploymentId),
       appliedDeploymentId: record.appliedDeploymentId === deploymentId ? deploymentId : this.share(record.appliedDeploymentId),
       ...(record.chartVersion !== undefined && { chartVersion: this.share(record.chartVersion) }),
+      ...(record.variant !== undefined && { variant: this.share(record.variant) }),
     };
   }
 }

@@ -2,39 +2,18 @@ import type { UnknownOriginal } from "./copies.ts";
 import { limits } from "../limits.ts";
 import type { BranchHead } from "../rollout/memory.ts";
 import { type Inquiry, callsForLook, failed, inquiryKey, isRoutine, noRepository, notKnown } from "./inquiry.ts";
+import type { InquiryAnswer } from "./inquiry-answer.ts";
 import { forgetOldest } from "./forget-oldest.ts";
 import { KnownCommits } from "./known-commits.ts";
 import { OpenInquiries } from "./open-inquiries.ts";
 import { repositoryKey } from "./parse-repository.ts";
 import type { Landings } from "./landing.ts";
-import type { CommitNode, CommitText, PullRequest, RelationOrUnknown, Repository, Unknown } from "./relation.ts";
+import type { CommitNode, LandedText, PullRequest, RelationOrUnknown, Repository, Unknown } from "./relation.ts";
 
 /** A branch's head is asked for at most this often for each branch. */
 export const branchHeadMs = 15_000;
 
-/** The host's answer to an `Inquiry`, or the reason for no answer. `retryAtMs` is 0 if the host gave no time for a retry. */
-export type InquiryAnswer =
-  | {
-      readonly kind: "relation";
-      readonly relation: "same" | "ahead" | "behind" | "diverged";
-      readonly commits: readonly CommitNode[];
-    }
-  | { readonly kind: "head"; readonly sha: string }
-  | {
-      readonly kind: "pullRequests";
-      readonly landings: Landings["landings"];
-      readonly root: string;
-      readonly commits: readonly CommitNode[];
-      /** The text of the range's newest commit. */
-      readonly headText?: CommitText | null;
-      readonly unknownOriginals?: readonly UnknownOriginal[];
-    }
-  | { readonly kind: "pullRequest"; readonly pullRequest: PullRequest | null }
-  | { readonly kind: "openPullRequests"; readonly pullRequests: readonly PullRequest[] }
-  | { readonly kind: "commit" }
-  | { readonly kind: "commitNotKnown" }
-  | { readonly kind: "noRepository"; readonly reason: string; readonly isForbidden?: true }
-  | { readonly kind: "unavailable"; readonly retryAtMs: number; readonly reason: string };
+export type { InquiryAnswer };
 
 interface Pair {
   readonly repository: Repository | null;
@@ -76,8 +55,8 @@ export class History {
   /** Oldest first. A ledger reads a range once, so each is forgotten after `rangeKeptMs`. */
   readonly #ranges = new Map<string, Landings & { readonly askedMs: number }>();
   readonly #pullRequests = new Map<string, PullRequest | null>();
-  /** The text of each range's newest commit. */
-  readonly #texts = new Map<string, CommitText>();
+  /** The text of each range's newest commit, and of the last commit of each landing. */
+  readonly #texts = new Map<string, LandedText>();
   readonly #heads = new Map<string, BranchHead>();
   /** By the newest commit of their range. */
   readonly #unknownOriginals = new Map<string, readonly UnknownOriginal[]>();
@@ -140,8 +119,8 @@ export class History {
     return known === undefined ? this.#ask(inquiry, now) : (known ?? "unknownEver");
   }
 
-  /** The commit's text, if it came with the pull requests of a range that ends at this commit; else null. Records no question. */
-  commitText({ repository, commit }: { repository: Repository | null; commit: string }): CommitText | null {
+  /** The commit's text, if it came with the landings of a range; else null. Records no question. */
+  commitText({ repository, commit }: { repository: Repository | null; commit: string }): LandedText | null {
     return repository === null ? null : (this.#texts.get(`${repositoryKey(repository)} ${commit}`) ?? null);
   }
 
@@ -212,16 +191,17 @@ export class History {
     if (inquiry.kind === "relation") this.#revise();
     if (answer.kind === "relation" || answer.kind === "pullRequests") this.learn(inquiry.repository, answer.commits);
     if (open === undefined) return true;
+    const keyOf = (commit: string) => `${repositoryKey(inquiry.repository)} ${commit}`;
     switch (answer.kind) {
       case "relation":
         if (inquiry.kind === "relation") this.#commitsOf(inquiry.repository).addRelation(inquiry, answer.relation);
         this.#open.close(open);
         return true;
       case "pullRequests":
-        if (inquiry.kind === "pullRequests" && answer.headText)
-          this.#texts.set(`${repositoryKey(inquiry.repository)} ${inquiry.head}`, answer.headText);
+        if (inquiry.kind === "pullRequests" && answer.headText) this.#texts.set(keyOf(inquiry.head), answer.headText);
+        for (const [commit, text] of answer.texts ?? []) this.#texts.set(keyOf(commit), text);
         if (inquiry.kind === "pullRequests" && answer.unknownOriginals?.length)
-          this.#unknownOriginals.set(`${repositoryKey(inquiry.repository)} ${inquiry.head}`, answer.unknownOriginals);
+          this.#unknownOriginals.set(keyOf(inquiry.head), answer.unknownOriginals);
         if (inquiry.kind === "pullRequests") this.#keepRange(inquiry, { landings: answer.landings, root: answer.root, askedMs });
         this.#open.close(open);
         return true;

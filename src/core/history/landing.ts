@@ -1,5 +1,6 @@
 import { hash } from "node:crypto";
 import type { PullRequest } from "./relation.ts";
+import { type TagEdits, tagEditsOf } from "./tag-edits.ts";
 
 /** One way in which a change reached a branch: a merged pull request, or a pushed commit. */
 export interface Landing {
@@ -29,6 +30,8 @@ export interface ChangedFile {
   readonly oldPath: string;
   /** By the hash of a line: how often it was added (above 0) or removed (below 0). Empty if lines do not show the change. */
   readonly lines: Readonly<Record<string, number>>;
+  /** See `tagEditsOf`. */
+  readonly tags?: TagEdits | undefined;
 }
 
 /** A longer patch is a generated file. It counts as changed as a whole, like a binary one. */
@@ -41,13 +44,19 @@ export function shortHash(text: string): string {
   return hash("sha256", text, "base64url").slice(0, hashLength);
 }
 
-/** Keeps only hashes of a patch, so that no line of a repository is held in memory or stored. Empty lines do not count. */
+/** Keeps only hashes of a patch, and the images that it names, so that no line of a repository is held in memory or stored. Empty lines do not count. */
 export function changedFileOf(file: { path: string; oldPath: string; patch: string | null }): ChangedFile {
   const changed = (file.patch ?? "").split("\n").filter((it) => /^[+-]\s*\S/.test(it));
   const lines = new Map<string, number>();
   if (changed.length <= linesMax)
     for (const line of changed) addCount(lines, shortHash(line.slice(1).trimEnd()), line.startsWith("+") ? 1 : -1);
-  return { path: file.path, oldPath: file.oldPath, lines: Object.fromEntries(lines) };
+  const tags = mayHoldValues(file) ? tagEditsOf(file.patch) : undefined;
+  return { path: file.path, oldPath: file.oldPath, lines: Object.fromEntries(lines), ...(tags && { tags }) };
+}
+
+/** True for fleet.yaml, and for any file that it may name in `valuesFiles`. */
+export function mayHoldValues({ path }: Pick<ChangedFile, "path">): boolean {
+  return /\.(?:ya?ml|json)$/.test(path) && !/(?:^|\/)(?:Chart\.yaml$|templates\/)/.test(path);
 }
 
 /** A count of 0 leaves the map. */

@@ -29,6 +29,12 @@ export interface CommitText {
   readonly firstLine: string;
 }
 
+/** What the host says about the last commit of a landing. */
+export interface LandedText extends CommitText {
+  /** When its pull request was merged, by the host's clock. */
+  readonly mergedMs?: number | undefined;
+}
+
 /** A pull request that came in with a range of commits. */
 export interface PullRequest {
   readonly number: number;

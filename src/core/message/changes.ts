@@ -1,10 +1,12 @@
 import { sourceLabelPrefix } from "../fleet/source-labels.ts";
+import type { Version } from "../fleet/version.ts";
 import { limits } from "../limits.ts";
 import type { BundleFacts, TargetBundles } from "../rollout/rollout.ts";
 import { cut } from "../template/cut.ts";
 import { oneLine } from "../template/one-line.ts";
 
 const listedBundlesMax = 10;
+export const imagesMax = 3;
 
 /**
  * What a rollout does to the bundles of one target, compared with the last time that the target ran well. So it also holds
@@ -25,6 +27,8 @@ export interface BundleChange {
   readonly name: string;
   /** Absent if Fleet's objects show no version on either side. */
   readonly chartVersion?: BeforeAndAfter | undefined;
+  /** The first few images that have another tag, or are new. A name is "" if it is not known. Absent if none is certain. */
+  readonly images?: readonly (BeforeAndAfter & { readonly name: string })[] | undefined;
   /** Its source labels, without their prefix: at most 3, changed ones first. Absent if it has none. */
   readonly sources?: readonly (BeforeAndAfter & { readonly name: string })[] | undefined;
   /** Set for a removed bundle whose resources stay on the clusters (`keepResources`): Fleet only stops managing them. */
@@ -87,10 +91,30 @@ function changeOf({ name, before, after }: Sides): BundleChange {
     .map((label) => ({ name: label.slice(sourceLabelPrefix.length), ...sides((it) => it.sourceLabels?.[label]) }))
     .sort((one, other) => Number(one.before === one.after) - Number(other.before === other.after))
     .slice(0, limits.namesInDescriptionMax);
+  const images = imageChanges(before?.versions ?? [], after?.versions ?? []);
   return {
     name,
     ...(chartVersion.before + chartVersion.after !== "" && { chartVersion }),
+    ...(images.length > 0 && { images }),
     ...(sources.length > 0 && { sources }),
     ...(after === undefined && before?.keepsResources === true && { keepsResources: true }),
   };
+}
+
+/** An image that two containers have in different versions shows only those that differ from the other side. */
+export function imageChanges(before: readonly Version[], after: readonly Version[]): NonNullable<BundleChange["images"]> {
+  const only = (side: readonly Version[], other: readonly Version[], name: string) => {
+    const versionsIn = (all: readonly Version[]) =>
+      all.filter((it) => it.kind === "image" && it.name === name).map((it) => it.version);
+    return cut(
+      versionsIn(side)
+        .filter((it) => !versionsIn(other).includes(it))
+        .join(", "),
+      limits.nameInTextMax,
+    );
+  };
+  return [...new Set(after.map((it) => it.name))]
+    .map((name) => ({ name, before: only(before, after, name), after: only(after, before, name) }))
+    .filter((it) => it.after !== "")
+    .slice(0, imagesMax);
 }

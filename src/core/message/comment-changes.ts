@@ -1,3 +1,4 @@
+import { shortImageName } from "../fleet/version.ts";
 import { limits } from "../limits.ts";
 import { cut } from "../template/cut.ts";
 import type { BeforeAndAfter, BundleChange, Changes } from "./changes.ts";
@@ -46,10 +47,11 @@ function removal({ name, keepsResources }: BundleChange): string {
   return `⚠️ **leaves ${code(name)} no longer managed**: its resources stay on the clusters`;
 }
 
-/** `: chart 1.2.0 → 1.3.0, cart 1d0c3e2 → 4f2a91c`, with only the values that differ. */
-function versions({ chartVersion, sources = [] }: BundleChange): string {
+/** `: chart 1.2.0 → 1.3.0, image web 2.0 → 2.1, cart 1d0c3e2 → 4f2a91c`, with only the values that differ. */
+function versions({ chartVersion, images = [], sources = [] }: BundleChange): string {
   const moves = [
     ...(chartVersion === undefined ? [] : move("chart", chartVersion, (it) => it)),
+    ...images.flatMap((it) => move(`image ${shortImageName(it.name)}`.trimEnd(), it, (tag) => tag)),
     ...sources.flatMap((it) => move(it.name, it, shortSha)),
   ];
   return moves.length === 0 ? "" : `: ${moves.join(", ")}`;
@@ -62,5 +64,5 @@ function move(name: string, { before, after }: BeforeAndAfter, shorten: (value: 
 
 /** A code span, in which a host links nothing. A text that could leave the span is escaped instead. */
 function code(text: string): string {
-  return /^[\w.+-]+$/.test(text) ? `\`${cut(text, limits.nameInCommentMax)}\`` : nameText(text);
+  return /^[\w.+:@-]+$/.test(text) ? `\`${cut(text, limits.nameInCommentMax)}\`` : nameText(text);
 }

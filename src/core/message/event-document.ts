@@ -96,9 +96,10 @@ export function sentChanges({
   changedCount,
   removedCount,
 }: Changes): EventData["rollout"]["changes"] {
-  const sent = ({ name, chartVersion, sources = [], keepsResources }: BundleChange) => ({
+  const sent = ({ name, chartVersion, images = [], sources = [], keepsResources }: BundleChange) => ({
     name,
     chartVersion: { before: chartVersion?.before ?? "", after: chartVersion?.after ?? "" },
+    images: images.map((it) => ({ name: it.name, before: it.before, after: it.after })),
     sources: sources.map((it) => ({ name: it.name, before: it.before, after: it.after })),
     keepsResources: keepsResources === true,
   });

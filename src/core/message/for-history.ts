@@ -1,4 +1,8 @@
+import type { Version } from "../fleet/version.ts";
+import { shortHash } from "../history/landing.ts";
+import type { PullRequest } from "../history/relation.ts";
 import { limits } from "../limits.ts";
+import type { Entry } from "../pull-requests/ledger.ts";
 import type { Failure } from "../rollout/rollout.ts";
 import { errorBlock } from "./error-text.ts";
 import { listNames } from "./names.ts";
@@ -7,8 +11,19 @@ import type { PlacedCluster } from "./placement.ts";
 /** Room for two of the longest messages that are kept of a Fleet object. */
 const errorMax = 2 * limits.conditionMessageMax + 400;
 
+/** What the ledger has for a history, beside the message's pull requests. A push is a pull request with the number 0. */
+export interface HistoryLandings {
+  readonly pushes?: readonly (PullRequest & Pick<Entry, "part" | "state">)[] | undefined;
+  /** The newest landing that changed the target. Absent if it is not known, or the commit changed nothing. */
+  readonly lastChange?: PullRequest | undefined;
+  /** When the pull requests were merged, by merge commit. */
+  readonly mergedMs?: Readonly<Record<string, number>> | undefined;
+  /** See `PastRollout.isCommitIdle`. */
+  readonly isCommitIdle?: true | undefined;
+}
+
 /** What a message has only for the destination `history`. */
-export interface ForHistory {
+export interface ForHistory extends HistoryLandings {
   /** Whether the commit itself changed the target. Absent while Fleet has not shown that. */
   readonly change?: "some" | "none" | undefined;
   /** The title and author of the commit that Fleet has now. After a rollback, that is not the message's commit. */
@@ -20,6 +35,8 @@ export interface ForHistory {
   readonly readyMs?: number | undefined;
   /** Set if the git host could not name the pull requests. */
   readonly mayLackPullRequests?: true | undefined;
+  /** Absent until Fleet's objects show all of the commit. */
+  readonly versions?: readonly Version[] | undefined;
   readonly gate?: GateTime | undefined;
   /** The target's clusters. They are not stored with a waiting message, because they would fill its Delivery. */
   readonly clusters?: readonly PlacedCluster[] | undefined;
@@ -38,8 +55,9 @@ export interface GateTime {
 }
 
 /** All that a history is told again when it changes, although the event stays the same. */
-export function restatedText({ change, gate }: Pick<ForHistory, "change" | "gate"> = {}): string {
-  return JSON.stringify([change === "some", gate?.state, gate?.healthyForMs, gate?.opensAtMs]);
+export function restatedText({ change, gate, versions = [] }: Pick<ForHistory, "change" | "gate" | "versions"> = {}): string {
+  const ofVersions = versions.length === 0 ? [] : [shortHash(JSON.stringify(versions))];
+  return JSON.stringify([change === "some", gate?.state, gate?.healthyForMs, gate?.opensAtMs, ...ofVersions]);
 }
 
 /** Each of Fleet's messages once, below the bundle and the clusters that it is about. */

@@ -36,6 +36,7 @@ const sampleChanges: Changes = {
     {
       name: "shop-web",
       chartVersion: { before: "1.4.0", after: "1.5.0" },
+      images: [{ name: "ghcr.io/acme/web", before: "2.4.0", after: "2.4.1" }],
       sources: [
         { name: "web", before: "6e1b8d0a3c5f7e9b2d4a6c8e0f1b3d5a7c9e2f4b", after: "c83a5f1e7b9d0c2a4e6f8b1d3c5a7e9f0b2d4c6a" },
       ],

@@ -1,6 +1,7 @@
 import type { PullRequest } from "../history/relation.ts";
 import type { Place } from "./folders.ts";
 import type { Trace } from "./trace.ts";
+import type { ValueTags } from "./value-tags.ts";
 
 /*
  * What became of each pull request? Every stream keeps a ledger with one word for each, and every destination reads that.
@@ -27,6 +28,8 @@ export interface Ledger {
   readonly isResumed?: true | undefined;
   /** Oldest first. */
   readonly entries: readonly Entry[];
+  /** Absent if no bundle of the target has Helm values from git. */
+  readonly tags?: ValueTags | undefined;
 }
 
 /** The version 1 stands for the successes that an earlier release has queued, which name no version. */

@@ -24,12 +24,15 @@ export function bounded(history: RolloutHistory): RolloutHistory {
 }
 
 function withoutDetails(rollout: PastRollout): PastRollout {
-  const { pullRequests, takenAway, failure, changes } = rollout;
-  const isCut = pullRequests.length > 1 || takenAway.length > 0;
+  const { pullRequests, takenAway, pushes, pushesTakenAway, failure, changes } = rollout;
+  const isCut = pullRequests.length > 1 || takenAway.length > 0 || (pushes?.length ?? 0) > 1 || pushesTakenAway !== undefined;
   return {
     ...rollout,
     pullRequests: pullRequests.slice(-1),
     takenAway: [],
+    pushes: pushes?.slice(-1),
+    pushesTakenAway: undefined,
+    versions: rollout.versions?.slice(0, 1),
     ...(isCut && { mayLackPullRequests: true }),
     ...(failure && { failure: { ...failure, error: "" } }),
     ...(changes && { changes: { ...changes, added: [], changed: [], removed: [] } }),

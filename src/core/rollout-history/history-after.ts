@@ -8,7 +8,7 @@ import type { Rule } from "../notification/rule.ts";
 import { bounded } from "./bounded.ts";
 import type { KeptHistory } from "./kept-history.ts";
 import type { CurrentCommit, PastRollout, RolloutHistory } from "./rollout-history.ts";
-import { detailsOf, left, rolloutsAfter } from "./rollouts-after.ts";
+import { detailsOf, left, rolloutsAfter, runningAs, versionsIn } from "./rollouts-after.ts";
 
 interface Told {
   readonly message: Message;
@@ -41,9 +41,9 @@ function changed(before: RolloutHistory | null, { message, rule }: Told): Rollou
   if (event === "GitRepoRemoved") return before && removed(before, message);
   const { gate, paths, clusters = before?.clusters } = detailsOf(message);
   const placement = { labels: stageLabelsOf(gitRepo), isPinned: gitRepo.revision !== "" || undefined, clusters } as const;
-  // The event is old then, and may not be the rollout's phase. Only the gate and the placement are news.
+  // The event is old then, and may not be the rollout's phase. Only the gate, the versions and the placement are news.
   if (isRestated === true && event !== "GitRepoDeploying" && event !== "GitRepoWaiting")
-    return before?.current.commit === rollout.key.commit ? { ...before, ...placement, gate } : null;
+    return before?.current.commit === rollout.key.commit ? { ...withVersions(before, message), ...placement, gate } : null;
   const rollouts = rolloutsAfter(before ?? { rollouts: [] }, message);
   const current = currentOf(message, { before: before?.current, rollouts });
   return {
@@ -65,6 +65,20 @@ function changed(before: RolloutHistory | null, { message, rule }: Told): Rollou
   };
 }
 
+/** The versions of a commit become known late, for example after an upgrade, and change with a cluster that joins. */
+function withVersions(history: RolloutHistory, message: Message): RolloutHistory {
+  const { current, running, rollouts } = history;
+  const versions = versionsIn(message, current);
+  const revised = <Named extends { readonly commit: string }>(it: Named) =>
+    it.commit === current.commit ? { ...it, versions } : it;
+  return {
+    ...history,
+    current: revised(current),
+    running: running && revised(running),
+    rollouts: rollouts.map((it, index) => (index === 0 ? revised(it) : it)),
+  };
+}
+
 function currentOf(
   message: Message,
   { before, rollouts }: { before: CurrentCommit | undefined; rollouts: readonly PastRollout[] },
@@ -74,7 +88,8 @@ function currentOf(
   const { total, ready, failed, offline } = rollout.clusters;
   const isSame = before?.commit === commit;
   const title = detailsOf(message).title || (isSame ? before.title : (rollouts.find((it) => it.commit === commit)?.title ?? ""));
-  const known = { commit, title, clusters: { total, ready, failed, offline } };
+  const versions = versionsIn(message, isSame || detailsOf(message).change === "none" ? before : undefined);
+  const known = { commit, title, versions, lastChange: rollouts[0]?.lastChange, clusters: { total, ready, failed, offline } };
   const { outcome, startedMs = createdMs, deployedMs = createdMs, failure } = rollouts[0] ?? {};
   if (rollout.phase === "ready") return { ...known, state: "deployed", sinceMs: failure?.untilMs ?? deployedMs, cause: "" };
   if (rollout.phase === "failed") {
@@ -95,8 +110,7 @@ function runningOf(
 ): RolloutHistory["running"] {
   const ran = rollouts.find((it) => (it.deployedMs ?? it.removedMs) !== undefined);
   if (ran?.deployedMs === undefined || ran.removedMs !== undefined) return before;
-  const { commit, title } = current.state === "deployed" ? current : ran.deployedMs === before?.sinceMs ? before : ran;
-  return { commit, title, sinceMs: ran.deployedMs };
+  return runningAs(current.state === "deployed" ? current : ran.deployedMs === before?.sinceMs ? before : ran, ran.deployedMs);
 }
 
 function removed(before: RolloutHistory, message: Message): RolloutHistory {

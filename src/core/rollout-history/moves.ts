@@ -2,10 +2,31 @@ import type { PullRequest } from "../history/relation.ts";
 import type { Message, NamedPullRequest } from "../message/message.ts";
 import { concernedBy } from "../message/pull-request-view.ts";
 import { isGreen, isOpen } from "../pull-requests/ledger.ts";
-import type { PastPullRequest, PastRollout, TakenAway } from "./rollout-history.ts";
+import type { LastChange, PastPullRequest, PastPush, PastRollout, TakenAway } from "./rollout-history.ts";
 
-/** The pull requests that a rollout brings and takes away. */
-export type Moves = Pick<PastRollout, "pullRequests" | "takenAway">;
+/** The landings that a rollout brings and takes away. In these lists, a push is a pull request with the number 0. */
+export interface Moves {
+  readonly brought: readonly PastPullRequest[];
+  readonly takenAway: readonly TakenAway[];
+}
+
+type Lists = Pick<PastRollout, "pullRequests" | "takenAway" | "pushes" | "pushesTakenAway">;
+
+export function movesIn({ pullRequests, takenAway, pushes = [], pushesTakenAway = [] }: Lists): Moves {
+  const numbered = <Push extends PastPush>({ commit, ...it }: Push) => ({ ...it, number: 0, mergeCommit: commit });
+  return { brought: [...pullRequests, ...pushes.map(numbered)], takenAway: [...takenAway, ...pushesTakenAway.map(numbered)] };
+}
+
+export function listsOf({ brought, takenAway }: Moves): Lists {
+  const asPush = ({ mergeCommit, title, author = "", url }: PastPullRequest) => ({ commit: mergeCommit, title, author, url });
+  const pushesTakenAway = takenAway.filter((it) => it.number === 0).map((it) => ({ ...asPush(it), by: it.by }));
+  return {
+    pullRequests: brought.filter((it) => it.number !== 0),
+    takenAway: takenAway.filter((it) => it.number !== 0),
+    pushes: brought.filter((it) => it.number === 0).map(asPush),
+    pushesTakenAway: pushesTakenAway.length === 0 ? undefined : pushesTakenAway,
+  };
+}
 
 /** No real address or login is longer, and a cut one would lead elsewhere. */
 const addressMax = 400;
@@ -16,7 +37,8 @@ const addressMax = 400;
  */
 export function movesOf(message: Message, older: readonly PastRollout[]): Moves {
   const isSuccess = message.rollout.phase === "ready";
-  const concerned = concernedBy(message);
+  const { mergedMs = {}, isCommitIdle } = message.forHistory ?? {};
+  const concerned = landingsIn(message).filter((it) => isCommitIdle !== true || it.mergeCommit !== message.rollout.key.commit);
   const takenAway = concerned.flatMap((it) => {
     const by = takenBy(it, message);
     return by !== undefined && (it.part !== "none" || runs(it, older)) ? [{ ...past(it), by }] : [];
@@ -25,7 +47,16 @@ export function movesOf(message: Message, older: readonly PastRollout[]): Moves 
   const isBrought = (it: NamedPullRequest) =>
     takenBy(it, message) === undefined && (isSuccess || it.state === undefined || isOpen(it.state));
   const brought = concerned.filter((it) => isBrought(it) && it.part !== "none" && !runs(it, older));
-  return { pullRequests: brought.map(past), takenAway };
+  return { brought: brought.map((it) => ({ ...past(it), mergedMs: mergedMs[it.mergeCommit] })), takenAway };
+}
+
+function landingsIn(message: Message): readonly NamedPullRequest[] {
+  return [...concernedBy(message), ...(message.forHistory?.pushes ?? [])];
+}
+
+export function lastChangeOf(landing: PullRequest): LastChange {
+  const { number, mergeCommit, title, author = "", url } = past(landing);
+  return { ...(number !== 0 && { number }), commit: mergeCommit, title, author, url };
 }
 
 function takenBy({ state }: NamedPullRequest, { event }: Message): TakenAway["by"] | undefined {
@@ -38,14 +69,14 @@ function takenBy({ state }: NamedPullRequest, { event }: Message): TakenAway["by
 
 /** Adds what a later message about the same rollout names. A failure names only those that have not heard of it. */
 export function joinMoves(earlier: Moves, later: Moves): Moves {
-  const kept = earlier.pullRequests.filter((it) => !names(later.takenAway, it));
-  return { pullRequests: once([...kept, ...later.pullRequests]), takenAway: once([...later.takenAway, ...earlier.takenAway]) };
+  const kept = earlier.brought.filter((it) => !names(later.takenAway, it));
+  return { brought: once([...kept, ...later.brought]), takenAway: once([...later.takenAway, ...earlier.takenAway]) };
 }
 
-/** True if the message names each pull request of the rollout, as brought or as taken away. */
+/** True if the message names each landing of the rollout, as brought or as taken away. */
 export function accountsFor(message: Message, rollout: PastRollout): boolean {
-  const named = concernedBy(message);
-  return rollout.pullRequests.every((it) => names(named, it));
+  const named = landingsIn(message);
+  return movesIn(rollout).brought.every((it) => names(named, it));
 }
 
 type Named = Pick<PullRequest, "number" | "mergeCommit">;
@@ -59,8 +90,9 @@ function runs(pullRequest: Named, rollouts: readonly PastRollout[]): boolean {
   for (const it of rollouts) {
     if (it.removedMs !== undefined) return false;
     if (it.deployedMs === undefined) continue;
-    if (names(it.pullRequests, pullRequest)) return true;
-    if (names(it.takenAway, pullRequest) || it.mayLackPullRequests === true) return false;
+    const { brought, takenAway } = movesIn(it);
+    if (names(brought, pullRequest)) return true;
+    if (names(takenAway, pullRequest) || it.mayLackPullRequests === true) return false;
   }
   return false;
 }

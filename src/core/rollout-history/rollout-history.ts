@@ -114,6 +114,8 @@ export interface PastRollout extends Recognised {
   /** The first line of the commit's message, and its author. Each is "" if the git host could not be asked. */
   readonly title: string;
   readonly author: string;
+  /** Set if the pull request or push that ended with `commit` did not touch the target: the rollout brings only earlier ones. */
+  readonly isCommitIdle?: true | undefined;
   /** Each is "" if the server's pages are not known. */
   readonly commitUrl: string;
   readonly compareUrl: string;
@@ -165,6 +167,8 @@ export interface PastPullRequest {
   readonly mergeCommit: string;
   /** The login that opened it. */
   readonly author?: string | undefined;
+  /** When it was merged, by the git host's clock. Absent if that is not known. */
+  readonly mergedMs?: number | undefined;
 }
 
 export interface PastPush {

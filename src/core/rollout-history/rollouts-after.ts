@@ -4,8 +4,8 @@ import { degradedSentence, failureSentence } from "../message/failure-sentence.t
 import { type ForHistory, wholeError } from "../message/for-history.ts";
 import type { Message } from "../message/message.ts";
 import { writeSentence } from "../message/sentence.ts";
-import { type Moves, accountsFor, joinMoves, movesOf, names } from "./moves.ts";
-import type { PastRollout, RolloutHistory } from "./rollout-history.ts";
+import { type Moves, accountsFor, joinMoves, lastChangeOf, listsOf, movesIn, movesOf, names } from "./moves.ts";
+import type { PastRollout, Recognised, RolloutHistory, RunningCommit } from "./rollout-history.ts";
 
 type Before = Pick<RolloutHistory, "rollouts" | "running">;
 
@@ -36,6 +36,12 @@ export function detailsOf({ forHistory, commitText, rollout }: Message): ForHist
   return forHistory ?? { title, author, error: wholeError(rollout.failure), ...(rollout.changed && { change: "some" }) };
 }
 
+/** The message's versions, or the former ones while Fleet's objects do not show any. */
+export function versionsIn(message: Message, former: Recognised | undefined): Recognised["versions"] {
+  const { versions = former?.versions } = detailsOf(message);
+  return versions?.length === 0 ? undefined : versions;
+}
+
 function beginsRollout(message: Message, { newest, moves }: { newest: PastRollout; moves: Moves }): boolean {
   const { event, relation, rollout } = message;
   if (newest.removedMs !== undefined) return true;
@@ -46,7 +52,7 @@ function beginsRollout(message: Message, { newest, moves }: { newest: PastRollou
   if (change === undefined && rollout.changed && rollout.phase !== "deploying") return true;
   // Only a descendant can finish a rollout. Otherwise a change that was taken back before it ran would count as deployed.
   if (newest.deployedMs === undefined) return rolledBackFromOf(message) !== "" || (relation !== "ahead" && relation !== "same");
-  return rollout.phase === "ready" && moves.pullRequests.length + moves.takenAway.length > 0;
+  return rollout.phase === "ready" && moves.brought.length + moves.takenAway.length > 0;
 }
 
 function rolledBackFromOf({ event, commit, rolledBackFrom }: Message): string {
@@ -56,7 +62,7 @@ function rolledBackFromOf({ event, commit, rolledBackFrom }: Message): string {
 function begun(message: Message, older: readonly PastRollout[]): PastRollout {
   const { event, relation, rollout, createdMs } = message;
   const { commit } = rollout.key;
-  const { title = "", author = "" } = older.find((it) => it.commit === commit) ?? {};
+  const { title = "", author = "", lastChange } = older.find((it) => it.commit === commit) ?? {};
   // A stream names the newer commit for as long as Fleet stays behind it, but only the step back is the rollback.
   const isBack = event === "GitRepoRolledBack" || (relation !== "ahead" && message.rolledBackFrom !== "");
   const rolledBackFrom = isBack ? rolledBackFromOf(message) : "";
@@ -68,6 +74,7 @@ function begun(message: Message, older: readonly PastRollout[]): PastRollout {
     commit,
     title,
     author,
+    lastChange,
     ...commitUrls({ ...message, commit, rolledBackTo: "", rolledBackFrom }),
     outcome: "deploying",
     startedMs: wasFound ? createdMs : Math.min(Math.max(rollout.startedMs, earliestMs), createdMs),
@@ -75,6 +82,7 @@ function begun(message: Message, older: readonly PastRollout[]): PastRollout {
     ...(isBack && { rolledBackFrom }),
     pullRequests: [],
     takenAway: [],
+    pushes: [],
   };
 }
 
@@ -88,14 +96,18 @@ function withDetails(
   rollout: PastRollout,
   { message, moves, known }: { message: Message; moves: Moves; known: Before },
 ): PastRollout {
-  const { title, author, mayLackPullRequests } = detailsOf(message);
+  const { title, author, mayLackPullRequests, lastChange, isCommitIdle } = detailsOf(message);
+  const isOwn = rollout.commit === message.rollout.key.commit;
   const isSuccess = message.rollout.phase === "ready";
   const isWhole = isSuccess && mayLackPullRequests !== true && !skipsRunning(message, known);
   const { changes = rollout.changes } = message.rollout;
   return {
     ...rollout,
-    ...(rollout.commit === message.rollout.key.commit && title !== "" && { title, author }),
-    ...(isWhole ? moves : joinMoves(rollout, moves)),
+    ...(isOwn && title !== "" && { title, author }),
+    ...(isOwn && { isCommitIdle }),
+    versions: versionsIn(message, rollout),
+    ...(lastChange && { lastChange: lastChangeOf(lastChange) }),
+    ...listsOf(isWhole ? moves : joinMoves(movesIn(rollout), moves)),
     mayLackPullRequests: isSuccess ? !isWhole || undefined : mayLackPullRequests,
     changes,
   };
@@ -134,14 +146,13 @@ function withFailureOver(rollout: PastRollout, untilMs: number): PastRollout {
  * Marks the rollouts that a rollback leaves: those since the last rollout of its commit. If that commit had changed nothing, they
  * are known by what is taken away.
  */
-function withRolledBack(
-  older: readonly PastRollout[],
-  { commit, rolledBackFrom, takenAway }: PastRollout,
-): readonly PastRollout[] {
+function withRolledBack(older: readonly PastRollout[], rollback: PastRollout): readonly PastRollout[] {
+  const { commit, rolledBackFrom } = rollback;
   if (rolledBackFrom === undefined) return older;
   const target = older.findIndex((it) => it.commit === commit);
   const losing = older.findIndex((it) => it.commit === rolledBackFrom);
-  const firstBringing = takenAway.map((taken) => older.findIndex((it) => names(it.pullRequests, taken)));
+  const brought = older.map((it) => movesIn(it).brought);
+  const firstBringing = movesIn(rollback).takenAway.map((taken) => brought.findIndex((it) => names(it, taken)));
   const count = target === -1 ? Math.max(losing, 0, ...firstBringing) + 1 : target;
   return older.map((it, index) => {
     const isLeft = index < count && (it.outcome !== "replaced" || index === 0);
@@ -158,5 +169,12 @@ function withLateSuccess(before: Before, { lastDeployedCommit, createdMs, rollou
   if (ran === undefined || (ran.deployedMs ?? ran.removedMs) !== undefined || ran.commit === running?.commit) return before;
   const outcome = ran.outcome === "rolledBack" ? ran.outcome : ran.failure ? "recovered" : "deployed";
   const deployed = { ...ran, outcome, endedMs: ran.endedMs ?? createdMs, deployedMs: createdMs } as const;
-  return { rollouts: rollouts.with(index, deployed), running: { commit: ran.commit, title: ran.title, sinceMs: createdMs } };
+  return { rollouts: rollouts.with(index, deployed), running: runningAs(ran, createdMs) };
+}
+
+export function runningAs(
+  { commit, title, versions, lastChange }: Omit<RunningCommit, "sinceMs">,
+  sinceMs: number,
+): RunningCommit {
+  return { commit, title, versions, lastChange, sinceMs };
 }

@@ -1,4 +1,6 @@
+import type { GitValues } from "../fleet/helm-values.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
+import type { Version } from "../fleet/version.ts";
 import type { ReasonCode } from "./reason-codes.ts";
 
 /** One attempt to deploy one commit of a GitRepo to its clusters. */
@@ -145,6 +147,8 @@ export interface TargetBundle {
   readonly isChanged: boolean;
   /** True if every cluster of the target has applied it as it is now. */
   readonly isApplied: boolean;
+  /** Set if it has Helm values from git. `optionIds` has the first few of the ids of its clusters' options, which include them. */
+  readonly values?: { readonly from: GitValues; readonly optionIds: readonly string[] } | undefined;
 }
 
 /** What is remembered of a bundle, to compare it with a later commit's. */
@@ -154,6 +158,8 @@ export interface BundleFacts {
   readonly revision: string;
   /** The first few, joined by commas, if the target's clusters have different ones. */
   readonly chartVersion?: string | undefined;
+  /** Its charts and images on the target. Absent if none is certain. */
+  readonly versions?: readonly Version[] | undefined;
   readonly sourceLabels?: Readonly<Record<string, string>> | undefined;
   readonly keepsResources?: true | undefined;
 }

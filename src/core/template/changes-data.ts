@@ -9,7 +9,10 @@ const bundle = z.strictObject({
   name: z.string().describe("The Bundle's name"),
   chartVersion: z
     .strictObject(sides("The version"))
-    .describe("helm.version as fleet.yaml or the HelmOp gives it; several if the clusters differ. A chart kept in git has none"),
+    .describe("From the Bundle's Chart.yaml, or else helm.version as it is written; several if the clusters differ"),
+  images: z
+    .array(z.strictObject({ name: z.string().describe('The image without its tag; "" if it is not known'), ...sides("Its tag") }))
+    .describe("The first 3 images that are certain to have another tag or digest, or to be new"),
   sources: z
     .array(z.strictObject({ name: z.string().describe("NAME in source.signalman.dev/NAME"), ...sides("The label's value") }))
     .describe("The bundle's source labels; at most 3, the changed ones first"),

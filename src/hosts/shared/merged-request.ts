@@ -35,7 +35,7 @@ export function withPullRequests(given: readonly Candidate[], branch: string): r
     const promotions = (isPromotion ? [first, ...later] : later)
       .filter((it) => it.pullRequest.mergeCommit === commit.sha && (branch === "" || onTheWay.has(it.target)))
       .map(({ pullRequest, target }) => ({ pullRequest, target }));
-    return { ...commit, pullRequest: first.pullRequest, target: first.target, promotions };
+    return { ...commit, pullRequest: first.pullRequest, target: first.target, mergedMs: first.mergedMs || undefined, promotions };
   });
 }
 

@@ -197,8 +197,13 @@ test("clusterNotification.history adds one history, which gets no `unchanged`", 
       { ...status, unchanged: "skip" },
       { name: "history", history: {} },
     ],
+    helmOps: {},
   });
-  expect(destinationsWith([{ name: "own", history: {} }])).toEqual({ destinations: [{ name: "own", history: {} }] });
+  const own = [
+    { name: "own", history: {} },
+    { name: "chat", unchanged: "report", webhook: { url: "https://chat.example.com" } },
+  ];
+  expect(destinationsWith(own)).toEqual({ destinations: own });
 });
 
 test("each shard's Deployment has its own selector", () => {

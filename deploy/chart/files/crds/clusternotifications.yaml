@@ -178,7 +178,7 @@ spec:
                         minLength: 1
                         maxLength: 253
                 helmOps:
-                  description: "The HelmOps to report, only to webhooks. {} selects all, in every namespace. Default: none."
+                  description: "The HelmOps to report, only to webhooks and the history. {} selects all, in every namespace. Default: none."
                   type: object
                   properties:
                     names:

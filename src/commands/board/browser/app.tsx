@@ -62,16 +62,17 @@ export function App({ view, address }: { view: AppView; address: Address }) {
   );
 }
 
-const figureNames = ["Deploys", "Takes", "Fails", "Recovers in"] as const;
+const figureNames = ["Deploys", "Takes", "Arrives in", "Fails", "Recovers in"] as const;
 
 function Figures({ stage: { name, figures } }: { stage: AppStage }) {
-  const { deployments, deploymentsPerDay, durationMs, failureRate, failures, finished, recoveryMs, fromMs } = figures;
+  const { deployments, deploymentsPerDay, durationMs, leadTimeMs, failureRate, failures, finished, recoveryMs, fromMs } = figures;
   const total = `${deployments} in ${duration(Date.now() - fromMs)}`;
   const cells = [
     deploymentsPerDay === null
       ? [counted(deployments, "time"), `in ${duration(Date.now() - fromMs)}`]
       : [rate(deploymentsPerDay), total],
     durationMs === null ? ["–", "no clean rollout"] : [duration(durationMs), "from start to success"],
+    leadTimeMs === null ? ["–", "no pull request"] : [duration(leadTimeMs), "from merge to running"],
     failureRate === null
       ? ["–", "no result yet"]
       : [`${Math.max(Math.sign(failures), Math.round(failureRate * 100))} %`, `${failures} of ${counted(finished, "rollout")}`],

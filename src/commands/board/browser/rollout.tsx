@@ -172,13 +172,13 @@ function Bundles({ changes }: { changes: Changes }) {
   const moreCount = changes.addedCount + changes.changedCount + changes.removedCount - rows.length;
   return (
     <ul class="list">
-      {rows.map(({ kind, name, chartVersion, sources = [], keepsResources }) => (
+      {rows.map(({ kind, name, chartVersion, images = [], sources = [], keepsResources }) => (
         <li key={name} class="row">
           <span>
             <strong>{name}</strong> {keepsResources === true ? "is no longer managed, and keeps its resources" : kind}
           </span>
           {chartVersion && <Values name="chart" {...chartVersion} />}
-          {sources.map((it) => (
+          {[...images, ...sources].map((it) => (
             <Values key={it.name} {...it} />
           ))}
         </li>

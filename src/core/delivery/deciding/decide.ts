@@ -107,7 +107,7 @@ export function decide(
   const event =
     news ??
     (keepsRollouts
-      ? restatedForHistory({ received, rollout, journal, ...ofHistory })
+      ? restatedForHistory({ received, rollout, journal, ledger, ...ofHistory })
       : restatedEvent(positions, { rule, rollout, fates }));
   if (event === null) return nothing("said");
   if (!mayAskFor(rule, { type: event })) return nothing("notAsked");

@@ -1,3 +1,4 @@
+import { helmOpNameOf } from "../../fleet/helm-op.ts";
 import { limits } from "../../limits.ts";
 import { reportedText } from "../../message/compose.ts";
 import { type ForHistory, restatedText, wholeError } from "../../message/for-history.ts";
@@ -6,6 +7,8 @@ import { type PlacedCluster, placedClusters, placementTexts } from "../../messag
 import { concernedBy } from "../../message/pull-request-view.ts";
 import type { EventType } from "../../notification/rule.ts";
 import { cut } from "../../template/cut.ts";
+import { hasGap, historyLandings } from "./change/history-landings.ts";
+import { versionsOf } from "./change/versions.ts";
 import { withPullRequests } from "./draft.ts";
 import type { Knowledge } from "./knowledge.ts";
 import type { Draft } from "./pass.ts";
@@ -16,18 +19,23 @@ const pathMax = 200;
 
 /** Completes the bare message from git history, and adds `Message.forHistory`. null: an answer is missing. */
 export function withHistoryDetails(draft: Draft, bare: Message, knowledge: Knowledge): Message | null {
-  const { rollout, journal, ledger, gate, received } = draft;
-  const isGuessed = (ledger.gapVersion ?? 0) > received.toldVersion;
+  const { rollout, journal, gate } = draft;
   const message = withPullRequests(draft, bare, knowledge);
-  if (message === null) return null;
+  const landings = historyLandings(draft, bare, knowledge);
+  if (message === null || landings === null) return null;
+  // A chart has no pull requests that could be missing.
+  const isGuessed = hasGap(draft) && helmOpNameOf(rollout.gitRepo.name) === null;
+  const landingsCount = Math.max(concernedBy(message).length, landings.pushes?.length ?? 0);
   const { firstLine: title, author } = reportedText(knowledge.commitText?.(rollout.key.commit) ?? { firstLine: "", author: "" });
   const forHistory: ForHistory = {
+    ...landings,
     change: journal.turns.at(-1)?.change,
     title,
     author,
     error: wholeError(rollout.failure),
     readyMs: (rollout.phase === "ready" && journal.readyMs) || undefined,
-    mayLackPullRequests: isGuessed || concernedBy(message).length >= limits.pullRequestsMax || undefined,
+    mayLackPullRequests: isGuessed || landingsCount >= limits.pullRequestsMax || undefined,
+    versions: versionsOf(draft),
     gate,
     clusters: clustersOf(draft),
     paths: rollout.gitRepo.paths?.slice(0, pathsMax).map((it) => cut(it, pathMax)),
@@ -39,18 +47,20 @@ function clustersOf({ rollout, eachCluster }: Pick<Draft, "rollout" | "eachClust
   return eachCluster && placedClusters(eachCluster(), rollout.gitRepo.namespace);
 }
 
-/** The event to send again if the gate's time, the labels or the clusters have changed, or the commit has turned out to be a change. */
+/** The event to send again if the gate's time, the versions, the labels or the clusters have changed, or the commit has turned out to be a change. */
 export function restatedForHistory({
   received: { acknowledged, shownText },
   journal,
   gate,
   rollout,
+  ledger,
   eachCluster,
-}: Pick<Draft, "received" | "journal" | "gate" | "rollout" | "eachCluster">): EventType | null {
+}: Pick<Draft, "received" | "journal" | "ledger" | "gate" | "rollout" | "eachCluster">): EventType | null {
   if (acknowledged === null || acknowledged.event === "any") return null;
   // Clusters arrive one by one during a rollout, and flap during a crash loop. Neither may cost a write each time.
   const compared = { deploying: 1, failed: 2, ready: 3 }[rollout.phase];
   const placement = placementTexts(rollout.gitRepo, compared > 1 ? clustersOf({ rollout, eachCluster }) : []).slice(0, compared);
-  if (shownText.startsWith([restatedText({ change: journal.turns.at(-1)?.change, gate }), ...placement].join(" "))) return null;
+  const text = restatedText({ change: journal.turns.at(-1)?.change, gate, versions: versionsOf({ rollout, ledger }) });
+  if (shownText.startsWith([text, ...placement].join(" "))) return null;
   return acknowledged.event === "GitRepoRolledBack" ? "GitRepoReady" : acknowledged.event;
 }

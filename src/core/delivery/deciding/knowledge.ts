@@ -1,4 +1,4 @@
-import type { CommitText, PullRequest, RelationOrUnknown, Unknown } from "../../history/relation.ts";
+import type { LandedText, PullRequest, RelationOrUnknown, Unknown } from "../../history/relation.ts";
 import type { Landings } from "../../history/landing.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { Layout } from "../../pull-requests/folders.ts";
@@ -13,7 +13,7 @@ export interface Knowledge {
   landings(base: string, head: string): Landings | Unknown;
   pullRequest(number: number): PullRequest | Unknown;
   /** null if the text is not known. Records no question. */
-  readonly commitText?: (commit: string) => CommitText | null;
+  readonly commitText?: (commit: string) => LandedText | null;
   /** Absent if the stream is about the whole repository. */
   readonly layout?: Layout | undefined;
   /** Set for the stream of a preview: the one pull request that all its messages are for. */

@@ -4,12 +4,13 @@ import { packTurns, packVisits, unpackTurns, unpackVisits } from "./packed-journ
 import type { ReceiverPosition } from "../stream/receiver-position.ts";
 import type { LastRun } from "../stream/last-run.ts";
 import type { BundleFacts } from "../../rollout/rollout.ts";
-import { storedChanges } from "./stored-message.ts";
+import { storedChanges, storedVersion } from "./stored-message.ts";
 
 const bundleFacts = z.object({
   name: z.string(),
   revision: z.string(),
   chartVersion: z.string().optional(),
+  versions: z.array(storedVersion).optional(),
   sourceLabels: z.record(z.string(), z.string()).optional(),
   keepsResources: z.literal(true).optional(),
 } satisfies Record<keyof BundleFacts, z.ZodType>);

@@ -6,9 +6,10 @@ import { isSameValue } from "../../fleet/same-record.ts";
 import { places } from "../../pull-requests/folders.ts";
 import { type Entry, type Ledger, emptyLedger, isGreen, words } from "../../pull-requests/ledger.ts";
 import { inDoubt } from "../../pull-requests/trace.ts";
+import type { ValueTags } from "../../pull-requests/value-tags.ts";
 import { meansDeployed } from "../stream/event-meaning.ts";
 import { positionOf } from "../stream/receiver-position.ts";
-import { storedEntryState } from "./stored-message.ts";
+import { storedEntryState, storedVersion } from "./stored-message.ts";
 
 const [text, number] = [z.string(), z.number()];
 
@@ -30,6 +31,14 @@ const unusual = z.object({
 const storedEntry = z.tuple([number, text, z.enum(words), number, number, number, text, unusual]);
 type StoredEntry = z.infer<typeof storedEntry>;
 
+const bundleTags = z.array(z.object({ name: text, optionIds: z.array(text), tags: z.array(storedVersion) }));
+const placedTags = z.array(storedVersion.extend({ folder: text.optional() }));
+const valueTags = z.object({
+  before: bundleTags,
+  edits: z.object({ removed: placedTags, added: placedTags, others: z.enum(["none", "harmless", "unclear"]) }),
+  ran: bundleTags.optional(),
+} satisfies Record<keyof ValueTags, z.ZodType>);
+
 export const storedLedger = z.object({
   commit: text,
   runs: text,
@@ -38,6 +47,7 @@ export const storedLedger = z.object({
   gapVersion: number.optional(),
   isResumed: z.literal(true).optional(),
   entries: text.transform(unpacked).pipe(z.array(storedEntry)),
+  tags: valueTags.optional(),
 } satisfies Record<keyof Ledger, z.ZodType>);
 
 /** Ten times the JSON of a full ledger. */

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { type Version, versionKinds } from "../../fleet/version.ts";
 import type { CommitText } from "../../history/relation.ts";
 import type { BundleChange, Changes } from "../../message/changes.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
@@ -53,10 +54,13 @@ const formerLists = z.object({
   reverts: z.array(z.object({ byName: text, pullRequest: pullRequest.optional() })).optional(),
 });
 
+export const storedVersion = z.object({ kind: z.enum(versionKinds), name: text, version: text } satisfies Shape<Version>);
+
 const bundleChanges = z.array(
   z.object({
     name: text,
     chartVersion: z.object({ before: text, after: text }).optional(),
+    images: z.array(z.object({ name: text, before: text, after: text })).optional(),
     sources: z.array(z.object({ name: text, before: text, after: text })).optional(),
     keepsResources: z.literal(true).optional(),
   } satisfies Shape<BundleChange>),
@@ -186,6 +190,11 @@ export const storedMessage = z.looseObject({
       mayLackPullRequests: z.literal(true).optional(),
       gate: storedGateTime.optional(),
       paths: texts.optional(),
+      versions: z.array(storedVersion).optional(),
+      pushes: z.array(pullRequest).optional(),
+      lastChange: pullRequest.optional(),
+      mergedMs: z.record(text, number).optional(),
+      isCommitIdle: z.literal(true).optional(),
     } satisfies Shape<Omit<ForHistory, "clusters">>)
     .optional(),
   endedIn: event.optional(),

@@ -37,10 +37,12 @@ export const clusterGitReposSchema = z
 export const helmOpsSchema = z
   .strictObject(fieldsOf("HelmOp"))
   .partial()
-  .describe("The HelmOps to report, only to webhooks. {} selects all in the Notification's namespace. Default: none.");
+  .describe(
+    "The HelmOps to report, only to webhooks and the history. {} selects all in the Notification's namespace. Default: none.",
+  );
 
 /** The same for a ClusterNotification. */
 export const clusterHelmOpsSchema = z
   .strictObject({ ...fieldsOf("HelmOp"), namespaces: namespacesOf("HelmOp") })
   .partial()
-  .describe("The HelmOps to report, only to webhooks. {} selects all, in every namespace. Default: none.");
+  .describe("The HelmOps to report, only to webhooks and the history. {} selects all, in every namespace. Default: none.");

@@ -1,5 +1,10 @@
 import { expect, test } from "vitest";
-import { firstRolloutMs, sampleHistory, samplePastRollout as rollout } from "../../../../test/samples/rollout-history.ts";
+import {
+  firstRolloutMs,
+  sampleHistory,
+  samplePastRollout as rollout,
+  samplePullRequest,
+} from "../../../../test/samples/rollout-history.ts";
 import { figuresOf } from "./figures.ts";
 
 const at = (hours: number, minutes = 0) => firstRolloutMs + (hours * 60 + minutes) * 60_000;
@@ -23,6 +28,7 @@ test("the figures count rollouts with a result, and failures in a row as one out
     deployments: 4,
     deploymentsPerDay: 2,
     durationMs: 60_000,
+    leadTimeMs: null,
     finished: 6,
     failures: 4,
     failureRate: 4 / 6,
@@ -38,4 +44,31 @@ test("a history of less than a day has no rate", () => {
 test("rollouts count for 30 days, and no figure is made up without them", () => {
   const nothing = { deploymentsPerDay: 0, durationMs: null, failureRate: null, recoveryMs: null };
   expect(figuresOf(sampleHistory({ rollouts }), at(31 * 24))).toMatchObject({ fromMs: at(24), ...nothing });
+});
+
+const reverts = (number: number, reverted: number, back: readonly number[] = []) =>
+  rollout(number, {
+    pullRequests: [...back, number].map((it) => samplePullRequest(it)),
+    takenAway: [{ ...samplePullRequest(reverted), by: "revert" }],
+  });
+
+test("a reverted change has failed until its revert runs, and a reverted revert has not", () => {
+  const history = sampleHistory({ rollouts: [reverts(4, 3, [1]), reverts(3, 1), rollout(2), rollout(1)] });
+  expect(figuresOf(history, at(5))).toMatchObject({ finished: 4, failures: 1, failureRate: 0.25, recoveryMs: 7_200_000 });
+});
+
+test("a reverted push counts too, but not before its revert runs", () => {
+  const push = { commit: "p", title: "", author: "", url: "" };
+  const failuresIf = (outcome: "deployed" | "deploying") => {
+    const revert = rollout(2, { outcome, pushesTakenAway: [{ ...push, by: "revert" }] });
+    return figuresOf(sampleHistory({ rollouts: [revert, rollout(1, { pushes: [push] })] }), at(5)).failures;
+  };
+  expect([failuresIf("deploying"), failuresIf("deployed")]).toEqual([0, 1]);
+});
+
+test("the time from merge to running ends with a pull request's first success", () => {
+  const pullRequests = [samplePullRequest(1, { mergedMs: at(0, 51) })];
+  const again = [3, 2].map((it) => rollout(it, { pullRequests }));
+  const history = sampleHistory({ rollouts: [...again, rollout(1, { pullRequests, outcome: "failed" })] });
+  expect(figuresOf(history, at(5)).leadTimeMs).toBe(70 * 60_000);
 });

@@ -1,3 +1,4 @@
+import { movesIn } from "../moves.ts";
 import type { PastRollout, RolloutHistory } from "../rollout-history.ts";
 
 const dayMs = 86_400_000;
@@ -12,7 +13,9 @@ export interface Figures {
   readonly deploymentsPerDay: number | null;
   /** The median time from start to success, of the rollouts that did not fail on the way. */
   readonly durationMs: number | null;
-  /** Of the rollouts that have a result, those that failed, degraded or were rolled back. The rate is from 0 to 1. */
+  /** The median time from the merge of a pull request until it first ran on every cluster. */
+  readonly leadTimeMs: number | null;
+  /** Of the rollouts that have a result, those that failed, degraded, were rolled back, or whose change was reverted. The rate is from 0 to 1. */
   readonly finished: number;
   readonly failures: number;
   readonly failureRate: number | null;
@@ -29,6 +32,8 @@ export function figuresOf({ rollouts, knownSinceMs, deletedMs = Infinity }: Roll
   const durations = deployed.flatMap(({ startedMs, deployedMs = 0, endedMs = deployedMs, failure }) =>
     endedMs < deployedMs || (failure?.sinceMs ?? Infinity) < deployedMs ? [] : [deployedMs - startedMs],
   );
+  const reverted = revertedAmong(rollouts);
+  const hasGoneWrong = (it: PastRollout) => hasFailed(it) || reverted.has(it);
   const failures = counted.filter(hasGoneWrong).length;
   const finished = counted.filter((it) => it.deployedMs !== undefined || hasGoneWrong(it)).length;
   return {
@@ -36,26 +41,65 @@ export function figuresOf({ rollouts, knownSinceMs, deletedMs = Infinity }: Roll
     deployments: deployed.length,
     deploymentsPerDay: toMs - fromMs < dayMs ? null : (deployed.length * dayMs) / (toMs - fromMs),
     durationMs: median(durations),
+    leadTimeMs: median(leadTimes(rollouts, fromMs)),
     finished,
     failures,
     failureRate: finished === 0 ? null : failures / finished,
-    recoveryMs: median(recoveries(rollouts, fromMs)),
+    recoveryMs: median(recoveries(rollouts, { fromMs, reverted })),
   };
 }
 
-function hasGoneWrong({ failure, outcome }: PastRollout): boolean {
+function hasFailed({ failure, outcome }: PastRollout): boolean {
   return failure !== undefined || outcome === "rolledBack";
 }
 
-/** A rollout that was rolled back without a failure was wrong from its success until the next one. */
-function recoveries(rollouts: readonly PastRollout[], fromMs: number): readonly number[] {
+/** The rollouts that brought a change which a later one reverted, each with the time when that revert ran. */
+type Reverted = ReadonlyMap<PastRollout, number>;
+
+function revertedAmong(rollouts: readonly PastRollout[]): Reverted {
+  const reverted = new Map<PastRollout, number>();
+  const bringers = new Map<string, PastRollout>();
+  for (const rollout of rollouts.toReversed()) {
+    const { deployedMs, wasFound, rolledBackFrom } = rollout;
+    if (deployedMs === undefined || wasFound === true) continue;
+    const { brought, takenAway } = movesIn(rollout);
+    const returned = new Set(brought.map((it) => it.mergeCommit));
+    for (const { mergeCommit, by } of takenAway) {
+      const bringer = bringers.get(mergeCommit);
+      // Whoever reverts a revert brings a change back. The revert itself did no harm.
+      const isRevert = bringer !== undefined && movesIn(bringer).takenAway.some((it) => returned.has(it.mergeCommit));
+      if (by === "revert" && bringer !== undefined && !isRevert && !reverted.has(bringer)) reverted.set(bringer, deployedMs);
+    }
+    if (rolledBackFrom === undefined) for (const commit of returned) bringers.set(commit, rollout);
+  }
+  return reverted;
+}
+
+/** A pull request counts once, also if it leaves and comes back. */
+function leadTimes(rollouts: readonly PastRollout[], fromMs: number): readonly number[] {
+  const firstRuns = new Map<string, number | null>();
+  // The rollouts are newest first, so the first run is set last.
+  for (const { pullRequests, deployedMs, startedMs, wasFound, rolledBackFrom } of rollouts) {
+    if (deployedMs === undefined) continue;
+    const counts = startedMs >= fromMs && wasFound !== true && rolledBackFrom === undefined;
+    for (const { mergeCommit, mergedMs } of pullRequests)
+      firstRuns.set(mergeCommit, counts && mergedMs !== undefined && mergedMs <= deployedMs ? deployedMs - mergedMs : null);
+  }
+  return [...firstRuns.values()].filter((it) => it !== null);
+}
+
+/** A rollout without a failure was wrong from its success until its revert ran, or after a rollback until the next success. */
+function recoveries(
+  rollouts: readonly PastRollout[],
+  { fromMs, reverted }: { fromMs: number; reverted: Reverted },
+): readonly number[] {
   const startByEnd = new Map<number, number>();
   let nextDeployedMs: number | undefined;
   for (const rollout of rollouts) {
     const { failure, deployedMs, startedMs } = rollout;
-    const endMs = failure === undefined ? nextDeployedMs : failure.untilMs;
+    const endMs = failure === undefined ? (reverted.get(rollout) ?? nextDeployedMs) : failure.untilMs;
     // The rollouts are newest first, so the oldest failure of a row is set last.
-    if (hasGoneWrong(rollout) && endMs !== undefined && endMs >= fromMs)
+    if ((hasFailed(rollout) || reverted.has(rollout)) && endMs !== undefined && endMs >= fromMs)
       startByEnd.set(endMs, failure?.sinceMs ?? deployedMs ?? startedMs);
     nextDeployedMs = deployedMs ?? nextDeployedMs;
   }

@@ -71,5 +71,11 @@ function commitsIn(history: RolloutHistory, asked: string): Change[] {
     [...it.pullRequests, ...it.takenAway].filter(({ mergeCommit }) => isMeant(mergeCommit)),
   );
   const commits = [...rollouts, current, ...(running === undefined ? [] : [running])].filter((it) => isMeant(it.commit));
-  return [...merged.map((it) => changeOfPullRequest(it, history)), ...commits.map((it) => changeOfCommit(it, history))];
+  const pushes = rollouts.flatMap(({ pushes = [], pushesTakenAway = [] }) =>
+    [...pushes, ...pushesTakenAway].filter((it) => isMeant(it.commit)),
+  );
+  return [
+    ...merged.map((it) => changeOfPullRequest(it, history)),
+    ...[...commits, ...pushes.map((it) => ({ ...it, commitUrl: it.url }))].map((it) => changeOfCommit(it, history)),
+  ];
 }

@@ -1,4 +1,4 @@
-import type { PastPullRequest, PastRollout, RolloutHistory, TakenAway } from "../rollout-history.ts";
+import type { PastPullRequest, PastPush, PastRollout, RolloutHistory, TakenAway } from "../rollout-history.ts";
 import { type Change, changeOfPullRequest } from "./change.ts";
 
 /**
@@ -94,16 +94,19 @@ export function isDeployed({ deployedMs }: PastRollout): boolean {
 
 export interface Reading {
   readonly brings: (rollout: PastRollout) => boolean;
-  readonly takes: (rollout: PastRollout) => TakenAway | undefined;
+  readonly takes: (rollout: PastRollout) => Pick<TakenAway, "by"> | undefined;
 }
 
-/** Tests for the rollouts that name a change. A rollout of its very commit brings it, even if the git host named nothing. */
+/** Tests for the rollouts that name a change. A rollout of its very commit brings it, even if the git host named nothing, unless that commit is known to have changed nothing here. */
 export function readingOf(history: RolloutHistory, change: Change): Reading {
   const isIt = (it: PastPullRequest) =>
     it.number === change.number &&
     (it.mergeCommit === change.commit || changeOfPullRequest(it, history).repository === change.repository);
-  const takes = (rollout: PastRollout) => rollout.takenAway.find(isIt);
-  return { takes, brings: (it) => (it.commit === change.commit || it.pullRequests.some(isIt)) && takes(it) === undefined };
+  const isPush = (it: PastPush) => it.commit === change.commit;
+  const takes = (rollout: PastRollout) => rollout.takenAway.find(isIt) ?? rollout.pushesTakenAway?.find(isPush);
+  const lists = ({ pullRequests, pushes = [] }: PastRollout) => pullRequests.some(isIt) || pushes.some(isPush);
+  const isOfIt = ({ commit, isCommitIdle }: PastRollout) => commit === change.commit && isCommitIdle !== true;
+  return { takes, brings: (it) => (isOfIt(it) || lists(it)) && takes(it) === undefined };
 }
 
 /** What the rollouts that reached every cluster say. The newest one that names the change decides, unless a later one leaves doubt. */
@@ -116,7 +119,10 @@ function settledPresence(history: RolloutHistory, change: Change, { brings, take
   const fromIt = history.rollouts.slice(0, history.rollouts.indexOf(rollout) + 1);
   if (fromIt.some((it) => it.removedMs !== undefined)) return { state: "unknown", doubt: "createdAgain" };
   const later = deployed.slice(0, index);
-  const isCommit = change.number === undefined;
+  // A push that the rollouts list is followed like a pull request. Of any other commit, they do not say what undoes it.
+  const isListed =
+    rollout.pushes?.some((it) => it.commit === change.commit) === true && later.every((it) => it.pushes !== undefined);
+  const isCommit = change.number === undefined && !isListed;
   const back = later.findLast((it) => rollsBack(it, { brought: rollout, change, history }));
   // After a rollback, a newer commit usually has the change again. Only a complete list of pull requests shows that it does not.
   const since = back === undefined ? later : later.slice(0, later.indexOf(back));

@@ -17,7 +17,9 @@ export function whereaboutsIn({ stages }: Pick<App, "stages">, change: Change): 
 
 /** A commit that changed nothing has no rollout. The history knows it only while it is the newest. */
 function presenceAsHead(history: RolloutHistory, { commit }: Change): Presence | null {
-  return presenceAmong(history, new Set([commit]), "unchanged");
+  const presence = presenceAmong(history, new Set([commit]), "unchanged");
+  // A commit's own failure is a rollout. Without one, what fails is an earlier change.
+  return presence?.state === "failed" ? { state: "unchanged" } : presence;
 }
 
 /** The change's state if the stage runs, or deploys, one of the commits that have it. */

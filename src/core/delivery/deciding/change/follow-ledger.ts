@@ -7,6 +7,7 @@ import { placing } from "../../../pull-requests/folders.ts";
 import { type Departure, type Entry, type Ledger, type Moment } from "../../../pull-requests/ledger.ts";
 import { type Way, moved } from "../../../pull-requests/move.ts";
 import { withParts } from "../../../pull-requests/parts.ts";
+import { tagsAfterMove, tagsAfterSuccess } from "../../../pull-requests/value-tags.ts";
 import { afterFailure, afterSuccess, afterUnseenFailure, whileUnderWay, withoutNews } from "../../../pull-requests/words.ts";
 import type { Rollout } from "../../../rollout/rollout.ts";
 import { type Journal, type SeenCommit, hasRun, isDealtWith } from "../../stream/journal.ts";
@@ -35,7 +36,10 @@ export function followLedger(following: Following): Followed {
   if (!namesPullRequests(rule) || knowledge.preview !== undefined) {
     // If the rule asks for pull requests one day, they count from the commit that runs then.
     const { runs } = journal;
-    return { ledger: ledger.commit === runs ? ledger : { ...ledger, commit: runs, runs, entries: [] }, isBehind: false };
+    return {
+      ledger: ledger.commit === runs ? ledger : { ...ledger, commit: runs, runs, entries: [], tags: undefined },
+      isBehind: false,
+    };
   }
   for (const turn of unseenTurns(ledger, journal)) {
     const arrived = turn.commit === ledger.commit ? ledger : movedTo(turn, ledger, following);
@@ -70,7 +74,12 @@ function movedTo(turn: SeenCommit, ledger: Ledger, following: Following): Ledger
   if (move === "unknownEver" && !mayGiveUp) return "later";
   const reading = { place: placing(knowledge.layout), sign: signOf(rule) };
   const known = move === "unknownEver" ? { gained: [], lost: [], isExact: false } : move;
-  const next = moved(ledger, { ...known, to: momentOf(rollout, { commit: turn.commit, ms: now }) }, reading);
+  const tags = tagsAfterMove(ledger.tags, known, reading.place);
+  const next = moved(
+    { ...ledger, ...(tags && { tags }) },
+    { ...known, to: momentOf(rollout, { commit: turn.commit, ms: now }) },
+    reading,
+  );
   const hasGap = move === "unknownEver" || ledger.commit === "";
   const bounds = { now, told: stream.toldVersion, keepsTold: traitsOf(rule.config.type).keepsRow };
   return bounded(hasGap ? { ...next, gapVersion: next.version } : next, bounds);
@@ -122,7 +131,15 @@ function judgedAt(turn: SeenCommit, arrived: Ledger, following: Following): Ledg
   }
   if (rollout.phase !== "ready") return whileUnderWay(ledger, moment);
   const departures = departuresTo(commit, ledger, following);
-  return departures && afterSuccess(ledger, { ...moment, departureFrom: (from) => departures.get(from) }, sign);
+  const tags = tagsAfterSuccess(ledger.tags, rollout);
+  return (
+    departures &&
+    afterSuccess(
+      tags === ledger.tags ? ledger : { ...ledger, tags },
+      { ...moment, departureFrom: (from) => departures.get(from) },
+      sign,
+    )
+  );
 }
 
 /** Tells nobody again what the release before the ledger has told. */

@@ -57,12 +57,9 @@ export function hasNews({ rule, rollout, ledger, received }: Pick<Draft, "rule" 
 
 /** Adds the pull requests, and the fates of their commits. null: an answer is missing. */
 export function withNews(draft: Draft, message: Message, knowledge: Knowledge): Message | null {
-  const { rule, ledger, received, event } = draft;
-  const entries = ledger.entries.filter((it) => isAskedFor(it, rule));
+  const { rule, ledger, event } = draft;
   const { marksCommits, repeatsMessage } = traitsOf(rule.config.type);
-  const isNews = (it: Entry) => it.version > received.toldVersion || (!repeatsMessage && isOfThisOutcome(it, draft));
-  const listed = listedIn(entries, draft, isNews);
-  const others = repeatsMessage ? [] : entries.filter((it) => isNews(it) && it.state.word !== "open" && !listed.includes(it));
+  const { listed, others } = newsIn(draft);
   const [pullRequests, alsoConcerned] = [named(listed, knowledge), named(others, knowledge)];
   if (pullRequests === null || alsoConcerned === null) return null;
   const fates = marksCommits && !draft.isRestated ? fatesOfMerges([...listed, ...others], draft) : [];
@@ -74,6 +71,17 @@ export function withNews(draft: Draft, message: Message, knowledge: Knowledge): 
     ...((meansDeployed(event) || (showsWords(rule) && !(marksCommits && draft.isRestated))) && { ledgerVersion: ledger.version }),
     fates: [...message.fates, ...fates],
   };
+}
+
+/** The entries that the event is about, and the others that have a new word. */
+export function newsIn(draft: Draft): { readonly listed: readonly Entry[]; readonly others: readonly Entry[] } {
+  const { rule, ledger, received } = draft;
+  const entries = ledger.entries.filter((it) => isAskedFor(it, rule));
+  const { repeatsMessage } = traitsOf(rule.config.type);
+  const isNews = (it: Entry) => it.version > received.toldVersion || (!repeatsMessage && isOfThisOutcome(it, draft));
+  const listed = listedIn(entries, draft, isNews);
+  const others = repeatsMessage ? [] : entries.filter((it) => isNews(it) && it.state.word !== "open" && !listed.includes(it));
+  return { listed, others };
 }
 
 /** An event that is sent again, such as a failure with new counts, names the same pull requests as the first time. */

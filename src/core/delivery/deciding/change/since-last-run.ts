@@ -5,8 +5,10 @@ import type { Message } from "../../../message/message.ts";
 import type { BundleFacts, Rollout } from "../../../rollout/rollout.ts";
 import { type Journal, ranBefore } from "../../stream/journal.ts";
 import type { LastRun } from "../../stream/last-run.ts";
+import type { Draft } from "../pass.ts";
+import { withValueTags } from "./versions.ts";
 
-/** The room for a target's bundles in each stream: some 300 of them. */
+/** The room for a target's bundles in each stream: some 100 with their versions, and 300 without. */
 const bundlesBytesMax = 16_384;
 
 /** Carries `lastRun` from a stream's journal, `before`, into its next one. That is returned itself if it needs no change. */
@@ -22,14 +24,17 @@ export function withLastRun(journal: Journal, { before, rollout }: { before: Jou
 }
 
 /** Adds `lastDeployedCommit` and `rollout.changes`. `journal` already includes the rollout. */
-export function withChanges(message: Message, { journal, rollout }: { journal: Journal; rollout: Rollout }): Message {
+export function withChanges(
+  message: Message,
+  { journal, rollout, ledger }: Pick<Draft, "journal" | "rollout" | "ledger">,
+): Message {
   const { runs, lastRun } = journal;
   const lastDeployedCommit = runs === message.commit ? lastRun?.previous : runs;
   const changes = lastRun && changesOf(lastRun, rollout);
   return {
     ...message,
     ...(lastDeployedCommit && { lastDeployedCommit }),
-    ...(changes && { rollout: { ...message.rollout, changes } }),
+    ...(changes && { rollout: { ...message.rollout, changes: withValueTags(changes, { rollout, ledger }) } }),
   };
 }
 
@@ -90,7 +95,10 @@ function bundlesOf({ targetBundles }: Rollout, known: LastRun): readonly BundleF
   // The order of Fleet's objects differs after a restart, and must not cost a write.
   bundles.sort((one, other) => (one.name < other.name ? -1 : 1));
   if (isSameValue(bundles, known.bundles)) return known.bundles;
-  return JSON.stringify(bundles).length <= bundlesBytesMax ? bundles : undefined;
+  const fits = (list: readonly BundleFacts[]) => JSON.stringify(list).length <= bundlesBytesMax;
+  if (fits(bundles)) return bundles;
+  const slim = bundles.map(({ versions: _versions, ...it }) => it);
+  return fits(slim) ? slim : undefined;
 }
 
 /** A stored value lacks the fields that are undefined, so the fields are compared one by one. */

@@ -1,0 +1,69 @@
+import type { PullRequest } from "../../../history/relation.ts";
+import { commitUrls } from "../../../message/commit-urls.ts";
+import { reportedText } from "../../../message/compose.ts";
+import type { HistoryLandings } from "../../../message/for-history.ts";
+import type { Message, NamedPullRequest } from "../../../message/message.ts";
+import { type Entry, hasLeft } from "../../../pull-requests/ledger.ts";
+import type { Knowledge } from "../knowledge.ts";
+import type { Draft } from "../pass.ts";
+import { mayHaveChanged, named, newsIn } from "./pull-request-news.ts";
+
+/** A push whose text is not in memory, as after a restart, costs a question. Older ones go without their title. */
+const askedPushesMax = 10;
+
+/** What a history reads from the ledger beside the message's pull requests. null: an answer is missing. */
+export function historyLandings(draft: Draft, message: Message, knowledge: Knowledge): HistoryLandings | null {
+  const { ledger, rollout, journal } = draft;
+  const { listed, others } = newsIn(draft);
+  const news = [...listed, ...others];
+  const touches = touchTest(draft);
+  // The history keeps the last change of the rollout that a commit without a change continues.
+  const isQuiet = journal.turns.at(-1)?.change === "none" && !message.rollout.changed && !hasGap(draft);
+  const last = isQuiet ? undefined : lastChangeIn(draft);
+  const pushed = [...new Set([...news, ...(last ? [last] : [])])].filter((it) => it.number === 0);
+  const untitled = pushed.filter((it) => touches(it) && knowledge.commitText?.(it.commit) === null).slice(-askedPushesMax);
+  const isAwaited = untitled.map((it) => knowledge.landings("", it.commit)).includes("unknownYet");
+  const lastPullRequests = named(last ? [last] : [], knowledge);
+  if (isAwaited || lastPullRequests === null) return null;
+  const asPush = ({ commit, part, state }: Entry) => {
+    const { firstLine: title, author } = reportedText(knowledge.commitText?.(commit) ?? { firstLine: "", author: "" });
+    const url = commitUrls({ ...message, commit }).commitUrl;
+    return { number: 0, mergeCommit: commit, headSha: commit, title, url, author, part, state };
+  };
+  const merges = news.flatMap(({ number, commit }) => {
+    const mergedMs = knowledge.commitText?.(commit)?.mergedMs;
+    return number === 0 || mergedMs === undefined ? [] : [[commit, mergedMs] as const];
+  });
+  const own = ledger.entries.filter((it) => it.commit === rollout.key.commit);
+  return {
+    pushes: news.filter((it) => it.number === 0).map(asPush),
+    lastChange: last && withoutState(lastPullRequests[0] ?? asPush(last)),
+    mergedMs: Object.fromEntries(merges),
+    isCommitIdle: (own.length > 0 && !own.some(touches)) || undefined,
+  };
+}
+
+function withoutState({ part: _part, state: _state, ...pullRequest }: NamedPullRequest): PullRequest {
+  return pullRequest;
+}
+
+/** True if the ledger has passed commits that it could not list, or has just begun. */
+export function hasGap({ ledger, received }: Pick<Draft, "ledger" | "received">): boolean {
+  return (ledger.gapVersion ?? 0) > received.toldVersion;
+}
+
+/** After a gap, Fleet's ids show what all the unlisted commits did together. Only a landing's files say what it did itself. */
+function touchTest(draft: Draft): (entry: Entry) => boolean {
+  return hasGap(draft) ? ({ place }) => place === "inside" || place === "unclear" : mayHaveChanged;
+}
+
+/** Among landings that came together, one in the GitRepo's own folders explains the change best. */
+function lastChangeIn(draft: Draft): Entry | undefined {
+  const { ledger, rollout } = draft;
+  if (ledger.commit !== rollout.key.commit) return undefined;
+  const present = ledger.entries.filter((it) => !hasLeft(it) && it.copiedAs === undefined);
+  if (hasGap(draft)) return present.findLast((it) => it.commit === ledger.commit && it.place === "inside");
+  const changing = present.filter(mayHaveChanged);
+  const newest = changing.at(-1);
+  return changing.findLast((it) => it.cameWith === newest?.cameWith && it.place === "inside") ?? newest;
+}

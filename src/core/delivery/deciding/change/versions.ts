@@ -1,0 +1,70 @@
+import { helmOpNameOf, isExact } from "../../../fleet/helm-op.ts";
+import { type Version, isSameVersion, isTag, listedVersions } from "../../../fleet/version.ts";
+import { type BundleChange, type Changes, imageChanges, imagesMax } from "../../../message/changes.ts";
+import { type BundleTags, tagsOn } from "../../../pull-requests/value-tags.ts";
+import type { Rollout } from "../../../rollout/rollout.ts";
+import { cut } from "../../../template/cut.ts";
+import { oneLine } from "../../../template/one-line.ts";
+import type { Draft } from "../pass.ts";
+
+// Versions come from two places: from the Bundles, and for Helm values from the ledger's diffs.
+
+const pinMax = 128;
+
+type Sources = Pick<Draft, "rollout" | "ledger">;
+
+/** The versions of Fleet's commit on the target; undefined until its objects show all of that commit. */
+export function versionsOf({ rollout, ledger }: Sources): readonly Version[] | undefined {
+  if (helmOpNameOf(rollout.gitRepo.name) !== null) return chartsOf(rollout);
+  if (!isShown(rollout)) return undefined;
+  const bundles = [...(rollout.targetBundles?.byName.values() ?? [])].filter((it) => it.isOnTarget).map((it) => it.facts);
+  // The order of Fleet's objects differs after a restart, and must not cost a write.
+  bundles.sort((one, other) => (one.name < other.name ? -1 : 1));
+  const ofValues = valueTags({ rollout, ledger }).flatMap((it) => it.tags);
+  return listedVersions([...pinOf(rollout), ...ofValues, ...bundles.flatMap((it) => it.versions ?? [])]);
+}
+
+/** Adds the images that a rollout changes in Helm values. */
+export function withValueTags(changes: Changes, sources: Sources): Changes {
+  const { before = [], edits } = sources.ledger.tags ?? {};
+  const now = valueTags(sources);
+  const withImages = (change: BundleChange): BundleChange => {
+    const tagsIn = (bundles: readonly BundleTags[]) => bundles.find((it) => it.name === change.name)?.tags ?? [];
+    const added = tagsIn(now).filter((tag) => !tagsIn(before).some((it) => isSameVersion(it, tag)));
+    const replaced = tagsIn(before).filter((tag) => !tagsIn(now).some((it) => isSameVersion(it, tag)));
+    // A removed line is this target's former tag only if there is no other.
+    const removed = listedVersions(edits?.removed ?? []);
+    const isSole = (tag: Version) => removed.filter((it) => it.name === tag.name).length === 1;
+    const former = replaced.length > 0 ? replaced : removed.filter(isSole);
+    const images = imageChanges(former, added);
+    return images.length === 0 ? change : { ...change, images: [...images, ...(change.images ?? [])].slice(0, imagesMax) };
+  };
+  return now.length === 0
+    ? changes
+    : { ...changes, added: changes.added.map(withImages), changed: changes.changed.map(withImages) };
+}
+
+function valueTags({ rollout, ledger }: Sources): readonly BundleTags[] {
+  const isKnown = ledger.tags !== undefined && ledger.commit === rollout.key.commit && isShown(rollout);
+  return isKnown ? tagsOn(ledger.tags, rollout) : [];
+}
+
+/** A target can be ready while another one still lacks a BundleDeployment. */
+function isShown({ targetBundles, phase }: Rollout): boolean {
+  return targetBundles?.isComplete === true || phase === "ready";
+}
+
+/** A HelmOp has its versions in place of a commit. A range is none. */
+function chartsOf({ gitRepo, key }: Rollout): readonly Version[] {
+  const name = gitRepo.repo.split(/[/ ]/).at(-1) ?? "";
+  return key.commit
+    .split(", ")
+    .filter(isExact)
+    .map((version) => ({ kind: "chart", name: isTag(name) ? name : "", version }));
+}
+
+function pinOf({ gitRepo: { revision }, key }: Rollout): readonly Version[] {
+  const isCommit = revision.length >= 4 && key.commit.startsWith(revision.toLowerCase());
+  if (revision === "" || revision === key.commit || isCommit) return [];
+  return [{ kind: "pin", name: "", version: cut(oneLine(revision.replace(/^refs\/tags\//, "")), pinMax) }];
+}

@@ -1,0 +1,24 @@
+// Readers for the cells of packed rollouts. Each throws if a cell has another type.
+
+export type Row = readonly unknown[];
+
+export function optional<Value>(value: unknown, read: (value: unknown) => Value): Value | undefined {
+  return value === null || value === undefined ? undefined : read(value);
+}
+
+export function row(value: unknown): Row {
+  return Array.isArray(value) ? value : refuse();
+}
+
+export function text(value: unknown): string {
+  return typeof value === "string" ? value : refuse();
+}
+
+/** A count or a time. No date can be made of a greater number. */
+export function count(value: unknown): number {
+  return typeof value === "number" && value >= 0 && value <= 8.64e15 ? value : refuse();
+}
+
+export function refuse(): never {
+  throw new Error("these are no packed rollouts");
+}

@@ -1,0 +1,69 @@
+import { posix } from "node:path";
+import { gunzipSync } from "node:zlib";
+import { parseDocument } from "yaml";
+import { type RawObject, objectOf } from "../../core/fleet/raw-value.ts";
+
+/** What is unpacked, and what is parsed as YAML, of one Bundle. Parsing takes about a millisecond for 2 kB, and blocks the process. */
+const unpackedBytesMax = 4_194_304;
+const parsedLengthMax = 200_000;
+
+/** The files in `spec.resources` of a Bundle. Reading throws if a file is missing or broken, or the Bundle is too large. */
+export class BundleFiles {
+  readonly #resources: ReadonlyMap<string, RawObject>;
+  readonly #texts = new Map<string, string>();
+  readonly #parsed = new Map<string, unknown>();
+  #bytesLeft = unpackedBytesMax;
+  #lengthLeft = parsedLengthMax;
+
+  constructor(resources: readonly unknown[]) {
+    const named = resources.map(objectOf).flatMap((it) => (typeof it["name"] === "string" ? [[it["name"], it] as const] : []));
+    this.#resources = new Map(named);
+  }
+
+  get names(): readonly string[] {
+    return [...this.#resources.keys()];
+  }
+
+  has(name: string): boolean {
+    return this.#resources.has(name);
+  }
+
+  text(name: string): string {
+    const text = this.#texts.get(name) ?? this.#decoded(name);
+    this.#texts.set(name, text);
+    return text;
+  }
+
+  /** Parses one document of YAML or JSON. */
+  parse(text: string): unknown {
+    if (this.#parsed.has(text)) return this.#parsed.get(text);
+    if ((this.#lengthLeft -= text.length) < 0) throw new Error("the Bundle has too much YAML");
+    const document = parseDocument(text, { merge: true, uniqueKeys: false, prettyErrors: false, logLevel: "error" });
+    if (document.errors.length > 0) throw new Error("a file of the Bundle is no YAML");
+    this.#parsed.set(text, document.toJS());
+    return this.#parsed.get(text);
+  }
+
+  object(name: string): RawObject {
+    return objectOf(this.parse(this.text(name)));
+  }
+
+  #decoded(name: string): string {
+    const { content = "", encoding = "" } = this.#resources.get(name) ?? { content: null };
+    if (typeof content !== "string") throw new Error("the Bundle lacks a file");
+    if (encoding === "") return content;
+    const packed = Buffer.from(content, "base64");
+    const bytes = encoding === "base64" ? packed : gunzipSync(packed, { maxOutputLength: this.#bytesLeft });
+    this.#bytesLeft -= bytes.length;
+    return bytes.toString();
+  }
+}
+
+/** A path as a Bundle names its files. */
+export function pathOf(...parts: readonly unknown[]): string {
+  return posix.join(".", ...parts.map((it) => (typeof it === "string" ? it : "")));
+}
+
+export function documentsOf(text: string): readonly string[] {
+  return text.split(/^---(?=\s|$)/m);
+}

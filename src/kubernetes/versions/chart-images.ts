@@ -1,0 +1,86 @@
+import { type RawObject, objectOf } from "../../core/fleet/raw-value.ts";
+import { imageParts } from "../../core/fleet/version.ts";
+import { type BundleFiles, documentsOf, pathOf } from "./bundle-files.ts";
+import type { Container } from "./containers.ts";
+
+/*
+ * Helm's templates are not rendered. Only the plain forms of an `image:` line are read, such as
+ * `{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}`, and only under conditions that plainly hold.
+ */
+
+/** The value of a term in a template; undefined if it is not certain. */
+type Reader = (term: string) => unknown;
+
+const actionOrImage = /\{\{-?\s*(if|range|with|define|block|else|end)\b([^{}]*)\}\}|^[ -]*image: +(.{1,300})$/gm;
+
+/** The images of a chart's own templates. With `isOverridden`, other values than the chart's may be in use, so none is read. */
+export function chartImages(
+  folder: string,
+  { files, isOverridden }: { files: BundleFiles; isOverridden: boolean },
+): readonly Container[] {
+  const chart = files.object(pathOf(folder, "Chart.yaml"));
+  const values = pathOf(folder, "values.yaml");
+  const read: Reader = (term) => {
+    const [, root, path = ""] = /^\$?\.(Values|Chart)\.([\w.]+)$/.exec(term) ?? [];
+    if (root === undefined) return /^"([^"\\]*)"$/.exec(term)?.[1];
+    if (root === "Chart") return chart[path.charAt(0).toLowerCase() + path.slice(1)];
+    if (isOverridden || !files.has(values)) return undefined;
+    return path.split(".").reduce<unknown>((parent, key) => ownField(objectOf(parent), key), files.object(values));
+  };
+  const templates = `${pathOf(folder, "templates")}/`;
+  return files.names
+    .filter((it) => it.startsWith(templates) && /\.ya?ml$/.test(it) && !it.startsWith(`${templates}tests/`))
+    .flatMap((it) => imagesIn(files.text(it), read))
+    .map((image) => ({ workload: "", name: "", image: imageParts(image) }));
+}
+
+function ownField(object: RawObject, key: string): unknown {
+  return Object.hasOwn(object, key) ? (object[key] ?? "") : "";
+}
+
+function imagesIn(template: string, read: Reader): readonly string[] {
+  if (!template.includes("ontainers:")) return [];
+  const [first = "", ...commented] = template.split(/\{\{-? ?\/\*/);
+  const text = first + commented.map((it) => it.slice(it.indexOf("*/") + 2)).join("");
+  /** For each open block, whether it and all around it are certain to be rendered. */
+  const blocks: boolean[] = [];
+  const images: string[] = [];
+  for (const document of documentsOf(text)) {
+    const isWorkload =
+      document.includes("ontainers:") && !/^kind: *(?:ConfigMap|Secret)|helm\.sh\/hook"?: *"?test/m.test(document);
+    for (const [, keyword, condition = "", image] of document.matchAll(actionOrImage)) {
+      if (keyword === "end" || keyword === "else") blocks.pop();
+      const isRendered = blocks.at(-1) ?? true;
+      if (image !== undefined && isRendered && isWorkload) images.push(rendered(image, read) ?? "");
+      if (keyword !== undefined && keyword !== "end") blocks.push(isRendered && keyword === "if" && holds(condition, read));
+    }
+  }
+  return images;
+}
+
+function holds(condition: string, read: Reader): boolean {
+  return read(condition.replace(/-$/, "").trim()) === true;
+}
+
+function rendered(line: string, read: Reader): string | null {
+  const parts = line.split(/\{\{-?|-?\}\}/).map((it, index) => (index % 2 === 0 ? it : evaluated(it, read)));
+  if (parts.includes(null)) return null;
+  const [scalar = ""] = parts.join("").split(" #", 1);
+  return scalar.trim().replace(/^(["'])(.*)\1$/, "$2");
+}
+
+/** A term, `default A B`, or either in a pipeline of `default`, `quote` and `toString`. */
+function evaluated(pipeline: string, read: Reader): string | null {
+  let value: unknown;
+  for (const [index, command] of pipeline.split("|").entries()) {
+    const [name = "", ...terms] = command.trim().split(/\s+/);
+    const given = [...terms.map(read), ...(index === 0 ? [] : [value])];
+    if (name === "default" && given.length === 2) value = given[1] === "" ? given[0] : given[1];
+    else if ((name === "quote" || name === "toString") && given.length === 1) value = given[0];
+    else if (index === 0 && terms.length === 0) value = read(name);
+    else return null;
+  }
+  // Helm prints a number from a million on with an exponent.
+  if (typeof value === "number") return value > 0 && value < 1e6 ? String(value) : null;
+  return typeof value === "string" ? value : null;
+}

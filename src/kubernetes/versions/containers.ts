@@ -1,0 +1,60 @@
+import { type ImageParts, imageParts } from "../../core/fleet/version.ts";
+import { type RawObject, listOf, nameOf, objectOf } from "../../core/fleet/raw-value.ts";
+import { type BundleFiles, documentsOf } from "./bundle-files.ts";
+
+/** A container of a Pod's template. */
+export interface Container {
+  /** `Deployment/web`; "" if it is not known. */
+  readonly workload: string;
+  readonly name: string;
+  readonly image: ImageParts;
+}
+
+/** The containers of the manifests in a file. Only documents that may have some are parsed. */
+export function containersIn(text: string, files: BundleFiles): readonly Container[] {
+  const mayHaveSome = (it: string) => /ontainers"?:/.test(it) && it.includes("image") && !/^kind: CustomResourceDef/m.test(it);
+  const objects = documentsOf(text)
+    .filter(mayHaveSome)
+    .map((it) => objectOf(files.parse(it)));
+  return objects.flatMap((it) => (it["kind"] === "List" ? listOf(it["items"]).map(objectOf) : [it])).flatMap(containersOf);
+}
+
+/** Pods, CronJobs, and all workloads with a Pod's template in the usual place. */
+function containersOf({ kind, metadata, spec }: RawObject): readonly Container[] {
+  const below = (parent: unknown, name: string) => objectOf(objectOf(parent)[name])["spec"] ?? parent;
+  const pod = objectOf(below(below(spec, "jobTemplate"), "template"));
+  const workload = `${nameOf(kind)}/${nameOf(objectOf(metadata)["name"])}`;
+  return [...listOf(pod["containers"]), ...listOf(pod["initContainers"])]
+    .map(objectOf)
+    .filter((it) => it["image"] !== undefined)
+    .map((it) => ({ workload, name: nameOf(it["name"]), image: imageParts(nameOf(it["image"])) }));
+}
+
+/** Applies a strategic merge patch. Throws for any other patch that may change or remove an image. */
+export function patched(containers: readonly Container[], patch: string, files: BundleFiles): readonly Container[] {
+  const isOpaque = /\$patch|path"?: *["']?\/spec(?:\/\w+){0,4}\/\w*ontainers(?:\/[\d-]+(?:\/image)?)?["']?\s*(?:[,}]|$)/m.test(
+    patch,
+  );
+  if (isOpaque) throw new Error("a patch may change any image");
+  const changes = containersIn(patch, files);
+  const workloads = new Set(containers.map((it) => it.workload));
+  if (changes.some((it) => !workloads.has(it.workload))) throw new Error("a patch names no known workload");
+  const isSame = (one: Container) => (other: Container) => one.workload === other.workload && one.name === other.name;
+  return [...containers.map((it) => changes.find(isSame(it)) ?? it), ...changes.filter((it) => !containers.some(isSame(it)))];
+}
+
+/** The containers of a Bundle that is neither a chart nor for kustomize, after Fleet's `yaml.overlays`. */
+export function plainContainers(files: BundleFiles, overlays: readonly string[]): readonly Container[] {
+  const { names } = files;
+  const ofOthers = names.flatMap((it) => /^(.+\/)(?:Chart\.yaml|fleet\.ya?ml)$/.exec(it)?.[1] ?? []);
+  const isManifest = (name: string) => /\.(?:ya?ml|json)$/.test(name) && !ofOthers.some((it) => name.startsWith(it));
+  const read = (name: string) => containersIn(files.text(name), files);
+  const byFile = new Map(names.filter((it) => isManifest(it) && !it.startsWith("overlays/")).map((it) => [it, read(it)]));
+  for (const folder of overlays.map((it) => `overlays/${it}/`))
+    for (const name of names.filter((it) => it.startsWith(folder) && isManifest(it))) {
+      const base = name.slice(folder.length).replace(/_patch\.(?=\w+$)/, ".");
+      const isPatch = base !== name.slice(folder.length);
+      byFile.set(base, isPatch ? patched(byFile.get(base) ?? [], files.text(name), files) : read(name));
+    }
+  return [...byFile.values()].flat();
+}
