@@ -102,7 +102,11 @@ function rephrase(line: string): string {
       .replace(/ReplicaSet "[^"]*" has timed out progressing, /, "new Pods are not ready, ")
       .replace(/(targeting error: cluster \S+) in namespace \S+: (?:failed to render helm values template: )?/, "$1: ")
       .replace(/template: values:\d+:\d+: executing "values" at <[^>]*>: /, "")
-      .replace(/^waiting for dependent bundle\(s\) to reach an accepted state: (.*)/, (_, list: string) => dependencies(list))
+      // A long list of dependencies loses their states, so that their names survive a cut.
+      .replace(
+        /^(?=.{200})waiting for dependent bundle\(s\) .*/,
+        (it) => `dependent bundle(s) are not ready: [${dependenciesIn(it).join(" ")}]`,
+      )
       .replace(/Pending termination: \d+/, "new Pods are not ready")
       .replace(/^Get "([^"?]*)[^"]*": dial tcp \S+: /, "$1: ")
       // Fleet omits the opening bracket in some messages.
@@ -112,8 +116,8 @@ function rephrase(line: string): string {
   );
 }
 
-/** Fleet 0.16.1's words for `db (state: NotReady, accepted: Ready); queue (…)`. They have only the names, and so survive a cut. */
-function dependencies(list: string): string {
-  const names = [...list.matchAll(/(?<=^|; )[-a-z0-9.]+(?= \(state: )/g)].map(([name]) => name);
-  return `dependent bundle(s) are not ready: [${names.join(" ")}]`;
+/** The bundles that a wait names: as `[db queue]` up to Fleet 0.16.1, and later as `db (state: NotReady, accepted: Ready); …`. */
+export function dependenciesIn(message: string): readonly string[] {
+  const listed = /not ready: \[([^\]]+)\]/.exec(message)?.[1]?.split(" ");
+  return listed ?? [...message.matchAll(/(?<=[:;] )[-a-z0-9.]+(?= \(state: )/g)].map(([name]) => name);
 }

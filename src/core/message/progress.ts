@@ -3,7 +3,7 @@ import type { Reason } from "../rollout/rollout.ts";
 import type { MessageRollout } from "./message.ts";
 import { limits } from "../limits.ts";
 import { oneLine } from "../template/one-line.ts";
-import { bundleErrorLine, errorLine } from "./error-text.ts";
+import { bundleErrorLine, dependenciesIn, errorLine } from "./error-text.ts";
 import { dayMinute, listNames } from "./names.ts";
 import type { Sentence } from "./sentence.ts";
 
@@ -119,6 +119,5 @@ function dependencyOf(message: string): string {
     const name = /bundle-name=([^,]+)/.exec(labels)?.[1] ?? `with labels ${labels}`;
     return `dependsOn: bundle ${name} does not exist on the cluster`;
   }
-  const bundles = /not ready: \[([^\]]+)\]/.exec(errorLine(message))?.[1];
-  return `waiting for ${bundles?.split(" ").join(", ") ?? "another bundle"}`;
+  return `waiting for ${dependenciesIn(message).join(", ") || "another bundle"}`;
 }
