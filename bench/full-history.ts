@@ -22,6 +22,11 @@ export function fullHistory(index: number) {
       compareUrl: `${repo}/compare/${before}...${commit}`,
       outcome: number % 10 === 5 ? "failed" : "deployed",
       pullRequests: [samplePullRequest(number, { title, url: `${repo}/pull/${number}`, mergeCommit: commit })],
+      lastChange: { number, commit, title, author: "octocat", url: `${repo}/pull/${number}` },
+      versions: [
+        { kind: "chart", name: app, version: `1.${number}.0` },
+        { kind: "image", name: `registry.example.com/acme/${app}`, version: commit.slice(0, 7) },
+      ],
     });
   });
   return sampleHistoryObject(sampleHistory({ namespace: workspace, gitRepo: `${app}-${branch}`, repo, branch, rollouts }));

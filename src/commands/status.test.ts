@@ -194,6 +194,14 @@ describe("where a change is", () => {
     expect(await shown(status, "idle", `--commit=${running.commit}`)).toMatch(/^idle +no change/m);
   });
 
+  test("an app whose failed rollout only ended with the pull request's commit is not listed", async () => {
+    const pullRequests = [samplePullRequest(11)];
+    const rollouts = [rollout(12, { outcome: "failed", pullRequests, isCommitIdle: true }), rollout(1)];
+    const { shown } = await historyTerminal([...stagedHistories, sampleHistory({ gitRepo: "idle", paths: ["idle"], rollouts })]);
+    expect(await shown(status, "--pull-request=12")).not.toContain("idle");
+    expect(await shown(status, "--pull-request=11")).toMatch(/^idle +failed/m);
+  });
+
   test("a HelmOp's version is followed like a commit", async () => {
     const versions = ["1.2.10", "1.2.1"].map((commit, index) => rollout(2 - index, { commit, title: "", pullRequests: [] }));
     const { shown } = await historyTerminal([

@@ -165,3 +165,16 @@ describe("Notifications", () => {
     });
   });
 });
+
+test("a Bundle's record has the versions of its files, and not the files", async () => {
+  const resources = [{ name: "Chart.yaml", content: "name: shop\nversion: 1.2.0\ndescription: A shop" }];
+  write(cluster().objects, kinds.bundle, {
+    metadata: { namespace: "default", name: "shop", labels: labelsOf("") },
+    spec: { resources },
+  });
+  await watching("", async ({ watch, fleet }) => {
+    await watch.synced;
+    expect(fleet).toMatchObject([{ record: { versions: { "": [{ kind: "chart", name: "shop", version: "1.2.0" }] } } }]);
+    expect(JSON.stringify(fleet)).not.toContain("A shop");
+  });
+});
