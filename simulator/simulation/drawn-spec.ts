@@ -107,7 +107,8 @@ function drawObject({ properties = {}, required = [] }: Schema, drawing: Drawing
   const isOuter = name === "spec" || name === "destinations";
   const entries = Object.entries(properties).flatMap(([key, schema]) => {
     const isOnWay = field?.[0] === key;
-    if (!isOnWay && !required.includes(key) && (isOuter || !dice.chance(chance))) return [];
+    const isNeeded = required.includes(key) || (name === "spec" && key === "destinations");
+    if (!isOnWay && !isNeeded && (isOuter || !dice.chance(chance))) return [];
     // A Secret is named after its field, so that the world knows what kind of value it must hold.
     if (key === "name" && name.endsWith("ecretRef")) return [[key, name.toLowerCase()] as const];
     return [[key, draw(schema, { ...drawing, field: isOnWay ? field.slice(1) : null, name: key })] as const];
