@@ -57,7 +57,7 @@ export function specWith(field: Path, { names, dice }: { names: readonly string[
   for (let tries = 0; tries < triesMax; tries += 1) {
     const chance = least + Math.min(0.3, Math.floor(tries / 30) / 10);
     const drawn = draw(specSchema, { field, name: "spec", dice, chance, accepted });
-    const spec = spread(drawn as DrawnSpec, { names, isInTarget: field[0] === "destinations" && dice.chance(0.25) });
+    const spec = spread(drawn as Partial<DrawnSpec>, { names, isInTarget: field[0] === "destinations" && dice.chance(0.25) });
     const object = { apiVersion, kind: "Notification", metadata: { namespace: "any", name: "any" }, spec };
     const parsed = parseNotification(object);
     if (parsed.kind === "valid") return spec;
@@ -67,9 +67,9 @@ export function specWith(field: Path, { names, dice }: { names: readonly string[
 }
 
 /** Gives each name the drawn destination. One without a field would be invalid. */
-function spread(spec: DrawnSpec, { names, isInTarget }: { names: readonly string[]; isInTarget: boolean }): DrawnSpec {
+function spread(spec: Partial<DrawnSpec>, { names, isInTarget }: { names: readonly string[]; isInTarget: boolean }): DrawnSpec {
   const plain = { suspend: false };
-  const destinations = names.map((name) => ({ ...plain, ...spec.destinations[0], name }));
+  const destinations = names.map((name) => ({ ...plain, ...spec.destinations?.[0], name }));
   if (!isInTarget) return { ...spec, destinations };
   const target = { name: "all", match: { clusterName: "t1" }, destinations };
   return { ...spec, destinations: names.map((name) => ({ ...plain, name })), targets: [target] };
