@@ -44,6 +44,7 @@ test.each([
   ["shop-a base envs/prod/shop envs/prod/db, shop-b envs/qa/db envs/qa/shop base", "shop: shop-b > shop-a"],
   ["shop-prod envs/prod/shop, shop-staging envs/staging/shop mocks", "shop: shop-staging > shop-prod"],
   ["shop-eu envs/prod-eu/shop, shop-us envs/prod/us-east-1/shop, shop-x envs/uat/shop", "shop: shop-x > shop-eu > shop-us"],
+  ["shop-eu-1-prod repo=a, shop-stg repo=b", "shop: shop-stg > shop-eu-1-prod"],
   ["shop-blue shop/overlays/blue, shop-green shop/overlays/green", "shop: shop-blue > shop-green"],
   ["shop apps/shop, shop-staging apps/shop-staging", "shop: shop-staging > shop"],
   ["shop-prod1 shop/prod1, shop-prod2 shop/prod2, shop-pre-prod shop/pre-prod", "shop: shop-pre-prod > shop-prod1 > shop-prod2"],
@@ -73,6 +74,8 @@ describe.each(["^v1", "^v2", "^v2-dev"])("pins do not change the guess: the seco
 
 test.each([
   ["shop-prod envs/prod/shop, pay-prod envs/prod/pay", "pay-prod:; shop-prod:"],
+  ["app-1-stg repo=a, app-1-prd repo=a, app-2-prd repo=b", "app-1: app-1-stg > app-1-prd; app-2-prd:"],
+  ["a teams/1/prod, b teams/2/prod, c apps/shop-1-prod, d apps/shop-2-prod", "a:; b:; c:; d:"],
   ["shop overlays/shop, pay overlays/pay", "pay:; shop:"],
   ["shop envs/shop/prod, pay envs/pay/prod", "pay:; shop:"],
   ["dev-portal apps/dev-portal, portal apps/portal", "dev-portal:; portal:"],

@@ -47,7 +47,7 @@ export function stageWordIn(words: readonly string[]): StageWord | undefined {
     const place = places.get(bare);
     if (place === undefined) return [];
     const [before, after] = [words.slice(0, index), words.slice(index + 1)];
-    const own = { before: withoutRegions(before.toReversed()).toReversed(), after: withoutRegions(after) };
+    const own = { before: withoutLastRegion(before), after: withoutRegions(after) };
     return [{ place, isCertain: !ordinary.has(bare), ...own }];
   });
   const weight = (it: StageWord) => 2 * Number(it.isCertain) + Number(it.after.length === 0);
@@ -57,6 +57,13 @@ export function stageWordIn(words: readonly string[]): StageWord | undefined {
 function withoutRegions(words: readonly string[]): readonly string[] {
   const first = words.findIndex((it) => !region.test(it));
   return first === -1 ? [] : words.slice(first);
+}
+
+/** A number belongs to what stands before it: to the region in `shop-eu-1`, and to the app in `shop-1`. */
+function withoutLastRegion(words: readonly string[]): readonly string[] {
+  const nameEnd = words.findLastIndex((it) => !region.test(it));
+  const regionStart = words.findIndex((it, index) => index > nameEnd && !/^\d+$/.test(it));
+  return regionStart === -1 ? words : words.slice(0, regionStart);
 }
 
 /** The name with a `*` for its stage. */
@@ -86,7 +93,7 @@ export function stageFolderOf(path: string): StageFolder | undefined {
   });
   const best = found.sort((one, other) => one.weight - other.weight).at(-1);
   if (best === undefined) return undefined;
-  const isKept = (index: number) => index === best.index || withoutRegions(folders[index] ?? []).length > 0;
+  const isKept = (index: number) => index === best.index || withoutLastRegion(folders[index] ?? []).length > 0;
   const kept = names.with(best.index, best.pattern).filter((_, index) => isKept(index));
   return { place: best.place, pattern: kept.join("/") };
 }

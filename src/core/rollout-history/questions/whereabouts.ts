@@ -11,8 +11,22 @@ export interface Whereabouts extends Presence {
 export function whereaboutsIn({ stages }: Pick<App, "stages">, change: Change): readonly Whereabouts[] {
   const own = stages.map(({ history }) => presenceIn(history, change) ?? presenceAsHead(history, change));
   if (own.every((it) => it === null)) return [];
-  const histories = stages.map((it) => it.history);
-  return stages.map((stage, index) => ({ stage, ...(own[index] ?? presenceByOthers(stage.history, change, histories)) }));
+  let shown: Shown | undefined;
+  const byOthers = ({ history }: Stage) => presenceByOthers(history, change, (shown ??= shownBy(stages, change)));
+  return stages.map((stage, index) => ({ stage, ...(own[index] ?? byOthers(stage)) }));
+}
+
+type Shown = ReturnType<typeof shownBy>;
+
+/** What all stages together show of a change. An app may have hundreds, so this is read once. */
+function shownBy(stages: readonly Stage[], change: Change) {
+  const arrivals = stages.flatMap(({ history }) => history.rollouts.findLast(readingOf(history, change).brings) ?? []);
+  return {
+    hasArrived: arrivals.length > 0,
+    firstSeenMs: Math.min(...arrivals.map((it) => (it.wasFound === true ? -Infinity : it.startedMs))),
+    isPush: arrivals.some((it) => it.pushes?.some(({ commit }) => commit === change.commit)),
+    commits: new Set(stages.flatMap(({ history }) => commitsWith(change, history))),
+  };
 }
 
 /** A commit that changed nothing has no rollout. The history knows it only while it is the newest. */
@@ -40,20 +54,20 @@ function presenceAmong(history: RolloutHistory, commits: ReadonlySet<string>, if
 }
 
 /** What the other stages show about a stage whose own rollouts do not name the change. */
-function presenceByOthers(history: RolloutHistory, change: Change, all: readonly RolloutHistory[]): Presence {
+function presenceByOthers(
+  history: RolloutHistory,
+  change: Change,
+  { hasArrived, firstSeenMs, isPush, commits }: Shown,
+): Presence {
   const { knownSinceMs, rollouts } = history;
   const ended = endedPresence(history);
   if (ended !== null) return ended;
-  const arrivals = all.flatMap((it) => it.rollouts.findLast(readingOf(it, change).brings) ?? []);
-  const firstSeenMs = Math.min(...arrivals.map((it) => (it.wasFound === true ? -Infinity : it.startedMs)));
-  const isWatched = arrivals.length > 0 && rollouts.length > 0 && knownSinceMs <= firstSeenMs;
+  const isWatched = hasArrived && rollouts.length > 0 && knownSinceMs <= firstSeenMs;
   const since = rollouts.filter((it) => (it.deployedMs ?? -Infinity) >= firstSeenMs);
   // Any later rollout may have brought a commit, unless it is a push and the rollout lists its pushes.
-  const isPush = arrivals.some((it) => it.pushes?.some(({ commit }) => commit === change.commit));
   const wouldList = (it: PastRollout) => change.number !== undefined || (isPush && it.pushes !== undefined);
   const incomplete = since.findLast((it) => it.wasFound || it.mayLackPullRequests || !wouldList(it));
   const copy = since.findLast((it) => mentions(it, change));
-  const commits = new Set(all.flatMap((it) => commitsWith(change, it)));
   const byCommit = presenceAmong(history, commits, isWatched && incomplete === undefined && !copy ? "unchanged" : "runs");
   if (byCommit !== null) return byCommit;
   if (!isWatched) return { state: "unknown", doubt: "beforeHistory" };
