@@ -38,6 +38,16 @@ test("two writers that create and change one history at once lose nothing", asyn
   expect((await listed())[0]?.branch).toMatch(/^(ab|ba)(cd|dc)$/);
 });
 
+test("a history names the Lease of its writer, also after a move without news", async () => {
+  const storeOf = (lease: string, shard = "") => new KubernetesHistoryStore({ client: cluster().client, shard, lease });
+  const leases = async () => (await listed()).map((it) => it.lease);
+  await put({});
+  await storeOf("platform/signalman").sweep({ isKept: () => true, now: startMs }, signal);
+  expect(await leases()).toEqual(["platform/signalman"]);
+  await storeOf("platform/signalman-shard-eu", "eu").update(place, () => null, signal);
+  expect(await leases()).toEqual(["platform/signalman-shard-eu"]);
+});
+
 test("a write keeps the labels of others", async () => {
   const object = sampleHistoryObject(sampleHistory({ namespace }));
   write(cluster().objects, kinds.rolloutHistory, { ...object, metadata: { ...object.metadata, labels: { backup: "yes" } } });

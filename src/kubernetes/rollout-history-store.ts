@@ -106,7 +106,9 @@ export class KubernetesHistoryStore implements HistoryStore {
   async #update(address: Address, change: Change, signal: AbortSignal): Promise<void> {
     for (let tries = 1; ; tries += 1) {
       const stored = await this.#read(address, signal);
-      const kept = change(stored && fromHistoryObject(stored));
+      const before = stored && fromHistoryObject(stored);
+      // A history that has come from another shard must name this one's Lease, even if nothing else is new.
+      const kept = change(before) ?? (stored?.metadata.annotations?.[historyLeaseAnnotation] === this.#lease ? null : before);
       try {
         if (kept !== null) await this.#write(kept, stored, signal);
         return;

@@ -77,6 +77,11 @@ test("run keeps a history through a missing right and CRD, a kill -9 and the Git
   fleet.pullRequest("shop", { number: 12, sha: second, title });
   await is(second, "deployed");
   const before = await read();
+  expect(before.clusters).toHaveLength(2);
+  const lease = (await client.get(path)).body.metadata.annotations["signalman.dev/lease"] as string;
+  expect(await client.get(`/apis/coordination.k8s.io/v1/namespaces/${lease.replace("/", "/leases/")}`)).toMatchObject({
+    code: 200,
+  });
   expect(before.rollouts[0]).toMatchObject({
     title: "shop 1",
     commitUrl: `https://github.com/acme/shop/commit/${second}`,

@@ -82,4 +82,23 @@ describe("deploy/ on a real API server", () => {
     const path = resourcePath(gitRepos, { namespace: "fleet-default", name: "none" });
     expect((await client.request("PATCH", path, { token, body, contentType: "application/merge-patch+json" })).code).toBe(403);
   });
+
+  test("a tenant may get the Lease that says whether Signalman runs, and nothing else of Leases", async () => {
+    for (const manifest of await readManifests(join(deploy, "tenant-roles.yaml")))
+      await apply(client, manifest, { dryRun: false });
+    const may = async (verb: string, name: string, groups = ["system:authenticated"]) => {
+      const resourceAttributes = { namespace: "signalman", group: resources.leases.group, resource: "leases", verb, name };
+      const body = { spec: { user: "tenant", groups, resourceAttributes } };
+      const answer = await client.request("POST", "/apis/authorization.k8s.io/v1/subjectaccessreviews", { body });
+      return (answer.body as { status: { allowed: boolean } }).status.allowed;
+    };
+    await expect.poll(() => may("get", "signalman"), { timeout: 10_000 }).toBe(true);
+    const refused = [
+      may("update", "signalman"),
+      may("get", "other"),
+      may("list", ""),
+      may("get", "signalman", ["system:unauthenticated"]),
+    ];
+    expect(await Promise.all(refused)).toEqual([false, false, false, false]);
+  });
 });
