@@ -47,6 +47,16 @@ test("a history follows its rule's grant", () => {
   expect([granted, revoked].map((it) => it?.history.isGranted)).toEqual([true, undefined]);
 });
 
+test("an earlier version's history gets its last changes with the first message, even a restated one", () => {
+  const rollouts = [samplePastRollout(2, { outcome: "failed", pushes: undefined }), samplePastRollout(1, { pushes: undefined })];
+  const kept = { history: sampleHistory({ rollouts }), last: { writer: "one", sequence: 0, createdMs: 0 } };
+  const { current, running } = after(kept, said("GitRepoFailed", [2, 1], { isRestated: true }))?.history ?? {};
+  expect([current, running].map((it) => it?.lastChange)).toMatchObject([
+    { number: 2, title: "Change 2", author: "octocat" },
+    { number: 1, title: "Change 1" },
+  ]);
+});
+
 describe("a message that comes again", () => {
   const messages = [said("GitRepoDeploying", [1, 1]), said("GitRepoFailed", [1, 2]), said("GitRepoReady", [1, 3])];
   const kept = afterAll(...messages);

@@ -6,6 +6,7 @@ import { progress } from "../message/progress.ts";
 import { writeSentence } from "../message/sentence.ts";
 import type { Rule } from "../notification/rule.ts";
 import { bounded } from "./bounded.ts";
+import { withLastChanges } from "./former-changes.ts";
 import type { KeptHistory } from "./kept-history.ts";
 import type { CurrentCommit, PastRollout, RolloutHistory } from "./rollout-history.ts";
 import { detailsOf, left, rolloutsAfter, runningAs, versionsIn } from "./rollouts-after.ts";
@@ -22,7 +23,7 @@ export function historyAfter(kept: KeptHistory | null, told: Told): KeptHistory 
   const { message, writer } = told;
   const { sequence, createdMs } = message;
   if (kept !== null && isOutdated(kept.last, told)) return null;
-  const history = changed(kept?.history ?? null, told);
+  const history = changed(kept && withLastChanges(kept.history), told);
   if (history === null || (kept !== null && kept.unkeptMs === undefined && textOf(history) === textOf(kept.history))) return null;
   return { history: bounded(history), last: { writer, sequence, createdMs } };
 }
