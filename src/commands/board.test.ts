@@ -69,7 +69,7 @@ test("it says since when run has not been seen, and shows what Fleet counts mean
   await start();
   await eventually().toMatchObject({
     writers: { silent: [{ lastSeenMs: Date.UTC(2020, 0, 1) }] },
-    view: { apps: [{ stages: [{ state: "unready", present: { ready: 0, total: 3 }, isStale: true }] }] },
+    view: { apps: [{ stages: [{ state: "unready", present: { ready: 0, total: 3 }, unseenSinceMs: Date.UTC(2020, 0, 1) }] }] },
   });
 });
 

@@ -12,7 +12,7 @@ import { stagedHistories, stagedNowMs } from "../samples/staged-histories.ts";
 const view = { now: stagedNowMs, offsetAt: () => 0, width: 120, showsNamespaces: false };
 const shop = stagedHistories.filter((it) => it.gitRepo === "shop");
 const weeks = busyWeeks(stagedNowMs);
-const present = { counts: sampleFleetCounts(weeks), silent: new Set<string>() };
+const present = { counts: sampleFleetCounts(weeks), silent: [] };
 const apps = appsOf(weeks, present);
 const called = (name: string) => apps.filter((it) => it.name === name);
 const shown = (call: string, answer: Answer) => `$ bin/signalman ${call}\n${answer.text()}`.trimEnd();

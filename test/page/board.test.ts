@@ -119,7 +119,7 @@ describe("the board, in a browser and below a prefix", () => {
     );
     await shows(
       ".app:nth-child(5)",
-      /Bump search to 5.5.0 by renovate\[bot\].* Lacks 1 version of search-staging search:5.5.0 in place of 5.4.0/,
+      /Bump search to 5.5.0 by renovate\[bot\].* Lacks 1 version of search-staging search:5.5.0 \(runs 5.4.0\)/,
     );
   });
 

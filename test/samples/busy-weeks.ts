@@ -137,11 +137,13 @@ function rolloutsOf(plan: Plan, stage: string, lastMs: number): PastRollout[] {
     const startedMs = lastMs - (left * 19 + ((left * left) % 7) * 2) * hourMs;
     const brought = Array.from({ length: index + 1 - deployed }, (_, it) => changeOf(plan, stage, deployed + it).lastChange);
     const { number, version, versions, lastChange } = changeOf(plan, stage, index);
+    // A pull request waits for each later one that goes out with it.
+    const mergedMsOf = (own: number) => startedMs - (2 + (number - own) * 19 * 60) * minuteMs;
     const ofGit = {
       title: lastChange.number === undefined ? lastChange.title : `Merge pull request #${number} from acme/work-${number}`,
       lastChange,
       pullRequests: brought.flatMap(({ number: own, title, author, url }) =>
-        own === undefined ? [] : samplePullRequest(own, { title, author, url }),
+        own === undefined ? [] : samplePullRequest(own, { title, author, url, mergedMs: mergedMsOf(own) }),
       ),
       pushes: brought.filter((it) => it.number === undefined),
       commitUrl: `${webOf(plan)}/commit/${lastChange.commit}`,

@@ -4,7 +4,7 @@ import { type App, gitRepoOf, type Stage } from "../../core/rollout-history/ques
 import { figuresOf } from "../../core/rollout-history/questions/figures.ts";
 import { clusterNamesOf, contentsOf } from "../../core/rollout-history/questions/on-cluster.ts";
 import { type Present, nothingPresent } from "../../core/rollout-history/questions/present.ts";
-import { numberText, versionText } from "../../core/rollout-history/questions/recognised.ts";
+import { numberText, plainTitle, versionText } from "../../core/rollout-history/questions/recognised.ts";
 import type { PastRollout, RolloutHistory } from "../../core/rollout-history/rollout-history.ts";
 import { nearest } from "../../core/template/suggest.ts";
 import { type Address, periods } from "./address.ts";
@@ -98,7 +98,7 @@ function listed(rollout: PastRollout, history: RolloutHistory): ListedRollout {
   const { commit, versions, outcome, startedMs, endedMs, deployedMs, removedMs, wasFound, rolledBackFrom } = rollout;
   const { failure: whole, lastChange } = rollout;
   const { author } = lastChange ?? rollout;
-  const title = lastChange === undefined ? rollout.title : `${numberText(lastChange)} ${lastChange.title}`.trim();
+  const title = lastChange === undefined ? plainTitle(rollout) : `${numberText(lastChange)} ${plainTitle(lastChange)}`.trim();
   const failure = whole && { sinceMs: whole.sinceMs, untilMs: whole.untilMs, cause: whole.cause };
   const times = { startedMs, endedMs, deployedMs, removedMs };
   return {

@@ -50,7 +50,8 @@ export interface BoardApp {
 }
 
 /** A stage as it is now. */
-export interface StageNow extends Pick<RolloutHistory, "target" | "gate">, Pick<Stage, "name" | "state" | "present" | "isStale"> {
+export interface StageNow
+  extends Pick<RolloutHistory, "target" | "gate">, Pick<Stage, "name" | "state" | "present" | "unseenSinceMs"> {
   /** The titles are those of the stage's last change. The stored counts are left out, because they are not the present ones. */
   readonly current: Omit<CurrentCommit, "clusters">;
   readonly running?: RunningCommit | undefined;

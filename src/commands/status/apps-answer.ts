@@ -3,7 +3,7 @@ import { type App, type Stage, hasEnded, worstOf } from "../../core/rollout-hist
 import type { Change } from "../../core/rollout-history/questions/change.ts";
 import { type Lacking, lackingIn } from "../../core/rollout-history/questions/lacking.ts";
 import { type ClusterContents, remarkOn } from "../../core/rollout-history/questions/on-cluster.ts";
-import { numberText, titleOf, versionText } from "../../core/rollout-history/questions/recognised.ts";
+import { numberText, plainTitle, titleOf, versionText } from "../../core/rollout-history/questions/recognised.ts";
 import type { Recognised, RolloutHistory, RunningCommit } from "../../core/rollout-history/rollout-history.ts";
 import { cut } from "../../core/template/cut.ts";
 import { duration } from "../explain/duration.ts";
@@ -112,7 +112,7 @@ function gateText({ gate, current }: RolloutHistory, { now }: View): string {
 
 function lackingText({ from, to, changes, versions, isComplete }: Lacking, { width }: View): string {
   const items = [
-    ...changes.map((it) => `${changeName(it)} ${it.title}`),
+    ...changes.map((it) => `${changeName(it)} ${plainTitle(it)}`),
     ...(versions ?? []).map(({ version, instead }) => `${versionText(version)} (${to.name} runs ${instead.join(", ")})`),
   ];
   if (items.length > 0) {

@@ -64,7 +64,7 @@ export async function answerFromHistory(verb: "status" | "history", invocation: 
     if (all.length === 0) say(noHistory(namespace));
     else if (found.named?.length === 0) say(noSuchHistory({ namespace, name: asked.name }, all));
     if (found.named?.length === 0) return 1;
-    const answer = answerOf({ ...found, present: { counts, silent: new Set(silent.map((it) => it.lease)) } });
+    const answer = answerOf({ ...found, present: { counts, silent } });
     if (typeof answer === "string") say(answer);
     else if (settings.historyOutput === "json") stdout.write(printableJson({ ...silentJson(silent), ...answer.json() }));
     else if (all.length > 0) stdout.write(silent.map((it) => silentLine(it, view)).join("") + answer.text());

@@ -72,7 +72,7 @@ function Figures({ stage: { name, figures } }: { stage: AppStage }) {
       ? [counted(deployments, "time"), `in ${duration(Date.now() - fromMs)}`]
       : [rate(deploymentsPerDay), total],
     durationMs === null ? ["–", "no clean rollout"] : [duration(durationMs), "from start to success"],
-    leadTimeMs === null ? ["–", "no pull request"] : [duration(leadTimeMs), "from merge to running"],
+    leadTimeMs === null ? ["–", "no merge is known"] : [duration(leadTimeMs), "from merge to running"],
     failureRate === null
       ? ["–", "no result yet"]
       : [`${Math.max(Math.sign(failures), Math.round(failureRate * 100))} %`, `${failures} of ${counted(finished, "rollout")}`],

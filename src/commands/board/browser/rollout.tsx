@@ -1,6 +1,7 @@
 import type { ComponentChildren } from "preact";
+import { helmOpNameOf, parseSourceName } from "../../../core/fleet/helm-op.ts";
 import type { BeforeAndAfter, Changes } from "../../../core/message/changes.ts";
-import { numberText } from "../../../core/rollout-history/questions/recognised.ts";
+import { numberText, plainTitle } from "../../../core/rollout-history/questions/recognised.ts";
 import type { PastPullRequest, PastPush, PastRollout } from "../../../core/rollout-history/rollout-history.ts";
 import { duration } from "../../explain/duration.ts";
 import { linkTo } from "../address.ts";
@@ -12,7 +13,7 @@ import { counted, Outside, Section, Sha, Time, Versions } from "./texts.tsx";
 export function Rollout({ view }: { view: RolloutView }) {
   const { appName, stage, rollout, older, newer } = view;
   const { commit, title: own, lastChange, versions } = rollout ?? stage.current;
-  const title = lastChange?.title || own;
+  const title = plainTitle(lastChange ?? { title: own }) || own;
   const author = lastChange?.author ?? rollout?.author;
   return (
     <>
@@ -48,7 +49,7 @@ export function Rollout({ view }: { view: RolloutView }) {
       )}
       {rollout && (
         <div class="halves">
-          <PullRequests rollout={rollout} />
+          {helmOpNameOf(parseSourceName(stage.app)?.name ?? "") === null && <PullRequests rollout={rollout} />}
           <Section id="changes" title="Changes">
             {rollout.changes ? <Bundles changes={rollout.changes} /> : <p class="soft">Not known.</p>}
           </Section>

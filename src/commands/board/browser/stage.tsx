@@ -1,5 +1,5 @@
 import { shortSha } from "../../../core/message/names.ts";
-import { numberText, versionText } from "../../../core/rollout-history/questions/recognised.ts";
+import { numberText, plainTitle, versionText } from "../../../core/rollout-history/questions/recognised.ts";
 import type { Recognised } from "../../../core/rollout-history/rollout-history.ts";
 import { duration } from "../../explain/duration.ts";
 import { linkTo } from "../address.ts";
@@ -19,11 +19,11 @@ export function Stages({ stages }: { stages: readonly StageNow[] }) {
 }
 
 function Stage({ stage }: { stage: StageNow }) {
-  const { name, state, present, isStale, current, running, gate, lacks, remark, app, target } = stage;
-  const { commit, title, cause, lastChange } = current;
+  const { name, state, present, unseenSinceMs, current, running, gate, lacks, remark, app, target } = stage;
+  const { commit, cause } = current;
   const hasEnded = state === "removed" || state === "unknown";
   return (
-    <li class={`stage ${toneOf(state)} ${isStale === true ? "unseen" : ""}`}>
+    <li class={`stage ${toneOf(state)} ${unseenSinceMs === undefined ? "" : "unseen"}`}>
       <p class="stage-name">{name}</p>
       {!hasEnded && <Versions {...current} />}
       <p class="row">
@@ -34,19 +34,7 @@ function Stage({ stage }: { stage: StageNow }) {
           {present && `${present.ready}/${present.total} ready`}
         </span>
       </p>
-      <a class="commit" href={linkTo({ app, target, commit })} title={title}>
-        {lastChange?.number === undefined ? (
-          <Sha commit={lastChange?.commit ?? commit} />
-        ) : (
-          <span class="sha">{numberText(lastChange)}</span>
-        )}{" "}
-        <bdi>{title}</bdi>
-      </a>
-      {lastChange?.author && (
-        <p class="commit soft">
-          by <bdi>{lastChange.author}</bdi>
-        </p>
-      )}
+      <LastChange stage={stage} />
       {cause !== "" && <p class="cause">{cause}</p>}
       {remark && <p class="soft">{remark}</p>}
       {running !== undefined && running.commit !== commit && (
@@ -60,6 +48,32 @@ function Stage({ stage }: { stage: StageNow }) {
       {gate !== undefined && state !== "unknown" && <Gate gate={gate} commit={commit} />}
       {lacks !== undefined && <Lacks lacks={lacks} />}
     </li>
+  );
+}
+
+function LastChange({ stage: { app, target, current } }: { stage: StageNow }) {
+  const { commit, title, lastChange, versions = [] } = current;
+  const href = linkTo({ app, target, commit });
+  // A HelmOp has no change but its version, which the cell shows already.
+  if (versions.some((it) => it.version === commit))
+    return (
+      <p class="soft">
+        <a href={href}>Its rollout</a>
+      </p>
+    );
+  const number = lastChange && numberText(lastChange);
+  return (
+    <>
+      <a class="commit" href={href} title={title}>
+        {number ? <span class="sha">{number}</span> : <Sha commit={lastChange?.commit ?? commit} />} <bdi>{title}</bdi>
+        {title === "" && lastChange === undefined && <span class="soft">The last change is not known</span>}
+      </a>
+      {lastChange?.author && (
+        <p class="commit soft">
+          by <bdi>{lastChange.author}</bdi>
+        </p>
+      )}
+    </>
   );
 }
 
@@ -101,8 +115,7 @@ function Gate({ gate, commit }: { gate: NonNullable<StageNow["gate"]>; commit: s
 }
 
 function Lacks({ lacks: { from, count, changes, versions, isComplete } }: { lacks: NonNullable<StageNow["lacks"]> }) {
-  if (count === 0 && versions !== undefined) return <p class="soft">Not all versions can be compared with {from}</p>;
-  if (count === 0) return <p class="lacks soft">What it lacks of {from} is not known</p>;
+  if (count === 0) return <p class="soft">What it lacks of {from} is not known</p>;
   const moreCount = count - changes.length - (versions?.length ?? 0);
   return (
     <div class="lacks">
@@ -113,12 +126,12 @@ function Lacks({ lacks: { from, count, changes, versions, isComplete } }: { lack
       <ul>
         {changes.map((it) => (
           <li key={it.number ?? it.commit} title={it.title}>
-            <Outside url={it.url}>{numberText(it) || <Sha commit={it.commit} />}</Outside> <bdi>{it.title}</bdi>
+            <Outside url={it.url}>{numberText(it) || <Sha commit={it.commit} />}</Outside> <bdi>{plainTitle(it)}</bdi>
           </li>
         ))}
         {versions?.map(({ version, instead }) => (
           <li key={versionText(version)} title={version.name}>
-            <code>{versionText(version)}</code> in place of <code>{instead.join(", ")}</code>
+            <code>{versionText(version)}</code> (runs <code>{instead.join(", ")}</code>)
           </li>
         ))}
         {moreCount > 0 && <li>and {moreCount} more</li>}

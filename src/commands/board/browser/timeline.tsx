@@ -1,6 +1,7 @@
 import { type ScaleTime, scaleTime } from "d3-scale";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { shortSha } from "../../../core/message/names.ts";
+import { versionText } from "../../../core/rollout-history/questions/recognised.ts";
 import { linkTo } from "../address.ts";
 import type { AppStage, AppView, ListedRollout } from "../views.ts";
 import { Glyph, Mark, wordOf } from "./marks.tsx";
@@ -98,7 +99,7 @@ interface LaneProps {
 function Bands({ stage, x }: LaneProps) {
   const [firstMs = 0, now = 0] = x.domain().map(Number);
   const { state, sinceMs } = stage.current;
-  const endMs = state === "removed" || state === "unknown" ? sinceMs : now;
+  const endMs = state === "removed" || state === "unknown" ? sinceMs : (stage.unseenSinceMs ?? now);
   const band = (kind: string, [fromMs, toMs]: readonly [number, number], text = "") => {
     if (toMs < firstMs || toMs <= fromMs) return null;
     const width = Math.max(1.5, x(toMs) - x(fromMs));
@@ -122,13 +123,15 @@ function Bands({ stage, x }: LaneProps) {
   return (
     <>
       {band("unknown", [firstMs, stage.knownSinceMs], "not known")}
-      {band("unknown", [endMs, now], wordOf(state).toLowerCase())}
-      {ran.map(({ deployedMs = 0, commit }, index) => {
-        const hasRoom = x(clearUntil(deployedMs)) - x(deployedMs) > shaWidth;
+      {band("unknown", [endMs, now], state === "removed" ? "removed" : "not known")}
+      {ran.map((rollout, index) => {
+        const { deployedMs = 0 } = rollout;
+        const label = labelOf(rollout, ran[index + 1]);
+        const hasRoom = x(clearUntil(deployedMs)) - x(deployedMs) > Math.max(shaWidth, label.length * 8 + 8);
         return band(
           "ran",
           [deployedMs, Math.min(ran[index - 1]?.deployedMs ?? endMs, removedAfter(deployedMs))],
-          hasRoom ? shortSha(commit) : "",
+          hasRoom ? label : "",
         );
       })}
       {rollouts.map((it) => band("deploying", [it.startedMs, it.endedMs ?? removedAfter(it.startedMs)]))}
@@ -137,6 +140,12 @@ function Bands({ stage, x }: LaneProps) {
       )}
     </>
   );
+}
+
+/** The version that a rollout brought, else its commit. */
+function labelOf({ commit, versions = [] }: ListedRollout, before: ListedRollout | undefined): string {
+  const former = new Set(before?.versions?.map(versionText));
+  return versions.find((it) => !former.has(versionText(it)))?.version ?? shortSha(commit);
 }
 
 /** Where rollouts crowd, those that went well shrink, and the others lie on top. */

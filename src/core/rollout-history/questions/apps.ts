@@ -29,8 +29,8 @@ export interface Stage {
   readonly step: string;
   /** Absent if the reader may not see them. */
   readonly present?: PresentCounts | undefined;
-  /** Set if the process that writes its history is not running. */
-  readonly isStale?: true | undefined;
+  /** Set if the process that writes its history is not running. Nothing is known of the time after this. */
+  readonly unseenSinceMs?: number | undefined;
   /** Set in the answer about one cluster. `state` and `present` are then that cluster's. */
   readonly onCluster?: OnCluster | undefined;
 }
@@ -64,7 +64,7 @@ export function inTroubleOrder(apps: readonly App[]): readonly App[] {
     (one, other) =>
       worstFirst.indexOf(one.state) - worstFirst.indexOf(other.state) ||
       compare(one.namespace, other.namespace) ||
-      compare(one.name, other.name),
+      compare(helmOpNameOf(one.name) ?? one.name, helmOpNameOf(other.name) ?? other.name),
   );
 }
 
@@ -110,7 +110,8 @@ function appOf({ name, members }: { name: string; members: readonly Member[] }, 
   const stages = inStageOrder(members).flatMap(({ member, step }) => {
     const own = nameOf(member);
     return member.targets.map((history): Stage => {
-      const { target, current, lease = "" } = history;
+      const { target, current, lease } = history;
+      const writer = silent.find((it) => it.lease === lease);
       const unnamed = own || (member.targets.length === 1 ? "" : "(others)");
       const isWhole = member.targets.filter((it) => !hasEnded(it)).length === 1 && target === "";
       const present = hasEnded(history) ? undefined : presentCounts(history, { fleet: counts.get(gitRepoOf(history)), isWhole });
@@ -123,7 +124,7 @@ function appOf({ name, members }: { name: string; members: readonly Member[] }, 
         state: isUnready ? "unready" : current.state,
         step,
         present,
-        ...(silent.has(lease) && !hasEnded(history) && { isStale: true }),
+        ...(writer !== undefined && !hasEnded(history) && { unseenSinceMs: writer.lastSeenMs ?? current.sinceMs }),
       };
     });
   });

@@ -16,11 +16,11 @@ export interface FleetCounts extends PresentCounts {
 export interface Present {
   /** By NAMESPACE/GITREPO. It lacks those that the reader may not see. */
   readonly counts: ReadonlyMap<string, FleetCounts>;
-  /** The Leases of the processes that are not running. */
-  readonly silent: ReadonlySet<string>;
+  /** The processes that are not running. `lastSeenMs` is null if the Lease is gone. */
+  readonly silent: readonly { readonly lease: string; readonly lastSeenMs: number | null }[];
 }
 
-export const nothingPresent: Present = { counts: new Map(), silent: new Set() };
+export const nothingPresent: Present = { counts: new Map(), silent: [] };
 
 /** Fleet's count of a stage's clusters; undefined if its status does not tell. `isWhole`: they are all of the GitRepo's. */
 export function presentCounts(

@@ -4,7 +4,19 @@ type Titled = Recognised & Pick<CurrentCommit, "commit" | "title">;
 
 /** The title to show for a commit of a stage. In a GitRepo that reads only some folders, the commit's own may be another app's. */
 export function titleOf({ lastChange, title }: Titled, { paths }: Pick<RolloutHistory, "paths">): string {
-  return lastChange?.title ?? (paths === undefined ? title : "");
+  return lastChange === undefined ? (paths === undefined ? plainTitle({ title }) : "") : plainTitle(lastChange);
+}
+
+/**
+ * A title without what git and the host have added. Gitea's `Revert "Merge pull request 'Tea' (#4) from tea into main"` is
+ * `Revert "Tea"`, and a squashed pull request does not repeat its own number.
+ */
+export function plainTitle({ title, number }: Pick<LastChange, "title" | "number">): string {
+  const [opening, ...quoted] = title.split("Merge pull request '");
+  const inner = quoted.join("").split(/' \(#\d+\) from \S{1,255} into [^\s"']{1,255}/);
+  const plain = inner.length === quoted.length + 1 ? `${opening}${inner.join("")}` : title;
+  const own = ` (#${number})`;
+  return plain.endsWith(own) ? plain.slice(0, -own.length) : plain;
 }
 
 /** `#12`, or `!12` on GitLab; "" for a push. */
