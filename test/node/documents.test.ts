@@ -24,7 +24,8 @@ test("README.md installs it: by its chart, under restricted Pod Security, also i
   await readme.runs("bin/signalman setup");
   await shell(`kubectl label namespace ${namespace} pod-security.kubernetes.io/enforce=restricted`);
   // first-hour.test.ts installs with the keys in place. Here the running Pods have to notice them.
-  const secret = { apiVersion: "v1", kind: "Secret", metadata: { name: "signalman-github-app", namespace } };
+  const labels = { "app.kubernetes.io/name": "signalman" };
+  const secret = { apiVersion: "v1", kind: "Secret", metadata: { name: "signalman-github-app", namespace, labels } };
   const { data } = await get<{ data: object }>(`secret ${secret.metadata.name} --namespace=${namespace}`);
   await shell(`kubectl delete secret ${secret.metadata.name} --namespace=${namespace}`);
   await readme.runs("helm upgrade --install");

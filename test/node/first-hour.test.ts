@@ -69,7 +69,10 @@ test("it leads on to a Slack message, with a tenant's rights for the Notificatio
   const sha = await merge(2);
   await until("Slack has a message", () => chat().length > 0);
   expect(chat()).toEqual([expect.stringContaining(String(shownMessage).replace("4f2a91c", sha.slice(0, 7)))]);
+  // Kubernetes' client for Node impersonates a user without the groups, so the same role is bound to the user for a moment.
+  await shell(`kubectl create rolebinding tenant --namespace=${workspace} --clusterrole=signalman-editor --user=tenant`);
   expect(await page.runs("bin/signalman status", { KUBECONFIG: tenant })).toContain("shop");
+  await shell(`kubectl delete rolebinding tenant --namespace=${workspace}`);
   expect(await page.runs("kubectl get", { KUBECONFIG: tenant })).toMatch(/^delivery.* slack /m);
   page.isDone();
 });
