@@ -7,9 +7,11 @@ import { apply, get, namespace, pods, rolledOut, shell } from "./cluster.ts";
 import { Stage } from "./stage.ts";
 import { Rollouts } from "./rollouts.ts";
 
-/** The version before this one: its manifests come from git, and run.sh has built its image. */
-const released = "de42d83";
-const isKnown = (await shell(`git cat-file -e ${released}^{commit} && echo known || true`)) !== "";
+/** The first release and the latest. Their manifests come from git, and run.sh has built their images. */
+const [first, latest] = ["de42d83", "18933d9d"];
+const isKnown =
+  (await shell(`git cat-file -e ${first}^{commit} && git cat-file -e ${latest}^{commit} && echo known || true`)) !== "";
+const imageOf = (release: string) => `registry.example.com/signalman:release-${release}`;
 
 let stage: Stage;
 let rollouts: Rollouts;
@@ -39,9 +41,21 @@ async function waiting(): Promise<number> {
   return items.reduce((sum, { spec }) => sum + spec.pending, 0);
 }
 
-test.skipIf(!isKnown)("after an update from the previous version, queued messages are sent once and in order", async () => {
-  await shell(`git archive ${released} deploy | tar --extract --directory=${folder}
-    sed -i 's|newName: .*|newName: registry.example.com/signalman|; s|newTag: .*|newTag: released|' ${folder}/deploy/kustomization.yaml`);
+/** Applies a release's own manifests, with its CRDs. */
+async function applyRelease(release: string): Promise<void> {
+  const own = join(folder, release);
+  await shell(`git archive --prefix=${release}/ ${release} deploy | tar --extract --directory=${folder}
+    sed -i '/^images:/,/newTag:/d' ${own}/deploy/kustomization.yaml
+    sed -i 's|image: "\\?signalman:.*|image: ${imageOf(release)}|' ${own}/deploy/signalman.yaml
+    kubectl apply -k ${own}/deploy`);
+}
+
+async function update(): Promise<void> {
+  await whileMessagesWait(async () => void (await shell("kubectl apply -k deploy/")));
+  expect(await images()).toEqual(["signalman:0.1.0"]);
+}
+
+test.skipIf(!isKnown)("after an update from the first release, queued messages are sent once and in order", async () => {
   await apply({ apiVersion: "v1", kind: "Namespace", metadata: { name: namespace } });
   await apply({
     apiVersion: "v1",
@@ -49,16 +63,22 @@ test.skipIf(!isKnown)("after an update from the previous version, queued message
     metadata: { name: "signalman-github-app", namespace },
     stringData: stage.secret,
   });
-  await shell(`kubectl apply -k ${folder}/deploy && ${rolledOut}`);
+  await applyRelease(first);
+  await shell(rolledOut);
   rollouts = await Rollouts.start(stage, ["shop", "pay"]);
   await rollouts.areTold();
-  await whileMessagesWait(async () => void (await shell("kubectl apply -k deploy/")));
-  expect(await images()).toEqual(["signalman:0.1.0"]);
+  await update();
 });
 
-test.skipIf(!isKnown)("after a downgrade to the previous version, queued messages are sent once and in order", async () => {
-  await whileMessagesWait(async () => void (await shell(`kubectl rollout undo deployment/signalman --namespace=${namespace}`)));
-  expect(await images()).toEqual(["registry.example.com/signalman:released"]);
+test.skipIf(!isKnown)("so they are after a rollback to the latest release", async () => {
+  await whileMessagesWait(() => applyRelease(latest));
+  expect(await images()).toEqual([imageOf(latest)]);
+});
+
+test.skipIf(!isKnown)("and after an update from there, also for a GitRepo that only that release has seen", async () => {
+  await rollouts.add("cart");
+  await rollouts.areTold();
+  await update();
 });
 
 /** The images of the running Pods. */
