@@ -4,6 +4,7 @@ import { RealGitea } from "../test/gitea/real-gitea.ts";
 import { drawStory } from "../test/pull-requests/draw-story.ts";
 import { firstFiles } from "../test/pull-requests/files.ts";
 import { giteaTeamHost } from "../test/pull-requests/gitea-team-host.ts";
+import { comparedWithKnown } from "../test/pull-requests/known-findings.ts";
 import { furtherStories, knownStories } from "../test/pull-requests/known-stories.ts";
 import { complaintLines } from "../test/pull-requests/play.ts";
 import { playVirtually, simulatedHosts, type StartHost } from "../test/pull-requests/play-virtually.ts";
@@ -22,6 +23,7 @@ Plays random git histories, and holds what pull requests are told against the fi
   --seed S      of the first one; the next have S+1, S+2, … (default: another one each time)
   --story NAME  plays a fixed story in their place; "all" plays each
   --host NAME   github or gitlab, which are simulated, or gitea, which is real (default github)
+  --known       fails only for findings that test/pull-requests/known-findings.ts does not list
   --shrink      leaves out the acts that a finding does not need
   --trace       shows after each round what was said
   --help        says this`;
@@ -33,6 +35,7 @@ function readOptions() {
       seed: { type: "string", default: String(randomInt(1_000_000)) },
       host: { type: "string", default: "github" },
       story: { type: "string" },
+      known: { type: "boolean", default: false },
       trace: { type: "boolean", default: false },
       shrink: { type: "boolean", default: false },
       help: { type: "boolean", default: false },
@@ -61,10 +64,11 @@ function* histories({ story: wanted, seed: first, runs }: Options): Iterable<{ s
     if (wanted === "all" || wanted === name) yield { story, seed: 1, flags: `--story ${name}` };
 }
 
-/** Returns the number of histories with a finding. */
+/** Returns the number of histories with a finding; with `--known`, with a new one. */
 async function judgeAll(options: Options, startHost: StartHost): Promise<number> {
   const rules: string[] = [];
   const counts: Counts[] = [];
+  const news: string[] = [];
   let failed = 0;
   for (const { story, seed, flags } of histories(options)) {
     const heading = `npm run judge -- --host ${options.host} ${flags}`;
@@ -74,6 +78,9 @@ async function judgeAll(options: Options, startHost: StartHost): Promise<number>
     counts.push(countsOf(played));
     if (played.findings.length > 0) failed += 1;
     rules.push(...new Set(played.findings.map((it) => it.rule)));
+    const { added, mended } = comparedWithKnown(`${options.host} ${seed}`, played.findings);
+    if (added.length > 0) news.push(`new: ${heading}: ${added.join(", ")}`);
+    if (options.known && mended.length > 0) console.log(`mended, so remove it from the list: ${heading}: ${mended.join(", ")}`);
     const isShrunk = options.shrink && played.findings.length > 0;
     const shown = isShrunk ? await shrink(played, (shorter) => playVirtually(shorter, seed, startHost)) : played;
     const trace = options.trace ? traceLines(shown) : [];
@@ -84,7 +91,9 @@ async function judgeAll(options: Options, startHost: StartHost): Promise<number>
   const origin = options.story === undefined ? ` from seed ${options.seed}` : "";
   console.log(countsText({ requests: total("requests"), pullRequests: total("pullRequests"), doubts: total("doubts") }));
   console.log(`${failed} of ${counts.length} histories${origin} have a finding${byRule.join("")}`);
-  return failed;
+  if (!options.known) return failed;
+  console.log([`${news.length} of them have a new one`, ...news].join("\n"));
+  return news.length;
 }
 
 async function main(): Promise<number> {
