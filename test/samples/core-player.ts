@@ -86,5 +86,5 @@ export class CorePlayer {
 }
 
 function newState(repositoryPolicy: RepositoryPolicy) {
-  return newCoreState({ shard: "", repositoryPolicy });
+  return newCoreState({ shard: "", repositoryPolicy, isOwnHost: (host) => host !== "dev.azure.com" });
 }

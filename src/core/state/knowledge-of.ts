@@ -27,5 +27,6 @@ export function knowledgeOf(state: CoreState, { repo, branch, namespace, paths, 
     layout: paths && { paths, otherPaths },
     commitText: (commit) => history.commitText({ repository, commit }),
     revision: history.revision,
+    isElsewhere: repository === null || history === state.histories.withoutGrant || !state.isOwnHost(repository.host),
   };
 }

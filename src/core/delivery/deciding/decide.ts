@@ -1,6 +1,5 @@
 import { isFollowed } from "../stream/followed.ts";
 import { admit } from "../../history/admit.ts";
-import { withReturns } from "../../history/visits.ts";
 import { limits } from "../../limits.ts";
 import { asksFor, mayAskFor, mayAskWithHistory } from "../../message/asks-for.ts";
 import type { Message } from "../../message/message.ts";
@@ -12,14 +11,14 @@ import type { Followed } from "./change/follow-ledger.ts";
 import { isNaming, namesPullRequests, withEvidence } from "./change/pull-request-news.ts";
 import { bareMessage, withPullRequests } from "./draft.ts";
 import { fatesToReport } from "./fates.ts";
-import type { Knowledge } from "./knowledge.ts";
+import type { Knowledge, KnowledgeWithDeadline } from "./knowledge.ts";
 import { nextEvent, restatedEvent } from "./next-event.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { restatedForHistory, withHistoryDetails } from "./for-history.ts";
 import { looksSettled } from "../stream/event-meaning.ts";
 import { shownText } from "../stream/shown-text.ts";
 import { receivedBy } from "../stream/received.ts";
-import { stepBack } from "./step-back.ts";
+import { orderOf, stepBack } from "./step-back.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 import { withRunningUnreported } from "./running-unreported.ts";
 import type { Draft, Pass } from "./pass.ts";
@@ -81,7 +80,7 @@ export function decide(
     isBehind,
     ...ofHistory
   }: Pass & Followed & Pick<Draft, "journal" | "gate" | "eachCluster">,
-  knowledge: Knowledge,
+  knowledge: KnowledgeWithDeadline,
   now: number,
 ): Decision {
   const { commit } = rollout.key;
@@ -91,7 +90,7 @@ export function decide(
   const { marksCommits, keepsRollouts } = traitsOf(rule.config.type);
   // Only a webhook continues without an answer. Other streams are decided again when the answer comes.
   const historyDeadlineMs = isOnHost(rule.config) ? Infinity : Math.min(stream.awaitsHistorySinceMs, now) + rule.timing.maxHoldMs;
-  const relation = withReturns((base, head) => knowledge.relation(base, head), journal.visits);
+  const relation = orderOf({ rule, rollout, journal }, knowledge);
   const admission = admit({ seen: positions, candidate: { commit, wanted: rollout.wanted } }, (base) => relation(base, commit));
   // Unplaced messages were decided earlier, so they must be queued first.
   if (admission.kind === "awaitHistory" || stream.unplaced.length > 0)

@@ -20,6 +20,8 @@ export interface Knowledge {
   readonly preview?: PullRequest;
   /** Grows with each answer about relations. While it is unchanged, so are the results of `relation`. Absent if not tracked. */
   readonly revision?: number;
+  /** True if Signalman's own account may not or cannot read the repository, so that "unknownEver" may be every answer. */
+  readonly isElsewhere?: boolean;
 }
 
 export interface KnowledgeWithDeadline extends Knowledge {

@@ -1,5 +1,9 @@
 import type { Admitted } from "../../history/admit.ts";
-import type { Knowledge } from "./knowledge.ts";
+import { isOnHost } from "../../destination/kinds.ts";
+import { helmOpNameOf } from "../../fleet/helm-op.ts";
+import { isReturn, withReturns } from "../../history/visits.ts";
+import type { Knowledge, KnowledgeWithDeadline } from "./knowledge.ts";
+import type { Draft } from "./pass.ts";
 import { wasDeployed } from "../stream/event-meaning.ts";
 import type { Received } from "../stream/received.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
@@ -13,9 +17,26 @@ export interface StepBack {
 }
 
 /**
+ * The order of commits for one rollout: git's, with returns as "behind". If the host cannot be asked, a pin back to a commit that
+ * ran before is "behind" too. A guess in an outage is not, because the host may yet say that the commit is the newer one.
+ */
+export function orderOf(
+  { rule, rollout: { gitRepo, wanted }, journal: { visits } }: Pick<Draft, "rule" | "rollout" | "journal">,
+  knowledge: KnowledgeWithDeadline,
+): Knowledge["relation"] {
+  const known = withReturns((base, head) => knowledge.relation(base, head), visits);
+  const isPin = wanted && gitRepo.revision !== "" && helmOpNameOf(gitRepo.name) === null;
+  if (!isPin || knowledge.isElsewhere !== true || isOnHost(rule.config)) return known;
+  return (base, head) => {
+    const relation = known(base, head);
+    return relation === "unknownEver" && !knowledge.hasGuessed && isReturn(visits, base, head) ? "behind" : relation;
+  };
+}
+
+/**
  * Finds the newer commit that the receiver saw before a step back. The step back may have begun with an earlier rollout: it
  * applies until a commit is reported that is not behind the newer one (docs/reference/guarantees-in-detail.md#order). `relation` counts a return as
- * "behind" (`withReturns`). null: not known yet.
+ * "behind" (`orderOf`). null: not known yet.
  */
 export function stepBack(
   received: Received,

@@ -1,0 +1,29 @@
+import { expect, test } from "vitest";
+import { ShopStory } from "../../../../test/samples/shop-story.ts";
+
+const azure = "https://dev.azure.com/acme/web/_git/shop";
+
+function toldAfterReturn({ repo, isPinned }: { repo: string; isPinned: boolean }): readonly string[] {
+  const story = new ShopStory({ shown: { repo } });
+  for (const name of ["second", "third"]) {
+    story.push(name);
+    story.pass(60_000);
+  }
+  story.restart();
+  if (isPinned) story.shown = { repo, branch: "", revision: story.commit("second") };
+  story.push("second");
+  story.pass(60_000);
+  return story.told.slice(-1);
+}
+
+test("on a host that cannot be asked, a pin back to a commit that ran before is a rollback, also after a restart", () => {
+  expect(toldAfterReturn({ repo: azure, isPinned: true })).toEqual(["GitRepoRolledBack third"]);
+});
+
+test("a branch that returns there is reported in Fleet's order", () => {
+  expect(toldAfterReturn({ repo: azure, isPinned: false })).toEqual(["GitRepoReady second"]);
+});
+
+test("so is a pin on Signalman's own host, which may yet tell that the commit is the newer one", () => {
+  expect(toldAfterReturn({ repo: "https://github.com/acme/shop", isPinned: true })).toEqual(["GitRepoReady second"]);
+});
