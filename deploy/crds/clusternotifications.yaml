@@ -387,7 +387,7 @@ spec:
                           destination's secrets, beside those that say when it is sent. Default: none without a grant, all with
                           one."
                         type: array
-                        maxItems: 58
+                        maxItems: 59
                         items:
                           type: string
                           enum:
@@ -405,6 +405,7 @@ spec:
                             - webhook.remember
                             - webhook.followUp
                             - webhook.mentions
+                            - webhook.perCommit
                             - webhook.timeout
                             - github.commitStatus.context
                             - github.commitStatus.description
@@ -1137,6 +1138,9 @@ spec:
                           - rule: "!has(self.remember) || !has(self.method) || !(self.method in ['GET', 'HEAD'])"
                             message: GET and HEAD make nothing to follow up
                             fieldPath: .remember
+                          - rule: "!has(self.perCommit) || !self.perCommit || (!has(self.followUp) && (!has(self.format) || self.format == 'template'))"
+                            message: perCommit needs format template, and no followUp
+                            fieldPath: .perCommit
                         properties:
                           url:
                             description: "The receiver's URL: http or https. The part after the host may be a template; inserted values are percent-encoded."
@@ -1602,6 +1606,10 @@ spec:
                               pattern: ^[A-Za-z0-9][A-Za-z0-9_.@+-]*$
                               minLength: 1
                               maxLength: 128
+                          perCommit:
+                            description: true sends one request for each commit whose status changes, also a replaced or rolled-back one. Templates read that
+                              commit as `commit`, and body reads status.state and status.description. Default false.
+                            type: boolean
                           timeout:
                             description: How long one request may take. Default 10s.
                             type: string
@@ -1923,7 +1931,7 @@ spec:
                                 destination's secrets, beside those that say when it is sent. Default: none without a grant, all
                                 with one."
                               type: array
-                              maxItems: 58
+                              maxItems: 59
                               items:
                                 type: string
                                 enum:
@@ -1941,6 +1949,7 @@ spec:
                                   - webhook.remember
                                   - webhook.followUp
                                   - webhook.mentions
+                                  - webhook.perCommit
                                   - webhook.timeout
                                   - github.commitStatus.context
                                   - github.commitStatus.description
@@ -2673,6 +2682,9 @@ spec:
                                 - rule: "!has(self.remember) || !has(self.method) || !(self.method in ['GET', 'HEAD'])"
                                   message: GET and HEAD make nothing to follow up
                                   fieldPath: .remember
+                                - rule: "!has(self.perCommit) || !self.perCommit || (!has(self.followUp) && (!has(self.format) || self.format == 'template'))"
+                                  message: perCommit needs format template, and no followUp
+                                  fieldPath: .perCommit
                               properties:
                                 url:
                                   description: "The receiver's URL: http or https. The part after the host may be a template; inserted values are percent-encoded."
@@ -3138,6 +3150,10 @@ spec:
                                     pattern: ^[A-Za-z0-9][A-Za-z0-9_.@+-]*$
                                     minLength: 1
                                     maxLength: 128
+                                perCommit:
+                                  description: true sends one request for each commit whose status changes, also a replaced or rolled-back one. Templates read that
+                                    commit as `commit`, and body reads status.state and status.description. Default false.
+                                  type: boolean
                                 timeout:
                                   description: How long one request may take. Default 10s.
                                   type: string

@@ -962,6 +962,9 @@ spec:
                           - rule: "!has(self.remember) || !has(self.method) || !(self.method in ['GET', 'HEAD'])"
                             message: GET and HEAD make nothing to follow up
                             fieldPath: .remember
+                          - rule: "!has(self.perCommit) || !self.perCommit || (!has(self.followUp) && (!has(self.format) || self.format == 'template'))"
+                            message: perCommit needs format template, and no followUp
+                            fieldPath: .perCommit
                         properties:
                           url:
                             description: "The receiver's URL: http or https. The part after the host may be a template; inserted values are percent-encoded."
@@ -1357,6 +1360,10 @@ spec:
                               pattern: ^[A-Za-z0-9][A-Za-z0-9_.@+-]*$
                               minLength: 1
                               maxLength: 128
+                          perCommit:
+                            description: true sends one request for each commit whose status changes, also a replaced or rolled-back one. Templates read that
+                              commit as `commit`, and body reads status.state and status.description. Default false.
+                            type: boolean
                           timeout:
                             description: How long one request may take. Default 10s.
                             type: string
@@ -2307,6 +2314,9 @@ spec:
                                 - rule: "!has(self.remember) || !has(self.method) || !(self.method in ['GET', 'HEAD'])"
                                   message: GET and HEAD make nothing to follow up
                                   fieldPath: .remember
+                                - rule: "!has(self.perCommit) || !self.perCommit || (!has(self.followUp) && (!has(self.format) || self.format == 'template'))"
+                                  message: perCommit needs format template, and no followUp
+                                  fieldPath: .perCommit
                               properties:
                                 url:
                                   description: "The receiver's URL: http or https. The part after the host may be a template; inserted values are percent-encoded."
@@ -2702,6 +2712,10 @@ spec:
                                     pattern: ^[A-Za-z0-9][A-Za-z0-9_.@+-]*$
                                     minLength: 1
                                     maxLength: 128
+                                perCommit:
+                                  description: true sends one request for each commit whose status changes, also a replaced or rolled-back one. Templates read that
+                                    commit as `commit`, and body reads status.state and status.description. Default false.
+                                  type: boolean
                                 timeout:
                                   description: How long one request may take. Default 10s.
                                   type: string

@@ -51,6 +51,8 @@ export interface Attempt<Config extends DestinationConfig = DestinationConfig> {
   readonly verify: boolean;
   /** What a webhook's last delivered message left for follow-ups. */
   readonly thread?: Thread | undefined;
+  /** See `Send`. */
+  readonly pendingCommits?: readonly string[] | undefined;
 }
 
 /** Identifies this installation among others that report to the same repositories. */

@@ -2,8 +2,10 @@ import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import type { FollowUp } from "../core/destination/kinds/webhook-config.ts";
 import { limits } from "../core/limits.ts";
 import { eventDocument } from "../core/message/event-document.ts";
+import { shortSha } from "../core/message/names.ts";
 import { webhookBody } from "../core/message/webhook-body.ts";
 import { followUpBody, followUpPath } from "../core/message/webhook-follow-up.ts";
+import { webhookStatuses } from "../core/message/webhook-statuses.ts";
 import { hasFollowUp, mayBegin, type Remembered, rememberedFor, threadAfter } from "../core/message/webhook-thread.ts";
 import type { WebhookConfig } from "../core/notification/rule.ts";
 import type { Destination } from "./destination.ts";
@@ -12,7 +14,8 @@ import { rememberFrom } from "./webhook-remember.ts";
 import { exchange, type Exchanged, made, receiverOf, type WebhookTry } from "./webhook-request.ts";
 
 /**
- * A webhook: one request for each message, or the follow-ups if the message continues a thread. `webhook-id` and body are the same
+ * A webhook: one request for each message or status, or the follow-ups if the message continues a thread.
+ * `webhook-id` and body are the same
  * on every attempt, so the receiver can recognise a repeat after a lost answer. `webhook-timestamp` is the time of the attempt
  * (Standard Webhooks 1.0). `attempt.verify` is ignored, because a receiver cannot be asked which messages it has.
  */
@@ -21,6 +24,7 @@ export const webhook: Destination<WebhookConfig> = {
   async apply(attempt, io, signal): Promise<Outcome> {
     const { config, message } = attempt;
     const trying = { attempt, io, signal };
+    if (config.perCommit === true) return await sendStatuses(trying);
     if (!hasFollowUp(config)) return (await sendFirst(trying)).outcome;
     const { followUp } = config;
     const delivered = (values: Remembered): Outcome => {
@@ -50,6 +54,30 @@ async function sendFirst(trying: WebhookTry): Promise<Exchanged> {
   return await exchange(trying, () => {
     return { id: message.id, method: config.method, path: "", content: made("body", () => webhookBody(config, trying.attempt)) };
   });
+}
+
+/** A replaced commit may be gone from the host, after a force-push. That must not keep the current commit from its status. */
+const refusals: ReadonlySet<string> = new Set(["NotFound", "Gone", "Refused"]);
+
+/** Sends one request for each status of the message, until one fails. */
+async function sendStatuses(trying: WebhookTry): Promise<Outcome> {
+  const { config, message: whole, stream, pendingCommits } = trying.attempt;
+  const statuses = webhookStatuses(whole, pendingCommits);
+  let remark = "";
+  for (const [index, { message, status }] of statuses.entries()) {
+    const exchanged = await exchange({ ...trying, attempt: { ...trying.attempt, message } }, () => ({
+      id: `${message.id}-${shortSha(message.commit)}`,
+      method: config.method,
+      path: "",
+      content: made("body", () => webhookBody(config, { message, stream, status })),
+    }));
+    const { outcome } = exchanged;
+    if (outcome.kind === "delivered") continue;
+    if (outcome.kind !== "park") return afterLateArrival(exchanged, trying.io.now());
+    if (index === statuses.length - 1 || !refusals.has(outcome.code)) return outcome;
+    remark = `commit ${shortSha(message.commit)} keeps its status: ${outcome.reason}`;
+  }
+  return { kind: "delivered", ...(remark !== "" && { remark }) };
 }
 
 /** Sends the requests whose `when` is true, until one fails. "lost": the receiver no longer has the thread. */

@@ -128,7 +128,7 @@ export class Actor {
   }
 
   async #apply(send: Send, rows: DestinationIo["rows"]): Promise<Outcome> {
-    const { stream, rule, message, verify, thread } = send;
+    const { stream, rule, message, verify, thread, pendingCommits } = send;
     const { clock, io, instance } = this.#ports;
     const attempt = {
       rule,
@@ -137,6 +137,7 @@ export class Actor {
       instance,
       verify,
       thread,
+      pendingCommits,
       repository: parseRepository(message.gitRepo.repo),
     };
     try {

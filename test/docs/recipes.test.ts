@@ -47,8 +47,8 @@ test.each(recipes)("%s names a named installation", async (file) => {
 
 test("each recipe's messages for a failure and for the recovery", async () => {
   const told: string[] = [];
-  // The others are in recipes-one-message.test.ts.
-  for (const file of recipes.filter((it) => !/one-message|issue/.test(it))) {
+  // The others are in recipes-one-message.test.ts and test/webhooks/status-recipes.test.ts.
+  for (const file of recipes.filter((it) => !/one-message|issue|azure|bitbucket/.test(it))) {
     for (const event of ["GitRepoFailed", "GitRepoReady"]) {
       const [first] = await rendered(file, event);
       const { method, url, body } = first?.request ?? { method: "", url: "", body: "{}" };

@@ -109,5 +109,6 @@ export const badWebhooks: Readonly<Record<string, string>> = {
   "an answer that is a text": webhook("deliveredWhen: \"'ok'\""),
   "a mention with its markup": webhook('mentions: { ada: "<@U0123456789>" }'),
   "a mention's id that YAML reads as a number": webhook("mentions: { ada: 123456789012345678 }"),
+  "statuses in the format of events": webhook("perCommit: true, format: event"),
   "a timeout of nothing": webhook("timeout: 0s"),
 };

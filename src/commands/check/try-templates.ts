@@ -3,6 +3,7 @@ import type { Message } from "../../core/message/message.ts";
 import { sampleMessage } from "../../core/message/sample-message.ts";
 import { webhookBody } from "../../core/message/webhook-body.ts";
 import { followUpBody } from "../../core/message/webhook-follow-up.ts";
+import { webhookStatuses } from "../../core/message/webhook-statuses.ts";
 import { compileCondition } from "../../core/notification/conditions/condition.ts";
 import { defaultEvents } from "../../core/notification/schema/destination-events.ts";
 import { incompletenessOf } from "../../core/notification/schema/incomplete.ts";
@@ -59,7 +60,13 @@ interface Body {
 
 /** The bodies that are written at this level. `config` is the merge of all levels. */
 function bodiesOf(written: WrittenWebhook, config: WebhookConfig): readonly Body[] {
-  const first: Body = { path: ["body"], when: "", render: (message) => webhookBody(config, { message, stream: "" }) };
+  const requestsOf = (message: Message) =>
+    config.perCommit === true ? webhookStatuses(message, ["0".repeat(40)]) : [{ message }];
+  const first: Body = {
+    path: ["body"],
+    when: "",
+    render: (message) => requestsOf(message).map((it) => webhookBody(config, { ...it, stream: "" })),
+  };
   const requests = written.followUp === undefined ? [] : (config.followUp?.requests ?? []);
   const remembered = Object.fromEntries(Object.keys(written.remember ?? {}).map((it) => [it, "1"]));
   const later = requests.flatMap((request, index): Body[] => {

@@ -53,6 +53,19 @@ function canonicalHost(host: string): string {
   return lower === "ssh.github.com" || lower === "www.github.com" ? "github.com" : lower;
 }
 
+/**
+ * The project that holds a repository, which is the same in its HTTPS and SSH addresses. Azure DevOps writes ORG/PROJECT/_git/NAME
+ * and v3/ORG/PROJECT/NAME, and may leave out a project that is named as the repository. Bitbucket writes scm/KEY/NAME and KEY/NAME.
+ */
+export function projectOf(repository: Repository | null): string {
+  if (repository === null) return "";
+  const { host, owner, name } = repository;
+  const parts = owner.split("/");
+  if (parts.at(-1) !== "_git") return parts.at(-1) ?? "";
+  const below = parts.slice(host === "dev.azure.com" || parts[0] === "DefaultCollection" ? 1 : 0, -1);
+  return below.at(-1) ?? name;
+}
+
 /** "host/owner/name", lower case: the key under which a repository's history is kept (GitHub's names are case-insensitive). */
 export function repositoryKey(repository: Repository): string {
   const before = keys.get(repository);

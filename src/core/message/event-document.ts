@@ -1,4 +1,4 @@
-import { parseRepository } from "../history/parse-repository.ts";
+import { parseRepository, projectOf } from "../history/parse-repository.ts";
 import { openRecord } from "../template/open-record.ts";
 import type { EventData, SeenData, TemplateContext } from "../template/event-data.ts";
 import type { Message, MessageGitRepo } from "./message.ts";
@@ -12,7 +12,9 @@ import { commitUrls } from "./commit-urls.ts";
 /** The data that templates and CEL read (core/template/event-data.ts): `sentDocument` plus the GitRepo's annotations. */
 export function eventDocument(message: Message, installation = message.installation ?? ""): SeenData {
   const sent = sentDocument(message);
-  return { ...sent, installation, gitRepo: { ...sent.gitRepo, annotations: openRecord(message.gitRepo.annotations ?? {}) } };
+  const { repo, annotations = {} } = message.gitRepo;
+  const project = projectOf(parseRepository(repo));
+  return { ...sent, installation, gitRepo: { ...sent.gitRepo, project, annotations: openRecord(annotations) } };
 }
 
 /**

@@ -1,6 +1,7 @@
 import { cloudEvent } from "./cloud-event.ts";
 import { eventBody, templateContext } from "./event-document.ts";
 import type { Message } from "./message.ts";
+import type { CommitState } from "./status-description.ts";
 import { renderField } from "../template/render-field.ts";
 import { hasBody, type WebhookConfig } from "../destination/kinds/webhook-config.ts";
 
@@ -15,7 +16,10 @@ export interface WebhookBody {
  *
  * @throws TemplateError if the template is wrong or does not render.
  */
-export function webhookBody(config: WebhookConfig, { message, stream }: { message: Message; stream: string }): WebhookBody {
+export function webhookBody(
+  config: WebhookConfig,
+  { message, stream, status }: { message: Message; stream: string; status?: CommitState },
+): WebhookBody {
   if (!hasBody(config.method)) return { contentType: null, body: "" };
   switch (config.format) {
     case "event":
@@ -23,7 +27,10 @@ export function webhookBody(config: WebhookConfig, { message, stream }: { messag
     case "cloudevents":
       return { contentType: "application/cloudevents+json; charset=utf-8", body: cloudEvent(message, stream) };
     case "template":
-      return templateBody(config, { source: config.body, context: templateContext(message, stream, config) });
+      return templateBody(config, {
+        source: config.body,
+        context: { ...templateContext(message, stream, config), ...(status && { status }) },
+      });
   }
 }
 

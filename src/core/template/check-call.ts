@@ -15,6 +15,7 @@ export function resultOf(helper: HelperName, [one = null]: Shapes): Shape | null
     case "md":
     case "discord":
     case "short":
+    case "hash":
     case "date":
       return text;
     case "cut":

@@ -73,7 +73,7 @@ describe("each problem has its line, its column and its remedy", () => {
       "{{gitRepo.zzzzzz}}",
       "text/plain",
       [
-        '1:3 TemplateUnknownField: There is no field "gitRepo.zzzzzz". Allowed: gitRepo.namespace, gitRepo.name, gitRepo.uid, gitRepo.repo, gitRepo.branch, gitRepo.revision, gitRepo.owner, gitRepo.repository, gitRepo.labels, gitRepo.annotations.',
+        '1:3 TemplateUnknownField: There is no field "gitRepo.zzzzzz". Allowed: gitRepo.namespace, gitRepo.name, gitRepo.uid, gitRepo.repo, gitRepo.branch, gitRepo.revision, gitRepo.owner, gitRepo.repository, gitRepo.labels, gitRepo.project, gitRepo.annotations.',
       ],
     ],
     [
@@ -115,7 +115,7 @@ describe("each problem has its line, its column and its remedy", () => {
       "{{lookup gitRepo 'name'}}",
       "text/plain",
       [
-        '1:1 TemplateUnknownHelper: There is no helper "lookup". Allowed: json, md, short, date, seconds, cut, more, eq, lt, gt, discord.',
+        '1:1 TemplateUnknownHelper: There is no helper "lookup". Allowed: json, md, short, hash, date, seconds, cut, more, eq, lt, gt, discord.',
       ],
     ],
     [

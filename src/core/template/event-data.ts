@@ -190,6 +190,11 @@ export const seenDataSchema = eventDataSchema.extend({
   installation,
   gitRepo: eventDataSchema.shape.gitRepo
     .extend({
+      project: z
+        .string()
+        .describe(
+          "The project on Azure DevOps or Bitbucket Data Center, from an HTTPS or SSH address; elsewhere the last part of owner. format: event does not send it",
+        ),
       annotations: z
         .record(z.string(), z.string())
         .describe(

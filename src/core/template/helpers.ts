@@ -1,3 +1,4 @@
+import { hash } from "node:crypto";
 import { isVersion } from "../fleet/helm-op.ts";
 import type { Escaping } from "./escaping.ts";
 import { escapeDiscord, escapeMarkdown } from "./escape-markdown.ts";
@@ -23,6 +24,7 @@ const whereMarkdownIs: ReadonlySet<Escaping> = new Set<Escaping>(["markdown"]);
  * - `md x`: x as literal text in Markdown (no formatting, mentions, links, HTML comments).
  * - `discord x`: the same for Discord.
  * - `short sha`: the first 7 characters; a chart's version stays whole.
+ * - `hash x`: the first 40 hex digits of the SHA-256 of x.
  * - `date t`: `2026-11-23 12:00 UTC`, from an ISO time or from milliseconds; other values stay unchanged.
  * - `seconds t`: the same time in seconds since 1970; null if t is not a time.
  * - `cut x n`: the first n entries of a list, or at most n characters of a text, ending with "…" if it was longer.
@@ -39,6 +41,8 @@ export function callHelper(name: HelperName, [value, other]: readonly unknown[])
       return { value: escapeDiscord(asText(value)), safeIn: nowhere };
     case "short":
       return { value: short(asText(value)), safeIn: nowhere };
+    case "hash":
+      return { value: hash("sha256", asText(value)).slice(0, 40), safeIn: nowhere };
     case "date":
       return { value: minute(value), safeIn: nowhere };
     case "seconds":

@@ -73,7 +73,20 @@ export interface CallExpression {
 }
 
 /** The helpers that an expression may call. `if`, `unless`, `each` and `with` are blocks. */
-export const helperNames = ["json", "md", "short", "date", "seconds", "cut", "more", "eq", "lt", "gt", "discord"] as const;
+export const helperNames = [
+  "json",
+  "md",
+  "short",
+  "hash",
+  "date",
+  "seconds",
+  "cut",
+  "more",
+  "eq",
+  "lt",
+  "gt",
+  "discord",
+] as const;
 export type HelperName = (typeof helperNames)[number];
 /** The helpers that take two arguments; all others take one. */
 export const helpersOfTwo: ReadonlySet<string> = new Set<HelperName>(["cut", "more", "eq", "lt", "gt"]);

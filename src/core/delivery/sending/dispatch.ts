@@ -1,9 +1,11 @@
 import type { Message } from "../../message/message.ts";
 import type { Rule } from "../../notification/rule.ts";
-import type { DeliveryEffect } from "../stream/effect.ts";
+import type { DeliveryEffect, Send } from "../stream/effect.ts";
 import type { Address } from "../stream/endpoint.ts";
 import { intend, isCovered } from "../storage/intent.ts";
 import { traitsOf } from "../../destination/traits.ts";
+import { isWebhook } from "../../destination/kinds.ts";
+import { possiblePositions } from "../stream/receiver-position.ts";
 import { numberFront, renewFront, forgetUnanswered } from "../stream/queue.ts";
 import { meansUnsettled } from "../stream/event-meaning.ts";
 import { type DeliveryState, markUnsaved, markUnsavedInTime } from "../stream/state.ts";
@@ -134,7 +136,13 @@ function send(state: DeliveryState, { stream, rule, message, address }: Due, now
   // The destination chooses the budget by this flag.
   const { isUnchanged: _, ...urgent } = message;
   const sent = { stream: stream.key, rule, message: hasOnlyUnchanged(stream) ? message : urgent, verify: front.verify };
-  return [{ kind: "send", send: stream.thread === null ? sent : { ...sent, thread: stream.thread } }];
+  return [{ kind: "send", send: { ...sent, ...leftAtReceiver(stream, rule) } }];
+}
+
+/** What earlier messages of a webhook left, and the next one continues or closes. */
+function leftAtReceiver(stream: StreamState, { config }: Rule): Pick<Send, "thread" | "pendingCommits"> {
+  if (!isWebhook(config) || config.perCommit !== true) return stream.thread === null ? {} : { thread: stream.thread };
+  return { pendingCommits: possiblePositions(stream).flatMap((it) => (meansUnsettled(it.event) ? [it.commit] : [])) };
 }
 
 /** A lower value is sent first: what changed or failed before "No changes", and in each, outcomes before progress. */

@@ -31,6 +31,8 @@ export interface Send extends AboutMessage {
   readonly verify: boolean;
   /** What the last delivered message left for follow-ups. */
   readonly thread?: Thread;
+  /** For a webhook with `perCommit`: the commits that the receiver may show as pending. */
+  readonly pendingCommits?: readonly string[];
 }
 
 /** A decision with its reason. engine/notes.ts turns it into metrics, logs and Kubernetes events. */

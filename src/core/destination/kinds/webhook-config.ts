@@ -71,6 +71,8 @@ export interface WebhookConfig {
   readonly followUp: FollowUp | null;
   /** Ids in the receiver's chat, by logins on the git host in lower case. Absent if there are none. */
   readonly mentions?: Readonly<Record<string, string>>;
+  /** Set if a message sends one request for each commit whose status it changes. */
+  readonly perCommit?: true;
   readonly timeoutMs: number;
 }
 

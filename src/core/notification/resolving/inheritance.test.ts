@@ -58,6 +58,7 @@ const changes: Readonly<Record<string, object>> = {
   remember: followUp,
   followUp,
   mentions: { mentions: { ada: "U1" } },
+  perCommit: { perCommit: true },
   timeout: { timeout: "30s" },
 };
 

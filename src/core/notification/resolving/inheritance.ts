@@ -35,6 +35,7 @@ const publicFields: ReadonlySet<string> = new Set([
   "deliveredWhen",
   "remember",
   "followUp",
+  "perCommit",
   "timeout",
   "apiUrl",
   "sshHost",

@@ -23,6 +23,7 @@ export function makeWebhookConfig(webhook: WrittenWebhook, namespace: string): W
     deliveredWhen: webhook.deliveredWhen ?? "",
     followUp: followUpOf(webhook),
     ...(mentions.length > 0 && { mentions: Object.fromEntries(mentions) }),
+    ...(webhook.perCommit === true && { perCommit: true }),
     timeoutMs: (timeout === undefined ? null : parseDuration(timeout)) ?? webhookTimeoutDefaultMs,
   };
 }

@@ -54,7 +54,7 @@ test("the error for every bad destination says where, what was found, what is al
     TooLong spec.destinations[0].when: 1025 characters; at most 1024 are allowed. Shorten it.
 
     # when with a name of JavaScript
-    ConditionUnknownField spec.destinations[0].when: Line 1, column 8: There is no field "gitRepo.constructor". Allowed: namespace, name, uid, repo, branch, revision, owner, repository, labels, annotations.
+    ConditionUnknownField spec.destinations[0].when: Line 1, column 8: There is no field "gitRepo.constructor". Allowed: namespace, name, uid, repo, branch, revision, owner, repository, labels, project, annotations.
 
     # when that is true without quotes
     WrongType spec.destinations[0].when: Found true; expected a string. Put it in quotes.
@@ -231,7 +231,7 @@ test("the error for every bad destination says where, what was found, what is al
     TemplateJson spec.destinations[0].webhook.body: Line 1, column 10: Text in JSON needs quotes: write "{{x}}" or {{json x}}.
 
     # a template with a helper of nobody
-    TemplateUnknownHelper spec.destinations[0].webhook.body: Line 1, column 1: There is no helper "upper". Allowed: json, md, short, date, seconds, cut, more, eq, lt, gt, discord.
+    TemplateUnknownHelper spec.destinations[0].webhook.body: Line 1, column 1: There is no helper "upper". Allowed: json, md, short, hash, date, seconds, cut, more, eq, lt, gt, discord.
 
     # a header with a line end
     InvalidHeaderValue spec.destinations[0].webhook.headers.X-Env: This is not the value of a header. Use printable ASCII on one line, no space at the start or the end.

@@ -183,6 +183,9 @@ test("the error for every bad webhook says where, what was found, what is allowe
     # a mention's id that YAML reads as a number
     WrongType spec.destinations[0].webhook.mentions.ada: Found the number 123456789012345680; expected a string. Put it in quotes.
 
+    # statuses in the format of events
+    UnusedField spec.destinations[0].webhook.perCommit: perCommit needs format template, and no followUp. Change the webhook, or remove perCommit.
+
     # a timeout of nothing
     DurationOutOfRange spec.destinations[0].webhook.timeout: "0s" is out of range; expected 1s to 30s."
   `);

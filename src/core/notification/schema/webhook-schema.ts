@@ -11,6 +11,7 @@ import { hasBody, webhookFormats, webhookMethods } from "../../destination/kinds
 import { authSchema, signingSchema, tlsSchema } from "./webhook-credentials-schema.ts";
 import { complainOfFollowUp, followUpCel, followUpSchema, rememberSchema } from "./webhook-follow-up-schema.ts";
 import { mentionsSchema } from "./webhook-mentions-schema.ts";
+import { statusShape } from "../../template/shape.ts";
 import { webhookUrlSchema } from "../../fields/url-schema.ts";
 import type { WrittenWebhook } from "./written-webhook.ts";
 import { durationText } from "../../fields/duration-schema.ts";
@@ -18,6 +19,8 @@ import { durationText } from "../../fields/duration-schema.ts";
 /** The timeout of one webhook attempt: a shorter one is useless, and a longer one would outlive the Lease. */
 export const webhookTimeoutMinMs = 1_000;
 export const webhookTimeoutMaxMs = 30_000;
+
+const perCommitNeeds = "perCommit needs format template, and no followUp";
 
 const body = text({
   max: limits.templateSourceMax,
@@ -57,6 +60,11 @@ const fields = (secret: SecretSchema) => ({
   remember: rememberSchema,
   followUp: followUpSchema,
   mentions: mentionsSchema,
+  perCommit: z
+    .boolean()
+    .describe(
+      "true sends one request for each commit whose status changes, also a replaced or rolled-back one. Templates read that commit as `commit`, and body reads status.state and status.description. Default false.",
+    ),
   timeout: durationText({ minMs: webhookTimeoutMinMs, maxMs: webhookTimeoutMaxMs }).describe(
     "How long one request may take. Default 10s.",
   ),
@@ -74,7 +82,13 @@ function complainOfCombination(webhook: WrittenWebhook): readonly Complaint[] {
     ...complainOfBodyAuth(webhook),
     ...complainOfFormat(webhook),
     ...complainOfFollowUp(webhook),
+    ...complainOfPerCommit(webhook),
   ];
+}
+
+function complainOfPerCommit({ perCommit, followUp, format = "template" }: WrittenWebhook): readonly Complaint[] {
+  if (perCommit !== true || (followUp === undefined && format === "template")) return [];
+  return [{ code: "UnusedField", path: ["perCommit"], message: `${perCommitNeeds}. Change the webhook, or remove perCommit.` }];
 }
 
 function complainOfAddress({ url, urlSecretRef, tls }: WrittenWebhook): readonly Complaint[] {
@@ -128,10 +142,21 @@ function complainOfFormat(webhook: WrittenWebhook): readonly Complaint[] {
 }
 
 /** Checks the body. An override may inherit its content type from another level, so its body is checked as text by default. */
-function complainOfTemplate({ url, urlSecretRef, format, contentType, body = "" }: WrittenWebhook): readonly Complaint[] {
+function complainOfTemplate({
+  url,
+  urlSecretRef,
+  format,
+  contentType,
+  perCommit,
+  body = "",
+}: WrittenWebhook): readonly Complaint[] {
   if (body === "") return [];
   const isWhole = (url !== undefined || urlSecretRef !== undefined) && format === "template";
-  return templateComplaints(body, { contentType: contentType ?? (isWhole ? "application/json" : "text/plain"), path: ["body"] });
+  return templateComplaints(body, {
+    contentType: contentType ?? (isWhole ? "application/json" : "text/plain"),
+    ...(perCommit === true && { shape: statusShape }),
+    path: ["body"],
+  });
 }
 
 const cel: readonly CelRule[] = [
@@ -166,6 +191,11 @@ const cel: readonly CelRule[] = [
     fieldPath: `.${field}`,
   })),
   ...followUpCel,
+  {
+    rule: "!has(self.perCommit) || !self.perCommit || (!has(self.followUp) && (!has(self.format) || self.format == 'template'))",
+    message: perCommitNeeds,
+    fieldPath: ".perCommit",
+  },
 ];
 
 /** A webhook as a Notification may write it: every field may come from the ClusterNotification of the same name. */

@@ -45,5 +45,6 @@ export interface WrittenWebhook {
   readonly remember?: Readonly<Record<string, string>> | undefined;
   readonly followUp?: WrittenFollowUp | undefined;
   readonly mentions?: Readonly<Record<string, string>> | undefined;
+  readonly perCommit?: boolean | undefined;
   readonly timeout?: string | undefined;
 }
