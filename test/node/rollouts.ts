@@ -14,12 +14,8 @@ export class Rollouts {
   /** Deploys a first commit of each. */
   static async start(stage: Stage, names: readonly string[]): Promise<Rollouts> {
     const rollouts = new Rollouts(stage);
-    for (const name of names) await rollouts.add(name);
+    for (const name of names) rollouts.#commits.set(name, [await stage.deploy(name)]);
     return rollouts;
-  }
-
-  async add(name: string): Promise<void> {
-    this.#commits.set(name, [await this.#stage.deploy(name)]);
   }
 
   /** Pushes the next commit of each. */

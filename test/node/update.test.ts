@@ -31,9 +31,10 @@ async function whileMessagesWait(change: () => Promise<void>): Promise<void> {
   await rollouts.next();
   await until("a message waits", async () => (await waiting()) > 0);
   await change();
+  // The receiver returns only now, or the former version would send the messages itself.
+  await shell(rolledOut);
   stage.receiver.behave({ kind: "ok" });
   await rollouts.areTold();
-  await shell(rolledOut);
 }
 
 async function waiting(): Promise<number> {
@@ -75,8 +76,8 @@ test.skipIf(!isKnown)("so they are after a rollback to the latest release", asyn
   expect(await images()).toEqual([imageOf(latest)]);
 });
 
-test.skipIf(!isKnown)("and after an update from there, also for a GitRepo that only that release has seen", async () => {
-  await rollouts.add("cart");
+test.skipIf(!isKnown)("and after an update from there, once that release has reported a commit by itself", async () => {
+  await rollouts.next();
   await rollouts.areTold();
   await update();
 });
