@@ -31,6 +31,6 @@ test("with `unchanged: skip`, the end of a long failure names only the pull requ
 test("55 commits that wait for a cluster stay pending, get one comment each, and are deployed when it returns", async () => {
   const lines = await receivedIn("cluster c2 offline", "wait 1h", ...merges(55, "ok"), "cluster c2 online");
   expect(lines.filter((it) => / (error|failure) /.test(it))).toEqual([]);
-  expect(lines.filter((it) => /comment .* Waiting: .*offline: c2/.test(it))).toHaveLength(55);
+  expect(lines.filter((it) => /comment .* Waiting .*offline: c2/.test(it))).toHaveLength(55);
   expect(lines.filter((it) => /status +m\d+ shop success/.test(it))).toHaveLength(55);
 });
