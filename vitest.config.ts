@@ -6,7 +6,7 @@ import { SlowestFirst } from "./test/slowest-first.ts";
 const withNock = [
   "src/commands/enterprise-host.test.ts",
   "src/destinations/{commit-status,commit-status-refused,pull-request-comment}.test.ts",
-  "src/hosts/history-reader.test.ts",
+  "src/hosts/git-reader.test.ts",
   "src/hosts/github/{outcome,start-github,token-clients}.test.ts",
 ];
 
@@ -17,7 +17,7 @@ const histories = [
   "src/core/delivery/storage/packing.test.ts",
   "src/{main,commands/render/render-trial,hosts/github/authorities}.test.ts",
   "test/{notifications/smuggling,tidy/lint}.test.ts",
-  "src/hosts/gitlab/history.test.ts",
+  "src/hosts/gitlab/git.test.ts",
   "test/scenarios/many-commits.test.ts",
   "test/contract/{git-host,recordings}.simulated.test.ts",
   "test/{properties,pull-requests,replay,simulation,truth}/**/*.test.ts",

@@ -17,7 +17,7 @@ const coreRooms = [
   "limits.ts",
   "fleet",
   "rollout",
-  "history",
+  "git",
   "pull-requests",
   "template",
   "fields",
@@ -39,6 +39,8 @@ const coreRooms = [
   "state",
   "follow",
   "news",
+  "notification/applying",
+  "judging",
 ];
 /** The edges, rooms of `src/` beside `core`: each imports only from those before it, so that no two import each other. */
 const edgeRooms = [

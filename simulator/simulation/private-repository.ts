@@ -1,4 +1,4 @@
-import type { CommitNode, PullRequest } from "../../src/core/history/relation.ts";
+import type { CommitNode, PullRequest } from "../../src/core/git/relation.ts";
 import type { GitHost, HostComments, HostedRepository, HostStatus, HostStatuses } from "../../src/ports/git-host.ts";
 import type { RepositoryHost } from "../../src/ports/ports.ts";
 import { type BundleOutcome, MemoryGit } from "../world/fleet-content.ts";
@@ -65,8 +65,8 @@ export class PrivateRepository {
 
   /** Takes statuses and comments. Destinations ask no history, and without a full grant nobody writes anything else. */
   get writer(): GitHost {
-    const history = { pullRequestSign: "#" } as HostedRepository["history"];
-    const hosted = { check: async () => {}, history, statuses: this.#statusPort(), comments: this.#commentPort() };
+    const git = { pullRequestSign: "#" } as HostedRepository["git"];
+    const hosted = { check: async () => {}, git, statuses: this.#statusPort(), comments: this.#commentPort() };
     return {
       title: "GitHub",
       expectsAccess: false,

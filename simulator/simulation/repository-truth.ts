@@ -1,4 +1,4 @@
-import type { CommitNode, PullRequest } from "../../src/core/history/relation.ts";
+import type { CommitNode, PullRequest } from "../../src/core/git/relation.ts";
 import { type FleetGit, outcomesOf } from "../world/fleet-content.ts";
 import { type CommitContent, TrueLines } from "./true-lines.ts";
 

@@ -9,7 +9,7 @@ import { HttpError } from "../../src/http/http-error.ts";
 import { everySabotages } from "./every-sabotages.ts";
 import { gateSabotages } from "./gate-sabotages.ts";
 import { gitHubSabotages } from "./github-sabotages.ts";
-import { historySabotages } from "./history-sabotages.ts";
+import { gitSabotages } from "./git-sabotages.ts";
 import { leaseSabotages } from "./lease-sabotages.ts";
 import { receiverSabotages } from "./receiver-sabotages.ts";
 import { shardSabotages } from "./shard-sabotages.ts";
@@ -128,7 +128,7 @@ export const sabotages: Readonly<Record<string, Sabotage>> = {
   "tag-answered-once": sabotage("a GitRepo that is pinned to a tag shows its first commit for ever", {
     fleet: firstOfTag(),
   }),
-  ...historySabotages,
+  ...gitSabotages,
   ...leaseSabotages,
   ...shardSabotages,
   ...gitHubSabotages,

@@ -1,6 +1,6 @@
-import { changedFileOf } from "../../src/core/history/landing.ts";
-import type { Repository } from "../../src/core/history/relation.ts";
-import { CherryPicks, type CommitHistory } from "../../src/hosts/cherry-picks.ts";
+import { changedFileOf } from "../../src/core/git/landing.ts";
+import type { Repository } from "../../src/core/git/relation.ts";
+import { CherryPicks, type CommitSource } from "../../src/hosts/cherry-picks.ts";
 import { landingsOf } from "../../src/hosts/landings.ts";
 import { restUntil } from "../../src/hosts/github/rest-until.ts";
 import type { HostAnswer, RepositoryHost } from "../../src/ports/ports.ts";
@@ -162,7 +162,7 @@ export class SimulatedHost implements RepositoryHost {
 }
 
 /** Pull requests are merged only by merge commits here, and picked as a whole. test/contract has the other ways. */
-function historyOf(repository: RepositoryTruth): CommitHistory {
+function historyOf(repository: RepositoryTruth): CommitSource {
   const described = (sha: string) => {
     const { parents, message = "", pullRequest } = repository.commit(sha);
     return { sha, parents, message, pullRequest, author: "" };

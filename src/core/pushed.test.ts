@@ -19,7 +19,7 @@ function relationAfter(...turns: readonly (readonly CoreInput[])[]) {
     answers = step(state, [...answers, ...inputs], now).flatMap(noOthers);
     now += 1_000;
   }
-  return state.histories.of("").relation(pair, now);
+  return state.knownGit.of("").relation(pair, now);
 }
 
 describe("a push", () => {

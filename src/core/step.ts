@@ -1,4 +1,4 @@
-import { type DeliveryInput, dueMs as deliveryDueMs, handOut, take as takeDelivery } from "./delivery/step.ts";
+import { type DeliveryInput, dueMs as deliveryDueMs, dueEffects, take as takeDelivery } from "./delivery/step.ts";
 import { isOfCluster, reportClusters, touchClusters } from "./news/cluster-news.ts";
 import type { Note } from "./delivery/stream/effect.ts";
 import { isRefused } from "./delivery/storage/reported-failure.ts";
@@ -7,23 +7,23 @@ import { sweepOrphans } from "./delivery/deciding/orphan.ts";
 import { unpark } from "./delivery/sending/unpark.ts";
 import type { CommentRow } from "./message/comment-row.ts";
 import type { Message } from "./message/message.ts";
-import type { InquiryAnswer } from "./history/history.ts";
-import type { Inquiry } from "./history/inquiry.ts";
-import { repositoryKeyOf } from "./history/parse-repository.ts";
+import type { InquiryAnswer } from "./git/known-git.ts";
+import type { Inquiry } from "./git/inquiry.ts";
+import { repositoryKeyOf } from "./git/parse-repository.ts";
 import { isSelectedAlike } from "./notification/resolving/match.ts";
-import type { CommitNode, PullRequest, Repository } from "./history/relation.ts";
+import type { CommitNode, PullRequest, Repository } from "./git/relation.ts";
 import type { FleetChange, GitRepoRecord, RecordChange } from "./fleet/record.ts";
 import { isSameRecord } from "./fleet/same-record.ts";
 import { handoverDueMs, isInAnotherShard } from "./shards/handover.ts";
 import { type OthersDocuments, arrive, askForArrivals, forgetGitRepo, leave, takeOver } from "./shards/take-over.ts";
 import type { CoreEffect } from "./state/core-effect.ts";
 import { awaitsCheckin, routineCheckinOf } from "./rollout/routine-checkin.ts";
-import { passPoll } from "./rollout/track.ts";
+import { noteIdlePoll } from "./rollout/track.ts";
 import { type CoreState, recheckRules } from "./state/core-state.ts";
 import { takeOpenBundles } from "./news/bundle-news.ts";
 import type { WatchedSpan } from "./gate/sight.ts";
-import { takeWatched } from "./decide-gate.ts";
-import { decideTouched } from "./decide-touched.ts";
+import { takeWatched } from "./judging/decide-gate.ts";
+import { decideTouched } from "./judging/decide-touched.ts";
 import {
   type NotificationChange,
   changeNotification,
@@ -32,10 +32,10 @@ import {
   reportNotifications,
   warnOfAbandoned,
   warnOfOtherWriters,
-} from "./notifications.ts";
-import { noteAnswer } from "./held-back.ts";
-import { takePush, touchGitRepos, touchRepository } from "./history-readers.ts";
-import { orphanStreams } from "./orphan-streams.ts";
+} from "./notification/applying/notifications.ts";
+import { noteAnswer } from "./notification/applying/held-back.ts";
+import { takePush, touchGitRepos, touchRepository } from "./judging/wake-git-readers.ts";
+import { orphanStreams } from "./notification/applying/orphan-streams.ts";
 import { isHostKind } from "./destination/kinds.ts";
 
 /** The delay of the status after a Notification changed: short because its author is watching, but enough to batch changes. */
@@ -78,8 +78,8 @@ export function step(state: CoreState, inputs: readonly CoreInput[], now: number
   orphanStreams(state, now);
   effects.push(...reportClusters(state, now));
   effects.push(...sweepOrphans(state.delivery, (it) => isInAnotherShard(state.handover, it), now));
-  effects.push(...handOut(state.delivery, now));
-  for (const inquiry of state.histories.takeDue(now)) effects.push({ kind: "ask", inquiry });
+  effects.push(...dueEffects(state.delivery, now));
+  for (const inquiry of state.knownGit.takeDue(now)) effects.push({ kind: "ask", inquiry });
   if (effects.some((it) => it.kind === "note" && isReported(it.note))) state.isReportDue = true;
   effects.push(...warnOfAbandoned(state, effects), ...warnOfOtherWriters(state, effects), ...reportNotifications(state, now));
   return effects;
@@ -93,7 +93,7 @@ export function dueMs(state: CoreState): number {
     state.wakes.soonestMs,
     state.clusterWatch.dueMs,
     deliveryDueMs(state.delivery),
-    state.histories.nextDueMs(),
+    state.knownGit.nextDueMs(),
     reportDueMs(state),
     handoverDueMs(state.handover),
   );
@@ -133,13 +133,13 @@ function take(state: CoreState, input: CoreInput, now: number): CoreEffect[] {
       return takeConflict(state, input, now);
     case "answered":
       noteAnswer(state, input);
-      if (state.histories.answer(input, now)) touchRepository(state, input.inquiry);
+      if (state.knownGit.answer(input, now)) touchRepository(state, input.inquiry);
       return [];
     case "pushed":
       takePush(state, input);
       return [];
     case "installed":
-      state.histories.retryFailed(now);
+      state.knownGit.retryFailed(now);
       unpark(state.delivery, (stream) => isHostKind(stream.destinationType), now);
       return [];
     case "clock":
@@ -226,7 +226,7 @@ function isIdlePoll({ memories }: CoreState, before: GitRepoRecord | null, after
   if (before === null || after === null) return false;
   const memory = memories.get(after.uid);
   return (
-    memory !== undefined && isSameRecord({ ...before, lastPollingMs: after.lastPollingMs }, after) && passPoll(memory, after)
+    memory !== undefined && isSameRecord({ ...before, lastPollingMs: after.lastPollingMs }, after) && noteIdlePoll(memory, after)
   );
 }
 

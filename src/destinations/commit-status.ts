@@ -1,5 +1,5 @@
 import type { Outcome } from "../core/delivery/stream/outcome.ts";
-import { repositoryKeyOf } from "../core/history/parse-repository.ts";
+import { repositoryKeyOf } from "../core/git/parse-repository.ts";
 import { limits } from "../core/limits.ts";
 import { templateContext } from "../core/message/event-document.ts";
 import { renderUrl } from "../core/message/render-url.ts";

@@ -1,5 +1,5 @@
 import type { Outcome } from "../core/delivery/stream/outcome.ts";
-import type { Repository } from "../core/history/relation.ts";
+import type { Repository } from "../core/git/relation.ts";
 import type { CommentRow } from "../core/message/comment-row.ts";
 import type { Message, NamedPullRequest } from "../core/message/message.ts";
 import type { Thread } from "../core/message/webhook-thread.ts";

@@ -1,4 +1,4 @@
-import { forgetOldest } from "../core/history/forget-oldest.ts";
+import { forgetOldest } from "../core/git/forget-oldest.ts";
 import type { HostStatuses } from "../ports/git-host.ts";
 
 /** The pause between two reads of one kind in one repository. The cause is a setting, so there is no hurry. */

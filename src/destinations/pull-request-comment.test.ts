@@ -10,7 +10,7 @@ import {
 } from "../../test/github/destination-under-test.ts";
 import { sampleRule } from "../../test/samples/rollout.ts";
 import type { Outcome } from "../core/delivery/stream/outcome.ts";
-import type { PullRequest } from "../core/history/relation.ts";
+import type { PullRequest } from "../core/git/relation.ts";
 import { limits } from "../core/limits.ts";
 import { secondaryLimitMs } from "../hosts/github/rest-until.ts";
 import { commentMarker } from "../core/message/comment-marker.ts";

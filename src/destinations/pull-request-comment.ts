@@ -1,7 +1,7 @@
 import { hash } from "node:crypto";
 import { isWaiting, type Outcome } from "../core/delivery/stream/outcome.ts";
-import { repositoryKey } from "../core/history/parse-repository.ts";
-import type { PullRequest, Repository } from "../core/history/relation.ts";
+import { repositoryKey } from "../core/git/parse-repository.ts";
+import type { PullRequest, Repository } from "../core/git/relation.ts";
 import { announcementBody } from "../core/message/announcement.ts";
 import { commentMarker, hasCommentMarker } from "../core/message/comment-marker.ts";
 import type { CommentRow } from "../core/message/comment-row.ts";
@@ -53,7 +53,7 @@ export const pullRequestComment: Destination<PullRequestCommentConfig> = {
         }
         // A locked or deleted conversation will not recover, so skip it. Any other error ends the try.
         if (!isClosed) return outcome;
-        remarks.push(`no comment on ${hosted.history.pullRequestSign}${pullRequest.number}: ${outcome.reason}`);
+        remarks.push(`no comment on ${hosted.git.pullRequestSign}${pullRequest.number}: ${outcome.reason}`);
       }
       return waiting ?? { kind: "delivered", ...remarkOf(remarks) };
     } catch (error) {

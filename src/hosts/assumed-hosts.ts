@@ -1,6 +1,6 @@
 import { type HostAccount, hostNameOf, siteOf } from "../core/destination/account.ts";
 import type { Site } from "../core/destination/host.ts";
-import type { GitHost, HostHistory } from "../ports/git-host.ts";
+import type { GitHost, HostGit } from "../ports/git-host.ts";
 import { maskedSecret } from "../secrets/masked-secret.ts";
 import { connectHosts } from "./connect-hosts.ts";
 import { assumedClients } from "./github/assumed-clients.ts";
@@ -34,8 +34,8 @@ export class AssumedHosts {
       async open(repository, signal) {
         const hosted = await host.open(repository, signal);
         // No file is known. An empty list would say that the commit changed nothing.
-        const history: HostHistory = { ...hosted.history, diff: async () => null, remembering: () => history };
-        return { ...hosted, history };
+        const git: HostGit = { ...hosted.git, diff: async () => null, remembering: () => git };
+        return { ...hosted, git };
       },
     };
   }

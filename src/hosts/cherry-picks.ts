@@ -1,6 +1,6 @@
-import { type UnknownOriginal, isFullSha, pickedShas } from "../core/history/copies.ts";
-import type { CommitNode, PullRequest } from "../core/history/relation.ts";
-import type { FoundCommit, HostHistory } from "../ports/git-host.ts";
+import { type UnknownOriginal, isFullSha, pickedShas } from "../core/git/copies.ts";
+import type { CommitNode, PullRequest } from "../core/git/relation.ts";
+import type { FoundCommit, HostGit } from "../ports/git-host.ts";
 
 /** Each picked commit costs requests, and so does each commit of a rebased pull request. */
 const pickedMax = 100;
@@ -8,7 +8,7 @@ const pickedMax = 100;
 const rebasedMax = 30;
 
 /** The questions that finding landings needs. */
-export type CommitHistory = Pick<HostHistory, "range" | "describe" | "defaultBranch" | "branchHead">;
+export type CommitSource = Pick<HostGit, "range" | "describe" | "defaultBranch" | "branchHead">;
 
 /** A merged pull request, from which a commit was picked. */
 interface Original {
@@ -20,15 +20,15 @@ interface Original {
 /** Finds the pull requests from which commits were picked. One instance serves one question. */
 export class CherryPicks {
   readonly unknownOriginals: UnknownOriginal[] = [];
-  readonly #history: CommitHistory;
+  readonly #git: CommitSource;
   readonly #isUnknownCommit: (error: unknown) => boolean;
   /** By number. */
   readonly #originals = new Map<number, Original>();
   #pickedCount = 0;
   #defaultHead: string | undefined;
 
-  constructor(history: CommitHistory, isUnknownCommit: (error: unknown) => boolean) {
-    this.#history = history;
+  constructor(git: CommitSource, isUnknownCommit: (error: unknown) => boolean) {
+    this.#git = git;
     this.#isUnknownCommit = isUnknownCommit;
   }
 
@@ -61,7 +61,7 @@ export class CherryPicks {
 
   /** Gitea names a pull request only for its last commit. This finds the merge or the rebase that brought `sha` to the default branch. */
   async #mergedWith({ sha }: CommitNode): Promise<PullRequest | null> {
-    this.#defaultHead ??= await this.#history.branchHead(await this.#history.defaultBranch());
+    this.#defaultHead ??= await this.#git.branchHead(await this.#git.defaultBranch());
     const later = await this.#range(sha, this.#defaultHead);
     const merges = await this.#describe(mergesBringing(sha, later).slice(0, pickedMax));
     const merged = merges.find((it) => it.pullRequest?.mergeCommit === it.sha)?.pullRequest;
@@ -79,12 +79,12 @@ export class CherryPicks {
     const branch = await this.#range(merge.parents[0], headSha);
     const made: string[] = [];
     // A squash makes one commit, and a rebase one for each of the branch. Gitea shows that only by their messages.
-    const isPart = ({ pullRequest, message }: FoundCommit) =>
+    const isOfCarrier = ({ pullRequest, message }: FoundCommit) =>
       pullRequest
         ? pullRequest.mergeCommit === mergeCommit
         : made.length < branch.length && branch.some((it) => it.message === message);
     let commit: FoundCommit | undefined = merge;
-    while (commit !== undefined && isPart(commit) && made.length <= pickedMax) {
+    while (commit !== undefined && isOfCarrier(commit) && made.length <= pickedMax) {
       made.unshift(commit.sha);
       [commit] = await this.#describe(commit.parents.length === 1 ? commit.parents : []);
     }
@@ -93,13 +93,13 @@ export class CherryPicks {
 
   async #describe(shas: readonly string[]): Promise<readonly FoundCommit[]> {
     const nodes = shas.filter(isFullSha).map((sha) => ({ sha, parents: [] }));
-    return nodes.length === 0 ? [] : await this.#history.describe(nodes, "");
+    return nodes.length === 0 ? [] : await this.#git.describe(nodes, "");
   }
 
   /** Empty if the host lacks a commit, such as the head of a deleted branch. That must not hold back the whole answer. */
-  async #range(base: string | undefined, head: string): ReturnType<HostHistory["range"]> {
+  async #range(base: string | undefined, head: string): ReturnType<HostGit["range"]> {
     try {
-      return base === undefined ? [] : await this.#history.range(base, head);
+      return base === undefined ? [] : await this.#git.range(base, head);
     } catch (error) {
       if (this.#isUnknownCommit(error)) return [];
       throw error;

@@ -6,11 +6,11 @@ import { onlyGitHub } from "../../test/github/host-of.ts";
 import { landingsIn, pathsOf } from "../../test/samples/landings-text.ts";
 import { VirtualClock } from "../clock/virtual-clock.ts";
 import { CommitDiffs } from "./commit-diffs.ts";
-import { HistoryReader } from "./history-reader.ts";
+import { GitReader } from "./git-reader.ts";
 import { forgetful } from "./shared/commit-by-commit.ts";
 
 let github: GitHubUnderTest;
-let reader: HistoryReader;
+let reader: GitReader;
 let commits: string[];
 beforeEach(async () => {
   github = await gitHubUnderTest();
@@ -20,9 +20,9 @@ beforeEach(async () => {
 });
 afterEach(() => github.close());
 
-function readerWith(octokit: Octokit): HistoryReader {
+function readerWith(octokit: Octokit): GitReader {
   const clients = { forRepository: async () => octokit, botLogin: async () => "ada", forget() {} };
-  return new HistoryReader({ hostOf: onlyGitHub(async () => clients), clock: new VirtualClock(github.world.now()) });
+  return new GitReader({ hostOf: onlyGitHub(async () => clients), clock: new VirtualClock(github.world.now()) });
 }
 
 const diffOf = (index: number) => ({ path: `/repos/acme/shop/commits/${commits[index]}` });
@@ -77,8 +77,8 @@ test("a refused diff does not hold back the landings", async () => {
 test("of over 300 commits, the older ones are not asked for, and are unreadable", async () => {
   const shas = Array.from({ length: 302 }, (_, index) => String(index));
   const asked: string[] = [];
-  const history = { diff: async (sha: string) => (asked.push(sha), []) };
-  const files = await new CommitDiffs().of(shas, "", { history, recall: forgetful, triesFor: async () => 1 });
+  const git = { diff: async (sha: string) => (asked.push(sha), []) };
+  const files = await new CommitDiffs().of(shas, "", { git, recall: forgetful, triesFor: async () => 1 });
   expect(asked.toReversed()).toEqual(shas.slice(2));
   expect(files).toEqual([null, null, ...Array.from({ length: 300 }, () => [])]);
 });

@@ -1,7 +1,7 @@
-import { forgetOldest } from "../core/history/forget-oldest.ts";
-import { type Landing, changedFileOf } from "../core/history/landing.ts";
+import { forgetOldest } from "../core/git/forget-oldest.ts";
+import { type Landing, changedFileOf } from "../core/git/landing.ts";
 import { limits } from "../core/limits.ts";
-import type { HostFailure, HostHistory, Recall } from "../ports/git-host.ts";
+import type { HostFailure, HostGit, Recall } from "../ports/git-host.ts";
 
 /** Each costs a request. The older commits of a longer range count as unreadable. */
 const diffsMax = 300;
@@ -9,7 +9,7 @@ const diffsMax = 300;
 const triesMax = 3;
 
 interface Source {
-  readonly history: Pick<HostHistory, "diff">;
+  readonly git: Pick<HostGit, "diff">;
   readonly recall: Recall;
   /** How often a diff may fail with this error before it counts as unreadable. */
   readonly triesFor: (error: unknown) => Promise<number>;
@@ -31,12 +31,12 @@ export class CommitDiffs {
   readonly #failures = new Map<string, number>();
 
   /** `commits` are oldest first. null for each that cannot be read, and for those before one that keeps failing. */
-  async of(commits: readonly string[], question: string, { history, recall, triesFor }: Source): Promise<Landing["files"][]> {
+  async of(commits: readonly string[], question: string, { git, recall, triesFor }: Source): Promise<Landing["files"][]> {
     const found = new Map<string, Landing["files"]>();
     for (const sha of commits.slice(-diffsMax).reverse()) {
       const key = `${question} ${sha}`;
       try {
-        found.set(sha, await recall(`diff ${sha}`, async () => (await history.diff(sha))?.map(changedFileOf) ?? null));
+        found.set(sha, await recall(`diff ${sha}`, async () => (await git.diff(sha))?.map(changedFileOf) ?? null));
         this.#failures.delete(key);
       } catch (error) {
         const tries = await triesFor(error);

@@ -1,12 +1,12 @@
 import type { Clock } from "../clock/clock.ts";
 import { type HostAccount, hostNameOf, siteOf } from "../core/destination/account.ts";
-import { forgetOldest } from "../core/history/forget-oldest.ts";
+import { forgetOldest } from "../core/git/forget-oldest.ts";
 import type { GuardedFetch } from "../http/guarded-fetch.ts";
 import type { GitHost } from "../ports/git-host.ts";
 import { certificates } from "../secrets/tls-identity.ts";
 import { type SecretSource, UsableSecrets } from "../secrets/usable-secrets.ts";
 import { type GitHubAccess, gitHubHost } from "./github/github-host.ts";
-import type { KnownHeads } from "./github/history.ts";
+import type { KnownHeads } from "./github/git.ts";
 import { dialects } from "./index.ts";
 import { RestMemory } from "./shared/rest-memory.ts";
 import { restHost } from "./shared/rest-host.ts";

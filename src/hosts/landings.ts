@@ -1,8 +1,8 @@
-import type { UnknownOriginal } from "../core/history/copies.ts";
-import { type ChangedFile, type Landing, type Landings, withCarried } from "../core/history/landing.ts";
-import type { CommitNode, CommitText, LandedText, PullRequest } from "../core/history/relation.ts";
+import type { UnknownOriginal } from "../core/git/copies.ts";
+import { type ChangedFile, type Landing, type Landings, withCarried } from "../core/git/landing.ts";
+import type { CommitNode, CommitText, LandedText, PullRequest } from "../core/git/relation.ts";
 import type { FoundCommit } from "../ports/git-host.ts";
-import type { CherryPicks, CommitHistory } from "./cherry-picks.ts";
+import type { CherryPicks, CommitSource } from "./cherry-picks.ts";
 
 // Only this file knows the ways of merging: by a merge commit, a squash, a rebase or a fast-forward, in a stack, or as a copy.
 
@@ -25,7 +25,7 @@ interface Found extends Landings {
 }
 
 /** A landing before its files are read. Those are the sum of the diffs of `commits`. */
-interface Outline extends Pick<Landing, "commit" | "pullRequest" | "isPart"> {
+interface Outline extends Pick<Landing, "commit" | "pullRequest" | "isOfCarrier"> {
   /** The branch into which its pull request was merged. */
   readonly target?: string | undefined;
   readonly commits: readonly string[];
@@ -33,14 +33,14 @@ interface Outline extends Pick<Landing, "commit" | "pullRequest" | "isPart"> {
 }
 
 /** The landings of base..head. */
-export async function landingsOf(history: CommitHistory, wanted: Wanted): Promise<Found> {
+export async function landingsOf(git: CommitSource, wanted: Wanted): Promise<Found> {
   const { base, head, branch, picks, filesOf } = wanted;
-  const listed = base === "" ? [{ sha: head, parents: [] }] : await history.range(base, head);
-  const range = await history.describe(listed, branch);
+  const listed = base === "" ? [{ sha: head, parents: [] }] : await git.range(base, head);
+  const range = await git.describe(listed, branch);
   const tip = range.find((it) => it.sha === head);
   // The commits that a merge brought have the lines of `cherry-pick -x`.
   const side = base === "" && picks !== null && tip !== undefined ? await picks.broughtBy(tip) : [];
-  const lines = new Lines([...range, ...side], { history, picks });
+  const lines = new Lines([...range, ...side], { git, picks });
   const line = lines.take(head);
   const outlines = await lines.outline(line, null);
   const shas = [...new Set(commitsOf(outlines))];
@@ -51,7 +51,7 @@ export async function landingsOf(history: CommitHistory, wanted: Wanted): Promis
     return { ...it, files: isKnown ? parts.flat() : null, carries: carries.map(withFiles) };
   };
   const landings = outlines.map(withFiles);
-  const ends = new Set(withCarried(landings).flatMap((it) => (it.isPart ? [] : it.commit)));
+  const ends = new Set(withCarried(landings).flatMap((it) => (it.isOfCarrier ? [] : it.commit)));
   return {
     landings,
     root: line[0] === undefined ? head : (line[0].parents[0] ?? ""),
@@ -75,9 +75,9 @@ class Lines {
   readonly #untaken: Map<string, FoundCommit>;
   /** The pull requests that only moved a branch forwards. They end with the commit of another landing. */
   readonly #promotions: ReadonlySet<number>;
-  readonly #sources: Pick<Wanted, "picks"> & { readonly history: CommitHistory };
+  readonly #sources: Pick<Wanted, "picks"> & { readonly git: CommitSource };
 
-  constructor(commits: readonly FoundCommit[], sources: Pick<Wanted, "picks"> & { readonly history: CommitHistory }) {
+  constructor(commits: readonly FoundCommit[], sources: Pick<Wanted, "picks"> & { readonly git: CommitSource }) {
     this.#untaken = new Map(commits.map((it) => [it.sha, it]));
     this.#promotions = new Set(commits.flatMap((it) => it.promotions ?? []).map((it) => it.pullRequest.number));
     this.#sources = sources;
@@ -111,7 +111,7 @@ class Lines {
           ...promotion,
           commit: sha,
           commits: promoted.flatMap((it) => it.commits),
-          carries: promoted.map((it) => (it.commit === sha ? asPart(it) : it)),
+          carries: promoted.map((it) => (it.commit === sha ? asOfCarrier(it) : it)),
         });
       }
     }
@@ -120,20 +120,20 @@ class Lines {
 
   /** The branch of a plain pull request carries nothing, and its commits cost no request. */
   async #carriedBy(commit: FoundCommit, carrier: PullRequest | null): Promise<readonly Outline[]> {
-    const { history, picks } = this.#sources;
+    const { git, picks } = this.#sources;
     const merged = await this.outline(this.take(commit.parents[1]), carrier);
     // After a fast-forward, the commits of the branch are the line itself.
     const ownCommits = commit.ownCommits?.every((it) => it.sha !== commit.sha) === true ? commit.ownCommits : [];
     // A squash or a rebase leaves the commits of its branch behind. One commit alone can only be another squash, which names its number.
     const mayBeStack = ownCommits.length > 1 || ownCommits.some((it) => /\([#!]\d+\)$/m.test(it.message));
-    const stack = mayBeStack ? new Lines(await history.describe(ownCommits, ""), this.#sources) : null;
+    const stack = mayBeStack ? new Lines(await git.describe(ownCommits, ""), this.#sources) : null;
     const stacked = stack === null ? [] : await stack.outline(stack.take(commit.pullRequest?.headSha), carrier);
     const branch = [...merged, ...stacked];
     // A squash may repeat the lines of `cherry-pick -x` that its commits have, or leave them out.
     const originals = (await picks?.originalsOf(commit)) ?? [];
     const copies = originals.map(({ pullRequest, commits }) => ({ commit: commit.sha, pullRequest, commits, carries: [] }));
     const isOwn = branch.every((it) => it.pullRequest === null);
-    return once([...(isOwn ? branch.flatMap((it) => it.carries) : branch.map(asPart)), ...copies]);
+    return once([...(isOwn ? branch.flatMap((it) => it.carries) : branch.map(asOfCarrier)), ...copies]);
   }
 }
 
@@ -144,8 +144,8 @@ function isOneLanding(before: Outline, next: Outline): boolean {
   return copied(next) !== undefined && copied(next) === copied(before);
 }
 
-function asPart(outline: Outline): Outline {
-  return outline.pullRequest === null ? { ...outline, isPart: true } : outline;
+function asOfCarrier(outline: Outline): Outline {
+  return outline.pullRequest === null ? { ...outline, isOfCarrier: true } : outline;
 }
 
 function joined(before: Outline, next: Outline): Outline {

@@ -1,5 +1,5 @@
 import type { Clock } from "../clock/clock.ts";
-import { forgetOldest } from "../core/history/forget-oldest.ts";
+import { forgetOldest } from "../core/git/forget-oldest.ts";
 import { limits } from "../core/limits.ts";
 
 /** Less than the default settle time, so that a host that always refuses does not delay a success. */

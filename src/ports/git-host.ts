@@ -1,4 +1,4 @@
-import type { CommitNode, PullRequest, Repository } from "../core/history/relation.ts";
+import type { CommitNode, PullRequest, Repository } from "../core/git/relation.ts";
 import type { MessageGitRepo } from "../core/message/message.ts";
 import type { CommitState } from "../core/message/status-description.ts";
 
@@ -21,12 +21,12 @@ export interface GitHost<Hosted extends HostedRepository = HostedRepository> {
 export interface HostedRepository {
   /** Rejects if the repository is missing or hidden. A 404 for something in it does not tell that. */
   check(): Promise<void>;
-  readonly history: HostHistory;
+  readonly git: HostGit;
   readonly statuses: HostStatuses;
   readonly comments: HostComments;
 }
 
-export interface HostHistory {
+export interface HostGit {
   /** The character before a pull request's number: "#" or "!". */
   readonly pullRequestSign: string;
   /** The relation of `head` to `base`. Unrelated histories are diverged. `commits` are those that the answer happens to name. */
@@ -48,7 +48,7 @@ export interface HostHistory {
    */
   diff(sha: string): Promise<readonly FileDiff[] | null>;
   /** The same history, which keeps its answers in `recall`. For a host on which one question can exceed the rate limit. */
-  remembering?(recall: Recall): HostHistory;
+  remembering?(recall: Recall): HostGit;
 }
 
 /** Returns the answer that was kept under `key` for this account and repository, or asks and keeps it. Keeps no failure. */

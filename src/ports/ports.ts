@@ -1,7 +1,7 @@
 import type { DeliveryDocument } from "../core/delivery/stream/delivery-document.ts";
 import type { HostAccount } from "../core/destination/account.ts";
-import type { InquiryAnswer } from "../core/history/history.ts";
-import type { Repository } from "../core/history/relation.ts";
+import type { InquiryAnswer } from "../core/git/known-git.ts";
+import type { Repository } from "../core/git/relation.ts";
 import type { HistoryPlace, KeptHistory } from "../core/rollout-history/kept-history.ts";
 
 /** The answer of a git host (or of a recording's history) to one kind of question, or why there is none. */

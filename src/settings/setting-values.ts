@@ -1,6 +1,6 @@
 import { formatDuration, parseDuration } from "../core/fields/duration.ts";
 import { parseSourceName } from "../core/fleet/helm-op.ts";
-import { parseRepository } from "../core/history/parse-repository.ts";
+import { parseRepository } from "../core/git/parse-repository.ts";
 import type { RepositoryGrant } from "../core/notification/resolving/repository-policy.ts";
 import { nearest } from "../core/template/suggest.ts";
 import { type HostName, hostNames } from "../core/destination/host-names.ts";

@@ -17,8 +17,8 @@ export function announcementsContract(start: () => Promise<HostUnderTest>): void
     const number = await server.openPullRequest("change", "By @mallory", { body: "Author: @mallory" });
     await server.merge(number, "squash");
     const host = hosts.as(server);
-    const { history, comments } = await host.open(repository, neverAborted);
-    const pullRequests = [(await history.mergedPullRequest(number))!];
+    const { git: hostGit, comments } = await host.open(repository, neverAborted);
+    const pullRequests = [(await hostGit.mergedPullRequest(number))!];
     const unexpected = () => Promise.reject(new Error("a comment needs no such thing"));
 
     for (const event of ["GitRepoReady", "GitRepoFailed", "GitRepoFailed", "GitRepoReady", "GitRepoFailed"] as const) {

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import type { Files } from "../../simulator/world/git-repository.ts";
 import type { MergeMethod } from "../../simulator/world/github-pull-request.ts";
 import { systemClock } from "../../src/clock/system-clock.ts";
-import { HistoryReader } from "../../src/hosts/history-reader.ts";
+import { GitReader } from "../../src/hosts/git-reader.ts";
 import { landingsIn, leftAfter } from "../samples/landings-text.ts";
 import { connectedHosts, type HostUnderTest } from "./host-under-test.ts";
 
@@ -14,12 +14,12 @@ const branch = "production";
 export function cherryPicksContract(start: () => Promise<HostUnderTest>): void {
   let server: HostUnderTest;
   let hosts: Awaited<ReturnType<typeof connectedHosts>>;
-  let reader: HistoryReader;
+  let reader: GitReader;
   let deployed: string;
   let files = 0;
   beforeAll(async () => {
     [server, hosts] = [await start(), await connectedHosts()];
-    reader = new HistoryReader({ hostOf: () => hosts.as(server), clock: systemClock });
+    reader = new GitReader({ hostOf: () => hosts.as(server), clock: systemClock });
     deployed = server.git.head("main")!;
     await server.git.createBranch(branch, deployed);
   });

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { runGit } from "../../simulator/world/git-process.ts";
 import type { Files } from "../../simulator/world/git-repository.ts";
 import { diffFilesMax } from "../../src/hosts/shared/file-diffs.ts";
-import type { FileDiff, HostHistory } from "../../src/ports/git-host.ts";
+import type { FileDiff, HostGit } from "../../src/ports/git-host.ts";
 import { connectedHosts, type HostUnderTest } from "./host-under-test.ts";
 
 const { signal } = new AbortController();
@@ -17,16 +17,16 @@ const many = (folder: string, length: number, text = "") =>
 export function diffsContract(start: () => Promise<HostUnderTest>): void {
   let server: HostUnderTest;
   let hosts: Awaited<ReturnType<typeof connectedHosts>>;
-  let history: HostHistory;
+  let hostGit: HostGit;
   beforeAll(async () => {
     [server, hosts] = [await start(), await connectedHosts()];
-    ({ history } = await hosts.as(server).open(server.repository, signal));
+    ({ git: hostGit } = await hosts.as(server).open(server.repository, signal));
   });
   afterAll(async () => Promise.all([server?.close(), hosts?.close()]));
 
   async function diffOf(sha: string) {
     await server.push();
-    const files = await history.diff(sha);
+    const files = await hostGit.diff(sha);
     return files && sorted(files);
   }
   const diffAfter = async (files: Files) => await diffOf(await server.git.commit(files));
@@ -122,7 +122,7 @@ export function diffsContract(start: () => Promise<HostUnderTest>): void {
   test("an unknown commit and a wrong token are refused", async () => {
     const failure = async (token: string, sha: string) => {
       const host = hosts.as(server, { token });
-      const asking = host.open(server.repository, signal).then((it) => it.history.diff(sha));
+      const asking = host.open(server.repository, signal).then((it) => it.git.diff(sha));
       return await asking.catch((error: unknown) => host.failureOf(error, 0));
     };
     expect(await failure(server.tokens.signalman, "0123456789".repeat(4))).toMatchObject({

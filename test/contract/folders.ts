@@ -2,9 +2,9 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import type { Files } from "../../simulator/world/git-repository.ts";
 import type { MergeMethod } from "../../simulator/world/github-pull-request.ts";
 import { systemClock } from "../../src/clock/system-clock.ts";
-import { HistoryReader } from "../../src/hosts/history-reader.ts";
+import { GitReader } from "../../src/hosts/git-reader.ts";
 import { diffFilesMax } from "../../src/hosts/shared/file-diffs.ts";
-import type { GitHost, HostHistory } from "../../src/ports/git-host.ts";
+import type { GitHost, HostGit } from "../../src/ports/git-host.ts";
 import { landingsIn, pathsOf } from "../samples/landings-text.ts";
 import { connectedHosts, type HostUnderTest } from "./host-under-test.ts";
 
@@ -14,22 +14,22 @@ const { signal } = new AbortController();
 export function foldersContract(start: () => Promise<HostUnderTest>): void {
   let server: HostUnderTest;
   let hosts: Awaited<ReturnType<typeof connectedHosts>>;
-  let reader: HistoryReader;
+  let reader: GitReader;
   const asked: string[] = [];
   const heads: string[] = [];
-  const counting = (history: HostHistory): HostHistory => ({
-    ...history,
-    remembering: (recall) => counting(history.remembering?.(recall) ?? history),
-    diff: (sha) => (asked.push(sha), history.diff(sha)),
+  const counting = (git: HostGit): HostGit => ({
+    ...git,
+    remembering: (recall) => counting(git.remembering?.(recall) ?? git),
+    diff: (sha) => (asked.push(sha), git.diff(sha)),
   });
   beforeAll(async () => {
     [server, hosts] = [await start(), await connectedHosts()];
     const host = hosts.as(server);
     const open: GitHost["open"] = async (...given) => {
       const hosted = await host.open(...given);
-      return { ...hosted, history: counting(hosted.history) };
+      return { ...hosted, git: counting(hosted.git) };
     };
-    reader = new HistoryReader({ hostOf: () => ({ ...host, open }), clock: systemClock });
+    reader = new GitReader({ hostOf: () => ({ ...host, open }), clock: systemClock });
     heads.push(await server.git.commit({ "old/moved.yaml": "A text that moves.\n", "gone/a.yaml": "gone" }));
   });
   afterAll(async () => Promise.all([server?.close(), hosts?.close()]));

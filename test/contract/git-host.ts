@@ -3,8 +3,8 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { startHttpFace } from "../../simulator/faces/http-face.ts";
 import { systemClock } from "../../src/clock/system-clock.ts";
 import { wait } from "../../src/commands/wait.ts";
-import { pullRequestsIn } from "../../src/core/history/landing.ts";
-import { HistoryReader } from "../../src/hosts/history-reader.ts";
+import { pullRequestsIn } from "../../src/core/git/landing.ts";
+import { GitReader } from "../../src/hosts/git-reader.ts";
 import type { GitHost, HostedRepository, HostStatus } from "../../src/ports/git-host.ts";
 import { landingsIn } from "../samples/landings-text.ts";
 import { connectedHosts, type HostUnderTest } from "./host-under-test.ts";
@@ -26,12 +26,12 @@ export function gitHostContract(start: () => Promise<HostUnderTest>): void {
   let server: HostUnderTest;
   let hosts: Awaited<ReturnType<typeof connectedHosts>>;
   let hosted: HostedRepository;
-  let reader: HistoryReader;
+  let reader: GitReader;
   let first: string;
   beforeAll(async () => {
     [server, hosts] = [await start(), await connectedHosts()];
     hosted = await hosts.as(server).open(server.repository, signal);
-    reader = new HistoryReader({ hostOf: () => hosts.as(server), clock: systemClock });
+    reader = new GitReader({ hostOf: () => hosts.as(server), clock: systemClock });
     first = head();
   });
   afterAll(async () => Promise.all([server?.close(), hosts?.close()]));
@@ -62,10 +62,10 @@ export function gitHostContract(start: () => Promise<HostUnderTest>): void {
       [second, side],
       [second, unrelated],
     ] as const;
-    const found = await Promise.all(pairs.map(([base, to]) => hosted.history.relation(base, to)));
+    const found = await Promise.all(pairs.map(([base, to]) => hosted.git.relation(base, to)));
     expect(found.map((it) => it.relation)).toEqual(["same", "ahead", "behind", "diverged", "diverged"]);
-    expect(await hosted.history.branchHead("release/1#2")).toBe(side);
-    expect(await hosted.history.defaultBranch()).toBe("main");
+    expect(await hosted.git.branchHead("release/1#2")).toBe(side);
+    expect(await hosted.git.defaultBranch()).toBe("main");
   });
 
   test("an unknown commit or branch is neither an outage nor a missing repository", async () => {
@@ -78,14 +78,14 @@ export function gitHostContract(start: () => Promise<HostUnderTest>): void {
     ];
     expect(answers).toEqual(answers.map(() => ({ kind: "commitNotKnown" })));
     expect(await failure(hosts.as(server), (it) => write(it, nowhere))).toMatchObject({ kind: "refused", only: "unknownCommit" });
-    expect(await hosted.history.describe([{ sha: nowhere, parents: [] }], "")).toEqual([]);
+    expect(await hosted.git.describe([{ sha: nowhere, parents: [] }], "")).toEqual([]);
   });
 
   test("a range of several pages has every commit with its message, oldest first", async () => {
     const shas = [first];
     for (let count = 0; count < 101; count += 1) shas.push(await commit("long", { branch: "long", parents: shas.slice(-1) }));
     await server.push();
-    const range = await hosted.history.range(first, shas.at(-1)!);
+    const range = await hosted.git.range(first, shas.at(-1)!);
     expect(range.map((it) => [it.sha, it.parents, it.message.trim()])).toEqual(
       shas.slice(1).map((it, index) => [it, [shas[index]], "long\n\nWhy."]),
     );
@@ -96,9 +96,9 @@ export function gitHostContract(start: () => Promise<HostUnderTest>): void {
     const headSha = await commit(`${method}-2`, { branch: method });
     const base = await commit(`before-${method}`);
     const number = await server.openPullRequest(method, "Change");
-    expect(await hosted.history.openPullRequests(method)).toMatchObject([{ number, headSha }]);
-    expect(await hosted.history.openPullRequests("long")).toEqual([]);
-    expect(await hosted.history.describe([{ sha: headSha, parents: [] }], "")).toMatchObject([
+    expect(await hosted.git.openPullRequests(method)).toMatchObject([{ number, headSha }]);
+    expect(await hosted.git.openPullRequests("long")).toEqual([]);
+    expect(await hosted.git.describe([{ sha: headSha, parents: [] }], "")).toMatchObject([
       { pullRequest: null, parents: server.git.lookup(headSha)?.parents },
     ]);
     const mergeCommit = await server.merge(number, method);
@@ -106,7 +106,7 @@ export function gitHostContract(start: () => Promise<HostUnderTest>): void {
       expect(pullRequestsIn(landingsIn(await inRange(from)))).toMatchObject([
         { number, mergeCommit, title: "Change", author: "developer" },
       ]);
-    expect(await hosted.history.openPullRequests(method)).toEqual([]);
+    expect(await hosted.git.openPullRequests(method)).toEqual([]);
   });
 
   test("pull requests come in the order of their merges", async () => {

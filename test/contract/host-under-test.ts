@@ -9,7 +9,7 @@ import { systemClock } from "../../src/clock/system-clock.ts";
 import { accountOf } from "../../src/core/destination/account.ts";
 import type { HostName } from "../../src/core/destination/hosts.ts";
 import type { WrittenAccount } from "../../src/core/destination/written-host.ts";
-import type { Repository } from "../../src/core/history/relation.ts";
+import type { Repository } from "../../src/core/git/relation.ts";
 import { connectHosts } from "../../src/hosts/connect-hosts.ts";
 import { AccountClients } from "../../src/hosts/github/account-clients.ts";
 import { startGitHub } from "../../src/hosts/github/start-github.ts";

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import type { Files } from "../../simulator/world/git-repository.ts";
 import { systemClock } from "../../src/clock/system-clock.ts";
-import { HistoryReader } from "../../src/hosts/history-reader.ts";
+import { GitReader } from "../../src/hosts/git-reader.ts";
 import { landingsIn, leftAfter, outlineOf, pathsOf } from "../samples/landings-text.ts";
 import { connectedHosts, type HostUnderTest } from "./host-under-test.ts";
 
@@ -13,12 +13,12 @@ type Method = (typeof methods)[number];
 export function mergesContract(start: () => Promise<HostUnderTest>): void {
   let server: HostUnderTest;
   let hosts: Awaited<ReturnType<typeof connectedHosts>>;
-  let reader: HistoryReader;
+  let reader: GitReader;
   let root: string;
   let count = 0;
   beforeAll(async () => {
     [server, hosts] = [await start(), await connectedHosts()];
-    reader = new HistoryReader({ hostOf: () => hosts.as(server), clock: systemClock });
+    reader = new GitReader({ hostOf: () => hosts.as(server), clock: systemClock });
     root = head();
   });
   afterAll(async () => Promise.all([server?.close(), hosts?.close()]));
@@ -79,7 +79,7 @@ export function mergesContract(start: () => Promise<HostUnderTest>): void {
     const [base, one, two] = [head(), newFile(), newFile()];
     await merged("change", method, [one, two]);
     await commit(without(two));
-    expect(leftAfter(await since(base))).toEqual({ change: "part" });
+    expect(leftAfter(await since(base))).toEqual({ change: "partial" });
     await commit(without(one));
     expect(leftAfter(await since(base))).toEqual({ change: "undone by a push" });
   });

@@ -13,7 +13,7 @@ import { SlotMemories } from "../../src/engine/slot-memories.ts";
 import { connectHosts } from "../../src/hosts/connect-hosts.ts";
 import { AccountClients } from "../../src/hosts/github/account-clients.ts";
 import { startGitHub } from "../../src/hosts/github/start-github.ts";
-import { HistoryReader } from "../../src/hosts/history-reader.ts";
+import { GitReader } from "../../src/hosts/git-reader.ts";
 import type { Settings } from "../../src/settings/settings.ts";
 import type { Metrics } from "../../src/telemetry/metrics.ts";
 import { sampleSettings } from "../samples/settings.ts";
@@ -60,7 +60,7 @@ export class Reporting {
     const actor = new Actor({
       clock,
       store: new MemoryDeliveryStore(),
-      host: new HistoryReader({ hostOf, clock }),
+      host: new GitReader({ hostOf, clock }),
       io: ({ rule }) => ({ host: hostOf(rule.account), http, secret, inSlot: (slot, work) => slots.inSlot(slot, work) }),
       slots,
       instance: { name: "", cluster: "c", shard: "" },
@@ -70,7 +70,7 @@ export class Reporting {
       },
       signal: this.#abort.signal,
     });
-    const state = newCoreState({ shard: "", repositoryPolicy: anyRepository, isOwnHost, hasHistoryOf: isOwnHost });
+    const state = newCoreState({ shard: "", repositoryPolicy: anyRepository, isOwnHost, canAskGitOf: isOwnHost });
     this.#engine = new Engine({ state, clock, actor, schedule: queueMicrotask });
     this.feed({ kind: "loaded", documents: [] });
   }

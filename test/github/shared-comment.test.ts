@@ -6,7 +6,7 @@ import { emptyLedger } from "../../src/core/pull-requests/ledger.ts";
 import { sampleEntry } from "../samples/landings.ts";
 import { type DeliveryState, newDeliveryState, openStream } from "../../src/core/delivery/stream/state.ts";
 import type { StreamState } from "../../src/core/delivery/stream/stream.ts";
-import type { PullRequest } from "../../src/core/history/relation.ts";
+import type { PullRequest } from "../../src/core/git/relation.ts";
 import type { Message } from "../../src/core/message/message.ts";
 import { sampleMessage } from "../../src/core/message/sample-message.ts";
 import { pullRequestComment } from "../../src/destinations/pull-request-comment.ts";

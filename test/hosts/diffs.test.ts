@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vit
 import { startHttpFace } from "../../simulator/faces/http-face.ts";
 import type { Files } from "../../simulator/world/git-repository.ts";
 import { RecordedCommits, recordedCommit } from "../../src/commands/replay/recorded-commits.ts";
-import { NotRecordedError, RecordedHistory } from "../../src/commands/replay/recorded-history.ts";
+import { NotRecordedError, RecordedGit } from "../../src/commands/replay/recorded-git.ts";
 import { accountOf } from "../../src/core/destination/account.ts";
 import { AssumedHosts } from "../../src/hosts/assumed-hosts.ts";
 import { connectedHosts, onLoopback, simulatedGitLab } from "../contract/host-under-test.ts";
@@ -34,9 +34,9 @@ describe("GitLab", () => {
     const server = await simulatedGitLab();
     onTestFinished(async () => void (await server.close()));
     server.project.explainsEmptyPatches = !isOld;
-    const { history } = await hosts.as(server).open(server.repository, signal);
+    const { git } = await hosts.as(server).open(server.repository, signal);
     server.project.requests.length = 0;
-    const diff = await history.diff(await server.git.commit(files));
+    const diff = await git.diff(await server.git.commit(files));
     const patches = diff?.map(({ patch }) => (patch === null ? "none" : patch === "" ? "empty" : "lines")) ?? null;
     expect({ requests: server.project.requests.length, patches }).toEqual(expected);
   });
@@ -60,8 +60,8 @@ test.each([
   }, {});
   onTestFinished(() => face.close());
   const host = hosts.as({ name, apiUrl: face.url, tokens: { signalman: "token", developer: "", reader: "" } });
-  const { history } = await host.open(onLoopback, signal);
-  const answer = await history.diff(sha).catch((error: unknown) => host.failureOf(error, 0));
+  const { git } = await host.open(onLoopback, signal);
+  const answer = await git.diff(sha).catch((error: unknown) => host.failureOf(error, 0));
   expect({ answer, requests }).toMatchObject({ answer: expected, requests: 1 });
 });
 
@@ -71,8 +71,8 @@ test.each(["github", "gitlab", "gitea"])("an assumed %s knows no diff", async (n
     ownSiteOf: () => expect.unreachable(),
     onWrite: () => expect.unreachable(),
   });
-  const { history } = await host.open({ ...onLoopback, host: "git.example.com" }, signal);
-  expect(await history.diff(sha)).toBeNull();
+  const { git } = await host.open({ ...onLoopback, host: "git.example.com" }, signal);
+  expect(await git.diff(sha)).toBeNull();
 });
 
 test("a recorded commit has its own diff, or else the files of its pull request", async () => {
@@ -83,9 +83,9 @@ test("a recorded commit has its own diff, or else the files of its pull request"
     { sha: "4", parents: ["3"], diff: "" },
   ];
   const commits = new RecordedCommits(lines.map((it) => recordedCommit.parse(it)));
-  const history = new RecordedHistory({ commits, pullRequestSign: "#", pullRequestsUrl: "", headOf: () => null });
-  const diffs = await Promise.all(lines.map((it) => history.diff(it.sha)));
+  const git = new RecordedGit({ commits, pullRequestSign: "#", pullRequestsUrl: "", headOf: () => null });
+  const diffs = await Promise.all(lines.map((it) => git.diff(it.sha)));
   expect(diffs).toEqual([null, itsDiff, [{ path: "b", oldPath: "b", patch: null }], []]);
-  await expect(history.diff("5")).rejects.toThrow(NotRecordedError);
+  await expect(git.diff("5")).rejects.toThrow(NotRecordedError);
   expect(recordedCommit.safeParse({ sha: "5", parents: [], diff: "+a line" }).success).toBe(false);
 });

@@ -3,7 +3,7 @@ import { check } from "../../src/commands/check.ts";
 import { render } from "../../src/commands/render.ts";
 import { replay } from "../../src/commands/replay.ts";
 import { storedAccount } from "../../src/core/destination/account.ts";
-import { parseRepository } from "../../src/core/history/parse-repository.ts";
+import { parseRepository } from "../../src/core/git/parse-repository.ts";
 import { repositoryPolicy } from "../../src/core/notification/resolving/repository-policy.ts";
 import { parseRepositoryGrant } from "../../src/settings/setting-values.ts";
 import { runCommand } from "../docs/run-command.ts";

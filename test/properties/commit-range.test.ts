@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { octokitTo } from "../../simulator/simulation/simulated-octokit.ts";
-import type { CommitNode } from "../../src/core/history/relation.ts";
+import type { CommitNode } from "../../src/core/git/relation.ts";
 import { limits } from "../../src/core/limits.ts";
 import { commitRange } from "../../src/hosts/github/commit-range.ts";
 import { type GitGraph, GitGraphs } from "./git-graph.ts";

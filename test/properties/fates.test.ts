@@ -3,10 +3,10 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { sampleRollout } from "../samples/rollout.ts";
 import { fatesToReport } from "../../src/core/delivery/deciding/fates.ts";
 import { withTip } from "../../src/core/delivery/deciding/tip.ts";
-import { type SeenCommit, emptyJournal, observe, shown } from "../../src/core/delivery/stream/journal.ts";
-import { KnownCommits } from "../../src/core/history/known-commits.ts";
-import { visitsAfter } from "../../src/core/history/visits.ts";
-import type { CommitNode } from "../../src/core/history/relation.ts";
+import { type SeenCommit, emptyJournal, observe, withShownStates } from "../../src/core/delivery/stream/journal.ts";
+import { KnownCommits } from "../../src/core/git/known-commits.ts";
+import { visitsAfter } from "../../src/core/git/visits.ts";
+import type { CommitNode } from "../../src/core/git/relation.ts";
 import { type GitGraph, GitGraphs } from "./git-graph.ts";
 import { randomHistories } from "./random-history.ts";
 
@@ -37,7 +37,7 @@ function shownAtLast(history: readonly CommitNode[], walk: Walk): ReadonlyMap<st
     if (!isTold) continue;
     const words = new Map<string, SeenCommit["shows"]>([[commit, phase === "deploying" ? "pending" : "ended"]]);
     for (const it of fatesToReport(known, { isReady: phase === "ready" }, { relation })) words.set(it.commit, it.fate);
-    known = shown(known, words);
+    known = withShownStates(known, words);
   }
   return new Map(known.turns.map((it) => [it.commit, it]));
 }
@@ -98,7 +98,7 @@ test("the journal's tip changes no fate, whatever steps Fleet takes and whicheve
       expect(fatesToReport(journal, { isReady }, { relation })).toEqual(fates);
       if (askedCount < 2 * fullCount) savedCount += 1;
       const words = new Map<string, SeenCommit["shows"]>(fates.map((it) => [it.commit, it.fate]));
-      if (isTold) journal = shown(journal, words.set(commit, phase === "deploying" ? "pending" : "ended"));
+      if (isTold) journal = withShownStates(journal, words.set(commit, phase === "deploying" ? "pending" : "ended"));
       journal = withTip(journal, { relation });
     }
   });

@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { restoreLedger, storeLedger, storedLedger } from "../../src/core/delivery/storage/stored-ledger.ts";
-import { type Landing, changedFileOf } from "../../src/core/history/landing.ts";
+import { type Landing, changedFileOf } from "../../src/core/git/landing.ts";
 import { bounded, tracedEntriesMax, tracedMs } from "../../src/core/pull-requests/bounded.ts";
 import { type Ledger, emptyLedger, isGreen } from "../../src/core/pull-requests/ledger.ts";
 import { moved } from "../../src/core/pull-requests/move.ts";
-import { withParts } from "../../src/core/pull-requests/parts.ts";
+import { withImpacts } from "../../src/core/pull-requests/impacts.ts";
 import { afterFailure, afterSuccess, whileUnderWay } from "../../src/core/pull-requests/words.ts";
 
 // Pull requests set the same few values again and again, and Fleet jumps between their commits. The truth is in the values.
@@ -43,7 +43,7 @@ function played(ledger: Ledger, history: readonly Values[], { at, isReady, ms }:
   const arrived =
     from === at ? ledger : moved(ledger, { to, gained: range(from, at), lost: range(at, from), isExact: true }, reading);
   const kept = bounded(arrived, { now: ms, told: ledger.version, keepsTold: true });
-  const placed = withParts(whileUnderWay(kept, to), { commit: to.commit, change: "some", mayHaveComeEarlier: false });
+  const placed = withImpacts(whileUnderWay(kept, to), { commit: to.commit, change: "some", mayHaveComeEarlier: false });
   const trouble = {
     standingSinceMs: undefined,
     causeCommit: undefined,

@@ -4,9 +4,9 @@ import { intend } from "../../src/core/delivery/storage/intent.ts";
 import { receivedAfter } from "../../src/core/delivery/stream/received.ts";
 import { type StreamState, newStream } from "../../src/core/delivery/stream/stream.ts";
 import { possiblePositions } from "../../src/core/delivery/stream/receiver-position.ts";
-import { admit } from "../../src/core/history/admit.ts";
-import { KnownCommits } from "../../src/core/history/known-commits.ts";
-import type { CommitNode } from "../../src/core/history/relation.ts";
+import { admit } from "../../src/core/git/admit.ts";
+import { KnownCommits } from "../../src/core/git/known-commits.ts";
+import type { CommitNode } from "../../src/core/git/relation.ts";
 import { sampleMessage } from "../../src/core/message/sample-message.ts";
 import { randomHistories } from "./random-history.ts";
 

@@ -1,7 +1,7 @@
 import { sampleLanding } from "../samples/landings.ts";
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { CommitNode } from "../../src/core/history/relation.ts";
+import type { CommitNode } from "../../src/core/git/relation.ts";
 import { concernedBy } from "../../src/core/message/pull-request-view.ts";
 import { sampleRule } from "../samples/rollout.ts";
 import { StreamWorld } from "../simulation/stream-world.ts";

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { History } from "../../src/core/history/history.ts";
-import { KnownCommits } from "../../src/core/history/known-commits.ts";
-import type { CommitNode } from "../../src/core/history/relation.ts";
+import { KnownGit } from "../../src/core/git/known-git.ts";
+import { KnownCommits } from "../../src/core/git/known-commits.ts";
+import type { CommitNode } from "../../src/core/git/relation.ts";
 import { GitGraphs } from "./git-graph.ts";
 import { randomHistories } from "./random-history.ts";
 
@@ -32,7 +32,7 @@ describe("which commit is newer, on random histories with merges, criss-cross, o
   test("conclusions from comparisons, in any order, never contradict git", () => {
     const property = fc.property(randomHistories, picks, picks, (history, asked, wanted) => {
       const git = graphs.write(history);
-      const known = new History();
+      const known = new KnownGit();
       for (const pair of pairsOf(history, asked)) {
         known.relation({ repository, ...pair }, 0);
         const listed = new Set(git.range(pair));

@@ -1,5 +1,5 @@
 import { VirtualClock } from "../../src/clock/virtual-clock.ts";
-import { parseRepository } from "../../src/core/history/parse-repository.ts";
+import { parseRepository } from "../../src/core/git/parse-repository.ts";
 import { rememberRanges, type StartHost } from "./play-virtually.ts";
 import { namespace } from "./stage.ts";
 import type { App, Method } from "./story.ts";
@@ -93,7 +93,7 @@ export class LongHistory {
   }
 
   #visited(): number {
-    const { histories } = this.#stage.state;
-    return histories.of(namespace).visitedCount(parseRepository(this.#team.host.url)!);
+    const { knownGit } = this.#stage.state;
+    return knownGit.of(namespace).visitedCount(parseRepository(this.#team.host.url)!);
   }
 }

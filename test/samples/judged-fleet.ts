@@ -4,7 +4,7 @@ import type { BundleDeploymentRecord, FleetRecord } from "../../src/core/fleet/r
 import { timingDefaults } from "../../src/core/notification/resolving/defaults.ts";
 import { judge } from "../../src/core/rollout/judge.ts";
 import type { Rollout } from "../../src/core/rollout/rollout.ts";
-import type { Standards } from "../../src/core/rollout/scope.ts";
+import type { JudgingSettings } from "../../src/core/rollout/scope.ts";
 import { restoreMemory, storeMemory } from "../../src/core/rollout/stored-memory.ts";
 import { answerBranchHead, newMemory, track } from "../../src/core/rollout/track.ts";
 import { put } from "./rollout-inputs.ts";
@@ -20,11 +20,11 @@ export class JudgedFleet {
   readonly silent = new Set<string>();
   readonly #inventory = new Inventory();
   readonly #fields = new Map<string, Fields>();
-  readonly #standards: Standards;
+  readonly #standards: JudgingSettings;
   #memory = newMemory();
   #commit = "";
 
-  constructor(count: number, standards: Partial<Standards> = {}) {
+  constructor(count: number, standards: Partial<JudgingSettings> = {}) {
     this.clusters = Array.from({ length: count }, (_, index) => `c${index}`);
     this.#standards = { timing: timingDefaults, modified: "failure", ...standards };
     this.push("first", this.clusters);

@@ -1,4 +1,4 @@
-import { type Landing, withCarried } from "../../src/core/history/landing.ts";
+import { type Landing, withCarried } from "../../src/core/git/landing.ts";
 import { emptyLedger } from "../../src/core/pull-requests/ledger.ts";
 import { moved } from "../../src/core/pull-requests/move.ts";
 import type { HostAnswer } from "../../src/ports/ports.ts";

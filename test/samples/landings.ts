@@ -1,6 +1,6 @@
 import type { Knowledge } from "../../src/core/delivery/deciding/knowledge.ts";
-import { type Landing, changedFileOf } from "../../src/core/history/landing.ts";
-import type { PullRequest } from "../../src/core/history/relation.ts";
+import { type Landing, changedFileOf } from "../../src/core/git/landing.ts";
+import type { PullRequest } from "../../src/core/git/relation.ts";
 import type { Entry, EntryState } from "../../src/core/pull-requests/ledger.ts";
 
 type OfLandings = Pick<Knowledge, "landings" | "pullRequest">;
@@ -34,7 +34,7 @@ export function sampleEntry(number: number, state: Partial<EntryState>, fields: 
     marks: "",
     content: "whole",
     place: "inside",
-    part: "own",
+    impact: "own",
     cameWith: "c4",
     version: 2,
     state: { word: "deployed", commit: "c4", ms: 0, ready: 3, total: 3, ...state },

@@ -1,8 +1,8 @@
 import type { DeliveryEffect } from "../../src/core/delivery/stream/effect.ts";
 import type { DeliveryState } from "../../src/core/delivery/stream/state.ts";
-import { type DeliveryInput, handOut, take } from "../../src/core/delivery/step.ts";
+import { type DeliveryInput, dueEffects, take } from "../../src/core/delivery/step.ts";
 
 /** Runs only core/delivery, as core/step.ts does for a batch: applies an optional input and returns the due effects. */
 export function step(state: DeliveryState, input: DeliveryInput | null, now: number): DeliveryEffect[] {
-  return [...(input === null ? [] : take(state, input, now)), ...handOut(state, now)];
+  return [...(input === null ? [] : take(state, input, now)), ...dueEffects(state, now)];
 }

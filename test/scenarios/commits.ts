@@ -1,7 +1,7 @@
 import type { RepositoryTruth } from "../../simulator/simulation/repository-truth.ts";
 import type { SimulatedWorld } from "../../simulator/simulation/simulated-world.ts";
 import { sourceLabelPrefix } from "../../src/core/fleet/source-labels.ts";
-import type { PullRequest } from "../../src/core/history/relation.ts";
+import type { PullRequest } from "../../src/core/git/relation.ts";
 import { durationMs } from "./scenario.ts";
 import { treeOf } from "./tree-of.ts";
 

@@ -6,7 +6,7 @@ import type { Knowledge } from "../../src/core/delivery/deciding/knowledge.ts";
 import { type DeliveryState, newDeliveryState } from "../../src/core/delivery/stream/state.ts";
 import { step } from "../samples/step-delivery.ts";
 import { type DeliveryInput, dueMs } from "../../src/core/delivery/step.ts";
-import { KnownCommits } from "../../src/core/history/known-commits.ts";
+import { KnownCommits } from "../../src/core/git/known-commits.ts";
 import type { Message } from "../../src/core/message/message.ts";
 import type { Rule } from "../../src/core/notification/rule.ts";
 import type { RolloutPhase } from "../../src/core/rollout/rollout.ts";

@@ -1,5 +1,5 @@
 import { parseSourceName } from "../../core/fleet/helm-op.ts";
-import { repositoryKeyOf } from "../../core/history/parse-repository.ts";
+import { repositoryKeyOf } from "../../core/git/parse-repository.ts";
 import { type App, gitRepoOf, type Stage } from "../../core/rollout-history/questions/apps.ts";
 import { figuresOf } from "../../core/rollout-history/questions/figures.ts";
 import { clusterNamesOf, contentsOf } from "../../core/rollout-history/questions/on-cluster.ts";

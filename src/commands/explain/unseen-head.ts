@@ -3,7 +3,7 @@ import { withinDeadline } from "../../clock/within-deadline.ts";
 import { accountKey, type HostAccount } from "../../core/destination/account.ts";
 import { followedBranch } from "../../core/fleet/followed-branch.ts";
 import type { GitRepoRecord } from "../../core/fleet/record.ts";
-import { parseRepository } from "../../core/history/parse-repository.ts";
+import { parseRepository } from "../../core/git/parse-repository.ts";
 import { isoTime } from "../../core/message/event-document.ts";
 import { shouldFollowBranch } from "../../core/news/branch-watch.ts";
 import { knownPolicy } from "../../core/notification/resolving/repository-policy.ts";
@@ -50,8 +50,8 @@ async function headOf(
   const byKey = new Map<string, HostAccount>();
   for (const { account } of rules) if (account !== null) byKey.set(accountKey(account), account);
   if (repository === null || (byKey.size === 0 && settings.appId === 0 && settings.gitHubToken === "")) return null;
-  const { HistoryReader } = await import("../../hosts/history-reader.ts");
-  const reader = new HistoryReader({ hostOf: await connections.hosts(signal), clock: systemClock });
+  const { GitReader } = await import("../../hosts/git-reader.ts");
+  const reader = new GitReader({ hostOf: await connections.hosts(signal), clock: systemClock });
   const answer = await reader.branchHead({ repository, branch, accounts: [...byKey.values()] }, signal);
   return answer.kind === "head" ? answer.sha : null;
 }

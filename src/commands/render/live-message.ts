@@ -1,8 +1,8 @@
-import { pullRequestsIn } from "../../core/history/landing.ts";
+import { pullRequestsIn } from "../../core/git/landing.ts";
 import type { StreamState } from "../../core/delivery/stream/stream.ts";
 import { emptyLedger } from "../../core/pull-requests/ledger.ts";
 import { withWebhookId } from "../../core/delivery/stream/webhook-id.ts";
-import { parseRepository } from "../../core/history/parse-repository.ts";
+import { parseRepository } from "../../core/git/parse-repository.ts";
 import { composeNews } from "../../core/message/compose-news.ts";
 import { compose, type MessageContent } from "../../core/message/compose.ts";
 import type { Message } from "../../core/message/message.ts";

@@ -4,7 +4,7 @@ import { knownPolicy } from "../../core/notification/resolving/repository-policy
 import { resolveRules } from "../../core/notification/resolving/resolve.ts";
 import type { Rollout, RolloutPhase } from "../../core/rollout/rollout.ts";
 import { systemClock } from "../../clock/system-clock.ts";
-import { HistoryReader } from "../../hosts/history-reader.ts";
+import { GitReader } from "../../hosts/git-reader.ts";
 import { clusterUid } from "../../kubernetes/cluster-uid.ts";
 import { Installation } from "../../kubernetes/installation.ts";
 import type { Settings } from "../../settings/settings.ts";
@@ -43,7 +43,7 @@ export async function liveTrials(
   const live = cluster.gitRepo({ namespace, name }, now);
   const { gitRepo } = live.view;
   const policy = knownPolicy(settings.repositoryPolicy);
-  const host = policy(gitRepo) ? new HistoryReader({ hostOf: await connections.hosts(signal), clock: systemClock }) : null;
+  const host = policy(gitRepo) ? new GitReader({ hostOf: await connections.hosts(signal), clock: systemClock }) : null;
   const resolution = resolveRules(
     notifications.map((it) => withNamespace(it, namespace)),
     {

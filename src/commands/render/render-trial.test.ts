@@ -4,7 +4,7 @@ import { gitHubUnderTest, type GitHubUnderTest } from "../../../simulator/faces/
 import { createReceiverWorld, type ReceiverWorld } from "../../../simulator/world/receiver.ts";
 import { sampleSettings } from "../../../test/samples/settings.ts";
 import { rowOf } from "../../core/delivery/sending/rollout-row.ts";
-import type { PullRequest } from "../../core/history/relation.ts";
+import type { PullRequest } from "../../core/git/relation.ts";
 import { sampleMessage } from "../../core/message/sample-message.ts";
 import { eventTypes } from "../../core/notification/rule.ts";
 import { applyTo } from "../../hosts/index.ts";

@@ -1,6 +1,6 @@
 import { behindIdentity, bundleIdentity, clusterIdentity, gitRepoIdentity } from "../../core/news/news-identity.ts";
 import { streamKey } from "../../core/delivery/stream/stream.ts";
-import { parseRepository } from "../../core/history/parse-repository.ts";
+import { parseRepository } from "../../core/git/parse-repository.ts";
 import { eventDocument } from "../../core/message/event-document.ts";
 import type { Message } from "../../core/message/message.ts";
 import type { Thread } from "../../core/message/webhook-thread.ts";

@@ -1,7 +1,7 @@
 import { project } from "../../core/fleet/project.ts";
 import { followedBranch } from "../../core/fleet/followed-branch.ts";
-import { repositoryKey, repositoryKeyOf } from "../../core/history/parse-repository.ts";
-import type { Repository } from "../../core/history/relation.ts";
+import { repositoryKey, repositoryKeyOf } from "../../core/git/parse-repository.ts";
+import type { Repository } from "../../core/git/relation.ts";
 import type { RecordedCommits } from "./recorded-commits.ts";
 import type { Recording } from "./recording.ts";
 

@@ -3,12 +3,12 @@ import { hostNameOf } from "../../core/destination/account.ts";
 import type { HostName } from "../../core/destination/hosts.ts";
 import { AssumedHosts } from "../../hosts/assumed-hosts.ts";
 import type { HostOf } from "../../hosts/connect-hosts.ts";
-import { HistoryReader } from "../../hosts/history-reader.ts";
+import { GitReader } from "../../hosts/git-reader.ts";
 import type { RepositoryHost } from "../../ports/ports.ts";
 import { assumedSite, type GitHubSettings } from "../assumed-site.ts";
 import type { Branch } from "./polled-head.ts";
 import type { RecordedCommits } from "./recorded-commits.ts";
-import { NotRecordedError, RecordedHistory } from "./recorded-history.ts";
+import { NotRecordedError, RecordedGit } from "./recorded-git.ts";
 
 interface Recorded {
   readonly commits: RecordedCommits;
@@ -22,7 +22,7 @@ const pullRequestPaths: Readonly<Record<HostName, string>> = { github: "pull", g
 
 /** The reader of `run`, on a recorded history. As in `run`, a repository has a history only if an account could ask its host. */
 export function recordedReader({ clock, ...recorded }: Recorded): RepositoryHost {
-  const reader = new HistoryReader({ hostOf: recordedHosts(recorded), clock });
+  const reader = new GitReader({ hostOf: recordedHosts(recorded), clock });
   return {
     relation: (question, signal) => reader.relation(question, signal),
     branchHead: (question, signal) => reader.branchHead(question, signal),
@@ -44,13 +44,13 @@ function recordedHosts({ commits, settings, headOf }: Omit<Recorded, "clock">): 
       ...host,
       async open(repository, signal) {
         const hosted = await host.open(repository, signal);
-        const history = new RecordedHistory({
+        const git = new RecordedGit({
           commits,
-          pullRequestSign: hosted.history.pullRequestSign,
+          pullRequestSign: hosted.git.pullRequestSign,
           pullRequestsUrl: `https://${repository.host}/${repository.owner}/${repository.name}/${pullRequestPaths[hostNameOf(account)]}/`,
           headOf: (branch) => headOf({ repository, branch }),
         });
-        return { ...hosted, history };
+        return { ...hosted, git };
       },
       failureOf: (error, now) =>
         error instanceof NotRecordedError

@@ -3,7 +3,7 @@ import { type CoreState, newCoreState } from "../../core/state/core-state.ts";
 import { backoffMs } from "../../core/delivery/stream/backoff.ts";
 import { limits } from "../../core/limits.ts";
 import { repositoryPolicy } from "../../core/notification/resolving/repository-policy.ts";
-import type { Repository } from "../../core/history/relation.ts";
+import type { Repository } from "../../core/git/relation.ts";
 import type { DestinationIo, Instance } from "../../destinations/destination.ts";
 import { rerunChecks } from "../../hosts/github/rerun-checks.ts";
 import { Actor } from "../../engine/actor.ts";
@@ -15,7 +15,7 @@ import { effectMs, slotsUntil } from "../../engine/effect-deadlines.ts";
 import type { SecretReference } from "../../core/notification/rule.ts";
 import type { Clock } from "../../clock/clock.ts";
 import { AccountClients } from "../../hosts/github/account-clients.ts";
-import { HistoryReader } from "../../hosts/history-reader.ts";
+import { GitReader } from "../../hosts/git-reader.ts";
 import type { GitHub } from "../../hosts/github/start-github.ts";
 import type { HttpClient } from "../../http/client.ts";
 import type { KubernetesClient } from "../../kubernetes/client.ts";
@@ -86,7 +86,7 @@ export class Term {
       repositoryPolicy: repositoryPolicy(settings.repositoryPolicy),
       isOwnHost: github.isOwnHost,
       ownSite: ownSite(settings),
-      hasHistoryOf: github.isOwnHost,
+      canAskGitOf: github.isOwnHost,
     });
     this.engine = new Engine({ state: this.#state, clock, actor: this.#actor(installation) });
     held.addEventListener("abort", () => this.#end(), { once: true });
@@ -200,7 +200,7 @@ export class Term {
     return new Actor({
       clock,
       store: this.#store,
-      host: new HistoryReader({ hostOf, clock, log }),
+      host: new GitReader({ hostOf, clock, log }),
       io: ({ rule }) => ({ ...ioOf(rule.account), otherWriters, histories }),
       slots: {
         forget() {

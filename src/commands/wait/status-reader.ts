@@ -106,17 +106,17 @@ export class StatusReader {
     return newest;
   }
 
-  async #successors({ history }: HostedRepository, now: number): Promise<Successors> {
+  async #successors({ git }: HostedRepository, now: number): Promise<Successors> {
     const { commit } = this.#place;
-    const usual = await history.defaultBranch();
+    const usual = await git.defaultBranch();
     for (const branch of new Set([this.#place.branch, usual])) {
       if (this.#unknownBranches.has(branch)) continue;
       try {
-        const head = await history.branchHead(branch);
+        const head = await git.branchHead(branch);
         if (head === commit) return { kind: "found", commits: [] };
         if (!this.#upTo.has(head)) {
-          const { relation } = await history.relation(commit, head);
-          this.#upTo.set(head, relation === "ahead" ? await this.#newer.upTo(head, history) : null);
+          const { relation } = await git.relation(commit, head);
+          this.#upTo.set(head, relation === "ahead" ? await this.#newer.upTo(head, git) : null);
         }
         const successors = this.#upTo.get(head);
         if (successors) return successors;
@@ -163,7 +163,7 @@ function objectionTo({ commit, content, changedBy }: Successor, hasFailed: boole
       state: "error",
       description: `Not confirmed: ${shortSha(commit)} runs, and may no longer have this change`,
     };
-  return content === "part" && hasFailed
+  return content === "partial" && hasFailed
     ? { kind: "shown", state: "failure", description: `Failed, and replaced by ${changedBy}` }
     : null;
 }

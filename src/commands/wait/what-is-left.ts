@@ -1,6 +1,6 @@
 import { dirname } from "node:path/posix";
-import { type Landing, withCarried } from "../../core/history/landing.ts";
-import type { CommitNode } from "../../core/history/relation.ts";
+import { type Landing, withCarried } from "../../core/git/landing.ts";
+import type { CommitNode } from "../../core/git/relation.ts";
 import { shortSha } from "../../core/message/names.ts";
 import { type Placing, placing } from "../../core/pull-requests/folders.ts";
 import { emptyLedger } from "../../core/pull-requests/ledger.ts";
@@ -33,7 +33,7 @@ export function whatIsLeft(
   return commits.map(({ sha }) => {
     const undoneIn = (traces: readonly Traced[]) => traces.map((it) => it.get(sha)).find((it) => it?.content === "undone");
     const found = undoneIn([own, ...ofWholes]) ?? own.get(sha);
-    const isInDoubt = found === undefined || (found.content === "part" && undoneIn(ofFolders) !== undefined);
+    const isInDoubt = found === undefined || (found.content === "partial" && undoneIn(ofFolders) !== undefined);
     return isInDoubt ? { commit: sha, content: "unknown", changedBy: shortSha(sha) } : found;
   });
 }

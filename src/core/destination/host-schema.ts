@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { type CelRule, checked, type Complaint, complainOfChoice, dnsNamePattern, text } from "../fields/schema-parts.ts";
+import { type CelRule, checked, type Complaint, complainOfChoice, dnsNamePattern, text } from "../fields/shared-schemas.ts";
 import type { SecretSchema } from "../fields/secret-schema.ts";
 import { type HostName, hosts } from "./hosts.ts";
 import type { ChosenHost, WrittenHost } from "./written-host.ts";

@@ -1,5 +1,5 @@
-import { isFullSha } from "../history/copies.ts";
-import type { Repository } from "../history/relation.ts";
+import { isFullSha } from "../git/copies.ts";
+import type { Repository } from "../git/relation.ts";
 import type { Site } from "./host.ts";
 import { type HostName, hostNames, hosts } from "./hosts.ts";
 

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { durationPattern, formatDuration, parseDuration } from "./duration.ts";
 import { found } from "./found.ts";
-import { text } from "./schema-parts.ts";
+import { text } from "./shared-schemas.ts";
 
 /** The length of a duration such as `1h30m`. Every allowed duration fits. */
 const durationTextMax = 20;

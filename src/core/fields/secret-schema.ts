@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { limits } from "../limits.ts";
-import { dnsNamePattern, namespaceName, text } from "./schema-parts.ts";
+import { dnsNamePattern, namespaceName, text } from "./shared-schemas.ts";
 
 const name = text({
   max: limits.globLengthMax,

@@ -1,6 +1,6 @@
 import { checkTemplate } from "../template/check-template.ts";
 import type { Shape } from "../template/shape.ts";
-import type { Complaint } from "./schema-parts.ts";
+import type { Complaint } from "./shared-schemas.ts";
 
 /** Checks the template in the field at `path`. `contentType` chooses the escaping, and `shape` is the data that it may read. */
 export function templateComplaints(

@@ -1,5 +1,5 @@
 import { limits } from "../limits.ts";
-import { type Complaint, text } from "./schema-parts.ts";
+import { type Complaint, text } from "./shared-schemas.ts";
 import { isTemplate } from "../template/is-template.ts";
 import { templateComplaints } from "./template-complaints.ts";
 

@@ -18,7 +18,7 @@ interface Tally {
  * Fleet makes guests for a BundleNamespaceMapping, but the tenant's agent can write the labels too. So guests belong only while the
  * Bundle targets more clusters than the others cover.
  */
-export class Admission {
+export class GuestAdmission {
   readonly #tallies = new Map<string, Tally>();
   /** By uid, admitted or not. */
   readonly #guests = new Map<string, BundleDeploymentRecord>();

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { parseRepository } from "../history/parse-repository.ts";
+import { parseRepository } from "../git/parse-repository.ts";
 import { parseSourceName } from "./helm-op.ts";
 import { project } from "./project.ts";
 

@@ -1,4 +1,4 @@
-import { Admission } from "./admission.ts";
+import { GuestAdmission } from "./admission.ts";
 import { ChangeLog } from "./change-log.ts";
 import { backMsOf } from "./checkins.ts";
 import { ClusterNamespaces } from "./cluster-namespaces.ts";
@@ -57,7 +57,7 @@ export class Inventory {
   readonly #scopes = new Map<string, Scope>();
   readonly #jobs = new JobIndex();
   readonly #clusterNamespaces = new ClusterNamespaces();
-  readonly #admission = new Admission();
+  readonly #admission = new GuestAdmission();
   /** By namespace, then by name. Every BundleDeployment looks for its cluster, and a joined key would be made and hashed each time. */
   readonly #clusters = new Map<string, Map<string, ClusterRecord>>();
   /** By namespace, then by uid. */

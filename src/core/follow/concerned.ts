@@ -6,12 +6,12 @@ import type { DeliveryEffect } from "../delivery/stream/effect.ts";
 import { finishByRule } from "../delivery/stream/attachment.ts";
 import { asksForOriginals, asksForPreviews, sourcesOf } from "../delivery/stream/followed.ts";
 import { streamsNamed } from "../delivery/stream/state.ts";
-import { parseRepository } from "../history/parse-repository.ts";
+import { parseRepository } from "../git/parse-repository.ts";
 import type { Draft } from "../delivery/deciding/pass.ts";
 import { shortSha } from "../message/names.ts";
 import { printable } from "../fields/found.ts";
 import type { CoreState } from "../state/core-state.ts";
-import { historyOf } from "../state/history-of.ts";
+import { knownGitOf } from "../state/known-git-of.ts";
 import { isRuleOf } from "../state/rule-for-deleted-git-repo.ts";
 import type { JudgedRule } from "./concern.ts";
 import { previewConcerns } from "./previews.ts";
@@ -78,8 +78,8 @@ function considerFollowed(state: CoreState, judged: JudgedRule, now: number): Co
 }
 
 function noteUnknownOriginals(state: CoreState, { rule, rollout: { gitRepo, key } }: JudgedRule): void {
-  const history = historyOf(state, { namespace: gitRepo.namespace, repo: gitRepo.repo, rule });
-  for (const { commit, named } of history.unknownOriginals({ repository: parseRepository(gitRepo.repo), commit: key.commit })) {
+  const git = knownGitOf(state, { namespace: gitRepo.namespace, repo: gitRepo.repo, rule });
+  for (const { commit, named } of git.unknownOriginals({ repository: parseRepository(gitRepo.repo), commit: key.commit })) {
     const problem =
       `Commit ${shortSha(commit)} says that it was cherry-picked from ${printable(named)}, which is not the full SHA of a commit ` +
       `in ${gitRepo.repo}. Pick commits that were merged there.`;

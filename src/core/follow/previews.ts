@@ -1,12 +1,12 @@
-import { isDealtWith } from "../delivery/stream/journal.ts";
+import { isDeliveredOrLeftOut } from "../delivery/stream/journal.ts";
 import type { StreamState } from "../delivery/stream/stream.ts";
 import { followedBranch } from "../fleet/followed-branch.ts";
-import type { History } from "../history/history.ts";
-import { parseRepository } from "../history/parse-repository.ts";
-import type { PullRequest } from "../history/relation.ts";
+import type { KnownGit } from "../git/known-git.ts";
+import { parseRepository } from "../git/parse-repository.ts";
+import type { PullRequest } from "../git/relation.ts";
 import type { Rollout } from "../rollout/rollout.ts";
 import type { CoreState } from "../state/core-state.ts";
-import { historyOf } from "../state/history-of.ts";
+import { knownGitOf } from "../state/known-git-of.ts";
 import { knowledgeOf } from "../state/knowledge-of.ts";
 import { type Concern, type FollowingRule, asChange } from "./concern.ts";
 import { isPreview, previewSubject } from "../delivery/stream/followed.ts";
@@ -22,7 +22,7 @@ export function previewConcerns(
 ): { concerns: readonly Concern[]; wakeAtMs: number } {
   const known = [...streams].filter(([subject]) => isPreview(subject));
   const reader = { ...rollout.gitRepo, rule };
-  const { open, wakeAtMs } = openPullRequests(historyOf(state, reader), rollout, now);
+  const { open, wakeAtMs } = openPullRequests(knownGitOf(state, reader), rollout, now);
   if (open === null) return { concerns: known.map(([subject]) => ({ subject, kind: "hold" })), wakeAtMs };
   const knowledge = knowledgeOf(state, reader, now);
   const owed = known.flatMap(([, stream]) => owedOutcome(stream, rollout) ?? []);
@@ -43,23 +43,23 @@ export function previewConcerns(
 /** The stream's pull request, if its row waits for this rollout. It gets the outcome even if it is closed by then. */
 function owedOutcome({ journal, row }: StreamState, { key }: Rollout): PullRequest | undefined {
   const turn = journal.turns.at(-1);
-  return turn?.commit === key.commit && !isDealtWith(turn) ? row?.previewOf : undefined;
+  return turn?.commit === key.commit && !isDeliveredOrLeftOut(turn) ? row?.previewOf : undefined;
 }
 
 /** `open` is null until the host has answered since the rollout began. */
 function openPullRequests(
-  history: History,
+  git: KnownGit,
   { gitRepo, startedMs }: Rollout,
   now: number,
 ): { open: readonly PullRequest[] | null; wakeAtMs: number } {
   const repository = parseRepository(gitRepo.repo);
   if (repository === null || gitRepo.revision !== "") return { open: [], wakeAtMs: Infinity };
   const inquiry = { kind: "openPullRequests", repository, branch: followedBranch(gitRepo) } as const;
-  const { pullRequests = null, askedMs = -Infinity } = history.openPullRequests(inquiry) ?? {};
+  const { pullRequests = null, askedMs = -Infinity } = git.openPullRequests(inquiry) ?? {};
   // A start that another machine stored may lie in the future. Asking until then would never rest.
   const isFresh = askedMs >= startedMs || (pullRequests !== null && startedMs > now);
   const pauseMs = Math.min(Math.max(Math.round((askedMs - startedMs) * askAgain.share), askAgain.minMs), askAgain.maxMs);
   if (isFresh && askedMs + pauseMs > now) return { open: pullRequests, wakeAtMs: askedMs + pauseMs };
-  history.want(inquiry, now);
+  git.want(inquiry, now);
   return { open: isFresh ? pullRequests : null, wakeAtMs: Infinity };
 }

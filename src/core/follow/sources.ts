@@ -1,14 +1,14 @@
-import { isDealtWith } from "../delivery/stream/journal.ts";
+import { isDeliveredOrLeftOut } from "../delivery/stream/journal.ts";
 import type { StreamState } from "../delivery/stream/stream.ts";
 import type { BundleRecord } from "../fleet/record.ts";
 import { sourceLabelPrefix } from "../fleet/source-labels.ts";
-import { isFullSha } from "../history/copies.ts";
-import { parseRepository, repositoryKey } from "../history/parse-repository.ts";
+import { isFullSha } from "../git/copies.ts";
+import { parseRepository, repositoryKey } from "../git/parse-repository.ts";
 import { printable } from "../fields/found.ts";
 import { proposeGrant } from "../notification/resolving/repository-policy.ts";
 import type { Rollout } from "../rollout/rollout.ts";
 import type { CoreState } from "../state/core-state.ts";
-import { historyOf } from "../state/history-of.ts";
+import { knownGitOf } from "../state/known-git-of.ts";
 import { knowledgeOf } from "../state/knowledge-of.ts";
 import { type Concern, type FollowingRule, asChange } from "./concern.ts";
 import { type Source, sourceSubject, sourcesOf } from "../delivery/stream/followed.ts";
@@ -64,7 +64,7 @@ function concernOf(state: CoreState, application: Application, now: number): Con
   if (other !== undefined && new Set(bundles.map((it) => it.commit)).size === 1)
     return hold(`its bundles name both "${commit}" and ${printable(other)}. Give each version a source name of its own.`);
   // An unknown commit must not reach the stream: the next range of pull requests would begin there.
-  const { isFound, problem } = historyOf(state, { namespace, repo, rule }).findCommit({ repository, commit }, now);
+  const { isFound, problem } = knownGitOf(state, { namespace, repo, rule }).findCommit({ repository, commit }, now);
   if (!isFound)
     return hold(
       problem && `${commit} cannot be read in ${source.repository}: ${problem}. Check the label, and the account's access.`,
@@ -81,7 +81,9 @@ function isAboutOthers(
   { commit, stream }: { commit: string; stream: StreamState | undefined },
 ): boolean {
   const turn = stream?.journal.turns.at(-1);
-  return turn?.commit === commit && isDealtWith(turn) && application.rollout.phase !== "ready" && !failsItself(application);
+  return (
+    turn?.commit === commit && isDeliveredOrLeftOut(turn) && application.rollout.phase !== "ready" && !failsItself(application)
+  );
 }
 
 function failsItself({ rollout, bundles }: Application): boolean {

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { Rule } from "../notification/rule.ts";
 import { steadyMsOf, unreadyGraceMsOf } from "./gate-times.ts";
-import { type HealthyTime, countOn, unwatchedMs } from "./healthy-time.ts";
+import { type HealthyTime, addHealthyTime, unwatchedMs } from "./healthy-time.ts";
 import type { Sight } from "./sight.ts";
 import { troubleText } from "./trouble-text.ts";
 
@@ -57,7 +57,7 @@ export function confirmed(dips: Dips, { watched }: Sight): Dips | null {
 }
 
 /** Follows a dip that begins, lasts or ends. null if it gets no grace. */
-export function throughDip(before: Counted, { rule, sight }: Look, now: number): Required<Counted> | null {
+export function followDip(before: Counted, { rule, sight }: Look, now: number): Required<Counted> | null {
   const isUnready = sight.unreadySinceMs !== Infinity;
   const { time, dips } =
     before.dips !== undefined && isInDip(before) ? { ...before, dips: before.dips } : begin(before, { rule, sight }, now);
@@ -67,7 +67,7 @@ export function throughDip(before: Counted, { rule, sight }: Look, now: number):
   if (hasReported && now - before.time.countedUntilMs > unwatchedMs) return null;
   const seen = confirmed(hasReported ? { ...dips, unconfirmed: { fromMs, untilMs: now } } : dips, sight);
   if (seen === null) return null;
-  const stopped = countOn(time, { ...sight, healthySinceMs: Infinity }, now);
+  const stopped = addHealthyTime(time, { ...sight, healthySinceMs: Infinity }, now);
   if (isUnready) return { time: stopped, dips: seen };
   return {
     time: { ...stopped, countedUntilMs: now },
@@ -78,7 +78,7 @@ export function throughDip(before: Counted, { rule, sight }: Look, now: number):
 /** Counts the healthy time up to the dip, and drops it again if it was too short to end the series. */
 function begin(before: Counted, { rule, sight }: Look, now: number): { time: HealthyTime; dips: Dips } {
   const sinceMs = Math.min(now, Math.max(sight.unreadySinceMs, before.time.countedUntilMs));
-  const time = countOn(before.time, { ...sight, healthySinceMs: 0, watched: { ...sight.watched, untilMs: sinceMs } }, now);
+  const time = addHealthyTime(before.time, { ...sight, healthySinceMs: 0, watched: { ...sight.watched, untilMs: sinceMs } }, now);
   const series = time.countedMs < steadyAtMs(before, rule) ? before.dips : undefined;
   const keptMs = Math.min(time.countedMs, series?.keptMs ?? Infinity);
   const description = series && (series.description ?? troubleText("Time stopped by repeated dips", sight));

@@ -2,9 +2,9 @@ import { z } from "zod";
 import { limits } from "../limits.ts";
 import type { Rule } from "../notification/rule.ts";
 import type { Rollout } from "../rollout/rollout.ts";
-import { confirmed, dipsSchema, isInDip, steadyAtMs, throughDip } from "./dips.ts";
+import { confirmed, dipsSchema, isInDip, steadyAtMs, followDip } from "./dips.ts";
 import { healthyForMsOf, steadyMsOf, unreadyGraceMsOf } from "./gate-times.ts";
-import { type Restart, countOn, fullAtMs, healthyTimeSchema, lookEveryMs, startTime, whyRestart } from "./healthy-time.ts";
+import { type Restart, addHealthyTime, fullAtMs, healthyTimeSchema, lookEveryMs, startTime, whyRestart } from "./healthy-time.ts";
 import { setbackAfter, setbackSchema } from "./setback.ts";
 import type { Sight } from "./sight.ts";
 
@@ -74,12 +74,12 @@ function counted(gate: Gate, look: GateLook, now: number): Gate {
   if (restart === "replaced") return restarted(gate, { ...look, restart }, now);
   const hasGrace = unreadyGraceMsOf(rule) > 0 && gate.time.countedMs > 0 && !isRecovering(gate, rule);
   if (isInDip(gate) || (hasGrace && sight.unreadySinceMs !== Infinity)) {
-    const graced = throughDip(gate, look, now);
+    const graced = followDip(gate, look, now);
     return graced === null ? restarted(gate, { ...look, restart: "ill" }, now) : { ...gate, ...graced };
   }
   const dips = gate.dips && confirmed(gate.dips, sight);
   if (restart !== null || dips === null) return restarted(gate, { ...look, restart: restart ?? "ill" }, now);
-  return { ...gate, dips, time: countOn(gate.time, sight, now) };
+  return { ...gate, dips, time: addHealthyTime(gate.time, sight, now) };
 }
 
 function restarted(gate: Gate, { rule, rollout, sight, restart }: GateLook & { restart: Restart }, now: number): Gate {
@@ -89,7 +89,7 @@ function restarted(gate: Gate, { rule, rollout, sight, restart }: GateLook & { r
   const kept = restart === "replaced" ? undefined : gate.setback;
   const { time, ...start } = fresh(sight, now);
   const setback = isNews ? setbackAfter(kept, commit, sight) : kept;
-  return { ...gate, ...start, time: countOn(time, sight, now), setback, passed: passedAfter(gate, restart) };
+  return { ...gate, ...start, time: addHealthyTime(time, sight, now), setback, passed: passedAfter(gate, restart) };
 }
 
 /** True from a setback until the steady time has been counted. A dip in between gets no grace. */

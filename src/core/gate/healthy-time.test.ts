@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { countOn, startTime, whyRestart } from "./healthy-time.ts";
+import { addHealthyTime, startTime, whyRestart } from "./healthy-time.ts";
 import type { Sight } from "./sight.ts";
 
 const sight: Sight = {
@@ -28,7 +28,7 @@ test.each<[string, Partial<Sight>, number, number]>([
   ["a cluster has missed its check-in", { silentNames: ["c1"] }, 10_000, 10_000],
   ["the clock has jumped", { watched: { fromMs: 0, untilMs: 3_600_000 } }, 40_000, 10_000],
 ])("the time that counts if %s", (_name, seen, countedMs, provenMs) => {
-  expect(countOn(time, { ...sight, ...seen }, 100_000)).toMatchObject({ countedMs, provenMs });
+  expect(addHealthyTime(time, { ...sight, ...seen }, 100_000)).toMatchObject({ countedMs, provenMs });
 });
 
 test("a new report of a healthy bundle is an illness that was missed, unless it was seen to be ignored drift", () => {

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { Standards } from "../rollout/scope.ts";
+import type { JudgingSettings } from "../rollout/scope.ts";
 import type { Sight } from "./sight.ts";
 
 /** How long one content has run healthy on one set of clusters. It knows no commits, so one that changes nothing keeps it. */
@@ -35,7 +35,7 @@ export function startTime({ content, reports }: Sight, now: number): HealthyTime
 }
 
 /** null if the time goes on. */
-export function whyRestart(time: HealthyTime, sight: Sight, { modified }: Pick<Standards, "modified">): Restart | null {
+export function whyRestart(time: HealthyTime, sight: Sight, { modified }: Pick<JudgingSettings, "modified">): Restart | null {
   if (sight.content !== time.content) return "replaced";
   // An agent also reports drift that is ignored. Only a process that was watching can tell that from an illness.
   const mayBeDrift = modified === "ignore" && sight.watched.fromMs <= time.countedUntilMs;
@@ -44,7 +44,7 @@ export function whyRestart(time: HealthyTime, sight: Sight, { modified }: Pick<S
 }
 
 /** Adds the time since the last look, as far as both the watches and the agents were there. */
-export function countOn(time: HealthyTime, sight: Sight, now: number): HealthyTime {
+export function addHealthyTime(time: HealthyTime, sight: Sight, now: number): HealthyTime {
   const { watched, reports, healthySinceMs, checkedInMs } = sight;
   const isStopped = sight.silentNames.length > 0;
   if (isStopped || time.isStopped) return { ...time, reports, isStopped, countedMs: time.provenMs, countedUntilMs: now };

@@ -4,7 +4,7 @@ import { clusterKeyOf } from "../fleet/record-key.ts";
 import type { JudgedDeployment } from "../rollout/judged.ts";
 import type { Judgement } from "../rollout/judge.ts";
 import type { Reason } from "../rollout/rollout.ts";
-import type { Standards } from "../rollout/scope.ts";
+import type { JudgingSettings } from "../rollout/scope.ts";
 
 /** The time span in which the watches have delivered every change, without a break. */
 export interface WatchedSpan {
@@ -43,7 +43,7 @@ const checkinSlackMs = 120_000;
 
 export function sightOf(
   { judged, rollout }: Judgement,
-  { view, modified }: { view: GitRepoView } & Pick<Standards, "modified">,
+  { view, modified }: { view: GitRepoView } & Pick<JudgingSettings, "modified">,
   watched: WatchedSpan,
 ): Sight {
   // `maxOffline` does not apply: a gate speaks for every cluster.
@@ -82,7 +82,7 @@ export function sightOf(
 }
 
 /** "NotReady" is the first thing that is wrong, so what would be checked after it is checked here. */
-function isOnlyUnready({ deployment, assignment, verdict }: JudgedDeployment, modified: Standards["modified"]): boolean {
+function isOnlyUnready({ deployment, assignment, verdict }: JudgedDeployment, modified: JudgingSettings["modified"]): boolean {
   const { resourceError, nonModified, deployed, monitored } = deployment;
   const hasError = resourceError || deployed?.status !== "True" || monitored?.status !== "True";
   return (

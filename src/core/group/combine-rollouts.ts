@@ -1,4 +1,4 @@
-import type { RelationOrUnknown } from "../history/relation.ts";
+import type { RelationOrUnknown } from "../git/relation.ts";
 import { limits } from "../limits.ts";
 import type { ClusterCounts, GitRepoCounts, Rollout } from "../rollout/rollout.ts";
 import type { RepositoryGroup } from "./repository-group.ts";

@@ -1,6 +1,6 @@
 import type { GitRepoRecord } from "../fleet/record.ts";
 import { followedBranch } from "../fleet/followed-branch.ts";
-import { parseRepository, repositoryKey } from "../history/parse-repository.ts";
+import { parseRepository, repositoryKey } from "../git/parse-repository.ts";
 import { limits } from "../limits.ts";
 import type { Rule } from "../notification/rule.ts";
 import { cut } from "../template/cut.ts";

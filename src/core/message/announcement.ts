@@ -1,10 +1,10 @@
-import type { PullRequest } from "../history/relation.ts";
+import type { PullRequest } from "../git/relation.ts";
 import { escapeMarkdown, fencedBlock } from "../template/escape-markdown.ts";
 import { type Comment, inOrder } from "./comment.ts";
 import type { CommentRow } from "./comment-row.ts";
 import { commitText, failedWhat, nameText, placeOf } from "./comment-words.ts";
 import { errorBlock, shortenError } from "./error-text.ts";
-import { sharing } from "./pull-request-view.ts";
+import { sharedWithText } from "./pull-request-view.ts";
 
 /** An announcement is read in a mail or on a phone. The comment above it has the whole error. */
 const errorMax = 300;
@@ -34,7 +34,7 @@ export function announcementBody(
 function news(row: CommentRow, where: string): string {
   const subject = row.previewOf === undefined ? "This pull request" : "The preview of this pull request";
   if (row.state === "rolledBack") return `↩️ ${subject} was rolled back in ${where}, to ${commitText(row.rolledBackTo)}.`;
-  return `❌ ${subject} failed in ${where}${sharing(row.sharedWith)}. ${escapeMarkdown(failedWhat(row))}.`;
+  return `❌ ${subject} failed in ${where}${sharedWithText(row.sharedWith)}. ${escapeMarkdown(failedWhat(row))}.`;
 }
 
 /** The login comes from the host's record of the pull request. Only the characters of a login may stand unescaped. */

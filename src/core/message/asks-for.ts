@@ -16,7 +16,7 @@ export function mayAskFor({ events, when, installation = "" }: Rule, known: Pick
 }
 
 /** False if the rule refuses the message whatever git history says. The host need not be asked then. */
-export function mayAskWithHistory(rule: Rule, message: Message): boolean {
+export function mayAskWithGit(rule: Rule, message: Message): boolean {
   if (rule.when === null) return rule.events.has(message.event);
   const { pullRequests: _pullRequests, commitAuthor: _author, commitMessage: _message, ...known } = eventDocument(message);
   return mayAskFor(rule, known);

@@ -1,4 +1,4 @@
-import type { PullRequest } from "../history/relation.ts";
+import type { PullRequest } from "../git/relation.ts";
 import type { Changes } from "./changes.ts";
 
 /** One row of a pull request's comment: the state of that pull request in one stream (GitRepo × target). */

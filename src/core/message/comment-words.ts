@@ -3,12 +3,12 @@ import { cut } from "../template/cut.ts";
 import { escapeMarkdown } from "../template/escape-markdown.ts";
 import type { CommentRow } from "./comment-row.ts";
 import { listNames } from "./names.ts";
-import { sharing } from "./pull-request-view.ts";
+import { sharedWithText } from "./pull-request-view.ts";
 
 /** `✅ Deployed`, in Markdown. */
 export function stateLabel(row: CommentRow): string {
   const { deployedAs } = row;
-  return `${stateWords(row)}${deployedAs === undefined ? "" : ` (as ${deployedAs})`}${sharing(row.sharedWith)}`;
+  return `${stateWords(row)}${deployedAs === undefined ? "" : ` (as ${deployedAs})`}${sharedWithText(row.sharedWith)}`;
 }
 
 function stateWords(row: CommentRow): string {

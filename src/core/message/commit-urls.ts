@@ -1,6 +1,6 @@
 import { helmOpNameOf } from "../fleet/helm-op.ts";
 import { pageOf, publicPagesOf } from "../destination/pages.ts";
-import { parseRepository } from "../history/parse-repository.ts";
+import { parseRepository } from "../git/parse-repository.ts";
 import type { Rule } from "../notification/rule.ts";
 import type { Message } from "./message.ts";
 

@@ -1,5 +1,5 @@
 import type { GitRepoRecord } from "../fleet/record.ts";
-import type { CommitText, PullRequest } from "../history/relation.ts";
+import type { CommitText, PullRequest } from "../git/relation.ts";
 import { limits } from "../limits.ts";
 import type { EventType } from "../notification/rule.ts";
 import type { Rollout } from "../rollout/rollout.ts";

@@ -1,4 +1,4 @@
-import { parseRepository, projectOf } from "../history/parse-repository.ts";
+import { parseRepository, projectOf } from "../git/parse-repository.ts";
 import { openRecord } from "../template/open-record.ts";
 import type { EventData, SeenData, TemplateContext } from "../template/event-data.ts";
 import type { Message, MessageGitRepo } from "./message.ts";

@@ -16,7 +16,7 @@ export function failureSentence(rollout: MessageRollout): Sentence {
       const own = failure.clusters.map(bundleErrorLine).find((it) => it !== "");
       return {
         opening:
-          failure.isDrift === true ? `Deployed, ${thenChanged(rollout)}` : `${clusters.failed}/${clusters.total} clusters failed`,
+          failure.isDrift === true ? `Deployed, ${driftText(rollout)}` : `${clusters.failed}/${clusters.total} clusters failed`,
         names,
         count: clusters.failed,
         reason: own ?? reason,
@@ -37,7 +37,7 @@ export function failureSentence(rollout: MessageRollout): Sentence {
 }
 
 /** `then changed on 1/40 clusters`. */
-export function thenChanged({ clusters }: MessageRollout): string {
+export function driftText({ clusters }: MessageRollout): string {
   return `then changed on ${clusters.failed}/${clusters.total} clusters`;
 }
 

@@ -43,7 +43,7 @@ export function countReady({ clusters }: Pick<MessageRollout, "clusters">): stri
 }
 
 /** `; offline: c10`, the clusters that a success leaves out (`maxOffline`); "" if there are none. */
-export function leftOut({
+export function offlineText({
   clusters: { offline, offlineNames },
 }: {
   clusters: Pick<MessageRollout["clusters"], "offline" | "offlineNames">;

@@ -35,6 +35,6 @@ export function namesText(names: readonly string[] | undefined): string | undefi
 }
 
 /** ` (in one rollout with #6)`, or "". */
-export function sharing(sharedWith: string | undefined): string {
+export function sharedWithText(sharedWith: string | undefined): string {
   return sharedWith === undefined ? "" : ` (in one rollout with ${sharedWith})`;
 }

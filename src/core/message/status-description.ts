@@ -1,10 +1,10 @@
 import { limits } from "../limits.ts";
-import { degradedSentence, failureSentence, thenChanged } from "./failure-sentence.ts";
+import { degradedSentence, failureSentence, driftText } from "./failure-sentence.ts";
 import { groupFailure, groupProgress } from "./group-sentence.ts";
 import type { Fate, Message } from "./message.ts";
 import { shortSha } from "./names.ts";
-import { countReady, leftOut, progress } from "./progress.ts";
-import { sharing } from "./pull-request-view.ts";
+import { countReady, offlineText, progress } from "./progress.ts";
+import { sharedWithText } from "./pull-request-view.ts";
 import { type Sentence, writeSentence } from "./sentence.ts";
 import { asSeenBy, isBeforeCause, standingOpening, withoutBlame } from "./standing-failure.ts";
 import { withoutEmoji } from "./without-emoji.ts";
@@ -30,7 +30,7 @@ export function statusDescription(message: Message): CommitState {
         "success",
         gitRepos === undefined
           ? shared(deployed(message), message)
-          : { opening: `${groupProgress(gitRepos).opening}${leftOut(rollout)}` },
+          : { opening: `${groupProgress(gitRepos).opening}${offlineText(rollout)}` },
       );
     case "GitRepoFailed":
       return commitState(
@@ -72,7 +72,7 @@ export function fateDescription({ commit, fate, hasFailed, by }: Fate, message: 
       return commitState("success", { opening: `Deployed before ${successorText(message)}` });
     case "failed":
       if (message.rollout.failure?.isDrift === true && hasFailed !== true)
-        return commitState("failure", { opening: `Deployed with ${now}, ${thenChanged(message.rollout)}` });
+        return commitState("failure", { opening: `Deployed with ${now}, ${driftText(message.rollout)}` });
       if (standingOpening(message) !== "" && (hasFailed === true || !isBeforeCause(commit, message)))
         return statusDescription(asSeenBy(commit, message));
       return commitState("failure", {
@@ -122,17 +122,19 @@ function rolledBack(message: Message): string {
 function deployed(message: Message): Sentence {
   const { rollout } = message;
   return {
-    opening: rollout.changed ? `Deployed ${onClusters(message, "to")}` : `No changes; ${countReady(rollout)}${leftOut(rollout)}`,
+    opening: rollout.changed
+      ? `Deployed ${onClusters(message, "to")}`
+      : `No changes; ${countReady(rollout)}${offlineText(rollout)}`,
   };
 }
 
 function shared(sentence: Sentence, { sharedWith }: Message): Sentence {
-  return { ...sentence, opening: sentence.opening + sharing(sharedWith) };
+  return { ...sentence, opening: sentence.opening + sharedWithText(sharedWith) };
 }
 
 function onClusters({ rollout: { clusters, gitRepos } }: Message, preposition: "to" | "on"): string {
-  if (gitRepos !== undefined) return `in ${gitRepos.ready}/${gitRepos.total} GitRepos${leftOut({ clusters })}`;
-  return `${preposition} ${clusters.ready}/${clusters.total} clusters${leftOut({ clusters })}`;
+  if (gitRepos !== undefined) return `in ${gitRepos.ready}/${gitRepos.total} GitRepos${offlineText({ clusters })}`;
+  return `${preposition} ${clusters.ready}/${clusters.total} clusters${offlineText({ clusters })}`;
 }
 
 export function commitState(state: CommitState["state"], sentence: Sentence): CommitState {

@@ -7,7 +7,7 @@ import { errorLine } from "./error-text.ts";
 import { degradedSentence, failureSentence } from "./failure-sentence.ts";
 import type { Message } from "./message.ts";
 import { shortSha } from "./names.ts";
-import { countReady, leftOut, progress } from "./progress.ts";
+import { countReady, offlineText, progress } from "./progress.ts";
 import { standingOpening, withoutBlame } from "./standing-failure.ts";
 import { type Sentence, writeSentence } from "./sentence.ts";
 
@@ -48,8 +48,8 @@ function happened(message: Message): Sentence {
     case "GitRepoReady":
       return {
         opening: rollout.changed
-          ? `${commit} deployed to ${ready}/${total} clusters${leftOut(rollout)}`
-          : `${commit} changes nothing; ${countReady(rollout)}${leftOut(rollout)}`,
+          ? `${commit} deployed to ${ready}/${total} clusters${offlineText(rollout)}`
+          : `${commit} changes nothing; ${countReady(rollout)}${offlineText(rollout)}`,
       };
     case "GitRepoFailed":
       return failed(message);
@@ -79,7 +79,7 @@ function happened(message: Message): Sentence {
       return { opening: `Fleet follows ${branchOf(message)} again, and has seen ${commit}` };
     case "GitRepoRolledBack":
       return {
-        opening: `${commit} rolled back to ${shortSha(message.rolledBackTo)} on ${ready}/${total} clusters${leftOut(rollout)}`,
+        opening: `${commit} rolled back to ${shortSha(message.rolledBackTo)} on ${ready}/${total} clusters${offlineText(rollout)}`,
       };
   }
 }

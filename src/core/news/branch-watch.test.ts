@@ -28,6 +28,6 @@ test.each([
   (namespace, firstAppliedMs, count) => {
     const state = newCoreState({ shard: "", repositoryPolicy: repositoryPolicy([]) });
     watchHead(state, { gitRepo: gitRepoWith({}, namespace), memory: { ...newMemory(), firstAppliedMs }, neededMs: [] }, 0);
-    expect(state.histories.takeDue(0)).toHaveLength(count);
+    expect(state.knownGit.takeDue(0)).toHaveLength(count);
   },
 );

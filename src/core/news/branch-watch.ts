@@ -1,10 +1,10 @@
 import { followedBranch } from "../fleet/followed-branch.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
-import { parseRepository } from "../history/parse-repository.ts";
+import { parseRepository } from "../git/parse-repository.ts";
 import { limits } from "../limits.ts";
 import type { BranchHead, RolloutMemory } from "../rollout/memory.ts";
 import type { CoreState } from "../state/core-state.ts";
-import { historyOf } from "../state/history-of.ts";
+import { knownGitOf } from "../state/known-git-of.ts";
 
 /** A GitRepo that polls less often than this relies on a webhook, and its polls explain no delay. */
 const regularPollingMaxMs = 3_600_000;
@@ -37,13 +37,13 @@ export function watchHead(
 ): { head: BranchHead | null; wakeAtMs: number } {
   const repository = parseRepository(gitRepo.repo);
   if (repository === null || gitRepo.revision !== "") return { head: null, wakeAtMs: Infinity };
-  const history = historyOf(state, gitRepo);
+  const git = knownGitOf(state, gitRepo);
   const branch = { repository, branch: followedBranch(gitRepo), isRoutine: true } as const;
-  const known = history.branchHead(branch, { now, notBeforeMs: -Infinity });
+  const known = git.branchHead(branch, { now, notBeforeMs: -Infinity });
   if (known === null) return { head: null, wakeAtMs: now + limits.askRoutineMs };
   const { askedMs } = known;
   const wantedMs = Math.min(askedMs + limits.askRoutineMs, ...neededMs.filter((it) => it > askedMs));
   const againMs = Math.max(wantedMs, askedMs + askSoonestMs);
-  if (againMs <= now) history.branchHead(branch, { now, notBeforeMs: againMs });
+  if (againMs <= now) git.branchHead(branch, { now, notBeforeMs: againMs });
   return { head: askedMs >= memory.startedMs ? known : null, wakeAtMs: againMs > now ? againMs : now + limits.askRoutineMs };
 }

@@ -6,7 +6,7 @@ import type { DeliveryEffect } from "../delivery/stream/effect.ts";
 import { resume } from "../delivery/deciding/orphan.ts";
 import { partGroup } from "../delivery/stream/part.ts";
 import { enqueue } from "../delivery/stream/queue.ts";
-import { endLast } from "../delivery/deciding/running-unreported.ts";
+import { endWithoutReport } from "../delivery/deciding/running-unreported.ts";
 import { type DeliveryState, closeStream, openStream, markUnsaved } from "../delivery/stream/state.ts";
 import { type StreamIdentity, type StreamState, streamKey } from "../delivery/stream/stream.ts";
 import { type ReceiverPosition, positionAfter, possiblePositions } from "../delivery/stream/receiver-position.ts";
@@ -43,7 +43,7 @@ export function reportNews(state: DeliveryState, news: News, now: number): { isO
   if (answer.kind !== "yes") {
     const undecided = answer.kind === "error" ? noteUndecided(state, { identity, rule, message, error: answer.error }) : [];
     if (known === undefined) return { isOpen: false, effects: undecided };
-    if (isQuiet && endLast(known, rule, message.event)) markUnsaved(state, known, { isUrgent: false, now });
+    if (isQuiet && endWithoutReport(known, rule, message.event)) markUnsaved(state, known, { isUrgent: false, now });
     const { isOpen, effects } = settle(state, { stream: known, rule, isQuiet }, now);
     return { isOpen, effects: [...undecided, ...effects] };
   }

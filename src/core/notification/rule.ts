@@ -4,7 +4,7 @@ import type { Condition } from "./conditions/condition.ts";
 import type { HostAccount } from "../destination/account.ts";
 import type { EventType } from "../destination/event-types.ts";
 import type { Timing } from "../rollout/rollout.ts";
-import type { Standards } from "../rollout/scope.ts";
+import type { JudgingSettings } from "../rollout/scope.ts";
 import type { Pages } from "../destination/pages.ts";
 
 export { eventTypes, type EventType } from "../destination/event-types.ts";
@@ -39,7 +39,7 @@ export interface ClusterMatch {
   readonly clusterSelector?: LabelSelector | undefined;
 }
 
-export interface Target extends Standards {
+export interface Target extends JudgingSettings {
   /** "" for the unnamed target. */
   readonly name: string;
   /** null matches every cluster that no earlier target claims. */

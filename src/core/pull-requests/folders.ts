@@ -1,4 +1,4 @@
-import type { ChangedFile } from "../history/landing.ts";
+import type { ChangedFile } from "../git/landing.ts";
 
 /** Where the apps of a repository lie, as one GitRepo sees them. */
 export interface Layout {

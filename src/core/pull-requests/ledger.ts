@@ -1,4 +1,4 @@
-import type { PullRequest } from "../history/relation.ts";
+import type { PullRequest } from "../git/relation.ts";
 import type { Place } from "./folders.ts";
 import type { Trace } from "./trace.ts";
 import type { ValueTags } from "./value-tags.ts";
@@ -47,7 +47,7 @@ export interface Entry extends Trace {
   readonly copiedAs?: string | undefined;
   readonly place: Place;
   /** Whether it changed the target. Absent until Fleet has shown that. */
-  readonly part?: "own" | "none" | undefined;
+  readonly impact?: "own" | "none" | undefined;
   /** Fleet's commit that brought its change. */
   readonly cameWith: string;
   /** Set while Fleet's commit lacks it: the last commit that had it. */

@@ -1,20 +1,20 @@
-import { type Landing, withCarried } from "../history/landing.ts";
+import { type Landing, withCarried } from "../git/landing.ts";
 import { type Place, type Placing, nearest } from "./folders.ts";
 import { type Entry, type Ledger, type Moment, idOf, nameOf } from "./ledger.ts";
 import { type Diff, type LaterChange, diffOf, diffWithout, inDoubt, linesOf, traceAfter, traceOf } from "./trace.ts";
 
 /** How Fleet's commit differs from the ledger's. */
-export interface Way {
+export interface LandingsBetween {
   /** The landings that only the new commit has, and those that only the ledger's has. Oldest first. */
   readonly gained: readonly Landing[];
   readonly lost: readonly Landing[];
   /** From the commit at which `lost` begins to that at which `gained` does. Both commits have its landings, so only its lines count. */
-  readonly between?: Way;
+  readonly between?: LandingsBetween;
   /** False if the lists leave a gap, or could not be had. Their lines then prove nothing. */
   readonly isExact: boolean;
 }
 
-export interface Move extends Way {
+export interface Move extends LandingsBetween {
   readonly to: Moment;
 }
 
@@ -52,8 +52,8 @@ class Moving {
     this.#reading = reading;
   }
 
-  leave({ lost, between }: Way, name: string): void {
-    const all = withCarried(lost).filter((it) => it.isPart !== true);
+  leave({ lost, between }: LandingsBetween, name: string): void {
+    const all = withCarried(lost).filter((it) => it.isOfCarrier !== true);
     const isExplained = all.some((it) => this.#placeOf(it) === "inside");
     for (const landing of all) {
       const known = this.entries.get(idOf(identityOf(landing)));
@@ -73,7 +73,10 @@ class Moving {
     for (const it of this.entries.values()) if (it.leftWith === this.#from.commit) this.#put({ ...it, content: "undone" });
   }
 
-  #applyLines({ lost, between, gained }: Pick<Way, "lost" | "gained"> & { between?: Way | undefined }, name: string): void {
+  #applyLines(
+    { lost, between, gained }: Pick<LandingsBetween, "lost" | "gained"> & { between?: LandingsBetween | undefined },
+    name: string,
+  ): void {
     for (const landing of lost.toReversed()) this.#apply(landing, { diff: wholeDiff(landing), sign: -1, name });
     if (between !== undefined) this.#applyLines(between, name);
     for (const landing of gained) this.#apply(landing, { diff: wholeDiff(landing), sign: 1, name });
@@ -85,8 +88,8 @@ class Moving {
 
   /** `carrier` is the name of the landing that brought this one from another branch. */
   arrive(landing: Landing, carrier?: string): void {
-    const isPart = landing.isPart === true && carrier !== undefined;
-    const name = isPart ? carrier : nameOf(identityOf(landing), this.#reading.sign);
+    const isOfCarrier = landing.isOfCarrier === true && carrier !== undefined;
+    const name = isOfCarrier ? carrier : nameOf(identityOf(landing), this.#reading.sign);
     const diff = wholeDiff(landing);
     const carried = landing.carries.filter((it) => !this.#isHere(it));
     const before = new Map(carried.length === 0 ? [] : this.entries);
@@ -95,7 +98,7 @@ class Moving {
     const rest = diff && diffWithout(diff, parts);
     this.#apply(landing, { diff: rest, sign: 1, name });
     if (diff !== null && rest !== null) for (const it of withCarried(carried)) this.#bearOut(it, { diff, rest, before });
-    if (!isPart) this.#enter(landing, carrier);
+    if (!isOfCarrier) this.#enter(landing, carrier);
   }
 
   /** A carried change was made on another branch. It counts only as far as its carrier's diff has it. */
@@ -118,8 +121,8 @@ class Moving {
     this.entries.delete(idOf(fresh));
     // An earlier release has stored only the number of a pull request.
     if (known === undefined || known.commit === "") return this.#put(fresh);
-    const { part, ran, state, version, isLeftOut } = known;
-    this.#put({ ...fresh, part, ran, state, version, isLeftOut });
+    const { impact, ran, state, version, isLeftOut } = known;
+    this.#put({ ...fresh, impact, ran, state, version, isLeftOut });
   }
 
   #isHere(landing: Landing): boolean {

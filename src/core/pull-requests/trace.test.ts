@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { changedFileOf } from "../history/landing.ts";
+import { changedFileOf } from "../git/landing.ts";
 import { type Trace, diffOf, marksMax, traceAfter, traceOf, withoutMarks } from "./trace.ts";
 
 /** A patch for `a.yaml`, or the files of a landing. null: the host did not list them. */
@@ -32,15 +32,15 @@ test.each<[string, Change, readonly Change[], string]>([
   ["it is undone, and its line then gets a third value", bump, [back, "-tag: 1\n+tag: 3"], "undone by #2"],
   ["a part of its undoing is undone", `${bump}\n+size: 2`, [`${back}\n-size: 2`, bump], "unknown by #2"],
   ["its undoing is undone", bump, [back, bump], "whole"],
-  ["a newer value replaces it", bump, ["-tag: 2\n+tag: 3"], "part by #2"],
-  ["one of two equal lines goes", "+- name: web\n+- name: web", ["-- name: web"], "part by #2"],
+  ["a newer value replaces it", bump, ["-tag: 2\n+tag: 3"], "partial by #2"],
+  ["one of two equal lines goes", "+- name: web\n+- name: web", ["-- name: web"], "partial by #2"],
   ["its file is moved", bump, [[{ path: "b.yaml", oldPath: "a.yaml", patch: "" }]], "unknown"],
   ["its file gets a patch that the host does not show", bump, [[{ path: "a.yaml", patch: null }]], "unknown"],
   ["a later commit cannot be read", bump, [null, "+more"], "unknown"],
   ["a binary file is left alone", binary, [bump], "whole"],
   ["a binary file is changed again", binary, [binary], "unknown by #2"],
   ["a large change is undone", many("+"), [many("-")], "undone by #2"],
-  ["the file of a large change is touched", many("+"), ["+more"], "part by #2"],
+  ["the file of a large change is touched", many("+"), ["+more"], "partial by #2"],
   ["it cannot be read itself, and nothing follows", null, [], "whole"],
   ["it cannot be read itself, and something follows", null, [bump], "unknown by #2"],
 ])("what is left of a change if %s", (_name, change, later, expected) => {

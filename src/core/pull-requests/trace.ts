@@ -1,4 +1,4 @@
-import { type ChangedFile, addCount, hashLength, shortHash } from "../history/landing.ts";
+import { type ChangedFile, addCount, hashLength, shortHash } from "../git/landing.ts";
 
 // Is a change still there? Its lines decide. The words of a commit are never read, because most undoing is done by hand.
 
@@ -7,7 +7,7 @@ export interface Trace {
   /** Its `Mark`s as text, because every stream keeps and stores some hundred of them. */
   readonly marks: string;
   /** undone: every line that it added is gone, and every line that it removed is back. That holds until a line returns. */
-  readonly content: "whole" | "part" | "undone" | "unknown";
+  readonly content: "whole" | "partial" | "undone" | "unknown";
   /** The last landing that took something from it, or the one that undid it: "#14", or a short SHA. */
   readonly changedBy?: string | undefined;
 }
@@ -120,7 +120,7 @@ export function countMarks({ marks }: Trace): number {
 function traceWith(marks: readonly Mark[], before: Trace): Trace {
   const found = contentOf(marks);
   if (found === "whole") return { marks: textOf(marks), content: found };
-  if (found === "undone" || before.content === "whole" || before.content === "part")
+  if (found === "undone" || before.content === "whole" || before.content === "partial")
     return { ...before, marks: textOf(marks), content: found };
   // A change that was undone must come back as it was. A newer value in its place is not a part of it.
   const isPartlyBack = marks.some((it) => isLine(it) && it.made > 0 && it.left > 0);
@@ -131,7 +131,7 @@ function contentOf(marks: readonly Mark[]): Trace["content"] {
   const lines = marks.filter(isLine);
   if (lines.length > 0 && lines.every(({ made, left }) => left / made <= 0)) return "undone";
   if (marks.every(({ made, left }) => left / made >= 1)) return "whole";
-  return lines.length === 0 || marks.some(({ key, left }) => key === everyFile && left === 0) ? "unknown" : "part";
+  return lines.length === 0 || marks.some(({ key, left }) => key === everyFile && left === 0) ? "unknown" : "partial";
 }
 
 function withDoubt(marks: readonly Mark[]): readonly Mark[] {

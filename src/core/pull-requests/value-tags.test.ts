@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { GitValues } from "../fleet/helm-values.ts";
-import { type Landing, changedFileOf } from "../history/landing.ts";
+import { type Landing, changedFileOf } from "../git/landing.ts";
 import { type ValueTags, tagsAfterMove, tagsAfterSuccess } from "./value-tags.ts";
 
 const bump = (from: number, to: number, name = "web") =>

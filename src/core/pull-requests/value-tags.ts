@@ -1,7 +1,7 @@
 import { isSameValue } from "../fleet/same-record.ts";
 import { type Version, isSameVersion, listedVersions, versionsMax } from "../fleet/version.ts";
-import { type ChangedFile, type Landing, mayHoldValues } from "../history/landing.ts";
-import type { TagEdits } from "../history/tag-edits.ts";
+import { type ChangedFile, type Landing, mayHoldValues } from "../git/landing.ts";
+import type { TagEdits } from "../git/tag-edits.ts";
 import type { TargetBundle, TargetBundles } from "../rollout/rollout.ts";
 import type { Placing } from "./folders.ts";
 

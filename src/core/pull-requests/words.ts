@@ -44,8 +44,8 @@ export function whileUnderWay(ledger: Ledger, moment: Moment): Ledger {
     // A later change that repeats only some lines of a reverted one is a change of its own.
     const isWholeAgain = entry.content === "whole" && (word === "changed" || word === "unconfirmed" || word === "reverted");
     if (word !== "rolledBack" && !isWholeAgain) return entry;
-    const part = entry.part === "own" ? entry.part : undefined;
-    return said({ ...entry, part, cameWith: moment.commit }, { ...moment, word: "open", hasFailed }, version);
+    const impact = entry.impact === "own" ? entry.impact : undefined;
+    return said({ ...entry, impact, cameWith: moment.commit }, { ...moment, word: "open", hasFailed }, version);
   });
 }
 
@@ -53,7 +53,7 @@ export function whileUnderWay(ledger: Ledger, moment: Moment): Ledger {
 export function afterSuccess(before: Ledger, { departureFrom, ...moment }: Success, sign: string): Ledger {
   const ledger = whileUnderWay(before, moment);
   const version = ledger.version + 1;
-  const arriving = ledger.entries.filter((it) => isOpen(it.state) && it.part === "own" && !hasLeft(it));
+  const arriving = ledger.entries.filter((it) => isOpen(it.state) && it.impact === "own" && !hasLeft(it));
   const wordFor = (entry: Entry): Said | undefined => {
     const { state, leftWith } = entry;
     const { word, hasFailed } = state;
@@ -62,7 +62,7 @@ export function afterSuccess(before: Ledger, { departureFrom, ...moment }: Succe
       return departure && { word: "rolledBack", hasFailed, departure };
     }
     if (word === "reverted") return state.isUnderWay && revertedBy(entry);
-    if (entry.part !== "own") return word === "unchanged" ? undefined : { word: "unchanged" };
+    if (entry.impact !== "own") return word === "unchanged" ? undefined : { word: "unchanged" };
     if (isOpen(state)) return onceRunning(entry, { arriving, sign });
     return isGreen(state) && hasClusterReturned(state, moment) ? state : undefined;
   };
@@ -102,7 +102,7 @@ export function afterFailure(before: Ledger, trouble: Trouble, sign: string): Le
 /** A rollout failed while the git host could not be asked, and Fleet has gone on. Nobody is told, but green needs evidence now. */
 export function afterUnseenFailure(ledger: Ledger): Ledger {
   return withEntries(ledger, (it) => {
-    const isSuspect = it.state.word === "open" && it.part === "own" && it.state.hasFailed !== true;
+    const isSuspect = it.state.word === "open" && it.impact === "own" && it.state.hasFailed !== true;
     return isSuspect ? { ...it, state: { ...it.state, hasFailed: true } } : it;
   });
 }
@@ -121,10 +121,10 @@ function suspicion({ entries, lastChange }: Ledger, trouble: Trouble): (entry: E
   const isStanding = standingSinceMs !== undefined;
   const cause = causeCommit ?? (isStanding ? "" : lastChange);
   // Changes that first ran together cannot be told apart by what happens afterwards.
-  const ranMs = entries.findLast((it) => it.cameWith === cause && it.part === "own")?.ran?.ms ?? -Infinity;
+  const ranMs = entries.findLast((it) => it.cameWith === cause && it.impact === "own")?.ran?.ms ?? -Infinity;
   const isSoon = (standingSinceMs ?? trouble.ms) - ranMs <= unhealthyAfterSuccessMs;
-  return ({ part, place, state, cameWith, ran }) => {
-    if (part === undefined ? place === "elsewhere" || place === "nowhere" : part === "none") return false;
+  return ({ impact, place, state, cameWith, ran }) => {
+    if (impact === undefined ? place === "elsewhere" || place === "nowhere" : impact === "none") return false;
     const hasRun = isGreen(state) || (state.word === "failed" && ran !== undefined);
     if (hasRun) return (isSoon && ran?.ms === ranMs) || failedNames.some((it) => state.offline?.names.includes(it));
     if (!isOpen(state)) return false;
@@ -133,7 +133,7 @@ function suspicion({ entries, lastChange }: Ledger, trouble: Trouble): (entry: E
   };
 }
 
-const runningWords = { whole: "deployed", part: "changed", unknown: "unconfirmed", undone: "reverted" } as const;
+const runningWords = { whole: "deployed", partial: "changed", unknown: "unconfirmed", undone: "reverted" } as const;
 
 /** `arriving` are the entries whose change runs for the first time, or again after a failure. */
 function onceRunning(entry: Entry, { arriving, sign }: { arriving: readonly Entry[]; sign: string }): Said {
@@ -152,8 +152,8 @@ function revertedBy({ changedBy, state }: Entry): Said {
 }
 
 /** The files of another app say nothing here. */
-function isReverted({ content, part, place }: Entry): boolean {
-  return content === "undone" && (part === "own" || place === "inside");
+function isReverted({ content, impact, place }: Entry): boolean {
+  return content === "undone" && (impact === "own" || place === "inside");
 }
 
 /** A name that sorts behind the end of a cut list is not known to be back. */

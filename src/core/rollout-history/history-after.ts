@@ -9,7 +9,7 @@ import { bounded } from "./bounded.ts";
 import { withLastChanges } from "./former-changes.ts";
 import type { KeptHistory } from "./kept-history.ts";
 import type { CurrentCommit, PastRollout, RolloutHistory } from "./rollout-history.ts";
-import { detailsOf, left, rolloutsAfter, runningAs, versionsIn } from "./rollouts-after.ts";
+import { detailsOf, withNewestEnded, rolloutsAfter, runningAs, versionsIn } from "./rollouts-after.ts";
 
 interface Told {
   readonly message: Message;
@@ -123,7 +123,7 @@ function removed(before: RolloutHistory, message: Message): RolloutHistory {
     running: undefined,
     gate: undefined,
     deletedMs,
-    rollouts: left(before.rollouts, message).map((it, index) => (index === 0 ? { ...it, removedMs: deletedMs } : it)),
+    rollouts: withNewestEnded(before.rollouts, message).map((it, index) => (index === 0 ? { ...it, removedMs: deletedMs } : it)),
   };
 }
 

@@ -1,4 +1,4 @@
-import type { PullRequest } from "../history/relation.ts";
+import type { PullRequest } from "../git/relation.ts";
 import type { Message, NamedPullRequest } from "../message/message.ts";
 import { concernedBy } from "../message/pull-request-view.ts";
 import { isGreen, isOpen } from "../pull-requests/ledger.ts";
@@ -74,7 +74,7 @@ export function joinMoves(earlier: Moves, later: Moves): Moves {
 }
 
 /** True if the message names each landing of the rollout, as brought or as taken away. */
-export function accountsFor(message: Message, rollout: PastRollout): boolean {
+export function namesEveryLanding(message: Message, rollout: PastRollout): boolean {
   const named = landingsIn(message);
   return movesIn(rollout).brought.every((it) => names(named, it));
 }

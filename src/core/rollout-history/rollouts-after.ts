@@ -4,7 +4,7 @@ import { degradedSentence, failureSentence } from "../message/failure-sentence.t
 import { type ForHistory, wholeError } from "../message/for-history.ts";
 import type { Message } from "../message/message.ts";
 import { writeSentence } from "../message/sentence.ts";
-import { type Moves, accountsFor, joinMoves, lastChangeOf, listsOf, movesIn, movesOf, names } from "./moves.ts";
+import { type Moves, namesEveryLanding, joinMoves, lastChangeOf, listsOf, movesIn, movesOf, names } from "./moves.ts";
 import type { PastRollout, Recognised, RolloutHistory, RunningCommit } from "./rollout-history.ts";
 
 type Before = Pick<RolloutHistory, "rollouts" | "running">;
@@ -19,7 +19,7 @@ export function rolloutsAfter(before: Before, message: Message): readonly PastRo
   const moves = movesOf(message, known.rollouts);
   const isBegun = newest === undefined || beginsRollout(message, { newest, moves });
   const subject = isBegun ? begun(message, known.rollouts) : newest;
-  const rest = isBegun ? left(known.rollouts, message) : older;
+  const rest = isBegun ? withNewestEnded(known.rollouts, message) : older;
   const { phase, key } = message.rollout;
   // A newer commit that has no outcome may yet turn out to be a rollout of its own.
   const isDescribed = subject.deployedMs === undefined && (subject.commit === key.commit || phase !== "deploying");
@@ -87,7 +87,7 @@ function begun(message: Message, older: readonly PastRollout[]): PastRollout {
 }
 
 /** Ends the newest rollout if it has no outcome, because another commit has come, or the GitRepo is gone. */
-export function left(rollouts: readonly PastRollout[], { createdMs }: Message): readonly PastRollout[] {
+export function withNewestEnded(rollouts: readonly PastRollout[], { createdMs }: Message): readonly PastRollout[] {
   return rollouts.map((it) => (it.outcome === "deploying" ? { ...it, outcome: "replaced", endedMs: createdMs } : it));
 }
 
@@ -120,7 +120,7 @@ function withDetails(
 function skipsRunning(message: Message, { rollouts, running }: Before): boolean {
   const ran = rollouts.find((it) => it.deployedMs !== undefined);
   const isKnown = [message.lastDeployedCommit, message.commit].includes(running?.commit);
-  return ran !== undefined && running !== undefined && !isKnown && !accountsFor(message, ran);
+  return ran !== undefined && running !== undefined && !isKnown && !namesEveryLanding(message, ran);
 }
 
 function withOutcome(rollout: PastRollout, message: Message): PastRollout {

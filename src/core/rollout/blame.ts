@@ -1,5 +1,5 @@
 import type { Assignment } from "./assignment.ts";
-import { unmended } from "./earlier-trouble.ts";
+import { remainingTrouble } from "./earlier-trouble.ts";
 import type { RolloutMemory } from "./memory.ts";
 import type { Failure } from "./rollout.ts";
 
@@ -24,7 +24,7 @@ export function blameOf(
   { key, commitMs }: RolloutMemory,
 ): Blame {
   if (sinceMs === Infinity) return own;
-  const earlier = showsSymptom(assignment) ? unmended(assignment) : null;
+  const earlier = showsSymptom(assignment) ? remainingTrouble(assignment) : null;
   if (earlier !== null && earlier.commit !== key?.commit && (earlier.commit !== "" || earlier.sinceMs < commitMs))
     return { standingSinceMs: earlier.sinceMs, causeCommit: earlier.commit };
   if (changedBy === key?.commit || sinceMs >= commitMs) return own;

@@ -59,7 +59,7 @@ interface Troubled {
 /** The earlier trouble of an object that is about to get new work. `commit` gave it the work that it has had until now. */
 export function beforeNewWork(troubled: Troubled, commit: string, now: number): EarlierTrouble | null {
   const { health, hasRun, symptom, earlier } = troubled;
-  if (symptom === null || unmended(troubled) !== null) return earlier;
+  if (symptom === null || remainingTrouble(troubled) !== null) return earlier;
   const sinceMs = Math.min(health.errorMs === Infinity ? health.brokenMs : health.errorMs, now);
   const isError = health.errorMs !== Infinity || health.code === "NotInstalled";
   const mayBeStarting = !isError && !hasRun && now - sinceMs < startingMs;
@@ -72,7 +72,7 @@ export function afterSymptom(earlier: EarlierTrouble | null, symptom: Symptom | 
 }
 
 /** The earlier trouble, if the object's last report shows that and nothing more. */
-export function unmended({ symptom, earlier }: Troubled): EarlierTrouble | null {
+export function remainingTrouble({ symptom, earlier }: Troubled): EarlierTrouble | null {
   if (symptom === null || earlier === null) return null;
   return symptom.subject === earlier.subject && symptom.others <= earlier.others ? earlier : null;
 }

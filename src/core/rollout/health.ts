@@ -76,7 +76,7 @@ export function awaitFirstOk(health: Fields): void {
 }
 
 /** Continues the deadlines of an earlier process, for the problems that still show. */
-export function backdate(health: Fields, trouble: Trouble): void {
+export function resumeDeadlines(health: Fields, trouble: Trouble): void {
   health.unhealthyMs = trouble.unhealthyMs;
   health.hasRelapsed = trouble.unhealthyMs > 0;
   health.hasBeenOk ||= health.hasRelapsed;

@@ -9,7 +9,7 @@ import { type Findings, findReasons, reasonOf } from "./find-reasons.ts";
 import type { Reason, Rollout, RolloutPhase } from "./rollout.ts";
 import { type Tally, tallyClusters } from "./tally-clusters.ts";
 import { isWanted, wantsBranchHead } from "./is-wanted.ts";
-import { type Division, type Scope, type Standards, type Subject, type TargetStandards, wholeClaim } from "./scope.ts";
+import { type Division, type Scope, type JudgingSettings, type Subject, type TargetSettings, wholeClaim } from "./scope.ts";
 import { withUnappliedChange } from "./whose-change.ts";
 import { targetBundlesOf } from "./target-bundles.ts";
 
@@ -25,8 +25,8 @@ export interface Judgement {
 }
 
 /** Judges the rollout on all clusters together. */
-export function judge({ view, memory, ...standards }: Subject & Standards, now: number): Judgement {
-  const whole: TargetStandards = { ...standards, target: "" };
+export function judge({ view, memory, ...standards }: Subject & JudgingSettings, now: number): Judgement {
+  const whole: TargetSettings = { ...standards, target: "" };
   const [judgement] = judgeTargets({ view, memory, targets: [whole], claimOn: () => wholeClaim }, now).values();
   if (judgement === undefined) throw new Error("one target was given and none was judged");
   return judgement;

@@ -33,7 +33,7 @@ interface Fields {
   key: RolloutKey | null;
   /** The last commit that was healthy on every cluster when the next rollout began, and since when; null if none was. */
   former: { readonly commit: string; readonly sinceMs: number } | null;
-  /** The last commit whose repository was known; null before the first check (core/of-its-repository.ts). */
+  /** The last commit whose repository was known; null before the first check (core/judging/foreign-commit.ts). */
   shown: ShownCommit | null;
   /** The GitRepo's branch and revision, which are known from nowhere else once it is deleted. */
   followed: { readonly branch: string; readonly revision: string };

@@ -10,14 +10,14 @@ export interface Subject {
 }
 
 /** The settings by which the clusters of one target are judged. */
-export interface Standards {
+export interface JudgingSettings {
   readonly timing: JudgeTiming;
   readonly modified: "failure" | "ignore";
   /** How many offline clusters an outcome may leave out: a number, or a percentage such as "10%". Absent: none. */
   readonly maxOffline?: number | string;
 }
 
-export interface TargetStandards extends Standards {
+export interface TargetSettings extends JudgingSettings {
   /** "" for the unnamed target. */
   readonly target: string;
 }
@@ -33,12 +33,12 @@ export interface Claim {
 }
 
 /** One GitRepo in one target of a Notification. */
-export interface Scope extends Subject, TargetStandards {}
+export interface Scope extends Subject, TargetSettings {}
 
 /** One GitRepo, its clusters divided among targets. */
 export interface Division extends Subject {
   /** Each target once. */
-  readonly targets: readonly TargetStandards[];
+  readonly targets: readonly TargetSettings[];
   /** The claim on a BundleDeployment's cluster; null if the cluster was never seen: then any target may have it. */
   readonly claimOn: (deployment: Place) => Claim | null;
 }

@@ -16,7 +16,7 @@ import {
 } from "./assignment.ts";
 import { firstBroken } from "./clause.ts";
 import { symptomOf } from "./earlier-trouble.ts";
-import { type Trouble, backdate } from "./health.ts";
+import { type Trouble, resumeDeadlines } from "./health.ts";
 import { isOnlyModified } from "./is-deployed-on-cluster.ts";
 import { isPermanent } from "./is-permanent.ts";
 import { type RolloutMemory, forgetObject, noteCounted, noteProgress } from "./memory.ts";
@@ -75,7 +75,7 @@ function followBundle(pass: Pass, bundle: BundleRecord): void {
   const isLabelled = firstBroken(memory.rule.bundle, { bundle, commit })?.code !== "BundleCommit";
   const finding = { found, isLabelled, isNewWork, isSound: found === null, isPermanent: isOwn && isPermanent(message) };
   if (observe(assignment, { ...finding, isResourceError: false, isBack: false }, now) && !isFirst) noteProgress(memory, now);
-  if (trouble !== undefined) backdate(health, trouble);
+  if (trouble !== undefined) resumeDeadlines(health, trouble);
 }
 
 function followDeployment(pass: Pass, deployment: BundleDeploymentRecord): void {
@@ -116,8 +116,8 @@ function followDeployment(pass: Pass, deployment: BundleDeploymentRecord): void 
     isResourceError: deployment.resourceError,
   };
   if (observe(assignment, finding, now) && !isFirst) noteProgress(memory, now);
-  if (trouble !== undefined && !isBack) backdate(health, trouble);
-  else if (isFirst && isReported && reportedMs >= memory.startedMs) backdate(health, since(reportedMs));
+  if (trouble !== undefined && !isBack) resumeDeadlines(health, trouble);
+  else if (isFirst && isReported && reportedMs >= memory.startedMs) resumeDeadlines(health, since(reportedMs));
 }
 
 /** A problem that no process stored began at the agent's report, or earlier. */

@@ -61,7 +61,7 @@ export function track(memory: RolloutMemory, view: GitRepoView, now: number): vo
  * Records a poll of an otherwise unchanged GitRepo. Returns true if the commit is already applied, confirmed and wanted, so that
  * no new verdict is needed. Such polls are most of an idle process's work.
  */
-export function passPoll(memory: RolloutMemory, gitRepo: GitRepoRecord): boolean {
+export function noteIdlePoll(memory: RolloutMemory, gitRepo: GitRepoRecord): boolean {
   if (memory.appliedMs === Infinity || memory.confirmedMs === Infinity || memory.polls.later < 2) return false;
   followPolls(memory.polls, gitRepo, { commit: memory.key?.commit, isNew: false });
   return true;

@@ -1,5 +1,5 @@
 import type { DeliveryEffect } from "../delivery/stream/effect.ts";
-import type { Inquiry } from "../history/inquiry.ts";
+import type { Inquiry } from "../git/inquiry.ts";
 import type { NotificationIdentity, Problem } from "../notification/rule.ts";
 import type { HandoverEffect } from "../shards/take-over.ts";
 

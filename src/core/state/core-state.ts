@@ -6,8 +6,8 @@ import { Inventory } from "../fleet/inventory.ts";
 import type { GitRepoReference } from "../fleet/record.ts";
 import { GitRepoIndex } from "./git-repo-index.ts";
 import { type Handover, newHandover } from "../shards/handover.ts";
-import { Histories } from "../history/histories.ts";
-import { repositoryKeyOf } from "../history/parse-repository.ts";
+import { KnownGitByTenant } from "../git/known-git-by-tenant.ts";
+import { repositoryKeyOf } from "../git/parse-repository.ts";
 import type { RepositoryPolicy } from "../notification/resolving/repository-policy.ts";
 import { type NotificationSet, newNotificationSet } from "./notification-set.ts";
 import type { RolloutMemory } from "../rollout/track.ts";
@@ -37,13 +37,13 @@ export interface CoreState {
   /** `SIGNALMAN_NAME`; "" by default. */
   readonly installation: string;
   /** True if a host's history can be read without a Notification's account. A recording has it for any host. */
-  readonly hasHistoryOf: (host: string) => boolean;
+  readonly canAskGitOf: (host: string) => boolean;
   readonly clusterClaims: ClusterClaims;
   /** By GitRepo uid, then by rule. */
   readonly reportedBundles: Map<string, Map<string, ReportedBundles>>;
   readonly clusterWatch: ClusterWatch;
-  /** Read it with `historyOf`. */
-  readonly histories: Histories;
+  /** Read it with `knownGitOf`. */
+  readonly knownGit: KnownGitByTenant;
   readonly references: References;
   readonly delivery: DeliveryState;
   readonly handover: Handover;
@@ -68,7 +68,7 @@ export interface CoreState {
   readonly waits: Waits;
 }
 
-/** What core/held-back.ts remembers of the reports that wait. */
+/** What core/notification/applying/held-back.ts remembers of the reports that wait. */
 interface Waits {
   /** By stream key. */
   sinceMs: Map<string, number>;
@@ -86,9 +86,9 @@ export function newCoreState({
   isOwnHost = () => true,
   ownSite = gitHubCom,
   boardUrl = "",
-  hasHistoryOf = () => true,
+  canAskGitOf = () => true,
 }: Pick<CoreState, "repositoryPolicy"> &
-  Partial<Pick<CoreState, "installation" | "isOwnHost" | "ownSite" | "boardUrl" | "hasHistoryOf">> & {
+  Partial<Pick<CoreState, "installation" | "isOwnHost" | "ownSite" | "boardUrl" | "canAskGitOf">> & {
     readonly shard: string;
   }): CoreState {
   const delivery = newDeliveryState(shard);
@@ -103,11 +103,11 @@ export function newCoreState({
     ownSite,
     boardUrl,
     installation,
-    hasHistoryOf,
+    canAskGitOf,
     clusterClaims: new ClusterClaims(),
     reportedBundles: new Map(),
     clusterWatch: { dueMs: Infinity, lookedMs: -Infinity, syncedMs: 0, aheadMs: 0 },
-    histories: new Histories(),
+    knownGit: new KnownGitByTenant(),
     references: new References(),
     delivery,
     handover: newHandover(),

@@ -1,5 +1,5 @@
 import type { GitRepoRecord } from "../fleet/record.ts";
-import { repositoryKeyOf } from "../history/parse-repository.ts";
+import { repositoryKeyOf } from "../git/parse-repository.ts";
 
 /**
  * Finds GitRepos by repository. The GitRepos of one repository share its history, status contexts and groups, so a

@@ -2,7 +2,7 @@ import type { CoreState } from "./core-state.ts";
 import { streamsNamed } from "../delivery/stream/state.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 import { groupOf, isOfGroup, ofShard, placeOfRepository, type RepositoryGroup } from "../group/repository-group.ts";
-import { repositoryKeyOf } from "../history/parse-repository.ts";
+import { repositoryKeyOf } from "../git/parse-repository.ts";
 
 /**
  * Returns a function that finds a GitRepo's group. The followed branches are collected only if a GitRepo is pinned to a revision,

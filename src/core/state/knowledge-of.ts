@@ -2,18 +2,18 @@ import type { Knowledge } from "../delivery/deciding/knowledge.ts";
 import { asksForOriginals } from "../delivery/stream/followed.ts";
 import { traitsOf } from "../destination/traits.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
-import { parseRepository, repositoryKeyOf } from "../history/parse-repository.ts";
+import { parseRepository, repositoryKeyOf } from "../git/parse-repository.ts";
 import type { CoreState } from "./core-state.ts";
-import { type ReaderOfHistory, historyOf } from "./history-of.ts";
+import { type ReaderOfGit, knownGitOf } from "./known-git-of.ts";
 
-interface Reader extends Pick<GitRepoRecord, "branch">, ReaderOfHistory {
+interface Reader extends Pick<GitRepoRecord, "branch">, ReaderOfGit {
   readonly paths?: readonly string[] | undefined;
 }
 
 /** The history of one repository, as a stream reads it. `branch` is where pull requests were merged; "" for any branch. */
 export function knowledgeOf(state: CoreState, { repo, branch, namespace, paths, rule = null }: Reader, now: number): Knowledge {
   const { gitRepos } = state;
-  const history = historyOf(state, { namespace, repo, rule });
+  const git = knownGitOf(state, { namespace, repo, rule });
   const repository = parseRepository(repo);
   const wanted = { repository, branch, withOriginals: rule !== null && asksForOriginals(rule) };
   // Another namespace's GitRepo must not be able to silence a report here.
@@ -21,12 +21,12 @@ export function knowledgeOf(state: CoreState, { repo, branch, namespace, paths, 
   // A status or a webhook is of use without the pull requests. A comment would be lost without a word.
   const awaitsPermission = rule !== null && traitsOf(rule.config.type).keepsRow;
   return {
-    relation: (base, head) => history.relation({ repository, base, head }, now),
-    landings: (base, head) => history.landings({ ...wanted, base, head }, now, { awaitsPermission }),
-    pullRequest: (number) => history.pullRequest({ repository, number }, now),
+    relation: (base, head) => git.relation({ repository, base, head }, now),
+    landings: (base, head) => git.landings({ ...wanted, base, head }, now, { awaitsPermission }),
+    pullRequest: (number) => git.pullRequest({ repository, number }, now),
     layout: paths && { paths, otherPaths },
-    commitText: (commit) => history.commitText({ repository, commit }),
-    revision: history.revision,
-    isElsewhere: repository === null || history === state.histories.withoutGrant || !state.isOwnHost(repository.host),
+    commitText: (commit) => git.commitText({ repository, commit }),
+    revision: git.revision,
+    isElsewhere: repository === null || git === state.knownGit.withoutGrant || !state.isOwnHost(repository.host),
   };
 }

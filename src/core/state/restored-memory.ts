@@ -3,7 +3,7 @@ import type { StreamState } from "../delivery/stream/stream.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 import { memoryIn } from "../group/member-memories.ts";
 import { isOfGroup } from "../group/repository-group.ts";
-import { repositoryKeyOf } from "../history/parse-repository.ts";
+import { repositoryKeyOf } from "../git/parse-repository.ts";
 import { type RolloutMemory, noteShown } from "../rollout/memory.ts";
 import { restoreMemory } from "../rollout/stored-memory.ts";
 import { streamsOf } from "./streams-of.ts";

@@ -3,7 +3,7 @@ import type { HostComments } from "../../ports/git-host.ts";
 import { path } from "../shared/path.ts";
 import type { Dialect } from "../shared/rest-host.ts";
 import * as answers from "./answers.ts";
-import { giteaHistory } from "./history.ts";
+import { gitOnGitea } from "./git.ts";
 import type { Place } from "./place.ts";
 import { giteaStatuses } from "./statuses.ts";
 
@@ -22,7 +22,7 @@ export const gitea: Dialect = {
     const place = { api, root: rootOf(full_name) };
     return {
       check: async () => void (await api.get(place.root, answers.repository)),
-      history: giteaHistory(place, default_branch),
+      git: gitOnGitea(place, default_branch),
       statuses: giteaStatuses(place),
       comments: giteaComments(place),
     };

@@ -11,7 +11,7 @@ import { createLog } from "../../telemetry/log.ts";
 import { createMetrics } from "../../telemetry/metrics.ts";
 import { AccountClients } from "./account-clients.ts";
 import { hostOutcome } from "../../destinations/host-outcome.ts";
-import { HistoryReader } from "../history-reader.ts";
+import { GitReader } from "../git-reader.ts";
 import { startGitHub } from "./start-github.ts";
 import { gitHubFailure } from "./failure.ts";
 import { onlyGitHub } from "../../../test/github/host-of.ts";
@@ -153,7 +153,7 @@ describe("an account's write is parked for", () => {
 describe("history is read with the accounts that report on the repository", () => {
   const host = async () => {
     const known = await accounts();
-    return new HistoryReader({ hostOf: onlyGitHub((account, abort) => known.of(account, abort)), clock: systemClock });
+    return new GitReader({ hostOf: onlyGitHub((account, abort) => known.of(account, abort)), clock: systemClock });
   };
 
   test("an account can read from a GitHub other than Signalman's own", async () => {

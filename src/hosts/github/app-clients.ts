@@ -1,7 +1,7 @@
 import type { Octokit } from "@octokit/rest";
 import type { Probot } from "probot";
-import { repositoryKey } from "../../core/history/parse-repository.ts";
-import type { Repository } from "../../core/history/relation.ts";
+import { repositoryKey } from "../../core/git/parse-repository.ts";
+import type { Repository } from "../../core/git/relation.ts";
 import { limits } from "../../core/limits.ts";
 import type { GitHubClients } from "./clients.ts";
 import { NotInstalledError } from "../shared/not-installed-error.ts";

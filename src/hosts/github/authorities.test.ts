@@ -15,7 +15,7 @@ import { createLog } from "../../telemetry/log.ts";
 import { createMetrics } from "../../telemetry/metrics.ts";
 import { AccountClients } from "./account-clients.ts";
 import { hostOutcome } from "../../destinations/host-outcome.ts";
-import { HistoryReader } from "../history-reader.ts";
+import { GitReader } from "../git-reader.ts";
 import { startGitHub } from "./start-github.ts";
 import { gitHubFailure } from "./failure.ts";
 import { onlyGitHub } from "../../../test/github/host-of.ts";
@@ -77,7 +77,7 @@ test("an account keeps its clients while the same token is used with another CA"
 });
 
 test("an untrusted certificate causes no wait for history, so that a write can report the problem", async () => {
-  const host = new HistoryReader({ hostOf: onlyGitHub((it, abort) => accounts.of(it, abort)), clock: systemClock });
+  const host = new GitReader({ hostOf: onlyGitHub((it, abort) => accounts.of(it, abort)), clock: systemClock });
   const headAs = (ca: string) => host.branchHead({ repository: onGhes, branch: "main", accounts: [account(ca)] }, signal);
   expect(await headAs("ca.crt")).toEqual({ kind: "head", sha: ghes.first });
   expect(await headAs("")).toMatchObject({ kind: "noRepository" });

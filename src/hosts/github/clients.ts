@@ -1,5 +1,5 @@
 import type { Octokit } from "@octokit/rest";
-import type { Repository } from "../../core/history/relation.ts";
+import type { Repository } from "../../core/git/relation.ts";
 
 /** Authenticated clients for repositories: by a GitHub App's installations, by a token, or none at all. */
 export interface GitHubClients {

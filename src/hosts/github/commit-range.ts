@@ -1,5 +1,5 @@
 import type { Octokit } from "@octokit/rest";
-import type { CommitNode, Repository } from "../../core/history/relation.ts";
+import type { CommitNode, Repository } from "../../core/git/relation.ts";
 import { limits } from "../../core/limits.ts";
 import type { ListedCommit } from "../../ports/git-host.ts";
 

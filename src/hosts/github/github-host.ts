@@ -3,7 +3,7 @@ import { type Access, parametersOf } from "./access.ts";
 import type { GitHubClients } from "./clients.ts";
 import { gitHubComments } from "./comments.ts";
 import { gitHubFailure } from "./failure.ts";
-import { gitHubHistory, type KnownHeads } from "./history.ts";
+import { gitOnGitHub, type KnownHeads } from "./git.ts";
 import { gitHubStatuses } from "./statuses.ts";
 
 /** The destinations that only GitHub has use `Access` beside the port. */
@@ -27,7 +27,7 @@ export function gitHubHost(
       return {
         ...access,
         check: async () => void (await octokit.rest.repos.get(parametersOf(access))),
-        history: gitHubHistory(access, heads),
+        git: gitOnGitHub(access, heads),
         statuses: gitHubStatuses(access),
         comments: gitHubComments(access),
       };

@@ -1,6 +1,6 @@
 import type { Probot } from "probot";
-import { parseRepository } from "../../core/history/parse-repository.ts";
-import type { CommitNode, Repository } from "../../core/history/relation.ts";
+import { parseRepository } from "../../core/git/parse-repository.ts";
+import type { CommitNode, Repository } from "../../core/git/relation.ts";
 import { limits } from "../../core/limits.ts";
 import { cut } from "../../core/template/cut.ts";
 import { oneLine } from "../../core/template/one-line.ts";

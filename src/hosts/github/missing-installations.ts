@@ -1,5 +1,5 @@
-import { repositoryKey } from "../../core/history/parse-repository.ts";
-import type { Repository } from "../../core/history/relation.ts";
+import { repositoryKey } from "../../core/git/parse-repository.ts";
+import type { Repository } from "../../core/git/relation.ts";
 import { limits } from "../../core/limits.ts";
 import type { Clock } from "../../clock/clock.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { parseRepository } from "../../core/history/parse-repository.ts";
+import { parseRepository } from "../../core/git/parse-repository.ts";
 import { checkHost } from "./one-host.ts";
 
 test.each([

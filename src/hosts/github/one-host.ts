@@ -1,5 +1,5 @@
 import type { Octokit } from "@octokit/rest";
-import type { Repository } from "../../core/history/relation.ts";
+import type { Repository } from "../../core/git/relation.ts";
 import type { GitHubClients } from "./clients.ts";
 import { NotInstalledError } from "../shared/not-installed-error.ts";
 

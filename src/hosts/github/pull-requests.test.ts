@@ -14,12 +14,12 @@ afterEach(async () => {
 
 test("an App is told from the user who has its name", async () => {
   github.world.account("renovate[bot]", "Bot");
-  const { history } = await hostThrough(async () => github.octokit()).open(repository, signal);
+  const { git } = await hostThrough(async () => github.octokit()).open(repository, signal);
   const authors = [];
   for (const author of ["renovate[bot]", "renovate"]) {
     const { number } = await github.shop.openPullRequest({ title: "Bump", author }, { one: author });
     await github.shop.mergePullRequest(number, "squash");
-    const found = await history.mergedPullRequest(number);
+    const found = await git.mergedPullRequest(number);
     authors.push(`${found?.author} ${found?.isByApp}`);
   }
   expect(authors).toEqual(["renovate true", "renovate undefined"]);

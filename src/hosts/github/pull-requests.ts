@@ -1,6 +1,6 @@
 import type { Octokit } from "@octokit/rest";
-import { isFullSha } from "../../core/history/copies.ts";
-import type { CommitNode, PullRequest, Repository } from "../../core/history/relation.ts";
+import { isFullSha } from "../../core/git/copies.ts";
+import type { CommitNode, PullRequest, Repository } from "../../core/git/relation.ts";
 import { countedFor } from "./paced-fetch.ts";
 import type { FoundCommit } from "../../ports/git-host.ts";
 import { type MergedRequest, withPullRequests } from "../shared/merged-request.ts";

@@ -4,7 +4,7 @@ import { gitHubUnderTest, type GitHubUnderTest, shopParameters } from "../../../
 import { acmeShop as repository, neverAborted as signal } from "../../../test/github/destination-under-test.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
 import { paceOf, pacedFetch } from "./paced-fetch.ts";
-import { HistoryReader } from "../history-reader.ts";
+import { GitReader } from "../git-reader.ts";
 import { TokenClients } from "./token-clients.ts";
 import { onlyGitHub } from "../../../test/github/host-of.ts";
 
@@ -22,10 +22,10 @@ afterEach(async () => {
 const minuteMs = 60_000;
 
 /** Connects with Signalman's own clients and a user's token. `base` is the API path of a GHES. */
-async function connect(base = ""): Promise<{ octokit: Octokit; host: HistoryReader }> {
+async function connect(base = ""): Promise<{ octokit: Octokit; host: GitReader }> {
   const baseUrl = `${github.url}${base}`;
   const clients = new TokenClients({ token: "ada-token", baseUrl, fetch: pacedFetch({ clock, fetch, pace: paceOf(baseUrl) }) });
-  const host = new HistoryReader({ hostOf: onlyGitHub(async () => clients), clock });
+  const host = new GitReader({ hostOf: onlyGitHub(async () => clients), clock });
   return { octokit: await clients.forRepository(), host };
 }
 
@@ -35,7 +35,7 @@ function advance(ms: number): void {
 }
 
 /** Asks until an answer fails, `most` times at most; returns how often GitHub answered. */
-async function askAll(host: HistoryReader, most: number): Promise<number> {
+async function askAll(host: GitReader, most: number): Promise<number> {
   for (let answered = 0; answered < most; answered += 1) {
     const { kind } = await host.relation({ repository, base: github.first, head: github.first }, signal);
     if (kind !== "relation") return answered;

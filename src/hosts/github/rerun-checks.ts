@@ -1,4 +1,4 @@
-import type { Repository } from "../../core/history/relation.ts";
+import type { Repository } from "../../core/git/relation.ts";
 import { checkRunsOfApp, checkSlot, type ListedRun } from "./check-run.ts";
 import { slotOn } from "../../destinations/commit-marks.ts";
 import type { DestinationIo } from "../../destinations/destination.ts";

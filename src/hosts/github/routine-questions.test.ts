@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { gitHubUnderTest, type GitHubUnderTest, shopParameters } from "../../../simulator/faces/github-api-under-test.ts";
 import { acmeShop as repository, neverAborted as signal } from "../../../test/github/destination-under-test.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
-import { HistoryReader } from "../history-reader.ts";
+import { GitReader } from "../git-reader.ts";
 import { gitHubHost } from "./github-host.ts";
 import { paceOf, pacedFetch, routine } from "./paced-fetch.ts";
 import { TokenClients } from "./token-clients.ts";
@@ -11,7 +11,7 @@ describe("routine questions and the hourly limit", () => {
   let github: GitHubUnderTest;
   let clock: VirtualClock;
   let clients: TokenClients;
-  let reader: HistoryReader;
+  let reader: GitReader;
   beforeEach(async () => {
     github = await gitHubUnderTest();
     github.world.rateLimits.limit = 20;
@@ -19,7 +19,7 @@ describe("routine questions and the hourly limit", () => {
     const baseUrl = github.url;
     clients = new TokenClients({ token: "ada-token", baseUrl, fetch: pacedFetch({ clock, fetch, pace: paceOf(baseUrl) }) });
     const host = gitHubHost(async () => clients);
-    reader = new HistoryReader({ hostOf: () => host, clock });
+    reader = new GitReader({ hostOf: () => host, clock });
   });
   afterEach(async () => await github.close());
 

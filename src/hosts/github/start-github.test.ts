@@ -4,13 +4,13 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { gitHubUnderTest, type GitHubUnderTest } from "../../../simulator/faces/github-api-under-test.ts";
 import { acmeShop as repository, neverAborted as signal } from "../../../test/github/destination-under-test.ts";
 import { sampleSettings } from "../../../test/samples/settings.ts";
-import type { CommitNode, Repository } from "../../core/history/relation.ts";
+import type { CommitNode, Repository } from "../../core/git/relation.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
 import { type RunningServer, startServer } from "../../http/server.ts";
 import type { Settings } from "../../settings/settings.ts";
 import { Health } from "../../telemetry/health.ts";
 import { createMetrics } from "../../telemetry/metrics.ts";
-import { HistoryReader } from "../history-reader.ts";
+import { GitReader } from "../git-reader.ts";
 import { type GitHub, hooksPath, startGitHub } from "./start-github.ts";
 import { onlyGitHub } from "../../../test/github/host-of.ts";
 
@@ -34,7 +34,7 @@ const webhookSecret = "It's a Secret to Everybody";
 const log = pino({ level: "trace" }, { write: (line: string) => lines.push(line) });
 async function start(
   fields: Partial<Settings> = {},
-): Promise<GitHub & { readonly host: HistoryReader; readonly clock: VirtualClock }> {
+): Promise<GitHub & { readonly host: GitReader; readonly clock: VirtualClock }> {
   const { app, privateKey } = github.world.installations;
   const settings = { appId: app.id, privateKey, webhookSecret, gitHubApiUrl: github.url, app: true, ...fields };
   const clock = new VirtualClock(0);
@@ -51,7 +51,7 @@ async function start(
     onPushed: (repository, commits) => pushed.push({ repository, commits }),
     onInstalled: () => (installed += 1),
   });
-  return { ...gitHub, clock, host: new HistoryReader({ hostOf: onlyGitHub(async () => gitHub.clients), clock, log }) };
+  return { ...gitHub, clock, host: new GitReader({ hostOf: onlyGitHub(async () => gitHub.clients), clock, log }) };
 }
 
 const onGhes = { ...repository, host: "127.0.0.1" };

@@ -1,5 +1,5 @@
 import type { Octokit } from "@octokit/rest";
-import type { Repository } from "../../core/history/relation.ts";
+import type { Repository } from "../../core/git/relation.ts";
 import type { Fetch, GitHubClients } from "./clients.ts";
 import { countedFor } from "./paced-fetch.ts";
 import { newOctokit } from "./new-octokit.ts";

@@ -2,7 +2,7 @@ import type { HostComments, HostedRepository } from "../../ports/git-host.ts";
 import { path } from "../shared/path.ts";
 import type { Dialect } from "../shared/rest-host.ts";
 import * as answers from "./answers.ts";
-import { gitLabHistory } from "./history.ts";
+import { gitOnGitLab } from "./git.ts";
 import type { Project } from "./project.ts";
 import { gitLabStatuses } from "./statuses.ts";
 
@@ -27,7 +27,7 @@ export const gitlab: Dialect = {
     return {
       ...project,
       check: async () => void (await api.get(root, answers.project)),
-      history: gitLabHistory(project),
+      git: gitOnGitLab(project),
       statuses: gitLabStatuses(project),
       comments: gitLabNotes(project),
     };

@@ -1,7 +1,7 @@
-import { parentsFirst } from "../../core/history/parents-first.ts";
-import type { CommitNode } from "../../core/history/relation.ts";
+import { parentsFirst } from "../../core/git/parents-first.ts";
+import type { CommitNode } from "../../core/git/relation.ts";
 import { limits } from "../../core/limits.ts";
-import type { FoundCommit, HostHistory, ListedCommit, Recall } from "../../ports/git-host.ts";
+import type { FoundCommit, HostGit, ListedCommit, Recall } from "../../ports/git-host.ts";
 import { nullIfMissing } from "./answer-error.ts";
 import { type MergedRequest, withPullRequests } from "./merged-request.ts";
 
@@ -48,7 +48,7 @@ const clockErrorMs = 86_400_000;
 export const forgetful: Recall = (_key, ask) => ask();
 
 /** `range` and `describe` for a host with a REST API. One instance serves one question. */
-export function commitByCommit(host: Commits, recall: Recall): Pick<HostHistory, "range" | "describe"> {
+export function commitByCommit(host: Commits, recall: Recall): Pick<HostGit, "range" | "describe"> {
   const listed = new Map<string, Commit>();
   const ofBranches = new Set<string>();
   const own: OwnCommits = async ({ pullRequest: { number } }) => {

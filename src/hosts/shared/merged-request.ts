@@ -1,4 +1,4 @@
-import type { CommitNode, PullRequest } from "../../core/history/relation.ts";
+import type { CommitNode, PullRequest } from "../../core/git/relation.ts";
 import type { FoundCommit } from "../../ports/git-host.ts";
 
 /** A pull request that was merged in this repository. */

@@ -1,5 +1,5 @@
 import { KeyedQueue } from "../../clock/keyed-queue.ts";
-import { forgetOldest } from "../../core/history/forget-oldest.ts";
+import { forgetOldest } from "../../core/git/forget-oldest.ts";
 
 const knownMs = 60_000;
 const knownMax = 10_000;

@@ -1,11 +1,11 @@
-import { repositoryKeyOf } from "../../history/parse-repository.ts";
+import { repositoryKeyOf } from "../../git/parse-repository.ts";
 import { limits } from "../../limits.ts";
 import { markNameOf } from "../../notification/resolving/context-conflicts.ts";
-import { leaveBehind } from "./leftovers.ts";
+import { handMarksToLeftover } from "./leftovers.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import { marksElsewhere, resume } from "./orphan.ts";
+import { hasMarkPlaceChanged, resume } from "./orphan.ts";
 import type { DeliveryState } from "../stream/state.ts";
-import { mayBePending, shownNothing } from "../stream/journal.ts";
+import { mayBePending, withoutShownStates } from "../stream/journal.ts";
 import type { StreamState } from "../stream/stream.ts";
 import type { Pass } from "./pass.ts";
 import { isOnHost } from "../../destination/kinds.ts";
@@ -30,11 +30,12 @@ export function attachStream(
 ): Attached {
   const { gitRepo, key } = rollout;
   const isOfAnother = isDeserted || (stream.repo !== "" && repositoryKeyOf(stream.repo) !== repositoryKeyOf(gitRepo.repo));
-  if (isOfAnother || marksElsewhere(stream, rule)) {
+  if (isOfAnother || hasMarkPlaceChanged(stream, rule)) {
     // Wait for the request in flight, or its answer would be taken for the next message's answer.
     if (stream.front.phase === "sending") return { kind: "postponed", untilMs: now + limits.retryMinMs };
-    if (traitsOf(stream.destinationType).marksCommits && mayBePending(stream.journal).length > 0) leaveBehind(state, stream, now);
-    recordJournal(stream, shownNothing(stream.journal));
+    if (traitsOf(stream.destinationType).marksCommits && mayBePending(stream.journal).length > 0)
+      handMarksToLeftover(state, stream, now);
+    recordJournal(stream, withoutShownStates(stream.journal));
   }
   resume(state, stream, now);
   followRule(stream, rule, markNameOf(rule, gitRepo));

@@ -10,7 +10,7 @@ import {
   storedKeyOf,
 } from "../../gate/gate.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
-import { withReturns } from "../../history/visits.ts";
+import { withReturns } from "../../git/visits.ts";
 import { compose } from "../../message/compose.ts";
 import type { Message } from "../../message/message.ts";
 import type { DeliveryEffect } from "../stream/effect.ts";

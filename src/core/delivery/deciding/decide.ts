@@ -1,7 +1,7 @@
 import { isFollowed } from "../stream/followed.ts";
-import { admit } from "../../history/admit.ts";
+import { admit } from "../../git/admit.ts";
 import { limits } from "../../limits.ts";
-import { asksFor, mayAskFor, mayAskWithHistory } from "../../message/asks-for.ts";
+import { asksFor, mayAskFor, mayAskWithGit } from "../../message/asks-for.ts";
 import type { Message } from "../../message/message.ts";
 import { pendingFromMs } from "../../message/pending-from.ts";
 import { isMutedFor, type Rule } from "../../notification/rule.ts";
@@ -39,7 +39,7 @@ const looseUpdateShare = 0.2;
  * - nothing: the receiver knows, or did not ask. `wakeAtMs`: when to decide again even without a change.
  * - undecided: the rule's `when` could not be evaluated; nothing is sent.
  * - settled: first sight of a settled rollout. It becomes the baseline; nothing is sent.
- * - awaitHistory: an answer about git history is missing.
+ * - awaitGit: an answer about git history is missing.
  * - unconfirmed: the commit is older or rewritten, and Fleet is not known to want it.
  * - say: send the message.
  */
@@ -47,7 +47,7 @@ export type Decision =
   | { readonly kind: "nothing"; readonly reason: SilenceReason; readonly wakeAtMs: number }
   | { readonly kind: "undecided"; readonly message: Message; readonly error: string }
   | { readonly kind: "settled" }
-  | { readonly kind: "awaitHistory"; readonly reason: "relation" | "pullRequests"; readonly wakeAtMs: number }
+  | { readonly kind: "awaitGit"; readonly reason: "relation" | "pullRequests"; readonly wakeAtMs: number }
   | { readonly kind: "unconfirmed"; readonly reason: "behind" | "diverged" }
   | { readonly kind: "say"; readonly message: Message };
 
@@ -68,7 +68,7 @@ export function silenceAtFirst({ stream, rule, rollout }: Pass, now: number): De
 
 /**
  * Compares a rollout with what the receiver has, and does not change the stream. `journal` and `ledger` already include this
- * rollout. `knowledge` comes from `withHistoryDeadline`.
+ * rollout. `knowledge` comes from `withGitDeadline`.
  */
 export function decide(
   {
@@ -89,15 +89,15 @@ export function decide(
   const positions = possiblePositions(received);
   const { marksCommits, keepsRollouts } = traitsOf(rule.config.type);
   // Only a webhook continues without an answer. Other streams are decided again when the answer comes.
-  const historyDeadlineMs = isOnHost(rule.config) ? Infinity : Math.min(stream.awaitsHistorySinceMs, now) + rule.timing.maxHoldMs;
+  const gitDeadlineMs = isOnHost(rule.config) ? Infinity : Math.min(stream.awaitsGitSinceMs, now) + rule.timing.maxHoldMs;
   const relation = orderOf({ rule, rollout, journal }, knowledge);
   const admission = admit({ seen: positions, candidate: { commit, wanted: rollout.wanted } }, (base) => relation(base, commit));
   // Unplaced messages were decided earlier, so they must be queued first.
-  if (admission.kind === "awaitHistory" || stream.unplaced.length > 0)
-    return { kind: "awaitHistory", reason: "relation", wakeAtMs: historyDeadlineMs };
+  if (admission.kind === "awaitGit" || stream.unplaced.length > 0)
+    return { kind: "awaitGit", reason: "relation", wakeAtMs: gitDeadlineMs };
   if (admission.kind === "unconfirmed") return admission;
   const back = stepBack(received, { ...admission, commit }, { relation });
-  if (back === null) return { kind: "awaitHistory", reason: "relation", wakeAtMs: historyDeadlineMs };
+  if (back === null) return { kind: "awaitGit", reason: "relation", wakeAtMs: gitDeadlineMs };
   const news = nextEvent({ stream, received, rule, rollout, journal, ledger }, back, now);
   const isReady = rollout.phase === "ready";
   const all = marksCommits ? fatesToReport(journal, { isReady }, knowledge) : [];
@@ -129,7 +129,7 @@ export function decide(
   if (pendingWakeAtMs > now) return nothing("tooSoon", pendingWakeAtMs);
   // A success of another commit needs the ledger too.
   const awaitsLedger = isBehind && (isNaming(draft) || fates.some(({ fate }) => fate === "deployed" || fate === "ran"));
-  return decideDraft(draft, { knowledge, historyDeadlineMs, awaitsLedger }, now);
+  return decideDraft(draft, { knowledge, gitDeadlineMs, awaitsLedger }, now);
 }
 
 /** A ledger may ask for a new commit's range only with its outcome. If it is asked now, its parents save the comparisons. */
@@ -147,20 +147,20 @@ function isNew({ gitRepo: { creationMs } }: Rollout, rule: Rule, now: number): b
 /** Composes the message, and runs the checks that need its content. */
 function decideDraft(
   draft: Draft,
-  { knowledge, historyDeadlineMs, awaitsLedger }: { knowledge: Knowledge; historyDeadlineMs: number; awaitsLedger: boolean },
+  { knowledge, gitDeadlineMs, awaitsLedger }: { knowledge: Knowledge; gitDeadlineMs: number; awaitsLedger: boolean },
   now: number,
 ): Decision {
   const { stream, received, rule, rollout } = draft;
   const bare = bareMessage(draft, now);
-  if (!mayAskWithHistory(rule, bare)) return nothing("notAsked");
-  if (awaitsLedger) return { kind: "awaitHistory", reason: "pullRequests", wakeAtMs: historyDeadlineMs };
+  if (!mayAskWithGit(rule, bare)) return nothing("notAsked");
+  if (awaitsLedger) return { kind: "awaitGit", reason: "pullRequests", wakeAtMs: gitDeadlineMs };
   if (isSkipped(draft, bare)) return nothing("notAsked");
   const { preview } = knowledge;
   const complete = traitsOf(rule.config.type).keepsRollouts ? withHistoryDetails : withPullRequests;
   const message: Message | null = preview
     ? { ...bare, pullRequests: [{ ...preview, isPreview: true }] }
     : complete(draft, bare, knowledge);
-  if (message === null) return { kind: "awaitHistory", reason: "pullRequests", wakeAtMs: historyDeadlineMs };
+  if (message === null) return { kind: "awaitGit", reason: "pullRequests", wakeAtMs: gitDeadlineMs };
   const answer = asksFor(rule, message);
   if (answer.kind === "error") return { kind: "undecided", message, error: answer.error };
   if (answer.kind === "no") return nothing("notAsked");

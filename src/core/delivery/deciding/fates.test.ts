@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { sampleRollout } from "../../../../test/samples/rollout.ts";
-import type { RelationOrUnknown } from "../../history/relation.ts";
+import type { RelationOrUnknown } from "../../git/relation.ts";
 import { fateOf, fatesToReport } from "./fates.ts";
-import { type Journal, type SeenCommit, intended, observe } from "../stream/journal.ts";
+import { type Journal, type SeenCommit, withStatesInDoubt, observe } from "../stream/journal.ts";
 
 const turn = (commit: string, outcome: SeenCommit["outcome"], shows: SeenCommit["shows"]): SeenCommit => ({
   commit,
@@ -72,7 +72,7 @@ test("an unacknowledged shared failure is repeated while the commit is unhealthy
   const turns = [turn("b", "open", "deployed"), turn("c", "ill", "ended")];
   const unhealthy: Journal = { turns, runs: "c", attempt: "", readyMs: 1 };
   const fatesOf = (journal: Journal, isReady: boolean) => fatesToReport(journal, { isReady }, { relation: alphabetic });
-  const attempted = intended(unhealthy, "c", { mayLeavePending: false, fates: fatesOf(unhealthy, false) });
+  const attempted = withStatesInDoubt(unhealthy, "c", { mayLeavePending: false, fates: fatesOf(unhealthy, false) });
   expect(fatesOf(attempted, false)).toEqual([{ commit: "b", fate: "failed", isRevised: true }]);
   const key = { gitRepoUid: "u", commit: "c", generation: 1, forceSyncGeneration: 0 };
   const healthy = observe(attempted, sampleRollout(key.commit, "ready", { key }), { seenCommitsMax: 9, now: 2 });

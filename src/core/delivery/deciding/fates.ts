@@ -1,5 +1,5 @@
-import type { RelationOrUnknown } from "../../history/relation.ts";
-import { isOfSameRef, withReturns } from "../../history/visits.ts";
+import type { RelationOrUnknown } from "../../git/relation.ts";
+import { isOfSameRef, withReturns } from "../../git/visits.ts";
 import { limits } from "../../limits.ts";
 import type { Fate } from "../../message/message.ts";
 import type { Knowledge } from "./knowledge.ts";

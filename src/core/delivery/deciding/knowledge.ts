@@ -1,11 +1,11 @@
-import type { LandedText, PullRequest, RelationOrUnknown, Unknown } from "../../history/relation.ts";
-import type { Landings } from "../../history/landing.ts";
+import type { LandedText, PullRequest, RelationOrUnknown, Unknown } from "../../git/relation.ts";
+import type { Landings } from "../../git/landing.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { Layout } from "../../pull-requests/folders.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { isOnHost } from "../../destination/kinds.ts";
 
-/** The known git history of the repository. Reading an unknown fact records a question (core/history/history.ts). */
+/** The known git history of the repository. Reading an unknown fact records a question (core/git/known-git.ts). */
 export interface Knowledge {
   /** The relation of `head` to `base`. */
   relation(base: string, head: string): RelationOrUnknown;
@@ -30,13 +30,12 @@ export interface KnowledgeWithDeadline extends Knowledge {
 }
 
 /** After `maxHold`, a webhook stops waiting: it uses Fleet's observed order and no pull requests (docs/reference/guarantees-in-detail.md#order). */
-export function withHistoryDeadline(
+export function withGitDeadline(
   knowledge: Knowledge,
   { stream, rule }: { stream: StreamState; rule: Rule },
   now: number,
 ): KnowledgeWithDeadline {
-  if (isOnHost(rule.config) || now - stream.awaitsHistorySinceMs < rule.timing.maxHoldMs)
-    return { ...knowledge, hasGuessed: false };
+  if (isOnHost(rule.config) || now - stream.awaitsGitSinceMs < rule.timing.maxHoldMs) return { ...knowledge, hasGuessed: false };
   const guess = <Answer>(answer: Answer | Unknown): Answer | "unknownEver" => {
     withDeadline.hasGuessed ||= answer === "unknownYet";
     return answer === "unknownYet" ? "unknownEver" : answer;

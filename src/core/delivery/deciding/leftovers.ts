@@ -1,5 +1,5 @@
 import { emptyLedger } from "../../pull-requests/ledger.ts";
-import { repositoryKeyOf } from "../../history/parse-repository.ts";
+import { repositoryKeyOf } from "../../git/parse-repository.ts";
 import { type HostAccount, accountKey, areOnOneHost } from "../../destination/account.ts";
 import { orphan } from "./orphan.ts";
 import { withdrawWaiting, dropQueue } from "../stream/queue.ts";
@@ -15,7 +15,7 @@ import { replaceAccount } from "../stream/attachment.ts";
  * Hands the pending marks to a leftover, because the stream writes to another place from now on. The leftover closes them like
  * any orphan, so new messages need not wait: the stream treats them as closed. Do not call while a message is in flight.
  */
-export function leaveBehind(state: DeliveryState, stream: StreamState, now: number): void {
+export function handMarksToLeftover(state: DeliveryState, stream: StreamState, now: number): void {
   const part = state.partOf.get(stream.key);
   if (part === undefined) throw new Error(`stream ${stream.key} is not in any Delivery`);
   const place = `${stream.destinationType} ${stream.markName} ${repositoryKeyOf(stream.repo)}`;

@@ -1,5 +1,5 @@
 import { limits } from "../../limits.ts";
-import type { PullRequest } from "../../history/relation.ts";
+import type { PullRequest } from "../../git/relation.ts";
 import { composeNews } from "../../message/compose-news.ts";
 import type { Fate, Message } from "../../message/message.ts";
 import { markNameOf } from "../../notification/resolving/context-conflicts.ts";
@@ -13,7 +13,7 @@ import type { Knowledge } from "./knowledge.ts";
 import { forgetRefusedMarks } from "./refused-marks.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { hasLeft, isGreen, isOpen } from "../../pull-requests/ledger.ts";
-import { isAskedFor, mayHaveChanged, named } from "./change/pull-request-news.ts";
+import { isAskedFor, mayHaveChanged, namedPullRequests } from "./change/pull-request-news.ts";
 import { withdrawWaiting, appendUnnumbered } from "../stream/queue.ts";
 import { mayBePending, showsSuccess } from "../stream/journal.ts";
 import { type DeliveryState, closeStream, markUnsaved } from "../stream/state.ts";
@@ -22,7 +22,7 @@ import type { StreamState } from "../stream/stream.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 import { type Orphaned, beginOrphanhood, endOrphanhood } from "../stream/orphanhood.ts";
 import { postponeGivingUp } from "../stream/front.ts";
-import { stopAwaitingHistory, noteConditionError, awaitHistory } from "../stream/obstacles.ts";
+import { stopAwaitingGit, noteConditionError, awaitGit } from "../stream/obstacles.ts";
 import { finishByRule } from "../stream/attachment.ts";
 import { recordJournal } from "../stream/observed.ts";
 import { withAllRemoved, withoutBundles } from "./change/since-last-run.ts";
@@ -38,7 +38,7 @@ export const orphanKeptMs = 86_400_000;
  */
 export function orphan(state: DeliveryState, { stream, reason, knowledge = nothingKnown }: Left, now: number): void {
   // If the stream resumes, its wait for git history starts again.
-  stopAwaitingHistory(stream);
+  stopAwaitingGit(stream);
   if (stream.orphanedFor !== reason) {
     beginOrphanhood(stream, reason, now);
     noteConditionError(stream, "");
@@ -47,7 +47,7 @@ export function orphan(state: DeliveryState, { stream, reason, knowledge = nothi
   }
   const { marksCommits, keepsRow } = traitsOf(stream.destinationType);
   if (reason === "moved" || !(marksCommits || keepsRow)) return;
-  if (marksCommits && (stream.rule === null || marksElsewhere(stream, stream.rule)))
+  if (marksCommits && (stream.rule === null || hasMarkPlaceChanged(stream, stream.rule)))
     finishByRule(stream, closingRule(stream, accountFor(stream)));
   if (marksCommits && reason === "unreported" && forgetRefusedMarks(stream)) markUnsaved(state, stream, { isUrgent: false, now });
   else if (stream.queue.some((it) => it.event === "GitRepoRemoved")) return;
@@ -55,7 +55,7 @@ export function orphan(state: DeliveryState, { stream, reason, knowledge = nothi
   const fates = marksCommits ? closingFates({ stream, reason, knowledge }) : [];
   const pullRequests = keepsRow ? leftPullRequests({ stream, reason, knowledge }) : [];
   if (fates === null || pullRequests === null) {
-    awaitHistory(stream, now);
+    awaitGit(stream, now);
     return;
   }
   if (fates.length === 0 && pullRequests.length === 0) return;
@@ -107,12 +107,12 @@ function leftPullRequests({ stream, reason, knowledge }: Required<Left>): readon
     if (hasLeft(it) || it.isLeftOut === true || !isAskedFor(it, rule)) return false;
     return isOpen(it.state) ? mayHaveChanged(it) : isGreen(it.state) && it.state.commit === acknowledged.commit;
   });
-  return named(shown, knowledge)?.map(({ state: _state, ...it }) => it) ?? null;
+  return namedPullRequests(shown, knowledge)?.map(({ state: _state, ...it }) => it) ?? null;
 }
 
 /** True while an orphan needs an answer about git history before it can close its marks or comment rows. */
-export function closingWaits({ orphanedFor, awaitsHistorySinceMs }: StreamState): boolean {
-  return orphanedFor !== "" && awaitsHistorySinceMs !== Infinity;
+export function awaitsGitToClose({ orphanedFor, awaitsGitSinceMs }: StreamState): boolean {
+  return orphanedFor !== "" && awaitsGitSinceMs !== Infinity;
 }
 
 /** Ends the stream's time as an orphan. */
@@ -125,7 +125,7 @@ export function resume(state: DeliveryState, stream: StreamState, now: number): 
 }
 
 /** True if the rule's destination type or mark name differs from the one that the stream used last. */
-export function marksElsewhere({ identity, destinationType, markName }: StreamState, rule: Rule): boolean {
+export function hasMarkPlaceChanged({ identity, destinationType, markName }: StreamState, rule: Rule): boolean {
   const gitRepo = { namespace: identity.gitRepoNamespace, name: identity.gitRepoName, branch: "", revision: "" };
   return destinationType !== rule.config.type || (markName !== "" && markName !== markNameOf(rule, gitRepo));
 }
@@ -190,7 +190,7 @@ function isStillReporting(stream: StreamState): boolean {
   const { queue, orphanedFor, destinationType } = stream;
   const sendsFinalMessage = orphanedFor === "removed" || orphanedFor === "vacant";
   return (
-    (queue.length > 0 || closingWaits(stream)) &&
+    (queue.length > 0 || awaitsGitToClose(stream)) &&
     (sendsFinalMessage || (orphanedFor === "unreported" && traitsOf(destinationType).marksCommits))
   );
 }
@@ -205,7 +205,7 @@ function isFullyReported(stream: StreamState): boolean {
   const { queue, acknowledged, destinationType } = stream;
   const { marksCommits, keepsRow } = traitsOf(destinationType);
   const hasClosed = acknowledged?.event === "GitRepoRemoved" && (marksCommits || keepsRow);
-  return queue.length === 0 && !hasClosed && !closingWaits(stream);
+  return queue.length === 0 && !hasClosed && !awaitsGitToClose(stream);
 }
 
 /** Prefers the destination's current account, if it is on the same server: a replaced token would be refused. */

@@ -1,5 +1,5 @@
 import type { Ledger } from "../../pull-requests/ledger.ts";
-import type { Admitted } from "../../history/admit.ts";
+import type { Admitted } from "../../git/admit.ts";
 import type { GateTime } from "../../message/for-history.ts";
 import type { Fate } from "../../message/message.ts";
 import type { EventType, Rule } from "../../notification/rule.ts";

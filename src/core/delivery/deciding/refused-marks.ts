@@ -1,4 +1,4 @@
-import { mayBePending, shown } from "../stream/journal.ts";
+import { mayBePending, withShownStates } from "../stream/journal.ts";
 import { recordJournal } from "../stream/observed.ts";
 import type { ParkCode } from "../stream/outcome.ts";
 import type { StreamState } from "../stream/stream.ts";
@@ -15,6 +15,6 @@ export function forgetRefusedMarks(stream: StreamState): boolean {
   if (front.phase !== "parked" || !refusals.has(front.parkedFor)) return false;
   const intended = mayBePending(journal).filter((it) => it.shows === "unknown");
   if (intended.length === 0) return false;
-  recordJournal(stream, shown(journal, new Map(intended.map(({ commit }) => [commit, ""]))));
+  recordJournal(stream, withShownStates(journal, new Map(intended.map(({ commit }) => [commit, ""]))));
   return true;
 }

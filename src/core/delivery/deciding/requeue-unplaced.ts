@@ -1,5 +1,5 @@
-import { admit } from "../../history/admit.ts";
-import { withReturns } from "../../history/visits.ts";
+import { admit } from "../../git/admit.ts";
+import { withReturns } from "../../git/visits.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { enqueue, dropUnplaced } from "../stream/queue.ts";

@@ -25,7 +25,7 @@ export function noteReady({ stream, rule, rollout }: Pass): boolean {
   endFailure(stream);
   if (lastKeptMessage(stream, rule) === undefined) endThreadOfFailure(stream);
   noteRunningUnreported(stream, rule, running);
-  if (isRecovered) endLast(stream, rule, "GitRepoReady");
+  if (isRecovered) endWithoutReport(stream, rule, "GitRepoReady");
   return true;
 }
 
@@ -67,7 +67,7 @@ function lastPosition(stream: StreamState, rule: Rule): ReceiverPosition | null 
  * Records that the last reported or queued state has ended in `event`, which the receiver did not ask for. If that state begins
  * again, it is news. Returns true if this changed the stream.
  */
-export function endLast(stream: StreamState, rule: Rule, event: EventType): boolean {
+export function endWithoutReport(stream: StreamState, rule: Rule, event: EventType): boolean {
   const position = lastPosition(stream, rule);
   if (position === null || position.event === event) return false;
   if (lastKeptMessage(stream, rule) === undefined) endAcknowledged(stream, event);

@@ -1,7 +1,7 @@
-import type { Admitted } from "../../history/admit.ts";
+import type { Admitted } from "../../git/admit.ts";
 import { isOnHost } from "../../destination/kinds.ts";
 import { helmOpNameOf } from "../../fleet/helm-op.ts";
-import { isReturn, withReturns } from "../../history/visits.ts";
+import { isReturn, withReturns } from "../../git/visits.ts";
 import type { Knowledge, KnowledgeWithDeadline } from "./knowledge.ts";
 import type { Draft } from "./pass.ts";
 import { wasDeployed } from "../stream/event-meaning.ts";

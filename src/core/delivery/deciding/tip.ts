@@ -1,4 +1,4 @@
-import { isReturn } from "../../history/visits.ts";
+import { isReturn } from "../../git/visits.ts";
 import { type Journal, type SeenCommit, hasRun, showsSuccess } from "../stream/journal.ts";
 import type { Knowledge } from "./knowledge.ts";
 

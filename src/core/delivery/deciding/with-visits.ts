@@ -1,4 +1,4 @@
-import { type Visit, isRunning, visitOf, visitsAfter, visitsMax, withRunning } from "../../history/visits.ts";
+import { type Visit, isRunning, visitOf, visitsAfter, visitsMax, withRunning } from "../../git/visits.ts";
 import type { Rollout } from "../../rollout/rollout.ts";
 import { sourceNameIn } from "../stream/followed.ts";
 import { type Journal, hasRun } from "../stream/journal.ts";

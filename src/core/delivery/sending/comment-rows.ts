@@ -1,6 +1,6 @@
 import { areOnOneHost } from "../../destination/account.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import { repositoryKeyOf } from "../../history/parse-repository.ts";
+import { repositoryKeyOf } from "../../git/parse-repository.ts";
 import { boardLink } from "../../message/board-link.ts";
 import { byName } from "../../message/comment.ts";
 import type { CommentRow } from "../../message/comment-row.ts";

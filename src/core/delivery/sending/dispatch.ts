@@ -2,7 +2,7 @@ import type { Message } from "../../message/message.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { DeliveryEffect, Send } from "../stream/effect.ts";
 import type { Address } from "../stream/endpoint.ts";
-import { intend, isCovered } from "../storage/intent.ts";
+import { intend, isIntentStored } from "../storage/intent.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { isWebhook } from "../../destination/kinds.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
@@ -114,11 +114,11 @@ function advance(state: DeliveryState, stream: StreamState, now: number): void {
     const placed = numberFront(stream, message);
     intend(stream, placed);
     becomeStoring(stream, now);
-    const isStored = isCovered(stream, placed);
+    const isStored = isIntentStored(stream, placed);
     if (isStored) becomeStored(stream);
     if (isStored) markUnsavedInTime(state, stream, now);
     else markUnsaved(state, stream, { isUrgent: true, now });
-  } else if (stream.front.phase === "storing" && isCovered(stream, message)) becomeStored(stream);
+  } else if (stream.front.phase === "storing" && isIntentStored(stream, message)) becomeStored(stream);
 }
 
 function send(state: DeliveryState, { stream, rule, message, address }: Due, now: number): DeliveryEffect[] {

@@ -8,7 +8,7 @@ import { traitsOf } from "../../destination/traits.ts";
 import type { Outcome } from "../stream/outcome.ts";
 import { dropFront, giveUp, shiftFront, noteTextOutdated } from "../stream/queue.ts";
 import { reportOthersAgain, reportAgain } from "./report-again.ts";
-import { type SeenCommit, shown } from "../stream/journal.ts";
+import { type SeenCommit, withShownStates } from "../stream/journal.ts";
 import { meansDeployed } from "../stream/event-meaning.ts";
 import { acknowledge } from "../stream/received.ts";
 import { type DeliveryState, markUnsaved, markUnsavedInTime } from "../stream/state.ts";
@@ -90,7 +90,7 @@ function deliver(state: DeliveryState, { stream, message }: { stream: StreamStat
   markUnsavedInTime(state, stream, now);
   acknowledge(stream, message);
   const position = positionOf(message);
-  recordJournal(stream, shown(stream.journal, shownAfter(message)));
+  recordJournal(stream, withShownStates(stream.journal, shownAfter(message)));
   if (traitsOf(stream.destinationType).keepsRow)
     acknowledgeRow(stream, rowOf(message), { isDeployed: meansDeployed(position.event) });
   if (stream.orphanedFor === "unreported" || stream.orphanedFor === "removed")

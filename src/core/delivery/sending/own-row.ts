@@ -1,7 +1,7 @@
 import type { CommentRow } from "../../message/comment-row.ts";
 import type { NamedPullRequest } from "../../message/message.ts";
 import { shortSha } from "../../message/names.ts";
-import { leftOut } from "../../message/progress.ts";
+import { offlineText } from "../../message/progress.ts";
 import { namesText } from "../../message/pull-request-view.ts";
 import type { EntryState } from "../../pull-requests/ledger.ts";
 import type { StreamState } from "../stream/stream.ts";
@@ -50,7 +50,7 @@ function closedRow(state: EntryState, { gitRepo, target }: CommentRow): CommentR
     ...row,
     state: "deployed",
     ...(word === "changed" && { hasLaterChanges: true }),
-    ...(offline > 0 && { headline: `Deployed${leftOut({ clusters: { offline, offlineNames } })}` }),
+    ...(offline > 0 && { headline: `Deployed${offlineText({ clusters: { offline, offlineNames } })}` }),
   };
 }
 

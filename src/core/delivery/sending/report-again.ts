@@ -1,4 +1,4 @@
-import { repositoryKeyOf } from "../../history/parse-repository.ts";
+import { repositoryKeyOf } from "../../git/parse-repository.ts";
 import type { Fate } from "../../message/message.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";

@@ -3,7 +3,7 @@ import type { CommentRow } from "../../message/comment-row.ts";
 import { waitingOpening } from "../../message/comment-words.ts";
 import type { Message, MessageRollout, NamedPullRequest } from "../../message/message.ts";
 import { listNames } from "../../message/names.ts";
-import { leftOut, progress } from "../../message/progress.ts";
+import { offlineText, progress } from "../../message/progress.ts";
 import { asSeenByPullRequest } from "../../message/pull-request-view.ts";
 import { writeSentence } from "../../message/sentence.ts";
 import { standingOpening } from "../../message/standing-failure.ts";
@@ -46,7 +46,7 @@ export function headlineOf(message: Message): string | undefined {
   const { event, rollout } = message;
   if (event === "GitRepoWaiting") return waitingOpening + writeSentence(progress(rollout), limits.summaryMax);
   if (event === "GitRepoRemoved") return keptHeadline(rollout);
-  if (event === "GitRepoReady" && rollout.clusters.offline > 0) return `Deployed${leftOut(rollout)}`;
+  if (event === "GitRepoReady" && rollout.clusters.offline > 0) return `Deployed${offlineText(rollout)}`;
   return standingOpening(message) || undefined;
 }
 

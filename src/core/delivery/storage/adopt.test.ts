@@ -2,7 +2,7 @@ import { listing } from "../../../../test/samples/landings.ts";
 import { describe, expect, test } from "vitest";
 import { sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
 import { step } from "../../../../test/samples/step-delivery.ts";
-import type { PullRequest, Relation } from "../../history/relation.ts";
+import type { PullRequest, Relation } from "../../git/relation.ts";
 import { limits } from "../../limits.ts";
 import type { Message } from "../../message/message.ts";
 import type { Rule } from "../../notification/rule.ts";
@@ -39,7 +39,7 @@ class Holder {
   readonly #rule: Rule;
   #commit = "";
   #phase: Rollout["phase"] = "failed";
-  isHistoryKnown = true;
+  isGitKnown = true;
   now = 1_000_000;
 
   constructor(rule: Rule, documents: readonly DeliveryDocument[]) {
@@ -64,7 +64,7 @@ class Holder {
 
   #judge(): void {
     const knowledge: Knowledge = {
-      relation: (base, head) => (this.isHistoryKnown ? relation(base, head) : "unknownYet"),
+      relation: (base, head) => (this.isGitKnown ? relation(base, head) : "unknownYet"),
       ...listing((base, head) => (relation(base, head) === "ahead" ? head.slice(base.length).split("").map(pullRequest) : [])),
     };
     const rollout = sampleRollout(this.#commit, this.#phase);
@@ -107,7 +107,7 @@ class Holder {
 /** Both holders know that "a" was reported. The former stores `stored` after the next has loaded and has seen `found`. */
 function handOver(
   rule: Rule,
-  { stored, found, isHistoryKnown = true }: { stored: string; found: string; isHistoryKnown?: boolean },
+  { stored, found, isGitKnown = true }: { stored: string; found: string; isGitKnown?: boolean },
 ): { former: Holder; next: Holder } {
   const former = new Holder(rule, []);
   former.look("a");
@@ -117,7 +117,7 @@ function handOver(
   const written = former.saves.at(-1);
   if (written === undefined) throw new Error("the former holder stores nothing");
   next.look(found);
-  next.isHistoryKnown = isHistoryKnown;
+  next.isGitKnown = isGitKnown;
   next.conflict(written);
   return { former, next };
 }
@@ -164,11 +164,11 @@ describe("a former holder's last write comes after its successor has begun", () 
   });
 
   test("a message whose relation is unknown waits, and is not lost when more are decided", () => {
-    const { next } = handOver(every, { stored: "ab", found: "ac", isHistoryKnown: false });
+    const { next } = handOver(every, { stored: "ab", found: "ac", isGitKnown: false });
     next.look("acd");
     next.finish();
     expect(reported(next)).toEqual(["2 GitRepoFailed ab ahead"]);
-    next.isHistoryKnown = true;
+    next.isGitKnown = true;
     next.look("acd");
     next.finish();
     expect(reported(next).slice(1)).toEqual(["3 GitRepoFailed ac diverged", "4 GitRepoFailed acd ahead"]);

@@ -1,5 +1,5 @@
 import { isAboutRollouts } from "../stream/followed.ts";
-import { repositoryKeyOf } from "../../history/parse-repository.ts";
+import { repositoryKeyOf } from "../../git/parse-repository.ts";
 import type { Message } from "../../message/message.ts";
 import type { DeliveryDocument } from "../stream/delivery-document.ts";
 import { digest, type Part } from "../stream/part.ts";
@@ -64,7 +64,7 @@ function adoptStream(state: DeliveryState, { stream, other }: { stream: StreamSt
   }
   adoptQueue(stream, other, { isLedgerTheirs: isFurther || isOnlyTeller });
   // Decide again with the adopted state. That also queues the unplaced messages.
-  if (followsHistory(stream)) state.toJudge.add(stream.gitRepoUid);
+  if (followsGit(stream)) state.toJudge.add(stream.gitRepoUid);
   if (!isSending) awaitOtherProcess(stream, now);
 }
 
@@ -121,13 +121,13 @@ function adoptQueue(stream: StreamState, other: StreamState, { isLedgerTheirs }:
   noteStoredSequence(stream, sequence);
   if (stream.rule?.order === "latest" && own.length > 0) {
     // Our message replaces the former holder's, but reuses it and its id if both report the same event.
-    const queue = followsHistory(stream) ? inFlight : [...inFlight, ...own];
+    const queue = followsGit(stream) ? inFlight : [...inFlight, ...own];
     adoptMerged(stream, { queue, sequence, installation, unanswered: theirs[0] ?? unanswered, unplaced: stream.unplaced });
     return;
   }
-  const unplaced = followsHistory(stream) ? [...stream.unplaced, ...own] : stream.unplaced;
+  const unplaced = followsGit(stream) ? [...stream.unplaced, ...own] : stream.unplaced;
   adoptMerged(stream, { queue: [...inFlight, ...theirs], sequence, installation, unanswered, unplaced });
-  if (!followsHistory(stream)) for (const it of own) appendNews(stream, it);
+  if (!followsGit(stream)) for (const it of own) appendNews(stream, it);
 }
 
 /** Both processes may have seen the same event, such as an added GitRepo or a failed bundle. It is queued once. */
@@ -137,6 +137,6 @@ function appendNews(stream: StreamState, message: Message): void {
 }
 
 /** True if the stream reports rollouts and is not an orphan. */
-function followsHistory({ identity, orphanedFor }: StreamState): boolean {
+function followsGit({ identity, orphanedFor }: StreamState): boolean {
   return isAboutRollouts(identity) && orphanedFor === "";
 }

@@ -1,7 +1,7 @@
 import { concernedBy } from "../../message/pull-request-view.ts";
 import type { Fate, Message } from "../../message/message.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import { intended, openCommits } from "../stream/journal.ts";
+import { withStatesInDoubt, openCommits } from "../stream/journal.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { isSamePosition, positionOf } from "../stream/receiver-position.ts";
 import { recordJournal } from "../stream/observed.ts";
@@ -28,7 +28,10 @@ export function intend(stream: StreamState, message: Message): void {
   const isNoChanges =
     message.isUnchanged === true && message.event === "GitRepoReady" && stream.journal.turns.at(-1)?.shows === "";
   if (mayLeavePending || !isNoChanges)
-    recordJournal(stream, intended(stream.journal, position.commit, { fates: fatesOf(stream, message), mayLeavePending }));
+    recordJournal(
+      stream,
+      withStatesInDoubt(stream.journal, position.commit, { fates: fatesOf(stream, message), mayLeavePending }),
+    );
   makePossible(stream, { ...position, event }, message);
 }
 
@@ -39,7 +42,7 @@ function fatesOf({ destinationType }: StreamState, { event, commit, fates }: Mes
 }
 
 /** A message may be sent only if a stored intent covers it (docs/internals/decisions/0002-possible-is-stored-before-the-send.md). */
-export function isCovered(stream: StreamState, message: Message): boolean {
+export function isIntentStored(stream: StreamState, message: Message): boolean {
   if (traitsOf(stream.destinationType).repeatsMessage) return stream.stored.messageId === message.id;
   // Store a new mark name before using it, so that its marks can be closed after a crash.
   if (stream.stored.markName !== stream.markName) return false;
@@ -47,14 +50,14 @@ export function isCovered(stream: StreamState, message: Message): boolean {
   const unstored = fatesOf(stream, message).filter((it) => !stream.stored.openCommits.includes(it.commit));
   if (unstored.some((it) => openCommits(stream.journal).includes(it.commit))) return false;
   // The same holds for the word of a pull request.
-  const untold = new Set(untoldIn(stream).filter((it) => !stream.stored.untold.includes(it)));
+  const untold = new Set(untoldPullRequests(stream).filter((it) => !stream.stored.untold.includes(it)));
   if (concernedBy(message).some((it) => untold.has(it.number)) && message.isUnchanged !== true) return false;
   const position = positionOf(message);
   return stream.stored.possible.some((it) => isSamePosition(it, position) && (it.event === "any" || it.event === position.event));
 }
 
 /** The pull requests whose next word is news for certain. Only a destination that shows words can have a wrong one after a crash. */
-export function untoldIn({ ledger, toldVersion, destinationType }: StreamState): readonly number[] {
+export function untoldPullRequests({ ledger, toldVersion, destinationType }: StreamState): readonly number[] {
   const { marksCommits, keepsRow } = traitsOf(destinationType);
   if (!marksCommits && !keepsRow) return [];
   return ledger.entries.flatMap((it) => (it.version > toldVersion || it.state.word === "open" ? [it.number] : []));

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Visit } from "../../history/visits.ts";
+import type { Visit } from "../../git/visits.ts";
 import { type Journal, type SeenCommit, emptyJournal, isOpen, showsSuccess } from "../stream/journal.ts";
 import { restoreJournal, storeJournal, storedJournal } from "./stored-journal.ts";
 

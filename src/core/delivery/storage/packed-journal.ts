@@ -1,4 +1,4 @@
-import type { Visit } from "../../history/visits.ts";
+import type { Visit } from "../../git/visits.ts";
 import { type Journal, type SeenCommit, showsSuccess } from "../stream/journal.ts";
 
 // The settled past is most of a journal, and every write carries it. So it is stored as words, in a quarter of the room. The rest

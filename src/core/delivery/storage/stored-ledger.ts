@@ -15,11 +15,11 @@ const [text, number] = [z.string(), z.number()];
 
 /** The fields in which an entry differs from `usualEntry`. null stands for a field that is absent. */
 const unusual = z.object({
-  content: z.enum(["whole", "part", "undone", "unknown"]).optional(),
+  content: z.enum(["whole", "partial", "undone", "unknown"]).optional(),
   changedBy: text.optional(),
   copiedAs: text.optional(),
   place: z.enum(places).optional(),
-  part: z.enum(["own", "none"]).nullish(),
+  impact: z.enum(["own", "none"]).nullish(),
   cameWith: text.optional(),
   leftWith: text.optional(),
   ran: z.object({ version: number, ms: number }).nullish(),
@@ -86,7 +86,7 @@ export function restoreLedger(ledger: z.infer<typeof storedLedger>): Ledger {
 function usualEntry([number, commit, word, version, ms, total, marks]: StoredEntry): Entry {
   const state = { word, commit, ms, ready: total, total };
   const ran = isGreen(state) ? { version, ms } : undefined;
-  return { number, commit, version, marks, content: "whole", place: "inside", part: "own", cameWith: commit, ran, state };
+  return { number, commit, version, marks, content: "whole", place: "inside", impact: "own", cameWith: commit, ran, state };
 }
 
 function storeEntry(entry: Entry): unknown {
@@ -104,8 +104,14 @@ function storeEntry(entry: Entry): unknown {
 
 function restoreEntry(list: StoredEntry): Entry {
   const usual = usualEntry(list);
-  const { part = usual.part, ran = usual.ran, state, ...fields } = list[7];
-  return { ...usual, ...fields, part: part ?? undefined, ran: ran ?? undefined, state: { ...usual.state, ...state } } as Entry;
+  const { impact = usual.impact, ran = usual.ran, state, ...fields } = list[7];
+  return {
+    ...usual,
+    ...fields,
+    impact: impact ?? undefined,
+    ran: ran ?? undefined,
+    state: { ...usual.state, ...state },
+  } as Entry;
 }
 
 function differences(one: Readonly<Record<string, unknown>> | object, usual: object): object {

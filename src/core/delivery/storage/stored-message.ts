@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { type Version, versionKinds } from "../../fleet/version.ts";
-import type { CommitText } from "../../history/relation.ts";
+import type { CommitText } from "../../git/relation.ts";
 import type { BundleChange, Changes } from "../../message/changes.ts";
 import type { CommentRow } from "../../message/comment-row.ts";
 import type { ForHistory, GateTime } from "../../message/for-history.ts";

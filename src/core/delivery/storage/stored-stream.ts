@@ -12,7 +12,7 @@ import { traitsOf } from "../../destination/traits.ts";
 import { type FormerFields, formerFieldsOf, journalOf, restoreJournal, storeJournal, storedJournal } from "./stored-journal.ts";
 import { rereadErrors } from "./stored-errors.ts";
 import { restoreMessage, storedMessage, storedRow, storeMessage } from "./stored-message.ts";
-import { untoldIn } from "./intent.ts";
+import { untoldPullRequests } from "./intent.ts";
 import { ledgerOf, restoreLedger, storeLedger, storedLedger } from "./stored-ledger.ts";
 import { openCommits } from "../stream/journal.ts";
 import { type StreamState, newStream } from "../stream/stream.ts";
@@ -143,7 +143,7 @@ export function storedNow(stream: StreamState): StreamState["stored"] {
   return {
     possible: possible.map((it) => ({ ...it })),
     openCommits: openCommits(journal),
-    untold: untoldIn(stream),
+    untold: untoldPullRequests(stream),
     markName,
     messageId: queue[0]?.id ?? "",
     sequence,

@@ -1,10 +1,10 @@
-import { ownerKey, parseRepository, repositoryKeyOf } from "../../history/parse-repository.ts";
+import { ownerKey, parseRepository, repositoryKeyOf } from "../../git/parse-repository.ts";
 import { limits } from "../../limits.ts";
 import { accountKey, hostNameOf } from "../../destination/account.ts";
 import type { Rule, SecretReference, WebhookConfig } from "../../notification/rule.ts";
 import { backoffMs } from "./backoff.ts";
 import { type Outcome, noRequestCodes } from "./outcome.ts";
-import { type Patience, patienceAfter, widthOf } from "./patience.ts";
+import { type Pace, paceAfter, requestsAtOnce } from "./patience.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { isOnHost, isWebhook } from "../../destination/kinds.ts";
 
@@ -99,7 +99,7 @@ interface Endpoint {
   /** `failures` by repository. */
   readonly failuresOf: Map<string, number>;
   pausedUntilMs: number;
-  patience: Patience | null;
+  patience: Pace | null;
   hindrance: Hindrance | null;
 }
 
@@ -131,7 +131,8 @@ export class Endpoints {
     const known = this.#known.get(endpoint);
     if (known === undefined) return 0;
     const share = endpoint === host ? Infinity : left * endpointShare;
-    const hasRoom = known.inFlight < (isProbing(known) || isSideLane === true ? 1 : Math.min(share, widthOf(known.patience)));
+    const hasRoom =
+      known.inFlight < (isProbing(known) || isSideLane === true ? 1 : Math.min(share, requestsAtOnce(known.patience)));
     return hasRoom ? Math.max(known.pausedUntilMs, known.patience?.nextMs ?? 0) : Infinity;
   }
 
@@ -193,7 +194,7 @@ function isProbing({ failures }: Endpoint): boolean {
 function judge(known: Endpoint, { address, outcome }: { address: Address; outcome: Outcome }, now: number): void {
   const isRetry = outcome.kind === "retry";
   const sinceMs = known.hindrance?.sinceMs ?? now;
-  known.patience = patienceAfter(known.patience, outcome, now);
+  known.patience = paceAfter(known.patience, outcome, now);
   if (isRetry && outcome.isOverBudget === true && address.isSideLane === true) {
     known.pausedUntilMs = outcome.notBeforeMs;
     known.hindrance = { reason: outcome.reason, isOverBudget: true, sinceMs };

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { sampleRollout } from "../../../../test/samples/rollout.ts";
 import type { RolloutPhase } from "../../rollout/rollout.ts";
-import { type Journal, intended, emptyJournal, observe, ranBefore, shown } from "./journal.ts";
+import { type Journal, withStatesInDoubt, emptyJournal, observe, ranBefore, withShownStates } from "./journal.ts";
 
 function look(journal: Journal, commit: string, phase: RolloutPhase, seenCommitsMax = 4): Journal {
   const key = { gitRepoUid: "u", commit, generation: 1, forceSyncGeneration: 0 };
@@ -39,14 +39,14 @@ test("an observation without changes returns the same journal, so nothing is sto
 test("commits that show an outcome are forgotten first, then the oldest waiting ones, never the running one", () => {
   let journal = look(emptyJournal, "a", "ready");
   for (const commit of ["b", "c", "d", "e", "f"]) {
-    journal = intended(look(journal, commit, "deploying"), commit, { mayLeavePending: true, fates: [] });
-    if (commit === "c") journal = shown(journal, new Map([["c", "ended"]]));
+    journal = withStatesInDoubt(look(journal, commit, "deploying"), commit, { mayLeavePending: true, fates: [] });
+    if (commit === "c") journal = withShownStates(journal, new Map([["c", "ended"]]));
   }
   expect(textOf(journal)).toBe("a ran, d open, e open, f open, runs a");
 });
 
 test("the previous deployed commit is the nearest one, even if an earlier one ran unreported", () => {
   let journal = look(look(emptyJournal, "a", "ready"), "b", "ready");
-  journal = look(shown(journal, new Map([["b", "ended"]])), "c", "ready");
+  journal = look(withShownStates(journal, new Map([["b", "ended"]])), "c", "ready");
   expect(ranBefore(journal, "c")).toBe("b");
 });

@@ -1,4 +1,4 @@
-import type { Visit } from "../../history/visits.ts";
+import type { Visit } from "../../git/visits.ts";
 import type { Fate, Message } from "../../message/message.ts";
 import type { Rollout } from "../../rollout/rollout.ts";
 import { looksSettled } from "./event-meaning.ts";
@@ -78,7 +78,7 @@ export function observe(
 function begunTurn({ key: { commit }, mayHaveComeEarlier }: Rollout, turns: readonly SeenCommit[]): SeenCommit {
   const index = turns.findIndex((it) => it.commit === commit);
   const { shows = "", change } = turns[index] ?? {};
-  const isUnheard = change === "some" && !turns.slice(index).some((it) => it.outcome !== "open" && isDealtWith(it));
+  const isUnheard = change === "some" && !turns.slice(index).some((it) => it.outcome !== "open" && isDeliveredOrLeftOut(it));
   return {
     commit,
     outcome: "open",
@@ -134,7 +134,7 @@ function isQuiet({ shows, change, outcome, isRecovery }: SeenCommit): boolean {
 }
 
 /** Records that the rule did not ask for the current commit's outcome. A degradation says nothing about the success before it. */
-export function leftOut(journal: Journal): Journal {
+export function withOutcomeLeftOut(journal: Journal): Journal {
   const turn = journal.turns.at(-1);
   if (turn === undefined || turn.isLeftOut === true || turn.outcome === "ill") return journal;
   return { ...journal, turns: [...journal.turns.slice(0, -1), { ...turn, isLeftOut: true }] };
@@ -145,7 +145,7 @@ export function isLeftOutSuccess(turn: SeenCommit | undefined): boolean {
 }
 
 /** True if the commit's outcome was delivered or left out. */
-export function isDealtWith({ shows, isLeftOut }: SeenCommit): boolean {
+export function isDeliveredOrLeftOut({ shows, isLeftOut }: SeenCommit): boolean {
   return shows === "ended" || isLeftOut === true;
 }
 
@@ -200,7 +200,7 @@ const turningFates: ReadonlySet<Fate["fate"]> = new Set<Fate["fate"]>(["deployed
  * Sets `shows` to "unknown" before a message is sent, since only a part of it may arrive: for its commit, and for each commit
  * that gets another outcome by it. The commit's own "ended" is reset only if the message may leave it pending.
  */
-export function intended(
+export function withStatesInDoubt(
   journal: Journal,
   commit: string,
   { fates, mayLeavePending }: Pick<Message, "fates"> & { readonly mayLeavePending: boolean },
@@ -217,17 +217,17 @@ export function intended(
 }
 
 /** Records the state that the receiver now shows for each commit in `states`. */
-export function shown(journal: Journal, states: ReadonlyMap<string, SeenCommit["shows"]>): Journal {
+export function withShownStates(journal: Journal, states: ReadonlyMap<string, SeenCommit["shows"]>): Journal {
   return { ...journal, turns: journal.turns.map((it) => ({ ...it, shows: states.get(it.commit) ?? it.shows })) };
 }
 
 /** Forgets the shown states: the marks no longer apply, or a leftover closes them. */
-export function shownNothing(journal: Journal): Journal {
+export function withoutShownStates(journal: Journal): Journal {
   return { ...journal, turns: journal.turns.map((it) => ({ ...it, shows: "" })) };
 }
 
 /** For a recreated GitRepo: no commit runs, and the last commit must be deployed again. */
-export function runningNothing({ turns, visits }: Journal): Journal {
+export function withoutRunningCommit({ turns, visits }: Journal): Journal {
   const last = turns.slice(-1).map((it) => ({ ...it, outcome: "open" }) as const);
   return { ...emptyJournal, turns: [...turns.slice(0, -1), ...last], visits: visits?.map(stopped) };
 }

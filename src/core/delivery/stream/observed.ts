@@ -1,5 +1,5 @@
 import { type Ledger, emptyLedger } from "../../pull-requests/ledger.ts";
-import { type Journal, emptyJournal, runningNothing } from "./journal.ts";
+import { type Journal, emptyJournal, withoutRunningCommit } from "./journal.ts";
 import type { Gate } from "../../gate/gate.ts";
 import { type Change, changeStream } from "./change.ts";
 
@@ -50,7 +50,7 @@ export function observeRepository(stream: Observed, commit: string): void {
 
 /** The GitRepo was created again, so no commit counts as running. */
 export function observeRecreation(stream: Observed): void {
-  change(stream, { journal: runningNothing(stream.journal), rolloutMemory: "" });
+  change(stream, { journal: withoutRunningCommit(stream.journal), rolloutMemory: "" });
 }
 
 export function adoptObserved(stream: Observed, { origin, journal, ledger }: Observed): void {

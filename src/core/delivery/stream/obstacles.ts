@@ -7,20 +7,20 @@ export interface Obstacles {
   /** The commit that is not admitted because it is behind a reported commit or diverged from it, or "". */
   readonly staleCommit: string;
   /** The time when the stream began to wait for git history; Infinity if it does not wait. A webhook waits at most `maxHold`. */
-  readonly awaitsHistorySinceMs: number;
-  /** Set while a report is overdue (core/held-back.ts). It is stored, so that `explain` can show it. */
+  readonly awaitsGitSinceMs: number;
+  /** Set while a report is overdue (core/notification/applying/held-back.ts). It is stored, so that `explain` can show it. */
   readonly heldBack: { readonly cause: string; readonly reason: string; readonly sinceMs: number } | undefined;
 }
 
 const change: Change<Obstacles> = changeStream;
 
 /** A wait that has begun keeps its start, or its deadline would never come. */
-export function awaitHistory(stream: Obstacles, now: number): void {
-  change(stream, { awaitsHistorySinceMs: Math.min(stream.awaitsHistorySinceMs, now) });
+export function awaitGit(stream: Obstacles, now: number): void {
+  change(stream, { awaitsGitSinceMs: Math.min(stream.awaitsGitSinceMs, now) });
 }
 
-export function stopAwaitingHistory(stream: Obstacles): void {
-  change(stream, { awaitsHistorySinceMs: Infinity });
+export function stopAwaitingGit(stream: Obstacles): void {
+  change(stream, { awaitsGitSinceMs: Infinity });
 }
 
 export function noteConditionError(stream: Obstacles, conditionError: string): void {

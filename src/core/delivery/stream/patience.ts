@@ -1,7 +1,7 @@
 import type { Outcome } from "./outcome.ts";
 
 /** The pace for a receiver that has answered 429: first one request a second, then one at a time, then two, and so on. */
-export interface Patience {
+export interface Pace {
   /** Messages that it has accepted since. */
   readonly accepted: number;
   /** The earliest time for the next request. */
@@ -17,7 +17,7 @@ const acceptedInStep = 5;
 const lastsMs = 600_000;
 
 /** The patience after an answer; null if none is needed. */
-export function patienceAfter(before: Patience | null, outcome: Outcome, now: number): Patience | null {
+export function paceAfter(before: Pace | null, outcome: Outcome, now: number): Pace | null {
   if (outcome.kind === "retry" && outcome.isTooFast === true) {
     const nextMs = Math.max(now + gapMs, outcome.endpointUntilMs);
     return { accepted: 0, nextMs, endMs: nextMs + lastsMs };
@@ -30,6 +30,6 @@ export function patienceAfter(before: Patience | null, outcome: Outcome, now: nu
 }
 
 /** The requests that the receiver gets at a time. */
-export function widthOf(patience: Patience | null): number {
+export function requestsAtOnce(patience: Pace | null): number {
   return patience === null ? Infinity : Math.max(1, Math.floor(patience.accepted / acceptedInStep));
 }

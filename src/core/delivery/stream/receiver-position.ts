@@ -1,4 +1,4 @@
-import type { Position } from "../../history/admit.ts";
+import type { Position } from "../../git/admit.ts";
 import type { Message } from "../../message/message.ts";
 import type { EventType } from "../../notification/rule.ts";
 import type { RolloutKey } from "../../rollout/rollout.ts";

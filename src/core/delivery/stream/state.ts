@@ -5,7 +5,7 @@ import { type StreamIdentity, type StreamState, gitRepoNameOf, isUnhurried, newS
 import { StreamIndex } from "./stream-index.ts";
 import { Wakes } from "./wakes.ts";
 import { ActiveStreams } from "./active-streams.ts";
-import { repositoryKeyOf } from "../../history/parse-repository.ts";
+import { repositoryKeyOf } from "../../git/parse-repository.ts";
 import { onChange, stopListening } from "./change.ts";
 import { otherRequestMs } from "./thread.ts";
 

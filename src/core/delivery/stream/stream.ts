@@ -97,7 +97,7 @@ export function newStream(identity: StreamIdentity): StreamState {
     thread: null,
     conditionError: "",
     staleCommit: "",
-    awaitsHistorySinceMs: Infinity,
+    awaitsGitSinceMs: Infinity,
     heldBack: undefined,
     dropped: 0,
     lastSentMs: 0,

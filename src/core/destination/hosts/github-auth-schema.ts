@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { checked, complainOfChoice } from "../../fields/schema-parts.ts";
+import { checked, complainOfChoice } from "../../fields/shared-schemas.ts";
 import { type SecretSchema, secretWithoutKey } from "../../fields/secret-schema.ts";
 
 const authKinds = ["tokenSecretRef", "appSecretRef"] as const;

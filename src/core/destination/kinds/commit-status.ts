@@ -2,7 +2,7 @@ import { z } from "zod";
 import { limits } from "../../limits.ts";
 import { statusShape, streamShape } from "../../template/shape.ts";
 import { parseDuration } from "../../fields/duration.ts";
-import { text } from "../../fields/schema-parts.ts";
+import { text } from "../../fields/shared-schemas.ts";
 import { templateComplaints } from "../../fields/template-complaints.ts";
 import { statusUrlSchema } from "../../fields/url-schema.ts";
 import { markEvents } from "../event-types.ts";

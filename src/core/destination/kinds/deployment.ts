@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { limits } from "../../limits.ts";
-import { text } from "../../fields/schema-parts.ts";
+import { text } from "../../fields/shared-schemas.ts";
 import { templateComplaints } from "../../fields/template-complaints.ts";
 import { environmentUrlSchema, statusUrlSchema } from "../../fields/url-schema.ts";
 import { markEvents } from "../event-types.ts";

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { text } from "../../fields/schema-parts.ts";
+import { text } from "../../fields/shared-schemas.ts";
 import { templateComplaints } from "../../fields/template-complaints.ts";
 import { streamShape } from "../../template/shape.ts";
 import { hostEvents } from "../event-types.ts";

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { limits } from "../../limits.ts";
 import { gitHubMarkdown } from "../../template/escaping.ts";
 import { commentShape } from "../../template/shape.ts";
-import { dnsLabelPattern, mapOf, text } from "../../fields/schema-parts.ts";
+import { dnsLabelPattern, mapOf, text } from "../../fields/shared-schemas.ts";
 import { templateComplaints } from "../../fields/template-complaints.ts";
 import { hostEvents } from "../event-types.ts";
 import type { HostKind } from "../kind.ts";

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { text } from "../../fields/schema-parts.ts";
+import { text } from "../../fields/shared-schemas.ts";
 import { markEvents } from "../event-types.ts";
 import type { HostKind } from "../kind.ts";
 

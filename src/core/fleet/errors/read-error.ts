@@ -1,7 +1,7 @@
 import { limits } from "../../limits.ts";
 import { textOf } from "../raw-value.ts";
 import { withheldMark } from "./known-forms.ts";
-import { knownParts } from "./known-parts.ts";
+import { recognisedText } from "./recognised-text.ts";
 import { withoutDumps } from "./without-dumps.ts";
 import { withoutTokens } from "./without-tokens.ts";
 
@@ -67,14 +67,14 @@ export function safeText(raw: unknown, mayQuoteSecret: boolean): string {
   const plain = withoutTokens(textOf(withoutDumps(own), 4 * limits.conditionMessageMax));
   const isSummaryOnly = /^\w+\(\d+\)$/.test(own);
   const isGuarded = !isSummaryOnly && (mayQuoteSecret || aboutSecret.test(own));
-  return textOf((isGuarded ? withinLimit(knownParts(plain)) : plain) + (counted?.[0] ?? ""), limits.conditionMessageMax);
+  return textOf((isGuarded ? withinLimit(recognisedText(plain)) : plain) + (counted?.[0] ?? ""), limits.conditionMessageMax);
 }
 
 /** Cuts at a clause, because half of a known part is unknown when a recording is read. */
 function withinLimit(known: string): string {
   if (known.length <= limits.conditionMessageMax) return known;
   const start = known.slice(0, limits.conditionMessageMax - withheldMark.length);
-  return knownParts(start.slice(0, Math.max(start.lastIndexOf(", "), 0)) || start);
+  return recognisedText(start.slice(0, Math.max(start.lastIndexOf(", "), 0)) || start);
 }
 
 function withHint(text: string, { object }: ErrorSource): ErrorText {

@@ -1,5 +1,5 @@
 import { checkCondition, checkValue, type ConditionProblem, type Root } from "./check-condition.ts";
-import type { Complaint } from "../../fields/schema-parts.ts";
+import type { Complaint } from "../../fields/shared-schemas.ts";
 
 /** The first problem of an expression; null if it is valid. `root`: the allowed names, by default the event's fields. */
 export function conditionComplaint(source: string, root?: Root): Complaint | null {

@@ -1,5 +1,5 @@
 import { hostKinds, placeName, isOnHost } from "../../destination/kinds.ts";
-import { parseRepository } from "../../history/parse-repository.ts";
+import { parseRepository } from "../../git/parse-repository.ts";
 import type { CommitPlace } from "../../destination/kind.ts";
 import type { SelectedGitRepo } from "./match.ts";
 import type { NotificationProblem } from "../schema/notification.ts";

@@ -1,5 +1,5 @@
 import { isPlatformNamespace } from "../../fleet/platform-namespace.ts";
-import { parseRepository } from "../../history/parse-repository.ts";
+import { parseRepository } from "../../git/parse-repository.ts";
 import { compileGlob } from "./glob.ts";
 import type { SelectedGitRepo } from "./match.ts";
 import type { NotificationProblem } from "../schema/notification.ts";

@@ -1,7 +1,7 @@
 import { hostNameOf, siteOf } from "../../destination/account.ts";
 import type { Site } from "../../destination/host.ts";
 import { type Pages, publicPagesOf } from "../../destination/pages.ts";
-import { parseRepository } from "../../history/parse-repository.ts";
+import { parseRepository } from "../../git/parse-repository.ts";
 import type { Rule } from "../rule.ts";
 import type { SelectedGitRepo } from "./match.ts";
 import { isOfTenant } from "./repository-policy.ts";

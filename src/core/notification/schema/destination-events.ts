@@ -1,5 +1,5 @@
 import { oneOf } from "../../fields/found.ts";
-import type { Complaint } from "../../fields/schema-parts.ts";
+import type { Complaint } from "../../fields/shared-schemas.ts";
 import type { WrittenDestination } from "./written-destination.ts";
 import { type EventType, hostEvents } from "../../destination/event-types.ts";
 import { historyEvents } from "../../destination/kinds/history-config.ts";

@@ -7,7 +7,7 @@ import { hostSchema, accountCel } from "../../destination/host-schema.ts";
 import { historySchema } from "../../destination/kinds/history-config.ts";
 import { historyCel, historyComplaints } from "./history-complaints.ts";
 import { incompletenessOf } from "./incomplete.ts";
-import { type CelRule, checked, type Complaint, dnsLabelPattern, setOf, text } from "../../fields/schema-parts.ts";
+import { type CelRule, checked, type Complaint, dnsLabelPattern, setOf, text } from "../../fields/shared-schemas.ts";
 import { clusterSecretSchema, type SecretSchema, secretSchema } from "../../fields/secret-schema.ts";
 import { webhookFieldNames, webhookSchema } from "./webhook-schema.ts";
 import type { WrittenDestination } from "./written-destination.ts";

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { limits } from "../../limits.ts";
 import { labelSelectorSchema } from "./label-selector-schema.ts";
-import { setOf, text } from "../../fields/schema-parts.ts";
+import { setOf, text } from "../../fields/shared-schemas.ts";
 
 /** Entries of `gitRepos.names` and `gitRepos.namespaces`. Labels can select more. */
 const globsMax = 50;

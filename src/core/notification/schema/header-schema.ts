@@ -1,6 +1,6 @@
 import { limits } from "../../limits.ts";
 import { printable } from "../../fields/found.ts";
-import { type Complaint, mapOf, text } from "../../fields/schema-parts.ts";
+import { type Complaint, mapOf, text } from "../../fields/shared-schemas.ts";
 import { isTemplate } from "../../template/is-template.ts";
 import { templateComplaints } from "../../fields/template-complaints.ts";
 

@@ -1,4 +1,4 @@
-import type { CelRule, Complaint } from "../../fields/schema-parts.ts";
+import type { CelRule, Complaint } from "../../fields/shared-schemas.ts";
 import type { WrittenDestination } from "./written-destination.ts";
 
 /** These fields leave messages out. A history that lacks some would say that an old commit still runs. */

@@ -2,7 +2,7 @@ import { foreignEvents } from "./destination-events.ts";
 import { gateComplaints } from "./gate-complaints.ts";
 import { historyComplaints } from "./history-complaints.ts";
 import { namesGitRepo } from "../../destination/kinds/commit-status.ts";
-import type { Complaint } from "../../fields/schema-parts.ts";
+import type { Complaint } from "../../fields/shared-schemas.ts";
 import type { WrittenDestination } from "./written-destination.ts";
 import type { WrittenWebhook } from "./written-webhook.ts";
 import { complainOfMethod } from "./webhook-follow-up-schema.ts";

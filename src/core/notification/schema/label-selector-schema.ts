@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { limits } from "../../limits.ts";
-import { checked, mapOf, text } from "../../fields/schema-parts.ts";
+import { checked, mapOf, text } from "../../fields/shared-schemas.ts";
 
 /** Entries of `matchLabels`, `matchExpressions`, and values of one expression. */
 const labelTermsMax = 20;

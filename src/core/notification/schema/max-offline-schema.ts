@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { found } from "../../fields/found.ts";
-import { checked } from "../../fields/schema-parts.ts";
+import { checked } from "../../fields/shared-schemas.ts";
 
 const percentage = "^[0-9]{1,2}%$";
 const allowed = 'a whole number from 0, or a percentage from "0%" to "99%"';

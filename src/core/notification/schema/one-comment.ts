@@ -1,4 +1,4 @@
-import type { Complaint } from "../../fields/schema-parts.ts";
+import type { Complaint } from "../../fields/shared-schemas.ts";
 import type { WrittenDestination } from "./written-destination.ts";
 import { chosenHost } from "../../destination/written-host.ts";
 

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { limits } from "../../limits.ts";
 import { apiVersion, clusterNotificationSpecSchema, notificationSpecSchema } from "./schema.ts";
-import { checked, dnsNamePattern, namespaceName, text } from "../../fields/schema-parts.ts";
+import { checked, dnsNamePattern, namespaceName, text } from "../../fields/shared-schemas.ts";
 
 const name = text({
   max: limits.globLengthMax,

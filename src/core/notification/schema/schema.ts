@@ -2,7 +2,7 @@ import { z } from "zod";
 import { limits } from "../../limits.ts";
 import { clusterDestinationSchema, destinationSchema } from "./destination-schema.ts";
 import { clusterGitReposSchema, clusterHelmOpsSchema, gitReposSchema, helmOpsSchema } from "./git-repos-schema.ts";
-import { checked } from "../../fields/schema-parts.ts";
+import { checked } from "../../fields/shared-schemas.ts";
 import { complainOfComments } from "./one-comment.ts";
 import { clusterTargetsSchema, targetsSchema } from "./target-schema.ts";
 import { maxOfflineSchema } from "./max-offline-schema.ts";

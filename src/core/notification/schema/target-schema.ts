@@ -2,7 +2,7 @@ import { z } from "zod";
 import { limits } from "../../limits.ts";
 import { clusterTargetDestinationSchema, destinationSchema } from "./destination-schema.ts";
 import { labelSelectorSchema } from "./label-selector-schema.ts";
-import { checked, type Complaint, dnsLabelPattern, dnsNamePattern, text } from "../../fields/schema-parts.ts";
+import { checked, type Complaint, dnsLabelPattern, dnsNamePattern, text } from "../../fields/shared-schemas.ts";
 import { maxOfflineSchema } from "./max-offline-schema.ts";
 import { timingSchema } from "./timing-schema.ts";
 import { complainOfNames } from "./unique-names.ts";

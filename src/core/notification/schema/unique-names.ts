@@ -1,5 +1,5 @@
 import { printable } from "../../fields/found.ts";
-import type { Complaint } from "../../fields/schema-parts.ts";
+import type { Complaint } from "../../fields/shared-schemas.ts";
 
 /** Complains of list entries with the same name. `what` is the capitalised noun for an entry. */
 export function complainOfNames(what: string, list: readonly { readonly name: string }[]): readonly Complaint[] {

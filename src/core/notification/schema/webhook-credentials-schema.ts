@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { headerNameSchema } from "./header-schema.ts";
-import { checked, complainOfChoice, type Complaint, text } from "../../fields/schema-parts.ts";
+import { checked, complainOfChoice, type Complaint, text } from "../../fields/shared-schemas.ts";
 import { type SecretSchema, secretWithoutKey } from "../../fields/secret-schema.ts";
 
 const authKinds = ["bearer", "basic", "header", "body"] as const;

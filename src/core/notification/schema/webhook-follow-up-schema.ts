@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { followUpScopes, hasBody, webhookMethods } from "../../destination/kinds/webhook-config.ts";
-import { type CelRule, checked, type Complaint, mapOf, text } from "../../fields/schema-parts.ts";
+import { type CelRule, checked, type Complaint, mapOf, text } from "../../fields/shared-schemas.ts";
 import { templateComplaints } from "../../fields/template-complaints.ts";
 import { webhookPathSchema } from "../../fields/url-schema.ts";
 import { limits } from "../../limits.ts";

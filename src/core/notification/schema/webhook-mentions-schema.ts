@@ -1,4 +1,4 @@
-import { mapOf, text } from "../../fields/schema-parts.ts";
+import { mapOf, text } from "../../fields/shared-schemas.ts";
 
 const loginsMax = 500;
 

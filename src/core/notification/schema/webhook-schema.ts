@@ -4,7 +4,7 @@ import { answerRoot } from "../conditions/check-condition.ts";
 import { conditionComplaint } from "../conditions/condition-complaint.ts";
 import { printable } from "../../fields/found.ts";
 import { headersSchema } from "./header-schema.ts";
-import { type CelRule, checked, type Complaint, text } from "../../fields/schema-parts.ts";
+import { type CelRule, checked, type Complaint, text } from "../../fields/shared-schemas.ts";
 import { type SecretSchema, secretSchema } from "../../fields/secret-schema.ts";
 import { templateComplaints } from "../../fields/template-complaints.ts";
 import { hasBody, webhookFormats, webhookMethods } from "../../destination/kinds/webhook-config.ts";

@@ -1,4 +1,4 @@
-import { parseRepository, repositoryKey, repositoryKeyOf } from "../../history/parse-repository.ts";
+import { parseRepository, repositoryKey, repositoryKeyOf } from "../../git/parse-repository.ts";
 import type { PastPullRequest, PastRollout, RolloutHistory } from "../rollout-history.ts";
 
 /** A pull request, or a commit that is the merge of none. */

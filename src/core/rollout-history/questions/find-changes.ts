@@ -1,4 +1,4 @@
-import { repositoryKeyOf } from "../../history/parse-repository.ts";
+import { repositoryKeyOf } from "../../git/parse-repository.ts";
 import type { RolloutHistory } from "../rollout-history.ts";
 import { type App, ownerOf } from "./apps.ts";
 import { type Change, changeOfCommit, changeOfPullRequest } from "./change.ts";

@@ -1,5 +1,5 @@
 import { helmOpNameOf } from "../../fleet/helm-op.ts";
-import { repositoryKeyOf } from "../../history/parse-repository.ts";
+import { repositoryKeyOf } from "../../git/parse-repository.ts";
 import type { PastRollout, RolloutHistory, Version } from "../rollout-history.ts";
 import { type App, type Stage, gitRepoOf } from "./apps.ts";
 import { type Change, changeOfCommit, changeOfPullRequest } from "./change.ts";

@@ -1,6 +1,6 @@
 import { helmOpNameOf, helmOpRecordName } from "../../fleet/helm-op.ts";
 import { isPlatformNamespace } from "../../fleet/platform-namespace.ts";
-import { repositoryKeyOf } from "../../history/parse-repository.ts";
+import { repositoryKeyOf } from "../../git/parse-repository.ts";
 import type { RolloutHistory } from "../rollout-history.ts";
 import { appFolderOf, patternOf, stageFolderOf, stageWordIn, wordsOf } from "./stage-words.ts";
 

@@ -1,7 +1,7 @@
 import type { Message } from "../../../message/message.ts";
 import type { EventType } from "../../../notification/rule.ts";
 import { meansDeployed, meansFailed } from "../../stream/event-meaning.ts";
-import { type SeenCommit, hasRun, sinceLastRun, isDealtWith } from "../../stream/journal.ts";
+import { type SeenCommit, hasRun, sinceLastRun, isDeliveredOrLeftOut } from "../../stream/journal.ts";
 import { positionOf, possiblePositions } from "../../stream/receiver-position.ts";
 import { traitsOf } from "../../../destination/traits.ts";
 import type { Knowledge } from "../knowledge.ts";
@@ -71,7 +71,7 @@ function hasHealedChanges(turns: readonly SeenCommit[]): boolean {
 /** True if the current commit was seen to change something, and its outcome is still to be reported. */
 function hasUnheardChange(turns: readonly SeenCommit[]): boolean {
   const last = turns.at(-1);
-  return last?.change === "some" && last.isRecovery !== true && !isDealtWith(last);
+  return last?.change === "some" && last.isRecovery !== true && !isDeliveredOrLeftOut(last);
 }
 
 /**
@@ -85,7 +85,7 @@ function haveMarkedRun(turns: readonly SeenCommit[]): boolean {
 }
 
 function hasHeard(turn: SeenCommit, event: EventType): boolean {
-  return isDealtWith(turn) || (event === "GitRepoWaiting" && turn.shows === "waiting");
+  return isDeliveredOrLeftOut(turn) || (event === "GitRepoWaiting" && turn.shows === "waiting");
 }
 
 /** Fills `Message.blamed`. null: not known yet. */

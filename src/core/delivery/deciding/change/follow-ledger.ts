@@ -1,16 +1,16 @@
 import { isOnHost } from "../../../destination/kinds.ts";
 import { traitsOf } from "../../../destination/traits.ts";
-import { isOfSameRef, withReturns } from "../../../history/visits.ts";
+import { isOfSameRef, withReturns } from "../../../git/visits.ts";
 import type { Rule } from "../../../notification/rule.ts";
 import { bounded } from "../../../pull-requests/bounded.ts";
 import { placing } from "../../../pull-requests/folders.ts";
 import { type Departure, type Entry, type Ledger, type Moment } from "../../../pull-requests/ledger.ts";
-import { type Way, moved } from "../../../pull-requests/move.ts";
-import { withParts } from "../../../pull-requests/parts.ts";
+import { type LandingsBetween, moved } from "../../../pull-requests/move.ts";
+import { withImpacts } from "../../../pull-requests/impacts.ts";
 import { tagsAfterMove, tagsAfterSuccess } from "../../../pull-requests/value-tags.ts";
 import { afterFailure, afterSuccess, afterUnseenFailure, whileUnderWay, withoutNews } from "../../../pull-requests/words.ts";
 import type { Rollout } from "../../../rollout/rollout.ts";
-import { type Journal, type SeenCommit, hasRun, isDealtWith } from "../../stream/journal.ts";
+import { type Journal, type SeenCommit, hasRun, isDeliveredOrLeftOut } from "../../stream/journal.ts";
 import { receivedBy } from "../../stream/received.ts";
 import type { Knowledge } from "../knowledge.ts";
 import type { Pass } from "../pass.ts";
@@ -70,7 +70,7 @@ function movedTo(turn: SeenCommit, ledger: Ledger, following: Following): Ledger
   const move = moveBetween(ledger.commit, turn.commit, knowledge);
   if (move === "unknownYet") return null;
   // A git host may still be given access, and then hears of all that it missed. That ends once it has the success without them.
-  const mayGiveUp = isOnHost(rule.config) ? hasRun(turn) && isDealtWith(turn) : !isUnderWay;
+  const mayGiveUp = isOnHost(rule.config) ? hasRun(turn) && isDeliveredOrLeftOut(turn) : !isUnderWay;
   if (move === "unknownEver" && !mayGiveUp) return "later";
   const reading = { place: placing(knowledge.layout), sign: signOf(rule) };
   const known = move === "unknownEver" ? { gained: [], lost: [], isExact: false } : move;
@@ -85,7 +85,7 @@ function movedTo(turn: SeenCommit, ledger: Ledger, following: Following): Ledger
   return bounded(hasGap ? { ...next, gapVersion: next.version } : next, bounds);
 }
 
-function moveBetween(base: string, head: string, knowledge: Knowledge): Way | "unknownYet" | "unknownEver" {
+function moveBetween(base: string, head: string, knowledge: Knowledge): LandingsBetween | "unknownYet" | "unknownEver" {
   const gained = knowledge.landings(base, head);
   if (typeof gained === "string") return gained;
   if (base === "" || gained.root === base) return { gained: gained.landings, lost: [], isExact: true };
@@ -144,7 +144,7 @@ function judgedAt(turn: SeenCommit, arrived: Ledger, following: Following): Ledg
 
 /** Tells nobody again what the release before the ledger has told. */
 function resumedAt(turn: SeenCommit, ledger: Ledger, { stream, rule, rollout, journal }: Following): Ledger {
-  const told = isDealtWith(turn) ? withoutNews(ledger, { commit: turn.commit }) : ledger;
+  const told = isDeliveredOrLeftOut(turn) ? withoutNews(ledger, { commit: turn.commit }) : ledger;
   if (turn !== journal.turns.at(-1)) return told;
   if (rollout.phase === "deploying") return ledger;
   const hasFailed = receivedBy(stream, rule).hasOpenFailure;
@@ -155,9 +155,9 @@ function resumedAt(turn: SeenCommit, ledger: Ledger, { stream, rule, rollout, jo
 function withShownChange(ledger: Ledger, { turn, rule, isFinal }: { turn: SeenCommit; rule: Rule; isFinal: boolean }): Ledger {
   const { commit, change, mayHaveComeEarlier = false } = turn;
   if (change === undefined || (change === "none" && !isFinal)) return ledger;
-  const placed = withParts(ledger, { commit, change, mayHaveComeEarlier });
+  const placed = withImpacts(ledger, { commit, change, mayHaveComeEarlier });
   // Under `skip` these get no word, and their files show that they lose nothing in a rollback.
-  const isSkipped = ({ part, place }: Entry) => part === "none" && (place === "elsewhere" || place === "nowhere");
+  const isSkipped = ({ impact, place }: Entry) => impact === "none" && (place === "elsewhere" || place === "nowhere");
   if (rule.unchanged !== "skip" || !placed.entries.some(isSkipped)) return placed;
   return { ...placed, entries: placed.entries.filter((it) => !isSkipped(it)) };
 }

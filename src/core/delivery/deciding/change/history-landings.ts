@@ -1,4 +1,4 @@
-import type { PullRequest } from "../../../history/relation.ts";
+import type { PullRequest } from "../../../git/relation.ts";
 import { commitUrls } from "../../../message/commit-urls.ts";
 import { reportedText } from "../../../message/compose.ts";
 import type { HistoryLandings } from "../../../message/for-history.ts";
@@ -6,7 +6,7 @@ import type { Message, NamedPullRequest } from "../../../message/message.ts";
 import { type Entry, hasLeft } from "../../../pull-requests/ledger.ts";
 import type { Knowledge } from "../knowledge.ts";
 import type { Draft } from "../pass.ts";
-import { mayHaveChanged, named, newsIn } from "./pull-request-news.ts";
+import { mayHaveChanged, namedPullRequests, newsIn } from "./pull-request-news.ts";
 
 /** A push whose text is not in memory, as after a restart, costs a question. Older ones go without their title. */
 const askedPushesMax = 10;
@@ -23,12 +23,12 @@ export function historyLandings(draft: Draft, message: Message, knowledge: Knowl
   const pushed = [...new Set([...news, ...(last ? [last] : [])])].filter((it) => it.number === 0);
   const untitled = pushed.filter((it) => touches(it) && knowledge.commitText?.(it.commit) === null).slice(-askedPushesMax);
   const isAwaited = untitled.map((it) => knowledge.landings("", it.commit)).includes("unknownYet");
-  const lastPullRequests = named(last ? [last] : [], knowledge);
+  const lastPullRequests = namedPullRequests(last ? [last] : [], knowledge);
   if (isAwaited || lastPullRequests === null) return null;
-  const asPush = ({ commit, part, state }: Entry) => {
+  const asPush = ({ commit, impact, state }: Entry) => {
     const { firstLine: title, author } = reportedText(knowledge.commitText?.(commit) ?? { firstLine: "", author: "" });
     const url = commitUrls({ ...message, commit }).commitUrl;
-    return { number: 0, mergeCommit: commit, headSha: commit, title, url, author, part, state };
+    return { number: 0, mergeCommit: commit, headSha: commit, title, url, author, part: impact, state };
   };
   const merges = news.flatMap(({ number, commit }) => {
     const mergedMs = knowledge.commitText?.(commit)?.mergedMs;

@@ -52,7 +52,7 @@ export function hasNews({ rule, rollout, ledger, received }: Pick<Draft, "rule" 
   if (rollout.phase === "deploying" || (rollout.phase === "failed" && !showsWords(rule))) return false;
   const { repeatsMessage } = traitsOf(rule.config.type);
   const versionOf = (it: Entry) => (repeatsMessage ? (it.ran?.version ?? 0) : it.version);
-  return ledger.entries.some((it) => versionOf(it) > received.toldVersion && it.part === "own" && it.state.word !== "open");
+  return ledger.entries.some((it) => versionOf(it) > received.toldVersion && it.impact === "own" && it.state.word !== "open");
 }
 
 /** Adds the pull requests, and the fates of their commits. null: an answer is missing. */
@@ -60,7 +60,7 @@ export function withNews(draft: Draft, message: Message, knowledge: Knowledge): 
   const { rule, ledger, event } = draft;
   const { marksCommits, repeatsMessage } = traitsOf(rule.config.type);
   const { listed, others } = newsIn(draft);
-  const [pullRequests, alsoConcerned] = [named(listed, knowledge), named(others, knowledge)];
+  const [pullRequests, alsoConcerned] = [namedPullRequests(listed, knowledge), namedPullRequests(others, knowledge)];
   if (pullRequests === null || alsoConcerned === null) return null;
   const fates = marksCommits && !draft.isRestated ? fatesOfMerges([...listed, ...others], draft) : [];
   return {
@@ -111,23 +111,23 @@ function listedIn(
 }
 
 /** Under `unchanged: skip`, a pull request that changed nothing here hears nothing. */
-export function isAskedFor({ part }: Entry, rule: Rule | null): boolean {
-  return part !== "none" || rule?.unchanged !== "skip";
+export function isAskedFor({ impact }: Entry, rule: Rule | null): boolean {
+  return impact !== "none" || rule?.unchanged !== "skip";
 }
 
-export function mayHaveChanged({ part, place }: Entry): boolean {
-  return part === undefined ? place === "inside" || place === "unclear" : part === "own";
+export function mayHaveChanged({ impact, place }: Entry): boolean {
+  return impact === undefined ? place === "inside" || place === "unclear" : impact === "own";
 }
 
 /** The pull requests among the entries. null: an answer is missing. */
-export function named(entries: readonly Entry[], knowledge: Knowledge): readonly NamedPullRequest[] | null {
-  const found = entries.flatMap(({ number, commit, pullRequest, part, copiedAs, state }) => {
+export function namedPullRequests(entries: readonly Entry[], knowledge: Knowledge): readonly NamedPullRequest[] | null {
+  const found = entries.flatMap(({ number, commit, pullRequest, impact, copiedAs, state }) => {
     if (number === 0) return [];
     const known = pullRequest ?? knowledge.pullRequest(number);
     if (known === "unknownYet") return [null];
     // A comment needs only the number.
     const details = known === "unknownEver" ? { number, headSha: "", title: "", url: "" } : known;
-    return [{ ...reportedPullRequest({ ...details, mergeCommit: commit }), part, state, ...(copiedAs && { copiedAs }) }];
+    return [{ ...reportedPullRequest({ ...details, mergeCommit: commit }), part: impact, state, ...(copiedAs && { copiedAs }) }];
   });
   return found.every((it) => it !== null) ? found : null;
 }
@@ -142,8 +142,8 @@ export function withEvidence(fates: readonly Fate[], { entries }: Ledger): reado
   });
 }
 
-function lacksEvidence({ state, ran, part }: Entry): boolean {
-  return isOpen(state) ? ran === undefined && part !== "none" : !isGreen(state) && state.word !== "rolledBack";
+function lacksEvidence({ state, ran, impact }: Entry): boolean {
+  return isOpen(state) ? ran === undefined && impact !== "none" : !isGreen(state) && state.word !== "rolledBack";
 }
 
 /** The fates of merge commits that Fleet never deployed on their own, because they came between two of its polls. */

@@ -1,0 +1,102 @@
+import type { CommitNode, PullRequest } from "../../core/git/relation.ts";
+import { limits } from "../../core/limits.ts";
+import { isWithinLimits } from "../../hosts/shared/file-diffs.ts";
+import { parseGitDiff } from "../../hosts/shared/git-diff.ts";
+import { withPullRequests } from "../../hosts/shared/merged-request.ts";
+import type { Comparison, FileDiff, FoundCommit, HostGit, ListedCommit } from "../../ports/git-host.ts";
+import type { RecordedCommits, RecordedPullRequest } from "./recorded-commits.ts";
+
+/** The real host could answer, but the recording cannot. Asking again would not help. */
+export class NotRecordedError extends Error {
+  override readonly name = "NotRecordedError";
+}
+
+interface RecordedRepository {
+  readonly commits: RecordedCommits;
+  readonly pullRequestSign: string;
+  /** The address of a pull request's page, up to its number. */
+  readonly pullRequestsUrl: string;
+  /** The head of a branch; null if it is unknown. */
+  readonly headOf: (branch: string) => string | null;
+}
+
+/** One repository's history, from a recording. It has only the facts: what they mean is decided by the code of `run`. */
+export class RecordedGit implements HostGit {
+  readonly pullRequestSign: string;
+  readonly #repository: RecordedRepository;
+  readonly #commits: RecordedCommits;
+
+  constructor(repository: RecordedRepository) {
+    this.pullRequestSign = repository.pullRequestSign;
+    this.#repository = repository;
+    this.#commits = repository.commits;
+  }
+
+  async relation(base: string, head: string): Promise<Comparison> {
+    if (!this.#commits.find(base) || !this.#commits.find(head)) throw new NotRecordedError("the commit is not in the recording");
+    const [ofBase, ofHead] = [this.#commits.reachedFrom(base), this.#commits.reachedFrom(head)];
+    if (ofHead.shas.has(base)) return { relation: base === head ? "same" : "ahead", commits: [] };
+    if (ofBase.shas.has(head)) return { relation: "behind", commits: [] };
+    if (ofBase.isWhole && ofHead.isWhole) return { relation: "diverged", commits: [] };
+    throw new NotRecordedError("the recording's history has gaps");
+  }
+
+  async branchHead(branch: string): Promise<string> {
+    // The default branch has no name here. It is asked for only to find the merges that brought a commit.
+    const sha = branch === "" ? this.#commits.newest : this.#repository.headOf(branch);
+    if (sha === null) throw new NotRecordedError("a recording does not contain branch heads");
+    return sha;
+  }
+
+  async defaultBranch(): Promise<string> {
+    return "";
+  }
+
+  async range(base: string, head: string): Promise<readonly ListedCommit[]> {
+    const range = this.#commits.range(base, head).slice(-limits.rangeCommitsMax);
+    return range.map(({ sha, parents, message }) => ({ sha, parents, message }));
+  }
+
+  async describe(nodes: readonly CommitNode[], branch: string): Promise<readonly FoundCommit[]> {
+    const found = nodes.flatMap(({ sha }) => this.#commits.find(sha) ?? []);
+    const commits = found.map((commit) => {
+      const { sha, parents, message, author } = commit;
+      const requests = this.#commits.pullRequestsOf(commit).map((it) => ({
+        pullRequest: this.#shown(it),
+        mergedMs: it.place,
+        source: it.head,
+        target: it.base || branch,
+      }));
+      return { sha, parents, message, author, requests };
+    });
+    // A recording has the order of the merges, and not their times.
+    return withPullRequests(commits, branch).map(({ mergedMs: _place, ...it }) => it);
+  }
+
+  async openPullRequests(): Promise<never> {
+    throw new NotRecordedError("a recording does not contain open pull requests");
+  }
+
+  async mergedPullRequest(number: number): Promise<PullRequest | null> {
+    const found = this.#commits.pullRequest(number);
+    return found ? this.#shown(found) : null;
+  }
+
+  async diff(sha: string): Promise<readonly FileDiff[] | null> {
+    const commit = this.#commits.find(sha);
+    if (commit === undefined) throw new NotRecordedError("the commit is not in the recording");
+    if (commit.diff !== undefined) return parseGitDiff(commit.diff);
+    const files = this.#commits.pullRequestsOf(commit)[0]?.files?.map((path) => ({ path, oldPath: path, patch: null }));
+    return files !== undefined && isWithinLimits(files) ? files : null;
+  }
+
+  #shown({ number, title, headSha, merge }: RecordedPullRequest): PullRequest {
+    return {
+      number,
+      mergeCommit: merge.sha,
+      headSha: headSha || (merge.parents[1] ?? ""),
+      title: title || (merge.message.split("\n", 1)[0] ?? ""),
+      url: `${this.#repository.pullRequestsUrl}${number}`,
+    };
+  }
+}

@@ -1,0 +1,72 @@
+import type { Relation, RelationOrUnknown } from "./relation.ts";
+
+/**
+ * A commit that a stream's receiver has seen or may have seen. Within an epoch, each commit descends from the one before. A
+ * rollback, a rewritten history or an unknown relation begins a new epoch.
+ */
+export interface Position {
+  readonly epoch: number;
+  readonly commit: string;
+}
+
+export interface Candidate {
+  readonly commit: string;
+  /** True if Fleet is known to want this commit (`Rollout.wanted`). Only then can an older commit be reported. */
+  readonly wanted: boolean;
+}
+
+/**
+ * The verdict of the order table (docs/reference/guarantees-in-detail.md#order) on a candidate.
+ *
+ * - admit: report it. `relation` is its relation to the commit `base`, which is "" if nothing was reported before.
+ * - awaitGit: a relation is not known yet.
+ * - unconfirmed: behind or diverged, and Fleet is not known to want it. Stale until the branch's head or later polls confirm it.
+ */
+export type Admission =
+  | {
+      readonly kind: "admit";
+      readonly relation: "first" | "same" | "ahead" | "diverged" | "unknownEver" | "behind";
+      readonly base: string;
+      readonly epoch: number;
+    }
+  | { readonly kind: "awaitGit" }
+  | { readonly kind: "unconfirmed"; readonly reason: "behind" | "diverged" };
+
+export type Admitted = Extract<Admission, { kind: "admit" }>;
+
+/**
+ * Compares a candidate with every position that the receiver may have seen. Using only the acknowledged position would break the
+ * order after a crash or a lost answer (docs/internals/decisions/0002-possible-is-stored-before-the-send.md).
+ *
+ * `seen` is in the order of sending. `relationTo(base)` returns the candidate's relation to `base`.
+ */
+export function admit(
+  { seen, candidate }: { seen: readonly Position[]; candidate: Candidate },
+  relationTo: (base: string) => RelationOrUnknown,
+): Admission {
+  if (seen.length === 0) return { kind: "admit", relation: "first", base: "", epoch: 0 };
+  const compared = seen.map((position) => ({ position, relation: relationTo(position.commit) }));
+  if (compared.some(({ relation }) => relation === "unknownYet")) return { kind: "awaitGit" };
+
+  const epoch = Math.max(...seen.map((position) => position.epoch));
+  const relations = new Set<Relation>(compared.map(({ relation }) => relation as Relation));
+  // Take the first match: the acknowledged position comes first, and the receiver is known to have seen it.
+  const baseOf = (relation: Relation) => compared.find((it) => it.relation === relation)?.position.commit ?? "";
+  const away = compared.findLastIndex(({ relation }) => relation !== "same" && relation !== "ahead");
+  const forwards = relations.has("ahead") ? "ahead" : "same";
+  if (away === -1) return { kind: "admit", relation: forwards, base: baseOf(forwards), epoch };
+  // An earlier try to report this same step may have opened the new epoch already.
+  const isOpened = seen.slice(away + 1).some((position) => position.epoch === epoch && position.commit === candidate.commit);
+  const opened = isOpened ? epoch : epoch + 1;
+  const newer = compared.findLast(({ relation }) => relation === "behind");
+  if (newer !== undefined) {
+    if (!candidate.wanted) return { kind: "unconfirmed", reason: "behind" };
+    const { commit } = newer.position;
+    return { kind: "admit", relation: "behind", base: commit, epoch: opened };
+  }
+  if (relations.has("diverged")) {
+    if (!candidate.wanted) return { kind: "unconfirmed", reason: "diverged" };
+    return { kind: "admit", relation: "diverged", base: baseOf("diverged"), epoch: opened };
+  }
+  return { kind: "admit", relation: "unknownEver", base: baseOf("unknownEver"), epoch: opened };
+}

@@ -1,0 +1,78 @@
+import { hash } from "node:crypto";
+import type { PullRequest } from "./relation.ts";
+import { type TagEdits, tagEditsOf } from "./tag-edits.ts";
+
+/** One way in which a change reached a branch: a merged pull request, or a pushed commit. */
+export interface Landing {
+  /** Its last commit. A later commit contains the landing if it contains this one. */
+  readonly commit: string;
+  /** null for a push. */
+  readonly pullRequest: PullRequest | null;
+  /** Set for a commit of its carrier's own branch. It changes lines, and has no word of its own. */
+  readonly isOfCarrier?: true | undefined;
+  /** The difference to the commit before it on the branch. null if the host did not list every file. */
+  readonly files: readonly ChangedFile[] | null;
+  /** The landings of other branches that came with it, oldest first: by a promotion, in a stack, or as a cherry-pick. */
+  readonly carries: readonly Landing[];
+}
+
+/** The landings of a range of commits, along the first parents of its newest commit. */
+export interface Landings {
+  /** Oldest first. */
+  readonly landings: readonly Landing[];
+  /** The commit on which the first landing builds; the range's newest commit if there is none. */
+  readonly root: string;
+}
+
+export interface ChangedFile {
+  readonly path: string;
+  /** Differs from `path` if the file was moved. */
+  readonly oldPath: string;
+  /** By the hash of a line: how often it was added (above 0) or removed (below 0). Empty if lines do not show the change. */
+  readonly lines: Readonly<Record<string, number>>;
+  /** See `tagEditsOf`. */
+  readonly tags?: TagEdits | undefined;
+}
+
+/** A longer patch is a generated file. It counts as changed as a whole, like a binary one. */
+const linesMax = 5_000;
+
+/** The length of `shortHash`. Lines are compared only within one file, so 24 bits are enough. */
+export const hashLength = 4;
+
+export function shortHash(text: string): string {
+  return hash("sha256", text, "base64url").slice(0, hashLength);
+}
+
+/** Keeps only hashes of a patch, and the images that it names, so that no line of a repository is held in memory or stored. Empty lines do not count. */
+export function changedFileOf(file: { path: string; oldPath: string; patch: string | null }): ChangedFile {
+  const changed = (file.patch ?? "").split("\n").filter((it) => /^[+-]\s*\S/.test(it));
+  const lines = new Map<string, number>();
+  if (changed.length <= linesMax)
+    for (const line of changed) addCount(lines, shortHash(line.slice(1).trimEnd()), line.startsWith("+") ? 1 : -1);
+  const tags = mayHoldValues(file) ? tagEditsOf(file.patch) : undefined;
+  return { path: file.path, oldPath: file.oldPath, lines: Object.fromEntries(lines), ...(tags && { tags }) };
+}
+
+/** True for fleet.yaml, and for any file that it may name in `valuesFiles`. */
+export function mayHoldValues({ path }: Pick<ChangedFile, "path">): boolean {
+  return /\.(?:ya?ml|json)$/.test(path) && !/(?:^|\/)(?:Chart\.yaml$|templates\/)/.test(path);
+}
+
+/** A count of 0 leaves the map. */
+export function addCount(counts: Map<string, number>, key: string, count: number): void {
+  const sum = (counts.get(key) ?? 0) + count;
+  if (sum === 0) counts.delete(key);
+  else counts.set(key, sum);
+}
+
+/** Each landing after those that it carries. */
+export function withCarried(landings: readonly Landing[]): readonly Landing[] {
+  return landings.flatMap((it) => [...withCarried(it.carries), it]);
+}
+
+/** The pull requests of the landings, oldest first, each once. */
+export function pullRequestsIn(landings: readonly Landing[]): readonly PullRequest[] {
+  const all = withCarried(landings).flatMap((it) => it.pullRequest ?? []);
+  return [...new Map(all.map((it) => [it.number, it])).values()];
+}

@@ -1,0 +1,60 @@
+import { considerGate } from "../delivery/deciding/consider-gate.ts";
+import type { consider } from "../delivery/deciding/consider.ts";
+import type { GitRepoView } from "../fleet/inventory.ts";
+import { type WatchedSpan, sightOf } from "../gate/sight.ts";
+import type { Judgement } from "../rollout/judge.ts";
+import type { CoreState } from "../state/core-state.ts";
+import { streamKey } from "../delivery/stream/stream.ts";
+import { gateTimeOf } from "../gate/gate-time.ts";
+import { healthyForMsOf } from "../gate/gate-times.ts";
+import type { GateTime } from "../message/for-history.ts";
+import { isHistory } from "../notification/resolving/context-conflicts.ts";
+import type { Rule } from "../notification/rule.ts";
+import type { Rollout } from "../rollout/rollout.ts";
+
+type Judged = Parameters<typeof consider>[1] & { readonly judgement: Judgement; readonly view: GitRepoView };
+
+/** Passes a verdict to a gate's stream, with what the watches have seen. */
+export function decideGate(
+  { delivery, watched, clusterWatch }: CoreState,
+  judged: Judged,
+  now: number,
+): ReturnType<typeof consider> {
+  const { fromMs } = watched.span;
+  const untilMs = Math.max(watched.span.untilMs, clusterWatch.syncedMs);
+  const sight = sightOf(
+    judged.judgement,
+    { view: judged.view, modified: judged.rule.modified },
+    { fromMs, untilMs: Math.min(untilMs, now) },
+  );
+  const { wakeAtMs, lookAtMs, effects } = considerGate(delivery, { ...judged, sight }, now);
+  // A recording is known to its end, so the clock decides there.
+  if (lookAtMs <= untilMs) return { wakeAtMs: Math.min(wakeAtMs, lookAtMs), effects, isReportDue: false };
+  watched.wakes.setSooner(judged.view.gitRepo.uid, lookAtMs);
+  return { wakeAtMs, effects, isReportDue: false };
+}
+
+/** For a history: the time of its target's gate, or of the longest if there are several. undefined for other rules, and without a gate. */
+export function gateTimeFor(
+  { delivery }: CoreState,
+  { rule, rules, rollout }: { rule: Rule; rules: readonly Rule[]; rollout: Rollout },
+): GateTime | undefined {
+  if (!isHistory(rule)) return undefined;
+  // The unnamed target has other clusters in a Notification with other targets.
+  const clustersOf = ({ target, targets }: Rule) => target || targets.targets.map((it) => `/${it.name}`).join("");
+  const gates = rules.filter((it) => healthyForMsOf(it) > 0 && clustersOf(it) === clustersOf(rule));
+  const [longest] = gates.sort((one, other) => healthyForMsOf(other) - healthyForMsOf(one));
+  if (longest === undefined) return undefined;
+  const { namespace: gitRepoNamespace, name: gitRepoName } = rollout.gitRepo;
+  const gate = delivery.streams.get(streamKey({ ...longest, gitRepoNamespace, gitRepoName, subject: "" }))?.gate;
+  return gate && gateTimeOf(gate, rollout, healthyForMsOf(longest));
+}
+
+export function takeWatched({ watched, toJudge }: CoreState, span: WatchedSpan): [] {
+  watched.span = span;
+  for (const uid of watched.wakes.due(span.untilMs)) {
+    watched.wakes.delete(uid);
+    toJudge.add(uid);
+  }
+  return [];
+}

@@ -1,0 +1,212 @@
+import { reportBehind } from "../news/behind-news.ts";
+import { asksForBundles, forgetBundles, reportBundles } from "../news/bundle-news.ts";
+import type { CoreEffect } from "../state/core-effect.ts";
+import { type CoreState, recheckRules } from "../state/core-state.ts";
+import { considerConcerned } from "../follow/concerned.ts";
+import { decideGate, gateTimeFor } from "./decide-gate.ts";
+import { healthyForMsOf } from "../gate/gate-times.ts";
+import { knownGitOf } from "../state/known-git-of.ts";
+import { knowledgeOf } from "../state/knowledge-of.ts";
+import type { GitRepoRecord } from "../fleet/record.ts";
+import type { GitRepoView } from "../fleet/inventory.ts";
+import { groupsIn } from "../state/groups-in.ts";
+import { isGrouping } from "../group/repository-group.ts";
+import type { JudgedMember } from "../group/repository-groups.ts";
+import { reportAdded } from "../news/git-repo-news.ts";
+import { parseRepository } from "../git/parse-repository.ts";
+import { isHistory } from "../notification/resolving/context-conflicts.ts";
+import { isMutedFor, type Rule, type TargetSet } from "../notification/rule.ts";
+import { noteConflicts, rulesOf } from "../notification/applying/notifications.ts";
+import { occupancyOf } from "./occupancy.ts";
+import { withoutForeignCommit } from "./foreign-commit.ts";
+import { orphanEmptyTarget } from "../notification/applying/orphan-streams.ts";
+import { reportPolling } from "../news/polling-news.ts";
+import { restoredMemory } from "../state/restored-memory.ts";
+import { type Judgement, judgeTargets } from "../rollout/judge.ts";
+import type { Division } from "../rollout/scope.ts";
+import { storeMemory } from "../rollout/stored-memory.ts";
+import { type RolloutMemory, answerBranchHead, newMemory, track } from "../rollout/track.ts";
+
+/**
+ * The pause between two verdicts on a GitRepo, for each full hundred of its BundleDeployments: 50 ms for 1,000 clusters. A verdict
+ * on those takes some 7 ms, so a GitRepo whose clusters keep changing takes a seventh of the time at most.
+ */
+const judgePauseMs = 5;
+
+/**
+ * Judges one touched GitRepo and passes the result to its streams. Costs O(its objects + its rules). The pause between two
+ * judgements grows with its BundleDeployments, so that a burst over 25,000 clusters is not judged at every change.
+ */
+export function decideGitRepo(state: CoreState, uid: string, now: number): CoreEffect[] {
+  const view = state.inventory.view(uid);
+  if (view === null) {
+    forget(state, uid);
+    return [];
+  }
+  const { gitRepo } = view;
+  if (gitRepo.deleting) {
+    // Fleet deletes the bundles first. That is not a rollout, and the GitRepo no longer counts in its group.
+    state.wakes.delete(uid);
+    takeMember(state, gitRepo, []);
+    return [];
+  }
+  if (state.handover.arrivals.has(uid)) {
+    // Another shard may still report on this GitRepo. `takeOver` has it judged again.
+    state.wakes.delete(uid);
+    return [];
+  }
+  const decidedMs = state.decided.get(uid) ?? -Infinity;
+  const soonestMs = decidedMs + Math.floor(view.bundleDeployments.size / 100) * judgePauseMs;
+  if (soonestMs > now) {
+    state.wakes.set(uid, soonestMs);
+    return [];
+  }
+  state.decided.set(uid, now);
+  state.references.forget(uid);
+  const rules = rulesOf(state, gitRepo).filter((rule) => !isMutedFor(rule, gitRepo));
+  // Histories come last, because they show what the gates have found.
+  rules.sort((one, other) => Number(isHistory(one)) - Number(isHistory(other)));
+  const memory = remember(state, gitRepo);
+  track(memory, view, now);
+  // Only one stream stores the memory. Otherwise each step of the rollout would write every Delivery.
+  const stored = storeMemory(memory);
+  let kept = stored.text;
+  const judged = new Map<string, ReadonlyMap<string, Judgement>>();
+  const effects: CoreEffect[] = [];
+  const grouped: Omit<JudgedMember, "memory">[] = [];
+  let wakeAtMs = rules.length === 0 ? Infinity : stored.changesMs;
+  for (const rule of rules) {
+    const { key } = rule.targets;
+    const division = divisionOf(state, { view, memory, targets: rule.targets }, now);
+    const judgements = judged.get(key) ?? judgeWithHead(state, division, now);
+    judged.set(key, judgements);
+    const judgement = judgements.get(rule.target);
+    if (judgement === undefined) throw new Error(`target "${rule.target}" is missing from the rule's target set`);
+    wakeAtMs = Math.min(wakeAtMs, judgement.wakeAtMs);
+    const rollout = withoutForeignCommit(memory, judgement.rollout);
+    const isDivided = rule.targets.targets.length > 1;
+    const occupancy = isDivided ? occupancyOf({ rollout, deployments: view.bundleDeployments.size }) : "occupied";
+    if (occupancy === "vacant") orphanEmptyTarget(state, { rule, gitRepo, hasLostObjects: memory.hasLostObjects }, now);
+    if (occupancy !== "occupied") continue;
+    if (isGrouping(rule)) {
+      grouped.push({ rule, rollout });
+      continue;
+    }
+    const { repo, branch, namespace, paths } = gitRepo;
+    const knowledge = knowledgeOf(state, { repo, branch, namespace, paths, rule }, now);
+    const ofHistory = { gate: gateTimeFor(state, { rule, rules, rollout }), eachCluster: judgement.eachCluster };
+    const pass = { rule, rollout, memory: kept, knowledge, judgement, view, ...ofHistory };
+    const considered =
+      healthyForMsOf(rule) > 0 ? decideGate(state, pass, now) : considerConcerned(state, { ...pass, rules, division }, now);
+    kept = "";
+    effects.push(...considered.effects);
+    state.isReportDue ||= considered.isReportDue;
+    wakeAtMs = Math.min(wakeAtMs, considered.wakeAtMs);
+  }
+  const members = grouped.map((it, index) => ({ ...it, memory: index === 0 ? kept : "" }));
+  takeMember(state, gitRepo, members);
+  const news = reportNews(state, { view, memory, rules }, now);
+  // Everything due was just judged. Wake strictly later, or the loop would never rest.
+  state.wakes.set(uid, Math.max(Math.min(wakeAtMs, news.wakeAtMs), now + 1));
+  return [...effects, ...news.effects];
+}
+
+/** Reports the GitRepo's events that are not about its rollout. */
+function reportNews(
+  state: CoreState,
+  { view, memory, rules }: { view: GitRepoView; memory: RolloutMemory; rules: readonly Rule[] },
+  now: number,
+): { wakeAtMs: number; effects: CoreEffect[] } {
+  const { gitRepo } = view;
+  const ofBranch = reportBehind(state, { rules, gitRepo, memory }, now);
+  const effects: CoreEffect[] = [...ofBranch.effects];
+  let { wakeAtMs } = ofBranch;
+  for (const rule of rules) {
+    effects.push(...reportAdded(state, { rule, gitRepo }, now));
+    const ofPolling = reportPolling(state, { rule, gitRepo, memory }, now);
+    effects.push(...ofPolling.effects);
+    wakeAtMs = Math.min(wakeAtMs, ofPolling.wakeAtMs);
+  }
+  const ofBundles = reportBundlesByTargets(state, { view, memory, rules: rules.filter(asksForBundles) }, now);
+  effects.push(...ofBundles.effects);
+  wakeAtMs = Math.min(wakeAtMs, ofBundles.wakeAtMs);
+  return { wakeAtMs, effects };
+}
+
+/** Reports bundle events to `rules`, which all ask for them. Returns when to look again even if nothing changes. */
+function reportBundlesByTargets(
+  state: CoreState,
+  { view, memory, rules }: { view: GitRepoView; memory: RolloutMemory; rules: readonly Rule[] },
+  now: number,
+): { wakeAtMs: number; effects: CoreEffect[] } {
+  forgetBundles(state, { gitRepo: view.gitRepo, rules });
+  const results = [...Map.groupBy(rules, (it) => it.targets.key).values()].flatMap(([first, ...others]) => {
+    if (first === undefined) return [];
+    const division = divisionOf(state, { view, memory, targets: first.targets }, now);
+    return [reportBundles(state, { rules: [first, ...others], division }, now)];
+  });
+  return { wakeAtMs: Math.min(Infinity, ...results.map((it) => it.wakeAtMs)), effects: results.flatMap((it) => it.effects) };
+}
+
+/** Passes the GitRepo's verdicts to its group, which reports them. */
+function takeMember(state: CoreState, gitRepo: GitRepoRecord, judged: readonly JudgedMember[]): void {
+  const { repositoryGroups, toJudge } = state;
+  const former = repositoryGroups.groupUidOf(gitRepo.uid);
+  const changed =
+    judged.length === 0
+      ? repositoryGroups.remove(gitRepo.uid)
+      : repositoryGroups.put(gitRepo.uid, { group: groupsIn(state)(gitRepo), judged });
+  for (const uid of changed) toJudge.add(uid);
+  // A pinned GitRepo can change its group without any change of its own (state/groups-in.ts).
+  if (former !== null && repositoryGroups.get(former) === null) recheckRules(state, gitRepo);
+}
+
+/**
+ * Judges with the branch's head from the host, which decides cases that Fleet's objects cannot (fleet-facts §1.3). The head is
+ * requested once the commit is applied (is-applied.ts), or if polls cannot confirm a rollback.
+ */
+function judgeWithHead(state: CoreState, division: Division, now: number): ReadonlyMap<string, Judgement> {
+  const { view, memory } = division;
+  const judgements = judgeTargets(division, now);
+  const [first] = judgements.values();
+  // The question is the same for all targets of the GitRepo.
+  const wantsBranchHeadAfterMs = first?.wantsBranchHeadAfterMs ?? null;
+  if (wantsBranchHeadAfterMs === null) return judgements;
+  const { repo, branch } = view.gitRepo;
+  const repository = parseRepository(repo);
+  const head = knownGitOf(state, view.gitRepo).branchHead({ repository, branch }, { now, notBeforeMs: wantsBranchHeadAfterMs });
+  if (head === null) return judgements;
+  answerBranchHead(memory, head);
+  return judgeTargets(division, now);
+}
+
+function divisionOf(
+  { clusterClaims, inventory }: CoreState,
+  { view, memory, targets }: { view: GitRepoView; memory: RolloutMemory; targets: TargetSet },
+  now: number,
+): Division {
+  return {
+    view,
+    memory,
+    targets: targets.targets.map((it) => ({ ...it, target: it.name })),
+    claimOn: (deployment) => clusterClaims.claimOn(targets, { deployment, inventory }, now),
+  };
+}
+
+function remember(state: CoreState, gitRepo: GitRepoRecord): RolloutMemory {
+  const known = state.memories.get(gitRepo.uid);
+  if (known !== undefined) return known;
+  const memory = restoredMemory(state, gitRepo) ?? newMemory();
+  state.memories.set(gitRepo.uid, memory);
+  return memory;
+}
+
+function forget(state: CoreState, uid: string): void {
+  state.memories.delete(uid);
+  state.reportedBundles.delete(uid);
+  state.decided.delete(uid);
+  state.references.forget(uid);
+  state.wakes.delete(uid);
+  for (const group of state.repositoryGroups.remove(uid)) state.toJudge.add(group);
+  noteConflicts(state, uid, []);
+}

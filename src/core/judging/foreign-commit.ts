@@ -1,0 +1,29 @@
+import { repositoryKeyOf } from "../git/parse-repository.ts";
+import type { Rollout } from "../rollout/rollout.ts";
+import { type RolloutMemory, type ShownCommit, noteShown } from "../rollout/memory.ts";
+
+/**
+ * Hides the rollout's commit until it is known to belong to the GitRepo's current repository. After `spec.repo` changes, Fleet
+ * shows the former repository's commit until the next poll, and may even make a Job for it (fleet-facts §1.5).
+ */
+export function withoutForeignCommit(memory: RolloutMemory, rollout: Rollout): Rollout {
+  const { gitRepo, key } = rollout;
+  const { shown } = memory;
+  const repository = repositoryKeyOf(gitRepo.repo);
+  if (shown?.repository !== repository && mayBeOfAnother(rollout, shown)) {
+    if (shown !== null) noteShown(memory, { ...shown, repository: null });
+    return { ...rollout, key: { ...key, commit: "" } };
+  }
+  noteShown(memory, { commit: key.commit, repository });
+  return rollout;
+}
+
+/**
+ * True if the commit may belong to another repository. A deployed commit was confirmed, and a refused commit was polled.
+ * Otherwise Fleet must have observed the spec. A commit that both repositories may have must also be wanted.
+ */
+function mayBeOfAnother({ gitRepo, key, phase, wanted }: Rollout, shown: ShownCommit | null): boolean {
+  if (phase === "ready") return false;
+  const isObserved = phase === "failed" || gitRepo.observedGeneration === gitRepo.generation;
+  return !isObserved || (key.commit === shown?.commit && !wanted);
+}

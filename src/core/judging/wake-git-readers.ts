@@ -1,0 +1,49 @@
+import { awaitsGitToClose } from "../delivery/deciding/orphan.ts";
+import type { GitRepoRecord } from "../fleet/record.ts";
+import type { Inquiry } from "../git/inquiry.ts";
+import { repositoryKey } from "../git/parse-repository.ts";
+import type { CommitNode, Repository } from "../git/relation.ts";
+import type { CoreState } from "../state/core-state.ts";
+
+/** A push comes from the host of Signalman's own App, which every namespace with a grant believes. */
+export function takePush(
+  state: CoreState,
+  { repository, commits }: { repository: Repository; commits: readonly CommitNode[] },
+): void {
+  const namespaces = state.gitRepos
+    .of(repositoryKey(repository))
+    .filter(state.repositoryPolicy)
+    .map((it) => it.namespace);
+  // An App receives pushes of all its repositories. Skip unused ones: a GitRepo that is added later asks GitHub instead.
+  if (namespaces.length === 0) return;
+  for (const git of new Set(["", ...namespaces].map((it) => state.knownGit.of(it)))) git.learn(repository, commits);
+  touchRepository(state, { repository });
+}
+
+/**
+ * Touches all that may wait for the repository's history: its GitRepos, and orphans that have pending marks to close. A tenant's
+ * history has readers only in that namespace.
+ */
+export function touchRepository(state: CoreState, { repository, tenant }: Pick<Inquiry, "repository" | "tenant">): void {
+  const key = repositoryKey(repository);
+  const mayRead = (namespace: string | undefined) => tenant === undefined || namespace === tenant;
+  touchGitRepos(
+    state,
+    state.gitRepos.of(key).filter((it) => mayRead(it.namespace)),
+  );
+  for (const { uid } of state.references.readersOf(key))
+    if (mayRead(state.inventory.view(uid)?.gitRepo.namespace)) state.toJudge.add(uid);
+  for (const stream of state.delivery.streamsIn.of(key)) {
+    const { gitRepoNamespace: namespace, gitRepoName: name } = stream.identity;
+    if (awaitsGitToClose(stream) && mayRead(namespace)) state.toCheckForOrphans.push({ namespace, name, repo: stream.repo });
+  }
+}
+
+/** Has these GitRepos and their groups judged again. */
+export function touchGitRepos(state: CoreState, gitRepos: readonly GitRepoRecord[]): void {
+  for (const { uid } of gitRepos) {
+    state.toJudge.add(uid);
+    const group = state.repositoryGroups.groupUidOf(uid);
+    if (group !== null) state.toJudge.add(group);
+  }
+}

@@ -1,0 +1,90 @@
+import { accountKey, type HostAccount, siteOf } from "../../destination/account.ts";
+import { chosenHost } from "../../destination/written-host.ts";
+import type { Inquiry } from "../../git/inquiry.ts";
+import { repositoryKey } from "../../git/parse-repository.ts";
+import type { Repository } from "../../git/relation.ts";
+import { isOfTenant, isPlatformNamespace } from "../resolving/repository-policy.ts";
+import type { Notification } from "../schema/notification.ts";
+import type { WrittenSpec } from "../schema/written-target.ts";
+import type { CoreState } from "../../state/core-state.ts";
+
+/** Accounts that are asked about one repository's history, if its GitRepos have several: each costs a request. */
+const accountsAskedMax = 3;
+
+/** A rule that reads a repository's history, with the namespace of its GitRepo. */
+interface Reader {
+  readonly namespace: string;
+  readonly account: HostAccount | null;
+}
+
+/**
+ * The accounts that are asked before Signalman's own; at most `accountsAskedMax`. A tenant's accounts come first, and are asked
+ * only for its own history. The platform's accounts are asked for every history.
+ */
+export function accountsFor(
+  state: CoreState,
+  { repository, tenant }: Pick<Inquiry, "repository" | "tenant">,
+): readonly HostAccount[] {
+  const readers = readersOf(state, repository);
+  const own = readers.filter((it) => it.namespace === tenant && isOfTenant(it.account, it.namespace));
+  const ofPlatform = readers.filter((it) => !isOfTenant(it.account, it.namespace));
+  const accounts = new Map<string, HostAccount>();
+  for (const { account } of [...own, ...ofPlatform]) {
+    if (account === null || accounts.has(accountKey(account)) || siteOf(account)?.hosts.has(repository.host) === false) continue;
+    accounts.set(accountKey(account), account);
+  }
+  return [...accounts.values()].slice(0, accountsAskedMax);
+}
+
+/** Follows a change of the Notifications: who has a history of its own, and what can be asked now. `changed` is null if it is gone. */
+export function followAccounts(
+  state: CoreState,
+  { valid, changed }: { valid: readonly Notification[]; changed: Notification | null },
+  now: number,
+): void {
+  const { knownGit } = state;
+  const named = valid.flatMap(namespacesOfSecrets).filter((it) => !isPlatformNamespace(it));
+  knownGit.keepApart(new Set([...named, ...closingTenants(state, new Set(named))]));
+  const hasPlatformAccount = valid.some((it) => isOfPlatform(it) && namespacesOfSecrets(it).length > 0);
+  knownGit.of("").askOnly(hasPlatformAccount ? () => true : state.canAskGitOf);
+  if (changed === null || namespacesOfSecrets(changed).length === 0) return;
+  // The account may be able to read a repository that no other account could.
+  (isOfPlatform(changed) ? knownGit : knownGit.of(changed.identity.namespace)).retryFailed(now);
+}
+
+/** The tenants that name no account any more, and may still need their history to close the marks that one has written. */
+function closingTenants({ knownGit, delivery }: CoreState, named: ReadonlySet<string>): readonly string[] {
+  const former = knownGit.tenants.filter((it) => !named.has(it));
+  return former.filter((tenant) =>
+    [...delivery.streams.values()].some((it) => it.identity.gitRepoNamespace === tenant && isOfTenant(it.account, tenant)),
+  );
+}
+
+function isOfPlatform({ identity }: Notification): boolean {
+  return identity.kind === "ClusterNotification" || isPlatformNamespace(identity.namespace);
+}
+
+/** The namespaces of the Secrets that a Notification names for git hosts. */
+function namespacesOfSecrets({ identity, spec }: Notification): readonly string[] {
+  const { destinations = [], targets = [] }: WrittenSpec = spec;
+  return [...destinations, ...targets.flatMap((it) => it.destinations ?? [])].flatMap((destination) => {
+    const { auth, tls } = chosenHost(destination)?.written ?? {};
+    const secrets = [auth?.tokenSecretRef, auth?.appSecretRef, tls?.caSecretRef].filter((it) => it !== undefined);
+    return secrets.map((it) => it.namespace ?? identity.namespace);
+  });
+}
+
+function readersOf(state: CoreState, repository: Repository): readonly Reader[] {
+  const { references, gitRepos, inventory, notifications, repositoryPolicy } = state;
+  const key = repositoryKey(repository);
+  const ofSources = references.readersOf(key).map(({ uid, rule: { account } }): Reader => {
+    return { namespace: inventory.view(uid)?.gitRepo.namespace ?? "", account };
+  });
+  const ofGitRepos = gitRepos
+    .of(key)
+    .filter(repositoryPolicy)
+    .flatMap((it) =>
+      notifications.resolution.rulesOf(it).rules.map(({ account }): Reader => ({ namespace: it.namespace, account })),
+    );
+  return [...ofSources, ...ofGitRepos];
+}

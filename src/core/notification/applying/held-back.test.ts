@@ -1,0 +1,29 @@
+import { expect, test } from "vitest";
+import { notification, shaOf } from "../../../../bench/rollout-objects.ts";
+import { CorePlayer } from "../../../../test/samples/core-player.ts";
+import { modifiedRollout } from "../../../../test/samples/rollout-inputs.ts";
+
+const object = notification([{ name: "hook", webhook: { url: "https://hooks.example.com" } }]);
+const rollout = { gitRepo: "shop", commit: shaOf("a"), repo: "https://git.example.com/acme/shop.git", clusters: ["c0"] };
+
+const hindrances: Readonly<Record<string, Partial<CorePlayer>>> = {
+  storage: { refusal: "the quota is used up" },
+  receiver: { outcome: { kind: "retry", reason: "HTTP 503", notBeforeMs: 0, endpointUntilMs: 0, endpoint: "answered" } },
+};
+
+test.each([
+  ["storage", "waiting until its Delivery is written"],
+  ["receiver", "HTTP 503"],
+])("a report that waits for the %s is held back after two minutes, until it is sent", (cause, reason) => {
+  const player = new CorePlayer({ kind: "notification", change: { kind: "put", object } }, ...modifiedRollout(rollout));
+  const heldBack = () => [...player.state.delivery.streams.values()].flatMap((it) => it.heldBack ?? []);
+  Object.assign(player, hindrances[cause]);
+  const ignoring = { ...object, spec: { ...object.spec, modified: "ignore" } };
+  player.pass(110_000, { kind: "notification", change: { kind: "put", object: ignoring } });
+  expect(heldBack()).toEqual([]);
+  player.pass(30_000);
+  expect(heldBack()).toMatchObject([{ cause, reason }]);
+  Object.assign(player, { refusal: "", outcome: { kind: "delivered" } });
+  player.pass(900_000);
+  expect(heldBack()).toEqual([]);
+});

@@ -1,0 +1,106 @@
+import { nextAddress } from "../../delivery/sending/next-address.ts";
+import { isLeftover } from "../../delivery/stream/leftover-identity.ts";
+import { markUnsaved } from "../../delivery/stream/state.ts";
+import { type StreamState, isMuted, isPending } from "../../delivery/stream/stream.ts";
+import { isSameValue } from "../../fleet/same-record.ts";
+import { forgetOldest } from "../../git/forget-oldest.ts";
+import type { InquiryAnswer } from "../../git/known-git.ts";
+import { type Inquiry, isRoutine } from "../../git/inquiry.ts";
+import { repositoryKey, repositoryKeyOf } from "../../git/parse-repository.ts";
+import { limits } from "../../limits.ts";
+import { shortSha } from "../../message/names.ts";
+import type { Rule } from "../rule.ts";
+import type { CoreState } from "../../state/core-state.ts";
+import { tenantOf } from "../../state/known-git-of.ts";
+import { isOnHost } from "../../destination/kinds.ts";
+import { hostTitleOf } from "../../destination/account.ts";
+import { noteHeldBack } from "../../delivery/stream/obstacles.ts";
+
+/** Stable; the label of a metric. */
+export const holdCauses = ["history", "order", "storage", "writeBudget", "receiver"] as const;
+
+/** A shorter wait is part of normal work. */
+const overdueMs = 120_000;
+/** For a wait for history after an error. No write is tried meanwhile, so nothing else would show a wrong token or address. */
+const overdueAfterErrorMs = 30_000;
+
+interface Wait {
+  readonly cause: (typeof holdCauses)[number];
+  readonly reason: string;
+  readonly sinceMs: number;
+}
+
+/** Sets `heldBack` on each stream whose report is overdue, and clears it on the others. O(streams). */
+export function findHeldBack(state: CoreState, now: number): void {
+  const { waits } = state;
+  const before = waits.sinceMs;
+  waits.sinceMs = new Map();
+  waits.dueMs = Infinity;
+  for (const stream of state.delivery.streams.values()) {
+    // A restored stream keeps what was stored until it is judged.
+    if (stream.rule === null && stream.orphanedFor === "") continue;
+    const wait = waitOf(state, stream, now);
+    let heldBack: Wait | undefined;
+    if (wait !== null) {
+      // A wait goes on through newer messages and other causes, until the stream delivers something.
+      const earlierMs = before.get(stream.key) ?? stream.heldBack?.sinceMs ?? Infinity;
+      const sinceMs = Math.min(wait.sinceMs, earlierMs > stream.lastSentMs ? earlierMs : Infinity);
+      waits.sinceMs.set(stream.key, sinceMs);
+      const hasError = wait.cause === "history" && gitErrorOf(state, stream) !== undefined;
+      const dueMs = sinceMs + (hasError ? overdueAfterErrorMs : overdueMs);
+      if (now >= dueMs) heldBack = { ...wait, sinceMs };
+      else waits.dueMs = Math.min(waits.dueMs, dueMs);
+    }
+    if (isSameValue(stream.heldBack, heldBack)) continue;
+    noteHeldBack(stream, heldBack);
+    markUnsaved(state.delivery, stream, { isUrgent: false, now });
+  }
+}
+
+/** True if the stream has a message to send, or is overdue in making one. */
+export function owesReport(stream: StreamState): boolean {
+  return isPending(stream) || stream.heldBack !== undefined;
+}
+
+/** Remembers why a question about history got no usable answer, for the streams that wait for it. */
+export function noteAnswer({ waits }: CoreState, { inquiry, answer }: { inquiry: Inquiry; answer: InquiryAnswer }): void {
+  const isError = answer.kind === "unavailable" || (answer.kind === "noRepository" && answer.isForbidden === true);
+  if (isRoutine(inquiry) || (!isError && answer.kind !== "commitNotKnown")) return;
+  const reason = "reason" in answer ? answer.reason : "the host does not know the commit";
+  waits.historyErrors.set(`${inquiry.tenant ?? ""} ${repositoryKey(inquiry.repository)}`, reason);
+  forgetOldest(waits.historyErrors, limits.inquiriesMax);
+}
+
+function gitErrorOf(state: CoreState, { identity, rule, repo }: StreamState): string | undefined {
+  const tenant = tenantOf(state, { namespace: identity.gitRepoNamespace, rule });
+  return state.waits.historyErrors.get(`${tenant} ${repositoryKeyOf(repo)}`);
+}
+
+/** null if the stream has nothing to report, or is meant to be silent. */
+function waitOf(state: CoreState, stream: StreamState, now: number): Wait | null {
+  const { rule, awaitsGitSinceMs, staleCommit, orphanedFor } = stream;
+  if (rule === null || rule.suspended || isMuted(stream) || orphanedFor === "moved" || isLeftover(stream.identity)) return null;
+  const [message] = stream.queue;
+  if (message !== undefined) return waitToSend(state, { stream, rule }, message.createdMs);
+  const patienceMs = isOnHost(rule.config) ? Infinity : rule.timing.maxHoldMs;
+  if (awaitsGitSinceMs <= now && now < awaitsGitSinceMs + patienceMs) {
+    const error = gitErrorOf(state, stream);
+    const reason = `waiting for ${isOnHost(rule.config) ? hostTitleOf(rule.account) : "the git host"}'s commit history${error === undefined ? "" : `; the last error: ${error}`}`;
+    return { cause: "history", reason, sinceMs: awaitsGitSinceMs };
+  }
+  if (staleCommit === "" || orphanedFor !== "") return null;
+  const reason = `Fleet shows ${shortSha(staleCommit)}, which does not follow the last reported commit and is not confirmed as a rollback`;
+  return { cause: "order", reason, sinceMs: now };
+}
+
+function waitToSend({ delivery }: CoreState, { stream, rule }: { stream: StreamState; rule: Rule }, sinceMs: number): Wait {
+  const { front, lastError } = stream;
+  const hindrance = delivery.endpoints.hindranceOf(nextAddress(stream, rule));
+  // In a busy repository each "No changes" is replaced while it is young, so the time of its lane counts.
+  if (hindrance?.isOverBudget === true)
+    return { cause: "writeBudget", reason: hindrance.reason, sinceMs: Math.min(sinceMs, hindrance.sinceMs) };
+  if (front.phase === "storing") return { cause: "storage", reason: "waiting until its Delivery is written", sinceMs };
+  if (front.deferredUntilMs > 0 && lastError !== "") return { cause: "writeBudget", reason: lastError, sinceMs };
+  const reason = lastError || (hindrance?.reason ?? "waiting behind other messages to the same receiver");
+  return { cause: "receiver", reason, sinceMs };
+}

@@ -1,0 +1,183 @@
+import { expect, test } from "vitest";
+import { cluster, notification as writtenNotification, shaOf } from "../../../../bench/rollout-objects.ts";
+import { CorePlayer } from "../../../../test/samples/core-player.ts";
+import { modifiedRollout, put } from "../../../../test/samples/rollout-inputs.ts";
+import { ShopStory } from "../../../../test/samples/shop-story.ts";
+import { gitRepo } from "../../../../test/notifications/make-notification.ts";
+import { sampleRule } from "../../../../test/samples/rollout.ts";
+import { newCoreState } from "../../state/core-state.ts";
+import { openStream } from "../../delivery/stream/state.ts";
+import { becomeParked } from "../../delivery/stream/front.ts";
+import { sampleMessage } from "../../message/sample-message.ts";
+import { anyRepository } from "../resolving/repository-policy.ts";
+import { type NotificationChange, warnOfAbandoned } from "./notifications.ts";
+import { type CoreInput, step } from "../../step.ts";
+
+const rule = sampleRule("webhook", { order: "every" });
+const { notification, destination } = rule;
+
+/** The warnings, with or without the rule's Notification. */
+function warnings({ isThere }: { isThere: boolean }) {
+  const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
+  const { kind, ...metadata } = notification;
+  const object = { apiVersion: "signalman.dev/v1alpha1", kind, metadata: { ...metadata, uid: "n" }, spec: {} };
+  if (isThere) step(state, [{ kind: "notification", change: { kind: "put", object } }], 1_000);
+  const place = { gitRepoNamespace: "fleet-default", gitRepoName: "shop", target: "", subject: "" };
+  const { key: stream } = openStream(state.delivery, { notification, destination, ...place });
+  const message = sampleMessage("GitRepoFailed");
+  return warnOfAbandoned(state, [
+    { kind: "note", note: { kind: "superseded", stream, count: 1 } },
+    { kind: "note", note: { kind: "abandoned", stream, message, rule, reason: "503" } },
+    { kind: "note", note: { kind: "fellOff", stream, count: 3 } },
+  ]).flatMap((it) => (it.kind === "warn" ? [`${it.warning.uid} ${it.warning.code} ${it.warning.message}`] : []));
+}
+
+test("an abandoned message causes a warning on its Notification, unless that is gone", () => {
+  expect(warnings({ isThere: true })).toEqual([
+    `n Abandoned Destination "${destination}" did not accept a message for 72 h, so the message was given up: 503`,
+    `n Abandoned The queue of destination "${destination}" is full, so the oldest messages were given up`,
+  ]);
+  expect(warnings({ isThere: false })).toEqual([]);
+});
+
+test.each([
+  ["BundleDeployed", "GitRepo fleet-default/shop"],
+  ["BundleFailed", "GitRepo fleet-default/shop"],
+  ["GitRepoAdded", "GitRepo fleet-default/shop"],
+  ["ClusterOffline", "cluster/c1 in fleet-default"],
+] as const)("if `when` fails for %s, its Notification says so", (event, about) => {
+  const when = "pullRequests[0].number > 0";
+  const story = new ShopStory({
+    spec: { destinations: [{ name: "hook", events: [event], when, webhook: { url: "https://hooks.example.com" } }] },
+    shown: { creationMs: Date.UTC(2026, 10, 23, 12) },
+  });
+  story.push("second");
+  story.pass(60_000);
+  story.deployment("c0", {}, "applied");
+  story.silent.add("c1");
+  story.pass(7_200_000);
+  expect(story.told).toEqual([]);
+  const message = expect.stringContaining(`The when expression of destination "hook" failed for ${about}: `);
+  expect(story.failing).toEqual({ code: "ConditionFailed", message });
+});
+
+test("a refused destination is a problem, and the other destination is still sent", () => {
+  const destinations = [
+    { name: "status", github: { commitStatus: {} } },
+    { name: "again", github: { commitStatus: {} } },
+    { name: "hook", webhook: { url: "https://hooks.example.com/a" } },
+  ];
+  const object = writtenNotification(destinations, "failure");
+  const repo = "https://github.com/acme/shop";
+  const player = new CorePlayer(
+    { kind: "notification", change: { kind: "put", object } },
+    ...put({ ...cluster("c0"), kind: "Cluster" }, "c0"),
+    ...modifiedRollout({ gitRepo: "shop", commit: shaOf("shop"), repo, clusters: ["c0"] }),
+  );
+  for (let times = 0; times < 3; times += 1) player.rest();
+  expect(player.report).toMatchObject({ isRefused: false, problems: [{ code: "ContextConflict" }] });
+  player.rest({ kind: "notification", change: { kind: "put", object: { ...object, spec: {} } } });
+  player.rest();
+  expect(player.report).toMatchObject({ isRefused: true, problems: [{ code: "MissingField" }] });
+});
+
+test("a message whose Delivery cannot be saved counts as failing after a few tries, until the save succeeds", () => {
+  const noticed = (modified: "failure" | "ignore"): CoreInput => {
+    const object = writtenNotification([{ name: "hook", webhook: { url: "https://hooks.example.com/a" } }], modified);
+    return { kind: "notification", change: { kind: "put", object } };
+  };
+  const rollout = { gitRepo: "shop", commit: shaOf("shop"), repo: "https://git.example.com/acme/shop.git", clusters: ["c0"] };
+  const player = new CorePlayer(
+    noticed("failure"),
+    ...put({ ...cluster("c0"), kind: "Cluster" }, "c0"),
+    ...modifiedRollout(rollout),
+  );
+  player.sent.length = 0;
+  player.refusal = "KubernetesForbidden: exceeded quota";
+  // The commit is deployed from now on, so a message is due.
+  player.rest(noticed("ignore"));
+  expect(player.report).toMatchObject({ failing: null, streams: { pending: 1, failing: 0 } });
+  for (let times = 0; times < 6; times += 1) player.rest();
+  const lastError = expect.stringMatching(/^Delivery fleet-default\/\S+ cannot be written: KubernetesForbidden: exceeded quota$/);
+  const message = `${player.report?.lastError} (GitRepo fleet-default/shop, destination "hook")`;
+  expect(player.report).toMatchObject({ failing: { code: "NotStored", message }, streams: { failing: 1 }, lastError });
+  expect(player.sent).toEqual([]);
+  player.refusal = "";
+  for (let times = 0; times < 9; times += 1) player.rest();
+  expect(player.report).toMatchObject({ failing: null, streams: { pending: 0, failing: 0 }, lastError: "" });
+  expect(player.sent).toHaveLength(1);
+});
+
+test.each([
+  ["fleet-default", "queued"],
+  ["team-a", "parked"],
+])("when an override of a ClusterNotification changes, a parked stream in %s is %s", (gitRepoNamespace, phase) => {
+  const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
+  const overridden = { kind: "ClusterNotification", namespace: "", name: notification.name } as const;
+  const place = { gitRepoNamespace, gitRepoName: "shop", target: "", subject: "" };
+  const stream = openStream(state.delivery, { notification: overridden, destination, ...place });
+  becomeParked(stream, { parkedFor: "", parkedCommit: "", notBeforeMs: 3_600_000 }, "");
+  const { kind, ...metadata } = notification;
+  const object = { apiVersion: "signalman.dev/v1alpha1", kind, metadata, spec: { destinations: [{ name: destination }] } };
+  step(state, [{ kind: "notification", change: { kind: "put", object } }], 1_000);
+  expect(stream.front.phase).toBe(phase);
+});
+
+test("an invalid override suspends the ClusterNotification in its namespace until the override is valid or gone", () => {
+  const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
+  const made = (kind: "Notification" | "ClusterNotification", spec: object, name = "platform") => {
+    const metadata = { name, ...(kind === "Notification" && { namespace: "team-a" }) };
+    return { kind: "put", object: { apiVersion: "signalman.dev/v1alpha1", kind, metadata, spec } } as const;
+  };
+  const reported = (change: NotificationChange) => {
+    step(state, [{ kind: "notification", change }], 1_000);
+    return ["team-a", "team-b"].map((namespace) => {
+      const { rules } = state.notifications.resolution.rulesOf(gitRepo({ namespace }));
+      expect(state.notifications.resolution.clusterRulesOf(namespace).map((it) => it.suspended)).toEqual(
+        rules.map((it) => it.suspended),
+      );
+      return rules.map((it) => `${it.notification.name} ${it.suspended ? "muted" : "sent"}`).join(", ");
+    });
+  };
+  const destinations = [{ name: "chat", webhook: { url: "https://platform.example.com" } }];
+  reported(made("ClusterNotification", { destinations }, "other"));
+  expect(reported(made("ClusterNotification", { destinations }))).toEqual([
+    "other sent, platform sent",
+    "other sent, platform sent",
+  ]);
+  const override = { suspend: true, destinations: [{ name: "chat", webhook: { url: "https://team-a.example.com" } }] };
+  const muted = ["other sent, platform muted", "other sent, platform sent"];
+  expect(reported(made("Notification", override))).toEqual(muted);
+  expect(reported(made("Notification", { ...override, timing: { settle: "soon" } }))).toEqual(muted);
+  expect(reported(made("Notification", { ...override, suspend: false }))[0]).toBe("other sent, platform sent");
+  expect(reported(made("Notification", { suspended: true }))).toEqual(muted);
+  const notification = { kind: "Notification", namespace: "team-a", name: "platform" } as const;
+  expect(reported({ kind: "remove", notification })[0]).toBe("other sent, platform sent");
+});
+
+test.each([
+  ["only adds targets", { targets: [{ name: "prod", match: { clusterName: "c0" } }] }, 1],
+  ["selects other GitRepos", { gitRepos: { names: ["pay"] }, timing: { settle: "1m" } }, 0],
+])("an override that %s is accepted, and counts the streams that it applies to", (_, spec, total) => {
+  const written = (kind: string, metadata: object, content: object): CoreInput => {
+    const object = { apiVersion: "signalman.dev/v1alpha1", kind, metadata: { name: "platform", ...metadata }, spec: content };
+    return { kind: "notification", change: { kind: "put", object } };
+  };
+  const destinations = [{ name: "hook", webhook: { url: "https://hooks.example.com/a" } }];
+  const player = new CorePlayer(
+    written("ClusterNotification", {}, { destinations }),
+    written("Notification", { namespace: "fleet-default" }, spec),
+    ...put({ ...cluster("c0"), kind: "Cluster" }, "c0"),
+    ...modifiedRollout({ gitRepo: "shop", commit: shaOf("shop"), repo: "https://git.example.com/acme/shop", clusters: ["c0"] }),
+  );
+  player.pass(60_000);
+  const reportOf = (kind: string) => player.reports.findLast((it) => it.notification.kind === kind);
+  expect(reportOf("Notification")).toMatchObject({ isRefused: false, problems: [], streams: { total } });
+  expect(reportOf("ClusterNotification")).toMatchObject({ streams: { total: 1 } });
+});
+
+test("a Notification without destinations has a problem if there is nothing to override", () => {
+  const object = { ...writtenNotification([], "failure"), spec: { targets: [{ name: "prod", match: { clusterName: "c0" } }] } };
+  const player = new CorePlayer({ kind: "notification", change: { kind: "put", object } });
+  expect(player.report?.problems).toMatchObject([{ code: "MissingField", path: ["spec", "destinations"] }]);
+});

@@ -1,0 +1,33 @@
+import { nearest } from "./folders.ts";
+import { type Entry, type Ledger, isOpen, withEntries } from "./ledger.ts";
+
+export interface ShownChange {
+  readonly commit: string;
+  /** Whether Fleet's ids show that the commit changed the target. */
+  readonly change: "some" | "none";
+  /** True if the Job of the commit before may have cloned this one. The ids then do not tell their changes apart. */
+  readonly mayHaveComeEarlier: boolean;
+}
+
+/**
+ * Says which of the new landings changed the target. Fleet's ids speak for all that came together. Files clear one only if
+ * something else explains the change, because a link can reach into any folder.
+ */
+export function withImpacts(ledger: Ledger, { commit, change, mayHaveComeEarlier }: ShownChange): Ledger {
+  const isNew = (it: Entry) =>
+    it.impact === undefined || (mayHaveComeEarlier && it.state.word === "open" && it.cameWith !== commit);
+  if (change === "none") return withEntries(ledger, (it) => (it.impact ? it : { ...it, impact: "none" }));
+  const suspects = ledger.entries.filter((it) => isNew(it) || (it.impact === "own" && isUnsettled(it)));
+  const closest = nearest(suspects.map((it) => it.place));
+  const isCleared = ({ place }: Entry) =>
+    (place === "nowhere" && closest !== place) || (place === "elsewhere" && closest === "inside");
+  const placed = withEntries(ledger, (it) =>
+    isNew(it) ? { ...it, impact: isCleared(it) ? "none" : "own", cameWith: commit } : it,
+  );
+  return placed.lastChange === commit ? placed : { ...placed, lastChange: commit };
+}
+
+/** True if the entry is on its way to the clusters, or on its way back. */
+function isUnsettled({ state, leftWith }: Entry): boolean {
+  return isOpen(state) || (leftWith !== undefined && state.word !== "rolledBack");
+}
