@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { openCommits } from "../../src/core/delivery/stream/journal.ts";
 import type { FormerFields } from "../../src/core/delivery/storage/stored-journal.ts";
 import { restoreStream, storeStream } from "../../src/core/delivery/storage/stored-stream.ts";
 import type { StreamState } from "../../src/core/delivery/stream/stream.ts";
@@ -40,36 +41,26 @@ function withErrorsAsFlags(value: unknown): unknown {
 describe("the fields that 0.1.0 stored instead of the journal", () => {
   const texts = textsOf("0.1.0.jsonl");
   const stored = texts.map((text) => JSON.parse(text) as FormerFields & Record<string, unknown>);
-  const goneBack = texts.flatMap((text) => {
+  const rewritten = texts.flatMap((text) => {
     const stream = restoreStream(text);
-    return stream === null ? [] : [JSON.parse(storeStream(stream)) as FormerFields & Record<string, unknown>];
+    return stream === null ? [] : [JSON.parse(storeStream(stream)) as Record<string, unknown>];
   });
 
   test("the running and the replaced commits are read from them", () => {
-    const commitsOf = (all: readonly FormerFields[]) => all.map(({ replaced }) => replaced.map((it) => it.commit));
-    expect(commitsOf(stored).flat().length).toBeGreaterThan(20);
-    commitsOf(stored).forEach((replaced, index) => {
-      expect(commitsOf(goneBack)[index]).toEqual(expect.arrayContaining(replaced));
-      const { runs, readyAttempt } = stored[index] ?? {};
-      expect(goneBack[index]).toMatchObject({ runs, readyAttempt });
+    expect(stored.flatMap((it) => it.replaced).length).toBeGreaterThan(20);
+    stored.forEach(({ replaced, runs, readyAttempt }, index) => {
+      const journal = restoreStream(texts[index]!)!.journal;
+      expect(openCommits(journal)).toEqual(expect.arrayContaining(replaced.map((it) => it.commit)));
+      expect(journal).toMatchObject({ runs, attempt: readyAttempt });
     });
   });
 
   test.each(["deployed", "unheard", "rollout", "queue", "unanswered"])(
     "%s is written as it was read, under its stored names",
     (field) => {
-      expect(withErrorsAsFlags(goneBack.map((it) => it[field]))).toEqual(withErrorsAsFlags(stored.map((it) => it[field])));
+      expect(withErrorsAsFlags(rewritten.map((it) => it[field]))).toEqual(withErrorsAsFlags(stored.map((it) => it[field])));
     },
   );
-
-  test("they are still written with the same types, or a downgrade to 0.1.0 would drop the stream", () => {
-    const formOf = (value: unknown) => (Array.isArray(value) ? "list" : typeof value);
-    stored.forEach((it, index) => {
-      const forms = Object.entries(it).map(([name, value]) => `${name}: ${formOf(value)}`);
-      const written = Object.entries(goneBack[index] ?? {}).map(([name, value]) => `${name}: ${formOf(value)}`);
-      expect(written).toEqual(expect.arrayContaining(forms));
-    });
-  });
 });
 
 test.each(files)("every rollout that %s remembered is read, with its deadlines", (file) => {

@@ -47,7 +47,7 @@ const stored = z.object({
       failedJob: z.object({ commit: z.string(), cause: z.string(), sinceMs: z.number() }).optional(),
     })
     .optional(),
-  /** By the first eight characters of a uid: [brokenMs, errorMs or null]. Written empty, because 0.1.0 requires the field. */
+  /** By the first eight characters of a uid: [brokenMs, errorMs or null]. Written empty, because the release before requires the field. */
   troubles: z.record(z.string(), z.tuple([z.number(), z.number().nullable()])),
   /** By the same keys: `Health.unhealthyMs` of relapsed BundleDeployments. */
   relapses: z.record(z.string(), z.number()).default({}),

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { type Journal, type SeenCommit, hasRun, isOpen, showsSuccess } from "../stream/journal.ts";
+import type { Journal, SeenCommit } from "../stream/journal.ts";
 import { packTurns, packVisits, unpackTurns, unpackVisits } from "./packed-journal.ts";
 import type { ReceiverPosition } from "../stream/receiver-position.ts";
 import type { LastRun } from "../stream/last-run.ts";
@@ -60,10 +60,7 @@ export function restoreJournal({ packedTurns, packedVisits, ...fields }: z.infer
   return { ...journal, turns: unpackTurns(packedTurns, turns), ...(visits && { visits: unpackVisits(packedVisits, visits) }) };
 }
 
-/**
- * The fields that 0.1.0 stores instead of a journal. They are still written, to allow a downgrade: 0.1.0 continues from them, and
- * drops a stream that lacks them.
- */
+/** The fields that the first release stored instead of a journal. */
 export interface FormerFields {
   /** `ran`: the last commit reported as deployed. `mayHaveRan`: a later commit that may have been reported so. */
   readonly ran: string;
@@ -76,22 +73,6 @@ export interface FormerFields {
   readonly replaced: readonly { readonly commit: string; readonly shown: boolean }[];
 }
 
-/** Every write carries the list, so it has only the newest commits. */
-const formerRanBeforeMax = 3;
-
-export function formerFieldsOf({ turns, runs, attempt }: Journal): FormerFields {
-  const last = (is: (turn: SeenCommit) => boolean) => turns.findLast(is)?.commit ?? "";
-  const ranBefore = turns.filter((it) => it.commit !== runs && hasRun(it) && !showsSuccess(it));
-  return {
-    ran: last(showsSuccess),
-    mayHaveRan: last((it) => hasRun(it) && it.shows === "unknown"),
-    runs,
-    ranBefore: ranBefore.slice(-formerRanBeforeMax).map(({ commit }) => commit),
-    readyAttempt: attempt,
-    replaced: turns.filter(isOpen).map(({ commit, shows }) => ({ commit, shown: shows === "waiting" })),
-  };
-}
-
 const ran = { outcome: "ran", shows: "ended" } as const;
 const afterEvent: Partial<Record<ReceiverPosition["event"], Partial<SeenCommit>>> = {
   GitRepoReady: ran,
@@ -101,7 +82,7 @@ const afterEvent: Partial<Record<ReceiverPosition["event"], Partial<SeenCommit>>
   GitRepoRemoved: { shows: "unreported" },
 };
 
-/** Builds a journal from the fields that 0.1.0 stored. Its early builds lack some of them. */
+/** Builds a journal from the fields that the first release stored. Its early builds lack some of them. */
 export function journalOf(
   former: Partial<FormerFields> & {
     readonly acknowledged: ReceiverPosition | null;

@@ -54,7 +54,7 @@ test("a stream is restored even if a later version stored an unknown orphan reas
   expect(restoreStream(later)).toMatchObject({ sequence: 7, orphanedFor: "" });
 });
 
-test("a 'Removed' row is not stored, because after a downgrade 0.1.0 would drop the stream", () => {
+test("a 'Removed' row is not stored, because the stored format has no such state", () => {
   const row = { ...rowOf(sampleMessage("GitRepoReady")), state: "removed" } as const;
   expect(restoreStream(storeStream({ ...stream, sequence: 7, row }))).toMatchObject({ sequence: 7, row: null });
 });

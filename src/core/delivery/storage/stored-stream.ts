@@ -9,7 +9,7 @@ import type { Message } from "../../message/message.ts";
 import { meansFailed } from "../stream/event-meaning.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 import { traitsOf } from "../../destination/traits.ts";
-import { type FormerFields, formerFieldsOf, journalOf, restoreJournal, storeJournal, storedJournal } from "./stored-journal.ts";
+import { journalOf, restoreJournal, storeJournal, storedJournal } from "./stored-journal.ts";
 import { rereadErrors } from "./stored-errors.ts";
 import { restoreMessage, storedMessage, storedRow, storeMessage } from "./stored-message.ts";
 import { untoldPullRequests } from "./intent.ts";
@@ -92,9 +92,7 @@ const storedStream = z.object({
 export function storeStream(stream: StreamState): string {
   // Another shard may take over the stream only when no message is in flight.
   const isStillOurs = stream.orphanedFor === "moved" && stream.front.phase === "sending";
-  const stored: Readonly<
-    Record<Exclude<keyof z.infer<typeof storedStream>, "missed" | "touched"> | keyof FormerFields, unknown>
-  > = {
+  const stored: Readonly<Record<Exclude<keyof z.infer<typeof storedStream>, "missed" | "touched">, unknown>> = {
     identity: stream.identity,
     gitRepoUid: stream.gitRepoUid,
     repo: stream.repo,
@@ -112,14 +110,13 @@ export function storeStream(stream: StreamState): string {
     unheard: stream.runningUnreported,
     hasOpenFailure: stream.hasOpenFailure || undefined,
     history: storeJournal(stream.journal),
-    ...formerFieldsOf(stream.journal),
     sequence: stream.sequence,
     installation: stream.installation || undefined,
     queue: keptQueue(stream).map(storeMessage),
     unanswered: stream.unanswered && storeMessage(stream.unanswered),
     triedSinceMs: stream.triedSinceMs,
     shownText: stream.shownText,
-    // 0.1.0 does not know the state "removed" and would drop the stream. The row is no longer needed anyway.
+    // The stored format has no state "removed". That row is no longer needed anyway.
     row: stream.row?.state === "removed" ? null : stream.row,
     ledger: isAboutRollouts(stream.identity) ? storeLedger(stream.ledger) : undefined,
     told: stream.toldVersion || undefined,
