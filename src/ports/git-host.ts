@@ -47,7 +47,7 @@ export interface HostGit {
    * list of files, or if it is beyond our own limits (hosts/shared/file-diffs.ts).
    */
   diff(sha: string): Promise<readonly FileDiff[] | null>;
-  /** The same history, which keeps its answers in `recall`. For a host on which one question can exceed the rate limit. */
+  /** The same, but it keeps its answers in `recall`. For a host on which one question can exceed the rate limit. */
   remembering?(recall: Recall): HostGit;
 }
 

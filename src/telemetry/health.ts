@@ -1,5 +1,5 @@
 /** A replica is ready when the cluster meets the requirements, the caches are filled and the Lease holder is known. */
-export const readinessParts = ["cluster", "caches", "lease"] as const;
+const readinessParts = ["cluster", "caches", "lease"] as const;
 export type ReadinessPart = (typeof readinessParts)[number];
 
 export interface HealthAnswer {

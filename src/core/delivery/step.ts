@@ -14,7 +14,7 @@ export type DeliveryInput =
   /** Shutdown: from now on every change is written at once. */
   | { readonly kind: "flush" };
 
-/** Applies one input to the state, and returns the immediate effects. `handOut` must follow. */
+/** Applies one input to the state, and returns the immediate effects. `dueEffects` must follow. */
 export function take(state: DeliveryState, input: DeliveryInput, now: number): DeliveryEffect[] {
   switch (input.kind) {
     case "loaded":
@@ -39,7 +39,7 @@ export function dueEffects(state: DeliveryState, now: number): DeliveryEffect[] 
   return [...sends, ...saveDue(state, now)];
 }
 
-/** The next time when `handOut` has work without a new input; Infinity if never. */
+/** The next time when `dueEffects` has work without a new input; Infinity if never. */
 export function dueMs(state: DeliveryState): number {
   return Math.min(dispatchDueMs(state), saveDueMs(state));
 }

@@ -2,7 +2,7 @@ import { limits } from "../limits.ts";
 import { repositoryKey } from "./parse-repository.ts";
 import type { Repository } from "./relation.ts";
 
-/** A question to the host of a repository. `tenant` is set if it comes from a namespace's own history (histories.ts). */
+/** A question to the host of a repository. `tenant` is set if it comes from a namespace's own `KnownGit`. */
 export type Inquiry = Question & { readonly tenant?: string };
 
 type Question =

@@ -2,9 +2,9 @@ import { KnownGit } from "./known-git.ts";
 import type { Inquiry } from "./inquiry.ts";
 
 /**
- * Git history, kept apart by who is believed. Any server can claim to have a repository, so a tenant that names an account has a
- * history of its own, with its own answers, queues and bounds. All other namespaces share one. A reader
- * without a grant for the repository gets none of these.
+ * What is known of git, kept apart by who is believed. Any server can claim to have a repository, so a tenant that names an
+ * account has a `KnownGit` of its own, with its own answers, queues and bounds.
+ * All other namespaces share one. A reader without a grant for the repository gets none of these.
  */
 export class KnownGitByTenant {
   readonly #revisions = { last: 0 };
@@ -17,12 +17,12 @@ export class KnownGitByTenant {
     this.withoutGrant.askOnly(() => false);
   }
 
-  /** The namespaces that have a history of their own. */
+  /** The namespaces that have one of their own. */
   get tenants(): readonly string[] {
     return [...this.#byTenant.keys()];
   }
 
-  /** The namespace's own history, or else the shared one. "" names the shared one. */
+  /** The namespace's own, or else the shared one. "" names the shared one. */
   of(namespace: string): KnownGit {
     return this.#byTenant.get(namespace) ?? this.#shared;
   }
@@ -31,13 +31,13 @@ export class KnownGitByTenant {
     return this.#byTenant.has(namespace);
   }
 
-  /** Gives each of these namespaces a history of its own, and forgets those of all others. */
+  /** Gives each of these namespaces one of its own, and forgets those of all others. */
   keepApart(tenants: ReadonlySet<string>): void {
     for (const tenant of this.tenants) if (!tenants.has(tenant)) this.#byTenant.delete(tenant);
     for (const tenant of tenants) if (!this.isApart(tenant)) this.#byTenant.set(tenant, new KnownGit(this.#revisions));
   }
 
-  /** Returns the due questions of all histories. Those of a tenant have its name, so that the answer finds its way back. */
+  /** Returns the due questions of all. Those of a tenant have its name, so that the answer finds its way back. */
   takeDue(now: number): Inquiry[] {
     const due = this.#shared.takeDue(now);
     for (const [tenant, git] of this.#byTenant) for (const it of git.takeDue(now)) due.push({ ...it, tenant });
@@ -50,13 +50,13 @@ export class KnownGitByTenant {
     return next;
   }
 
-  /** Hands an answer to the history that asked, if that is still kept. Returns true if its readers must read again. */
+  /** Hands an answer to the one that asked, if that is still kept. Returns true if its readers must read again. */
   answer(answered: Parameters<KnownGit["answer"]>[0], now: number): boolean {
     const { tenant } = answered.inquiry;
     return (tenant === undefined ? this.#shared : this.#byTenant.get(tenant))?.answer(answered, now) ?? false;
   }
 
-  /** Makes the failed questions of all histories due now. */
+  /** Makes the failed questions of all due now. */
   retryFailed(now: number): void {
     for (const git of [this.#shared, ...this.#byTenant.values()]) git.retryFailed(now);
   }

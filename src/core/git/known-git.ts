@@ -67,7 +67,7 @@ export class KnownGit {
   #revision = 0;
   #canAsk: (host: string) => boolean = () => true;
 
-  /** Histories that share `revisions` never have the same revision, so a reader can change from one to another. */
+  /** Instances that share `revisions` never have the same revision, so a reader can change from one to another. */
   constructor(revisions = { last: 0 }) {
     this.#revisions = revisions;
     this.#revise();

@@ -22,7 +22,7 @@ export function takePush(
 
 /**
  * Touches all that may wait for the repository's history: its GitRepos, and orphans that have pending marks to close. A tenant's
- * history has readers only in that namespace.
+ * `KnownGit` has readers only in that namespace.
  */
 export function touchRepository(state: CoreState, { repository, tenant }: Pick<Inquiry, "repository" | "tenant">): void {
   const key = repositoryKey(repository);

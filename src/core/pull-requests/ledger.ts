@@ -7,7 +7,7 @@ import type { ValueTags } from "./value-tags.ts";
  * What became of each pull request? Every stream keeps a ledger with one word for each, and every destination reads that.
  *
  * 1. move.ts brings the ledger to Fleet's commit. The lines of each landing that came or went say what is left of the others.
- * 2. parts.ts says which of the new landings changed the target, by Fleet's ids and by their files.
+ * 2. impacts.ts says which of the new landings changed the target, by Fleet's ids and by their files.
  * 3. words.ts gives each entry its word at a success or a failure.
  *
  * This room knows no kind of destination and no way of merging. A doubt becomes "unconfirmed", and never a further rule.

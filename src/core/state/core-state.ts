@@ -74,8 +74,8 @@ interface Waits {
   sinceMs: Map<string, number>;
   /** When the next of them becomes overdue; Infinity if none does. */
   dueMs: number;
-  /** The last error of a question about history, by tenant ("" for the shared history) and repository. */
-  readonly historyErrors: Map<string, string>;
+  /** The last error of a question about git, by tenant ("" for the shared `KnownGit`) and repository. */
+  readonly gitErrors: Map<string, string>;
 }
 
 /** `repositoryPolicy` is checked for every GitRepo before anything is written for it on a git host. */
@@ -122,7 +122,7 @@ export function newCoreState({
     checksAllForOrphans: false,
     reportAtMs: 0,
     isReportDue: false,
-    waits: { sinceMs: new Map(), dueMs: Infinity, historyErrors: new Map() },
+    waits: { sinceMs: new Map(), dueMs: Infinity, gitErrors: new Map() },
   };
 }
 

@@ -1,11 +1,10 @@
-import type { StreamState } from "../delivery/stream/stream.ts";
 import { isOnHost } from "../destination/kinds.ts";
 import type { KnownGit } from "../git/known-git.ts";
 import { isOfTenant } from "../notification/resolving/repository-policy.ts";
 import type { Rule } from "../notification/rule.ts";
 import type { CoreState } from "./core-state.ts";
 
-/** Who reads history: the namespace of a GitRepo, the repository that it reads, and the rule if the history is read for one. */
+/** Who reads git: the namespace of a GitRepo, the repository that it reads, and the rule if it is read for one. */
 export interface ReaderOfGit {
   readonly namespace: string;
   readonly repo: string;
@@ -13,7 +12,7 @@ export interface ReaderOfGit {
 }
 
 /**
- * The only way to read history, and so the only place that checks the grant for reading. Anybody can name a private repository and
+ * The only way to read git, and so the only place that checks the grant for reading. Anybody can name a private repository and
  * one of its SHAs in a GitRepo. Without a grant that brings no answer, not even a cached one, and costs no request.
  */
 export function knownGitOf(state: CoreState, reader: ReaderOfGit): KnownGit {
@@ -21,12 +20,8 @@ export function knownGitOf(state: CoreState, reader: ReaderOfGit): KnownGit {
   return state.repositoryPolicy({ namespace, repo }) ? state.knownGit.of(tenantOf(state, reader)) : state.knownGit.withoutGrant;
 }
 
-export function knownGitOfStream(state: CoreState, { identity, repo, rule }: StreamState): KnownGit {
-  return knownGitOf(state, { namespace: identity.gitRepoNamespace, repo, rule });
-}
-
 /**
- * The namespace whose own history the reader gets; "" for the shared history. What is written with an account of the platform
+ * The namespace whose own `KnownGit` the reader gets; "" for the shared one. What is written with an account of the platform
  * never rests on a tenant's server: it can be a comment that has the rows of other namespaces too.
  */
 export function tenantOf({ knownGit }: CoreState, { namespace, rule = null }: Omit<ReaderOfGit, "repo">): string {

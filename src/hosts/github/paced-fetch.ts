@@ -42,7 +42,7 @@ export interface PacedFetchOptions {
 }
 
 const writes = new Set(["POST", "PATCH", "PUT", "DELETE"]);
-/** Matches history queries (history.ts). Every other read comes from a destination that checks before it writes. */
+/** Matches history queries (git.ts). Every other read comes from a destination that checks before it writes. */
 const questionPath = /\/repos\/[^/]+\/[^/]+\/(compare\/|commits\/[^/?]+(\?|$))/;
 
 /**

@@ -8,10 +8,10 @@ import type { Notification } from "../schema/notification.ts";
 import type { WrittenSpec } from "../schema/written-target.ts";
 import type { CoreState } from "../../state/core-state.ts";
 
-/** Accounts that are asked about one repository's history, if its GitRepos have several: each costs a request. */
+/** Accounts that are asked about one repository's commits, if its GitRepos have several: each costs a request. */
 const accountsAskedMax = 3;
 
-/** A rule that reads a repository's history, with the namespace of its GitRepo. */
+/** A rule that reads a repository's commits, with the namespace of its GitRepo. */
 interface Reader {
   readonly namespace: string;
   readonly account: HostAccount | null;
@@ -19,7 +19,7 @@ interface Reader {
 
 /**
  * The accounts that are asked before Signalman's own; at most `accountsAskedMax`. A tenant's accounts come first, and are asked
- * only for its own history. The platform's accounts are asked for every history.
+ * only for itself. The platform's accounts are asked for everybody.
  */
 export function accountsFor(
   state: CoreState,
@@ -36,7 +36,7 @@ export function accountsFor(
   return [...accounts.values()].slice(0, accountsAskedMax);
 }
 
-/** Follows a change of the Notifications: who has a history of its own, and what can be asked now. `changed` is null if it is gone. */
+/** Follows a change of the Notifications: who has a `KnownGit` of its own, and what can be asked now. `changed` is null if it is gone. */
 export function followAccounts(
   state: CoreState,
   { valid, changed }: { valid: readonly Notification[]; changed: Notification | null },
@@ -52,7 +52,7 @@ export function followAccounts(
   (isOfPlatform(changed) ? knownGit : knownGit.of(changed.identity.namespace)).retryFailed(now);
 }
 
-/** The tenants that name no account any more, and may still need their history to close the marks that one has written. */
+/** The tenants that name no account any more, and may still need their `KnownGit` to close the marks that one has written. */
 function closingTenants({ knownGit, delivery }: CoreState, named: ReadonlySet<string>): readonly string[] {
   const former = knownGit.tenants.filter((it) => !named.has(it));
   return former.filter((tenant) =>

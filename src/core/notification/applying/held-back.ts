@@ -67,13 +67,13 @@ export function noteAnswer({ waits }: CoreState, { inquiry, answer }: { inquiry:
   const isError = answer.kind === "unavailable" || (answer.kind === "noRepository" && answer.isForbidden === true);
   if (isRoutine(inquiry) || (!isError && answer.kind !== "commitNotKnown")) return;
   const reason = "reason" in answer ? answer.reason : "the host does not know the commit";
-  waits.historyErrors.set(`${inquiry.tenant ?? ""} ${repositoryKey(inquiry.repository)}`, reason);
-  forgetOldest(waits.historyErrors, limits.inquiriesMax);
+  waits.gitErrors.set(`${inquiry.tenant ?? ""} ${repositoryKey(inquiry.repository)}`, reason);
+  forgetOldest(waits.gitErrors, limits.inquiriesMax);
 }
 
 function gitErrorOf(state: CoreState, { identity, rule, repo }: StreamState): string | undefined {
   const tenant = tenantOf(state, { namespace: identity.gitRepoNamespace, rule });
-  return state.waits.historyErrors.get(`${tenant} ${repositoryKeyOf(repo)}`);
+  return state.waits.gitErrors.get(`${tenant} ${repositoryKeyOf(repo)}`);
 }
 
 /** null if the stream has nothing to report, or is meant to be silent. */
