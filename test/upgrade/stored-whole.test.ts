@@ -30,7 +30,7 @@ const migrated = new Set([
   "departed",
 ]);
 
-/** These are written for a downgrade to 0.1.0. They repeat a part of the journal. */
+/** Releases wrote these for a downgrade to the first one. They repeat what the journal has. */
 const repeated = new Set(["ran", "mayHaveRan", "runs", "ranBefore", "readyAttempt", "replaced"]);
 
 function withoutMigrated(json: string): string {

@@ -13,7 +13,7 @@ const errorMax = 2 * limits.conditionMessageMax + 400;
 
 /** What the ledger has for a history, beside the message's pull requests. A push is a pull request with the number 0. */
 export interface HistoryLandings {
-  readonly pushes?: readonly (PullRequest & Pick<Entry, "state"> & { readonly part?: Entry["impact"] })[] | undefined;
+  readonly pushes?: readonly (PullRequest & Pick<Entry, "impact" | "state">)[] | undefined;
   /** The newest landing that changed the target. Absent if it is not known, or the commit changed nothing. */
   readonly lastChange?: PullRequest | undefined;
   /** When the pull requests were merged, by merge commit. */

@@ -9,11 +9,11 @@ export function concernedBy({ pullRequests, alsoConcerned = [] }: Message): read
 }
 
 /** The message as it concerns one of its pull requests: whether that one changed something, and whose failure it is. */
-export function asSeenByPullRequest({ part, state }: Pick<NamedPullRequest, "part" | "state">, message: Message): Message {
-  const changed = part === undefined ? message.rollout.changed : part === "own";
+export function asSeenByPullRequest({ impact, state }: Pick<NamedPullRequest, "impact" | "state">, message: Message): Message {
+  const changed = impact === undefined ? message.rollout.changed : impact === "own";
   const seen = { ...message, rollout: { ...message.rollout, changed }, sharedWith: namesText(state?.sharedWith) };
   if (state?.word === "failed") return asOwnFailure(seen);
-  return part === "none" ? { ...seen, blamed: undefined } : seen;
+  return impact === "none" ? { ...seen, blamed: undefined } : seen;
 }
 
 /** What a mark says of an entry's state while the rollout is in `phase`; undefined if the mark stays as it is. */

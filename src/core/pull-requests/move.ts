@@ -35,7 +35,7 @@ export function moved(ledger: Ledger, move: Move, reading: Reading): Ledger {
 }
 
 /** For a landing that ran before the ledger began. Nobody was told so, and nobody is told now. */
-const ranBefore = { part: "own", cameWith: "", ran: { version: 0, ms: 0 }, version: 0, isLeftOut: true } as const;
+const ranBefore = { impact: "own", cameWith: "", ran: { version: 0, ms: 0 }, version: 0, isLeftOut: true } as const;
 
 /** The entries during one move. */
 class Moving {

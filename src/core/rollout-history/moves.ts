@@ -41,12 +41,12 @@ export function movesOf(message: Message, older: readonly PastRollout[]): Moves 
   const concerned = landingsIn(message).filter((it) => isCommitIdle !== true || it.mergeCommit !== message.rollout.key.commit);
   const takenAway = concerned.flatMap((it) => {
     const by = takenBy(it, message);
-    return by !== undefined && (it.part !== "none" || runs(it, older)) ? [{ ...past(it), by }] : [];
+    return by !== undefined && (it.impact !== "none" || runs(it, older)) ? [{ ...past(it), by }] : [];
   });
   // A pull request that ran unreported before a rollout without a success is not that rollout's.
   const isBrought = (it: NamedPullRequest) =>
     takenBy(it, message) === undefined && (isSuccess || it.state === undefined || isOpen(it.state));
-  const brought = concerned.filter((it) => isBrought(it) && it.part !== "none" && !runs(it, older));
+  const brought = concerned.filter((it) => isBrought(it) && it.impact !== "none" && !runs(it, older));
   return { brought: brought.map((it) => ({ ...past(it), mergedMs: mergedMs[it.mergeCommit] })), takenAway };
 }
 

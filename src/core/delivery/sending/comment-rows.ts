@@ -25,7 +25,7 @@ export function commentRows(
   state: DeliveryState,
   { stream, message, pullRequest }: { stream: StreamState; message: Message; pullRequest: NamedPullRequest },
 ): readonly CommentRow[] {
-  const { number, part, state: said } = pullRequest;
+  const { number, impact, state: said } = pullRequest;
   const finished = (row: CommentRow | null, of: StreamState, copiedAs?: string): CommentRow[] => {
     const deployedAs = copiedAs ?? sourceNameIn(of.identity.subject);
     return row === null ? [] : [withLink(withOwnChange({ ...row, ...(deployedAs && { deployedAs }) }, of, number), of)];
@@ -43,7 +43,7 @@ export function commentRows(
   });
   const seen = asSeenByPullRequest(pullRequest, message);
   const latest = { ...rowOf(message), changed: seen.rollout.changed, headline: headlineOf(seen) };
-  const own = said === undefined ? latest : rowWithWord({ part, state: said }, latest, stream.deployedRow);
+  const own = said === undefined ? latest : rowWithWord({ impact, state: said }, latest, stream.deployedRow);
   return [...finished(own ?? latest, stream, pullRequest.copiedAs), ...others].sort(byName);
 }
 

@@ -8,13 +8,13 @@ import type { StreamState } from "../stream/stream.ts";
 
 // A stream's row is about its newest commit. These functions make it say the word of one pull request.
 
-type Told = Pick<NamedPullRequest, "part"> & { readonly state: EntryState };
+type Told = Pick<NamedPullRequest, "impact"> & { readonly state: EntryState };
 
 /** `latest` is the stream's newest row. null if that has not shown the rollout which the pull request waits for. */
 export function rowWithWord(told: Told, latest: CommentRow, deployedRow: CommentRow | null): CommentRow | null {
   const { state } = told;
   const { word, commit } = state;
-  const words = { changed: told.part === "own", sharedWith: namesText(state.sharedWith), by: namesText(state.by) };
+  const words = { changed: told.impact === "own", sharedWith: namesText(state.sharedWith), by: namesText(state.by) };
   if (latest.state === "removed") return latest;
   if (word !== "open" && word !== "failed" && word !== "heldUp") {
     const { owners, changes } = [latest, deployedRow].find((it) => (it?.rolledBackTo || it?.commit) === commit) ?? {};

@@ -72,7 +72,7 @@ const undoing: ReadonlySet<Message["event"]> = new Set<Message["event"]>(["GitRe
 
 function isOwner(pullRequest: NamedPullRequest, message: Message): boolean {
   const { changed, applied, failure } = asSeenByPullRequest(pullRequest, message).rollout;
-  if (pullRequest.part === "none" || failure?.standingSinceMs !== undefined || failsElsewhere(message.rollout)) return false;
+  if (pullRequest.impact === "none" || failure?.standingSinceMs !== undefined || failsElsewhere(message.rollout)) return false;
   // A commit that Fleet cannot apply changes no cluster.
   return changed || (failure !== null && !applied);
 }

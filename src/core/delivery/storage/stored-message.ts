@@ -33,7 +33,7 @@ export const storedEntryState = z.object({
   departure: z.object({ from: text, how: z.enum(["rollback", "rewrite", "switch"]) }).optional(),
 } satisfies Shape<EntryState>);
 
-const pullRequest = z.looseObject({
+const storedPullRequest = z.looseObject({
   number,
   mergeCommit: text,
   headSha: text,
@@ -45,7 +45,11 @@ const pullRequest = z.looseObject({
   isPreview: z.literal(true).optional(),
   part: z.enum(["own", "none"]).optional(),
   state: storedEntryState.optional(),
-} satisfies Shape<Omit<NamedPullRequest, "isCopy">>);
+} satisfies Shape<Omit<NamedPullRequest, "isCopy" | "impact"> & { part: string }>);
+
+/** The stored name of `impact` is `part`. */
+const pullRequest = storedPullRequest.transform(({ part, ...it }) => ({ ...it, ...(part && { impact: part }) }));
+const storePullRequest = ({ impact, ...it }: NamedPullRequest) => ({ ...it, part: impact });
 
 /** The lists that a version without a ledger has in place of `alsoConcerned`. */
 const formerLists = z.object({
@@ -206,10 +210,17 @@ export const storedMessage = z.looseObject({
   isRestated: z.literal(true).optional(),
 } satisfies Shape<Omit<Message, "runningUnreported" | "gate" | "sharedWith"> & { unheard: string }>);
 
-/** `storeMessage` and `restoreMessage` translate the two fields that the stored format, v1alpha1, names differently. */
+/** `storeMessage` and `restoreMessage` translate the fields that the stored format, v1alpha1, names differently. */
 export function storeMessage({ runningUnreported, rollout: { confirming, ...rollout }, ...message }: Message): unknown {
-  const forHistory = message.forHistory && { ...message.forHistory, clusters: undefined };
-  return { ...message, forHistory, rollout: { ...rollout, holding: confirming }, unheard: runningUnreported };
+  const { pullRequests, alsoConcerned, forHistory } = message;
+  return {
+    ...message,
+    pullRequests: pullRequests.map(storePullRequest),
+    alsoConcerned: alsoConcerned?.map(storePullRequest),
+    forHistory: forHistory && { ...forHistory, clusters: undefined, pushes: forHistory.pushes?.map(storePullRequest) },
+    rollout: { ...rollout, holding: confirming },
+    unheard: runningUnreported,
+  };
 }
 
 export function restoreMessage({ unheard, rollout: { holding, ...rollout }, ...stored }: z.infer<typeof storedMessage>): Message {
@@ -229,7 +240,7 @@ function withFormerLists(stored: Message & { [List in keyof z.infer<typeof forme
     ...reverts.flatMap((it) =>
       it.pullRequest ? [{ ...it.pullRequest, state: { ...at, word: "reverted", by: [it.byName] } }] : [],
     ),
-  ].map((it) => ({ ...it, part: it.part ?? "own" }) as NamedPullRequest);
+  ].map((it) => ({ ...it, impact: it.impact ?? "own" }) as NamedPullRequest);
   return alsoConcerned.length === 0 ? message : { ...message, alsoConcerned };
 }
 

@@ -28,7 +28,7 @@ export function historyLandings(draft: Draft, message: Message, knowledge: Knowl
   const asPush = ({ commit, impact, state }: Entry) => {
     const { firstLine: title, author } = reportedText(knowledge.commitText?.(commit) ?? { firstLine: "", author: "" });
     const url = commitUrls({ ...message, commit }).commitUrl;
-    return { number: 0, mergeCommit: commit, headSha: commit, title, url, author, part: impact, state };
+    return { number: 0, mergeCommit: commit, headSha: commit, title, url, author, impact, state };
   };
   const merges = news.flatMap(({ number, commit }) => {
     const mergedMs = knowledge.commitText?.(commit)?.mergedMs;
@@ -43,7 +43,7 @@ export function historyLandings(draft: Draft, message: Message, knowledge: Knowl
   };
 }
 
-function withoutState({ part: _part, state: _state, ...pullRequest }: NamedPullRequest): PullRequest {
+function withoutState({ impact: _impact, state: _state, ...pullRequest }: NamedPullRequest): PullRequest {
   return pullRequest;
 }
 

@@ -66,7 +66,7 @@ export function withNews(draft: Draft, message: Message, knowledge: Knowledge): 
   return {
     ...message,
     // A webhook stores its whole message, and shows no more than the list.
-    pullRequests: repeatsMessage ? pullRequests.map(({ part: _part, state: _state, ...it }) => it) : pullRequests,
+    pullRequests: repeatsMessage ? pullRequests.map(({ impact: _impact, state: _state, ...it }) => it) : pullRequests,
     ...(alsoConcerned.length > 0 && { alsoConcerned }),
     ...((meansDeployed(event) || (showsWords(rule) && !(marksCommits && draft.isRestated))) && { ledgerVersion: ledger.version }),
     fates: [...message.fates, ...fates],
@@ -127,7 +127,7 @@ export function namedPullRequests(entries: readonly Entry[], knowledge: Knowledg
     if (known === "unknownYet") return [null];
     // A comment needs only the number.
     const details = known === "unknownEver" ? { number, headSha: "", title: "", url: "" } : known;
-    return [{ ...reportedPullRequest({ ...details, mergeCommit: commit }), part: impact, state, ...(copiedAs && { copiedAs }) }];
+    return [{ ...reportedPullRequest({ ...details, mergeCommit: commit }), impact, state, ...(copiedAs && { copiedAs }) }];
   });
   return found.every((it) => it !== null) ? found : null;
 }
