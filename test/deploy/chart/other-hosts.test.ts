@@ -21,6 +21,7 @@ describe.each(["gitea", "gitlab"])("the guide's install for %s", (host) => {
     const tokenSecretRef = { namespace, name: secretName, key: "token" };
     const account = { apiUrl: `https://${host}.example.com`, auth: { tokenSecretRef } };
     expect(notification?.["spec"]).toEqual({
+      helmOps: {},
       destinations: [
         { name: "status", unchanged: "skip", [host]: { ...account, commitStatus: {} } },
         { name: "pr", unchanged: "skip", [host]: { ...account, pullRequestComment: { announceFailures: true } } },
